@@ -8,7 +8,7 @@
 //! (3) what is `Beside`. Everything else is in it: processes, unsynced records one by one, what
 //! waits for the disk, armed timers, what is in flight, what the checks remember, what is spent.
 
-use crate::draw::mix;
+use crate::draw::{StableHasher, mix};
 use crate::renaming::Tag;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
@@ -125,9 +125,13 @@ impl Hasher for Renamed<'_> {
     }
 }
 
+/// Where an exact hash begins. Not at 0, which zeros leave as it is: n1 is a zero, and what it sends
+/// would be taken for what another sends with a word less.
+pub(super) const EXACT: StableHasher = StableHasher::with_state(mix(0));
+
 /// Something's hash with every word in it: for keeping equal things once.
 pub(super) fn exact(value: &impl Hash) -> u64 {
-    let mut hasher = crate::draw::StableHasher::default();
+    let mut hasher = EXACT;
     value.hash(&mut hasher);
     hasher.finish()
 }
@@ -167,6 +171,12 @@ mod tests {
         assert_ne!(renamed(&state, &[0, 1, 2]), renamed(&other, &[0, 1, 2]));
         let wrong = (PerNode(alloc::vec!['c', 'a', 'b']), Some(NodeId(2)), 2u16);
         assert_ne!(renamed(&state, &[1, 2, 0]), renamed(&wrong, &[0, 1, 2]), "a plain number");
+    }
+
+    #[test]
+    fn a_packet_of_the_first_server_is_not_taken_for_a_shorter_one() {
+        let (first, second) = (NodeId(0), NodeId(1));
+        assert_ne!(exact(&(first, second, Some(0))), exact(&(second, second, None::<i32>)));
     }
 
     #[test]

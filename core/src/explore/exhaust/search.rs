@@ -331,7 +331,7 @@ impl<P: Explored> Space<P> {
     // ---- everything once ----
 
     fn member(&mut self, member: Member<P>) -> u32 {
-        let mut hasher = crate::draw::StableHasher::default();
+        let mut hasher = super::hash::EXACT;
         member.tell_all(&mut hasher);
         let (id, new) = self.member_ids.put(hasher.finish(), self.members.len() as u32);
         if new {
