@@ -142,7 +142,7 @@ const LONG = [
     "--ignored",
   ]),
   cargo("Rust lint", ["clippy", "--workspace", "--all-targets", "--", ...DENY]),
-  cargo("benchmarks, once", ["test", "--release", "--package", "happens-before-bench"]),
+  cargo("benchmarks, once", ["test", "--package", "happens-before-bench"]),
   cargo("guests under chaos", ["test", "--package", "happens-before-guests"], {
     HAPPENS_BEFORE_SEEDS: "0..2000",
   }),

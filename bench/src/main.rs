@@ -28,6 +28,9 @@ struct Arguments {
     /// A folder for the histories that are checked, so that others can be measured by them.
     #[arg(long)]
     keep: Option<PathBuf>,
+    /// Histories of your own, for the workload `files`.
+    #[arg(long, num_args = 1..)]
+    files: Vec<PathBuf>,
 }
 
 fn main() -> ExitCode {
@@ -38,7 +41,7 @@ fn main() -> ExitCode {
         eprintln!("error: there is no workload {stranger}; there is {}", names.join(", "));
         return ExitCode::from(3);
     }
-    let how = How { quick: arguments.quick, keep: arguments.keep };
+    let how = How { quick: arguments.quick, keep: arguments.keep, files: arguments.files };
     for (name, measure) in workloads::ALL {
         if !arguments.names.is_empty() && !arguments.names.iter().any(|wanted| wanted == name) {
             continue;

@@ -28,11 +28,10 @@ fn target() -> PathBuf {
 fn build(program: PathBuf, command: &mut Command) -> Option<Peer> {
     if !program.exists() {
         eprintln!("building {}, once ...", program.display());
-        let built = command.stdout(Stdio::null()).status();
-        if !built.is_ok_and(|status| status.success()) {
-            eprintln!("warning: {} is left out, for it could not be built", program.display());
-            return None;
-        }
+    }
+    if !command.stdout(Stdio::null()).status().is_ok_and(|status| status.success()) {
+        eprintln!("warning: {} is left out, for it could not be built", program.display());
+        return None;
     }
     Some(Peer { program })
 }
@@ -56,7 +55,9 @@ pub fn stateright(example: &str) -> Option<Peer> {
     command.args(["install", "--quiet", "--locked", "--version", "0.31.0", "stateright"]);
     command.args(["--example", example, "--no-track", "--root"]).arg(&folder);
     command.arg("--target-dir").arg(folder.join("build"));
-    build(folder.join("bin").join(example), &mut command)
+    let program = folder.join("bin").join(example);
+    // What is published does not change.
+    if program.exists() { Some(Peer { program }) } else { build(program, &mut command) }
 }
 
 impl Peer {

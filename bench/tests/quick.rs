@@ -10,9 +10,17 @@ fn every_workload_runs() {
     let text = String::from_utf8(out.stdout).expect("it is text");
     let lines: Vec<serde_json::Value> =
         text.lines().map(|line| serde_json::from_str(line).expect("it is JSON")).collect();
-    for workload in ["register-log", "kv-50-clients-bad", "list-append-20k", "raft-events", "seek"]
-    {
-        let mut its = lines.iter().filter(|line| line["workload"] == workload);
+    for workload in [
+        "register-log",
+        "kv-50-clients-bad",
+        "list-append-20k",
+        "raft-events",
+        "gossip",
+        "exploration",
+        "seek",
+    ] {
+        let mut its = lines.iter().filter(|line| line["workload"] == workload).peekable();
+        assert!(its.peek().is_some(), "{workload} is missing: {text}");
         assert!(its.all(|line| line["median"].as_f64() > Some(0.0)), "{workload}: {text}");
     }
     assert!(lines.iter().any(|line| line["ratio"]["todc-utils"].is_number()), "{text}");

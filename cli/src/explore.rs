@@ -208,7 +208,12 @@ pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, 
         let went: Vec<(Option<Hit>, u64)> = std::thread::scope(|scope| {
             let play = |proposal| scope.spawn(move || Proposal::play(proposal));
             let playing: Vec<_> = proposals.iter().map(play).collect();
-            playing.into_iter().map(|thread| thread.join().unwrap_or((None, 0))).collect()
+            playing
+                .into_iter()
+                .map(|thread| {
+                    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+                })
+                .collect()
         });
         shrink.tell(proposals, &went);
     }

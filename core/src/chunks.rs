@@ -3,6 +3,7 @@
 //! checkpoint of a long run costs a pointer for each thousand items. Grows and shrinks at its
 //! end.
 
+use crate::order::border;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
@@ -41,14 +42,20 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
     }
 
     /// Adds at the end.
+    #[inline]
     pub fn push(&mut self, item: T) {
         self.tail.push(item);
         if self.tail.len() == CHUNK {
-            // What has filled a chunk will fill another.
-            let next = Vec::with_capacity(CHUNK);
-            self.chunks.push(Rc::new(core::mem::replace(&mut self.tail, next)));
-            self.full += CHUNK;
+            self.close_chunk();
         }
+    }
+
+    #[cold]
+    fn close_chunk(&mut self) {
+        // What has filled a chunk will fill another.
+        let next = Vec::with_capacity(CHUNK);
+        self.chunks.push(Rc::new(core::mem::replace(&mut self.tail, next)));
+        self.full += CHUNK;
         if self.chunks.len() == CHUNK {
             self.blocks.push(Rc::new(core::mem::take(&mut self.chunks)));
         }
@@ -93,6 +100,7 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
         self.get_full(place)
     }
 
+    #[inline(never)]
     fn get_full(&self, place: usize) -> Option<&T> {
         let chunk = match place.checked_sub(self.blocks.len() * Self::BLOCK) {
             Some(behind) => &self.chunks[behind / CHUNK],
@@ -110,6 +118,7 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
         self.get_full_mut(place)
     }
 
+    #[inline(never)]
     fn get_full_mut(&mut self, place: usize) -> Option<&mut T> {
         let chunk = match place.checked_sub(self.blocks.len() * Self::BLOCK) {
             Some(behind) => &mut self.chunks[behind / CHUNK],
@@ -138,28 +147,9 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
         (place..self.len()).filter_map(|place| self.get(place))
     }
 
-    /// The first place at which `before` is false, when it is true up to there. Looks near the
-    /// end first: what grows there is mostly asked for its last items.
+    /// The first place at which `before` is false, when it is true up to there.
     pub fn partition_point(&self, before: impl Fn(&T) -> bool) -> usize {
-        let (mut low, mut high) = (0, self.len());
-        let mut step = 1;
-        while high > 0 {
-            let place = high.saturating_sub(step);
-            if self.get(place).is_some_and(&before) {
-                low = place + 1;
-                break;
-            }
-            (high, step) = (place, 2 * step);
-        }
-        while low < high {
-            let middle = usize::midpoint(low, high);
-            if self.get(middle).is_some_and(&before) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        low
+        border(self.len(), &|place| self.get(place).is_some_and(&before))
     }
 }
 

@@ -39,19 +39,26 @@ pub const fn mix(mut z: u64) -> u64 {
 }
 
 /// The draw of this seed, purpose and key.
+#[inline]
 pub fn draw(seed: u64, purpose: Purpose, key: &[u64]) -> u64 {
     key.iter().fold(mix(seed ^ mix(purpose as u64)), |state, part| mix(state ^ part))
 }
 
 /// Draws whose keys differ only in their last part: `of(rank)` is the draw of the key that ends
 /// with it. Each is made when it is asked for.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Draws(u64);
 
 impl Draws {
     /// Of keys that begin so.
     pub fn new(seed: u64, purpose: Purpose, key: &[u64]) -> Draws {
         Draws(draw(seed, purpose, key))
+    }
+
+    /// Of keys that go on so.
+    #[must_use]
+    pub fn then(self, part: u64) -> Draws {
+        Draws(self.of(part))
     }
 
     /// The draw of the key that ends so.
@@ -103,6 +110,7 @@ impl Hasher for StableHasher {
         mix(self.0)
     }
     /// Eight bytes at a time; the last step takes what is left, at most seven, and the length.
+    #[inline]
     fn write(&mut self, bytes: &[u8]) {
         let (words, rest) = bytes.as_chunks();
         for word in words {
@@ -143,6 +151,7 @@ impl Hasher for StableHasher {
     fn write_i64(&mut self, value: i64) {
         self.write_u64(value as u64);
     }
+    #[inline]
     fn write_i128(&mut self, value: i128) {
         match Tag::read(value) {
             Some((_, number)) => self.write_u64(number),

@@ -1,11 +1,13 @@
-//! A process without the simulated world: whoever runs it says what time it is, keeps what it
-//! writes and carries what it sends. Knows no protocol and no network.
+//! What a process runs on, in the simulated world or without it: whoever runs it says what time it
+//! is, keeps what it writes and carries what it sends. Knows no protocol and no network.
 //!
 //! The caller's duties are those of the world. What a handler writes goes to disk in order; a
 //! message or reply leaves once all up to its `after` is there; then the process hears of it
 //! (`DiskEvent::Durable`).
 
+use crate::draw::{Draws, Purpose};
 use crate::process::{Context, EffectOf, NodeId, Process, Role, WriteId};
+use alloc::vec::Vec;
 
 /// The machine that a process runs on, as the process sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,6 +18,8 @@ pub struct Host {
     pub role: Role,
     /// So many servers take part: `NodeId(0)..NodeId(servers)`.
     pub servers: u16,
+    /// And so many services after those.
+    pub services: u16,
     /// The monotonic clock, µs.
     pub monotonic_us: u64,
     /// The wall clock, µs.
@@ -24,42 +28,45 @@ pub struct Host {
     pub written: WriteId,
     /// Records up to this one are gone from the disk.
     pub compacted: WriteId,
-    seed: u64,
-    draws: u64,
+    /// Whether `Effect::Mark` and `Effect::Applied` are told, which ask nothing of the caller. At
+    /// first they are.
+    pub observed: bool,
+    /// What its process draws, and how often it has.
+    pub(crate) draws: Draws,
+    pub(crate) drawn: u64,
 }
 
 impl Host {
     /// A machine with an empty disk, its clocks at 0. Processes with the same seed and id draw
     /// the same.
     pub fn new(id: NodeId, servers: u16, seed: u64) -> Host {
-        let role = if id.0 < servers { Role::Server } else { Role::Client };
-        let (written, compacted) = (WriteId::NONE, WriteId::NONE);
-        let (monotonic_us, wall_us, draws) = (0, 0, 0);
-        Host { id, role, servers, monotonic_us, wall_us, written, compacted, seed, draws }
+        Host::keyed(id, servers, seed, id.0.into())
+    }
+
+    /// The same, whose draws go by another key than its id.
+    pub(crate) fn keyed(id: NodeId, servers: u16, seed: u64, key: u64) -> Host {
+        Host {
+            id,
+            role: if id.0 < servers { Role::Server } else { Role::Client },
+            servers,
+            services: 0,
+            monotonic_us: 0,
+            wall_us: 0,
+            written: WriteId::NONE,
+            compacted: WriteId::NONE,
+            observed: true,
+            draws: Draws::new(seed, Purpose::Process, &[key]),
+            drawn: 0,
+        }
     }
 
     /// Runs one handler. What it wants done is added to `effects`, in order.
+    #[cfg_attr(fast, inline(always))]
     pub fn run<P: Process, T>(
         &mut self,
-        effects: &mut alloc::vec::Vec<EffectOf<P>>,
+        effects: &mut Vec<EffectOf<P>>,
         handler: impl FnOnce(&mut Context<P>) -> T,
     ) -> T {
-        let mut cx = Context {
-            id: self.id,
-            role: self.role,
-            servers: self.servers,
-            services: 0,
-            monotonic_us: self.monotonic_us,
-            wall_us: self.wall_us,
-            seed: self.seed,
-            draw_key: u64::from(self.id.0),
-            draws: &mut self.draws,
-            written: self.written.0,
-            compacted: self.compacted.0,
-            effects,
-        };
-        let result = handler(&mut cx);
-        self.written = WriteId(cx.written);
-        result
+        handler(&mut Context { host: self, effects })
     }
 }

@@ -30,6 +30,7 @@ pub mod recorded;
 pub mod renaming;
 pub mod run;
 pub mod scenario;
+pub mod segments;
 #[cfg(test)]
 mod share;
 pub mod stamps;

@@ -36,6 +36,41 @@ pub trait Machine: Clone + Default + Eq + Hash + Debug + 'static {
     }
 }
 
+/// A machine that Raft can replicate: its state goes into a snapshot in pieces. The rest says how
+/// large things are on the wire and how they are shown, and may be left out.
+pub trait Replicated: Machine {
+    /// A part of the state that travels as one: a key with its value.
+    type Piece: Clone + Debug + Hash + Eq;
+    /// All of the state; equal states give the same pieces in the same order.
+    fn pieces(&self) -> impl Iterator<Item = Self::Piece>;
+    /// Takes in a piece. A new machine that takes in all of another's is equal to it.
+    fn restore(&mut self, piece: &Self::Piece);
+    /// About how many bytes a piece takes on the wire.
+    fn piece_bytes(piece: &Self::Piece) -> usize {
+        size_of_val(piece)
+    }
+    /// The same of a command.
+    fn command_bytes(command: &Self::Command) -> usize {
+        size_of_val(command)
+    }
+    /// The same of an answer.
+    fn answer_bytes(answer: &Self::Answer) -> usize {
+        size_of_val(answer)
+    }
+    /// A command as short as a log cell allows.
+    fn label(command: &Self::Command) -> String {
+        alloc::format!("{command:?}")
+    }
+    /// The state in a few characters.
+    fn summary(&self) -> String {
+        String::new()
+    }
+    /// The state by names, for who inspects a server.
+    fn fields(&self) -> impl Iterator<Item = (String, String)> {
+        core::iter::empty()
+    }
+}
+
 /// What is done to a part that holds a text, or nothing at first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Edit<'a> {
@@ -251,5 +286,41 @@ impl Machine for KeyValue {
     fn weight(&self) -> usize {
         let of = |(key, value): (&Text, &Text)| text_weight(key) + text_weight(value);
         self.0.iter().map(of).sum()
+    }
+}
+
+impl Replicated for KeyValue {
+    type Piece = (Text, Text);
+
+    fn pieces(&self) -> impl Iterator<Item = (Text, Text)> {
+        self.pairs().map(|(key, value)| (key.clone(), value.clone()))
+    }
+
+    fn restore(&mut self, (key, value): &(Text, Text)) {
+        self.set(key, value.clone());
+    }
+
+    fn piece_bytes((key, value): &(Text, Text)) -> usize {
+        16 + key.len() + value.len()
+    }
+
+    fn command_bytes(command: &Command) -> usize {
+        command.bytes()
+    }
+
+    fn answer_bytes(answer: &Answer) -> usize {
+        answer.bytes()
+    }
+
+    fn label(command: &Command) -> String {
+        command.short()
+    }
+
+    fn summary(&self) -> String {
+        self.short()
+    }
+
+    fn fields(&self) -> impl Iterator<Item = (String, String)> {
+        self.entries()
     }
 }

@@ -1,5 +1,6 @@
 //! One sort for all lists that are sorted by numbers: the machinery of a sort is compiled
-//! once, not once for each type (6 KB of wasm apiece), and it is a heap's, which is small.
+//! once, not once for each type (6 KB of wasm apiece), and it is a heap's, which is small. And one
+//! search, for the same reason.
 
 use alloc::collections::BinaryHeap;
 use alloc::vec::Vec;
@@ -33,6 +34,31 @@ fn swaps(keys: Vec<(u64, u64, usize)>) -> Vec<usize> {
         swaps.push(from);
     }
     swaps
+}
+
+/// The first of `len` places at which `before` is false, when it is true up to there. Looks near
+/// the end first: what grows there is mostly asked for its last items.
+#[cfg_attr(fast, inline(always))]
+pub fn border(len: usize, before: &dyn Fn(usize) -> bool) -> usize {
+    let (mut low, mut high) = (0, len);
+    let mut step = 1;
+    while high > 0 {
+        let place = high.saturating_sub(step);
+        if before(place) {
+            low = place + 1;
+            break;
+        }
+        (high, step) = (place, 2 * step);
+    }
+    while low < high {
+        let middle = usize::midpoint(low, high);
+        if before(middle) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    low
 }
 
 #[cfg(test)]

@@ -3,7 +3,8 @@
 //! caller owns. It sees no time but its own clocks, no randomness but the context's, and it
 //! can't tell a slow peer from a dead one, because the world can't tell it either.
 
-use crate::draw::{Purpose, between, draw};
+use crate::draw::between;
+use crate::host::Host;
 use crate::renaming::Tag;
 use crate::view::{Cell, Votes};
 use alloc::rc::Rc;
@@ -242,6 +243,8 @@ pub trait Process: Sized + 'static {
 /// What a process wants done. The effects of one handler leave together when it ends; its
 /// writes are one batch.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+// A tag of its own is read at once; one that hides in the message has to be worked out.
+#[repr(u8)]
 pub enum Effect<M, R, A, T> {
     /// Send when all up to `after` is on disk.
     Send {
@@ -341,64 +344,56 @@ pub type EffectOf<P> = Effect<
 
 /// What a process sees of the world while it handles one thing, and where its effects go.
 pub struct Context<'a, P: Process> {
-    pub(crate) id: NodeId,
-    pub(crate) role: Role,
-    pub(crate) servers: u16,
-    pub(crate) services: u16,
-    pub(crate) monotonic_us: u64,
-    pub(crate) wall_us: u64,
-    pub(crate) seed: u64,
-    pub(crate) draw_key: u64,
-    pub(crate) draws: &'a mut u64,
-    pub(crate) written: u64,
-    pub(crate) compacted: u64,
+    pub(crate) host: &'a mut Host,
     pub(crate) effects: &'a mut Vec<EffectOf<P>>,
 }
 
 impl<P: Process> Context<'_, P> {
     /// This node.
     pub fn id(&self) -> NodeId {
-        self.id
+        self.host.id
     }
     /// What this node is for.
     pub fn role(&self) -> Role {
-        self.role
+        self.host.role
     }
     /// How many servers the run has; they are `NodeId(0)..NodeId(servers)`.
     pub fn servers(&self) -> u16 {
-        self.servers
+        self.host.servers
     }
     /// The services, in the declaration's order.
     pub fn services(&self) -> impl Iterator<Item = NodeId> + use<P> {
-        (self.servers..self.servers + self.services).map(NodeId)
+        (self.host.servers..self.host.servers + self.host.services).map(NodeId)
     }
     /// A client's place among the clients, from 0; 0 for all else.
     pub fn client_place(&self) -> u16 {
-        self.id.0.saturating_sub(self.servers + self.services)
+        self.host.id.0.saturating_sub(self.host.servers + self.host.services)
     }
     /// The other servers.
     pub fn peers(&self) -> impl Iterator<Item = NodeId> + use<P> {
-        let me = self.id;
-        (0..self.servers).map(NodeId).filter(move |&node| node != me)
+        let me = self.host.id;
+        (0..self.host.servers).map(NodeId).filter(move |&node| node != me)
     }
     /// The local monotonic clock, µs: drifts, never steps.
     pub fn now_us(&self) -> u64 {
-        self.monotonic_us
+        self.host.monotonic_us
     }
     /// The local wall clock, µs: may be stepped.
     pub fn wall_us(&self) -> u64 {
-        self.wall_us
+        self.host.wall_us
     }
     /// A number from `low..=high`.
+    #[inline]
     pub fn random(&mut self, low: u64, high: u64) -> u64 {
-        *self.draws += 1;
-        between(draw(self.seed, Purpose::Process, &[self.draw_key, *self.draws]), low, high)
+        self.host.drawn += 1;
+        between(self.host.draws.of(self.host.drawn), low, high)
     }
     /// Appends to the record log; the id tells when it is on disk.
+    #[cfg_attr(fast, inline(always))]
     pub fn write(&mut self, record: P::Record) -> WriteId {
-        self.written += 1;
+        self.host.written.0 += 1;
         self.effects.push(Effect::Write(record));
-        WriteId(self.written)
+        self.host.written
     }
     /// Removes all records up to `upto` as soon as record `at` is on disk, atomically: a
     /// snapshot that makes the log before it needless. A power cut before that leaves them.
@@ -407,13 +402,14 @@ impl<P: Process> Context<'_, P> {
     }
     /// The first record that the disk still has or will have: boot reads from there on.
     pub fn first_record(&self) -> WriteId {
-        WriteId(self.compacted + 1)
+        WriteId(self.host.compacted.0 + 1)
     }
     /// The last record written so far.
     pub fn written(&self) -> WriteId {
-        WriteId(self.written)
+        self.host.written
     }
     /// Sends when all up to `after` is on disk.
+    #[cfg_attr(fast, inline(always))]
     pub fn send(&mut self, to: NodeId, message: P::Message, after: WriteId) {
         self.effects.push(Effect::Send { to, message, after });
     }
@@ -426,16 +422,20 @@ impl<P: Process> Context<'_, P> {
         self.effects.push(Effect::GiveUp(request));
     }
     /// Wakes after `delay_us` of the local monotonic clock; never, if that is `u64::MAX`.
+    #[cfg_attr(fast, inline(always))]
     pub fn set_timer(&mut self, timer: P::Timer, delay_us: u64) {
-        self.effects.push(Effect::SetTimer(timer, self.monotonic_us.saturating_add(delay_us)));
+        self.effects.push(Effect::SetTimer(timer, self.host.monotonic_us.saturating_add(delay_us)));
     }
     /// Forgets this timer.
     pub fn cancel_timer(&mut self, timer: P::Timer) {
         self.effects.push(Effect::CancelTimer(timer));
     }
     /// Says that a command has been applied at this position of the protocol's own order.
+    #[cfg_attr(fast, inline(always))]
     pub fn applied(&mut self, index: u64, request: Option<RequestId>) {
-        self.effects.push(Effect::Applied { index, request });
+        if self.host.observed {
+            self.effects.push(Effect::Applied { index, request });
+        }
     }
     /// Says that a command that only reads was answered from the state after this position of
     /// the protocol's own order: its read point, by which the history is judged.
@@ -472,24 +472,16 @@ impl<P: Process> Context<'_, P> {
         effects: &mut Vec<EffectOf<Inner>>,
         run: impl FnOnce(&mut Context<Inner>),
     ) {
-        run(&mut Context {
-            id: self.id,
-            role: self.role,
-            servers: self.servers,
-            services: self.services,
-            monotonic_us: self.monotonic_us,
-            wall_us: self.wall_us,
-            seed: self.seed,
-            draw_key: self.draw_key,
-            draws: self.draws,
-            written: self.written,
-            compacted: self.compacted,
-            effects,
-        });
+        let written = self.host.written;
+        self.host.run(effects, run);
+        self.host.written = written;
     }
     /// Names what happened.
+    #[cfg_attr(fast, inline(always))]
     pub fn mark(&mut self, event: u8, peer: Option<NodeId>, epoch: u64, index: u64) {
-        self.effects.push(Effect::Mark(Mark { event, peer, epoch, index }));
+        if self.host.observed {
+            self.effects.push(Effect::Mark(Mark { event, peer, epoch, index }));
+        }
     }
     /// Ends the process: the node is down until it is restarted. What this handler did besides
     /// is not done.
@@ -498,6 +490,7 @@ impl<P: Process> Context<'_, P> {
     }
     /// States what the protocol relies on. If it doesn't hold, that is a violation at this
     /// event and the node halts; returns whether it holds.
+    #[inline]
     pub fn ensure(&mut self, condition: bool, name: &'static str) -> bool {
         if !condition {
             self.effects.push(Effect::Broken(name));

@@ -29,6 +29,7 @@ pub(crate) enum Tag {
 
 impl Tag {
     /// The mark and its number, if this is one.
+    #[inline]
     pub(crate) fn read(value: i128) -> Option<(Tag, u64)> {
         let all = [Tag::Node, Tag::Write, Tag::Open, Tag::Next, Tag::Close, Tag::Aside, Tag::Back];
         let high = (value >> 64) as u64;

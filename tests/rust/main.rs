@@ -1,5 +1,6 @@
 //! Tests that cross rooms: properties of whole runs, through the public interface only.
 
+mod allocations;
 mod bugs;
 mod causality;
 mod exports;

@@ -1,11 +1,15 @@
-//! Exhaustive exploration of Raft.
+//! Exhaustive exploration. Counts states; the digest is the number of steps that were tried.
 
 use crate::Done;
-use happens_before::explore::exhaust::{Bounds, Outcome, begin};
+use crate::commit::TwoPhase;
+use happens_before::explore::exhaust::{Bounds, Explorer, Outcome, Search, begin};
+use happens_before::protocols::Registered;
+use happens_before::run::world_among;
+use std::fmt::Debug;
 
 /// All states of three servers within so many steps: any timer of any server may run out at any
 /// time, each server may get one command, one may crash. No state is taken for another and no
-/// message is dropped. Counts states; the digest is the number of steps that were tried.
+/// message is dropped.
 ///
 /// # Panics
 /// When a check fails.
@@ -24,11 +28,42 @@ pub fn explore(depth: u32) -> Done {
         symmetry: false,
         drop_inert: false,
     };
-    let search = begin("protocol raft\nnodes 3\n", 0, &bounds, None);
+    finish(begin("protocol raft\nnodes 3\n", 0, &bounds, None), &Outcome::CutOff)
+}
+
+/// All states of single-decree Paxos with three servers and so many proposals, without timers and
+/// faults.
+///
+/// # Panics
+/// When a check fails.
+pub fn explore_paxos(requests: u8) -> Done {
+    let (symmetry, drop_inert) = (false, false);
+    let bounds =
+        Bounds { requests, epochs: 100, campaigns: 0, symmetry, drop_inert, ..Bounds::default() };
+    finish(begin("protocol paxos\nnodes 3\n", 0, &bounds, None), &Outcome::Clean)
+}
+
+/// All states of two-phase commit with so many resource managers.
+///
+/// # Panics
+/// When a check fails, or the states are not as many as those of the specification.
+pub fn explore_two_phase(managers: u32) -> Done {
+    const KNOWN: &[Registered] = &[Registered::of::<TwoPhase>()];
+    let world = world_among(&format!("protocol two-phase\nnodes {}\n", managers + 1), KNOWN);
+    let world = world.unwrap_or_else(|wrong| panic!("{wrong:?}"));
+    let bounds = Bounds { requests: 0, symmetry: false, ..Bounds::default() };
+    let done = finish((Explorer::of::<TwoPhase>().begin)(&world, &bounds, None), &Outcome::Clean);
+    // Each manager stands in one of four ways before the decision, six after an abort, two after a
+    // commit.
+    assert_eq!(done.count, [4_u64, 6, 2].iter().map(|ways| ways.pow(managers)).sum::<u64>());
+    done
+}
+
+fn finish(search: Result<Box<dyn Search>, impl Debug>, expected: &Outcome) -> Done {
     let mut search = search.unwrap_or_else(|why| panic!("{why:?}"));
     while *search.outcome() == Outcome::Searching {
         search.advance(10_000);
     }
-    assert_eq!(*search.outcome(), Outcome::CutOff, "it ends at the depth");
+    assert_eq!(search.outcome(), expected);
     Done { count: search.count().states, digest: search.count().steps }
 }

@@ -1,14 +1,18 @@
 //! Our side of the benchmark's contests: what is done, not how long it takes. Knows no clock and
 //! no peer, so that the same code is measured natively and in wasm.
 
+mod commit;
 mod exploration;
+#[path = "../../peers/src/load.rs"]
+mod load;
 mod messages;
 mod raft;
 mod replication;
 mod simulation;
 
-pub use exploration::explore;
-pub use messages::exchange;
+pub use exploration::{explore, explore_paxos, explore_two_phase};
+pub use load::Load;
+pub use messages::{Trace, exchange};
 pub use raft::Ours;
 pub use replication::{Cluster, chain, replicate};
 pub use simulation::{Checks, first_scenario, simulate};
@@ -22,15 +26,17 @@ pub struct Done {
     pub digest: u64,
 }
 
-/// The workloads as the wasm module numbers them: `size` is a number of commands, messages or
-/// virtual milliseconds, or a depth.
-const WORKLOADS: [fn(u32) -> Done; 6] = [
+/// The workloads as the wasm module numbers them: `size` is a number of commands, messages,
+/// virtual milliseconds or resource managers, or a depth.
+const WORKLOADS: [fn(u32) -> Done; 8] = [
     |size| replicate::<Ours>(3, size.into(), 1),
     |size| replicate::<Ours>(3, size.into(), 1_024),
-    |size| simulate(5, u64::from(size) * 1_000, "0us", Checks::All),
-    |size| exchange(2, 32, size.into()),
+    |size| simulate(5, u64::from(size) * 1_000, "disk 0us", Checks::All),
+    |size| exchange(Load::Echo { clients: 2, window: 32 }, size.into(), Trace::Kept),
     explore,
     |size| first_scenario(u64::from(size) * 1_000),
+    |size| exchange(Load::Gossip { nodes: 100 }, size.into(), Trace::Kept),
+    explore_two_phase,
 ];
 
 /// Does one of `WORKLOADS`; its digest.

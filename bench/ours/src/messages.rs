@@ -1,6 +1,7 @@
 //! Datagrams through the whole world.
 
 use crate::Done;
+use crate::load::{Load, ROUND_US, listeners};
 use happens_before::declare::{Declaration, MessageKind, Parameter, Sign, Unit};
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
@@ -10,7 +11,6 @@ use happens_before::protocols::Registered;
 use happens_before::run::world_among;
 use happens_before::scenario::OperationCall;
 use happens_before::world::{Protocol, Setup, What};
-use std::fmt::Write;
 use std::rc::Rc;
 
 /// 16 bytes.
@@ -23,11 +23,11 @@ impl Wire for Datagram {
     }
 }
 
-/// A server that echoes, or a client that keeps so many datagrams under way.
+/// A node of a `Load`.
 #[derive(Clone)]
 enum Node {
-    Server,
-    Client,
+    Echoes,
+    Gossips { highest: u64, round: u64 },
 }
 
 impl Process for Node {
@@ -43,24 +43,39 @@ impl Process for Node {
         window: &Rc<u64>,
         _disk: &mut dyn Iterator<Item = Stored<'_, ()>>,
     ) -> Result<Self, Refusal> {
-        if cx.role() == Role::Server {
-            return Ok(Node::Server);
+        if cx.servers() > 1 {
+            cx.set_timer((), ROUND_US);
+            return Ok(Node::Gossips { highest: cx.id().0.into(), round: 0 });
         }
-        for _ in 0..**window {
-            cx.send(NodeId(0), Datagram([0; 16]), WriteId::NONE);
+        if cx.role() == Role::Client {
+            for _ in 0..**window {
+                cx.send(NodeId(0), Datagram([0; 16]), WriteId::NONE);
+            }
         }
-        Ok(Node::Client)
+        Ok(Node::Echoes)
     }
     fn on_message(&mut self, from: NodeId, message: &Datagram, cx: &mut Context<Self>) {
-        cx.send(from, message.clone(), WriteId::NONE);
+        match self {
+            Node::Echoes => cx.send(from, message.clone(), WriteId::NONE),
+            Node::Gossips { highest, .. } => {
+                *highest = (u128::from_le_bytes(message.0) as u64).max(*highest);
+            }
+        }
     }
-    fn on_timer(&mut self, (): (), _: &mut Context<Self>) {}
+    fn on_timer(&mut self, (): (), cx: &mut Context<Self>) {
+        let Node::Gossips { highest, round } = self else { return };
+        for to in listeners(cx.id().0.into(), *round, cx.servers().into()) {
+            cx.send(NodeId(to as u16), Datagram(u128::from(*highest).to_le_bytes()), WriteId::NONE);
+        }
+        *round += 1;
+        cx.set_timer((), ROUND_US);
+    }
     fn on_request(&mut self, _: RequestId, _: &Command, _: &mut Context<Self>) {}
 }
 
-struct Echo;
+struct Datagrams;
 
-impl Protocol for Echo {
+impl Protocol for Datagrams {
     type Process = Node;
     type Machine = KeyValue;
     type Check = ();
@@ -85,27 +100,48 @@ impl Protocol for Echo {
     }
 }
 
-const KNOWN: &[Registered] = &[Registered::of::<Echo>()];
+const KNOWN: &[Registered] = &[Registered::of::<Datagrams>()];
 
-/// One server echoes what clients send it, who each keep so many datagrams of 16 bytes under way,
-/// 1 to 10 ms each way, until so many have arrived. Counts these.
+/// What becomes of the events.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Trace {
+    /// All stay in memory, as in the page.
+    Kept,
+    /// They are made and thrown away, as in a search for a seed.
+    Dropped,
+}
+
+/// So many steps are made between two looks at the trace.
+const STEPS: usize = 100;
+
+/// Plays a load until so many messages have arrived. Counts these.
 ///
 /// # Panics
-/// Never.
-pub fn exchange(clients: u64, window: u64, messages: u64) -> Done {
-    let mut text =
-        format!("protocol datagrams\nnodes 1\nseed 1\nlatency 1ms..10ms\nset window {window}\n");
-    for client in 1..=clients {
-        let _ = writeln!(text, "client c{client}");
-    }
+/// When they are too few for a rumour to spread.
+pub fn exchange(load: Load, messages: u64, trace: Trace) -> Done {
+    let lines = match load {
+        Load::Echo { clients, window } => {
+            let clients: Vec<_> = (1..=clients).map(|client| format!("client c{client}")).collect();
+            format!("nodes 1\nset window {window}\n{}", clients.join("\n"))
+        }
+        Load::Gossip { nodes } => format!("nodes {nodes}"),
+    };
+    let text = format!("protocol datagrams\nseed 1\nlatency 1ms..10ms\n{lines}\n");
     let mut world = world_among(&text, KNOWN).unwrap_or_else(|wrong| panic!("{wrong:?}"));
-    let (mut seen, mut count) = (0, 0);
+    let mut count = 0;
     while count < messages {
-        assert!(world.step(), "datagrams go to and fro for ever");
-        // The trace stays where it is.
+        if trace == Trace::Dropped {
+            world.kernel.out.clear();
+        }
+        let seen = world.kernel.out.len();
+        assert!((0..STEPS).all(|_| world.step()), "datagrams go to and fro for ever");
         let new = &world.kernel.out[seen..];
         count += new.iter().filter(|event| event.what == What::Receive).count() as u64;
-        seen = world.kernel.out.len();
+    }
+    for id in world.kernel.ids() {
+        if let Some(Node::Gossips { highest, .. }) = world.process_of::<Datagrams>(id) {
+            assert_eq!(highest + 1, u64::from(world.kernel.servers), "the rumour has spread");
+        }
     }
     Done { count, digest: world.kernel.digest_value() }
 }

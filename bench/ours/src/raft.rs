@@ -1,32 +1,71 @@
 //! Our Raft as the page runs it, all rules on, without the simulated world.
 
 use crate::{Cluster, chain};
-use happens_before::chunks::Chunked;
 use happens_before::host::Host;
-use happens_before::machine::{Command, KeyValue, Text};
+use happens_before::machine::{Machine, Replicated};
 use happens_before::process::{DiskEvent, Effect, EffectOf, NodeId, Process, RequestId};
-use happens_before::protocols::raft::{Config, Message, Node, Raft, Record, Timer};
+use happens_before::protocols::raft::{self, Config, Entry, Raft, Record, Timer};
+use happens_before::segments::Shared;
 use happens_before::world::{Protocol, Setup};
 use std::collections::VecDeque;
 use std::rc::Rc;
+
+type Node = raft::Node<Checksum>;
+type Message = raft::Message<Checksum>;
+/// Sender, receiver, message.
+type Network = VecDeque<(u32, u32, Message)>;
+
+/// What the peers apply their commands to as well.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+struct Checksum {
+    applied: u64,
+    digest: u64,
+}
+
+impl Machine for Checksum {
+    type Command = [u8; 16];
+    type Answer = ();
+    fn apply(&mut self, command: &[u8; 16]) {
+        self.applied += 1;
+        self.digest = chain(self.digest, u128::from_le_bytes(*command) as u64);
+    }
+    fn part<'a>(&self, _: &'a [u8; 16]) -> &'a str {
+        ""
+    }
+}
+
+impl Replicated for Checksum {
+    type Piece = Checksum;
+    fn pieces(&self) -> impl Iterator<Item = Checksum> {
+        std::iter::once(self.clone())
+    }
+    fn restore(&mut self, piece: &Checksum) {
+        self.clone_from(piece);
+    }
+}
+
+/// As the peers' storage in memory: the entries in a vector, term and vote beside them.
+#[derive(Default)]
+struct Disk {
+    entries: Vec<Shared<Entry<Checksum>>>,
+    term_and_vote: (u64, Option<NodeId>),
+    synced: u64,
+}
 
 /// A server, its disk, and what it has been told to do.
 struct Server {
     node: Node,
     host: Host,
-    disk: Chunked<Record>,
+    disk: Disk,
     effects: Vec<EffectOf<Node>>,
-    /// When each timer is due, by its own clock, µs.
-    timers: Vec<(Timer, u64)>,
-    applied: u64,
-    digest: u64,
+    /// When each kind of timer is due, by its own clock, µs.
+    timers: [Option<u64>; 8],
 }
 
 /// See the file's head.
 pub struct Ours {
     servers: Vec<Server>,
-    network: VecDeque<(NodeId, NodeId, Message)>,
-    key: Text,
+    network: Network,
     delivered: u64,
 }
 
@@ -50,6 +89,7 @@ fn config(servers: u16) -> Config {
 }
 
 impl Server {
+    #[inline(always)]
     fn handle(
         &mut self,
         handler: impl FnOnce(&mut Node, &mut happens_before::process::Context<Node>),
@@ -59,62 +99,60 @@ impl Server {
     }
 
     /// Stores what is to be stored, and hands over what may leave then.
-    fn drain(&mut self, network: &mut VecDeque<(NodeId, NodeId, Message)>) {
+    #[inline(always)]
+    fn drain(&mut self, network: &mut Network) {
         while !self.effects.is_empty() {
             let (me, durable) = (self.host.id, self.host.written);
-            let mut effects = std::mem::take(&mut self.effects);
-            let stored = self.disk.len() as u64;
-            for effect in effects.drain(..) {
+            for effect in self.effects.drain(..) {
                 match effect {
-                    Effect::Write(record) => self.disk.push(record),
+                    Effect::Write(Record::Entry(entry)) => self.disk.entries.push(entry),
+                    Effect::Write(Record::Term(term)) => self.disk.term_and_vote = (term, None),
+                    Effect::Write(Record::Vote(vote)) => self.disk.term_and_vote.1 = Some(vote),
                     Effect::Send { to, message, after } => {
                         assert!(after <= durable, "it leaves before it is stored");
-                        network.push_back((me, to, message));
+                        network.push_back((me.0.into(), to.0.into(), message));
                     }
-                    Effect::SetTimer(timer, due_us) => {
-                        self.cancel(timer);
-                        self.timers.push((timer, due_us));
-                    }
-                    Effect::CancelTimer(timer) => self.cancel(timer),
-                    Effect::Applied { request, .. } => {
-                        self.applied += 1;
-                        let number = request.map_or(0, |request| request.number);
-                        self.digest = chain(self.digest, number);
-                    }
+                    Effect::SetTimer(timer, due_us) => self.timers[timer as usize] = Some(due_us),
+                    Effect::CancelTimer(timer) => self.timers[timer as usize] = None,
                     Effect::Broken(what) => panic!("{what}"),
-                    _ => {}
+                    _ => {
+                        panic!("a server without conflicts, snapshots and reads wants nothing else")
+                    }
                 }
             }
-            self.effects = effects;
-            if self.disk.len() as u64 > stored {
+            if std::mem::replace(&mut self.disk.synced, durable.0) < durable.0 {
                 self.handle(|node, cx| node.on_disk(DiskEvent::Durable(durable), cx));
             }
         }
     }
 
-    fn cancel(&mut self, timer: Timer) {
-        self.timers.retain(|(known, _)| *known != timer);
+    fn machine(&self) -> &Checksum {
+        let Node::Server(server) = &self.node else { panic!("it was booted as a server") };
+        server.machine()
     }
 }
 
 impl Ours {
     fn fire(&mut self, place: usize, timer: Timer) {
         let server = &mut self.servers[place];
-        let due = server.timers.iter().find(|(known, _)| *known == timer);
-        server.host.monotonic_us = due.map_or(0, |(_, due_us)| *due_us);
-        server.cancel(timer);
+        server.host.monotonic_us = server.timers[timer as usize].take().unwrap_or(0);
         server.handle(|node, cx| node.on_timer(timer, cx));
         server.drain(&mut self.network);
     }
 
     /// One message arrives; its receiver, if it is a server.
+    #[inline(always)]
     fn arrive(&mut self) -> Option<usize> {
-        let (from, to, message) = self.network.pop_front()?;
+        let (from, to, message) = &self.network.pop_front()?;
         self.delivered += 1;
         // The client hears of its command, and says nothing.
-        let server = self.servers.get_mut(to.index())?;
-        server.handle(|node, cx| node.on_message(from, &message, cx));
-        Some(to.index())
+        let Server { node, host, effects, .. } = self.servers.get_mut(*to as usize)?;
+        host.run(
+            effects,
+            #[inline(always)]
+            |cx| node.on_message(NodeId(*from as u16), message, cx),
+        );
+        Some(*to as usize)
     }
 }
 
@@ -123,17 +161,18 @@ impl Cluster for Ours {
         let config = Rc::new(config(servers));
         let server = |place| {
             let mut host = Host::new(NodeId(place), servers, 1);
+            // The peers log nothing either.
+            host.observed = false;
             let mut effects = Vec::new();
             let mut disk = std::iter::empty();
             let booted = host.run(&mut effects, |cx| Node::boot(cx, &config, &mut disk));
             let node = booted.unwrap_or_else(|why| panic!("{}", why.0));
-            let (disk, timers) = (Chunked::default(), Vec::new());
-            Server { node, host, disk, effects, timers, applied: 0, digest: 0 }
+            let (disk, timers) = (Disk::default(), [None; 8]);
+            Server { node, host, disk, effects, timers }
         };
         let mut ours = Ours {
             servers: (0..servers).map(server).collect(),
             network: VecDeque::new(),
-            key: "x".into(),
             delivered: 0,
         };
         ours.servers.iter_mut().for_each(|server| server.drain(&mut ours.network));
@@ -143,14 +182,9 @@ impl Cluster for Ours {
     }
 
     fn propose(&mut self, number: u64) {
-        let mut value = [b'0'; 16];
-        for (place, digit) in value.iter_mut().enumerate() {
-            *digit = b"0123456789abcdef"[(number >> (4 * place)) as usize & 15];
-        }
-        let value = str::from_utf8(&value).unwrap_or_default().into();
         let client = client(self.servers.len() as u16);
-        let command = Command::Put(self.key.clone(), value);
-        let request = Message::Request(RequestId { client, number }, command);
+        let request =
+            Message::Request(RequestId { client, number }, u128::from(number).to_le_bytes());
         self.servers[0].handle(|node, cx| node.on_message(client, &request, cx));
     }
 
@@ -158,6 +192,7 @@ impl Cluster for Ours {
         self.servers[0].drain(&mut self.network);
     }
 
+    #[inline(always)]
     fn deliver_one(&mut self) -> bool {
         if self.network.is_empty() {
             return false;
@@ -180,17 +215,11 @@ impl Cluster for Ours {
     }
 
     fn applied(&self) -> u64 {
-        self.servers[0].applied
+        self.servers[0].machine().applied
     }
 
     fn digests(&self) -> Vec<u64> {
-        let machine = |server: &Server| match &server.node {
-            Node::Server(server) => server.machine().clone(),
-            Node::Client(_) => KeyValue::default(),
-        };
-        let first = machine(&self.servers[0]);
-        assert!(self.servers.iter().all(|server| machine(server) == first), "states differ");
-        self.servers.iter().map(|server| server.digest).collect()
+        self.servers.iter().map(|server| server.machine().digest).collect()
     }
 
     fn delivered(&self) -> u64 {

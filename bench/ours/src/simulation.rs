@@ -39,31 +39,30 @@ impl Protocol for Unchecked {
 
 const UNCHECKED: &[Registered] = &[Registered::of::<Unchecked>()];
 
-/// About a thousand commands a second, of 40 clients that speak over the same network: 1 to 10 ms,
+/// About a thousand commands a second, of 45 clients that speak over the same network: 1 to 10 ms,
 /// and of the messages 1 in 100 is lost.
-fn text(servers: u16, sync: &str) -> String {
+fn text(servers: u16, lines: &str) -> String {
     let mut text = format!(
-        "protocol raft\nnodes {servers}\nseed 1\nlatency 1ms..10ms\nloss 1%\ndisk {sync}\n\
+        "protocol raft\nnodes {servers}\nseed 1\nlatency 1ms..10ms\nloss 1%\n{lines}\n\
          set heartbeat 10ms\nset election-timeout 100ms..200ms\n"
     );
-    for client in 0..40 {
+    for client in 0..45 {
         let _ = writeln!(text, "client c{} every {}ms put x", client + 1, 30 + client / 2);
     }
     text
 }
 
-/// So many servers for so many virtual µs; a sync takes `sync`. Counts commands.
+/// So many servers for so many virtual µs, with these further lines of the text. Counts commands.
 ///
 /// # Panics
 /// When a check fails.
-pub fn simulate(servers: u16, span_us: u64, sync: &str, checks: Checks) -> Done {
+pub fn simulate(servers: u16, span_us: u64, lines: &str, checks: Checks) -> Done {
     let known = if checks == Checks::All { PROTOCOLS } else { UNCHECKED };
-    let world = world_among(&text(servers, sync), known);
+    let world = world_among(&text(servers, lines), known);
     let mut world = world.unwrap_or_else(|wrong| panic!("{wrong:?}"));
-    let mut trace = Vec::new();
+    // The trace stays where it is.
     while world.next_time().is_some_and(|next_us| next_us <= span_us) {
         world.step();
-        trace.append(&mut world.kernel.out);
     }
     assert!(world.violations().is_empty(), "{:?}", world.violations());
     Done { count: world.members.judged().answers, digest: world.kernel.digest_value() }

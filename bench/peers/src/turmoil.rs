@@ -1,7 +1,8 @@
-//! `turmoil CLIENTS WINDOW MESSAGES`: one server that echoes datagrams of 16 bytes, and clients
-//! that each keep so many of them under way, 1 to 10 ms each, until so many have arrived. Says
-//! how many did.
+//! A `Load` in `turmoil`. Says how many messages have arrived.
 
+mod load;
+
+use load::{Load, ROUND_US, listeners};
 use std::cell::Cell;
 use std::net::{IpAddr, Ipv4Addr};
 use std::rc::Rc;
@@ -12,10 +13,10 @@ const PORT: u16 = 9_000;
 const ANY: (IpAddr, u16) = (IpAddr::V4(Ipv4Addr::UNSPECIFIED), PORT);
 
 fn main() {
-    let numbers: Vec<usize> =
-        std::env::args().skip(1).filter_map(|word| word.parse().ok()).collect();
-    let [clients, window, messages] = numbers[..] else {
-        panic!("turmoil CLIENTS WINDOW MESSAGES");
+    let (messages, load) = Load::read(std::env::args().skip(1));
+    let under_way = match load {
+        Load::Echo { clients, window } => clients * window,
+        Load::Gossip { nodes } => nodes,
     };
     let mut sim = turmoil::Builder::new()
         .rng_seed(1)
@@ -23,9 +24,24 @@ fn main() {
         .tick_duration(Duration::from_millis(1))
         .min_message_latency(Duration::from_millis(1))
         .max_message_latency(Duration::from_millis(10))
-        .udp_capacity(2 * clients * window)
+        .udp_capacity(2 * under_way as usize)
         .build();
     let received = Rc::new(Cell::new(0));
+    match load {
+        Load::Echo { clients, window } => echo(&mut sim, &received, messages, clients, window),
+        Load::Gossip { nodes } => gossip(&mut sim, &received, messages, nodes),
+    }
+    sim.run().unwrap_or_else(|error| panic!("{error}"));
+    println!("{}", received.get());
+}
+
+fn echo(
+    sim: &mut turmoil::Sim,
+    received: &Rc<Cell<u64>>,
+    messages: u64,
+    clients: u64,
+    window: u64,
+) {
     let count = received.clone();
     sim.host("server", move || {
         let count = count.clone();
@@ -56,6 +72,32 @@ fn main() {
             Ok(())
         });
     }
-    sim.run().unwrap_or_else(|error| panic!("{error}"));
-    println!("{}", received.get());
+}
+
+fn gossip(sim: &mut turmoil::Sim, received: &Rc<Cell<u64>>, messages: u64, nodes: u64) {
+    let all: Rc<[IpAddr]> = (0..nodes).map(|node| sim.lookup(format!("node{node}"))).collect();
+    for me in 0..nodes {
+        let (count, all) = (received.clone(), all.clone());
+        sim.client(all[me as usize], async move {
+            let socket = Rc::new(UdpSocket::bind(ANY).await?);
+            let highest = Rc::new(Cell::new(me));
+            let (ear, heard, counted) = (socket.clone(), highest.clone(), count.clone());
+            tokio::task::spawn_local(async move {
+                let mut data = [0; 16];
+                while ear.recv_from(&mut data).await.is_ok() {
+                    heard.set(heard.get().max(u128::from_le_bytes(data) as u64));
+                    counted.set(counted.get() + 1);
+                }
+            });
+            for round in (0..).take_while(|_| count.get() < messages) {
+                tokio::time::sleep(Duration::from_micros(ROUND_US)).await;
+                let data = u128::from(highest.get()).to_le_bytes();
+                for to in listeners(me, round, nodes) {
+                    socket.send_to(&data, (all[to as usize], PORT)).await?;
+                }
+            }
+            assert_eq!(highest.get(), nodes - 1, "the rumour has spread");
+            Ok(())
+        });
+    }
 }

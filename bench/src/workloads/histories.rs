@@ -102,3 +102,23 @@ pub fn hundred_keys(how: &How) -> Vec<Line> {
     lines.extend(checks(how, WORKLOAD, "unique values", rounds, "ok", &text(u64::MAX)));
     lines
 }
+
+/// Histories that were named on the command line, each with its verdict.
+pub fn files(how: &How) -> Vec<Line> {
+    let mut lines = Vec::new();
+    for file in &how.files {
+        let measured = || {
+            let text = std::fs::read_to_string(file).map_err(|error| error.to_string())?;
+            let judged = || check(&text, &Options::default());
+            let did = judged().map_err(|wrong| wrong.to_string())?.verdict.to_string();
+            let times = (0..how.size(1, 7)).map(|_| millis(judged).0).collect();
+            let name = file.file_name().unwrap_or_default().to_string_lossy();
+            Ok::<_, String>(Line { did, ..Line::of("files", &name, US, "ms", times) })
+        };
+        match measured() {
+            Ok(line) => lines.push(line),
+            Err(why) => eprintln!("warning: {} is left out: {why}", file.display()),
+        }
+    }
+    lines
+}

@@ -16,6 +16,8 @@ pub struct How {
     pub quick: bool,
     /// Where the histories that are checked are kept.
     pub keep: Option<PathBuf>,
+    /// Histories for the workload `files`.
+    pub files: Vec<PathBuf>,
 }
 
 impl How {
@@ -34,6 +36,7 @@ pub const ALL: &[Workload] = &[
     ("raft-window", raft::window),
     ("raft-events", raft::events),
     ("messages", messages::messages),
+    ("gossip", messages::gossip),
     ("exploration", exploration::exploration),
     ("sweep", runs::sweep),
     ("first-scenario", runs::first_scenario),
@@ -47,4 +50,5 @@ pub const ALL: &[Workload] = &[
     ("kv-50-clients-few-values", histories::kv_few_values),
     ("list-append-20k", histories::list_append),
     ("hundred-keys-100k", histories::hundred_keys),
+    ("files", histories::files),
 ];

@@ -14,7 +14,7 @@ pub fn closed(how: &How) -> Vec<Line> {
             setting: &format!("{servers} servers, one command at a time, 16 bytes each"),
             unit: "commands/s",
             counts: "messages",
-            rounds: how.size(1, 7),
+            rounds: how.size(1, 11),
         }
         .hold(&[
             (US, &|| throughput::<Ours>(servers, commands, 1)),
@@ -36,7 +36,7 @@ pub fn window(how: &How) -> Vec<Line> {
             ),
             unit: "commands/s",
             counts: "messages",
-            rounds: how.size(1, 7),
+            rounds: how.size(1, 11),
         }
         .hold(&[
             (US, &|| throughput::<Ours>(servers, commands, 1_024)),
@@ -57,18 +57,22 @@ pub fn events(how: &How) -> Vec<Line> {
         counts: "commands",
         rounds: how.size(1, 5),
     };
-    let ours = |sync, checks| {
-        let (millis, done) = cpu_millis(|| simulate(5, span_us, sync, checks));
+    let ours = |lines, checks| {
+        let (millis, done) = cpu_millis(|| simulate(5, span_us, lines, checks));
         Sample::of(span_us as f64 / 1e3 / millis, done)
     };
     let peer = || events::simulate(5, span_us);
     let mut lines = contest("5 servers, syncs at once, all checks on, with trace")
-        .hold(&[(US, &|| ours("0us", Checks::All)), ("raft", &peer)]);
+        .hold(&[(US, &|| ours("disk 0us", Checks::All)), ("raft", &peer)]);
     lines.extend(
         contest("5 servers, syncs at once, invariants off, with trace")
-            .hold(&[(US, &|| ours("0us", Checks::History)), ("raft", &peer)]),
+            .hold(&[(US, &|| ours("disk 0us", Checks::History)), ("raft", &peer)]),
+    );
+    lines.extend(
+        contest("5 servers, syncs at once, checks and trace, ours with `set gather 8`")
+            .hold(&[(US, &|| ours("disk 0us\nset gather 8", Checks::All)), ("raft", &peer)]),
     );
     let setting = "5 servers, syncs take 1 ms, all checks on, with trace";
-    lines.extend(contest(setting).hold(&[(US, &|| ours("1ms", Checks::All))]));
+    lines.extend(contest(setting).hold(&[(US, &|| ours("disk 1ms", Checks::All))]));
     lines
 }

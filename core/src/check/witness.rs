@@ -66,6 +66,11 @@ impl<M: Machine> Witness<M> {
         self.floors.insert(id, self.floor);
     }
 
+    /// Whether this is the first place of the order that nobody has applied.
+    pub fn awaits(&self, index: u64) -> bool {
+        index == self.next + 1
+    }
+
     /// Some node has applied the command at this place of the order; the first to do so
     /// counts. A command counts once, however often the order holds it.
     pub fn applied(
@@ -74,7 +79,7 @@ impl<M: Machine> Witness<M> {
         command: Option<(RequestId, usize)>,
         commands: &Chunked<M::Command>,
     ) {
-        if index != self.next + 1 {
+        if !self.awaits(index) {
             return;
         }
         if !self.states.is_empty() {
@@ -82,10 +87,11 @@ impl<M: Machine> Witness<M> {
         }
         self.next = index;
         let Some((id, place)) = command else { return };
-        if self.sessions.get(&id.client.0).is_some_and(|&last| id.number <= last) {
-            return;
+        match self.sessions.get_mut(&id.client.0) {
+            Some(last) if id.number <= *last => return,
+            Some(last) => *last = id.number,
+            None => _ = self.sessions.insert(id.client.0, id.number),
         }
-        self.sessions.insert(id.client.0, id.number);
         let Some(command) = commands.get(place) else { return };
         let answer = self.copy.apply(command);
         if self.floors.contains_key(&id) {

@@ -79,10 +79,10 @@ fn fresh_node(name: Name, role: Role) -> Node {
         parting: "",
         inbox: Vec::new(),
         effects_wait: false,
+        face: None,
         pauses: 0,
         timers: Vec::new(),
         disk: DiskState::default(),
-        draws: 0,
     }
 }
 

@@ -531,9 +531,7 @@ impl World {
         let links = &self.kernel.links;
         let severed = self.kernel.find_flights(|flight| !links.connected(flight.from, flight.to));
         for slot in severed {
-            if let Some(flight) = self.kernel.land(slot) {
-                self.lose(&flight, Loss::Cut);
-            }
+            self.lose(slot, Loss::Cut);
         }
     }
 
@@ -570,9 +568,7 @@ impl World {
             let Some(flight) = self.kernel.flight_mut(slot) else { continue };
             match fate {
                 Fate::Drop => {
-                    if let Some(flight) = self.kernel.land(slot) {
-                        self.lose(&flight, Loss::Dropped);
-                    }
+                    self.lose(slot, Loss::Dropped);
                 }
                 Fate::Hold => flight.held = Some(Held::ByLine),
                 Fate::Delay(by_us) => {

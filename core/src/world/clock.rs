@@ -23,6 +23,7 @@ impl Clock {
     }
 
     /// What it shows at virtual time `global_us`.
+    #[cfg_attr(fast, inline(always))]
     pub fn local_us(&self, global_us: u64) -> u64 {
         if self.stopped {
             return self.local0_us;
@@ -117,7 +118,11 @@ impl Wall {
     }
 
     /// What it shows when the monotonic clock shows `local_us`; never below zero.
+    #[cfg_attr(fast, inline(always))]
     pub fn show_us(&self, local_us: u64) -> u64 {
+        if self.offset_us | self.slew_us == 0 {
+            return local_us + WALL_START_US;
+        }
         (local_us + WALL_START_US).saturating_add_signed(self.moved_us(local_us))
     }
 

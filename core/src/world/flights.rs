@@ -30,22 +30,27 @@ impl Flights {
     }
 
     /// One more; its slot.
-    pub fn put(&mut self, flight: &Flight) -> u32 {
+    #[cfg_attr(fast, inline(always))]
+    pub fn put(&mut self, flight: Flight) -> u32 {
         self.count += 1;
-        let free = self.free.and_then(|slot| Some((slot, self.slots.get_mut(slot as usize)?)));
-        let Some((slot, place)) = free else {
-            self.slots.push(Slot::Taken(*flight));
-            return self.slots.len() as u32 - 1;
-        };
-        if let Slot::Free(before) = *place {
+        let slot = self.free.unwrap_or_else(|| self.grow());
+        if let Some(place) = self.slots.get_mut(slot as usize)
+            && let Slot::Free(before) = *place
+        {
             self.free = before;
+            *place = Slot::Taken(flight);
         }
-        *place = Slot::Taken(*flight);
         slot
     }
 
+    #[cold]
+    fn grow(&mut self) -> u32 {
+        self.slots.push(Slot::Free(None));
+        self.slots.len() as u32 - 1
+    }
+
     /// Takes one out.
-    #[inline]
+    #[cfg_attr(fast, inline(always))]
     pub fn take(&mut self, slot: u32) -> Option<Flight> {
         let place = self.slots.get_mut(slot as usize)?;
         let Slot::Taken(flight) = *place else { return None };

@@ -6,16 +6,16 @@ use super::clock::{Clock, Wall};
 use super::flights::Flights;
 use super::model::Model;
 use super::network::{FlightFace, Links, PlannedFate};
+use super::queue::{Queue, Turn};
 use super::trace::{Event, EventId, NO_NODE, NONE, What};
-use super::traffic::Traffic;
+use super::traffic::{NODES_MOST, Traffic};
+use crate::check::Violation;
 use crate::draw::{Purpose, StableHasher, below, between, chance, draw};
-use crate::process::{NodeId, RequestId, Role, WriteId};
+use crate::process::{Face, NodeId, RequestId, Role, WriteId};
 use crate::scenario::ast::{Adversary, DiskFault, Name, Range};
 use crate::view::Status;
-use alloc::collections::BinaryHeap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
-use core::cmp::{Ordering, Reverse};
 use core::hash::{Hash, Hasher};
 use litemap::LiteMap;
 
@@ -80,9 +80,6 @@ pub struct TimerSlot {
     /// The entry of the queue that stands for it. It may come before the timer is due.
     queued: Option<Turn>,
 }
-
-/// A place in the order of all that happens: virtual time, µs, and the number of its scheduling.
-type Turn = (u64, u64);
 
 /// Progress of a node's disk; the records themselves are typed and stand elsewhere.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -154,6 +151,8 @@ pub struct Node {
     pub status: Status,
     /// It halted itself: a violation, or a refusal to boot.
     pub halted: bool,
+    /// What its process showed after the last thing it handled; none while there is no process.
+    pub face: Option<Face>,
     /// Counts its boots.
     pub incarnation: u32,
     /// Its monotonic clock.
@@ -176,17 +175,17 @@ pub struct Node {
     pub timers: Vec<TimerSlot>,
     /// Disk.
     pub disk: DiskState,
-    /// Draws of this incarnation.
-    pub draws: u64,
 }
 
 impl Node {
     /// Can handle something this instant.
+    #[inline]
     pub fn ready(&self) -> bool {
         self.status == Status::Up && !self.halted
     }
 
     /// How it looks from outside: a node that halted itself is as good as down.
+    #[inline]
     pub fn standing(&self) -> Status {
         if self.halted { Status::Down } else { self.status }
     }
@@ -198,7 +197,7 @@ impl Node {
 }
 
 /// Something in the queue. What it names may be gone by then: see `is_alive`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Pending {
     /// A flight ends (arrives or is lost), if it still ends at this time.
     Flight {
@@ -241,6 +240,7 @@ pub enum Pending {
         pauses: u32,
     },
     /// The global stabilisation time.
+    #[default]
     Stable,
     /// Something that a line did for a span of time is over, if it is still that.
     Lapse {
@@ -249,26 +249,6 @@ pub enum Pending {
     },
 }
 
-/// No two have the same sequence.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Entry {
-    turn: Turn,
-    pending: Pending,
-}
-
-impl Ord for Entry {
-    fn cmp(&self, other: &Self) -> Ordering {
-        // As one number: the queue compares more than it does anything else.
-        let rank = |(time_us, sequence): Turn| u128::from(time_us) << 64 | u128::from(sequence);
-        rank(self.turn).cmp(&rank(other.turn))
-    }
-}
-
-impl PartialOrd for Entry {
-    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
-        Some(self.cmp(other))
-    }
-}
 /// A named event happened at a node: triggers look at these.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Raised {
@@ -311,13 +291,15 @@ pub struct Kernel {
     pub out: Vec<Event>,
     /// Named events of this step that triggers have not seen.
     pub raised: Vec<(Raised, NodeId)>,
+    /// What checks have found in this step.
+    pub(super) found: Vec<Violation>,
     /// Orders that servers have been given or have waiting: which, and its arguments.
     pub orders: Vec<(u8, Rc<[u64]>)>,
     /// Spans of time that lines have begun: slowness, faults of disks, clogs. 0 has no end.
     lapses: u32,
     digest: StableHasher,
     sequence: u64,
-    queue: BinaryHeap<Reverse<Entry>>,
+    queue: Queue<Pending>,
     pub(super) flights: Flights,
     pub(super) traffic: Traffic,
     /// The last instant at which something was sent, and how often on each link in that µs.
@@ -328,11 +310,16 @@ pub struct Kernel {
 
 impl Kernel {
     /// A world at rest at time 0.
+    ///
+    /// # Panics
+    /// With more than 4,096 nodes, which no text can have.
     pub fn new(seed: u64, nodes: Vec<Node>, servers: u16, links: Links, sync_us: Range) -> Kernel {
+        assert!(nodes.len() <= NODES_MOST, "too many nodes");
         Kernel {
             seed,
             now_us: 0,
-            traffic: Traffic::new(nodes.len()),
+            traffic: Traffic::default(),
+            queue: Queue::new(links.laws.latency.0.high),
             nodes,
             servers,
             services: 0,
@@ -346,10 +333,10 @@ impl Kernel {
             steps: 0,
             out: Vec::new(),
             raised: Vec::new(),
+            found: Vec::new(),
             lapses: 0,
             digest: StableHasher::default(),
             sequence: 0,
-            queue: BinaryHeap::new(),
             orders: Vec::new(),
             flights: Flights::default(),
             burst: (0, LiteMap::new()),
@@ -363,11 +350,13 @@ impl Kernel {
     }
 
     /// A node.
+    #[inline]
     pub fn node(&self, id: NodeId) -> &Node {
         &self.nodes[id.index()]
     }
 
     /// A node.
+    #[inline]
     pub fn node_mut(&mut self, id: NodeId) -> &mut Node {
         &mut self.nodes[id.index()]
     }
@@ -393,7 +382,7 @@ impl Kernel {
             + size_of_val(&*self.fates)
             + size_of_val(&*self.out)
             + size_of_val(&*self.raised)
-            + size_of_val(self.queue.as_slice())
+            + self.queue.weight()
             + self.flights.weight(&later.flights)
             + self.traffic.weight()
             + self.burst.1.len() * size_of::<((u16, u16), u64)>()
@@ -403,6 +392,7 @@ impl Kernel {
     // ---- digest and trace ----
 
     /// Adds content to the digest.
+    #[cfg_attr(fast, inline(always))]
     pub fn digest(&mut self, content: &impl Hash) {
         content.hash(&mut self.digest);
     }
@@ -413,6 +403,7 @@ impl Kernel {
     }
 
     /// Records a given event.
+    #[cfg_attr(fast, inline(always))]
     pub fn emit(&mut self, event: Event) -> EventId {
         let id = self.events;
         self.events += 1;
@@ -421,6 +412,7 @@ impl Kernel {
     }
 
     /// An event with this world's time and cause, to be filled in.
+    #[inline]
     pub fn event(&self, what: What, node: NodeId) -> Event {
         Event {
             time_us: self.now_us,
@@ -438,34 +430,43 @@ impl Kernel {
     // ---- queue ----
 
     /// Puts something into the queue; what is put first at one time comes first.
+    #[cfg_attr(fast, inline(always))]
     pub fn schedule(&mut self, time_us: u64, pending: Pending) {
         self.sequence += 1;
-        self.queue.push(Reverse(Entry { turn: (time_us, self.sequence), pending }));
+        self.queue.push((time_us, self.sequence), pending);
     }
 
     /// Time of the next entry that still means something.
+    #[inline]
     pub fn next_time(&mut self) -> Option<u64> {
-        while let Some(&Reverse(Entry { turn, pending })) = self.queue.peek() {
-            if self.is_alive(&pending, turn) {
-                return Some(turn.0);
-            }
-            self.queue.pop();
-        }
-        None
+        self.next().map(|(time_us, _)| time_us)
     }
 
-    /// Takes the entry whose time `next_time` has just told, and moves the time to it.
-    pub(super) fn take_next(&mut self) -> Option<Pending> {
-        let Reverse(entry) = self.queue.pop()?;
-        self.now_us = entry.turn.0;
-        if let Pending::Timer { node, slot } = entry.pending {
+    /// The next entry that still means something, and its time.
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn next(&mut self) -> Option<(u64, Pending)> {
+        loop {
+            let (turn, pending) = self.queue.peek()?;
+            if self.is_alive(&pending, turn) {
+                return Some((turn.0, pending));
+            }
+            self.queue.take_first();
+        }
+    }
+
+    /// Takes the entry that `next` has just told, and moves the time to it.
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn take_next(&mut self, time_us: u64, pending: Pending) {
+        self.queue.take_first();
+        self.now_us = time_us;
+        if let Pending::Timer { node, slot } = pending {
             self.nodes[usize::from(node)].timers[usize::from(slot)].queued = None;
         }
-        Some(entry.pending)
     }
 
     /// Whether a timer is due with this entry of the queue. Most timers are set anew before they
     /// run out, so that costs no entry: the one that is there comes too early and goes back.
+    #[inline(never)]
     fn is_due(&mut self, node: u16, slot: u8, turn: Turn) -> bool {
         let node_is_down = self.nodes[usize::from(node)].standing() == Status::Down;
         let timers = &mut self.nodes[usize::from(node)].timers;
@@ -476,11 +477,13 @@ impl Kernel {
             return true;
         }
         timer.queued = due;
-        let pending = Pending::Timer { node, slot };
-        self.queue.extend(due.map(|turn| Reverse(Entry { turn, pending })));
+        if let Some(due) = due {
+            self.queue.push(due, Pending::Timer { node, slot });
+        }
         false
     }
 
+    #[cfg_attr(fast, inline(always))]
     fn is_alive(&mut self, pending: &Pending, turn: Turn) -> bool {
         match *pending {
             Pending::Flight { slot, send } => self
@@ -550,7 +553,7 @@ impl Kernel {
         if timer.queued.is_none_or(|queued| queued > turn) {
             timer.queued = Some(turn);
             let pending = Pending::Timer { node: id.0, slot };
-            self.queue.push(Reverse(Entry { turn, pending }));
+            self.queue.push(turn, pending);
         }
     }
 
@@ -622,7 +625,7 @@ impl Kernel {
     // ---- disk ----
 
     /// The disk starts a sync of all that is written, if it is idle.
-    #[inline]
+    #[cfg_attr(fast, inline(always))]
     pub fn start_sync(&mut self, id: NodeId) {
         let disk = &self.node(id).disk;
         if disk.written != disk.durable && disk.syncing.is_none() && !disk.failed {
@@ -630,6 +633,7 @@ impl Kernel {
         }
     }
 
+    #[inline(never)]
     fn sync(&mut self, id: NodeId) {
         let range = self.sync_us;
         let node = self.node(id);

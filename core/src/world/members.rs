@@ -2,6 +2,8 @@
 //! protocol's types (processes, messages, records, effects) behind one object-safe trait.
 //! Never decides anything: it translates.
 
+mod handler;
+mod slab;
 mod still;
 mod variant;
 mod weight;
@@ -16,83 +18,25 @@ use crate::check::{Check, Tags, Violation, Witness};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
 use crate::draw::Apart;
+use crate::host::Host;
 use crate::machine::Machine;
 use crate::process::{
-    Cells, Context, DiskEvent, Effect, EffectOf, Face, Inspection, Mark, NodeId, Process, Refusal,
-    RequestId, Stored, Wire, WriteId,
+    Cells, Context, Effect, EffectOf, Face, Inspection, Mark, NodeId, Process, Refusal, RequestId,
+    Stored, Wire, WriteId,
 };
 use crate::scenario::ast::{DiskFault, OperationCall};
 use alloc::boxed::Box;
-use alloc::collections::BinaryHeap;
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::any::Any;
-use core::cmp::Reverse;
-
-/// Contents of messages, each with the number of its copies that travel. The lowest free place
-/// is taken first, and empty ones at the end go: after a storm of messages it is small again.
-#[derive(Clone)]
-struct Slab<T> {
-    items: Vec<Option<(T, u32)>>,
-    free: BinaryHeap<Reverse<u32>>,
-}
-
-impl<T> Slab<T> {
-    fn new() -> Slab<T> {
-        Slab { items: Vec::new(), free: BinaryHeap::new() }
-    }
-
-    fn get(&self, handle: u32) -> Option<&T> {
-        self.items.get(handle as usize)?.as_ref().map(|(item, _)| item)
-    }
-
-    fn put(&mut self, item: T) -> u32 {
-        if let Some(Reverse(handle)) = self.free.pop()
-            && let Some(place) = self.items.get_mut(handle as usize)
-        {
-            *place = Some((item, 1));
-            return handle;
-        }
-        // None is free, or the lowest lies behind the end, and so do all others.
-        self.free.clear();
-        self.items.push(Some((item, 1)));
-        self.items.len() as u32 - 1
-    }
-
-    fn share(&mut self, handle: u32) {
-        if let Some(Some((_, copies))) = self.items.get_mut(handle as usize) {
-            *copies += 1;
-        }
-    }
-
-    /// One copy has arrived, or will not.
-    fn take(&mut self, handle: u32) -> Option<T>
-    where
-        T: Clone,
-    {
-        let place = self.items.get_mut(handle as usize)?;
-        if let Some((item, copies)) = place
-            && *copies > 1
-        {
-            *copies -= 1;
-            return Some(item.clone());
-        }
-        let (item, _) = place.take()?;
-        self.free.push(Reverse(handle));
-        while let Some(None) = self.items.last() {
-            self.items.pop();
-        }
-        if self.items.is_empty() {
-            self.free.clear();
-        }
-        Some(item)
-    }
-}
+use handler::guarded;
+use slab::Slab;
 
 /// What a node has of its own on the typed side.
 struct Member<P: Protocol> {
     process: Option<P::Process>,
+    host: Host,
     records: Chunked<<P::Process as Process>::Record>,
     torn: bool,
     /// Timers by slot.
@@ -112,6 +56,7 @@ impl<P: Protocol<Process: Clone>> Clone for Member<P> {
     fn clone(&self) -> Self {
         Member {
             process: self.process.clone(),
+            host: self.host.clone(),
             records: self.records.clone(),
             torn: self.torn,
             timers: self.timers.clone(),
@@ -136,7 +81,8 @@ pub struct Cast<P: Protocol> {
     check: P::Check,
     witness: Witness<MachineOf<P>>,
     tags: Tags<MachineOf<P>>,
-    violations: Vec<Violation>,
+    /// What a check finds while it looks at the kernel; empty between steps.
+    found: Vec<Violation>,
     judged: Judged,
     /// How to clone it, if that can be done.
     copy: fn(&Cast<P>) -> Option<Box<dyn Members>>,
@@ -157,7 +103,7 @@ impl<P: Protocol<Process: Clone>> Clone for Cast<P> {
             check: self.check.clone(),
             witness: self.witness.clone(),
             tags: self.tags.clone(),
-            violations: self.violations.clone(),
+            found: Vec::new(),
             judged: self.judged,
             copy: self.copy,
             guard: self.guard,
@@ -176,9 +122,6 @@ type Sent<'a, P> = Effect<
 /// Steps that one search for a linearization may take while a run is played.
 const SEARCH_BUDGET: u64 = 200_000;
 
-/// What runs with a context: not a generic, or each would bring a copy of all around it.
-type Handler<'a, P> = &'a mut dyn FnMut(&mut Option<P>, &mut Context<P>);
-
 impl<P: Protocol> Cast<P> {
     /// Nothing has started yet; a run of it goes back by its checkpoints.
     pub fn new(setup: &Setup) -> Cast<P>
@@ -195,8 +138,9 @@ impl<P: Protocol> Cast<P> {
     }
 
     fn unguarded(setup: &Setup) -> Cast<P> {
-        let member = |_| Member {
+        let member = |place| Member {
             process: None,
+            host: Host::new(NodeId(place), setup.servers, 0),
             records: Chunked::default(),
             torn: false,
             timers: Vec::new(),
@@ -217,7 +161,7 @@ impl<P: Protocol> Cast<P> {
             check: P::Check::new(setup.servers),
             witness: Witness::default(),
             tags: Tags::default(),
-            violations: Vec::new(),
+            found: Vec::new(),
             judged: Judged::default(),
             copy: |_| None,
             guard: None,
@@ -229,85 +173,15 @@ impl<P: Protocol> Cast<P> {
         self.members.get(node.index())?.process.as_ref()
     }
 
-    /// Runs one handler with a context and leaves its effects in `fresh`.
-    fn with_context(&mut self, kernel: &mut Kernel, id: NodeId, handler: Handler<P::Process>) {
-        let nodes = self.members.len();
-        let member = &mut self.members[id.index()];
-        member.told = false;
-        let node = &mut kernel.nodes[id.index()];
-        let local_us = node.clock.local_us(kernel.now_us);
-        let draw_key = (node.key() << 32) | u64::from(node.incarnation);
-        let mut cx = Context {
-            id,
-            role: node.role,
-            servers: kernel.servers,
-            services: kernel.services,
-            monotonic_us: local_us,
-            wall_us: node.wall.show_us(local_us),
-            seed: kernel.seed,
-            draw_key,
-            draws: &mut node.draws,
-            written: node.disk.written,
-            compacted: node.disk.compacted,
-            effects: &mut member.fresh,
-        };
-        let mut call = || handler(&mut member.process, &mut cx);
-        let mut broken = guarded(self.guard, &mut call).err();
-        let state = member.process.as_ref().map_or(0, |process| process.face().state);
-        let (states, messages, events) = const {
-            let declared = P::DECLARATION;
-            (declared.states.len(), declared.messages.len(), declared.events.len())
-        };
-        // Pictures and texts look there for all that a process does or is.
-        let mut undeclared = (usize::from(state) >= states).then_some(("state", state));
-        for effect in &member.fresh {
-            match effect {
-                Effect::Mark(mark) => {
-                    kernel.raised.push((Raised::Mark(mark.event), id));
-                    if usize::from(mark.event) >= events {
-                        undeclared = undeclared.or(Some(("event", mark.event)));
-                    }
-                }
-                Effect::Send { message, .. } if usize::from(message.kind()) >= messages => {
-                    undeclared = undeclared.or(Some(("message kind", message.kind())));
-                }
-                Effect::Send { to, .. } if to.index() >= nodes => {
-                    let stranger =
-                        || alloc::format!("it sends to node {}, which is not there", to.0);
-                    broken = broken.or_else(|| Some(stranger()));
-                }
-                Effect::Broken(name) if broken.is_none() => broken = Some(name.to_string()),
-                Effect::Exit(why) => node.parting = why,
-                _ => {}
-            }
-        }
-        if let (None, Some((what, place))) = (&broken, undeclared) {
-            broken = Some(alloc::format!("{what} {place} is not declared"));
-        }
-        if let Some(name) = broken {
-            self.halt(kernel, id, &name);
-        }
-    }
-
     /// A boot that nobody sees: what it would do is thrown away.
     fn rehearse(&self, kernel: &Kernel, id: NodeId) -> Result<P::Process, Refusal> {
         let member = &self.members[id.index()];
         let node = kernel.node(id);
-        let (mut draws, mut effects) = (0, Vec::new());
-        let mut cx = Context {
-            id,
-            role: node.role,
-            servers: kernel.servers,
-            services: kernel.services,
-            monotonic_us: 0,
-            wall_us: 0,
-            seed: 0,
-            draw_key: 0,
-            draws: &mut draws,
-            written: member.records.len() as u64,
-            compacted: node.disk.compacted,
-            effects: &mut effects,
-        };
+        let mut effects = Vec::new();
+        let mut host = kernel.host(id);
+        host.written = WriteId(member.records.len() as u64);
+        host.compacted = WriteId(node.disk.compacted);
+        let mut cx = Context { host: &mut host, effects: &mut effects };
         let (rotten, first) = (&node.disk.rotten, node.disk.compacted as usize);
         let kept = (first as u64 + 1..).zip(member.records.iter_from(first));
         let mut disk = kept.map(|(place, record)| {
@@ -335,29 +209,9 @@ impl<P: Protocol> Cast<P> {
         Ok(false)
     }
 
-    fn checked(&mut self, kernel: &mut Kernel, id: NodeId) {
-        let member = &self.members[id.index()];
-        let Some(process) = &member.process else { return };
-        let (check, found) = (&mut self.check, &mut self.violations);
-        let mut call = || check.handled(id, process, &member.fresh, kernel, found);
-        if let Err(why) = guarded(self.guard, &mut call) {
-            self.halt(kernel, id, &why);
-        }
-    }
-
-    fn halt(&mut self, kernel: &mut Kernel, id: NodeId, name: &str) {
-        kernel.node_mut(id).halted = true;
-        self.members[id.index()].fresh.clear();
-        let check = const { P::DECLARATION.assertions() };
-        let statement = alloc::format!("An assumption of the protocol is broken: {name}.");
-        self.violations.push(Violation::at_node(check, id, statement));
-    }
-
+    /// Any effect but a message.
+    #[cfg_attr(fast, inline(always))]
     fn leave(&mut self, kernel: &mut Kernel, id: NodeId, effect: EffectOf<P::Process>) {
-        if let Effect::Send { to, message, after } = effect {
-            self.send(kernel, id, to, message, after);
-            return;
-        }
         kernel.digest(&effect);
         match effect {
             Effect::Write(record) => {
@@ -386,6 +240,8 @@ impl<P: Protocol> Cast<P> {
             }
             Effect::GiveUp(request) => self.returned(kernel, id, request, None),
             Effect::Applied { index, request } => {
+                // All servers apply it, and only the first one says something new.
+                let request = request.filter(|_| self.witness.awaits(index));
                 let command = request.and_then(|id| self.place_of(id).map(|place| (id, place)));
                 self.witness.applied(index, command, &self.commands);
             }
@@ -407,6 +263,7 @@ impl<P: Protocol> Cast<P> {
         }
     }
 
+    #[cfg_attr(fast, inline(always))]
     fn send(
         &mut self,
         kernel: &mut Kernel,
@@ -493,6 +350,7 @@ impl<P: Protocol> Cast<P> {
         requests.get(number).map(|&place| place as usize)
     }
 
+    #[inline(never)]
     fn returned(
         &mut self,
         kernel: &mut Kernel,
@@ -534,13 +392,13 @@ impl<P: Protocol> Cast<P> {
             *known = Some(answer);
         }
         if !explained && !self.judged.unknown && !self.judged.violated {
-            self.judge(id, place);
+            self.judge(kernel, id, place);
         }
     }
 
     /// The protocol's own order does not explain an answer: search for any order that does.
     /// Only what the operation touches has got a new answer to explain.
-    fn judge(&mut self, client: NodeId, place: usize) {
+    fn judge(&mut self, kernel: &mut Kernel, client: NodeId, place: usize) {
         let (history, commands) = (&self.history, &self.commands);
         let (answers, only) = (&self.answers, Some(place));
         let search = crate::check::search::<MachineOf<P>>;
@@ -558,21 +416,10 @@ impl<P: Protocol> Cast<P> {
                 if let Some(check) =
                     P::DECLARATION.checks.iter().position(|check| check.formal == "Linearizable")
                 {
-                    self.violations.push(Violation::at_node(check as u8, client, statement));
+                    kernel.found.push(Violation::at_node(check as u8, client, statement));
                 }
             }
         }
-    }
-}
-
-/// Calls into a protocol's code.
-fn guarded(guard: Option<Guard>, call: &mut dyn FnMut()) -> Result<(), String> {
-    match guard {
-        None => {
-            call();
-            Ok(())
-        }
-        Some(guard) => guard(call),
     }
 }
 
@@ -616,7 +463,6 @@ impl<P: Protocol> Members for Cast<P> {
     fn boot(&mut self, kernel: &mut Kernel, id: NodeId) -> Result<(), Refusal> {
         let node = kernel.node_mut(id);
         node.incarnation += 1;
-        node.draws = 0;
         node.timers.clear();
         node.parting = "";
         node.disk.syncing = None;
@@ -632,18 +478,19 @@ impl<P: Protocol> Members for Cast<P> {
             disk.compact();
         }
         let first = disk.compacted as usize;
-        let records = core::mem::take(&mut self.members[id.index()].records);
-        let config = self.config.clone();
+        let member = &mut self.members[id.index()];
+        member.host = kernel.host(id);
         let mut refusal = Ok(());
-        self.with_context(kernel, id, &mut |process, cx| {
+        let outcome = guarded(self.guard, &mut || {
             let tail = torn.then_some(Stored::Torn);
-            let mut disk = records.iter_from(first).map(Stored::Record).chain(tail);
-            match P::Process::boot(cx, &config, &mut disk) {
-                Ok(booted) => *process = Some(booted),
+            let mut disk = member.records.iter_from(first).map(Stored::Record).chain(tail);
+            let cx = &mut kernel.context(&mut member.host, &mut member.fresh);
+            match P::Process::boot(cx, &self.config, &mut disk) {
+                Ok(booted) => member.process = Some(booted),
                 Err(why) => refusal = Err(why),
             }
         });
-        self.members[id.index()].records = records;
+        self.review(kernel, id, outcome);
         let (a, b) = (incarnation, u32::from(torn));
         let event = Event { a, b, ..kernel.event(What::Boot, id) };
         kernel.cause = kernel.emit(event);
@@ -651,75 +498,21 @@ impl<P: Protocol> Members for Cast<P> {
         if let Some(process) = &member.process {
             self.check.booted(id, process, &member.records);
         }
-        self.checked(kernel, id);
+        self.checked_guarded(kernel, id);
         refusal
     }
 
     fn handle(&mut self, kernel: &mut Kernel, id: NodeId, input: &Input) {
-        match *input {
-            Input::Message { from, payload, hash, .. } => {
-                kernel.digest(&(id, from, hash));
-                let Some(message) = self.payloads.take(payload) else { return };
-                self.with_context(kernel, id, &mut |process, cx| {
-                    if let Some(process) = process {
-                        process.on_message(from, &message, cx);
-                    }
-                });
-            }
-            Input::Timer { slot, .. } => {
-                let timer = self.members[id.index()].timers[usize::from(slot)];
-                kernel.digest(&(id, timer));
-                self.with_context(kernel, id, &mut |process, cx| {
-                    if let Some(process) = process {
-                        process.on_timer(timer, cx);
-                    }
-                });
-            }
-            Input::Durable(upto) => {
-                kernel.digest(&(id, upto));
-                let member = &mut self.members[id.index()];
-                member.fresh.extend(member.held.extract_if(.., |effect| effect.after() <= upto));
-                self.with_context(kernel, id, &mut |process, cx| {
-                    if let Some(process) = process {
-                        process.on_disk(DiskEvent::Durable(upto), cx);
-                    }
-                });
-            }
-            Input::Failed(from) => {
-                kernel.digest(&(id, from, true));
-                kernel.node_mut(id).disk.failed = false;
-                self.with_context(kernel, id, &mut |process, cx| {
-                    if let Some(process) = process {
-                        process.on_disk(DiskEvent::Failed(from), cx);
-                    }
-                });
-            }
-            Input::Order { place } => {
-                let Some((order, arguments)) = kernel.orders.get(place as usize).cloned() else {
-                    return;
-                };
-                kernel.digest(&(id, order, &*arguments));
-                self.with_context(kernel, id, &mut |process, cx| {
-                    if let Some(process) = process {
-                        process.on_order(order, &arguments, cx);
-                    }
-                });
-            }
-            Input::Request { place, .. } => {
-                let place = place as usize;
-                let Some(request) = self.history.get(place).map(|operation| operation.id) else {
-                    return;
-                };
-                let Some(command) = self.commands.get(place).cloned() else { return };
-                kernel.digest(&(id, request, &command));
-                self.with_context(kernel, id, &mut |process, cx| {
-                    if let Some(process) = process {
-                        process.on_request(request, &command, cx);
-                    }
-                });
-            }
+        if self.guard.is_some() {
+            self.handle_guarded(kernel, id, input);
+        } else {
+            self.dispatch(kernel, id, input);
+            self.review(kernel, id, Ok(()));
+            self.checked(kernel, id);
         }
-        self.checked(kernel, id);
+        if let Input::Message { payload, .. } = *input {
+            self.payloads.free(payload);
+        }
     }
 
     fn tell(&mut self, kernel: &mut Kernel, id: NodeId) {
@@ -738,21 +531,24 @@ impl<P: Protocol> Members for Cast<P> {
         let mut effects = core::mem::take(&mut self.members[id.index()].fresh);
         let durable = kernel.node(id).disk.durable;
         for effect in effects.drain(..) {
-            if effect.after().0 > durable {
-                self.members[id.index()].held.push(effect);
-            } else {
-                self.leave(kernel, id, effect);
+            match effect {
+                _ if effect.after().0 > durable => self.members[id.index()].held.push(effect),
+                Effect::Send { to, message, after } => self.send(kernel, id, to, message, after),
+                _ => self.leave(kernel, id, effect),
             }
         }
         let member = &mut self.members[id.index()];
-        member.fresh = effects;
-        self.check.released(id, &member.records, kernel, &mut self.violations);
+        // What stood in for it has never had an item: to drop it would only cost a call.
+        core::mem::forget(core::mem::replace(&mut member.fresh, effects));
+        self.check.released(id, &member.records, kernel, &mut self.found);
+        self.report(kernel);
         kernel.start_sync(id);
     }
 
     fn end(&mut self, kernel: &mut Kernel, id: NodeId, keep: u64, torn: bool) {
         let member = &mut self.members[id.index()];
         member.process = None;
+        kernel.node_mut(id).face = None;
         member.fresh.clear();
         member.held.clear();
         member.timers.clear();
@@ -774,7 +570,7 @@ impl<P: Protocol> Members for Cast<P> {
         let mut inbox = core::mem::take(&mut kernel.node_mut(id).inbox);
         for input in inbox.drain(..) {
             if let Input::Message { payload, .. } = input {
-                self.payloads.take(payload);
+                self.payloads.free(payload);
             }
         }
     }
@@ -787,7 +583,7 @@ impl<P: Protocol> Members for Cast<P> {
     }
 
     fn free(&mut self, payload: u32) {
-        self.payloads.take(payload);
+        self.payloads.free(payload);
     }
 
     fn request(
@@ -871,10 +667,6 @@ impl<P: Protocol> Members for Cast<P> {
 
     fn outstanding(&self, client: NodeId) -> u32 {
         self.members[client.index()].outstanding
-    }
-
-    fn take_violation(&mut self) -> Option<Violation> {
-        super::take_first(&mut self.violations)
     }
 
     fn share(&mut self, payload: u32) {

@@ -12,6 +12,7 @@ mod members;
 mod model;
 mod network;
 mod protocol;
+mod queue;
 mod scene;
 mod script;
 #[cfg(test)]
@@ -36,7 +37,7 @@ pub use whereabouts::{Exchange, Place, Silence};
 use crate::check::Violation;
 use crate::declare::{WORLD_EVENTS, same};
 use crate::process::{Face, NodeId, WriteId};
-use crate::scenario::ast::{Action, DiskFault, Name};
+use crate::scenario::ast::{Action, Adversary, DiskFault, Name};
 use crate::view::Status;
 use alloc::boxed::Box;
 use alloc::rc::Rc;
@@ -242,20 +243,19 @@ impl World {
 
     /// Handles the next line or queue entry; false when nothing is left.
     pub fn step(&mut self) -> bool {
-        let entry = self.kernel.next_time();
+        let entry = self.kernel.next();
         let line = self.script.at.get(self.at).map(|line| line.time_us);
         self.kernel.cause = NONE;
         match (line, entry) {
-            (Some(line_us), entry) if entry.is_none_or(|entry_us| line_us <= entry_us) => {
+            (Some(line_us), entry) if entry.is_none_or(|(entry_us, _)| line_us <= entry_us) => {
                 self.kernel.now_us = line_us;
                 let (script, place) = (self.script.clone(), self.at);
                 self.at += 1;
                 self.act(&script.at[place].action, LineClass::At, place as u32);
             }
-            (_, Some(_)) => {
-                if let Some(pending) = self.kernel.take_next() {
-                    self.handle_pending(pending);
-                }
+            (_, Some((time_us, pending))) => {
+                self.kernel.take_next(time_us, pending);
+                self.handle_pending(pending);
             }
             _ => return false,
         }
@@ -263,10 +263,18 @@ impl World {
         true
     }
 
+    #[cfg_attr(fast, inline(always))]
     fn end_step(&mut self) {
         self.fire_triggers();
         self.kernel.steps += 1;
-        while let Some(mut violation) = self.members.take_violation() {
+        if !self.kernel.found.is_empty() {
+            self.record_violations();
+        }
+    }
+
+    #[cold]
+    fn record_violations(&mut self) {
+        while let Some(mut violation) = take_first(&mut self.kernel.found) {
             if self.violations.iter().any(|known| known.check == violation.check) {
                 continue;
             }
@@ -279,6 +287,7 @@ impl World {
         }
     }
 
+    #[cfg_attr(fast, inline(always))]
     fn handle_pending(&mut self, pending: Pending) {
         match pending {
             Pending::Flight { slot, .. } => self.end_flight(slot),
@@ -296,7 +305,32 @@ impl World {
         }
     }
 
+    #[cfg_attr(fast, inline(always))]
     fn end_flight(&mut self, slot: u32) {
+        let free = self.kernel.links.hold_nothing() && self.kernel.adversary == Adversary::Off;
+        if !free && self.has_to_wait(slot) {
+            return;
+        }
+        let Some(Flight { from, to, payload, hash, face, lost, .. }) =
+            self.kernel.flight(slot).copied()
+        else {
+            return;
+        };
+        let receiver = self.kernel.node(to);
+        match lost {
+            Some(why) => self.lose(slot, why),
+            None if receiver.standing() == Status::Down => self.lose(slot, Loss::Down),
+            None if receiver.inbox.len() >= INBOX_MAX => self.lose(slot, Loss::Full),
+            None => {
+                self.kernel.land(slot);
+                self.arrive(to, Input::Message { from, payload, hash, face });
+            }
+        }
+    }
+
+    /// Whether its link or the adversary keeps a message that is due.
+    #[inline(never)]
+    fn has_to_wait(&mut self, slot: u32) -> bool {
         let held = self.kernel.flight(slot).and_then(|flight| self.kernel.obstacle(flight));
         if let Some(held) = held
             && let Some(flight) = self.kernel.flight_mut(slot)
@@ -305,34 +339,21 @@ impl World {
             let (cause, peer, from) = (flight.face.send, flight.to, flight.from);
             let waits = Event { cause, peer, ..self.kernel.event(What::Waits, from) };
             self.kernel.emit(waits);
-            return;
+            return true;
         }
-        if self.holds_back(slot) {
-            return;
-        }
-        let Some(flight) = self.kernel.land(slot) else { return };
-        let receiver = self.kernel.node(flight.to);
-        let loss = match flight.lost {
-            Some(why) => Some(why),
-            None if receiver.standing() == Status::Down => Some(Loss::Down),
-            None if receiver.inbox.len() >= INBOX_MAX => Some(Loss::Full),
-            None => None,
-        };
-        if let Some(why) = loss {
-            self.lose(&flight, why);
-            return;
-        }
-        let (from, payload, hash, face) = (flight.from, flight.payload, flight.hash, flight.face);
-        self.arrive(flight.to, Input::Message { from, payload, hash, face });
+        self.holds_back(slot)
     }
 
     /// A message will not arrive.
-    fn lose(&mut self, flight: &Flight, why: Loss) {
+    #[cold]
+    fn lose(&mut self, slot: u32, why: Loss) {
+        let Some(flight) = self.kernel.land(slot) else { return };
         self.kernel.digest(&(self.kernel.now_us, flight.from, flight.to, why as u8));
-        self.kernel.emit_loss(flight, why);
+        self.kernel.emit_loss(&flight, why);
         self.members.free(flight.payload);
     }
 
+    #[inline(never)]
     fn end_sync(&mut self, id: NodeId) {
         let disk = &mut self.kernel.node_mut(id).disk;
         let Some(upto) = disk.syncing.take() else { return };
@@ -366,6 +387,7 @@ impl World {
         }
     }
 
+    #[inline(never)]
     fn tick(&mut self, place: u16) {
         let script = self.script.clone();
         let workload = &script.workloads[usize::from(place)];
@@ -382,17 +404,19 @@ impl World {
     }
 
     /// A node gets something to handle: now, or when it can.
+    #[cfg_attr(fast, inline(always))]
     fn arrive(&mut self, id: NodeId, input: Input) {
         let node = self.kernel.node_mut(id);
         if !node.ready() || node.effects_wait || !node.inbox.is_empty() {
             node.inbox.push(input);
             return;
         }
-        self.process(id, input);
+        self.process(id, &input);
         self.wake_later(id);
     }
 
     /// What came while the node was busy is next.
+    #[cfg_attr(fast, inline(always))]
     fn wake_later(&mut self, id: NodeId) {
         let node = self.kernel.node(id);
         if !node.inbox.is_empty() && node.ready() && !node.effects_wait {
@@ -402,9 +426,10 @@ impl World {
     }
 
     /// A node handles one thing.
-    fn process(&mut self, id: NodeId, input: Input) {
+    #[cfg_attr(fast, inline(always))]
+    fn process(&mut self, id: NodeId, input: &Input) {
         let mut event = self.kernel.event(What::Receive, id);
-        match input {
+        match *input {
             Input::Message { from, face, .. } => {
                 event.cause = face.send;
                 event.peer = from;
@@ -432,19 +457,33 @@ impl World {
             }
             Input::Request { .. } => {}
         }
-        self.kernel.cause = match input {
+        self.kernel.cause = match *input {
             Input::Request { event, .. } => event,
             _ => self.kernel.emit(event),
         };
         self.kernel.digest(&(self.kernel.now_us, event.what as u8));
-        self.members.handle(&mut self.kernel, id, &input);
+        self.members.handle(&mut self.kernel, id, input);
         self.settle(id);
     }
 
     /// Triggers look at what a handler did; then its effects leave, unless a trigger stopped
     /// the node in between. What a trigger gives this node to handle waits for that: one
     /// handler's effects never mix with another's. On a slow node they leave later.
+    #[cfg_attr(fast, inline(always))]
     fn settle(&mut self, id: NodeId) {
+        let now_us = self.kernel.now_us;
+        let node = self.kernel.node_mut(id);
+        if !self.script.when.is_empty() || !node.parting.is_empty() || node.slow.0 > 0 {
+            return self.settle_later(id);
+        }
+        node.busy_until_us = now_us;
+        self.members.release(&mut self.kernel, id);
+        self.note_face(id);
+    }
+
+    /// The same where something may come in between.
+    #[inline(never)]
+    fn settle_later(&mut self, id: NodeId) {
         let node = self.kernel.node_mut(id);
         node.effects_wait = true;
         let incarnation = node.incarnation;
@@ -471,11 +510,13 @@ impl World {
     }
 
     /// A process ends itself: what it did last is not done, what it wrote before survives.
+    #[inline(never)]
     fn part(&mut self, id: NodeId) {
         self.stop_because(id, What::Exit);
         self.fire_triggers();
     }
 
+    #[inline(never)]
     fn wake(&mut self, id: NodeId) {
         let now_us = self.kernel.now_us;
         let node = self.kernel.node_mut(id);
@@ -487,7 +528,7 @@ impl World {
             self.note_face(id);
         } else if !self.kernel.node(id).inbox.is_empty() {
             let input = self.kernel.node_mut(id).inbox.remove(0);
-            self.process(id, input);
+            self.process(id, &input);
         }
         self.wake_later(id);
     }
@@ -506,12 +547,17 @@ impl World {
         self.wake_later(id);
     }
 
+    #[cfg_attr(fast, inline(always))]
     fn note_face(&mut self, id: NodeId) {
         let status = self.kernel.node(id).standing();
-        let face = self.members.face(id).filter(|_| status != Status::Down);
-        if self.faces[id.index()] == (face, status) {
-            return;
+        let face = self.kernel.node(id).face.filter(|_| status != Status::Down);
+        if self.faces[id.index()] != (face, status) {
+            self.record_face(id, face, status);
         }
+    }
+
+    #[cold]
+    fn record_face(&mut self, id: NodeId, face: Option<Face>, status: Status) {
         self.faces[id.index()] = (face, status);
         let shown = face.unwrap_or(Face { state: 0, epoch: 0 });
         let mut event = self.kernel.event(What::Face, id);
@@ -519,6 +565,7 @@ impl World {
         self.kernel.emit(event);
     }
 
+    #[inline]
     fn fire_triggers(&mut self) {
         if self.script.when.is_empty() {
             self.kernel.raised.clear();
@@ -527,6 +574,7 @@ impl World {
         }
     }
 
+    #[inline(never)]
     fn fire_raised(&mut self) {
         while let Some((raised, id)) = take_first(&mut self.kernel.raised) {
             let script = self.script.clone();
@@ -555,6 +603,7 @@ impl World {
     }
 
     /// What an action writes into the trace about the line it stands in.
+    #[cold]
     fn act(&mut self, action: &Action, class: LineClass, rank: u32) {
         let mut event = self.kernel.event(What::Line, NO_NODE);
         (event.sub, event.a) = (class as u8, rank);

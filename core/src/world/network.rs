@@ -1,7 +1,7 @@
 //! The network: what is on its way, how links behave, and the fate of each message, drawn
 //! by its own key. Payloads are handles; knows no protocol and never reads a content.
 
-use super::kernel::{Kernel, Pending, Raised};
+use super::kernel::{Kernel, Node, Pending, Raised};
 use super::trace::{Event, EventId, Loss, What};
 use crate::draw::{Draws, Purpose, between, mix};
 use crate::process::NodeId;
@@ -173,18 +173,23 @@ impl Links {
     }
 
     /// The laws of one direction of one link.
-    #[inline]
+    #[inline(never)]
     pub fn laws_of(&self, from: NodeId, to: NodeId) -> Laws {
         let mut laws = self.laws;
-        if !self.own.is_empty() {
-            for law in self.own.get(&(from.0, to.0)).into_iter().flatten() {
-                laws.set(*law);
-            }
+        for law in self.own.get(&(from.0, to.0)).into_iter().flatten() {
+            laws.set(*law);
         }
         laws
     }
 
+    /// Whether no message has to wait at the end of its link.
+    #[inline]
+    pub fn hold_nothing(&self) -> bool {
+        self.clogs.is_empty() && self.own.is_empty() && !self.laws.fifo
+    }
+
     /// Whether what is sent first arrives first.
+    #[inline]
     fn keeps_order(&self, from: NodeId, to: NodeId) -> bool {
         if self.own.is_empty() { self.laws.fifo } else { self.laws_of(from, to).fifo }
     }
@@ -200,6 +205,7 @@ impl Links {
     }
 
     /// Whether a message can pass this instant.
+    #[cfg_attr(fast, inline(always))]
     pub fn connected(&self, from: NodeId, to: NodeId) -> bool {
         !self.cuts.contains(&(from.0, to.0)) && !self.divided(from, to)
     }
@@ -239,10 +245,22 @@ pub struct PlannedFate {
 /// duplicates ends here and not in the machine's memory.
 pub const FLIGHTS_MAX: usize = 65_536;
 
+/// Each draw about a message has a rank of its own, so none depends on whether another is made.
+mod rank {
+    pub const LATENCY: u64 = 0;
+    pub const LOSS: u64 = 1;
+    pub const LOST_AFTER: u64 = 2;
+    pub const DUPLICATE: u64 = 3;
+    pub const SECOND_LATENCY: u64 = 4;
+    pub const REORDER: u64 = 5;
+    pub const OVERTAKEN_FOR: u64 = 6;
+}
+
 impl Kernel {
     /// Sends: draws the message's fate and puts it on its way. Returns how many copies of the
     /// payload travel: one that will be lost on the way counts, one that a full network does
     /// not take in does not.
+    #[cfg_attr(fast, inline(always))]
     pub fn send(
         &mut self,
         from: NodeId,
@@ -251,7 +269,8 @@ impl Kernel {
         hash: u64,
         face: Printed,
     ) -> u32 {
-        let count = self.traffic.add(from, to, face.kind, face.bytes);
+        let of_link = || link_draws(self.seed, &self.nodes, from, to);
+        let (count, of_link) = self.traffic.add((from, to), face.kind, face.bytes, of_link);
         let send = self.emit(Event {
             peer: to,
             sub: face.kind,
@@ -262,25 +281,61 @@ impl Kernel {
         });
         let (kind, epoch, number, bytes) = (face.kind, face.epoch, face.number, face.bytes);
         let face = FlightFace { send, kind, epoch, number, count };
-        let plan = self.plan(from, to, bytes);
-        let mut flight = Flight {
+        let sent_us = self.now_us;
+        let draws = of_link.then(sent_us).then(self.rank_in_us(from, to));
+        let (lost, held) = (None, None);
+        let flight = |until_us| Flight {
             from,
             to,
             payload,
             hash,
             face,
-            sent_us: self.now_us,
-            planned_us: self.now_us + plan.latency_us,
-            until_us: self.now_us + plan.latency_us,
-            lost: None,
-            held: None,
+            sent_us,
+            planned_us: until_us,
+            until_us,
+            lost,
+            held,
         };
+        if !self.only_takes_time(from, to, draws) {
+            return self.send_planned(flight(sent_us), bytes, draws);
+        }
+        let (range, spread) = self.links.laws.latency;
+        let until_us = sent_us + spread_over(draws.of(rank::LATENCY), range, spread);
+        let slot = self.flights.put(flight(until_us));
+        self.schedule(until_us, Pending::Flight { slot, send });
+        1
+    }
+
+    /// Whether all that `send_planned` would give a message is the latency of all links: so it is for
+    /// most.
+    #[cfg_attr(fast, inline(always))]
+    fn only_takes_time(&self, from: NodeId, to: NodeId, draws: Draws) -> bool {
+        let Laws { latency: _, fifo: _, loss_ppm, duplicate_ppm, reorder_ppm, bandwidth } =
+            self.links.laws;
+        self.links.own.is_empty()
+            && bandwidth == 0
+            && self.model.timing.is_none()
+            && self.fates.is_empty()
+            && self.flights.len() < FLIGHTS_MAX
+            && self.links.connected(from, to)
+            && !draws.chance(rank::LOSS, loss_ppm)
+            && !draws.chance(rank::DUPLICATE, duplicate_ppm)
+            && !draws.chance(rank::REORDER, reorder_ppm)
+    }
+
+    /// Launches a message with all that laws, lines and the model do to it; how many copies travel.
+    #[inline(never)]
+    fn send_planned(&mut self, mut flight: Flight, bytes: u32, draws: Draws) -> u32 {
+        let Flight { from, to, face: FlightFace { send, kind, count, .. }, .. } = flight;
+        let plan = self.plan(from, to, bytes, draws);
+        flight.until_us += plan.latency_us;
+        flight.planned_us = flight.until_us;
         if let Some(latest_us) = self.model.latest_us(self.now_us) {
             flight.until_us = flight.until_us.min(latest_us);
             flight.planned_us = flight.until_us;
         }
         let bounded = self.model.bound_us(self.now_us).is_some();
-        if plan.draws.chance(1, plan.laws.loss_ppm) && !bounded {
+        if draws.chance(rank::LOSS, plan.laws.loss_ppm) && !bounded {
             flight.lost = Some(Loss::Drawn);
             flight.until_us = self.now_us + plan.lost_after_us();
         }
@@ -288,7 +343,7 @@ impl Kernel {
             flight.lost = Some(Loss::Cut);
             flight.until_us = self.now_us + plan.latency_us / 2;
         }
-        let drawn_twice = plan.draws.chance(3, plan.laws.duplicate_ppm);
+        let drawn_twice = draws.chance(rank::DUPLICATE, plan.laws.duplicate_ppm);
         let mut twice = drawn_twice && flight.lost.is_none();
         for rank in 0..self.fates.len() {
             if self.fates[rank].message == (from.0, to.0, kind, count) && !self.fates[rank].used {
@@ -348,34 +403,28 @@ impl Kernel {
 
     /// Puts a message on its way as it is.
     pub fn launch(&mut self, flight: &Flight) {
-        let slot = self.flights.put(flight);
+        let slot = self.flights.put(*flight);
         if flight.held.is_none() {
             self.schedule(flight.until_us, Pending::Flight { slot, send: flight.face.send });
         }
     }
 
-    /// What is drawn about one message. Each draw has a rank of its own, so none depends on
-    /// whether another is made.
-    fn plan(&mut self, from: NodeId, to: NodeId, bytes: u32) -> Plan {
-        let rank_in_us = self.rank_in_us(from, to);
-        let draws = self.draws(from, to, rank_in_us);
+    /// What is drawn about one message.
+    fn plan(&mut self, from: NodeId, to: NodeId, bytes: u32, draws: Draws) -> Plan {
         let laws = self.links.laws_of(from, to);
         let (range, mut spread) = laws.latency;
         if self.model.timing == Some(Timing::Asynchronous) {
             // No bound: some take far longer than the range says.
             spread = Spread::Heavy;
         }
-        let way_us = spread_over(draws.of(0), range, spread) + overtaken_us(draws, &laws);
+        let way_us =
+            spread_over(draws.of(rank::LATENCY), range, spread) + overtaken_us(draws, &laws);
         let sending_us = self.sending_us((from.0, to.0), bytes, laws.bandwidth);
         Plan { draws, laws, spread, sending_us, way_us, latency_us: sending_us + way_us }
     }
 
-    fn draws(&self, from: NodeId, to: NodeId, rank_in_us: u64) -> Draws {
-        let key = [self.node(from).key(), self.node(to).key(), self.now_us, rank_in_us];
-        Draws::new(self.seed, Purpose::Message, &key)
-    }
-
     /// How often this link has been used in this µs, this time counted.
+    #[cfg_attr(fast, inline(always))]
     fn rank_in_us(&mut self, from: NodeId, to: NodeId) -> u64 {
         let (time_us, links) = &mut self.burst;
         if *time_us != self.now_us {
@@ -387,18 +436,14 @@ impl Kernel {
         if links.try_append(pair, 1).is_none() {
             return 1;
         }
-        if let Some(count) = links.get_mut(&pair) {
-            *count += 1;
-            return *count;
-        }
-        links.insert(pair, 1);
-        1
+        count_again(links, pair)
     }
 
     /// How much longer the `rank`-th message of this instant on a link waits on the way for others
     /// to overtake it, µs; mostly 0.
     pub fn overtaken_us(&self, from: NodeId, to: NodeId, rank: u64, laws: &Laws) -> u64 {
-        overtaken_us(self.draws(from, to, rank), laws)
+        let of_link = link_draws(self.seed, &self.nodes, from, to);
+        overtaken_us(of_link.then(self.now_us).then(rank), laws)
     }
 
     /// How long it takes to put a message on the wire of a link with this bandwidth, after all
@@ -414,7 +459,6 @@ impl Kernel {
     }
 
     /// What an arriving message has still to wait for.
-    #[inline]
     pub fn obstacle(&self, flight: &Flight) -> Option<Held> {
         if flight.lost.is_some() {
             return None;
@@ -473,7 +517,7 @@ impl Kernel {
     }
 
     /// Takes a flight that has ended; what waited behind it goes on.
-    #[inline]
+    #[cfg_attr(fast, inline(always))]
     pub fn land(&mut self, slot: u32) -> Option<Flight> {
         let flight = self.flights.take(slot)?;
         if self.links.keeps_order(flight.from, flight.to) {
@@ -482,6 +526,7 @@ impl Kernel {
         Some(flight)
     }
 
+    #[inline(never)]
     fn let_follow(&mut self, send: EventId) {
         self.let_go(|other| other.held == Some(Held::Behind(send)));
     }
@@ -539,8 +584,21 @@ pub struct Printed {
     pub bytes: u32,
 }
 
+/// One more use of a link; how many there are now.
+#[inline(never)]
+fn count_again(links: &mut LiteMap<(u16, u16), u64>, pair: (u16, u16)) -> u64 {
+    let count = links.get(&pair).map_or(1, |count| count + 1);
+    links.insert(pair, count);
+    count
+}
+
+/// The key of a message's draws is sender, receiver, time, and its rank on the link at that time.
+fn link_draws(seed: u64, nodes: &[Node], from: NodeId, to: NodeId) -> Draws {
+    Draws::new(seed, Purpose::Message, &[nodes[from.index()].key(), nodes[to.index()].key()])
+}
+
 /// Scales one draw to a latency, µs.
-#[inline]
+#[cfg_attr(fast, inline(always))]
 fn spread_over(drawn: u64, range: Range, spread: Spread) -> u64 {
     let span_us = range.high - range.low;
     match spread {
@@ -559,12 +617,12 @@ fn spread_over(drawn: u64, range: Range, spread: Spread) -> u64 {
 }
 
 fn overtaken_us(draws: Draws, laws: &Laws) -> u64 {
-    if !draws.chance(5, laws.reorder_ppm) {
+    if !draws.chance(rank::REORDER, laws.reorder_ppm) {
         return 0;
     }
     // So long that what is sent within the next flight or two arrives first.
     let longest_us = laws.latency.0.high;
-    between(draws.of(6), longest_us, 3 * longest_us)
+    between(draws.of(rank::OVERTAKEN_FOR), longest_us, 3 * longest_us)
 }
 
 struct Plan {
@@ -581,11 +639,12 @@ struct Plan {
 impl Plan {
     /// If it is lost on the way: when, µs.
     fn lost_after_us(&self) -> u64 {
-        self.sending_us + self.way_us * between(self.draws.of(2), 300, 800) / 1_000
+        self.sending_us + self.way_us * between(self.draws.of(rank::LOST_AFTER), 300, 800) / 1_000
     }
 
     /// If it arrives twice: how long the second takes, µs.
     fn second_us(&self) -> u64 {
-        self.sending_us + spread_over(self.draws.of(4), self.laws.latency.0, self.spread)
+        self.sending_us
+            + spread_over(self.draws.of(rank::SECOND_LATENCY), self.laws.latency.0, self.spread)
     }
 }

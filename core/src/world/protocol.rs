@@ -185,8 +185,6 @@ pub trait Members {
     fn history(&self) -> &Chunked<Operation>;
     /// Operations of this client that have not ended.
     fn outstanding(&self, client: NodeId) -> u32;
-    /// Takes the next violation that was found.
-    fn take_violation(&mut self) -> Option<Violation>;
     /// One more copy of a payload travels.
     fn share(&mut self, payload: u32);
     /// Whether a leader that reaches these of so many servers can commit.

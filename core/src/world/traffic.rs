@@ -1,56 +1,127 @@
 //! What each node has sent: how many messages and bytes, by receiver and kind. Knows no content.
 
+use crate::draw::Draws;
 use crate::process::NodeId;
 use alloc::vec::Vec;
-use litemap::LiteMap;
 
-/// Messages of a kind on a link, and their bytes.
-type Sent = (u32, u64);
+/// The messages of one kind on one link.
+#[derive(Clone, Copy, Debug, Default)]
+struct Row {
+    key: u32,
+    /// 0 in a row that is free.
+    count: u32,
+    bytes: u64,
+    /// What all draws about this link have in common.
+    draws: Draws,
+}
 
-/// See the file's head. A table for each sender: in one for all a new link would move all others.
-#[derive(Clone, Debug)]
-pub struct Traffic(Vec<LiteMap<Link, Sent>>);
+/// See the file's head. Every message looks up its row, among millions where a thousand nodes
+/// speak: so a table with open addressing, which is the same on every platform.
+#[derive(Clone, Debug, Default)]
+pub struct Traffic {
+    /// A power of two of them, at most half in use.
+    rows: Vec<Row>,
+    used: usize,
+}
 
-/// Receiver and kind as one number, which is compared in one step.
-type Link = u32;
+/// The key of a row tells so many nodes apart.
+pub const NODES_MOST: usize = 1 << 12;
 
-fn link(to: u16, kind: u8) -> Link {
-    u32::from(to) << 8 | u32::from(kind)
+fn key(from: u16, to: u16, kind: u8) -> u32 {
+    u32::from(from) << 20 | u32::from(to) << 8 | u32::from(kind)
 }
 
 impl Traffic {
-    /// Of so many nodes, none of which has sent anything.
-    pub fn new(nodes: usize) -> Traffic {
-        Traffic(alloc::vec![LiteMap::new(); nodes])
+    /// The place of a key's row, or the free one that it would take.
+    #[inline]
+    fn place(&self, key: u32) -> usize {
+        // Fibonacci hashing: the highest bits of a product with the golden ratio.
+        let spread = u64::from(key).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32;
+        let mut place = ((spread * self.rows.len() as u64) >> 32) as usize;
+        loop {
+            place &= self.rows.len().wrapping_sub(1);
+            match self.rows.get(place) {
+                Some(row) if row.key != key && row.count > 0 => place += 1,
+                _ => return place,
+            }
+        }
     }
 
-    /// One more message of this kind; how many there are now.
-    pub fn add(&mut self, from: NodeId, to: NodeId, kind: u8, bytes: u32) -> u32 {
-        let of_sender = &mut self.0[from.index()];
-        if let Some((count, sum)) = of_sender.get_mut(&link(to.0, kind)) {
-            (*count, *sum) = (*count + 1, *sum + u64::from(bytes));
-            return *count;
+    #[cold]
+    fn grow(&mut self) {
+        let larger = (0..(2 * self.rows.len()).max(64)).map(|_| Row::default()).collect();
+        for row in &core::mem::replace(&mut self.rows, larger) {
+            if row.count > 0 {
+                let place = self.place(row.key);
+                self.rows[place] = *row;
+            }
         }
-        of_sender.insert(link(to.0, kind), (1, u64::from(bytes)));
-        1
+    }
+
+    /// One more message of this kind: how many there are now, and the `draws` that were given with
+    /// the first.
+    #[cfg_attr(fast, inline(always))]
+    pub fn add(
+        &mut self,
+        (from, to): (NodeId, NodeId),
+        kind: u8,
+        bytes: u32,
+        draws: impl FnOnce() -> Draws,
+    ) -> (u32, Draws) {
+        if 2 * self.used >= self.rows.len() {
+            self.grow();
+        }
+        let key = key(from.0, to.0, kind);
+        let place = self.place(key);
+        let row = &mut self.rows[place];
+        if row.count == 0 {
+            (row.key, row.draws) = (key, draws());
+            self.used += 1;
+        }
+        row.count += 1;
+        row.bytes += u64::from(bytes);
+        (row.count, row.draws)
     }
 
     /// How many messages of a kind have been sent on a link.
     pub fn count(&self, from: u16, to: u16, kind: u8) -> u32 {
-        let of_sender = self.0.get(usize::from(from));
-        of_sender.and_then(|sent| sent.get(&link(to, kind))).map_or(0, |(count, _)| *count)
+        self.rows.get(self.place(key(from, to, kind))).map_or(0, |row| row.count)
     }
 
-    /// All of it: sender, receiver, kind; how many messages, and their bytes.
-    pub fn iter(&self) -> impl Iterator<Item = ((u16, u16, u8), Sent)> {
-        (0..).zip(&self.0).flat_map(|(from, sent)| {
-            sent.iter().map(move |(&link, sent)| ((from, (link >> 8) as u16, link as u8), *sent))
+    /// All of it, in no order that means anything: sender, receiver, kind; how many messages, and
+    /// their bytes.
+    pub fn iter(&self) -> impl Iterator<Item = ((u16, u16, u8), (u32, u64))> {
+        self.rows.iter().filter(|row| row.count > 0).map(|&Row { key, count, bytes, .. }| {
+            (((key >> 20) as u16, (key >> 8 & 0xfff) as u16, key as u8), (count, bytes))
         })
     }
 
     /// About how many bytes it owns on the heap.
     pub fn weight(&self) -> usize {
-        let entry = size_of::<(Link, Sent)>();
-        size_of_val(&*self.0) + self.0.iter().map(|sent| sent.len() * entry).sum::<usize>()
+        size_of_val(&*self.rows)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::draw::{Purpose, below, draw};
+    use alloc::collections::BTreeMap;
+
+    #[test]
+    fn it_counts_what_a_map_counts() {
+        let (mut traffic, mut plain) = (Traffic::default(), BTreeMap::new());
+        for step in 0..20_000 {
+            let pick = |k, bound| below(draw(1, Purpose::Generate, &[step, k]), bound) as u16;
+            // The lowest and the highest of each are among them.
+            let (from, to, kind) = (273 * pick(0, 16), 273 * pick(1, 16), 17 * pick(2, 16) as u8);
+            let sent: &mut (u32, u64) = plain.entry((from, to, kind)).or_default();
+            assert_eq!(traffic.count(from, to, kind), sent.0, "step {step}");
+            *sent = (sent.0 + 1, sent.1 + step);
+            let own = Draws::new(1, Purpose::Message, &[from.into(), to.into()]);
+            let (count, draws) = traffic.add((NodeId(from), NodeId(to)), kind, step as u32, || own);
+            assert_eq!((count, draws.of(0)), (sent.0, own.of(0)), "step {step}");
+        }
+        assert_eq!(traffic.iter().collect::<BTreeMap<_, _>>(), plain);
     }
 }

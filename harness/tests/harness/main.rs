@@ -3,6 +3,7 @@
 mod auction;
 mod mistakes;
 mod store;
+mod tickets;
 
 use happens_before_test::Harness;
 use happens_before_test::happens_before::protocols::raft::Raft;

@@ -4,8 +4,9 @@
 
 use super::{CommandOf, Explored, MessageOf, ProcessOf, RecordOf, TimerOf};
 use crate::chunks::Chunked;
+use crate::host::Host;
 use crate::process::{
-    Context, DiskEvent, Effect, EffectOf, NodeId, Process, RequestId, Role, Stored, WriteId,
+    Context, DiskEvent, Effect, EffectOf, NodeId, Process, RequestId, Stored, WriteId,
 };
 use crate::renaming::hash_set;
 use crate::world::WALL_START_US;
@@ -127,6 +128,14 @@ pub(super) struct Setting<P: Explored> {
     pub sync_at_once: bool,
 }
 
+impl<P: Explored> Setting<P> {
+    /// The clock stands, and the k-th draw of a handler is always the same.
+    fn host(&self, node: NodeId) -> Host {
+        let (monotonic_us, wall_us) = (self.now_us, WALL_START_US + self.now_us);
+        Host { monotonic_us, wall_us, ..Host::keyed(node, self.servers, 0, 0) }
+    }
+}
+
 /// A step under way.
 pub(super) struct Doing<'a, P: Explored> {
     pub setting: &'a Setting<P>,
@@ -204,22 +213,10 @@ impl<'a, P: Explored> Doing<'a, P> {
         &mut self,
         handler: impl FnOnce(&mut Option<ProcessOf<P>>, &mut Context<ProcessOf<P>>) -> T,
     ) -> T {
-        let mut draws = 0;
-        // The clock stands, and the k-th draw of a handler is always the same.
-        let mut cx = Context {
-            id: self.member.node,
-            role: Role::Server,
-            servers: self.setting.servers,
-            services: 0,
-            monotonic_us: self.setting.now_us,
-            wall_us: WALL_START_US + self.setting.now_us,
-            seed: 0,
-            draw_key: 0,
-            draws: &mut draws,
-            written: self.member.written(),
-            compacted: self.member.compacted,
-            effects: &mut self.fresh,
-        };
+        let mut host = self.setting.host(self.member.node);
+        host.written = WriteId(self.member.written());
+        host.compacted = WriteId(self.member.compacted);
+        let mut cx = Context { host: &mut host, effects: &mut self.fresh };
         let result = handler(&mut self.member.process, &mut cx);
         for effect in &self.fresh {
             match effect {
@@ -380,21 +377,9 @@ impl<P: Explored> Ask<P> {
         client: NodeId,
         command: &CommandOf<P>,
     ) -> Option<Ask<P>> {
-        let (mut draws, mut fresh) = (0, Vec::new());
-        let mut cx = Context {
-            id: client,
-            role: Role::Client,
-            servers: setting.servers,
-            services: 0,
-            monotonic_us: setting.now_us,
-            wall_us: WALL_START_US + setting.now_us,
-            seed: 0,
-            draw_key: 0,
-            draws: &mut draws,
-            written: 0,
-            compacted: 0,
-            effects: &mut fresh,
-        };
+        let mut fresh = Vec::new();
+        let mut host = setting.host(client);
+        let mut cx = Context { host: &mut host, effects: &mut fresh };
         let mut disk = core::iter::empty();
         let mut process = P::Process::boot(&mut cx, &setting.config, &mut disk).ok()?;
         process.on_request(RequestId { client, number: 1 }, command, &mut cx);

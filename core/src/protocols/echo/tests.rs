@@ -1,6 +1,7 @@
 //! The stock client by hand, speaking Echo: retry, hint, patience. And Echo in the world.
 
 use super::*;
+use crate::host::Host;
 use crate::process::Effect;
 use crate::run::Run;
 use alloc::string::String;
@@ -23,21 +24,9 @@ impl Bench {
 
     /// What it does, in words: "ask n1 1", "reply 1", "give up 1".
     fn does(&mut self, act: impl FnOnce(&mut Client<Node>, &mut Context<'_, Node>)) -> Vec<String> {
-        let (mut effects, mut draws) = (Vec::new(), 0);
-        let mut cx = Context {
-            id: ME,
-            role: crate::process::Role::Client,
-            servers: SERVERS,
-            services: 0,
-            monotonic_us: 0,
-            wall_us: 0,
-            seed: 1,
-            draw_key: 0,
-            draws: &mut draws,
-            written: 0,
-            compacted: 0,
-            effects: &mut effects,
-        };
+        let mut effects = Vec::new();
+        let mut host = Host::new(ME, SERVERS, 1);
+        let mut cx = Context { host: &mut host, effects: &mut effects };
         act(&mut self.client, &mut cx);
         let mut said = Vec::new();
         for effect in effects {

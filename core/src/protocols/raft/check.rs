@@ -7,7 +7,7 @@ use super::committed::{Committed, state_of};
 use super::configuration::{Configuration, majority};
 use super::declare::{check, event};
 use super::snapshot::Snapshot;
-use super::{Entry, Node, Record, Role};
+use super::{Entries, Entry, Node, Record, Role};
 use crate::check::{Check, Violation};
 use crate::chunks::Chunked;
 use crate::draw::{StableHasher, mix};
@@ -54,7 +54,8 @@ impl Known {
     }
 
     /// A snapshot, and the entries behind it, take the place of the log in memory.
-    fn take_over(&mut self, snapshot: &Snapshot, behind: &[Entry], committed: &Committed) {
+    #[cold]
+    fn take_over(&mut self, snapshot: &Snapshot, behind: &Entries, committed: &Committed) {
         let index = snapshot.last_index as usize;
         // What it commits in this very step is not history yet, and is its own.
         let known = index.checked_sub(1).and_then(|place| committed.entries.get(place));
@@ -63,17 +64,18 @@ impl Known {
             return;
         }
         self.begin_at(snapshot.last_index, committed);
-        for entry in behind {
+        for entry in behind.iter() {
             self.log.push(chain(self.log.last(), entry));
         }
     }
 
     /// The same for the log on disk: what it held already it goes on holding, the rest stands
     /// in the snapshot's record.
+    #[cold]
     fn keep_on_disk(
         &mut self,
         snapshot: &Snapshot,
-        behind: &[Entry],
+        behind: &Entries,
         write: u64,
         committed: &Committed,
     ) {
@@ -84,7 +86,7 @@ impl Known {
             return;
         }
         self.disk = (0..index).map(|place| (committed.hash_at(place), write)).collect();
-        for entry in behind {
+        for entry in behind.iter() {
             let hash = chain(self.disk.last().map(|(hash, _)| hash), entry);
             self.disk.push((hash, write));
         }
@@ -193,7 +195,8 @@ impl Check<Node> for Invariants {
         let before = &self.servers[node.index()];
         let was_leading = before.leading && before.term == server.current_term;
         let old_commit = before.commit;
-        // The configuration written in this step, and the one in use when entries were committed.
+        // The configuration written in this step, and the one in use when entries were committed
+        // if that is not the latest.
         let (mut written, mut deciding) = (None, None);
         self.check_monotonic(node, server, found);
         for effect in fresh {
@@ -211,7 +214,8 @@ impl Check<Node> for Invariants {
                 }
                 Effect::Mark(mark) if mark.event == event::COMMIT => {
                     let before = &self.servers[node.index()].configuration;
-                    deciding = written.or(before.as_ref()).cloned();
+                    let in_use = written.or(before.as_ref());
+                    deciding = in_use.filter(|it| !it.is(server.configuration())).cloned();
                 }
                 Effect::Write(Record::Truncate(index)) => {
                     if leads {
@@ -241,7 +245,7 @@ impl Check<Node> for Invariants {
         }
         let booted = core::mem::take(&mut known.booted);
         let deciding = deciding.as_ref().unwrap_or(latest);
-        for index in old_commit + 1..=server.commit_index {
+        for index in old_commit + 1..server.commit_index + 1 {
             self.check_commit(node, index, server, deciding, kernel, found);
         }
         for effect in fresh {
@@ -261,7 +265,9 @@ impl Check<Node> for Invariants {
         _kernel: &Kernel,
         _found: &mut Vec<Violation>,
     ) {
-        if let Some(known) = self.servers.get_mut(node.index()) {
+        if let Some(known) = self.servers.get_mut(node.index())
+            && known.records != records.len()
+        {
             known.follow(records, &self.committed);
         }
     }
@@ -388,6 +394,7 @@ impl Invariants {
     /// "At most one leader can be elected in a given term", and "if a log entry is committed
     /// in a given term, then that entry will be present in the logs of the leaders for all
     /// higher-numbered terms" (figure 3).
+    #[cold]
     fn check_election(&mut self, node: NodeId, term: u64, found: &mut Vec<Violation>) {
         let first = self.first_leader(term, node);
         if first != node {
@@ -405,6 +412,7 @@ impl Invariants {
         self.check_complete(node, term, below as u64, found);
     }
 
+    #[cold]
     fn check_complete(&self, node: NodeId, term: u64, index: u64, found: &mut Vec<Violation>) {
         if index == 0 {
             return;
@@ -507,6 +515,7 @@ impl Invariants {
 /// A snapshot stands for the log that it replaces: the state after its last entry, and the
 /// configuration as of it (dissertation §5.1).
 impl Invariants {
+    #[cold]
     fn check_snapshot(&self, node: NodeId, snapshot: &Snapshot, found: &mut Vec<Violation>) {
         let index = snapshot.last_index;
         let lacks = match self.committed.states.get((index as usize).max(1) - 1) {

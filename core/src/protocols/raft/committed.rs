@@ -54,7 +54,9 @@ impl Committed {
         {
             let key: &Text = command.key();
             let value = |machine: &KeyValue| {
-                machine.get(key).map_or(0, |value| piece(&Item::Key(key.clone(), value.clone())))
+                machine
+                    .get(key)
+                    .map_or(0, |value| piece(&Item::Piece((key.clone(), value.clone()))))
             };
             let before = value(&self.machine);
             let answer = self.machine.apply(command);

@@ -25,7 +25,7 @@ impl Explored for Raft {
                 Record::Term(same) if *same == term => {}
                 Record::Term(new) => (term, vote) = (*new, None),
                 Record::Vote(candidate) => vote = Some(*candidate),
-                Record::Entry(entry) => log.push(entry),
+                Record::Entry(entry) => log.push(&**entry),
                 Record::Truncate(index) => {
                     let base = snapshot.map_or(0, |snapshot: &Rc<Snapshot>| snapshot.last_index);
                     log.truncate(index.saturating_sub(base + 1) as usize);

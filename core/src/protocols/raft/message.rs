@@ -4,9 +4,10 @@
 use super::configuration::Configuration;
 use super::snapshot::{Item, Snapshot};
 use crate::draw::HashedOnce;
-use crate::machine::{Answer, Command};
+use crate::machine::{KeyValue, Replicated};
 use crate::process::{NodeId, RequestId, Wire};
 use crate::protocols::client::Said;
+use crate::segments::{Batch, Shared};
 use alloc::boxed::Box;
 use alloc::rc::Rc;
 use core::hash::{Hash, Hasher};
@@ -24,40 +25,38 @@ impl<T: Default + PartialEq + Hash> Hash for Later<T> {
     }
 }
 
-/// An entry of the log. It never changes: logs, disks and messages share what it is for.
+/// An entry of the log. It never changes: logs, disks and messages share it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Entry {
+pub struct Entry<M: Replicated = KeyValue> {
     /// Term of the leader that created it.
     pub term: u64,
     /// What it is for.
-    pub content: Rc<Content>,
+    pub content: Content<M>,
 }
+
+/// Entries that follow each other in a log.
+pub type Entries<M = KeyValue> = Batch<Entry<M>>;
 
 /// What an entry is for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Content {
+pub enum Content<M: Replicated = KeyValue> {
     /// Nothing: an entry of a starting log, or a leader's no-op (§8, dissertation §6.4).
     Nothing,
     /// A client's command and its session (dissertation §6.3).
-    Command(RequestId, HashedOnce<Command>),
+    Command(RequestId, HashedOnce<M::Command>),
     /// Who belongs to the cluster from here on (dissertation §4.1).
-    Configuration(Configuration),
+    Configuration(Box<Configuration>),
 }
 
-impl Entry {
-    /// A leader's new entry.
-    pub fn new(term: u64, content: Content) -> Entry {
-        Entry { term, content: Rc::new(content) }
-    }
-
+impl<M: Replicated> Entry<M> {
     /// An entry without content.
-    pub fn empty(term: u64) -> Entry {
-        Entry::new(term, Content::Nothing)
+    pub fn empty(term: u64) -> Entry<M> {
+        Entry { term, content: Content::Nothing }
     }
 
     /// Its client's command.
-    pub fn command(&self) -> Option<(RequestId, &Command)> {
-        match &*self.content {
+    pub fn command(&self) -> Option<(RequestId, &M::Command)> {
+        match &self.content {
             Content::Command(id, command) => Some((*id, command)),
             _ => None,
         }
@@ -65,7 +64,7 @@ impl Entry {
 
     /// The configuration that it holds.
     pub fn configuration(&self) -> Option<&Configuration> {
-        match &*self.content {
+        match &self.content {
             Content::Configuration(configuration) => Some(configuration),
             _ => None,
         }
@@ -97,7 +96,7 @@ pub struct Vote {
 
 /// AppendEntries (figure 2); without entries a heartbeat.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct AppendEntries {
+pub struct AppendEntries<M: Replicated = KeyValue> {
     /// Leader's term.
     pub term: u64,
     /// Index of the entry before the new ones.
@@ -105,7 +104,7 @@ pub struct AppendEntries {
     /// Its term.
     pub prev_term: u64,
     /// New entries.
-    pub entries: Rc<[Entry]>,
+    pub entries: Entries<M>,
     /// Leader's commit index.
     pub commit: u64,
     /// Last round of heartbeats that the leader has begun (dissertation §6.4).
@@ -143,7 +142,7 @@ pub enum Outcome {
 
 /// InstallSnapshot (figure 13; dissertation, figure 5.3).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct InstallSnapshot {
+pub struct InstallSnapshot<M: Replicated = KeyValue> {
     /// Leader's term.
     pub term: u64,
     /// "The snapshot replaces all entries up through and including this index".
@@ -155,7 +154,7 @@ pub struct InstallSnapshot {
     /// Where this chunk stands among the snapshot's items.
     pub offset: u64,
     /// The chunk.
-    pub data: Rc<[Item]>,
+    pub data: Rc<[Item<M>]>,
     /// It is the last one.
     pub done: bool,
 }
@@ -176,19 +175,20 @@ pub struct Installed {
 
 /// Everything that travels.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Message {
+#[repr(u8)]
+pub enum Message<M: Replicated = KeyValue> {
     /// §5.2
     RequestVote(RequestVote),
     /// §5.2
     Vote(Vote),
     /// §5.3
-    AppendEntries(AppendEntries),
+    AppendEntries(AppendEntries<M>),
     /// §5.3
     Appended(Appended),
     /// A client asks (§8).
-    Request(RequestId, Command),
+    Request(RequestId, M::Command),
     /// A server answers a client.
-    Reply(RequestId, Said<Answer>),
+    Reply(RequestId, Said<M::Answer>),
     /// Would you vote for me in this term? (dissertation §9.6)
     PreVote(RequestVote),
     /// Whether it would.
@@ -196,12 +196,12 @@ pub enum Message {
     /// "Start an election now", from the leader of this term (dissertation §3.10).
     TimeoutNow(u64),
     /// §7, dissertation §5.1
-    InstallSnapshot(Box<InstallSnapshot>),
+    InstallSnapshot(Box<InstallSnapshot<M>>),
     /// §7, dissertation §5.1
     Installed(Installed),
 }
 
-impl Message {
+impl<M: Replicated> Message<M> {
     /// A pre-vote and its grant speak of a term that nobody is in yet (dissertation §9.6).
     pub fn is_of_a_term_to_come(&self) -> bool {
         matches!(self, Message::PreVote(_) | Message::PreVoted(Vote { granted: true, .. }))
@@ -248,7 +248,8 @@ pub mod kind {
     pub const INSTALLED: u8 = 17;
 }
 
-impl Wire for Message {
+impl<M: Replicated> Wire for Message<M> {
+    #[cfg_attr(fast, inline(always))]
     fn kind(&self) -> u8 {
         match self {
             Message::RequestVote(_) => kind::VOTE_REQUEST,
@@ -272,6 +273,7 @@ impl Wire for Message {
         }
     }
 
+    #[cfg_attr(fast, inline(always))]
     fn epoch(&self) -> u64 {
         match self {
             Message::RequestVote(request) | Message::PreVote(request) => request.term,
@@ -285,6 +287,7 @@ impl Wire for Message {
         }
     }
 
+    #[cfg_attr(fast, inline(always))]
     fn number(&self) -> u64 {
         match self {
             Message::AppendEntries(append) if !append.entries.is_empty() => {
@@ -301,20 +304,20 @@ impl Wire for Message {
     /// Eight bytes for each number and for all flags together.
     fn bytes(&self) -> u32 {
         const HEADER: usize = 64;
-        let entry = |entry: &Entry| match &*entry.content {
+        let entry = |entry: &Entry<M>| match &entry.content {
             Content::Nothing => 16,
-            Content::Command(_, command) => 16 + command.bytes(),
+            Content::Command(_, command) => 16 + M::command_bytes(command),
             Content::Configuration(configuration) => 16 + 8 * configuration.everyone().len(),
         };
-        let item = |item: &Item| match item {
-            Item::Key(key, value) => 16 + key.len() + value.len(),
-            Item::Session(_, _, answer) => 32 + answer.bytes(),
+        let item = |item: &Item<M>| match item {
+            Item::Piece(piece) => M::piece_bytes(piece),
+            Item::Session(_, _, answer) => 32 + M::answer_bytes(answer),
         };
         let body = match self {
             Message::AppendEntries(append) => 32 + append.entries.iter().map(entry).sum::<usize>(),
             Message::InstallSnapshot(install) => 48 + install.data.iter().map(item).sum::<usize>(),
-            Message::Request(_, command) => command.bytes(),
-            Message::Reply(_, Said::Result(answer)) => 32 + answer.bytes(),
+            Message::Request(_, command) => M::command_bytes(command),
+            Message::Reply(_, Said::Result(answer)) => 32 + M::answer_bytes(answer),
             Message::Reply(_, Said::Elsewhere(_)) => 32,
             Message::RequestVote(_) | Message::PreVote(_) | Message::Installed(_) => 24,
             Message::Appended(Appended { outcome: Outcome::Refused { .. }, .. }) => 40,
@@ -328,15 +331,15 @@ impl Wire for Message {
 
 /// What is on disk: figure 2's persistent state as a log of records.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Record {
+pub enum Record<M: Replicated = KeyValue> {
     /// currentTerm; ends the vote of the term before.
     Term(u64),
     /// votedFor in that term.
     Vote(NodeId),
     /// An entry at the end of the log.
-    Entry(Entry),
+    Entry(Shared<Entry<M>>),
     /// The log ends before this index.
     Truncate(u64),
     /// A snapshot, and the entries behind it: they replace all records before (§7).
-    Snapshot(Rc<Snapshot>, Rc<[Entry]>),
+    Snapshot(Rc<Snapshot<M>>, Box<Entries<M>>),
 }

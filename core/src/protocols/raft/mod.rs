@@ -21,8 +21,8 @@ pub use check::Invariants;
 pub use configuration::Configuration;
 pub use log::Log;
 pub use message::{
-    AppendEntries, Appended, Content, Entry, InstallSnapshot, Installed, Later, Message, Outcome,
-    Record, RequestVote, Vote, kind,
+    AppendEntries, Appended, Content, Entries, Entry, InstallSnapshot, Installed, Later, Message,
+    Outcome, Record, RequestVote, Vote, kind,
 };
 pub use rules::Rules;
 pub use server::{Partial, Progress, ReadMode, Role, Sending, Server};
@@ -30,7 +30,7 @@ pub use snapshot::{Item, Sessions, Snapshot};
 
 use crate::check::Violation;
 use crate::declare::Declaration;
-use crate::machine::{Answer, Command, KeyValue};
+use crate::machine::{Command, KeyValue, Replicated};
 use crate::process::{
     Cells, Context, DiskEvent, Face, Inspection, NodeId, Process, Refusal, RequestId, Stored,
 };
@@ -103,34 +103,34 @@ pub enum Timer {
     Transfer,
 }
 
-/// A server or a client.
+/// A server or a client of a cluster that replicates the machine `M`.
 #[derive(Clone, Debug, Hash)]
-pub enum Node {
+pub enum Node<M: Replicated = KeyValue> {
     /// Of the cluster.
-    Server(Server),
+    Server(Server<M>),
     /// Outside it.
-    Client(Client<Node>),
+    Client(Client<Node<M>>),
 }
 
-impl Served for Node {
-    fn ask(id: RequestId, request: &Command) -> Message {
+impl<M: Replicated> Served for Node<M> {
+    fn ask(id: RequestId, request: &M::Command) -> Message<M> {
         Message::Request(id, request.clone())
     }
     const RETRY: Timer = Timer::Retry;
 }
 
-impl Process for Node {
-    type Message = Message;
-    type Record = Record;
-    type Request = Command;
-    type Response = Answer;
+impl<M: Replicated> Process for Node<M> {
+    type Message = Message<M>;
+    type Record = Record<M>;
+    type Request = M::Command;
+    type Response = M::Answer;
     type Timer = Timer;
     type Config = Config;
 
     fn boot(
         cx: &mut Context<Self>,
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: &mut dyn Iterator<Item = Stored<'_, Record<M>>>,
     ) -> Result<Self, Refusal> {
         if cx.role() == crate::process::Role::Server {
             return Server::boot(config, disk, cx).map(Node::Server);
@@ -139,7 +139,8 @@ impl Process for Node {
         Ok(Node::Client(Client::new(target, config.patience)))
     }
 
-    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Self>) {
+    #[cfg_attr(fast, inline(always))]
+    fn on_message(&mut self, from: NodeId, message: &Message<M>, cx: &mut Context<Self>) {
         match (self, message) {
             (Node::Server(server), message) => server.on_message(from, message, cx),
             (Node::Client(client), Message::Reply(id, said)) => client.on_said(from, *id, said, cx),
@@ -160,12 +161,13 @@ impl Process for Node {
         }
     }
 
-    fn on_request(&mut self, id: RequestId, request: &Command, cx: &mut Context<Self>) {
+    fn on_request(&mut self, id: RequestId, request: &M::Command, cx: &mut Context<Self>) {
         if let Node::Client(client) = self {
             client.on_request(id, request, cx);
         }
     }
 
+    #[cfg_attr(fast, inline(always))]
     fn on_disk(&mut self, event: DiskEvent, cx: &mut Context<Self>) {
         let Node::Server(server) = self else { return };
         match event {
@@ -201,24 +203,17 @@ impl Process for Node {
             Node::Server(server) => Inspection {
                 arc: (!server.leads()).then_some(Timer::Election),
                 votes: server.votes(),
-                state: server.machine.short(),
+                state: server.machine.summary(),
                 ..Inspection::default()
             },
             Node::Client(_) => Inspection::default(),
         }
     }
 
-    fn share(&mut self, earlier: &Self) {
-        if let (Node::Server(server), Node::Server(earlier)) = (self, earlier) {
-            server.log.share(&earlier.log);
-        }
-    }
-
-    fn weight(&self, later: Option<&Self>) -> usize {
-        match (self, later) {
-            (Node::Server(server), Some(Node::Server(later))) => server.weight(Some(later)),
-            (Node::Server(server), _) => server.weight(None),
-            (Node::Client(client), _) => client.weight(),
+    fn weight(&self, _: Option<&Self>) -> usize {
+        match self {
+            Node::Server(server) => server.weight(),
+            Node::Client(client) => client.weight(),
         }
     }
 
@@ -230,7 +225,7 @@ impl Process for Node {
     }
 }
 
-impl Server {
+impl<M: Replicated> Server<M> {
     fn cells(&self, most: usize) -> Cells {
         let durable_index = self.log.durable_index(self.durable);
         let safety = |index| {
@@ -242,12 +237,12 @@ impl Server {
                 Safety::Written
             }
         };
-        let cell = |(index, entry): (u64, &Entry)| Cell {
+        let cell = |(index, entry): (u64, &Entry<M>)| Cell {
             epoch: entry.term,
             safety: safety(index),
-            label: match &*entry.content {
+            label: match &entry.content {
                 Content::Nothing => String::new(),
-                Content::Command(_, command) => command.short(),
+                Content::Command(_, command) => M::label(command),
                 Content::Configuration(configuration) => configuration.short(),
             },
         };
@@ -293,7 +288,7 @@ impl Server {
         if let Some(target) = self.transfer_target() {
             fields.push(("hands over to".to_string(), name(Some(target))));
         }
-        fields.extend(self.machine.entries());
+        fields.extend(self.machine.fields());
         fields
     }
 
@@ -368,7 +363,7 @@ impl Protocol for Raft {
 
     fn starting_log(terms: &[u64]) -> Vec<Record> {
         let last = terms.last().copied().unwrap_or(0);
-        let entries = terms.iter().map(|&term| Record::Entry(Entry::empty(term)));
+        let entries = terms.iter().map(|&term| Record::Entry(Entry::empty(term).into()));
         core::iter::once(Record::Term(last)).chain(entries).collect()
     }
 

@@ -18,10 +18,10 @@ pub use snapshot::{Partial, Sending};
 use super::configuration::Configuration;
 use super::declare::order;
 use super::log::Log;
-use super::message::{Message, Record};
+use super::message::{Entry, Message, Record};
 use super::snapshot::{Sessions, Snapshot};
 use super::{Config, Node, Rules, Timer};
-use crate::machine::{Answer, Command, KeyValue, Machine};
+use crate::machine::{KeyValue, Replicated};
 use crate::process::{NodeId, RequestId, Stored, WriteId};
 use crate::protocols::client::Said;
 use crate::renaming::{Beside, PerNode};
@@ -31,11 +31,12 @@ use alloc::vec::Vec;
 use read::Reads;
 use transfer::Transfer;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a, M> = crate::process::Context<'a, Node<M>>;
 
 /// What a server is at the moment (figure 4).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Role {
+#[repr(u8)]
+pub enum Role<M: Replicated = KeyValue> {
     /// Passive.
     Follower,
     /// Looking for votes.
@@ -46,7 +47,7 @@ pub enum Role {
         votes: u16,
     },
     /// Handles client requests.
-    Leader(PerNode<Progress>),
+    Leader(PerNode<Progress<M>>),
     /// Asking whether it could win (dissertation §9.6).
     PreCandidate {
         /// What each server said, itself included.
@@ -56,7 +57,7 @@ pub enum Role {
 
 /// What a leader knows of one server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Progress {
+pub struct Progress<M: Replicated = KeyValue> {
     /// nextIndex: the next entry to send it.
     pub next: u64,
     /// matchIndex: known to be on its disk up to here.
@@ -70,18 +71,18 @@ pub struct Progress {
     /// The last round of heartbeats that it answered (dissertation §6.4).
     pub round: u64,
     /// The snapshot that it is being sent instead (dissertation §5.1).
-    pub snapshot: Option<Sending>,
+    pub snapshot: Option<Sending<M>>,
 }
 
 /// Figure 2's state.
 #[derive(Clone, Debug, Hash)]
-pub struct Server {
+pub struct Server<M: Replicated = KeyValue> {
     me: NodeId,
     pub(super) config: Rc<Config>,
     // Persistent on all servers.
     pub(super) current_term: u64,
     pub(super) voted_for: Option<NodeId>,
-    pub(super) log: Log,
+    pub(super) log: Log<M>,
     /// The configurations in the log, the last one in use: "the latest configuration in its
     /// log, regardless of whether the entry is committed" (dissertation §4.1).
     pub(super) configurations: Vec<(u64, Configuration)>,
@@ -91,37 +92,37 @@ pub struct Server {
     // Volatile on all servers.
     pub(super) commit_index: u64,
     pub(super) last_applied: u64,
-    pub(super) role: Role,
+    pub(super) role: Role<M>,
     pub(super) leader: Option<NodeId>,
-    pub(super) machine: KeyValue,
+    pub(super) machine: M,
     /// Last command applied for each client, and its answer (dissertation §6.3).
-    pub(super) sessions: Sessions,
+    pub(super) sessions: Sessions<M>,
     /// The latest snapshot: what the log before its first entry came to.
-    pub(super) snapshot: Option<Rc<Snapshot>>,
+    pub(super) snapshot: Option<Rc<Snapshot<M>>>,
     /// The write that makes the log before it needless, until it is on disk; else none.
     compaction: WriteId,
     /// The chunks of a leader's snapshot that have arrived.
-    partial: Option<Box<Partial>>,
+    partial: Option<Box<Partial<M>>>,
     /// The write that holds the current term and vote.
     pub(super) state_write: WriteId,
     pub(super) durable: WriteId,
     /// Local time at which it last heard a current leader, µs (dissertation §4.2.3).
     heard_us: Option<u64>,
     /// What a leader knows of reads (dissertation §6.4).
-    pub(super) reads: Box<Reads>,
+    pub(super) reads: Box<Reads<M>>,
     /// Leadership that it hands over (dissertation §3.10).
     transfer: Option<Transfer>,
     /// A change of the configuration that a leader is about to make (dissertation ch. 4).
     change: Option<Box<Change>>,
 }
 
-impl Server {
+impl<M: Replicated> Server<M> {
     /// Starts from what the disk holds.
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
-        cx: &mut Context,
-    ) -> Result<Server, crate::process::Refusal> {
+        disk: &mut dyn Iterator<Item = Stored<'_, Record<M>>>,
+        cx: &mut Context<M>,
+    ) -> Result<Server<M>, crate::process::Refusal> {
         let mut server = Server {
             me: cx.id(),
             config: config.clone(),
@@ -134,8 +135,8 @@ impl Server {
             last_applied: 0,
             role: Role::Follower,
             leader: None,
-            machine: KeyValue::default(),
-            sessions: Sessions::new(),
+            machine: M::default(),
+            sessions: Sessions::<M>::new(),
             snapshot: None,
             compaction: WriteId::NONE,
             partial: None,
@@ -155,7 +156,7 @@ impl Server {
                 }
                 Stored::Record(Record::Vote(candidate)) => server.voted_for = Some(*candidate),
                 Stored::Record(Record::Entry(entry)) => {
-                    server.push(entry.clone(), write);
+                    server.push(entry, write);
                 }
                 Stored::Record(Record::Truncate(index)) => server.cut(*index),
                 Stored::Record(Record::Snapshot(snapshot, behind)) => {
@@ -194,26 +195,26 @@ impl Server {
     }
 
     /// Its state machine, as far as it has applied its log.
-    pub fn machine(&self) -> &KeyValue {
+    pub fn machine(&self) -> &M {
         &self.machine
     }
 
-    /// About how many bytes it owns on the heap that a `later` state does not share.
-    pub(super) fn weight(&self, later: Option<&Server>) -> usize {
+    /// About how many bytes it owns on the heap.
+    pub(super) fn weight(&self) -> usize {
         let role = match &self.role {
             Role::Follower => 0,
             Role::Candidate { said, .. } | Role::PreCandidate { said } => size_of_val(&**said),
             Role::Leader(progress) => size_of_val(&**progress),
         };
-        let sessions = self.sessions.len() * size_of::<(NodeId, (u64, Answer))>();
-        let log = self.log.weight(later.map(|later| &later.log));
-        log + role + sessions + self.machine.weight() + self.reads.weight()
+        let sessions = self.sessions.len() * size_of::<(NodeId, (u64, M::Answer))>();
+        self.log.weight() + role + sessions + self.machine.weight() + self.reads.weight()
     }
 
     // ---- Rules for all servers (figure 2, §5.1, §5.3) ----
 
     /// Everything that arrives.
-    pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
+    #[cfg_attr(fast, inline(always))]
+    pub fn on_message(&mut self, from: NodeId, message: &Message<M>, cx: &mut Context<M>) {
         let term = crate::process::Wire::epoch(message);
         if self.ignores(from, message, cx) {
             return;
@@ -240,7 +241,7 @@ impl Server {
     }
 
     /// A timer runs out.
-    pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
+    pub fn on_timer(&mut self, timer: Timer, cx: &mut Context<M>) {
         match (timer, &self.role) {
             // "If election timeout elapses without receiving AppendEntries RPC from current
             // leader or granting vote to candidate: convert to candidate" (§5.2).
@@ -258,7 +259,7 @@ impl Server {
     }
 
     /// An operator's order.
-    pub fn on_order(&mut self, order: u8, arguments: &[u64], cx: &mut Context) {
+    pub fn on_order(&mut self, order: u8, arguments: &[u64], cx: &mut Context<M>) {
         match (order, arguments) {
             (order::TRANSFER, &[target]) => self.transfer_leadership(NodeId(target as u16), cx),
             (order::SNAPSHOT, _) => self.take_snapshot(cx),
@@ -270,29 +271,41 @@ impl Server {
     }
 
     /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied]" (§5.3).
-    fn apply_committed(&mut self, cx: &mut Context) {
+    #[cfg_attr(fast, inline(always))]
+    fn apply_committed(&mut self, cx: &mut Context<M>) {
         while self.last_applied < self.commit_index {
-            let Some(entry) = self.log.get(self.last_applied + 1).cloned() else { break };
-            self.last_applied += 1;
-            if !self.config.rules.has(Rules::SNAPSHOT_ATOMIC) && self.snapshot_is_due() {
-                self.take_snapshot(cx); // its index says applied, its state does not
-            }
-            cx.applied(self.last_applied, entry.command().map(|(id, _)| id));
-            let Some((id, command)) = entry.command() else { continue };
-            let Some(answer) = self.apply(id, command) else { continue };
-            if matches!(self.role, Role::Leader(_)) {
-                let reply = Message::Reply(id, Said::Result(answer));
-                cx.send(id.client, reply, WriteId::NONE);
+            let due = (self.commit_index - self.last_applied) as usize;
+            let Some(entries) = self.log.stretch(self.last_applied + 1, due) else { break };
+            for entry in entries.iter() {
+                self.last_applied += 1;
+                self.apply_entry(entry, cx);
             }
         }
-        self.answer_reads(cx);
+        if self.reads.waiting() > 0 {
+            self.answer_reads(cx);
+        }
         if self.snapshot_is_due() {
             self.take_snapshot(cx);
         }
     }
 
+    #[cfg_attr(fast, inline(always))]
+    fn apply_entry(&mut self, entry: &Entry<M>, cx: &mut Context<M>) {
+        if !self.config.rules.has(Rules::SNAPSHOT_ATOMIC) && self.snapshot_is_due() {
+            self.take_snapshot(cx); // its index says applied, its state does not
+        }
+        cx.applied(self.last_applied, entry.command().map(|(id, _)| id));
+        let Some((id, command)) = entry.command() else { return };
+        let Some(answer) = self.apply(id, command) else { return };
+        if matches!(self.role, Role::Leader(_)) {
+            let reply = Message::Reply(id, Said::Result(answer));
+            cx.send(id.client, reply, WriteId::NONE);
+        }
+    }
+
     /// Applies a client's command once, however often the log holds it (§8, dissertation §6.3).
-    fn apply(&mut self, id: RequestId, command: &Command) -> Option<Answer> {
+    #[cfg_attr(fast, inline(always))]
+    fn apply(&mut self, id: RequestId, command: &M::Command) -> Option<M::Answer> {
         let session = self.sessions.get_mut(&id.client);
         if self.config.rules.has(Rules::DEDUPLICATE)
             && let Some((last, answer)) = &session
@@ -311,7 +324,7 @@ impl Server {
 
     // ---- Disk: term and vote, and what waits for them ----
 
-    fn advance_term(&mut self, term: u64, cx: &mut Context) {
+    fn advance_term(&mut self, term: u64, cx: &mut Context<M>) {
         self.current_term = term;
         self.voted_for = None;
         if self.config.rules.has(Rules::PERSIST_TERM) {
@@ -319,7 +332,7 @@ impl Server {
         }
     }
 
-    fn vote_for(&mut self, candidate: NodeId, cx: &mut Context) {
+    fn vote_for(&mut self, candidate: NodeId, cx: &mut Context<M>) {
         self.voted_for = Some(candidate);
         if self.config.rules.has(Rules::PERSIST_VOTE) {
             self.state_write = cx.write(Record::Vote(candidate));
@@ -334,14 +347,15 @@ impl Server {
 
     /// A sync has failed: nobody knows what is on disk, and a later sync would not say. The
     /// process ends and reads its disk again (Rebello et al. 2020).
-    pub fn on_failed(&mut self, cx: &mut Context) {
+    pub fn on_failed(&mut self, cx: &mut Context<M>) {
         if self.config.rules.has(Rules::FAILED_SYNC_ENDS) {
             cx.exit("a sync has failed");
         }
     }
 
     /// Records are synced: own vote and own entries may count now.
-    pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context) {
+    #[cfg_attr(fast, inline(always))]
+    pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context<M>) {
         self.durable = upto;
         self.compact_log();
         let voted_for_self = self.voted_for == Some(cx.id()) && self.state_write <= upto;

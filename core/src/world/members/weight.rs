@@ -1,17 +1,10 @@
 //! What a checkpoint of the typed side owns, and what it shares with those beside it. Never
 //! changes what happens.
 
-use super::{Cast, Member, Protocol, Slab};
+use super::{Cast, Member, Protocol};
 use crate::check::Check;
 use crate::chunks::text_weight;
 use crate::process::{Effect, EffectOf, Process, Wire};
-
-impl<T: Wire> Slab<T> {
-    fn weight(&self) -> usize {
-        let heap = self.items.iter().flatten().map(|(item, _)| in_full(item));
-        size_of_val(&*self.items) + size_of_val(self.free.as_slice()) + heap.sum::<usize>()
-    }
-}
 
 /// A message on the heap is about what it is on the wire.
 fn in_full(message: &impl Wire) -> usize {
@@ -58,10 +51,9 @@ impl<P: Protocol> Cast<P> {
             self.members.iter().enumerate().map(|(place, member)| {
                 member.weight(later.and_then(|later| later.members.get(place)))
             });
-        let violations = self.violations.iter().map(|found| text_weight(&found.statement));
         size_of::<Self>()
             + members.sum::<usize>()
-            + self.payloads.weight()
+            + self.payloads.weight(in_full)
             + self.commands.weight(later.map(|later| &later.commands), |_| 0)
             + self.answers.weight(later.map(|later| &later.answers), |_| 0)
             // Twice, for command and answer hold them as well.
@@ -71,6 +63,5 @@ impl<P: Protocol> Cast<P> {
             + self.check.weight(later.map(|later| &later.check))
             + self.witness.weight()
             + self.tags.weight()
-            + violations.sum::<usize>()
     }
 }

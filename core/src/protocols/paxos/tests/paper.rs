@@ -1,7 +1,8 @@
 //! One server as a sans-I/O process: the test is its disk, its timers and all other nodes. The
 //! cases are the paper's, with its numbers.
 
-use crate::process::{Effect, EffectOf, NodeId, RequestId, Role, Stored, WriteId};
+use crate::host::Host;
+use crate::process::{Effect, EffectOf, NodeId, RequestId, Stored, WriteId};
 use crate::protocols::client::Patience;
 use crate::protocols::paxos::{
     Attempt, Ballot, Config, Context, Message, Node, Propose, Record, Rules, Server, Timer, Value,
@@ -138,21 +139,8 @@ fn run(
     effects: &mut Vec<EffectOf<Node>>,
     act: impl FnOnce(&mut Context<Node>),
 ) {
-    let mut draws = 0;
-    let mut cx = Context {
-        id,
-        role: Role::Server,
-        servers: 3,
-        services: 0,
-        monotonic_us: 0,
-        wall_us: 0,
-        seed: 1,
-        draw_key: 0,
-        draws: &mut draws,
-        written,
-        compacted: 0,
-        effects,
-    };
+    let mut host = Host { written: WriteId(written), ..Host::keyed(id, 3, 1, 0) };
+    let mut cx = Context { host: &mut host, effects };
     act(&mut cx);
 }
 

@@ -3,46 +3,54 @@
 //! (§9.6), leaving a leader in peace (§4.2.3), and a leader that nobody answers (§6.2).
 
 use super::{Context, Role, Server};
+use crate::machine::Replicated;
 use crate::process::NodeId;
 use crate::protocols::raft::configuration::majority;
 use crate::protocols::raft::message::{Later, Message, RequestVote, Vote};
 use crate::protocols::raft::{ReadMode, Rules, Timer, event};
 use crate::renaming::PerNode;
 
-impl Server {
+impl<M: Replicated> Server<M> {
     // ---- Followers (§5.2) ----
 
     /// Of this leader, if it is known yet.
-    pub(super) fn become_follower(&mut self, leader: Option<NodeId>, cx: &mut Context) {
-        let led = matches!(self.role, Role::Leader(_));
-        if led {
-            cx.mark(event::STEP_DOWN, None, self.current_term, 0);
-            cx.cancel_timer(Timer::Heartbeat);
-            if self.config.check_quorum {
-                cx.cancel_timer(Timer::Quorum);
-            }
-            if self.transfer.take().is_some() {
-                cx.cancel_timer(Timer::Transfer);
-            }
-            self.reset_election_timer(cx);
+    #[inline]
+    pub(super) fn become_follower(&mut self, leader: Option<NodeId>, cx: &mut Context<M>) {
+        self.leader = leader;
+        match self.role {
+            Role::Follower => return,
+            Role::Leader(_) => self.step_down(cx),
+            Role::Candidate { .. } | Role::PreCandidate { .. } => {}
         }
         self.role = Role::Follower;
-        self.leader = leader;
-        self.change = None;
-        if led {
-            self.refuse_reads(cx);
+    }
+
+    /// All ends that only a leader does.
+    #[cold]
+    fn step_down(&mut self, cx: &mut Context<M>) {
+        cx.mark(event::STEP_DOWN, None, self.current_term, 0);
+        cx.cancel_timer(Timer::Heartbeat);
+        if self.config.check_quorum {
+            cx.cancel_timer(Timer::Quorum);
         }
+        if self.transfer.take().is_some() {
+            cx.cancel_timer(Timer::Transfer);
+        }
+        self.reset_election_timer(cx);
+        self.change = None;
+        self.refuse_reads(cx);
     }
 
     /// "Election timeouts are chosen randomly from a fixed interval" (§5.2), anew each time.
-    pub(super) fn reset_election_timer(&mut self, cx: &mut Context) {
+    #[inline]
+    pub(super) fn reset_election_timer(&mut self, cx: &mut Context<M>) {
         let (low_us, high_us) = self.config.election_us;
         let delay_us = cx.random(low_us, high_us);
         cx.set_timer(Timer::Election, delay_us);
     }
 
     /// The election timeout elapses.
-    pub(super) fn on_election_timeout(&mut self, cx: &mut Context) {
+    pub(super) fn on_election_timeout(&mut self, cx: &mut Context<M>) {
         if !self.may_campaign(cx) {
             self.become_follower(None, cx);
             self.reset_election_timer(cx);
@@ -61,7 +69,8 @@ impl Server {
     /// "If a server receives a RequestVote request within the minimum election timeout of
     /// hearing from a current leader, it does not update its term or grant its vote." But "those
     /// RequestVote requests can include a special flag", when the leader hands over.
-    pub(super) fn ignores(&self, from: NodeId, message: &Message, cx: &mut Context) -> bool {
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn ignores(&self, from: NodeId, message: &Message<M>, cx: &mut Context<M>) -> bool {
         let Message::RequestVote(request) = message else { return false };
         let ignores = request.term > self.current_term && self.keeps_its_vote(request, cx);
         if ignores {
@@ -70,7 +79,7 @@ impl Server {
         ignores
     }
 
-    fn keeps_its_vote(&self, request: &RequestVote, cx: &Context) -> bool {
+    fn keeps_its_vote(&self, request: &RequestVote, cx: &Context<M>) -> bool {
         // Who has given up on its leader may vote, unless that one's lease relies on it.
         let bound = self.hears_a_leader(cx)
             || self.config.reads == ReadMode::Lease && self.heard_lately(cx);
@@ -78,25 +87,25 @@ impl Server {
     }
 
     /// It leads, or follows a leader that it has heard lately.
-    fn hears_a_leader(&self, cx: &Context) -> bool {
+    fn hears_a_leader(&self, cx: &Context<M>) -> bool {
         let follows = self.leader.is_some() && self.heard_lately(cx);
         matches!(self.role, Role::Leader(_)) || follows
     }
 
     /// Within the minimum election timeout.
-    fn heard_lately(&self, cx: &Context) -> bool {
+    fn heard_lately(&self, cx: &Context<M>) -> bool {
         let minimum_us = self.config.election_us.0;
         self.heard_us.is_some_and(|heard_us| cx.now_us() < heard_us + minimum_us)
     }
 
     /// A current leader speaks.
-    pub(super) fn hear_leader(&mut self, cx: &Context) {
+    pub(super) fn hear_leader(&mut self, cx: &Context<M>) {
         self.heard_us = Some(cx.now_us());
     }
 
     /// A leader's lease relies on servers that heard it. One that restarts does not know when
     /// that was: as if it were now. One that never was in a term has heard nobody.
-    pub(super) fn recall_promise(&mut self, cx: &Context) {
+    pub(super) fn recall_promise(&mut self, cx: &Context<M>) {
         let keeps = self.config.rules.has(Rules::RESTART_KEEPS_PROMISE);
         if keeps && self.config.reads == ReadMode::Lease && self.current_term > 0 {
             self.hear_leader(cx);
@@ -107,7 +116,7 @@ impl Server {
 
     /// "A candidate only increments its term if it first learns from a majority of the cluster
     /// that they would be willing to grant the candidate their votes."
-    fn pre_campaign(&mut self, cx: &mut Context) {
+    fn pre_campaign(&mut self, cx: &mut Context<M>) {
         self.become_follower(None, cx);
         self.reset_election_timer(cx);
         let mut said = alloc::vec![None; usize::from(cx.servers())];
@@ -125,7 +134,8 @@ impl Server {
     /// "... (if the candidate's log is sufficiently up-to-date, and the voters have not received
     /// heartbeats from a valid leader for at least a baseline election timeout)." Nothing
     /// changes at the voter.
-    pub(super) fn on_pre_vote(&mut self, from: NodeId, request: &RequestVote, cx: &mut Context) {
+    #[cold]
+    pub(super) fn on_pre_vote(&mut self, from: NodeId, request: &RequestVote, cx: &mut Context<M>) {
         let free = request.term > self.current_term
             || request.term == self.current_term
                 && self.voted_for.is_none_or(|voted| voted == from);
@@ -135,7 +145,8 @@ impl Server {
         cx.send(from, Message::PreVoted(Vote { term, granted }), after);
     }
 
-    pub(super) fn on_pre_voted(&mut self, from: NodeId, vote: &Vote, cx: &mut Context) {
+    #[cold]
+    pub(super) fn on_pre_voted(&mut self, from: NodeId, vote: &Vote, cx: &mut Context<M>) {
         let asked = vote.term == self.current_term + 1 || !vote.granted;
         let Role::PreCandidate { said } = &mut self.role else { return };
         if let Some(answer) = said.get_mut(from.index()).filter(|_| asked) {
@@ -144,7 +155,7 @@ impl Server {
         }
     }
 
-    fn count_pre_votes(&mut self, cx: &mut Context) {
+    fn count_pre_votes(&mut self, cx: &mut Context<M>) {
         let Role::PreCandidate { said } = &self.role else { return };
         if self.has_quorum(|server| said[server.index()] == Some(true)) {
             self.campaign(false, cx);
@@ -157,7 +168,7 @@ impl Server {
 
     /// "A leader in Raft steps down if an election timeout elapses without a successful round of
     /// heartbeats to a majority of its cluster." Looks again when that can be at the earliest.
-    pub(super) fn check_quorum(&mut self, cx: &mut Context) {
+    pub(super) fn check_quorum(&mut self, cx: &mut Context<M>) {
         let (me, now_us) = (cx.id(), cx.now_us());
         let Role::Leader(all) = &self.role else { return };
         let heard_us =
@@ -178,7 +189,7 @@ impl Server {
 
     /// "On conversion to candidate, start election: increment currentTerm, vote for self,
     /// reset election timer, send RequestVote RPCs to all other servers" (§5.2).
-    pub(super) fn campaign(&mut self, transfer: bool, cx: &mut Context) {
+    pub(super) fn campaign(&mut self, transfer: bool, cx: &mut Context<M>) {
         self.advance_term(self.current_term + 1, cx);
         self.vote_for(cx.id(), cx);
         self.reset_election_timer(cx);
@@ -209,11 +220,12 @@ impl Server {
     // ---- RequestVote (§5.2, §5.4.1) ----
 
     /// RequestVote RPC, receiver implementation.
+    #[cold]
     pub(super) fn on_request_vote(
         &mut self,
         from: NodeId,
         request: &RequestVote,
-        cx: &mut Context,
+        cx: &mut Context<M>,
     ) {
         // 1. "Reply false if term < currentTerm" (§5.1).
         // 2. "If votedFor is null or candidateId, and candidate's log is at least as
@@ -248,14 +260,15 @@ impl Server {
         }
     }
 
-    pub(super) fn on_vote(&mut self, from: NodeId, vote: &Vote, cx: &mut Context) {
+    #[cold]
+    pub(super) fn on_vote(&mut self, from: NodeId, vote: &Vote, cx: &mut Context<M>) {
         if vote.term == self.current_term {
             if vote.granted { self.count_vote(from, cx) } else { self.count_refusal(from, cx) }
         }
     }
 
     /// "If votes received from majority of servers: become leader" (§5.2).
-    pub(super) fn count_vote(&mut self, from: NodeId, cx: &mut Context) {
+    pub(super) fn count_vote(&mut self, from: NodeId, cx: &mut Context<M>) {
         let as_set = self.config.rules.has(Rules::VOTES_ARE_A_SET);
         let Role::Candidate { said, votes } = &mut self.role else { return };
         let Some(answer) = said.get_mut(from.index()) else { return };
@@ -273,7 +286,7 @@ impl Server {
 
     /// So many refuse that the rest is no majority: it has lost this election and waits for
     /// its own timeout like any follower. Not in the paper; etcd does the same.
-    fn count_refusal(&mut self, from: NodeId, cx: &mut Context) {
+    fn count_refusal(&mut self, from: NodeId, cx: &mut Context<M>) {
         let Role::Candidate { said, .. } = &mut self.role else { return };
         let Some(answer) = said.get_mut(from.index()) else { return };
         answer.get_or_insert(false);
@@ -285,6 +298,7 @@ impl Server {
 
     /// Whether those servers of which this holds are a quorum of the configuration: "a majority"
     /// wherever the figures say so.
+    #[cfg_attr(fast, inline(always))]
     pub(in crate::protocols::raft) fn has_quorum(&self, holds: impl Fn(NodeId) -> bool) -> bool {
         let configuration = self.configuration();
         if configuration.joint.is_some() && !self.config.rules.has(Rules::JOINT_BOTH) {

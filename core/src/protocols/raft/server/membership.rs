@@ -2,12 +2,14 @@
 //! leader changes it.
 
 use super::{Context, Role, Server};
+use crate::machine::Replicated;
 use crate::process::{NodeId, WriteId};
 use crate::protocols::raft::configuration::{Configuration, Servers, sorted};
 use crate::protocols::raft::declare::{order, state};
 use crate::protocols::raft::message::{Content, Entry};
 use crate::protocols::raft::{ReadMode, Rules, event};
 use crate::renaming::hash_set;
+use crate::segments::Shared;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
@@ -30,6 +32,15 @@ pub struct Change {
     rounds: u32,
 }
 
+impl Change {
+    /// These members, and behind them the others that catch up.
+    #[cold]
+    fn behind(&self, members: &[NodeId]) -> Servers {
+        let new = self.joining.iter().filter(|server| !members.contains(server));
+        members.iter().chain(new).copied().collect()
+    }
+}
+
 impl Hash for Change {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.to.hash(state);
@@ -38,7 +49,7 @@ impl Hash for Change {
     }
 }
 
-impl Server {
+impl<M: Replicated> Server<M> {
     // ---- The configuration in use (§4.1) ----
 
     /// "A server always uses the latest configuration in its log, regardless of whether the
@@ -50,13 +61,13 @@ impl Server {
 
     /// The other servers that a server asks for votes, or a leader sends entries to: those of
     /// its configuration, and those that catch up to be added to it.
-    pub(super) fn peers(&self, cx: &Context) -> impl Iterator<Item = NodeId> + use<> {
-        let (me, everyone) = (cx.id(), self.configuration().everyone());
-        let joining = self.change.iter().flat_map(|change| change.joining.iter().copied());
-        let joining: Vec<NodeId> =
-            joining.filter(|&server| !self.configuration().has(server)).collect();
-        let known = (0..everyone.len()).map(move |place| everyone[place]);
-        known.chain(joining).filter(move |&server| server != me)
+    #[inline]
+    pub(super) fn peers(&self, cx: &Context<M>) -> impl Iterator<Item = NodeId> + use<M> {
+        let (me, mut all) = (cx.id(), self.configuration().everyone());
+        if let Some(change) = &self.change {
+            all = change.behind(&all);
+        }
+        (0..all.len()).map(move |place| all[place]).filter(move |&server| server != me)
     }
 
     /// Whether a leader sends entries to a server.
@@ -69,7 +80,7 @@ impl Server {
     /// does not, and neither does one outside. One that the latest configuration leaves out
     /// does until that is committed: "it might still be needed until the C_new entry is
     /// committed" (§4.2.2).
-    pub(super) fn may_campaign(&self, cx: &Context) -> bool {
+    pub(super) fn may_campaign(&self, cx: &Context<M>) -> bool {
         let latest_index = self.configuration_index();
         let before = || self.configuration_at(latest_index.saturating_sub(1)).votes(cx.id());
         self.configuration().votes(cx.id()) || (latest_index > self.commit_index && before())
@@ -91,14 +102,22 @@ impl Server {
     }
 
     /// An entry at the end of the log: a configuration counts from here on.
-    pub(super) fn push(&mut self, entry: Entry, write: WriteId) {
-        if let Some(configuration) = entry.configuration() {
-            self.configurations.push((self.log.last_index() + 1, configuration.clone()));
-        }
-        if let Some((id, _)) = entry.command() {
-            *self.newest = id.number.max(*self.newest);
-        }
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn push(&mut self, entry: &Shared<Entry<M>>, write: WriteId) {
+        let command = entry.command();
         self.log.push(entry, write);
+        match command {
+            Some((id, _)) => *self.newest = id.number.max(*self.newest),
+            None => self.adopt(entry),
+        }
+    }
+
+    /// The configuration of the last entry, if it has one.
+    #[inline(never)]
+    fn adopt(&mut self, entry: &Entry<M>) {
+        if let Some(configuration) = entry.configuration() {
+            self.configurations.push((self.log.last_index(), configuration.clone()));
+        }
     }
 
     /// The log ends before `index`: "in this case, a server must be prepared to fall back to
@@ -127,7 +146,7 @@ impl Server {
 
     /// An order to change the members: one server (§4.1), or any number of them by joint
     /// consensus (§4.3).
-    pub(super) fn on_members_order(&mut self, order: u8, servers: &[u64], cx: &mut Context) {
+    pub(super) fn on_members_order(&mut self, order: u8, servers: &[u64], cx: &mut Context<M>) {
         let now = self.configuration();
         let named = sorted(servers.iter().map(|&server| NodeId(server as u16)));
         let without = |of: &Servers| -> Vec<NodeId> {
@@ -152,7 +171,7 @@ impl Server {
     // ---- The leader changes the configuration (§4.2, §4.3) ----
 
     /// Catches up who is new, then appends the configuration.
-    fn begin_change(&mut self, to: Configuration, cx: &mut Context) {
+    fn begin_change(&mut self, to: Configuration, cx: &mut Context<M>) {
         // One at a time: the next change begins when the one before is committed (§4.1).
         let busy = self.change.is_some()
             || self.configuration().joint.is_some()
@@ -177,7 +196,7 @@ impl Server {
     }
 
     /// Nothing is known of a server that the leader sends entries to from here on.
-    fn begin_with(&mut self, server: NodeId, cx: &mut Context) {
+    fn begin_with(&mut self, server: NodeId, cx: &mut Context<M>) {
         let unknown = self.unknown_progress(cx);
         if let Role::Leader(all) = &mut self.role
             && server != cx.id()
@@ -190,7 +209,7 @@ impl Server {
 
     /// Goes on with a change, as far as it can go now: asked whenever a follower has stored
     /// something or something is committed.
-    pub(super) fn advance_change(&mut self, cx: &mut Context) {
+    pub(super) fn advance_change(&mut self, cx: &mut Context<M>) {
         if !matches!(self.role, Role::Leader(_)) {
             return;
         }
@@ -223,7 +242,7 @@ impl Server {
     /// "A leader may not append a new configuration entry until it has committed an entry from
     /// its current term" (Ongaro on raft-dev, 2015): else two configurations that differ from
     /// the one before by one server each need have no server in common that knows of both.
-    fn has_own_commit(&mut self, cx: &mut Context) -> bool {
+    fn has_own_commit(&mut self, cx: &mut Context<M>) -> bool {
         let own = |term: Option<u64>| term == Some(self.current_term);
         if !self.config.rules.has(Rules::OWN_TERM_CHANGE)
             || own(self.log.term_at(self.commit_index))
@@ -242,7 +261,7 @@ impl Server {
     /// all the log entries present in the leader's log at the start of the round. ... If the last
     /// round lasts less than an election timeout, then the leader adds the new server to the
     /// cluster" (§4.2.1).
-    fn has_caught_up(&mut self, cx: &mut Context) -> bool {
+    fn has_caught_up(&mut self, cx: &mut Context<M>) -> bool {
         let last_index = self.log.last_index();
         let (Some(change), Role::Leader(all)) = (&mut self.change, &self.role) else {
             return false;
@@ -261,7 +280,7 @@ impl Server {
 
     /// "Otherwise, the leader aborts the configuration change with an error": when the new
     /// server is too slow, or does not answer at all (§4.2.1). Asked with every heartbeat.
-    pub(super) fn give_up_change(&mut self, cx: &mut Context) {
+    pub(super) fn give_up_change(&mut self, cx: &mut Context<M>) {
         let Some(change) = &self.change else { return };
         let patience_us = u64::from(ROUNDS_MOST) * self.config.election_us.1;
         let late = cx.now_us() - change.round_us > patience_us;
@@ -275,10 +294,10 @@ impl Server {
     /// configuration as an entry in its log and replicates that entry using the normal Raft
     /// mechanism. The new configuration takes effect on each server as soon as it is added to
     /// that server's log" (§4.1).
-    fn append_configuration(&mut self, to: Configuration, cx: &mut Context) {
+    fn append_configuration(&mut self, to: Configuration, cx: &mut Context<M>) {
         let before = self.configuration().clone();
         let mark = if to.joint.is_some() { event::JOINT } else { event::CHANGE };
-        self.append_entry(Content::Configuration(to.clone()), cx);
+        self.append_entry(Content::Configuration(Box::new(to.clone())), cx);
         cx.mark(mark, None, self.current_term, self.log.last_index());
         self.send_new_entries(cx);
         // Learners are added without a round before.

@@ -2,7 +2,7 @@
 //! heartbeats confirms, or by a lease (§6.4.1). Where both fail, there is always the log.
 
 use super::{Context, Role, Server};
-use crate::machine::{Command, Machine};
+use crate::machine::{KeyValue, Replicated};
 use crate::process::{NodeId, RequestId, WriteId};
 use crate::protocols::client::Said;
 use crate::protocols::raft::message::Message;
@@ -33,9 +33,9 @@ impl ReadMode {
 
 /// A read that waits for its answer.
 #[derive(Clone, Debug, Hash)]
-struct Waiting {
+struct Waiting<M: Replicated> {
     id: RequestId,
-    command: Command,
+    command: M::Command,
     /// "readIndex": the state machine must have got so far.
     index: u64,
     /// A round of heartbeats begun after it arrived.
@@ -44,13 +44,13 @@ struct Waiting {
 
 /// What a leader knows of the reads it was asked for; all of it ends with its term.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Reads {
+pub struct Reads<M: Replicated = KeyValue> {
     /// The last round of heartbeats begun, and the last one that a majority has answered.
     round: u64,
     confirmed: u64,
     /// Rounds not confirmed, and when they were sent by the own clock, µs.
     sent: Vec<(u64, u64)>,
-    waiting: Vec<Waiting>,
+    waiting: Vec<Waiting<M>>,
     /// The lease ends at this time of the own clock, µs.
     lease_end_us: u64,
     /// It has told another server to take over: nobody keeps the promise behind the lease.
@@ -59,9 +59,9 @@ pub struct Reads {
     term_start: u64,
 }
 
-impl Reads {
+impl<M: Replicated> Reads<M> {
     /// Of a leader whose term starts with this entry.
-    pub(super) fn of_term(term_start: u64) -> Reads {
+    pub(super) fn of_term(term_start: u64) -> Reads<M> {
         Reads { term_start, ..Reads::default() }
     }
 
@@ -88,13 +88,13 @@ impl Reads {
 
     /// About how many bytes it owns on the heap.
     pub(super) fn weight(&self) -> usize {
-        size_of::<Reads>() + size_of_val(&*self.sent) + size_of_val(&*self.waiting)
+        size_of::<Reads<M>>() + size_of_val(&*self.sent) + size_of_val(&*self.waiting)
     }
 }
 
-impl Server {
+impl<M: Replicated> Server<M> {
     /// A client asks a leader to read (dissertation §6.4).
-    pub(super) fn on_read(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
+    pub(super) fn on_read(&mut self, id: RequestId, command: &M::Command, cx: &mut Context<M>) {
         if !self.config.rules.has(Rules::READ_CONFIRMED) {
             self.answer_read(id, command, cx);
             return;
@@ -122,12 +122,12 @@ impl Server {
     }
 
     /// Heartbeats that leave from now on belong to a new round.
-    pub(super) fn begin_round(&mut self, cx: &Context) {
+    pub(super) fn begin_round(&mut self, cx: &Context<M>) {
         self.reads.round += 1;
         self.reads.sent.push((self.reads.round, cx.now_us()));
     }
 
-    fn send_round(&mut self, cx: &mut Context) {
+    fn send_round(&mut self, cx: &mut Context<M>) {
         for peer in self.peers(cx) {
             let Role::Leader(all) = &self.role else { return };
             let progress = &all[peer.index()];
@@ -138,17 +138,19 @@ impl Server {
     }
 
     /// A follower has answered something sent in this round.
-    pub(super) fn on_round(&mut self, from: NodeId, round: u64, cx: &mut Context) {
+    pub(super) fn on_round(&mut self, from: NodeId, round: u64, cx: &mut Context<M>) {
         let told_apart = self.config.rules.has(Rules::READ_ROUNDS);
         let round = if told_apart { round } else { self.reads.round };
         let Role::Leader(all) = &mut self.role else { return };
         let Some(progress) = all.get_mut(from.index()) else { return };
         progress.round = progress.round.max(round);
-        self.count_rounds(cx);
+        if !self.reads.sent.is_empty() {
+            self.count_rounds(cx);
+        }
     }
 
     /// The last round that a majority has answered, the leader among them.
-    pub(super) fn count_rounds(&mut self, cx: &mut Context) {
+    pub(super) fn count_rounds(&mut self, cx: &mut Context<M>) {
         let Role::Leader(all) = &self.role else { return };
         let me = cx.id();
         let answered = |round: u64| {
@@ -165,15 +167,15 @@ impl Server {
     }
 
     /// 4. "The leader waits for its state machine to advance at least as far as the readIndex."
-    pub(super) fn answer_reads(&mut self, cx: &mut Context) {
+    pub(super) fn answer_reads(&mut self, cx: &mut Context<M>) {
         let (confirmed, applied) = (self.reads.confirmed, self.last_applied);
-        let ready = |read: &Waiting| read.round <= confirmed && read.index <= applied;
+        let ready = |read: &Waiting<M>| read.round <= confirmed && read.index <= applied;
         if !self.reads.waiting.iter().any(ready) {
             return;
         }
         let (now, later) = core::mem::take(&mut self.reads.waiting).into_iter().partition(ready);
         self.reads.waiting = later;
-        let now: Vec<Waiting> = now;
+        let now: Vec<Waiting<M>> = now;
         for read in now {
             self.answer_read(read.id, &read.command, cx);
         }
@@ -181,7 +183,7 @@ impl Server {
 
     /// 5. "The leader issues the query against its state machine and replies to the client with
     ///    the results."
-    fn answer_read(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
+    fn answer_read(&mut self, id: RequestId, command: &M::Command, cx: &mut Context<M>) {
         let answer = self.machine.apply(command);
         cx.read_at(self.last_applied, id);
         cx.mark(event::READ, None, self.current_term, self.last_applied);
@@ -189,7 +191,7 @@ impl Server {
     }
 
     /// It leads no more: who waits for a read has to ask another.
-    pub(super) fn refuse_reads(&mut self, cx: &mut Context) {
+    pub(super) fn refuse_reads(&mut self, cx: &mut Context<M>) {
         for read in core::mem::take(&mut *self.reads).waiting {
             let said = Said::Elsewhere(self.leader);
             cx.send(read.id.client, Message::Reply(read.id, said), WriteId::NONE);
@@ -213,7 +215,7 @@ impl Server {
     /// "While the leader's lease is valid, it can serve read-only queries without additional
     /// communication": no handler ends before it has looked at the clock and at its state
     /// together, so a pause can delay the answer, but not make it one of another moment.
-    fn has_lease(&self, cx: &Context) -> bool {
+    fn has_lease(&self, cx: &Context<M>) -> bool {
         self.config.reads == ReadMode::Lease
             && !self.reads.handed_over
             && cx.now_us() < self.reads.lease_end_us

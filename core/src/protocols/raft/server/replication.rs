@@ -4,21 +4,21 @@
 use super::read::Reads;
 use super::{Context, Progress, Role, Server};
 use crate::draw::HashedOnce;
-use crate::machine::{Command, Machine};
+use crate::machine::Replicated;
 use crate::process::{NodeId, RequestId, WriteId};
 use crate::protocols::client::Said;
 use crate::protocols::raft::message::{
-    AppendEntries, Appended, Content, Entry, Later, Message, Outcome, Record,
+    AppendEntries, Appended, Content, Entries, Entry, Later, Message, Outcome, Record,
 };
 use crate::protocols::raft::{Config, ReadMode, Rules, Timer, event};
 use crate::renaming::PerNode;
-use alloc::rc::Rc;
+use crate::segments::Shared;
 
-impl Server {
+impl<M: Replicated> Server<M> {
     // ---- Leaders (§5.2, §5.3) ----
 
     /// A majority has voted for it (§5.2).
-    pub(super) fn become_leader(&mut self, cx: &mut Context) {
+    pub(super) fn become_leader(&mut self, cx: &mut Context<M>) {
         if !self.config.rules.has(Rules::LEADER_APPEND_ONLY)
             && self.log.last_index() > self.commit_index
         {
@@ -44,7 +44,7 @@ impl Server {
     }
 
     /// Of a server that has not answered yet: all that is there is sent as soon as it has.
-    pub(super) fn unknown_progress(&self, cx: &Context) -> Progress {
+    pub(super) fn unknown_progress(&self, cx: &Context<M>) -> Progress<M> {
         Progress {
             next: self.log.last_index() + 1,
             matched: 0,
@@ -57,7 +57,7 @@ impl Server {
     }
 
     /// "Repeat during idle periods to prevent election timeouts" (§5.2).
-    pub(super) fn send_heartbeats(&mut self, cx: &mut Context) {
+    pub(super) fn send_heartbeats(&mut self, cx: &mut Context<M>) {
         cx.set_timer(Timer::Heartbeat, self.config.heartbeat_us);
         if self.config.reads == ReadMode::Lease {
             self.begin_round(cx);
@@ -90,15 +90,15 @@ impl Server {
 
     /// An AppendEntries without entries. An entry that a snapshot has replaced can't be named by
     /// its term.
-    pub(super) fn send_heartbeat(&mut self, peer: NodeId, prev_index: u64, cx: &mut Context) {
+    pub(super) fn send_heartbeat(&mut self, peer: NodeId, prev_index: u64, cx: &mut Context<M>) {
         let known = Some(prev_index).filter(|&index| index >= self.log.base());
-        self.send_append(peer, known.unwrap_or(0), Rc::new([]), cx);
+        self.send_append(peer, known.unwrap_or(0), Entries::default(), cx);
     }
 
     /// "If last log index >= nextIndex for a follower: send AppendEntries RPC with log entries
     /// starting at nextIndex" (§5.3). A batch of them, and no more than may be on their way to
     /// one follower (dissertation §10.2.2).
-    pub(super) fn send_entries(&mut self, peer: NodeId, cx: &mut Context) {
+    pub(super) fn send_entries(&mut self, peer: NodeId, cx: &mut Context<M>) {
         let Role::Leader(all) = &mut self.role else { return };
         let progress = &mut all[peer.index()];
         if progress.next <= self.log.base() {
@@ -118,12 +118,13 @@ impl Server {
 
     /// Invoked by leader to replicate log entries; also used as heartbeat (figure 2). The
     /// leader's own disk may still be writing the entries (dissertation §10.2.1).
+    #[cfg_attr(fast, inline(always))]
     fn send_append(
         &mut self,
         peer: NodeId,
         prev_index: u64,
-        entries: Rc<[Entry]>,
-        cx: &mut Context,
+        entries: Entries<M>,
+        cx: &mut Context<M>,
     ) {
         let append = AppendEntries {
             term: self.current_term,
@@ -138,7 +139,8 @@ impl Server {
 
     /// "If command received from client: append entry to local log, respond after entry
     /// applied to state machine" (§5.3).
-    pub(super) fn on_client(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
+    #[inline(never)]
+    pub(super) fn on_client(&mut self, id: RequestId, command: &M::Command, cx: &mut Context<M>) {
         if !matches!(self.role, Role::Leader(_)) {
             let said = Said::Elsewhere(self.leader.filter(|&leader| leader != cx.id()));
             cx.send(id.client, Message::Reply(id, said), WriteId::NONE);
@@ -178,14 +180,21 @@ impl Server {
     }
 
     /// A leader's next entry: on its way to its own disk, and it counts from here on.
-    pub(super) fn append_entry(&mut self, content: Content, cx: &mut Context) {
-        let entry = Entry::new(self.current_term, content);
-        let write = cx.write(Record::Entry(entry.clone()));
-        self.push(entry, write);
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn append_entry(&mut self, content: Content<M>, cx: &mut Context<M>) {
+        let entry = self.log.allot(Entry { term: self.current_term, content });
+        self.write_entry(entry, cx);
+    }
+
+    #[cfg_attr(fast, inline(always))]
+    fn write_entry(&mut self, entry: Shared<Entry<M>>, cx: &mut Context<M>) {
+        self.push(&entry, WriteId(cx.written().0 + 1));
+        cx.write(Record::Entry(entry));
     }
 
     /// To those whose log is known to agree; the others are probed.
-    pub(super) fn send_new_entries(&mut self, cx: &mut Context) {
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn send_new_entries(&mut self, cx: &mut Context<M>) {
         for peer in self.peers(cx) {
             let Role::Leader(all) = &self.role else { return };
             if all[peer.index()].may_send(self.log.last_index(), &self.config) {
@@ -208,11 +217,12 @@ impl Server {
     // ---- AppendEntries (§5.3) ----
 
     /// AppendEntries RPC, receiver implementation.
+    #[inline(never)]
     pub(super) fn on_append_entries(
         &mut self,
         from: NodeId,
-        append: &AppendEntries,
-        cx: &mut Context,
+        append: &AppendEntries<M>,
+        cx: &mut Context<M>,
     ) {
         let heartbeat = append.entries.is_empty();
         // 1. "Reply false if term < currentTerm" (§5.1).
@@ -255,7 +265,7 @@ impl Server {
     }
 
     /// Rule 2: what speaks against the entry before the new ones, if anything does.
-    fn conflict_before(&self, append: &AppendEntries) -> Option<Outcome> {
+    fn conflict_before(&self, append: &AppendEntries<M>) -> Option<Outcome> {
         let prev_index = append.prev_index;
         match self.log.term_at(prev_index) {
             // A snapshot has replaced it: it is committed, and so in every leader's log.
@@ -274,25 +284,24 @@ impl Server {
     }
 
     /// Rules 3 to 5.
-    fn store(&mut self, append: &AppendEntries, cx: &mut Context) {
+    fn store(&mut self, append: &AppendEntries<M>, cx: &mut Context<M>) {
         let mut index = append.prev_index;
         if !self.config.rules.has(Rules::TRUNCATE_ON_CONFLICT) && !append.entries.is_empty() {
             self.truncate_from(index + 1, cx);
         }
-        for entry in append.entries.iter() {
+        for entry in append.entries.shared() {
             index += 1;
             if index <= self.log.base() {
                 continue; // a snapshot has replaced it
             }
             // 3. "If an existing entry conflicts with a new one (same index but different
             //    terms), delete the existing entry and all that follow it" (§5.3).
-            if self.log.term_at(index).is_some_and(|term| term != entry.term) {
+            if self.log.get(index).is_some_and(|existing| existing.term != entry.term) {
                 self.truncate_from(index, cx);
             }
             // 4. "Append any new entries not already in the log".
             if index > self.log.last_index() {
-                let write = cx.write(Record::Entry(entry.clone()));
-                self.push(entry.clone(), write);
+                self.write_entry(entry, cx);
             }
         }
         // 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last
@@ -306,7 +315,7 @@ impl Server {
         }
     }
 
-    fn truncate_from(&mut self, index: u64, cx: &mut Context) {
+    fn truncate_from(&mut self, index: u64, cx: &mut Context<M>) {
         let index = index.max(self.log.base() + 1);
         if index <= self.log.last_index() {
             cx.mark(event::TRUNCATE, None, self.current_term, index);
@@ -316,7 +325,8 @@ impl Server {
     }
 
     /// The leader hears what became of an AppendEntries.
-    pub(super) fn on_appended(&mut self, from: NodeId, appended: &Appended, cx: &mut Context) {
+    #[inline(never)]
+    pub(super) fn on_appended(&mut self, from: NodeId, appended: &Appended, cx: &mut Context<M>) {
         let own_term = appended.term == self.current_term;
         if !own_term && self.config.rules.has(Rules::OWN_TERM_ACKS) {
             return;
@@ -343,7 +353,8 @@ impl Server {
                 if stale || !own_term {
                     return;
                 }
-                let shared = self.log.range_of(conflict_term).filter(|_| conflict_term > 0);
+                let shared =
+                    if conflict_term > 0 { self.log.range_of(conflict_term) } else { None };
                 let next = shared.map_or(conflict_index, |(_, last)| last + 1);
                 progress.next = next.min(prev_index.max(1)).max(progress.matched + 1);
                 progress.probing = true;
@@ -357,7 +368,7 @@ impl Server {
     pub(in crate::protocols::raft) fn is_forgotten_by(
         &self,
         id: NodeId,
-        follower: &Server,
+        follower: &Server<M>,
     ) -> bool {
         let Role::Leader(all) = &self.role else { return false };
         let matched = all.get(id.index()).map_or(0, |progress| progress.matched);
@@ -366,7 +377,8 @@ impl Server {
 
     /// A follower that agrees has all on its way to it that may be ("pipelining", dissertation
     /// §10.2.2).
-    fn fill_window(&mut self, peer: NodeId, cx: &mut Context) {
+    #[cfg_attr(fast, inline(always))]
+    fn fill_window(&mut self, peer: NodeId, cx: &mut Context<M>) {
         while let Role::Leader(all) = &self.role
             && all[peer.index()].may_send(self.log.last_index(), &self.config)
         {
@@ -375,7 +387,8 @@ impl Server {
     }
 
     /// "If successful: update nextIndex and matchIndex for follower" (§5.3).
-    pub(super) fn on_stored(&mut self, from: NodeId, index: u64, cx: &mut Context) {
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn on_stored(&mut self, from: NodeId, index: u64, cx: &mut Context<M>) {
         let (base, last_index) = (self.log.base(), self.log.last_index());
         let Role::Leader(all) = &mut self.role else { return };
         let Some(progress) = all.get_mut(from.index()) else { return };
@@ -402,7 +415,8 @@ impl Server {
     // ---- Commitment (§5.3, §5.4.2) ----
 
     /// The leader's own disk counts like a follower's: up to what is synced.
-    pub(super) fn count_own_disk(&mut self, cx: &mut Context) {
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn count_own_disk(&mut self, cx: &mut Context<M>) {
         let sync = self.config.rules.has(Rules::SYNC_BEFORE_ACK);
         let synced = self.log.durable_index(self.durable);
         let matched = if sync { synced } else { self.log.last_index() };
@@ -414,7 +428,8 @@ impl Server {
 
     /// "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and
     /// log[N].term == currentTerm: set commitIndex = N" (§5.3, §5.4).
-    fn advance_commit(&mut self, cx: &mut Context) {
+    #[cfg_attr(fast, inline(always))]
+    fn advance_commit(&mut self, cx: &mut Context<M>) {
         let Role::Leader(progress) = &self.role else { return };
         if self.commit_index == self.log.last_index() {
             return;
@@ -438,7 +453,7 @@ impl Server {
     }
 }
 
-impl Progress {
+impl<M: Replicated> Progress<M> {
     /// Entries sent and not acknowledged.
     fn under_way(&self) -> u64 {
         self.next - 1 - self.matched
@@ -446,6 +461,7 @@ impl Progress {
 
     /// Whether entries that wait may follow those under way: these leave room, and enough have
     /// gathered to be worth a message (Nagle's algorithm, RFC 896). Nothing waits for nothing.
+    #[inline]
     fn may_send(&self, last_index: u64, config: &Config) -> bool {
         if self.probing {
             return false;

@@ -2,11 +2,12 @@
 //! InstallSnapshot (figure 5.3; figure 13 of the paper), the leader's side and the follower's.
 
 use super::{Context, Role, Server};
+use crate::machine::{KeyValue, Replicated};
 use crate::process::{NodeId, WriteId};
 use crate::protocols::raft::Rules;
 use crate::protocols::raft::configuration::Configuration;
 use crate::protocols::raft::event;
-use crate::protocols::raft::message::{Entry, InstallSnapshot, Installed, Message, Record};
+use crate::protocols::raft::message::{Entries, InstallSnapshot, Installed, Message, Record};
 use crate::protocols::raft::snapshot::{Item, Snapshot, items_of};
 use alloc::boxed::Box;
 use alloc::rc::Rc;
@@ -14,22 +15,22 @@ use alloc::vec::Vec;
 
 /// A snapshot on its way to a follower.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Sending {
+pub struct Sending<M: Replicated = KeyValue> {
     /// What is sent, even when the leader has a newer one by now.
-    pub snapshot: Rc<Snapshot>,
+    pub snapshot: Rc<Snapshot<M>>,
     /// So many items have arrived, as far as the leader knows.
     pub offset: u64,
 }
 
 /// A snapshot of which a follower has the first chunks: lost when it restarts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Partial {
+pub struct Partial<M: Replicated = KeyValue> {
     /// Index and term of the last entry it replaces.
     last: (u64, u64),
-    items: Vec<Item>,
+    items: Vec<Item<M>>,
 }
 
-impl Server {
+impl<M: Replicated> Server<M> {
     // ---- Own snapshots (§5.1) ----
 
     /// "Each server takes snapshots independently, covering just the committed entries in its
@@ -45,7 +46,8 @@ impl Server {
 
     /// The state after the last applied entry replaces the log up to there, as soon as it is on
     /// disk.
-    pub(in crate::protocols::raft) fn take_snapshot(&mut self, cx: &mut Context) {
+    #[cold]
+    pub(in crate::protocols::raft) fn take_snapshot(&mut self, cx: &mut Context<M>) {
         let index = self.last_applied;
         let Some(last_term) = self.log.term_at(index).filter(|_| index > self.snapshot_index())
         else {
@@ -66,6 +68,7 @@ impl Server {
 
     /// "Once a server completes writing a snapshot, it may delete all log entries up through
     /// the last included index" (§7).
+    #[inline]
     pub(super) fn compact_log(&mut self) {
         let Some(snapshot) = &self.snapshot else { return };
         if self.compaction == WriteId::NONE || self.compaction > self.durable {
@@ -78,7 +81,7 @@ impl Server {
         self.compaction = WriteId::NONE;
     }
 
-    fn configuration_for_snapshot(&self, index: u64, cx: &Context) -> Configuration {
+    fn configuration_for_snapshot(&self, index: u64, cx: &Context<M>) -> Configuration {
         if self.config.rules.has(Rules::SNAPSHOT_CONFIGURATION) {
             self.configuration_at(index).clone()
         } else {
@@ -90,9 +93,9 @@ impl Server {
     /// after that; all that is older goes as soon as these are there. Whenever the power fails,
     /// the disk holds the old records, or the old and some of the new, or the new: each of them
     /// says the same.
-    fn save_snapshot(&self, snapshot: &Rc<Snapshot>, behind: Rc<[Entry]>, cx: &mut Context) {
+    fn save_snapshot(&self, snapshot: &Rc<Snapshot<M>>, behind: Entries<M>, cx: &mut Context<M>) {
         let before = cx.written();
-        cx.write(Record::Snapshot(snapshot.clone(), behind));
+        cx.write(Record::Snapshot(snapshot.clone(), Box::new(behind)));
         if self.config.rules.has(Rules::PERSIST_TERM) {
             cx.write(Record::Term(self.current_term));
         }
@@ -106,16 +109,21 @@ impl Server {
 
     /// A snapshot is read from disk: it replaces everything before it, the entries that were
     /// behind it follow.
-    pub(super) fn read_snapshot(&mut self, snapshot: &Rc<Snapshot>, behind: &[Entry], at: WriteId) {
+    pub(super) fn read_snapshot(
+        &mut self,
+        snapshot: &Rc<Snapshot<M>>,
+        behind: &Entries<M>,
+        at: WriteId,
+    ) {
         self.restore(snapshot);
         self.log.reset(snapshot.last_index, snapshot.last_term, at);
         self.configurations = alloc::vec![(snapshot.last_index, snapshot.configuration.clone())];
-        for entry in behind {
-            self.push(entry.clone(), at);
+        for entry in behind.shared() {
+            self.push(&entry, at);
         }
     }
 
-    fn restore(&mut self, snapshot: &Rc<Snapshot>) {
+    fn restore(&mut self, snapshot: &Rc<Snapshot<M>>) {
         (self.machine, self.sessions) = snapshot.state();
         self.commit_index = snapshot.last_index;
         self.last_applied = snapshot.last_index;
@@ -128,7 +136,8 @@ impl Server {
     /// "The leader must occasionally send snapshots to followers that lag behind", when it "has
     /// already discarded the next log entry that it needs to send" (paper §7): one chunk, the
     /// next when its answer comes, the same again when none does.
-    pub(super) fn send_snapshot(&mut self, peer: NodeId, cx: &mut Context) {
+    #[cold]
+    pub(super) fn send_snapshot(&mut self, peer: NodeId, cx: &mut Context<M>) {
         let Some(latest) = self.snapshot.clone() else { return };
         let Role::Leader(all) = &mut self.role else { return };
         let progress = &mut all[peer.index()];
@@ -139,7 +148,7 @@ impl Server {
         let (snapshot, offset) = (sending.snapshot.clone(), sending.offset);
         (progress.probing, progress.sent_us) = (true, cx.now_us());
         let behind = snapshot.items.iter().skip(offset as usize);
-        let data: Rc<[Item]> = behind.take(self.config.snapshot_chunk).cloned().collect();
+        let data: Rc<[Item<M>]> = behind.take(self.config.snapshot_chunk).cloned().collect();
         let install = InstallSnapshot {
             term: self.current_term,
             last_index: snapshot.last_index,
@@ -153,7 +162,13 @@ impl Server {
     }
 
     /// The leader hears how far a follower is.
-    pub(super) fn on_installed(&mut self, from: NodeId, installed: &Installed, cx: &mut Context) {
+    #[cold]
+    pub(super) fn on_installed(
+        &mut self,
+        from: NodeId,
+        installed: &Installed,
+        cx: &mut Context<M>,
+    ) {
         if installed.term != self.current_term || !self.is_peer(from) {
             return;
         }
@@ -184,11 +199,12 @@ impl Server {
     // ---- InstallSnapshot, the receiver (figure 5.3) ----
 
     /// InstallSnapshot RPC, receiver implementation.
+    #[cold]
     pub(super) fn on_install_snapshot(
         &mut self,
         from: NodeId,
-        install: &InstallSnapshot,
-        cx: &mut Context,
+        install: &InstallSnapshot<M>,
+        cx: &mut Context<M>,
     ) {
         // 1. "Reply immediately if term < currentTerm".
         if install.term < self.current_term {
@@ -238,7 +254,7 @@ impl Server {
     }
 
     /// Rules 5 to 8.
-    fn install(&mut self, snapshot: &Rc<Snapshot>, cx: &mut Context) {
+    fn install(&mut self, snapshot: &Rc<Snapshot<M>>, cx: &mut Context<M>) {
         let (index, term) = (snapshot.last_index, snapshot.last_term);
         cx.mark(event::INSTALL, self.leader, self.current_term, index);
         // 6. "If existing log entry has same index and term as snapshot's last included entry,
@@ -254,7 +270,7 @@ impl Server {
             self.forget_configurations(index, snapshot.configuration.clone());
         } else {
             // 7. "Discard the entire log".
-            self.save_snapshot(snapshot, Rc::new([]), cx);
+            self.save_snapshot(snapshot, Entries::default(), cx);
             self.log.reset(index, term, cx.written());
             self.configurations = alloc::vec![(index, snapshot.configuration.clone())];
         }
@@ -266,11 +282,11 @@ impl Server {
     fn answer_install(
         &self,
         to: NodeId,
-        install: &InstallSnapshot,
+        install: &InstallSnapshot<M>,
         received: u64,
         done: bool,
         after: WriteId,
-        cx: &mut Context,
+        cx: &mut Context<M>,
     ) {
         let (term, last_index) = (self.current_term, install.last_index);
         let installed = Installed { term, last_index, received, done };

@@ -1,6 +1,7 @@
 //! Leadership transfer (dissertation §3.10).
 
 use super::{Context, Role, Server};
+use crate::machine::Replicated;
 use crate::process::NodeId;
 use crate::protocols::raft::message::Message;
 use crate::protocols::raft::{Rules, Timer, event};
@@ -14,7 +15,7 @@ pub struct Transfer {
     told: bool,
 }
 
-impl Server {
+impl<M: Replicated> Server<M> {
     /// To whom it hands over.
     pub(crate) fn transfer_target(&self) -> Option<NodeId> {
         self.transfer.map(|transfer| transfer.target)
@@ -22,7 +23,7 @@ impl Server {
 
     /// 1. "The prior leader stops accepting new client requests." Commands, that is: reads add
     ///    nothing to the log.
-    pub(crate) fn transfer_leadership(&mut self, target: NodeId, cx: &mut Context) {
+    pub(crate) fn transfer_leadership(&mut self, target: NodeId, cx: &mut Context<M>) {
         let leads = matches!(self.role, Role::Leader(_));
         if !leads || target == cx.id() || !self.configuration().votes(target) {
             return;
@@ -36,7 +37,8 @@ impl Server {
     /// 2. "The prior leader fully updates the target server's log to match its own log, using
     ///    the normal log replication mechanism".
     /// 3. "The prior leader sends a TimeoutNow request to the target server."
-    pub(super) fn hand_over(&mut self, cx: &mut Context) {
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn hand_over(&mut self, cx: &mut Context<M>) {
         let (Some(transfer), Role::Leader(all)) = (&mut self.transfer, &self.role) else { return };
         let target = transfer.target;
         if transfer.told || all[target.index()].matched < self.log.last_index() {
@@ -55,7 +57,7 @@ impl Server {
 
     /// "This request has the same effect as the target server's election timer firing: the
     /// target server starts a new election". Without asking first whether it could win.
-    pub(super) fn on_timeout_now(&mut self, term: u64, cx: &mut Context) {
+    pub(super) fn on_timeout_now(&mut self, term: u64, cx: &mut Context<M>) {
         let votes = self.configuration().votes(cx.id());
         if term == self.current_term && self.role == Role::Follower && votes {
             self.campaign(true, cx);
@@ -64,7 +66,7 @@ impl Server {
 
     /// "If leadership transfer does not complete after about an election timeout, the prior
     /// leader aborts the transfer and resumes accepting client requests."
-    pub(super) fn abort_transfer(&mut self, cx: &mut Context) {
+    pub(super) fn abort_transfer(&mut self, cx: &mut Context<M>) {
         if let Some(transfer) = self.transfer.take() {
             cx.mark(event::ABORT, Some(transfer.target), self.current_term, 0);
             // A change of the configuration may have waited for it.

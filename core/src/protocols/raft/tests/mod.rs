@@ -14,6 +14,7 @@ mod stories;
 
 use super::message::kind;
 use super::*;
+use crate::host::Host;
 use crate::process::{Effect, EffectOf, Wire, WriteId};
 use crate::protocols::client::Said;
 
@@ -30,8 +31,7 @@ struct Bench {
     server: Option<Server>,
     config: Rc<Config>,
     servers: u16,
-    seed: u64,
-    draws: u64,
+    host: Host,
     now_us: u64,
     records: Vec<Record>,
     durable: usize,
@@ -78,8 +78,7 @@ impl Bench {
             server: None,
             config: Rc::new(config),
             servers,
-            seed,
-            draws: 0,
+            host: Host::new(N1, servers, seed),
             now_us: 0,
             durable: records.len(),
             records,
@@ -113,20 +112,9 @@ impl Bench {
 
     fn with_context(&mut self, act: impl FnOnce(&mut Option<Server>, &mut Context<Node>)) {
         let mut effects = Vec::new();
-        let mut cx = Context {
-            id: N1,
-            role: crate::process::Role::Server,
-            servers: self.servers,
-            services: 0,
-            monotonic_us: self.now_us,
-            wall_us: self.now_us,
-            seed: self.seed,
-            draw_key: 0,
-            draws: &mut self.draws,
-            written: self.records.len() as u64,
-            compacted: 0,
-            effects: &mut effects,
-        };
+        (self.host.monotonic_us, self.host.wall_us) = (self.now_us, self.now_us);
+        self.host.written = WriteId(self.records.len() as u64);
+        let mut cx = Context { host: &mut self.host, effects: &mut effects };
         act(&mut self.server, &mut cx);
         for effect in effects {
             match effect {
@@ -237,7 +225,7 @@ impl Bench {
 }
 
 fn entries_of(terms: &[u64]) -> Vec<Record> {
-    terms.iter().map(|&term| Record::Entry(Entry::empty(term))).collect()
+    terms.iter().map(|&term| Record::Entry(Entry::empty(term).into())).collect()
 }
 
 fn append(term: u64, prev: (u64, u64), entries: &[u64], commit: u64) -> Message {

@@ -9,7 +9,7 @@ use crate::run::Run;
 use alloc::boxed::Box;
 
 fn item(key: &str, value: &str) -> Item {
-    Item::Key(key.into(), value.into())
+    Item::Piece((key.into(), value.into()))
 }
 
 const STATE: [(&str, &str); 3] = [("a", "1"), ("b", "2"), ("c", "3")];
@@ -163,7 +163,7 @@ fn leader() -> Bench {
         configuration: configuration(),
         items: STATE.iter().map(|(key, value)| item(key, value)).collect(),
     };
-    let behind: Rc<[Entry]> = [4, 4].map(Entry::empty).into();
+    let behind = alloc::boxed::Box::new([4, 4].into_iter().map(Entry::empty).collect());
     let mut bench =
         Bench::with(3, 0, 1, [Record::Snapshot(Rc::new(snapshot), behind), Record::Term(4)]);
     assert_eq!((bench.s().last_applied, bench.s().log.last_index()), (4, 6));
@@ -344,7 +344,7 @@ fn a_disk_without_its_first_records_boots_from_the_snapshot() {
     let config = bench.config.clone();
     let records: Vec<Record> = bench.records[snapshot..].to_vec();
     bench.with_context(|server, cx| {
-        cx.compacted = snapshot as u64;
+        cx.host.compacted = WriteId(snapshot as u64);
         let mut disk = records.iter().map(Stored::Record);
         *server = Server::boot(&config, &mut disk, cx).ok();
     });

@@ -1,0 +1,222 @@
+//! Items that never change, side by side in segments that all their holders share. A log, a disk
+//! and a message name a stretch of a segment instead of copying it, so that an item costs no
+//! allocation and a stretch of any length one count. Equality and hashes go by content: where an
+//! item stands can't be observed.
+
+use alloc::rc::Rc;
+use alloc::vec::Vec;
+use core::cell::OnceCell;
+use core::fmt::{self, Debug};
+use core::hash::{Hash, Hasher};
+use core::ops::Deref;
+
+/// Filled from the front, each place once: what a holder has seen of it stays as it is, so a copy
+/// of a world may fill it further.
+type Segment<T> = Rc<Vec<OnceCell<T>>>;
+
+/// Segments double from one place up to so many.
+const PLACES_MOST: usize = 4_096;
+
+/// One or more neighbours in a segment.
+#[derive(Clone)]
+pub struct Stretch<T> {
+    segment: Segment<T>,
+    start: u32,
+    end: u32,
+}
+
+impl<T> Stretch<T> {
+    /// So many items.
+    pub fn count(&self) -> usize {
+        (self.end - self.start) as usize
+    }
+
+    /// The item at a place, from 0.
+    #[cfg_attr(fast, inline(always))]
+    pub fn get(&self, place: usize) -> Option<&T> {
+        if place >= self.count() {
+            return None;
+        }
+        self.segment.get(self.start as usize + place)?.get()
+    }
+
+    /// All items in order.
+    #[inline]
+    pub fn iter(&self) -> impl Iterator<Item = &T> {
+        self.segment[self.start as usize..self.end as usize].iter().map_while(OnceCell::get)
+    }
+
+    /// At most `most` items from a place on, which must be one of its own.
+    pub fn part(&self, place: usize, most: usize) -> Stretch<T> {
+        let start = self.start + place as u32;
+        let end = start + most.min(self.count() - place) as u32;
+        Stretch { segment: self.segment.clone(), start, end }
+    }
+
+    /// Takes in an item that stands right behind its last; false for any other.
+    pub fn join(&mut self, Shared(next): &Shared<T>) -> bool {
+        let follows = Rc::ptr_eq(&self.segment, &next.segment) && self.end == next.start;
+        self.end += u32::from(follows);
+        follows
+    }
+}
+
+/// One item, cheap to copy.
+#[derive(Clone)]
+pub struct Shared<T>(Stretch<T>);
+
+impl<T> Shared<T> {
+    /// Puts an item behind a stretch, or into a new segment where somebody else was there first.
+    #[cfg_attr(fast, inline(always))]
+    pub fn behind(last: Option<&Stretch<T>>, item: T) -> Shared<T> {
+        let (segment, start) = match last.map(|last| (last, last.segment.get(last.end as usize))) {
+            Some((last, Some(next))) if next.get().is_none() => (last.segment.clone(), last.end),
+            Some((full, None)) => (segment(2 * full.segment.len()), 0),
+            // Exploration parts ways at every step, and most of them end soon.
+            _ => (segment(1), 0),
+        };
+        _ = segment[start as usize].set(item);
+        Shared(Stretch { segment, start, end: start + 1 })
+    }
+
+    /// The stretch of this item alone.
+    pub fn stretch(&self) -> &Stretch<T> {
+        &self.0
+    }
+}
+
+fn item<T>(segment: &Segment<T>, place: u32) -> &T {
+    segment[place as usize].get().expect("a stretch names filled places")
+}
+
+#[cold]
+fn segment<T>(places: usize) -> Segment<T> {
+    Rc::new((0..places.min(PLACES_MOST)).map(|_| OnceCell::new()).collect())
+}
+
+impl<T> From<T> for Shared<T> {
+    fn from(item: T) -> Shared<T> {
+        Shared::behind(None, item)
+    }
+}
+
+impl<T> Deref for Shared<T> {
+    type Target = T;
+    #[inline]
+    fn deref(&self) -> &T {
+        item(&self.0.segment, self.0.start)
+    }
+}
+
+impl<T: PartialEq> PartialEq for Shared<T> {
+    fn eq(&self, other: &Self) -> bool {
+        **self == **other
+    }
+}
+
+impl<T: Eq> Eq for Shared<T> {}
+
+impl<T: Hash> Hash for Shared<T> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (**self).hash(state);
+    }
+}
+
+impl<T: Debug> Debug for Shared<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        (**self).fmt(f)
+    }
+}
+
+/// Any number of items in order. Mostly they are one stretch, and then it owns nothing on the heap.
+#[derive(Clone)]
+pub struct Batch<T> {
+    first: Option<Stretch<T>>,
+    more: Option<Rc<Vec<Stretch<T>>>>,
+}
+
+impl<T> Default for Batch<T> {
+    fn default() -> Self {
+        Batch { first: None, more: None }
+    }
+}
+
+impl<T> Batch<T> {
+    /// One stretch, and those that follow it.
+    #[inline]
+    pub fn new(first: Stretch<T>, more: Vec<Stretch<T>>) -> Batch<T> {
+        Batch { first: Some(first), more: (!more.is_empty()).then(|| Rc::new(more)) }
+    }
+
+    fn more(&self) -> &[Stretch<T>] {
+        self.more.as_ref().map_or(&[], |more| more)
+    }
+
+    /// So many items.
+    pub fn len(&self) -> usize {
+        let first = self.first.as_ref().map_or(0, Stretch::count);
+        self.more().iter().fold(first, |len, stretch| len + stretch.count())
+    }
+
+    /// No items.
+    pub fn is_empty(&self) -> bool {
+        self.first.is_none()
+    }
+
+    /// All items in order.
+    pub fn iter(&self) -> impl Iterator<Item = &T> {
+        self.places().map(|(segment, place)| item(segment, place))
+    }
+
+    /// The same, each to be kept.
+    pub fn shared(&self) -> impl Iterator<Item = Shared<T>> {
+        self.places().map(|(segment, start)| {
+            Shared(Stretch { segment: segment.clone(), start, end: start + 1 })
+        })
+    }
+
+    fn places(&self) -> impl Iterator<Item = (&Segment<T>, u32)> {
+        let (mut stretch, mut more) = (self.first.as_ref(), self.more().iter());
+        let mut start = stretch.map_or(0, |first| first.start);
+        core::iter::from_fn(move || {
+            if start == stretch?.end {
+                stretch = more.next();
+                start = stretch?.start;
+            }
+            start += 1;
+            Some((&stretch?.segment, start - 1))
+        })
+    }
+}
+
+impl<T> FromIterator<T> for Batch<T> {
+    fn from_iter<I: IntoIterator<Item = T>>(items: I) -> Batch<T> {
+        let segment: Segment<T> = Rc::new(items.into_iter().map(OnceCell::from).collect());
+        let end = segment.len() as u32;
+        Batch { first: (end > 0).then_some(Stretch { segment, start: 0, end }), more: None }
+    }
+}
+
+impl<T: PartialEq> PartialEq for Batch<T> {
+    fn eq(&self, other: &Self) -> bool {
+        self.iter().eq(other.iter())
+    }
+}
+
+impl<T: Eq> Eq for Batch<T> {}
+
+/// As a slice of its items.
+impl<T: Hash> Hash for Batch<T> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        state.write_usize(self.len());
+        for item in self.iter() {
+            item.hash(state);
+        }
+    }
+}
+
+impl<T: Debug> Debug for Batch<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entries(self.iter()).finish()
+    }
+}

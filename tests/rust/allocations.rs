@@ -1,0 +1,38 @@
+//! What a message allocates once a world's tables have grown: nothing.
+
+use happens_before::protocols::PROTOCOLS;
+use happens_before::run::world_among;
+use happens_before::world::{What, World};
+
+/// Plays until so many messages have been handled.
+fn deliver(world: &mut World, messages: usize) {
+    let mut count = 0;
+    while count < messages {
+        assert!(world.step());
+        count += world.kernel.out.drain(..).filter(|event| event.what == What::Receive).count();
+    }
+}
+
+/// Allocations during 20,000 messages of a Raft cluster that has settled.
+fn allocations(lines: &str) -> u64 {
+    let text = format!("protocol raft\nseed 1\nset heartbeat 20ms\n{lines}\n");
+    let mut world = world_among(&text, PROTOCOLS).expect("it is a text");
+    deliver(&mut world, 60_000);
+    allocation_counter::measure(|| deliver(&mut world, 20_000)).count_total
+}
+
+#[test]
+fn a_message_allocates_nothing() {
+    for laws in ["", "loss 2%\nduplicate 2%\nreorder 2%", "latency n1->n2 5ms\nbandwidth 400KB/s"] {
+        let count = allocations(&format!("nodes 5\n{laws}"));
+        // A table doubles when more is under way than ever before.
+        assert!(count <= 2, "{count} with {laws}");
+    }
+}
+
+/// What allocates is a command's words, and a chunk now and then of what grows with the log.
+#[test]
+fn entries_travel_without_an_allocation_for_each_message() {
+    let count = allocations("nodes 15\nclient c1 every 50ms put x");
+    assert!((1..20_000 / 8).contains(&count), "{count}");
+}
