@@ -1,8 +1,8 @@
 // Texts of Raft for `rehearse.mjs`: what they reach is in the engines of tags. They are the same in
 // each build.
 
-/** Each is in some of a tag's texts. What there is here costs little; rules switched off, snapshots,
- * members and broken disks would cost more than 110 KB in all. */
+/** Each is in some of a tag's texts. What there is here costs little; snapshots, members,
+ * broken disks and the other mistakes would cost more than 110 KB in all. */
 const TAG_SETS = [
   ["latency 5ms..80ms", "latency 20ms"],
   ["loss 5%", "loss 20%"],
@@ -10,6 +10,13 @@ const TAG_SETS = [
   ["set election-timeout 200ms..400ms"],
   ["set heartbeat 60ms"],
   ["set client-timeout 200ms"],
+  ["set pre-vote on"],
+  ["set check-quorum on"],
+  ["set no-op on"],
+  ["duplicate 4%"],
+  ["reorder 6%"],
+  ["drop n1->n2 append #2", "drop n3->n1 vote-request #1"],
+  ["when commit: crash leader", "when leader by 2s: pause leader for 300ms"],
 ];
 const TAG_ACTIONS = [
   "crash leader",
@@ -39,6 +46,9 @@ const TAG_DEMANDS = [
   "expect leader",
   "expect committed 3",
   "expect answered 2",
+  "expect no leader at 100ms",
+  "expect leader n1 at 1s",
+  "expect n1 term 2",
 ];
 
 const SETS = [
@@ -156,6 +166,12 @@ const DEMANDS = [
   "never n3 state leader",
   "expect n1 term 2",
   'goal "Crash three" answered 40 after 3 crash',
+];
+
+/** Of the catalogue a tag plays these without another engine, and texts like `tagTexts`. */
+export const TAG_RUNS = [
+  ..."leader-dies first-election split-vote minority-leader old-leader-returns".split(" "),
+  ..."deposed asking-first figure-8-rule vote-for-anyone forgotten-vote forgotten-term".split(" "),
 ];
 
 /** Numbers that look drawn. @param {number} seed */

@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { CATALOGUE } from "./engine.mjs";
-import { raftTexts, tagTexts } from "./raft-texts.mjs";
+import { raftTexts, TAG_RUNS, tagTexts } from "./raft-texts.mjs";
 
 const MODULE = new URL("../web/generated/playing.js", import.meta.url);
 
@@ -18,8 +18,6 @@ const LOOK_US = 10_000;
 /** Single steps that are made. */
 const STEPS = 50;
 
-/** Of the catalogue a tag plays these without another engine, and texts like `tagTexts`. */
-const TAG_RUNS = ["leader-dies", "minority-leader", "old-leader-returns"];
 /** What a run comes to depends on details: only many reach all that such runs reach. */
 const TAG_TEXTS = 400;
 /** So many texts that go beyond that, for what tags fetch then; looked at less often. */
@@ -96,15 +94,12 @@ function playTag(text, lookUs = TAG_LOOK_US) {
   engine.free();
 }
 
-/** Without what authors demand of single nodes: it takes code that nobody sees at work. @param {string} text */
-const undemanding = (text) => text.replace(/^(?:expect|always) (?!linearizable).*\n/gm, "");
-
 hear(Engine.version());
 const first = CATALOGUE.filter(({ hero }) => hero).map(({ text }) => text);
 const tagRuns = CATALOGUE.filter(({ name }) => TAG_RUNS.includes(name));
 if (show !== "playing") {
   for (const text of [...first, ...tagTexts(0, TAG_TEXTS)]) playTag(text);
-  for (const { text } of tagRuns) playTag(undemanding(text));
+  for (const { text } of tagRuns) playTag(text);
 }
 if (show === "raft") {
   const known = CATALOGUE.map(({ text }) => text).filter((text) => /^protocol raft\b/m.test(text));

@@ -30,7 +30,7 @@ const BUDGETS = [
   {
     name: "a tag that goes beyond that: all of Raft",
     from: ["embed.js", chunk("small"), chunk("beyond")],
-    all: 270_000,
+    all: 245_000,
     parts: {},
   },
 ];

@@ -3,6 +3,7 @@
 // over, so this is a matter of bytes, never of what is shown.
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
+import { merged } from "../web/player/streams.js";
 import { raftTexts, tagTexts } from "./raft-texts.mjs";
 
 const COUNT = Number(process.argv[2] ?? 200);
@@ -34,9 +35,8 @@ for (const [name, texts] of /** @type {const} */ ([
   ["tag", tagTexts(FIRST, COUNT)],
   ["raft", raftTexts(FIRST, COUNT)],
 ])) {
-  const module = new WebAssembly.Module(
-    gunzipSync(readFileSync(new URL(`../web/generated/${name}.wasm.gzip`, import.meta.url))),
-  );
+  const packed = readFileSync(new URL(`../web/generated/${name}.wasm.gzip`, import.meta.url));
+  const module = new WebAssembly.Module(merged(new Uint8Array(gunzipSync(packed)).buffer));
   let ended = 0;
   for (const [place, text] of texts.entries()) {
     // A trap leaves an engine as it is: each text gets one of its own.

@@ -128,6 +128,7 @@ const FETCHED: Record<string, [texts: string[], engines: RegExp[]]> = {
       // As the package's README has it.
       `scenario "The leader dies"\nprotocol raft\nnodes 5\nclient c1 every 100ms put x
 at 900ms crash leader\nwhen leader say "{node} leads term {term}."\nend 3s\n`,
+      "protocol raft with bug forget-vote\nset pre-vote on\nend 2s\nexpect n1 term 1\n",
       "# What is left out\n\nprotocol raft\nat 900ms crash leader\nend 2s\n",
       "protocol raft\nnodes 5\nseed 21\nat 1s crash leader\nat 2s restart all\nend 4s\n",
       `protocol raft\nnodes 3\nseed 9\nclient c1 every 50ms put x\nclient c2 every 70ms get x

@@ -79,11 +79,11 @@ export async function fetchModule(
   const kept = moduleWithoutNetwork(url);
   if (kept) {
     const headers = { "content-type": "application/wasm" };
-    await use(unpacked(url, new Response(kept, { headers })));
+    await use(await unpacked(url, new Response(kept, { headers })));
     return;
   }
   const response = await fetch(url, { credentials: "same-origin" });
   if (!response.ok) throw new Error(texts.engineNotFetched(response.status));
   announcedBytes = Number(response.headers.get("content-length") ?? 0);
-  await use(unpacked(url, response));
+  await use(await unpacked(url, response));
 }

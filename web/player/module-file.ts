@@ -1,5 +1,6 @@
 // A module of an engine where no network is needed or there. Plug-ins of documentation tools load it
 // from here; not all of these tools can read what the loading on a page consists of.
+import { merged } from "./streams.js";
 
 /** A module that stands in the script itself, or beside it on a disk. No policy of a page and no
  * `fetch` of Node is in the way of these. */
@@ -15,9 +16,10 @@ export function moduleWithoutNetwork(url: string): Uint8Array<ArrayBuffer> | und
 
 /** A module as it is compiled. The build packs the one that loads before play, tighter than servers
  * do it, and who saves a run as one file packs the engine. */
-export function unpacked(url: string, response: Response): Response {
+export async function unpacked(url: string, response: Response): Promise<Response> {
   if (/\.wasm$|^data:application\/wasm/.test(url)) return response;
-  const module = response.body?.pipeThrough(new DecompressionStream("gzip")) ?? null;
+  const file = new Response(response.body?.pipeThrough(new DecompressionStream("gzip")));
+  const module = merged(await file.arrayBuffer());
   return new Response(module, { headers: { "content-type": "application/wasm" } });
 }
 

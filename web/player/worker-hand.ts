@@ -75,7 +75,7 @@ export async function begun<Request, Answer>(
 /** The module of an engine, compiled for workers. */
 export async function compiled(wasmUrl: string): Promise<WebAssembly.Module> {
   const response = await fetch(wasmUrl, { credentials: "same-origin" });
-  return WebAssembly.compile(await unpacked(wasmUrl, response).arrayBuffer());
+  return WebAssembly.compile(await (await unpacked(wasmUrl, response)).arrayBuffer());
 }
 
 /** How much to ask for next, so that it takes as long as it should. */

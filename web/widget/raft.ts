@@ -4,4 +4,4 @@
 export const RAFT = /^\s*protocol\s+raft\b/m;
 /** What the small engine does not know of Raft. */
 export const BEYOND =
-  /with bug|^\s*(?:set (?!he|el|client-t)|log|goal|never|always|chaos|dup|reo|expect (?:[nv]|leader ))|[\dm]s (?:tell|disk|wipe|susp|slow)/m;
+  /with bug (?!forget-[tv]|vote)|^\s*(?:set (?!he|el|client-t|pre|che|no)|goal|chaos|band|order|timing|hold|delay)|[\dm]s (?:tell|disk|wipe|susp|slow|clog|drift|step|slew)/m;

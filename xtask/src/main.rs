@@ -8,6 +8,7 @@ mod data;
 mod order;
 mod rehearse;
 mod sources;
+mod streams;
 mod sweep;
 mod wasm;
 

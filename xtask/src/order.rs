@@ -144,6 +144,7 @@ fn packed(imported: u32, bodies: &[Body], order: &[usize]) -> usize {
         body.as_slice().encode(&mut code);
     }
     let mut packer = DeflateEncoder::new(Vec::new(), Compression::best());
-    let done = packer.write_all(&code).and_then(|()| packer.finish());
+    let done =
+        packer.write_all(&crate::streams::deal(&code).concat()).and_then(|()| packer.finish());
     done.map_or(usize::MAX, |packed| packed.len())
 }

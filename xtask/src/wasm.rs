@@ -10,7 +10,7 @@ use std::num::NonZeroU64;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::{data, order, rehearse, sources, sweep};
+use crate::{data, order, rehearse, sources, streams, sweep};
 use wasm_bindgen_cli_support::Bindgen;
 
 const ENGINE: &str = "happens-before-wasm";
@@ -253,7 +253,7 @@ fn stamp_file(out: &Path, build: &Build) -> PathBuf {
     out.join(format!(".{}.stamp", build.name))
 }
 
-/// Packs what the page loads before its first frame: 5 % tighter than a server does it, and some
+/// Packs what the page loads before its first frame: a sixth tighter than a server does it, and some
 /// servers do not.
 fn pack(module: &Path, packed: &Path) -> Result<(), String> {
     let failed = |error| format!("cannot pack {}: {error}", module.display());
@@ -263,7 +263,8 @@ fn pack(module: &Path, packed: &Path) -> Result<(), String> {
         maximum_block_splits: 40,
         ..Default::default()
     };
-    zopfli::compress(options, zopfli::Format::Gzip, read(module)?.as_slice(), file).map_err(failed)
+    let dealt = streams::file(&read(module)?);
+    zopfli::compress(options, zopfli::Format::Gzip, dealt.as_slice(), file).map_err(failed)
 }
 
 /// Makes of the module one that keeps what a show needs, and packs it.
@@ -415,6 +416,7 @@ fn stamp(root: &Path, compiled: &Path, build: &Build) -> Result<String, String> 
     hasher.write(include_bytes!("rehearse.rs"));
     hasher.write(include_bytes!("sweep.rs"));
     hasher.write(include_bytes!("order.rs"));
+    hasher.write(include_bytes!("streams.rs"));
     Ok(format!("{:016x} {}", hasher.finish(), build.rehearsed.join(" ")))
 }
 
