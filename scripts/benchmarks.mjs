@@ -1,6 +1,8 @@
 // Measures and writes BENCHMARKS.md with its pictures: `node scripts/benchmarks.mjs [NAME...]`.
 // With names only these workloads are measured, the other results stay; `--write` measures nothing.
+// Two names are not the binary's: `wasm`, and `page`, which needs `npm run build` before.
 // Results are in bench/results.json, as the measuring programs say them.
+import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { cpus, totalmem } from "node:os";
 import { View, parse } from "vega";
@@ -15,7 +17,7 @@ const BENCH = "run --quiet --release --package happens-before-bench -- --json";
 /**
  * @typedef {{ workload: string, setting: string, subject: string, unit: string, median: number,
  *   min: number, max: number, ratio: Record<string, number>, did?: string, digest?: string }} Line
- * @typedef {{ day: string, machine: string, lines: Line[] }} Results
+ * @typedef {{ day: string, machine: string, lines: Line[], page: Record<string, string> }} Results
  */
 
 /** What is wanted: this line of ours is so many times as fast as that peer. @type {[string, string, string, number][]} */
@@ -26,11 +28,13 @@ const BARS = [
   ["raft-closed", "5 servers", "omnipaxos", 1.4],
   ["raft-window", "3 servers", "raft", 9],
   ["raft-window", "3 servers", "omnipaxos", 1.2],
+  ["raft-window", "5 servers", "raft", 9],
+  ["raft-window", "5 servers", "omnipaxos", 1.2],
   ["raft-events", "all checks on", "raft", 4],
   ["raft-events", "invariants off", "raft", 5],
-  ["messages", "", "turmoil", 4],
-  ["messages", "", "madsim", 8],
-  ["exploration", "", "stateright", 5],
+  ["messages", "trace kept", "turmoil", 4],
+  ["messages", "trace kept", "madsim", 8],
+  ["exploration", "Raft", "stateright", 5],
 ];
 
 /** @param {string} line @returns {Line} */
@@ -44,10 +48,26 @@ const parsed = (text) =>
     .filter((line) => line.startsWith("{"))
     .map(lineOf);
 
+/** Scripts that measure the built page. */
+const PAGE_SCRIPTS = ["first-frame", "frames", "spacetime", "seek", "size", "checks"];
+
+/** What one of them prints; also one that fails because a number is too high.
+ * @param {string} name @returns {[string, string]} */
+function printed(name) {
+  console.log(`scripts/${name}.mjs ...`);
+  const { stdout } = spawnSync(process.execPath, [`scripts/${name}.mjs`], {
+    encoding: "utf8",
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  if (stdout === "") throw new Failure(`scripts/${name}.mjs says nothing: is the page built?`);
+  // What is indented are single files, whose names change with every build.
+  return [name, stdout.replace(/^ {2}.*\n/gm, "").trim()];
+}
+
 /** @param {string[]} names @param {Results | undefined} before @returns {Results} */
 function measured(names, before) {
   const wanted = (/** @type {string} */ name) => names.length === 0 || names.includes(name);
-  const own = names.filter((name) => name !== "wasm");
+  const own = names.filter((name) => name !== "wasm" && name !== "page");
   const native =
     names.length > 0 && own.length === 0 ? "" : output("cargo", [...BENCH.split(" "), ...own]);
   const wasm = wanted("wasm") ? output(process.execPath, ["scripts/wasm.mjs", "--json"]) : "";
@@ -57,7 +77,10 @@ function measured(names, before) {
   const rustc = output("rustc", ["--version"])?.split(" ")[1] ?? "?";
   const memory = Math.round(totalmem() / 2 ** 30);
   const machine = `${cpus().length} cores of ${cpus()[0]?.model.trim()}, ${memory} GB, ${process.platform}, rustc ${rustc}, Node ${process.versions.node}`;
-  return { day: new Date().toISOString().slice(0, 10), machine, lines: [...kept, ...lines] };
+  const page = wanted("page")
+    ? Object.fromEntries(PAGE_SCRIPTS.map(printed))
+    : (before?.page ?? {});
+  return { day: new Date().toISOString().slice(0, 10), machine, lines: [...kept, ...lines], page };
 }
 
 /** @param {number} value */
@@ -98,8 +121,8 @@ function growth(lines) {
 }
 
 /** @param {Line} line */
-const single = ({ workload, setting, unit, median, min, max, did }) =>
-  `| \`${workload}\` | ${setting} | ${number(median)} ${unit} (${number(min)} to ${number(max)}) | ${did ?? ""} |`;
+const single = ({ workload, setting, subject, unit, median, min, max, did }) =>
+  `| \`${workload}\` | ${setting}${subject === US ? "" : `: ${subject}`} | ${number(median)} ${unit} (${number(min)} to ${number(max)}) | ${did ?? ""} |`;
 
 /** @param {Line[]} lines @param {...string} workloads */
 function singles(lines, ...workloads) {
@@ -191,7 +214,7 @@ const growths = (lines) =>
   );
 
 /** @param {Results} results */
-function page({ day, machine, lines }) {
+function markdown({ day, machine, lines, page }) {
   const rows = bars(lines);
   const met = rows.map(
     ({ name, times, wanted }) =>
@@ -209,6 +232,7 @@ function page({ day, machine, lines }) {
     window: section("raft-window", "commands/s"),
     events: section("raft-events", "simulated s/s"),
     messages: section("messages", "messages/s"),
+    gossip: section("gossip", "messages/s"),
     exploration: section("exploration", "states/s"),
     runs: singles(lines, "first-scenario", "sweep", "seek", "million-events"),
     nodes: growth(of(lines, "nodes")),
@@ -224,7 +248,9 @@ function page({ day, machine, lines }) {
       "hundred-keys-100k",
     ),
   };
-  return template.replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name] ?? "");
+  for (const [name, text] of Object.entries(page))
+    parts[name] = ["```", `$ node scripts/${name}.mjs`, text, "```"].join("\n");
+  return template.replace(/\{\{([\w-]+)\}\}/g, (_, name) => parts[name] ?? "");
 }
 
 const names = process.argv.slice(2).filter((word) => word !== "--write");
@@ -232,7 +258,7 @@ const names = process.argv.slice(2).filter((word) => word !== "--write");
 const before = existsSync(RESULTS) ? JSON.parse(readFileSync(RESULTS, "utf8")) : undefined;
 const results = process.argv.includes("--write") && before ? before : measured(names, before);
 writeFileSync(RESULTS, `${JSON.stringify(results, null, 1)}\n`);
-writeFileSync(PAGE, page(results));
+writeFileSync(PAGE, markdown(results));
 await ratios(bars(results.lines));
 await growths(results.lines.filter(({ workload }) => ["nodes", "length"].includes(workload)));
 console.log(`written: ${PAGE}, ${RESULTS}`);

@@ -30,3 +30,13 @@ export async function findChromium() {
   const own = chromium.executablePath();
   return executable(own) ? own : undefined;
 }
+
+/** That Chromium, started without a GPU: for scripts that measure. */
+export async function launchChromium() {
+  const { chromium } = await import("@playwright/test");
+  const executablePath = await findChromium();
+  return chromium.launch({
+    ...(executablePath ? { executablePath } : {}),
+    args: ["--disable-gpu"],
+  });
+}

@@ -2,8 +2,7 @@
 // are on stage, and what a page at rest costs: Chromium without a GPU, 1280x800.
 // `node scripts/frames.mjs [SECONDS]` after `npm run build`; fails over 16 ms at the 95th of 100
 // frames, 33 ms at the 99th, and when a page at rest asks for frames or 1% of a core.
-import { chromium } from "@playwright/test";
-import { findChromium } from "./chromium.mjs";
+import { launchChromium } from "./chromium.mjs";
 import { quantile, report, Tracer } from "./tracing.mjs";
 
 const SECONDS = Number(process.argv[2] ?? 10);
@@ -29,11 +28,7 @@ at 1us timeout n1
 `;
 const FROM_S = 6;
 
-const executablePath = await findChromium();
-const browser = await chromium.launch({
-  ...(executablePath ? { executablePath } : {}),
-  args: ["--no-sandbox", "--disable-gpu"],
-});
+const browser = await launchChromium();
 const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
 await page.goto(`http://localhost:${PORT}/some/where/`);
 const player = page.locator("happens-before");

@@ -2,8 +2,7 @@
 // git: run this again only when the drawing has changed.
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { chromium } from "@playwright/test";
-import { findChromium } from "./chromium.mjs";
+import { launchChromium } from "./chromium.mjs";
 import { ROOT } from "./stages.mjs";
 
 const OUT = join(ROOT, "web/public/icons");
@@ -18,11 +17,7 @@ const ICONS = [
 
 const svg = readFileSync(join(ROOT, "web/icon.svg"), "utf8");
 mkdirSync(OUT, { recursive: true });
-const executablePath = await findChromium();
-const browser = await chromium.launch({
-  ...(executablePath ? { executablePath } : {}),
-  args: ["--no-sandbox", "--disable-gpu"],
-});
+const browser = await launchChromium();
 for (const [name, side, share] of ICONS) {
   const page = await browser.newPage({ viewport: { width: side, height: side } });
   await page.setContent(

@@ -2,8 +2,7 @@
 // after `npm run build`. Writes docs/pictures/; the same build gives the same pictures.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { chromium } from "@playwright/test";
-import { findChromium } from "./chromium.mjs";
+import { launchChromium } from "./chromium.mjs";
 import { ROOT } from "./stages.mjs";
 
 /** @typedef {import("@playwright/test").Page} Page */
@@ -74,11 +73,7 @@ const port = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random(
 process.env["SITE_PORT"] = port;
 await import("./serve.mjs");
 
-const executablePath = await findChromium();
-const browser = await chromium.launch({
-  ...(executablePath ? { executablePath } : {}),
-  args: ["--no-sandbox", "--disable-gpu"],
-});
+const browser = await launchChromium();
 mkdirSync(OUT, { recursive: true });
 for (const shot of SHOTS) {
   const image = await take(shot);

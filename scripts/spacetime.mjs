@@ -1,8 +1,7 @@
 // Work of the main thread for each frame while the space-time diagram of a long run is moved and
 // zoomed, in Chromium without a GPU, 1280x800. `node scripts/spacetime.mjs [EVENTS]` after
 // `npm run build`; prints milliseconds, fails over 33 at the 99th of 100.
-import { chromium } from "@playwright/test";
-import { findChromium } from "./chromium.mjs";
+import { launchChromium } from "./chromium.mjs";
 import { quantile, report, Tracer } from "./tracing.mjs";
 
 const EVENTS = Number(process.argv[2] ?? 100_000);
@@ -22,11 +21,7 @@ client c2 every 30ms put y or get y
 ${Array.from({ length: 40 }, (_, k) => `at ${3 + 5 * k}s crash leader\nat ${5 + 5 * k}s restart all`).join("\n")}
 `;
 
-const executablePath = await findChromium();
-const browser = await chromium.launch({
-  ...(executablePath ? { executablePath } : {}),
-  args: ["--no-sandbox", "--disable-gpu"],
-});
+const browser = await launchChromium();
 const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
 await page.goto(`http://localhost:${PORT}/some/where/`);
 const player = page.locator("happens-before");

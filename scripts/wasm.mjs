@@ -1,9 +1,8 @@
 // Our side of the benchmark in wasm, under Node and in Chromium, beside the same code natively, in
 // turn: `node scripts/wasm.mjs [--json] [--quick]`. Each has done the same once before it is
 // measured. The module is built for speed, and as small as the page's engine is built.
-import { chromium } from "@playwright/test";
 import { readFileSync } from "node:fs";
-import { findChromium } from "./chromium.mjs";
+import { launchChromium } from "./chromium.mjs";
 import { Failure, output, ROOT, run } from "./stages.mjs";
 
 const JSON_LINES = process.argv.includes("--json");
@@ -20,6 +19,8 @@ const WORKLOADS = [
   ["messages, 2 clients", 300_000, 3_000],
   ["exploration, 3 servers", 8, 5],
   ["first-scenario", 30_000, 2_000],
+  ["gossip, 100 nodes", 200_000, 10_000],
+  ["exploration, two-phase commit", 6, 3],
 ];
 
 /** Milliseconds, and the digest. @typedef {{ ms: number, digest: string }} Took */
@@ -76,11 +77,7 @@ const native = (workload, size) => {
   return { ms: Number(ms), digest };
 };
 
-const executablePath = await findChromium();
-const browser = await chromium.launch({
-  ...(executablePath ? { executablePath } : {}),
-  args: ["--no-sandbox", "--disable-gpu"],
-});
+const browser = await launchChromium();
 const fast = built("checker");
 /** @type {[string, Subject][]} */
 const subjects = [
