@@ -68,7 +68,8 @@ async function inPage(bytes, page) {
     );
 }
 
-run("cargo", ["build", "--quiet", "--release", "--package", CRATE]);
+// With the benchmark, for then the core that was built for that does.
+run("cargo", ["build", "--quiet", "--release", "-p", CRATE, "-p", "happens-before-bench"]);
 /** @type {Subject} */
 const native = (workload, size) => {
   const said = output("target/release/happens-before-work", [String(workload), String(size)]);
