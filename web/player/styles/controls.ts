@@ -534,17 +534,17 @@ export const controlStyles = css`
     margin: 4px 0 12px;
   }
 
-  /* In the line of help, between what the first client says above it and the end of the key. */
+  /* In the line of help at its right end: at the left clients say above it what they wait for. */
   .toast {
     grid-area: stage;
     position: absolute;
     z-index: 30;
-    right: 38%;
+    right: 28px;
     bottom: 58px;
     display: flex;
     align-items: center;
     gap: 16px;
-    max-width: min(560px, 59%);
+    max-width: min(560px, calc(100% - 56px));
     min-height: 28px;
     padding: 0 12px;
     border-radius: 8px;
