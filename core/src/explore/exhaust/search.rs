@@ -4,7 +4,7 @@
 
 use super::hash::{Renamed, exact, renamings};
 use super::member::{Ask, Call, Doing, Input, Member, Moment, Setting};
-use super::table::{Seen, Table, warm};
+use super::table::{Seen, Table};
 use super::{Bounds, Count, Ends, Explored, MessageOf, Outcome, ProcessOf, Unfit, Way};
 use crate::check::{Check, Violation};
 use crate::draw::mix;
@@ -14,6 +14,7 @@ use crate::world::{Kernel, World};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
+use core::num::NonZeroU32;
 
 /// Kinds of parts, for their fingerprints.
 const SERVER: u64 = 1;
@@ -150,7 +151,7 @@ const KEPT: usize = 16_384;
 struct Change {
     server: u16,
     step: usize,
-    judged: u32,
+    judged: Judged,
     spent: Spent,
     /// A message that is no longer in flight.
     gone: Option<u32>,
@@ -164,9 +165,11 @@ struct Next {
 }
 
 /// What the checks say of a step.
-struct Judged {
+#[derive(Clone, Copy, Default)]
+pub(super) struct Judged {
     check: u32,
-    violations: Vec<Violation>,
+    /// Their place in `Space::violations`, from 1.
+    violations: Option<NonZeroU32>,
 }
 
 /// See the file's head.
@@ -197,8 +200,8 @@ pub(super) struct Space<P: Explored> {
     step_ids: Table,
     /// Each at its step's number by `KEPT`.
     told: Vec<Option<Rc<Told<P>>>>,
-    judged: Vec<Judged>,
-    judged_ids: Table,
+    judged: Table<Judged>,
+    violations: Vec<Vec<Violation>>,
     seen: Seen,
     unreduced: u64,
     taken: u64,
@@ -210,8 +213,8 @@ pub(super) struct Space<P: Explored> {
     next: Row,
     depth: u32,
     outcome: Outcome,
-    /// Room for the steps that can follow a state, and for what they change.
-    room: (Vec<usize>, Vec<Next>),
+    /// Room for the steps that can follow a state with their `judged_key`, and for what they change.
+    room: (Vec<(usize, u64)>, Vec<Next>),
     /// For each renaming the sum of a state's parts, and of what an act makes of it.
     base: Vec<u64>,
     sums: Vec<u64>,
@@ -252,8 +255,8 @@ impl<P: Explored> Space<P> {
             steps: Vec::new(),
             step_ids: Table::default(),
             told: Vec::new(),
-            judged: Vec::new(),
-            judged_ids: Table::default(),
+            judged: Table::default(),
+            violations: Vec::new(),
             seen: Seen::default(),
             unreduced: 0,
             taken: 0,
@@ -321,7 +324,7 @@ impl<P: Explored> Space<P> {
         self.drop_inert(&mut state, None);
         state.net.sort_unstable();
         let (fingerprint, orbit) = self.fingerprint(&state);
-        self.seen.put(fingerprint);
+        self.seen.add(fingerprint);
         self.unreduced = orbit;
         self.parents.push((0, 0));
         self.now.push(&state, 0);
@@ -406,7 +409,7 @@ impl<P: Explored> Space<P> {
         part(&self.member_hashes, state.members[usize::from(change.server)], false);
         part(&self.member_hashes, step.to, true);
         part(&self.check_hashes, state.check, false);
-        part(&self.check_hashes, self.judged[change.judged as usize].check, true);
+        part(&self.check_hashes, change.judged.check, true);
         change.gone.iter().for_each(|&id| part(&self.packet_hashes, id, false));
         step.sends.iter().for_each(|&id| part(&self.packet_hashes, id, true));
     }
@@ -491,7 +494,7 @@ impl<P: Explored> Space<P> {
     }
 
     /// The state after an act, if it is taken and changes anything; what the checks say.
-    pub(super) fn after(&mut self, state: &State, act: Act, to: &mut State) -> Option<u32> {
+    pub(super) fn after(&mut self, state: &State, act: Act, to: &mut State) -> Option<Judged> {
         let step = self.step(state, act);
         let change = self.change(state, act, step)?;
         self.write(state, &change, to);
@@ -508,15 +511,14 @@ impl<P: Explored> Space<P> {
             return None;
         }
         let judged = self.judged(state, server, before, step, act);
-        let Judged { check, violations } = &self.judged[judged as usize];
         // What changes nothing is no step: whatever can follow it can follow without it.
         let same = |hashes: &[u64], a: u32, b: u32| {
             hashes[a as usize * self.names.len()] == hashes[b as usize * self.names.len()]
         };
-        let idle = same(&self.member_hashes, after, before)
-            && self.steps[step].sends.is_empty()
-            && same(&self.check_hashes, *check, state.check)
-            && violations.is_empty();
+        let idle = self.steps[step].sends.is_empty()
+            && same(&self.member_hashes, after, before)
+            && same(&self.check_hashes, judged.check, state.check)
+            && judged.violations.is_none();
         if idle {
             return None;
         }
@@ -532,9 +534,10 @@ impl<P: Explored> Space<P> {
     /// Writes down the state after a change.
     fn write(&self, state: &State, change: &Change, to: &mut State) {
         let step = &self.steps[change.step];
-        to.clone_from(state);
+        to.members.clone_from(&state.members);
+        to.net.clone_from(&state.net);
         to.members[usize::from(change.server)] = step.to;
-        to.check = self.judged[change.judged as usize].check;
+        to.check = change.judged.check;
         to.spent = change.spent;
         if let Some(place) = change.gone.and_then(|packet| to.net.binary_search(&packet).ok()) {
             to.net.remove(place);
@@ -650,9 +653,9 @@ impl<P: Explored> Space<P> {
     }
 
     /// What the checks say of a step, computed once.
-    fn judged(&mut self, state: &State, server: u16, before: u32, step: usize, act: Act) -> u32 {
+    fn judged(&mut self, state: &State, server: u16, before: u32, step: usize, act: Act) -> Judged {
         let key = self.judged_key(state, server, step);
-        if let Some(known) = self.judged_ids.get(key) {
+        if let Some(known) = self.judged.get(key) {
             return known;
         }
         let told = self.told(state, before, step, act);
@@ -663,11 +666,12 @@ impl<P: Explored> Space<P> {
         let node = NodeId(server);
         let (check, violations) =
             self.judge(state.check, &state.members, node, &told.moments, told.broken, ask);
-        let check = self.check(check);
-        let id = self.judged.len() as u32;
-        self.judged.push(Judged { check, violations });
-        self.judged_ids.put(key, id);
-        id
+        let mut judged = Judged { check: self.check(check), violations: None };
+        if !violations.is_empty() {
+            self.violations.push(violations);
+            judged.violations = NonZeroU32::new(self.violations.len() as u32);
+        }
+        self.judged.put(key, judged).0
     }
 
     /// Tells the checks of a step.
@@ -762,8 +766,8 @@ impl<P: Explored> Space<P> {
     // ---- the search ----
 
     /// The first violation that ends the search.
-    fn ends(&self, judged: u32) -> Option<&Violation> {
-        let mut violations = self.judged[judged as usize].violations.iter();
+    fn ends(&self, judged: Judged) -> Option<&Violation> {
+        let mut violations = self.violations[judged.violations?.get() as usize - 1].iter();
         violations.find(|violation| self.wanted.is_none_or(|wanted| wanted == violation.check))
     }
 
@@ -772,25 +776,23 @@ impl<P: Explored> Space<P> {
         self.sum_up(state);
         let drops = self.bounds.drop_inert;
         let (mut steps, mut changes) = core::mem::take(&mut self.room);
-        let mut touched = 0;
         for &act in &*acts {
             let step = self.step(state, act);
-            touched ^= self.judged_ids.touch(self.judged_key(state, self.server_of(act), step));
-            steps.push(step);
+            steps.push((step, self.judged_key(state, self.server_of(act), step)));
         }
-        warm(touched);
-        for (ordinal, (&act, step)) in acts.iter().zip(steps.drain(..)).enumerate() {
+        self.judged.warm(steps.iter().map(|(_, key)| *key));
+        for (ordinal, (&act, (step, _))) in acts.iter().zip(steps.drain(..)).enumerate() {
             let Some(change) = self.change(state, act, step) else { continue };
-            // Where messages are dropped, only the state itself tells.
-            let mut known = (0, 0);
-            if !drops {
-                self.sum_after(state, &change);
-                known = Self::least(&mut self.sums);
-                touched ^= self.seen.touch(known.0);
-            }
-            changes.push(Next { ordinal: ordinal as u16, change, known });
+            changes.push(Next { ordinal: ordinal as u16, change, known: (0, 0) });
         }
-        warm(touched);
+        // Where messages are dropped, only the state itself tells.
+        if !drops {
+            for next in &mut changes {
+                self.sum_after(state, &next.change);
+                next.known = Self::least(&mut self.sums);
+            }
+            self.seen.warm(changes.iter().map(|next| next.known.0));
+        }
         for Next { ordinal, change, known } in changes.drain(..) {
             self.taken += 1;
             if let Some(violation) = self.ends(change.judged).cloned() {
@@ -804,15 +806,20 @@ impl<P: Explored> Space<P> {
             } else {
                 known
             };
-            if self.seen.put(fingerprint) {
-                if !drops {
-                    self.write(state, &change, to);
-                }
-                self.unreduced += orbit;
-                let index = self.parents.len() as u32;
-                self.parents.push((state.index, ordinal));
-                self.next.push(to, index);
+            if !self.seen.add(fingerprint) {
+                continue;
             }
+            self.unreduced += orbit;
+            if self.depth + 1 == self.bounds.depth {
+                // Most states are of the last level: they are judged, and nothing follows them.
+                self.next.len += 1;
+                continue;
+            }
+            if !drops {
+                self.write(state, &change, to);
+            }
+            self.next.push(to, self.parents.len() as u32);
+            self.parents.push((state.index, ordinal));
         }
         self.room = (steps, changes);
     }

@@ -3,130 +3,80 @@
 
 use alloc::vec::Vec;
 
-fn home(keys: &[u64], key: u64) -> usize {
-    (key ^ (key >> 32)) as usize & (keys.len() - 1)
-}
-
-fn place(keys: &[u64], key: u64) -> usize {
-    let mut place = home(keys, key);
-    while keys[place] != 0 && keys[place] != key {
-        place = (place + 1) & (keys.len() - 1);
-    }
-    place
-}
-
-fn touch(keys: &[u64], key: u64) -> u64 {
-    if keys.is_empty() { 0 } else { keys[home(keys, key)] }
-}
-
-/// Waits for what was touched. A table is larger than the processor's cache, so that each look into it
-/// waits for the memory; looks that do not depend on each other wait together.
-pub(super) fn warm(touched: u64) {
-    core::hint::black_box(touched);
-}
-
-/// Small numbers by fingerprint.
+/// Small values by fingerprint, each beside its key: one look into memory finds both.
 #[derive(Default)]
-pub(super) struct Table {
-    /// 0 is free.
-    keys: Vec<u64>,
-    values: Vec<u32>,
+pub(super) struct Table<V = u32> {
+    /// Key 0 is free.
+    slots: Vec<(u64, V)>,
     len: usize,
 }
 
-impl Table {
-    /// The number of this fingerprint, which is `fresh` if there was none; whether it is new.
-    pub(super) fn put(&mut self, key: u64, fresh: u32) -> (u32, bool) {
-        if 8 * (self.len + 1) > 5 * self.keys.len() {
+impl<V: Copy + Default> Table<V> {
+    /// The value of this fingerprint, which is `fresh` if there was none; whether it is new.
+    pub(super) fn put(&mut self, key: u64, fresh: V) -> (V, bool) {
+        if 4 * (self.len + 1) > 3 * self.slots.len() {
             self.grow();
         }
         let key = key.max(1);
         let place = self.place(key);
-        if self.keys[place] == key {
-            return (self.values[place], false);
+        let new = self.slots[place].0 == 0;
+        if new {
+            self.slots[place] = (key, fresh);
+            self.len += 1;
         }
-        (self.keys[place], self.values[place]) = (key, fresh);
-        self.len += 1;
-        (fresh, true)
+        (self.slots[place].1, new)
     }
 
-    /// The number of this fingerprint.
-    pub(super) fn get(&self, key: u64) -> Option<u32> {
-        let key = key.max(1);
-        if self.keys.is_empty() {
-            return None;
-        }
-        let place = self.place(key);
-        (self.keys[place] == key).then(|| self.values[place])
+    /// The value of this fingerprint.
+    pub(super) fn get(&self, key: u64) -> Option<V> {
+        let &(known, value) = self.slots.get(self.place(key.max(1)))?;
+        (known != 0).then_some(value)
     }
 
-    /// Reads where it would stand, and nothing more: see `warm`.
-    pub(super) fn touch(&self, key: u64) -> u64 {
-        touch(&self.keys, key)
+    /// Reads where these would stand. A table is larger than the processor's cache, so that each look
+    /// into it waits for the memory; looks with nothing between them wait together.
+    pub(super) fn warm(&self, keys: impl Iterator<Item = u64>) {
+        let found = keys.filter_map(|key| self.slots.get(self.home(key)));
+        core::hint::black_box(found.fold(0, |all, (key, _)| all ^ key));
+    }
+
+    fn home(&self, key: u64) -> usize {
+        (key ^ (key >> 32)) as usize & self.slots.len().wrapping_sub(1)
     }
 
     /// Where it stands or would stand.
     fn place(&self, key: u64) -> usize {
-        place(&self.keys, key)
+        let mut place = self.home(key);
+        while self.slots.get(place).is_some_and(|&(known, _)| known != 0 && known != key) {
+            place = (place + 1) & (self.slots.len() - 1);
+        }
+        place
     }
 
+    #[cold]
     fn grow(&mut self) {
-        let size = (2 * self.keys.len()).max(1024);
-        let keys = core::mem::replace(&mut self.keys, alloc::vec![0; size]);
-        let values = core::mem::replace(&mut self.values, alloc::vec![0; size]);
-        for (key, value) in keys.into_iter().zip(values) {
+        let larger = alloc::vec![(0, V::default()); (2 * self.slots.len()).max(1024)];
+        for (key, value) in core::mem::replace(&mut self.slots, larger) {
             if key != 0 {
                 let place = self.place(key);
-                (self.keys[place], self.values[place]) = (key, value);
+                self.slots[place] = (key, value);
             }
         }
     }
 }
 
 /// Fingerprints alone: 8 bytes each and what is free.
-#[derive(Default)]
-pub(super) struct Seen {
-    keys: Vec<u64>,
-    len: usize,
-}
+pub(super) type Seen = Table<()>;
 
 impl Seen {
     /// Adds one; whether it is new.
-    pub(super) fn put(&mut self, key: u64) -> bool {
-        if 4 * (self.len + 1) > 3 * self.keys.len() {
-            self.grow();
-        }
-        let key = key.max(1);
-        let place = self.place(key);
-        let new = self.keys[place] == 0;
-        self.keys[place] = key;
-        self.len += usize::from(new);
-        new
+    pub(super) fn add(&mut self, key: u64) -> bool {
+        self.put(key, ()).1
     }
 
     /// So many.
     pub(super) fn len(&self) -> u64 {
         self.len as u64
-    }
-
-    /// Reads where it would stand, and nothing more: see `warm`.
-    pub(super) fn touch(&self, key: u64) -> u64 {
-        touch(&self.keys, key)
-    }
-
-    fn place(&self, key: u64) -> usize {
-        place(&self.keys, key)
-    }
-
-    fn grow(&mut self) {
-        let size = (2 * self.keys.len()).max(1024);
-        let keys = core::mem::replace(&mut self.keys, alloc::vec![0; size]);
-        for key in keys {
-            if key != 0 {
-                let place = self.place(key);
-                self.keys[place] = key;
-            }
-        }
     }
 }
 
@@ -140,12 +90,12 @@ mod tests {
         let (mut table, mut seen) = (Table::default(), Seen::default());
         for k in 0..5_000 {
             assert_eq!(table.put(mix(k), k as u32), (k as u32, true));
-            assert!(seen.put(mix(k)));
+            assert!(seen.add(mix(k)));
         }
         for k in 0..5_000 {
             assert_eq!(table.put(mix(k), 7), (k as u32, false));
             assert_eq!(table.get(mix(k)), Some(k as u32));
-            assert!(!seen.put(mix(k)));
+            assert!(!seen.add(mix(k)));
         }
         assert_eq!((table.get(mix(5_000)), seen.len()), (None, 5_000));
     }

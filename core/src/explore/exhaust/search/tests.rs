@@ -73,18 +73,18 @@ fn dropping_what_is_inert_loses_nothing_else() {
         let (mut whole, mut judge) = (space("protocol raft\nnodes 3\n", &bounds), Seen::default());
         let mut queue = alloc::vec![whole.start.clone()];
         let (mut acts, mut to, mut known) = (Vec::new(), State::default(), Seen::default());
-        known.put(whole.fingerprint(&whole.start.clone()).0);
+        known.add(whole.fingerprint(&whole.start.clone()).0);
         while let Some(state) = queue.pop() {
             let mut normal = state.clone();
             whole.bounds.drop_inert = true;
             whole.drop_inert(&mut normal, None);
             whole.bounds.drop_inert = false;
-            judge.put(whole.fingerprint(&normal).0);
+            judge.add(whole.fingerprint(&normal).0);
             whole.acts(&state, &mut acts);
             for act in acts.clone() {
                 let Some(judged) = whole.after(&state, act, &mut to) else { continue };
-                assert!(whole.judged[judged as usize].violations.is_empty());
-                if known.put(whole.fingerprint(&to).0) {
+                assert!(judged.violations.is_none());
+                if known.add(whole.fingerprint(&to).0) {
                     queue.push(to.clone());
                 }
             }
