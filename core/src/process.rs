@@ -395,6 +395,14 @@ impl<P: Process> Context<'_, P> {
         self.effects.push(Effect::Write(record));
         self.host.written
     }
+    /// Appends records as `write` would one by one; the id of the last.
+    #[cfg_attr(fast, inline(always))]
+    pub fn write_all(&mut self, records: impl Iterator<Item = P::Record>) -> WriteId {
+        let before = self.effects.len();
+        self.effects.extend(records.map(Effect::Write));
+        self.host.written.0 += (self.effects.len() - before) as u64;
+        self.host.written
+    }
     /// Removes all records up to `upto` as soon as record `at` is on disk, atomically: a
     /// snapshot that makes the log before it needless. A power cut before that leaves them.
     pub fn compact(&mut self, upto: WriteId, at: WriteId) {

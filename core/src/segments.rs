@@ -41,7 +41,7 @@ impl<T> Stretch<T> {
     }
 
     /// All items in order.
-    #[inline]
+    #[cfg_attr(fast, inline(always))]
     pub fn iter(&self) -> impl Iterator<Item = &T> {
         self.segment[self.start as usize..self.end as usize].iter().map_while(OnceCell::get)
     }
@@ -53,10 +53,19 @@ impl<T> Stretch<T> {
         Stretch { segment: self.segment.clone(), start, end }
     }
 
-    /// Takes in an item that stands right behind its last; false for any other.
-    pub fn join(&mut self, Shared(next): &Shared<T>) -> bool {
+    /// Each item, to be kept.
+    #[cfg_attr(fast, inline(always))]
+    pub fn shared(&self) -> impl Iterator<Item = Shared<T>> {
+        (self.start..self.end)
+            .map(|start| Shared(Stretch { segment: self.segment.clone(), start, end: start + 1 }))
+    }
+
+    /// Takes in items that stand right behind its last; false for any others.
+    pub fn join(&mut self, next: &Stretch<T>) -> bool {
         let follows = Rc::ptr_eq(&self.segment, &next.segment) && self.end == next.start;
-        self.end += u32::from(follows);
+        if follows {
+            self.end = next.end;
+        }
         follows
     }
 }
@@ -85,10 +94,6 @@ impl<T> Shared<T> {
     }
 }
 
-fn item<T>(segment: &Segment<T>, place: u32) -> &T {
-    segment[place as usize].get().expect("a stretch names filled places")
-}
-
 #[cold]
 fn segment<T>(places: usize) -> Segment<T> {
     Rc::new((0..places.min(PLACES_MOST)).map(|_| OnceCell::new()).collect())
@@ -104,7 +109,7 @@ impl<T> Deref for Shared<T> {
     type Target = T;
     #[inline]
     fn deref(&self) -> &T {
-        item(&self.0.segment, self.0.start)
+        self.0.segment[self.0.start as usize].get().expect("a stretch names filled places")
     }
 }
 
@@ -165,27 +170,30 @@ impl<T> Batch<T> {
 
     /// All items in order.
     pub fn iter(&self) -> impl Iterator<Item = &T> {
-        self.places().map(|(segment, place)| item(segment, place))
+        let (mut stretch, mut more) = (self.first.as_ref().map(Stretch::iter), self.more().iter());
+        core::iter::from_fn(move || {
+            let items = stretch.as_mut()?;
+            items.next().or_else(|| {
+                *items = more.next()?.iter();
+                items.next()
+            })
+        })
     }
 
     /// The same, each to be kept.
     pub fn shared(&self) -> impl Iterator<Item = Shared<T>> {
-        self.places().map(|(segment, start)| {
-            Shared(Stretch { segment: segment.clone(), start, end: start + 1 })
-        })
+        self.first.iter().chain(self.more()).flat_map(Stretch::shared)
     }
 
-    fn places(&self) -> impl Iterator<Item = (&Segment<T>, u32)> {
-        let (mut stretch, mut more) = (self.first.as_ref(), self.more().iter());
-        let mut start = stretch.map_or(0, |first| first.start);
-        core::iter::from_fn(move || {
-            if start == stretch?.end {
-                stretch = more.next();
-                start = stretch?.start;
-            }
-            start += 1;
-            Some((&stretch?.segment, start - 1))
-        })
+    /// The items from a place on, as far as they are neighbours.
+    #[cfg_attr(fast, inline(always))]
+    pub fn stretch(&self, mut place: usize) -> Option<Stretch<T>> {
+        let (mut stretch, mut more) = (self.first.as_ref()?, self.more().iter());
+        while place >= stretch.count() {
+            place -= stretch.count();
+            stretch = more.next()?;
+        }
+        Some(stretch.part(place, usize::MAX))
     }
 }
 

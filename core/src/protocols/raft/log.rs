@@ -106,15 +106,21 @@ impl<M: Replicated> Log<M> {
     /// Adds an entry at the end.
     #[cfg_attr(fast, inline(always))]
     pub fn push(&mut self, entry: &Shared<Entry<M>>, write: WriteId) {
-        let (index, term) = (self.last_index + 1, entry.term);
-        self.last_index = index;
+        self.extend(entry.stretch(), entry.term, write);
+    }
+
+    /// Adds entries of one term at the end; their writes follow each other from this one on.
+    #[cfg_attr(fast, inline(always))]
+    pub fn extend(&mut self, entries: &Stretch<Entry<M>>, term: u64, write: WriteId) {
+        let index = self.last_index + 1;
+        self.last_index += entries.count() as u64;
         let joined = self.extents.last_mut().is_some_and(|last| {
             last.write.0 + (index - last.index) == write.0
                 && last.term == term
-                && last.entries.join(entry)
+                && last.entries.join(entries)
         });
         if !joined {
-            self.extents.push(Extent { index, write, term, entries: entry.stretch().clone() });
+            self.extents.push(Extent { index, write, term, entries: entries.clone() });
         }
     }
 
@@ -150,6 +156,14 @@ impl<M: Replicated> Log<M> {
     pub fn slice(&self, index: u64, most: usize) -> Entries<M> {
         let most = (self.last_index + 1).saturating_sub(index).min(most as u64) as usize;
         let Some(first) = self.stretch(index, most) else { return Entries::default() };
+        if first.count() == most {
+            return Entries::new(first, Vec::new());
+        }
+        self.slice_behind(first, index, most)
+    }
+
+    #[cold]
+    fn slice_behind(&self, first: Stretch<Entry<M>>, index: u64, most: usize) -> Entries<M> {
         let (mut taken, mut more) = (first.count(), Vec::new());
         while let Some(next) = self.stretch(index + taken as u64, most - taken) {
             taken += next.count();
@@ -158,7 +172,7 @@ impl<M: Replicated> Log<M> {
         Entries::new(first, more)
     }
 
-    /// The same as far as they are neighbours.
+    /// As `slice`, as far as they are neighbours.
     #[cfg_attr(fast, inline(always))]
     pub fn stretch(&self, index: u64, most: usize) -> Option<Stretch<Entry<M>>> {
         if most == 0 {
@@ -234,12 +248,12 @@ mod tests {
     use super::*;
     use crate::draw::{HashedOnce, Purpose, below, draw};
     use crate::machine::Command;
-    use crate::process::{NodeId, RequestId};
+    use crate::process::NodeId;
     use crate::protocols::raft::Content;
 
     fn entry(number: u64) -> Entry {
-        let (id, command) = (RequestId { client: NodeId(9), number }, Command::Get("x".into()));
-        Entry { term: number / 50, content: Content::Command(id, HashedOnce::new(command)) }
+        let command = HashedOnce::new(Command::Get("x".into()));
+        Entry { term: number / 50, content: Content::Command(NodeId(9), number, command) }
     }
 
     /// A log, and beside it each entry with its write from index 1.

@@ -42,8 +42,9 @@ pub type Entries<M = KeyValue> = Batch<Entry<M>>;
 pub enum Content<M: Replicated = KeyValue> {
     /// Nothing: an entry of a starting log, or a leader's no-op (§8, dissertation §6.4).
     Nothing,
-    /// A client's command and its session (dissertation §6.3).
-    Command(RequestId, HashedOnce<M::Command>),
+    /// A client, the number in its session (dissertation §6.3) and its command. As a `RequestId` the two
+    /// would make each entry a word longer.
+    Command(NodeId, u64, HashedOnce<M::Command>),
     /// Who belongs to the cluster from here on (dissertation §4.1).
     Configuration(Box<Configuration>),
 }
@@ -57,7 +58,9 @@ impl<M: Replicated> Entry<M> {
     /// Its client's command.
     pub fn command(&self) -> Option<(RequestId, &M::Command)> {
         match &self.content {
-            Content::Command(id, command) => Some((*id, command)),
+            &Content::Command(client, number, ref command) => {
+                Some((RequestId { client, number }, command))
+            }
             _ => None,
         }
     }
@@ -306,7 +309,7 @@ impl<M: Replicated> Wire for Message<M> {
         const HEADER: usize = 64;
         let entry = |entry: &Entry<M>| match &entry.content {
             Content::Nothing => 16,
-            Content::Command(_, command) => 16 + M::command_bytes(command),
+            Content::Command(.., command) => 16 + M::command_bytes(command),
             Content::Configuration(configuration) => 16 + 8 * configuration.everyone().len(),
         };
         let item = |item: &Item<M>| match item {

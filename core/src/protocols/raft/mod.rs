@@ -242,7 +242,7 @@ impl<M: Replicated> Server<M> {
             safety: safety(index),
             label: match &entry.content {
                 Content::Nothing => String::new(),
-                Content::Command(_, command) => M::label(command),
+                Content::Command(.., command) => M::label(command),
                 Content::Configuration(configuration) => configuration.short(),
             },
         };

@@ -357,7 +357,9 @@ impl<M: Replicated> Server<M> {
     #[cfg_attr(fast, inline(always))]
     pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context<M>) {
         self.durable = upto;
-        self.compact_log();
+        if self.snapshot.is_some() {
+            self.compact_log();
+        }
         let voted_for_self = self.voted_for == Some(cx.id()) && self.state_write <= upto;
         match &self.role {
             Role::Candidate { said, .. } if voted_for_self && said[cx.id().index()].is_none() => {

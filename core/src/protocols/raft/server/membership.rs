@@ -9,7 +9,7 @@ use crate::protocols::raft::declare::{order, state};
 use crate::protocols::raft::message::{Content, Entry};
 use crate::protocols::raft::{ReadMode, Rules, event};
 use crate::renaming::hash_set;
-use crate::segments::Shared;
+use crate::segments::{Shared, Stretch};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
@@ -112,6 +112,28 @@ impl<M: Replicated> Server<M> {
         }
     }
 
+    /// As `push` for each, with writes from this one on. Commands of the current term go in at once.
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn push_all(&mut self, entries: &Stretch<Entry<M>>, write: WriteId) {
+        let newest = entries.iter().try_fold(*self.newest, |newest, entry| {
+            let (id, _) = entry.command().filter(|_| entry.term == self.current_term)?;
+            Some(id.number.max(newest))
+        });
+        if let Some(newest) = newest {
+            *self.newest = newest;
+            self.log.extend(entries, self.current_term, write);
+        } else {
+            self.push_each(entries, write);
+        }
+    }
+
+    #[cold]
+    fn push_each(&mut self, entries: &Stretch<Entry<M>>, write: WriteId) {
+        for (entry, write) in entries.shared().zip(write.0..) {
+            self.push(&entry, WriteId(write));
+        }
+    }
+
     /// The configuration of the last entry, if it has one.
     #[inline(never)]
     fn adopt(&mut self, entry: &Entry<M>) {
@@ -209,7 +231,16 @@ impl<M: Replicated> Server<M> {
 
     /// Goes on with a change, as far as it can go now: asked whenever a follower has stored
     /// something or something is committed.
+    #[cfg_attr(fast, inline(always))]
     pub(super) fn advance_change(&mut self, cx: &mut Context<M>) {
+        let now = self.configuration();
+        if self.change.is_some() || now.joint.is_some() || !now.votes(cx.id()) {
+            self.take_next_step(cx);
+        }
+    }
+
+    #[cold]
+    fn take_next_step(&mut self, cx: &mut Context<M>) {
         if !matches!(self.role, Role::Leader(_)) {
             return;
         }

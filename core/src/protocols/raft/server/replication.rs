@@ -12,7 +12,6 @@ use crate::protocols::raft::message::{
 };
 use crate::protocols::raft::{Config, ReadMode, Rules, Timer, event};
 use crate::renaming::PerNode;
-use crate::segments::Shared;
 
 impl<M: Replicated> Server<M> {
     // ---- Leaders (§5.2, §5.3) ----
@@ -171,7 +170,8 @@ impl<M: Replicated> Server<M> {
             cx.send(id.client, reply, WriteId::NONE);
             return;
         }
-        self.append_entry(Content::Command(id, HashedOnce::new(command.clone())), cx);
+        let command = HashedOnce::new(command.clone());
+        self.append_entry(Content::Command(id.client, id.number, command), cx);
         cx.mark(event::APPEND, None, self.current_term, self.log.last_index());
         self.send_new_entries(cx);
         if !self.config.rules.has(Rules::SYNC_BEFORE_ACK) {
@@ -183,11 +183,6 @@ impl<M: Replicated> Server<M> {
     #[cfg_attr(fast, inline(always))]
     pub(super) fn append_entry(&mut self, content: Content<M>, cx: &mut Context<M>) {
         let entry = self.log.allot(Entry { term: self.current_term, content });
-        self.write_entry(entry, cx);
-    }
-
-    #[cfg_attr(fast, inline(always))]
-    fn write_entry(&mut self, entry: Shared<Entry<M>>, cx: &mut Context<M>) {
         self.push(&entry, WriteId(cx.written().0 + 1));
         cx.write(Record::Entry(entry));
     }
@@ -195,6 +190,10 @@ impl<M: Replicated> Server<M> {
     /// To those whose log is known to agree; the others are probed.
     #[cfg_attr(fast, inline(always))]
     pub(super) fn send_new_entries(&mut self, cx: &mut Context<M>) {
+        let Role::Leader(all) = &self.role else { return };
+        if !all.iter().any(|progress| progress.may_send(self.log.last_index(), &self.config)) {
+            return; // they gather
+        }
         for peer in self.peers(cx) {
             let Role::Leader(all) = &self.role else { return };
             if all[peer.index()].may_send(self.log.last_index(), &self.config) {
@@ -289,20 +288,16 @@ impl<M: Replicated> Server<M> {
         if !self.config.rules.has(Rules::TRUNCATE_ON_CONFLICT) && !append.entries.is_empty() {
             self.truncate_from(index + 1, cx);
         }
-        for entry in append.entries.shared() {
-            index += 1;
-            if index <= self.log.base() {
-                continue; // a snapshot has replaced it
-            }
-            // 3. "If an existing entry conflicts with a new one (same index but different
-            //    terms), delete the existing entry and all that follow it" (§5.3).
-            if self.log.get(index).is_some_and(|existing| existing.term != entry.term) {
-                self.truncate_from(index, cx);
-            }
-            // 4. "Append any new entries not already in the log".
-            if index > self.log.last_index() {
-                self.write_entry(entry, cx);
-            }
+        // 3. "If an existing entry conflicts with a new one (same index but different terms),
+        //    delete the existing entry and all that follow it" (§5.3).
+        if index < self.log.last_index() {
+            index = self.keep_what_agrees(append, cx);
+        }
+        // 4. "Append any new entries not already in the log".
+        while let Some(new) = append.entries.stretch((index - append.prev_index) as usize) {
+            self.push_all(&new, WriteId(cx.written().0 + 1));
+            cx.write_all(new.shared().map(Record::Entry));
+            index += new.count() as u64;
         }
         // 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last
         //    new entry)".
@@ -313,6 +308,21 @@ impl<M: Replicated> Server<M> {
             self.commit_index = commit;
             self.apply_committed(cx);
         }
+    }
+
+    /// Rule 3; the index of the last of the message's entries that the log has already.
+    #[inline(never)]
+    fn keep_what_agrees(&mut self, append: &AppendEntries<M>, cx: &mut Context<M>) -> u64 {
+        let mut index = append.prev_index;
+        for entry in append.entries.iter().take((self.log.last_index() - index) as usize) {
+            // What a snapshot has replaced is committed, and agrees.
+            if self.log.get(index + 1).is_some_and(|existing| existing.term != entry.term) {
+                self.truncate_from(index + 1, cx);
+                break;
+            }
+            index += 1;
+        }
+        index
     }
 
     fn truncate_from(&mut self, index: u64, cx: &mut Context<M>) {

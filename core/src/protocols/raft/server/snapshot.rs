@@ -68,7 +68,7 @@ impl<M: Replicated> Server<M> {
 
     /// "Once a server completes writing a snapshot, it may delete all log entries up through
     /// the last included index" (§7).
-    #[inline]
+    #[cold]
     pub(super) fn compact_log(&mut self) {
         let Some(snapshot) = &self.snapshot else { return };
         if self.compaction == WriteId::NONE || self.compaction > self.durable {
