@@ -236,6 +236,7 @@ function markdown({ day, machine, lines, page }) {
     exploration: section("exploration", "states/s"),
     runs: singles(lines, "first-scenario", "sweep", "seek", "million-events"),
     nodes: growth(of(lines, "nodes")),
+    fifo: growth(of(lines, "fifo")),
     length: growth(of(lines, "length")),
     wasm: section("wasm", "ms"),
     histories: singles(

@@ -23,7 +23,12 @@ fn allocations(lines: &str) -> u64 {
 
 #[test]
 fn a_message_allocates_nothing() {
-    for laws in ["", "loss 2%\nduplicate 2%\nreorder 2%", "latency n1->n2 5ms\nbandwidth 400KB/s"] {
+    for laws in [
+        "",
+        "order fifo\nreorder 20%",
+        "loss 2%\nduplicate 2%\nreorder 2%",
+        "latency n1->n2 5ms\nbandwidth 400KB/s",
+    ] {
         let count = allocations(&format!("nodes 5\n{laws}"));
         // A table doubles when more is under way than ever before.
         assert!(count <= 2, "{count} with {laws}");

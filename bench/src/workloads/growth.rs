@@ -19,15 +19,21 @@ fn cost(text: &str, events: u32) -> Sample {
     Sample { value: millis * 1e6 / count as f64, count, digest: world.kernel.digest_value() }
 }
 
-fn text(nodes: u32) -> String {
+fn text(nodes: u32, laws: &str) -> String {
     // An election among a thousand takes long: everybody waits longer.
     format!(
         "protocol raft\nnodes {nodes}\nseed 1\nlatency 5ms..10ms\nset heartbeat 100ms\n\
-         set election-timeout 300ms..3s\nclient c1 every 50ms put x\nclient c2 every 50ms get x\n"
+         set election-timeout 300ms..3s\nclient c1 every 50ms put x\nclient c2 every 50ms get x\n{laws}"
     )
 }
 
-fn lines(workload: &'static str, how: &How, sizes: &[(u32, u32)], unit: &str) -> Vec<Line> {
+fn lines(
+    workload: &'static str,
+    how: &How,
+    sizes: &[(u32, u32)],
+    unit: &str,
+    laws: &str,
+) -> Vec<Line> {
     let of = |&(nodes, events): &(u32, u32)| {
         let size = if unit == "nodes" { nodes } else { events };
         let contest = Contest {
@@ -37,20 +43,28 @@ fn lines(workload: &'static str, how: &How, sizes: &[(u32, u32)], unit: &str) ->
             counts: "events",
             rounds: how.size(1, 3),
         };
-        contest.hold(&[(US, &|| cost(&text(nodes), events))])
+        contest.hold(&[(US, &|| cost(&text(nodes, laws), events))])
     };
     sizes.iter().flat_map(of).collect()
 }
 
 pub fn nodes(how: &How) -> Vec<Line> {
+    by_nodes("nodes", how, "")
+}
+
+pub fn fifo(how: &How) -> Vec<Line> {
+    by_nodes("fifo", how, "order fifo")
+}
+
+fn by_nodes(workload: &'static str, how: &How, laws: &str) -> Vec<Line> {
     let events = how.size(2_000, 1_000_000);
     let sizes = how.size(&[3, 10][..], &[3, 10, 30, 100, 300, 1_000]);
     let sizes: Vec<(u32, u32)> = sizes.iter().map(|&nodes| (nodes, events)).collect();
-    lines("nodes", how, &sizes, "nodes")
+    lines(workload, how, &sizes, "nodes", laws)
 }
 
 pub fn length(how: &How) -> Vec<Line> {
     let sizes = how.size(&[1_000, 10_000][..], &[10_000, 100_000, 1_000_000, 10_000_000]);
     let sizes: Vec<(u32, u32)> = sizes.iter().map(|&events| (5, events)).collect();
-    lines("length", how, &sizes, "events")
+    lines("length", how, &sizes, "events", "")
 }

@@ -43,6 +43,7 @@ pub const ALL: &[Workload] = &[
     ("seek", runs::seek),
     ("million-events", runs::million_events),
     ("nodes", growth::nodes),
+    ("fifo", growth::fifo),
     ("length", growth::length),
     ("register-log", histories::register_log),
     ("kv-50-clients-ok", histories::kv_ok),

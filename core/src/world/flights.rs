@@ -1,7 +1,11 @@
-//! Messages on their way, each in a slot of its own. Knows no link and no time.
+//! Messages on their way, each in a slot of its own. Knows no law and no time.
 
+use super::lanes::Lanes;
 use super::network::Flight;
 use crate::chunks::Chunked;
+use crate::order::sort_by_key;
+use alloc::boxed::Box;
+use alloc::vec::Vec;
 
 /// A place for a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,6 +25,8 @@ pub struct Flights {
     slots: Chunked<Slot, CHUNK>,
     free: Option<u32>,
     count: usize,
+    /// Kept from when they are first asked for: datagrams need none.
+    lanes: Option<Box<Lanes>>,
 }
 
 impl Flights {
@@ -40,6 +46,9 @@ impl Flights {
             self.free = before;
             *place = Slot::Taken(flight);
         }
+        if self.lanes.is_some() {
+            self.enter_lane(slot);
+        }
         slot
     }
 
@@ -52,11 +61,39 @@ impl Flights {
     /// Takes one out.
     #[cfg_attr(fast, inline(always))]
     pub fn take(&mut self, slot: u32) -> Option<Flight> {
+        if self.lanes.is_some() {
+            self.leave_lane(slot);
+        }
         let place = self.slots.get_mut(slot as usize)?;
         let Slot::Taken(flight) = *place else { return None };
         *place = Slot::Free(self.free.replace(slot));
         self.count -= 1;
         Some(flight)
+    }
+
+    /// The order of all that are not lost on the way.
+    pub fn lanes(&mut self) -> &Lanes {
+        if self.lanes.is_none() {
+            let mut all: Vec<_> = self.iter().map(|(slot, it)| (it.face.send, slot)).collect();
+            // So that each finds its place at once.
+            sort_by_key(&mut all, |&(send, slot)| (send.into(), slot.into()));
+            all.into_iter().for_each(|(_, slot)| self.enter_lane(slot));
+        }
+        self.lanes.get_or_insert_default()
+    }
+
+    #[cold]
+    fn enter_lane(&mut self, slot: u32) {
+        if let Some(&Flight { from, to, face, lost: None, .. }) = self.get(slot) {
+            self.lanes.get_or_insert_default().enter((from, to), face.send, slot);
+        }
+    }
+
+    #[cold]
+    fn leave_lane(&mut self, slot: u32) {
+        if let Some(&Flight { from, to, lost: None, .. }) = self.get(slot) {
+            self.lanes.get_or_insert_default().leave((from, to), slot);
+        }
     }
 
     /// The message in a slot.
@@ -68,7 +105,7 @@ impl Flights {
         }
     }
 
-    /// The message in a slot, to change it.
+    /// The message in a slot, to change its times or what it waits for.
     pub fn get_mut(&mut self, slot: u32) -> Option<&mut Flight> {
         match self.slots.get_mut(slot as usize) {
             Some(Slot::Taken(flight)) => Some(flight),
@@ -91,6 +128,7 @@ impl Flights {
 
     /// About how many bytes it owns that a `later` state does not share.
     pub fn weight(&self, later: &Flights) -> usize {
-        self.slots.weight(Some(&later.slots), |_| 0)
+        let lanes = self.lanes.as_ref().map_or(0, |lanes| lanes.weight(later.lanes.as_deref()));
+        self.slots.weight(Some(&later.slots), |_| 0) + lanes
     }
 }

@@ -8,6 +8,7 @@ mod adversary;
 mod clock;
 mod flights;
 mod kernel;
+mod lanes;
 mod members;
 mod model;
 mod network;
@@ -331,8 +332,7 @@ impl World {
     /// Whether its link or the adversary keeps a message that is due.
     #[inline(never)]
     fn has_to_wait(&mut self, slot: u32) -> bool {
-        let held = self.kernel.flight(slot).and_then(|flight| self.kernel.obstacle(flight));
-        if let Some(held) = held
+        if let Some(held) = self.kernel.obstacle(slot)
             && let Some(flight) = self.kernel.flight_mut(slot)
         {
             flight.held = Some(held);

@@ -459,27 +459,15 @@ impl Kernel {
     }
 
     /// What an arriving message has still to wait for.
-    pub fn obstacle(&self, flight: &Flight) -> Option<Held> {
-        if flight.lost.is_some() {
-            return None;
-        }
+    pub fn obstacle(&mut self, slot: u32) -> Option<Held> {
+        let flight = self.flight(slot).filter(|flight| flight.lost.is_none())?;
         if self.links.clogged(flight.from, flight.to) {
             return Some(Held::ByClog);
         }
         if !self.links.keeps_order(flight.from, flight.to) {
             return None;
         }
-        self.predecessor(flight)
-    }
-
-    /// The last message before this one on its link that has not arrived.
-    fn predecessor(&self, flight: &Flight) -> Option<Held> {
-        let earlier = self.flights().filter(|other| {
-            (other.from, other.to) == (flight.from, flight.to)
-                && other.lost.is_none()
-                && other.face.send < flight.face.send
-        });
-        earlier.map(|other| other.face.send).max().map(Held::Behind)
+        self.flights.lanes().before(slot).map(Held::Behind)
     }
 
     /// Messages that wait for this go on now, in the order of their sending.
@@ -519,16 +507,28 @@ impl Kernel {
     /// Takes a flight that has ended; what waited behind it goes on.
     #[cfg_attr(fast, inline(always))]
     pub fn land(&mut self, slot: u32) -> Option<Flight> {
-        let flight = self.flights.take(slot)?;
-        if self.links.keeps_order(flight.from, flight.to) {
-            self.let_follow(flight.face.send);
+        if !self.links.hold_nothing() {
+            self.let_follow(slot);
         }
-        Some(flight)
+        self.flights.take(slot)
     }
 
+    /// Only the next message of its link and the copies of that can wait for one.
     #[inline(never)]
-    fn let_follow(&mut self, send: EventId) {
-        self.let_go(|other| other.held == Some(Held::Behind(send)));
+    fn let_follow(&mut self, mut slot: u32) {
+        let Some(&Flight { from, to, face, lost: None, .. }) = self.flight(slot) else { return };
+        if !self.links.keeps_order(from, to) {
+            return;
+        }
+        let (send, mut next) = (face.send, None);
+        while let Some((behind, other)) = self.flights.lanes().behind(slot)
+            && (other == send || other == *next.get_or_insert(other))
+        {
+            slot = behind;
+            if self.flight(slot).is_some_and(|flight| flight.held == Some(Held::Behind(send))) {
+                self.redirect(slot, self.now_us);
+            }
+        }
     }
 
     /// Slots of all flights that `which` accepts.
