@@ -258,6 +258,9 @@ impl Asked<'_> {
             Silence::NotSent => {
                 (format!("{names} will be asked when {me}'s own vote is on its disk."), DISK)
             }
+            Silence::Asking => (format!("{me} is busy with its question to {names}."), ""),
+            Silence::Answering if many => (format!("{names} are busy with their answers."), ""),
+            Silence::Answering => (format!("{names} is busy with its answer."), ""),
             Silence::Asked if many => (format!("The questions to {names} are on their way."), ""),
             Silence::Asked => (format!("The question to {names} is on its way."), ""),
             Silence::Answers if many => (format!("The answers of {names} are on their way."), ""),
@@ -327,22 +330,25 @@ impl Asked<'_> {
             true => (kind::PRE_VOTE_REQUEST, PRE_VOTES),
             false => (kind::VOTE_REQUEST, VOTES),
         };
+        let is_at = |place, from, to, kinds: &[u8]| {
+            let is = |message: &Message| kinds.contains(&message.kind());
+            scene.whereabouts(from, to, &is) == Some(place)
+        };
         if scene.on_its_way(id, self.id, &answers) {
-            return Some(Silence::Answers);
+            let busy = is_at(Place::Sender, id, self.id, &answers);
+            return Some(if busy { Silence::Answering } else { Silence::Answers });
         }
         if let Some(hindrance) = scene.hindrance(self.id, id) {
             return Some(Silence::Hindered(hindrance));
         }
         // What waited for a disk leaves when a busy node comes to hear that it is done.
-        let waits = |from, to, kinds: &[u8]| {
-            let is = |message: &Message| kinds.contains(&message.kind());
-            scene.whereabouts(from, to, &is) == Some(Place::Disk)
-        };
+        let waits = |from, to, kinds: &[u8]| is_at(Place::Disk, from, to, kinds);
         if !sent || waits(self.id, id, &[ask]) {
             return Some(Silence::NotSent);
         }
         if scene.on_its_way(self.id, id, &[ask]) {
-            return Some(Silence::Asked);
+            let busy = is_at(Place::Sender, self.id, id, &[ask]);
+            return Some(if busy { Silence::Asking } else { Silence::Asked });
         }
         let voter = server(scene, id)?;
         if waits(id, self.id, &answers) {
@@ -371,6 +377,10 @@ enum Silence {
     OwnDisk,
     /// Nor is what the question says, so that it has not left.
     NotSent,
+    /// The candidate is slow, and the question has not left.
+    Asking,
+    /// The voter is slow, and the answer has not left.
+    Answering,
     /// The question is on its way.
     Asked,
     /// The answer is.
