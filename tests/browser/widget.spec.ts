@@ -295,7 +295,7 @@ const LATE: Record<string, [part: RegExp, tag: string, shown: string | RegExp]> 
   "its player": [/\/small-.*\.js$/, `<happens-before><pre>${RAFT}</pre>`, /^n1, /],
   "all of Raft": [
     /\/beyond-.*\.js$/,
-    `<happens-before><pre>${RAFT}never n1 term 50\n</pre>`,
+    `<happens-before><pre>${RAFT}set snapshot-every 4\n</pre>`,
     /^n1, /,
   ],
   "the whole engine for a text": [

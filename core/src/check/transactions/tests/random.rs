@@ -154,10 +154,12 @@ fn agree(seed: u64, lists: bool, tally: &mut Tally) {
         (Model::StrongSessionSnapshotIsolation, Keep::Process),
         (Model::StrongSnapshotIsolation, Keep::RealTime),
     ];
-    // What nobody read has no known order, and snapshot isolation has one all the same.
+    // What nobody read has no known order, and snapshot isolation has one all the same. A read
+    // whose transaction may not have happened shows nothing.
     let seen: Vec<i64> = history
         .transactions
         .iter()
+        .filter(|by| by.outcome == Outcome::Ok)
         .flat_map(|by| &by.ops)
         .filter_map(|op| if let Op::List { values, .. } = op { Some(values) } else { None })
         .flatten()
