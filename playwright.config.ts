@@ -4,7 +4,7 @@ import { defineConfig } from "@playwright/test";
 import { findChromium } from "./scripts/chromium.mjs";
 
 // The workers inherit it from here, so all agree, and two checkouts can be tested at once.
-process.env["SITE_PORT"] ??= String(20_000 + Math.floor(Math.random() * 20_000));
+process.env["SITE_PORT"] ??= String(20_000 + Math.floor(Math.random() * 12_000));
 const site = `http://localhost:${process.env["SITE_PORT"]}/some/where/`;
 const chromium = await findChromium();
 

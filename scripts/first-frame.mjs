@@ -4,7 +4,7 @@ import { launchChromium } from "./chromium.mjs";
 import { quantile } from "./tracing.mjs";
 
 const ROUNDS = 7;
-const PORT = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 20_000));
+const PORT = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 12_000));
 process.env["SITE_PORT"] = PORT;
 await import("./serve.mjs");
 

@@ -10,7 +10,7 @@ const REST_S = 5;
 const P95_MS = 16;
 const P99_MS = 33;
 const REST_SHARE = 0.01;
-const PORT = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 20_000));
+const PORT = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 12_000));
 process.env["SITE_PORT"] = PORT;
 await import("./serve.mjs");
 

@@ -69,7 +69,7 @@ const SHOTS = [
   },
 ];
 
-const port = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 20_000));
+const port = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 12_000));
 process.env["SITE_PORT"] = port;
 await import("./serve.mjs");
 

@@ -7,7 +7,7 @@ import { quantile, report, Tracer } from "./tracing.mjs";
 const EVENTS = Number(process.argv[2] ?? 100_000);
 const FRAMES = 240;
 const LIMIT_MS = 33;
-const PORT = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 20_000));
+const PORT = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 12_000));
 process.env["SITE_PORT"] = PORT;
 await import("./serve.mjs");
 

@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { launch } from "puppeteer-core";
 import { findFirefox } from "../../scripts/firefox.mjs";
 
-const PORT = 20_000 + Math.floor(Math.random() * 20_000);
+const PORT = 20_000 + Math.floor(Math.random() * 12_000);
 export const SITE = `http://localhost:${PORT}/some/where/`;
 /** The element, as an expression of the page's. */
 export const PLAYER = 'document.querySelector("happens-before")';
