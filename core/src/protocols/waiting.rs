@@ -52,10 +52,9 @@ pub fn answer_is_lost<P: Protocol<Process: Served>>(
     reply: u8,
 ) -> Vec<Because> {
     let (name, server) = (scene.name(id.client), scene.name(done_by));
-    let answers = |&s: &NodeId| scene.on_its_way_about(id, s, id.client, &[reply]);
-    let mut on_its_way = scene.servers().filter(answers);
-    let sentence = match on_its_way.next() {
-        Some(from) => format!("It is done, and {}'s answer is on its way.", scene.name(from)),
+    let answers = |s| Some((scene.name(s), scene.coming_about(id, s, id.client, &[reply])?));
+    let sentence = match scene.servers().find_map(answers) {
+        Some((from, coming)) => format!("It is done, and {from}'s answer is {coming}."),
         None => {
             let asks = again(scene, client, id);
             format!("{server} has done it, and its answer did not reach {name}; {asks}.")
@@ -96,19 +95,19 @@ impl Asking<'_> {
     ) -> Vec<Because> {
         let (me, asked) = (self.id.client, client.target());
         let (name, target, leads) = (scene.name(me), scene.name(asked), scene.name(self.leads));
-        let about = |from, to, kinds: &[u8]| scene.on_its_way_about(self.id, from, to, kinds);
-        let under_way = scene.servers().find(|&s| about(me, s, &[self.ask]));
-        let answering = scene.servers().find(|&s| about(s, me, self.answers));
+        let about = |from, to, kinds: &[u8]| scene.coming_about(self.id, from, to, kinds);
+        let under_way = scene.servers().find_map(|s| Some((s, about(me, s, &[self.ask])?)));
+        let answering = scene.servers().find_map(|s| Some((s, about(s, me, self.answers)?)));
         let elsewhere =
             if asked == self.leads { String::new() } else { format!(", but {leads} leads") };
         let sentence = if let Some(hindrance) = scene.hindrance(me, asked) {
             format!("{name} asks {target}, and {hindrance}; {}.", again(scene, client, self.id))
-        } else if let Some(to) = under_way {
+        } else if let Some((to, coming)) = under_way {
             let to_name = scene.name(to);
             let but = if to == self.leads { "" } else { &elsewhere };
-            format!("{name}'s request is on its way to {to_name}{but}.")
-        } else if let Some(from) = answering {
-            format!("{} has sent {name} elsewhere: that is on its way.", scene.name(from))
+            format!("{name}'s request is {coming} to {to_name}{but}.")
+        } else if let Some((from, coming)) = answering {
+            format!("{} refers {name} elsewhere: that is {coming}.", scene.name(from))
         } else if asked == self.leads {
             let asks = again(scene, client, self.id);
             format!("{target} does not have {name}'s request, and none is on its way; {asks}.")

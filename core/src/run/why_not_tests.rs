@@ -362,7 +362,7 @@ fn a_leader_hands_over() {
         1_040,
         &[
             "n2 hands leadership over to n1 and takes no commands.",
-            "n2 has sent c1 elsewhere: that is on its way.",
+            "n2 refers c1 elsewhere: that is on its way.",
         ],
     );
 }

@@ -77,7 +77,7 @@ impl Instant<'_> {
 
     /// "The answers of n2 and n3 are on their way." "c1's question to n2 is lost on its way."
     fn ways(&self, sentence: &str, seen: &mut Seen) {
-        let Some((before, _)) =
+        let Some((before, behind)) =
             sentence.split_once(" on its way").or(sentence.split_once(" on their way"))
         else {
             return;
@@ -87,23 +87,28 @@ impl Instant<'_> {
             before.split_once("'s question to ").or(before.split_once("'s questions to "))
         {
             (self.nodes(asks), self.nodes(asked))
-        } else if let Some((_, from)) = before.split_once("he answer of ") {
+        } else if let Some((_, from)) =
+            ["he answer", "he acknowledgement"].iter().find_map(|what| before.split_once(what))
+        {
             (self.nodes(from), Vec::new())
-        } else if let Some((_, from)) = before.split_once("he answers of ") {
-            (self.nodes(from), Vec::new())
+        } else if let Some(from) = ["answer", "acknowledgement", "request", "word of it"]
+            .iter()
+            .find_map(|what| before.strip_suffix(&format!("'s {what} is")))
+        {
+            (self.nodes(from.rsplit(' ').next().unwrap()), Vec::new())
+        } else if before == "It is" || before.starts_with("The question") && !lost {
+            (Vec::new(), [self.nodes(before), self.nodes(behind)].concat())
         } else {
             return;
         };
         let now = self.run.events().len();
-        for pair in from.iter().flat_map(|from| {
-            let to = if to.is_empty() {
-                vec![Vec::new()]
-            } else {
-                to.iter().map(|&to| vec![to]).collect()
-            };
-            to.into_iter().map(move |to| (vec![*from], to))
-        }) {
-            let letters = self.letters(&pair.0, &pair.1);
+        let each = |nodes: &[NodeId]| match nodes {
+            [] => vec![Vec::new()],
+            _ => nodes.iter().map(|&node| vec![node]).collect(),
+        };
+        let (from, to) = (each(&from), each(&to));
+        for (from, to) in from.iter().flat_map(|from| to.iter().map(move |to| (from, to))) {
+            let letters = self.letters(from, to);
             if lost {
                 seen.losses += 1;
                 self.holds(self.ends(&letters, &[What::Lost], 0), sentence);
@@ -233,6 +238,23 @@ fn look_at_all(seeds: core::ops::Range<u64>, instants: u64) {
 #[test]
 fn what_is_said_of_random_runs_is_true_of_them() {
     look_at_all(0..1, 7);
+}
+
+#[test]
+fn what_a_slow_node_has_not_sent_is_not_on_its_way() {
+    for (protocol, lines) in [
+        ("raft", "client c1 every 100ms put x"),
+        ("multipaxos", "client c1 every 100ms put x"),
+        ("primary-backup", "set mode sync\nclient c1 every 100ms put x"),
+    ] {
+        let text = format!(
+            "protocol {protocol}\nnodes 3\nseed 7\nlatency 1ms\n{lines}\n\
+             at 1ms slow n1 n2 n3 c1 by 6ms\nat 700ms crash leader\nend 1500ms\n"
+        );
+        let mut seen = Seen::default();
+        look(&text, 300, &mut seen);
+        assert!(seen.ways > 0, "{protocol}");
+    }
 }
 
 /// Others stand in for replicas that are cut off, and where they may not the rest is too few.

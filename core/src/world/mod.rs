@@ -30,7 +30,7 @@ pub use members::Cast;
 pub use model::Model;
 pub use network::{Flight, FlightFace, Held, Laws, Links, PlannedFate, Printed};
 pub use protocol::{Cause, Guard, Judged, MachineOf, Members, Protocol, Seen, Setup, role_at};
-pub use scene::{Because, Question, Scene, WhyNot};
+pub use scene::{Because, Coming, Question, Scene, WhyNot};
 pub use script::{Script, WhenLine, Workload, find, raised_by};
 pub use trace::{Event, EventId, LineClass, Loss, NO_NODE, NONE, Skip, What, law_code};
 pub use whereabouts::{Exchange, Place, Silence};

@@ -69,6 +69,24 @@ impl Because {
     }
 }
 
+/// How far a message is that will arrive. Reads well behind "it is", and before "to n2".
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Coming {
+    /// Its sender is busy, and has still to send it.
+    Unsent,
+    /// It has left, and is not handled yet.
+    Sent,
+}
+
+impl core::fmt::Display for Coming {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        f.write_str(match self {
+            Coming::Unsent => "about to be sent",
+            Coming::Sent => "on its way",
+        })
+    }
+}
+
 /// See the file's head.
 pub struct Scene<'a, P: Protocol> {
     pub(super) cast: &'a Cast<P>,
@@ -146,25 +164,35 @@ impl<P: Protocol> Scene<'_, P> {
         WriteId(self.node(id).disk.durable)
     }
 
-    /// Whether a message of one of these kinds is on its way and will arrive; also one that a busy
-    /// node has still to send or to read.
-    pub fn on_its_way(&self, from: NodeId, to: NodeId, kinds: &[u8]) -> bool {
+    /// How far a message of one of these kinds is, if one will arrive.
+    pub fn coming(&self, from: NodeId, to: NodeId, kinds: &[u8]) -> Option<Coming> {
         self.comes(from, to, &|message| kinds.contains(&message.kind()))
     }
 
     /// The same of a message about one operation of a client, which its number tells.
-    pub fn on_its_way_about(&self, id: RequestId, from: NodeId, to: NodeId, kinds: &[u8]) -> bool {
+    pub fn coming_about(
+        &self,
+        id: RequestId,
+        from: NodeId,
+        to: NodeId,
+        kinds: &[u8],
+    ) -> Option<Coming> {
         self.comes(from, to, &|message| {
             kinds.contains(&message.kind()) && message.number() == id.number
         })
     }
 
-    fn comes(&self, from: NodeId, to: NodeId, is: &dyn Fn(&MessageOf<P>) -> bool) -> bool {
+    fn comes(
+        &self,
+        from: NodeId,
+        to: NodeId,
+        is: &dyn Fn(&MessageOf<P>) -> bool,
+    ) -> Option<Coming> {
         match self.whereabouts(from, to, is) {
-            Some(Place::Link | Place::Held) => true,
-            Some(Place::Inbox) => self.runs(to),
-            Some(Place::Sender) => self.reaches(from, to),
-            _ => false,
+            Some(Place::Link | Place::Held) => Some(Coming::Sent),
+            Some(Place::Inbox) if self.runs(to) => Some(Coming::Sent),
+            Some(Place::Sender) if self.reaches(from, to) => Some(Coming::Unsent),
+            _ => None,
         }
     }
 

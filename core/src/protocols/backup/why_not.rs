@@ -50,10 +50,10 @@ fn no_primary(scene: &Sight) -> Vec<Because> {
             because.extend(scene.servers().filter(silent).map(|other| {
                 let hindrance = scene.hindrance(id, other).unwrap_or_else(|| {
                     let other_name = scene.name(other);
-                    if scene.on_its_way(other, id, &[kind::STATUS]) {
-                        format!("{other_name}'s answer is on its way")
-                    } else if scene.on_its_way(id, other, &[kind::POLL]) {
-                        format!("The question to {other_name} is on its way")
+                    if let Some(coming) = scene.coming(other, id, &[kind::STATUS]) {
+                        format!("{other_name}'s answer is {coming}")
+                    } else if let Some(coming) = scene.coming(id, other, &[kind::POLL]) {
+                        format!("The question to {other_name} is {coming}")
                     } else {
                         format!("{other_name} has not answered")
                     }
@@ -132,12 +132,13 @@ fn unacknowledged(scene: &Sight, leads: NodeId, of: &Server, index: u64) -> Vec<
     };
     because.extend(scene.servers().filter(lacks).map(|other| {
         let backup = scene.name(other);
-        let sentence = if scene.on_its_way(other, leads, &[kind::STORED, kind::BEAT]) {
-            format!("{backup}'s acknowledgement is on its way.")
+        let sentence = if let Some(coming) = scene.coming(other, leads, &[kind::STORED, kind::BEAT])
+        {
+            format!("{backup}'s acknowledgement is {coming}.")
         } else if let Some(hindrance) = scene.hindrance(leads, other) {
             format!("{hindrance}, and is still counted on.")
-        } else if scene.on_its_way(leads, other, &[kind::APPEND]) {
-            format!("It is on its way to {backup}.")
+        } else if let Some(coming) = scene.coming(leads, other, &[kind::APPEND]) {
+            format!("It is {coming} to {backup}.")
         } else {
             format!("{backup} has not acknowledged it.")
         };

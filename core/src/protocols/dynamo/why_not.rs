@@ -32,9 +32,9 @@ pub(super) fn why_not(scene: &Scene<Dynamo>, question: Question) -> Vec<Because>
     }
 }
 
-/// Whether the answer is on its way.
+/// Whether the answer will arrive.
 fn answers(scene: &Scene<Dynamo>, server: NodeId, id: RequestId) -> bool {
-    scene.on_its_way(server, id.client, &[kind::WRITTEN, kind::FOUND])
+    scene.coming(server, id.client, &[kind::WRITTEN, kind::FOUND]).is_some()
 }
 
 fn coordinated(scene: &Scene<Dynamo>, me: NodeId, of: &Server, pending: &Pending) -> Vec<Because> {

@@ -152,14 +152,14 @@ fn acquiring(scene: &Sight, me: NodeId, client: &Client) -> Vec<Because> {
     let Some((leads, server)) = leader(scene) else { return service(scene, me, client) };
     let keeper = scene.name(leads);
     let holder = server.holding(lock).owner;
-    let granted = scene.on_its_way(leads, me, &[kind::GRANT]);
+    let granted = scene.coming(leads, me, &[kind::GRANT]);
     let sentence = match holder {
-        Some(owner) if owner == (me, turn) && granted => {
-            format!("{name} has the lock “{lock}”: {keeper}'s word of it is on its way.")
-        }
-        Some(owner) if owner == (me, turn) => {
-            format!("{name} has the lock “{lock}”, and has not heard of it yet.")
-        }
+        Some(owner) if owner == (me, turn) => match granted {
+            Some(coming) => {
+                format!("{name} has the lock “{lock}”: {keeper}'s word of it is {coming}.")
+            }
+            None => format!("{name} has the lock “{lock}”, and has not heard of it yet."),
+        },
         Some((holder, _)) => {
             let holder = scene.name(holder);
             format!("{holder} holds the lock “{lock}”{}.", lease(scene, leads, server, lock))

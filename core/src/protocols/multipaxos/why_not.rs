@@ -90,15 +90,15 @@ fn prepares(scene: &Sight, id: NodeId, of: &Server, preparing: &Preparing) -> Ve
         let promised = server(scene, other).map(|server| server.promised);
         let (sentence, source) = if other == id {
             (format!("{name}'s own promise is not on its disk yet."), "§2.5")
-        } else if scene.on_its_way(other, id, &[kind::PROMISE, kind::NACK]) {
-            (format!("{acceptor}'s answer is on its way."), "")
+        } else if let Some(coming) = scene.coming(other, id, &[kind::PROMISE, kind::NACK]) {
+            (format!("{acceptor}'s answer is {coming}."), "")
         } else if let Some(hindrance) = scene.hindrance(id, other) {
             because.push(Because::hindered(&hindrance));
             continue;
         } else if of.promise_write > scene.durable(id) {
             (format!("{acceptor} will be asked when {name}'s own promise is on its disk."), "§2.5")
-        } else if scene.on_its_way(id, other, &[kind::PREPARE]) {
-            (format!("The question to {acceptor} is on its way."), "")
+        } else if let Some(coming) = scene.coming(id, other, &[kind::PREPARE]) {
+            (format!("The question to {acceptor} is {coming}."), "")
         } else if let Some(higher) = promised.filter(|&promised| promised > ballot) {
             (format!("{acceptor} has promised ballot {} to another.", higher.0), "§2.2")
         } else if promised == Some(ballot) {
@@ -175,20 +175,21 @@ fn proposed(
             let (_, value) = kept.accepted.as_ref()?;
             (*value == proposal.value).then_some(kept.write)
         });
-        let (sentence, source) = if scene.on_its_way(other, leads, &[kind::ACCEPTED, kind::NACK]) {
-            (format!("{acceptor}'s answer is on its way."), "")
-        } else if let Some(hindrance) = scene.hindrance(leads, other) {
-            because.push(Because::hindered(&hindrance));
-            continue;
-        } else if has.is_some_and(|write| write > scene.durable(other)) {
-            (format!("{acceptor} has accepted it, but not yet on its disk."), "§2.5")
-        } else if has.is_some() {
-            (format!("{acceptor} has accepted it, and {name} has not heard of it."), "")
-        } else if scene.on_its_way(leads, other, &[kind::ACCEPT]) {
-            (format!("It is on its way to {acceptor}."), "")
-        } else {
-            (format!("{acceptor} has not accepted it, and it is not on its way."), "")
-        };
+        let (sentence, source) =
+            if let Some(coming) = scene.coming(other, leads, &[kind::ACCEPTED, kind::NACK]) {
+                (format!("{acceptor}'s answer is {coming}."), "")
+            } else if let Some(hindrance) = scene.hindrance(leads, other) {
+                because.push(Because::hindered(&hindrance));
+                continue;
+            } else if has.is_some_and(|write| write > scene.durable(other)) {
+                (format!("{acceptor} has accepted it, but not yet on its disk."), "§2.5")
+            } else if has.is_some() {
+                (format!("{acceptor} has accepted it, and {name} has not heard of it."), "")
+            } else if let Some(coming) = scene.coming(leads, other, &[kind::ACCEPT]) {
+                (format!("It is {coming} to {acceptor}."), "")
+            } else {
+                (format!("{acceptor} has not accepted it, and it is not on its way."), "")
+            };
         because.push(Because::new(sentence, source));
     }
     because

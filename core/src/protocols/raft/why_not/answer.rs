@@ -7,7 +7,7 @@ use crate::protocols::raft::message::{Message, kind};
 use crate::protocols::raft::server::Role;
 use crate::protocols::raft::{Node, Rules, Server, Timer};
 use crate::protocols::waiting::{self, Asking};
-use crate::world::{Because, Place};
+use crate::world::{Because, Coming, Place};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -210,8 +210,8 @@ impl Entry<'_> {
         all.get(id.index()).is_some_and(|progress| progress.probing)
     }
 
-    /// Whether the entry itself is on its way to a voter.
-    fn is_sent(&self, id: NodeId) -> bool {
+    /// How far the entry itself is, if it will come to a voter.
+    fn coming(&self, id: NodeId) -> Option<Coming> {
         let carries = |message: &Message| match message {
             Message::AppendEntries(append) => {
                 let last = append.prev_index + append.entries.len() as u64;
@@ -219,8 +219,11 @@ impl Entry<'_> {
             }
             _ => false,
         };
-        let place = self.scene.whereabouts(self.leads, id, &carries);
-        place.is_some_and(|place| place < Place::Lost)
+        match self.scene.whereabouts(self.leads, id, &carries)? {
+            Place::Inbox | Place::Link | Place::Held => Some(Coming::Sent),
+            Place::Sender | Place::Disk => Some(Coming::Unsent),
+            Place::Lost | Place::Gone => None,
+        }
     }
 
     /// Why the leader does not count a voter; nothing if it does.
@@ -233,11 +236,15 @@ impl Entry<'_> {
         if self.is_stored(id) {
             let answers = [kind::STORED, kind::BEAT, kind::INSTALLED];
             let is = |message: &Message| answers.contains(&message.kind());
+            if let Some(coming) = scene.coming(id, *leads, &answers) {
+                return Some(Lack::Answers(coming));
+            }
             return Some(match hindrance {
-                _ if scene.on_its_way(id, *leads, &answers) => Lack::Answers,
                 Some(hindrance) => Lack::StoredBut(hindrance),
                 // A busy voter has still to hear that its disk is done.
-                None if scene.whereabouts(id, *leads, &is) == Some(Place::Disk) => Lack::Answers,
+                None if scene.whereabouts(id, *leads, &is) == Some(Place::Disk) => {
+                    Lack::Answers(Coming::Unsent)
+                }
                 None if self.is_probing(id) => Lack::Probing,
                 None => Lack::NoWord,
             });
@@ -261,9 +268,9 @@ impl Entry<'_> {
             let under_way = progress.next - 1 - progress.matched;
             let is_full = under_way >= of.config.in_flight;
             if is_full { Lack::Window(progress.matched) } else { Lack::Gathers }
-        } else if self.is_sent(id) {
-            Lack::Sent
-        } else if scene.on_its_way(id, *leads, &[kind::REFUSED]) {
+        } else if let Some(coming) = self.coming(id) {
+            Lack::Comes(coming)
+        } else if scene.coming(id, *leads, &[kind::REFUSED]).is_some() {
             Lack::Refused
         } else {
             Lack::Lost
@@ -275,10 +282,15 @@ impl Entry<'_> {
         let (names, leads_name) = (scene.list(voters.iter().copied()), scene.name(*leads));
         let many = voters.len() > 1;
         let (sentence, source) = match lack {
-            Lack::Answers if many => {
+            Lack::Answers(Coming::Unsent) if many => {
+                (format!("{names} are busy with their acknowledgements."), "§5.3")
+            }
+            Lack::Answers(Coming::Sent) if many => {
                 (format!("The acknowledgements of {names} are on their way."), "§5.3")
             }
-            Lack::Answers => (format!("The acknowledgement of {names} is on its way."), "§5.3"),
+            Lack::Answers(coming) => {
+                (format!("The acknowledgement of {names} is {coming}."), "§5.3")
+            }
             Lack::StoredBut(hindrance) => (format!("{names} has it, and {hindrance}."), ""),
             Lack::NoWord => {
                 let sentence = format!(
@@ -300,7 +312,7 @@ impl Entry<'_> {
                 (format!("{names} have it, but not yet on their disks."), "figure 2")
             }
             Lack::Disk => (format!("{names} has it, but not yet on its disk."), "figure 2"),
-            Lack::Snapshot => (format!("A snapshot is on its way to {names} first."), "§7"),
+            Lack::Snapshot => (format!("A snapshot has to reach {names} first."), "§7"),
             Lack::Probing => {
                 let sentence = format!(
                     "{leads_name} asks first how far the log of {names} agrees with its own."
@@ -321,7 +333,7 @@ impl Entry<'_> {
                 );
                 (sentence, "")
             }
-            Lack::Sent => (format!("It is on its way to {names}."), ""),
+            Lack::Comes(coming) => (format!("It is {coming} to {names}."), ""),
             Lack::Refused => {
                 let lack = if many { "lack" } else { "lacks" };
                 let sentence = format!(
@@ -343,8 +355,8 @@ impl Entry<'_> {
 /// Why a leader does not count a voter for an entry.
 #[derive(PartialEq)]
 enum Lack {
-    /// It is stored, and the acknowledgement is on its way.
-    Answers,
+    /// It is stored, and the acknowledgement will arrive.
+    Answers(Coming),
     /// It is stored, but the two cannot speak to each other.
     StoredBut(String),
     /// It is stored, and no acknowledgement is on its way.
@@ -363,8 +375,8 @@ enum Lack {
     Window(u64),
     /// Too few have gathered behind what is on its way to it.
     Gathers,
-    /// It is on its way.
-    Sent,
+    /// It will arrive.
+    Comes(Coming),
     /// It came before an entry that belongs before it, and was refused.
     Refused,
     /// It was lost on its way.

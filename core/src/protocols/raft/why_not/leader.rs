@@ -6,7 +6,7 @@ use crate::process::{NodeId, Wire};
 use crate::protocols::raft::message::{Message, kind};
 use crate::protocols::raft::server::Role;
 use crate::protocols::raft::{ReadMode, Rules, Server, Timer, event};
-use crate::world::{Because, Place};
+use crate::world::{Because, Coming, Place};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -334,8 +334,8 @@ impl Asked<'_> {
             let is = |message: &Message| kinds.contains(&message.kind());
             scene.whereabouts(from, to, &is) == Some(place)
         };
-        if scene.on_its_way(id, self.id, &answers) {
-            let busy = is_at(Place::Sender, id, self.id, &answers);
+        if let Some(coming) = scene.coming(id, self.id, &answers) {
+            let busy = coming == Coming::Unsent;
             return Some(if busy { Silence::Answering } else { Silence::Answers });
         }
         if let Some(hindrance) = scene.hindrance(self.id, id) {
@@ -346,8 +346,8 @@ impl Asked<'_> {
         if !sent || waits(self.id, id, &[ask]) {
             return Some(Silence::NotSent);
         }
-        if scene.on_its_way(self.id, id, &[ask]) {
-            let busy = is_at(Place::Sender, self.id, id, &[ask]);
+        if let Some(coming) = scene.coming(self.id, id, &[ask]) {
+            let busy = coming == Coming::Unsent;
             return Some(if busy { Silence::Asking } else { Silence::Asked });
         }
         let voter = server(scene, id)?;
