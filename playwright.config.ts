@@ -1,11 +1,9 @@
 // Browser tests, against the built site as a stranger would host it: a plain file server, some
 // way below its root.
 import { defineConfig } from "@playwright/test";
+import { SITE } from "./scripts/address.mjs";
 import { findChromium } from "./scripts/chromium.mjs";
 
-// The workers inherit it from here, so all agree, and two checkouts can be tested at once.
-process.env["SITE_PORT"] ??= String(20_000 + Math.floor(Math.random() * 12_000));
-const site = `http://localhost:${process.env["SITE_PORT"]}/some/where/`;
 const chromium = await findChromium();
 
 export default defineConfig({
@@ -23,7 +21,7 @@ export default defineConfig({
   // The list names what needed it as flaky.
   retries: process.env["CI"] ? 1 : 0,
   use: {
-    baseURL: site,
+    baseURL: SITE,
     viewport: { width: 1280, height: 800 },
     // Else every page would fetch the whole site; the test of it says otherwise.
     serviceWorkers: "block",
@@ -41,5 +39,5 @@ export default defineConfig({
       ],
     },
   },
-  webServer: { command: "node scripts/serve.mjs", url: site },
+  webServer: { command: "node scripts/serve.mjs", url: SITE },
 });

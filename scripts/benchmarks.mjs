@@ -67,6 +67,10 @@ function printed(name) {
 /** @param {string[]} names @param {Results | undefined} before @returns {Results} */
 function measured(names, before) {
   const wanted = (/** @type {string} */ name) => names.length === 0 || names.includes(name);
+  // First what fails most easily, so that it takes no long measurement with it.
+  const page = wanted("page")
+    ? Object.fromEntries(PAGE_SCRIPTS.map(printed))
+    : (before?.page ?? {});
   const own = names.filter((name) => name !== "wasm" && name !== "page");
   const native =
     names.length > 0 && own.length === 0 ? "" : output("cargo", [...BENCH.split(" "), ...own]);
@@ -77,9 +81,6 @@ function measured(names, before) {
   const rustc = output("rustc", ["--version"])?.split(" ")[1] ?? "?";
   const memory = Math.round(totalmem() / 2 ** 30);
   const machine = `${cpus().length} cores of ${cpus()[0]?.model.trim()}, ${memory} GB, ${process.platform}, rustc ${rustc}, Node ${process.versions.node}`;
-  const page = wanted("page")
-    ? Object.fromEntries(PAGE_SCRIPTS.map(printed))
-    : (before?.page ?? {});
   return { day: new Date().toISOString().slice(0, 10), machine, lines: [...kept, ...lines], page };
 }
 

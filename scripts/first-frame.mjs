@@ -1,11 +1,10 @@
 // Time from the page's address to the first frame of its run, with nothing in any cache: Chromium
 // without a GPU, 1280x800. `node scripts/first-frame.mjs` after `npm run build`; judges nothing.
+import { SITE } from "./address.mjs";
 import { launchChromium } from "./chromium.mjs";
 import { quantile } from "./tracing.mjs";
 
 const ROUNDS = 7;
-const PORT = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 12_000));
-process.env["SITE_PORT"] = PORT;
 await import("./serve.mjs");
 
 /** Round trip in ms, bytes a second. The server packs nothing. @type {[string, number, number][]} */
@@ -31,7 +30,7 @@ for (const [name, latency, downloadThroughput] of NETWORKS) {
       });
       Reflect.set(globalThis, "drawn", drawn);
     });
-    await page.goto(`http://localhost:${PORT}/some/where/`);
+    await page.goto(SITE);
     times.push(Math.round(await page.evaluate(() => Reflect.get(globalThis, "drawn"))));
     await page.close();
   }

@@ -2,6 +2,7 @@
 // are on stage, and what a page at rest costs: Chromium without a GPU, 1280x800.
 // `node scripts/frames.mjs [SECONDS]` after `npm run build`; fails over 16 ms at the 95th of 100
 // frames, 33 ms at the 99th, and when a page at rest asks for frames or 1% of a core.
+import { SITE } from "./address.mjs";
 import { launchChromium } from "./chromium.mjs";
 import { quantile, report, Tracer } from "./tracing.mjs";
 
@@ -10,8 +11,6 @@ const REST_S = 5;
 const P95_MS = 16;
 const P99_MS = 33;
 const REST_SHARE = 0.01;
-const PORT = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 12_000));
-process.env["SITE_PORT"] = PORT;
 await import("./serve.mjs");
 
 // The leader's pulses and their answers: 198 each 80 ms, each under way for 700 to 900 ms. The run
@@ -30,7 +29,7 @@ const FROM_S = 6;
 
 const browser = await launchChromium();
 const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-await page.goto(`http://localhost:${PORT}/some/where/`);
+await page.goto(SITE);
 const player = page.locator("happens-before");
 await page.waitForFunction(() => {
   const element = document.querySelector("happens-before");

@@ -2,6 +2,7 @@
 // after `npm run build`. Writes docs/pictures/; the same build gives the same pictures.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { SITE } from "./address.mjs";
 import { launchChromium } from "./chromium.mjs";
 import { ROOT } from "./stages.mjs";
 
@@ -69,8 +70,6 @@ const SHOTS = [
   },
 ];
 
-const port = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 12_000));
-process.env["SITE_PORT"] = port;
 await import("./serve.mjs");
 
 const browser = await launchChromium();
@@ -92,7 +91,7 @@ async function take({ run, timeUs, theme, window = WINDOW, before }) {
     serviceWorkers: "block",
   });
   const page = await context.newPage();
-  await page.goto(`http://localhost:${port}/some/where/${run === "" ? "" : `#${run}`}`);
+  await page.goto(`${SITE}${run === "" ? "" : `#${run}`}`);
   await page.waitForFunction(() => {
     const element = document.querySelector("happens-before");
     return /^[0-9a-f]{16}$/.test(String(Reflect.get(element ?? {}, "digest")));

@@ -1,14 +1,13 @@
 // Work of the main thread for each frame while the space-time diagram of a long run is moved and
 // zoomed, in Chromium without a GPU, 1280x800. `node scripts/spacetime.mjs [EVENTS]` after
 // `npm run build`; prints milliseconds, fails over 33 at the 99th of 100.
+import { SITE } from "./address.mjs";
 import { launchChromium } from "./chromium.mjs";
 import { quantile, report, Tracer } from "./tracing.mjs";
 
 const EVENTS = Number(process.argv[2] ?? 100_000);
 const FRAMES = 240;
 const LIMIT_MS = 33;
-const PORT = process.env["SITE_PORT"] ?? String(20_000 + Math.floor(Math.random() * 12_000));
-process.env["SITE_PORT"] = PORT;
 await import("./serve.mjs");
 
 const TEXT = `scenario "A long run"
@@ -23,7 +22,7 @@ ${Array.from({ length: 40 }, (_, k) => `at ${3 + 5 * k}s crash leader\nat ${5 + 
 
 const browser = await launchChromium();
 const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-await page.goto(`http://localhost:${PORT}/some/where/`);
+await page.goto(SITE);
 const player = page.locator("happens-before");
 await page.waitForFunction(() => {
   const element = document.querySelector("happens-before");

@@ -123,6 +123,7 @@ const LONG = [
   // a million broken files.
   cargo("long tests", [
     "test",
+    "--no-fail-fast",
     "--release",
     "--package",
     "happens-before",
@@ -134,6 +135,7 @@ const LONG = [
   ]),
   cargo("long tests across rooms", [
     "test",
+    "--no-fail-fast",
     "--package",
     "happens-before-tests",
     "--package",

@@ -4,8 +4,7 @@ import { spawn } from "node:child_process";
 import { launch } from "puppeteer-core";
 import { findFirefox } from "../../scripts/firefox.mjs";
 
-const PORT = 20_000 + Math.floor(Math.random() * 12_000);
-export const SITE = `http://localhost:${PORT}/some/where/`;
+export { SITE } from "../../scripts/address.mjs";
 /** The element, as an expression of the page's. */
 export const PLAYER = 'document.querySelector("happens-before")';
 
@@ -19,7 +18,6 @@ export async function inFirefox(drive) {
   }
   const server = spawn(process.execPath, ["scripts/serve.mjs"], {
     cwd: new URL("../../", import.meta.url),
-    env: { ...process.env, SITE_PORT: String(PORT) },
   });
   const browser = await launch({ browser: "firefox", executablePath, headless: true });
   try {
