@@ -3,10 +3,10 @@
 //! The mixer is the finaliser of SplitMix64 (Steele, Lea, Flood 2014).
 
 use crate::renaming::Tag;
+use core::borrow::Borrow;
 use core::cell::Cell;
 use core::fmt::{self, Debug};
 use core::hash::{Hash, Hasher};
-use core::ops::Deref;
 
 /// What a draw is for. Draws of different purposes are independent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -198,16 +198,15 @@ pub struct HashedOnce<T> {
     hash: Cell<u64>,
 }
 
-impl<T> HashedOnce<T> {
-    /// Not hashed yet.
-    pub fn new(content: T) -> HashedOnce<T> {
+impl<T> From<T> for HashedOnce<T> {
+    fn from(content: T) -> HashedOnce<T> {
         HashedOnce { content, hash: Cell::new(0) }
     }
 }
 
-impl<T> Deref for HashedOnce<T> {
-    type Target = T;
-    fn deref(&self) -> &T {
+/// Its hash is not that of its content: it is no key for a hash map.
+impl<T> Borrow<T> for HashedOnce<T> {
+    fn borrow(&self) -> &T {
         &self.content
     }
 }
@@ -256,7 +255,7 @@ mod tests {
     #[test]
     fn a_part_enters_by_its_own_hash() {
         let part = ("x", alloc::vec![1u8, 2], 3usize, -4i128);
-        let (apart, once) = (Apart::new(&part), HashedOnce::new(part.clone()));
+        let (apart, once) = (Apart::new(&part), HashedOnce::from(part.clone()));
         let whole = hash_of(&(1u16, hash_of(&part), 2u16));
         assert_eq!(hash_of(&(1u16, &apart, 2u16)), whole);
         assert_eq!(apart.hash_value(), hash_of(&part));

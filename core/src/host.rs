@@ -67,6 +67,19 @@ impl Host {
         effects: &mut Vec<EffectOf<P>>,
         handler: impl FnOnce(&mut Context<P>) -> T,
     ) -> T {
-        handler(&mut Context { host: self, effects })
+        handler(&mut Context::new(self, effects))
+    }
+
+    /// As `run`, for a caller that does not ask between which effects a record was written: records
+    /// are appended to its write buffer, and no `Effect::Write` is told. After `Effect::Exit` those of
+    /// that handler are not to be stored.
+    #[cfg_attr(fast, inline(always))]
+    pub fn run_writing<P: Process, T>(
+        &mut self,
+        records: &mut Vec<P::Record>,
+        effects: &mut Vec<EffectOf<P>>,
+        handler: impl FnOnce(&mut Context<P>) -> T,
+    ) -> T {
+        handler(&mut Context { host: self, effects, records: Some(records) })
     }
 }

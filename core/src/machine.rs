@@ -2,8 +2,10 @@
 //! same code is what a server applies and what a history is judged by. Knows no protocol.
 
 use crate::chunks::text_weight;
+use crate::draw::HashedOnce;
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
+use core::borrow::Borrow;
 use core::fmt::{self, Debug, Display};
 use core::hash::Hash;
 use litemap::LiteMap;
@@ -39,6 +41,9 @@ pub trait Machine: Clone + Default + Eq + Hash + Debug + 'static {
 /// A machine that Raft can replicate: its state goes into a snapshot in pieces. The rest says how
 /// large things are on the wire and how they are shown, and may be left out.
 pub trait Replicated: Machine {
+    /// A command as a log keeps it: `Self::Command`, or [`HashedOnce`] of it where hashing it for
+    /// each message and disk costs more than a word in each entry.
+    type Logged: From<Self::Command> + Borrow<Self::Command> + Clone + Debug + Hash + Eq;
     /// A part of the state that travels as one: a key with its value.
     type Piece: Clone + Debug + Hash + Eq;
     /// All of the state; equal states give the same pieces in the same order.
@@ -290,6 +295,7 @@ impl Machine for KeyValue {
 }
 
 impl Replicated for KeyValue {
+    type Logged = HashedOnce<Command>;
     type Piece = (Text, Text);
 
     fn pieces(&self) -> impl Iterator<Item = (Text, Text)> {

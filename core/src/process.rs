@@ -346,9 +346,14 @@ pub type EffectOf<P> = Effect<
 pub struct Context<'a, P: Process> {
     pub(crate) host: &'a mut Host,
     pub(crate) effects: &'a mut Vec<EffectOf<P>>,
+    /// Where records go instead, see `Host::run_writing`.
+    pub(crate) records: Option<&'a mut Vec<P::Record>>,
 }
 
-impl<P: Process> Context<'_, P> {
+impl<'a, P: Process> Context<'a, P> {
+    pub(crate) fn new(host: &'a mut Host, effects: &'a mut Vec<EffectOf<P>>) -> Self {
+        Context { host, effects, records: None }
+    }
     /// This node.
     pub fn id(&self) -> NodeId {
         self.host.id
@@ -392,15 +397,20 @@ impl<P: Process> Context<'_, P> {
     #[cfg_attr(fast, inline(always))]
     pub fn write(&mut self, record: P::Record) -> WriteId {
         self.host.written.0 += 1;
-        self.effects.push(Effect::Write(record));
+        match &mut self.records {
+            Some(buffer) => buffer.push(record),
+            None => self.effects.push(Effect::Write(record)),
+        }
         self.host.written
     }
     /// Appends records as `write` would one by one; the id of the last.
     #[cfg_attr(fast, inline(always))]
-    pub fn write_all(&mut self, records: impl Iterator<Item = P::Record>) -> WriteId {
-        let before = self.effects.len();
-        self.effects.extend(records.map(Effect::Write));
-        self.host.written.0 += (self.effects.len() - before) as u64;
+    pub fn write_all(&mut self, records: impl ExactSizeIterator<Item = P::Record>) -> WriteId {
+        self.host.written.0 += records.len() as u64;
+        match &mut self.records {
+            Some(buffer) => buffer.extend(records),
+            None => self.effects.extend(records.map(Effect::Write)),
+        }
         self.host.written
     }
     /// Removes all records up to `upto` as soon as record `at` is on disk, atomically: a

@@ -14,8 +14,9 @@ use core::ops::Deref;
 /// of a world may fill it further.
 type Segment<T> = Rc<Vec<OnceCell<T>>>;
 
-/// Segments double from one place up to so many.
-const PLACES_MOST: usize = 4_096;
+/// Segments double from one place up to so many: a new one is still in the nearest cache when it is
+/// filled.
+const PLACES_MOST: usize = 512;
 
 /// One or more neighbours in a segment.
 #[derive(Clone)]
@@ -55,9 +56,8 @@ impl<T> Stretch<T> {
 
     /// Each item, to be kept.
     #[cfg_attr(fast, inline(always))]
-    pub fn shared(&self) -> impl Iterator<Item = Shared<T>> {
-        (self.start..self.end)
-            .map(|start| Shared(Stretch { segment: self.segment.clone(), start, end: start + 1 }))
+    pub fn shared(&self) -> impl ExactSizeIterator<Item = Shared<T>> {
+        (self.start..self.end).map(|place| Shared::at(self.segment.clone(), place))
     }
 
     /// Takes in items that stand right behind its last; false for any others.
@@ -72,9 +72,24 @@ impl<T> Stretch<T> {
 
 /// One item, cheap to copy.
 #[derive(Clone)]
-pub struct Shared<T>(Stretch<T>);
+pub struct Shared<T> {
+    segment: Segment<T>,
+    place: u32,
+    _spare: Spare,
+}
+
+/// What would be padding. An enum around it can keep its tag here, and stays at two words.
+#[derive(Clone, Copy)]
+#[repr(u32)]
+enum Spare {
+    Zero,
+}
 
 impl<T> Shared<T> {
+    fn at(segment: Segment<T>, place: u32) -> Shared<T> {
+        Shared { segment, place, _spare: Spare::Zero }
+    }
+
     /// Puts an item behind a stretch, or into a new segment where somebody else was there first.
     #[cfg_attr(fast, inline(always))]
     pub fn behind(last: Option<&Stretch<T>>, item: T) -> Shared<T> {
@@ -85,12 +100,12 @@ impl<T> Shared<T> {
             _ => (segment(1), 0),
         };
         _ = segment[start as usize].set(item);
-        Shared(Stretch { segment, start, end: start + 1 })
+        Shared::at(segment, start)
     }
 
     /// The stretch of this item alone.
-    pub fn stretch(&self) -> &Stretch<T> {
-        &self.0
+    pub fn stretch(&self) -> Stretch<T> {
+        Stretch { segment: self.segment.clone(), start: self.place, end: self.place + 1 }
     }
 }
 
@@ -109,7 +124,7 @@ impl<T> Deref for Shared<T> {
     type Target = T;
     #[inline]
     fn deref(&self) -> &T {
-        self.0.segment[self.0.start as usize].get().expect("a stretch names filled places")
+        self.segment[self.place as usize].get().expect("a stretch names filled places")
     }
 }
 

@@ -3,9 +3,9 @@
 use crate::{Cluster, chain};
 use happens_before::host::Host;
 use happens_before::machine::{Machine, Replicated};
-use happens_before::process::{DiskEvent, Effect, EffectOf, NodeId, Process, RequestId};
-use happens_before::protocols::raft::{self, Config, Entry, Raft, Record, Timer};
-use happens_before::segments::Shared;
+use happens_before::process::{DiskEvent, Effect, EffectOf, NodeId, Process, RequestId, WriteId};
+use happens_before::protocols::client::Said;
+use happens_before::protocols::raft::{self, Config, Raft, Record, Timer};
 use happens_before::world::{Protocol, Setup};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -18,7 +18,6 @@ type Network = VecDeque<(u32, u32, Message)>;
 /// What the peers apply their commands to as well.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Checksum {
-    applied: u64,
     digest: u64,
 }
 
@@ -26,7 +25,6 @@ impl Machine for Checksum {
     type Command = [u8; 16];
     type Answer = ();
     fn apply(&mut self, command: &[u8; 16]) {
-        self.applied += 1;
         self.digest = chain(self.digest, u128::from_le_bytes(*command) as u64);
     }
     fn part<'a>(&self, _: &'a [u8; 16]) -> &'a str {
@@ -35,6 +33,7 @@ impl Machine for Checksum {
 }
 
 impl Replicated for Checksum {
+    type Logged = [u8; 16];
     type Piece = Checksum;
     fn pieces(&self) -> impl Iterator<Item = Checksum> {
         std::iter::once(self.clone())
@@ -44,11 +43,10 @@ impl Replicated for Checksum {
     }
 }
 
-/// As the peers' storage in memory: the entries in a vector, term and vote beside them.
+/// As the peers' storage in memory: a vector, with a record for each entry.
 #[derive(Default)]
 struct Disk {
-    entries: Vec<Shared<Entry<Checksum>>>,
-    term_and_vote: (u64, Option<NodeId>),
+    records: Vec<Record<Checksum>>,
     synced: u64,
 }
 
@@ -60,6 +58,8 @@ struct Server {
     effects: Vec<EffectOf<Node>>,
     /// When each kind of timer is due, by its own clock, µs.
     timers: [Option<u64>; 8],
+    /// Commands that it has answered.
+    answered: u64,
 }
 
 /// See the file's head.
@@ -95,19 +95,22 @@ impl Server {
         handler: impl FnOnce(&mut Node, &mut happens_before::process::Context<Node>),
     ) {
         let node = &mut self.node;
-        self.host.run(&mut self.effects, |cx| handler(node, cx));
+        self.host.run_writing(&mut self.disk.records, &mut self.effects, |cx| handler(node, cx));
     }
 
-    /// Stores what is to be stored, and hands over what may leave then.
+    /// Syncs what is written, and hands over what may leave then.
     #[inline(always)]
     fn drain(&mut self, network: &mut Network) {
-        while !self.effects.is_empty() {
-            let (me, durable) = (self.host.id, self.host.written);
+        while !self.effects.is_empty() || self.disk.synced < self.host.written.0 {
+            let (me, durable) = (self.host.id, WriteId(self.disk.records.len() as u64));
             for effect in self.effects.drain(..) {
                 match effect {
-                    Effect::Write(Record::Entry(entry)) => self.disk.entries.push(entry),
-                    Effect::Write(Record::Term(term)) => self.disk.term_and_vote = (term, None),
-                    Effect::Write(Record::Vote(vote)) => self.disk.term_and_vote.1 = Some(vote),
+                    // The caller proposes by a call, and so it is answered: as with the peers, only
+                    // what servers tell each other goes through the network.
+                    Effect::Send { message: Message::Reply(id, Said::Result(())), .. } => {
+                        self.answered += 1;
+                        assert_eq!(id.number, self.answered, "commands are answered in order");
+                    }
                     Effect::Send { to, message, after } => {
                         assert!(after <= durable, "it leaves before it is stored");
                         network.push_back((me.0.into(), to.0.into(), message));
@@ -140,14 +143,14 @@ impl Ours {
         server.drain(&mut self.network);
     }
 
-    /// One message arrives; its receiver, if it is a server.
+    /// One message arrives; its receiver.
     #[inline(always)]
     fn arrive(&mut self) -> Option<usize> {
         let (from, to, message) = &self.network.pop_front()?;
         self.delivered += 1;
-        // The client hears of its command, and says nothing.
-        let Server { node, host, effects, .. } = self.servers.get_mut(*to as usize)?;
-        host.run(
+        let Server { node, host, disk, effects, .. } = &mut self.servers[*to as usize];
+        host.run_writing(
+            &mut disk.records,
             effects,
             #[inline(always)]
             |cx| node.on_message(NodeId(*from as u16), message, cx),
@@ -168,7 +171,7 @@ impl Cluster for Ours {
             let booted = host.run(&mut effects, |cx| Node::boot(cx, &config, &mut disk));
             let node = booted.unwrap_or_else(|why| panic!("{}", why.0));
             let (disk, timers) = (Disk::default(), [None; 8]);
-            Server { node, host, disk, effects, timers }
+            Server { node, host, disk, effects, timers, answered: 0 }
         };
         let mut ours = Ours {
             servers: (0..servers).map(server).collect(),
@@ -194,12 +197,8 @@ impl Cluster for Ours {
 
     #[inline(always)]
     fn deliver_one(&mut self) -> bool {
-        if self.network.is_empty() {
-            return false;
-        }
-        if let Some(place) = self.arrive() {
-            self.servers[place].drain(&mut self.network);
-        }
+        let Some(place) = self.arrive() else { return false };
+        self.servers[place].drain(&mut self.network);
         true
     }
 
@@ -215,7 +214,7 @@ impl Cluster for Ours {
     }
 
     fn applied(&self) -> u64 {
-        self.servers[0].machine().applied
+        self.servers[0].answered
     }
 
     fn digests(&self) -> Vec<u64> {

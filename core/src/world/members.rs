@@ -181,7 +181,7 @@ impl<P: Protocol> Cast<P> {
         let mut host = kernel.host(id);
         host.written = WriteId(member.records.len() as u64);
         host.compacted = WriteId(node.disk.compacted);
-        let mut cx = Context { host: &mut host, effects: &mut effects };
+        let mut cx = Context::new(&mut host, &mut effects);
         let (rotten, first) = (&node.disk.rotten, node.disk.compacted as usize);
         let kept = (first as u64 + 1..).zip(member.records.iter_from(first));
         let mut disk = kept.map(|(place, record)| {

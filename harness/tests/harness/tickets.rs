@@ -24,6 +24,7 @@ impl Machine for Tickets {
 }
 
 impl Replicated for Tickets {
+    type Logged = Self::Command;
     type Piece = u64;
     fn pieces(&self) -> impl Iterator<Item = u64> {
         std::iter::once(self.0)

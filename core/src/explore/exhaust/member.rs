@@ -216,7 +216,7 @@ impl<'a, P: Explored> Doing<'a, P> {
         let mut host = self.setting.host(self.member.node);
         host.written = WriteId(self.member.written());
         host.compacted = WriteId(self.member.compacted);
-        let mut cx = Context { host: &mut host, effects: &mut self.fresh };
+        let mut cx = Context::new(&mut host, &mut self.fresh);
         let result = handler(&mut self.member.process, &mut cx);
         for effect in &self.fresh {
             match effect {
@@ -379,7 +379,7 @@ impl<P: Explored> Ask<P> {
     ) -> Option<Ask<P>> {
         let mut fresh = Vec::new();
         let mut host = setting.host(client);
-        let mut cx = Context { host: &mut host, effects: &mut fresh };
+        let mut cx = Context::new(&mut host, &mut fresh);
         let mut disk = core::iter::empty();
         let mut process = P::Process::boot(&mut cx, &setting.config, &mut disk).ok()?;
         process.on_request(RequestId { client, number: 1 }, command, &mut cx);

@@ -26,7 +26,7 @@ impl Bench {
     fn does(&mut self, act: impl FnOnce(&mut Client<Node>, &mut Context<'_, Node>)) -> Vec<String> {
         let mut effects = Vec::new();
         let mut host = Host::new(ME, SERVERS, 1);
-        let mut cx = Context { host: &mut host, effects: &mut effects };
+        let mut cx = Context::new(&mut host, &mut effects);
         act(&mut self.client, &mut cx);
         let mut said = Vec::new();
         for effect in effects {

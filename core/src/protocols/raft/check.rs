@@ -7,7 +7,7 @@ use super::committed::{Committed, state_of};
 use super::configuration::{Configuration, majority};
 use super::declare::{check, event};
 use super::snapshot::Snapshot;
-use super::{Entries, Entry, Node, Record, Role};
+use super::{Compacted, Entries, Entry, Node, Record, Role};
 use crate::check::{Check, Violation};
 use crate::chunks::Chunked;
 use crate::draw::{StableHasher, mix};
@@ -113,7 +113,8 @@ impl Known {
                     self.disk.truncate((*index as usize).max(1) - 1);
                     self.settled = place + 1;
                 }
-                Record::Snapshot(snapshot, behind) => {
+                Record::Snapshot(log) => {
+                    let Compacted { snapshot, behind } = &**log;
                     self.keep_on_disk(snapshot, behind, place as u64 + 1, committed);
                 }
                 Record::Term(_) | Record::Vote(_) => {}
@@ -205,7 +206,8 @@ impl Check<Node> for Invariants {
                     self.check_log_matching(node, entry, found);
                     written = entry.configuration().or(written);
                 }
-                Effect::Write(Record::Snapshot(snapshot, behind)) => {
+                Effect::Write(Record::Snapshot(log)) => {
+                    let Compacted { snapshot, behind } = &**log;
                     self.servers[node.index()].take_over(snapshot, behind, &self.committed);
                     let left = self.servers[node.index()].log.len() as u64;
                     if left < old_commit {
@@ -249,8 +251,8 @@ impl Check<Node> for Invariants {
             self.check_commit(node, index, server, deciding, kernel, found);
         }
         for effect in fresh {
-            if let Effect::Write(Record::Snapshot(snapshot, _)) = effect {
-                self.check_snapshot(node, snapshot, found);
+            if let Effect::Write(Record::Snapshot(log)) = effect {
+                self.check_snapshot(node, &log.snapshot, found);
             }
         }
         if let Some(snapshot) = server.snapshot.as_ref().filter(|_| booted) {

@@ -30,9 +30,9 @@ impl Explored for Raft {
                     let base = snapshot.map_or(0, |snapshot: &Rc<Snapshot>| snapshot.last_index);
                     log.truncate(index.saturating_sub(base + 1) as usize);
                 }
-                Record::Snapshot(new, behind) => {
-                    snapshot = Some(new);
-                    log = behind.iter().collect();
+                Record::Snapshot(new) => {
+                    snapshot = Some(&new.snapshot);
+                    log = new.behind.iter().collect();
                 }
             }
         }

@@ -3,13 +3,13 @@
 
 use super::configuration::Configuration;
 use super::snapshot::{Item, Snapshot};
-use crate::draw::HashedOnce;
 use crate::machine::{KeyValue, Replicated};
 use crate::process::{NodeId, RequestId, Wire};
 use crate::protocols::client::Said;
 use crate::segments::{Batch, Shared};
 use alloc::boxed::Box;
 use alloc::rc::Rc;
+use core::borrow::Borrow;
 use core::hash::{Hash, Hasher};
 
 /// A field that came later than the first runs: at its default it leaves no trace in a digest,
@@ -44,7 +44,7 @@ pub enum Content<M: Replicated = KeyValue> {
     Nothing,
     /// A client, the number in its session (dissertation §6.3) and its command. As a `RequestId` the two
     /// would make each entry a word longer.
-    Command(NodeId, u64, HashedOnce<M::Command>),
+    Command(NodeId, u64, M::Logged),
     /// Who belongs to the cluster from here on (dissertation §4.1).
     Configuration(Box<Configuration>),
 }
@@ -59,7 +59,7 @@ impl<M: Replicated> Entry<M> {
     pub fn command(&self) -> Option<(RequestId, &M::Command)> {
         match &self.content {
             &Content::Command(client, number, ref command) => {
-                Some((RequestId { client, number }, command))
+                Some((RequestId { client, number }, command.borrow()))
             }
             _ => None,
         }
@@ -309,7 +309,7 @@ impl<M: Replicated> Wire for Message<M> {
         const HEADER: usize = 64;
         let entry = |entry: &Entry<M>| match &entry.content {
             Content::Nothing => 16,
-            Content::Command(.., command) => 16 + M::command_bytes(command),
+            Content::Command(.., command) => 16 + M::command_bytes(command.borrow()),
             Content::Configuration(configuration) => 16 + 8 * configuration.everyone().len(),
         };
         let item = |item: &Item<M>| match item {
@@ -343,6 +343,18 @@ pub enum Record<M: Replicated = KeyValue> {
     Entry(Shared<Entry<M>>),
     /// The log ends before this index.
     Truncate(u64),
-    /// A snapshot, and the entries behind it: they replace all records before (§7).
-    Snapshot(Rc<Snapshot<M>>, Box<Entries<M>>),
+    /// Replaces all records before (§7).
+    Snapshot(Box<Compacted<M>>),
 }
+
+/// A log whose beginning a snapshot has replaced (§7).
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Compacted<M: Replicated = KeyValue> {
+    /// What the beginning came to.
+    pub snapshot: Rc<Snapshot<M>>,
+    /// The entries behind it.
+    pub behind: Entries<M>,
+}
+
+// A disk is mostly entries: a larger variant would cost each of them.
+const _: () = assert!(size_of::<Record>() <= 16);

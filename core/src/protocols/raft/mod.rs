@@ -21,8 +21,8 @@ pub use check::Invariants;
 pub use configuration::Configuration;
 pub use log::Log;
 pub use message::{
-    AppendEntries, Appended, Content, Entries, Entry, InstallSnapshot, Installed, Later, Message,
-    Outcome, Record, RequestVote, Vote, kind,
+    AppendEntries, Appended, Compacted, Content, Entries, Entry, InstallSnapshot, Installed, Later,
+    Message, Outcome, Record, RequestVote, Vote, kind,
 };
 pub use rules::Rules;
 pub use server::{Partial, Progress, ReadMode, Role, Sending, Server};
@@ -42,6 +42,7 @@ use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use configuration::Servers;
+use core::borrow::Borrow;
 pub(crate) use declare::event;
 
 /// The field `log` names the terms of so many last entries.
@@ -242,7 +243,7 @@ impl<M: Replicated> Server<M> {
             safety: safety(index),
             label: match &entry.content {
                 Content::Nothing => String::new(),
-                Content::Command(.., command) => M::label(command),
+                Content::Command(.., command) => M::label(command.borrow()),
                 Content::Configuration(configuration) => configuration.short(),
             },
         };

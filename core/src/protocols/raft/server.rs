@@ -159,8 +159,8 @@ impl<M: Replicated> Server<M> {
                     server.push(entry, write);
                 }
                 Stored::Record(Record::Truncate(index)) => server.cut(*index),
-                Stored::Record(Record::Snapshot(snapshot, behind)) => {
-                    server.read_snapshot(snapshot, behind, write);
+                Stored::Record(Record::Snapshot(log)) => {
+                    server.read_snapshot(&log.snapshot, &log.behind, write);
                 }
                 // A record cut short was never acknowledged: nothing depends on it.
                 Stored::Torn => {}

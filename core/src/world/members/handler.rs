@@ -32,7 +32,7 @@ impl Kernel {
         host.monotonic_us = node.clock.local_us(self.now_us);
         host.wall_us = node.wall.show_us(host.monotonic_us);
         (host.written, host.compacted) = (WriteId(node.disk.written), WriteId(node.disk.compacted));
-        Context { host, effects }
+        Context::new(host, effects)
     }
 }
 

@@ -140,7 +140,7 @@ fn run(
     act: impl FnOnce(&mut Context<Node>),
 ) {
     let mut host = Host { written: WriteId(written), ..Host::keyed(id, 3, 1, 0) };
-    let mut cx = Context { host: &mut host, effects };
+    let mut cx = Context::new(&mut host, effects);
     act(&mut cx);
 }
 

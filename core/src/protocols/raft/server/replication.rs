@@ -3,7 +3,6 @@
 
 use super::read::Reads;
 use super::{Context, Progress, Role, Server};
-use crate::draw::HashedOnce;
 use crate::machine::Replicated;
 use crate::process::{NodeId, RequestId, WriteId};
 use crate::protocols::client::Said;
@@ -170,8 +169,7 @@ impl<M: Replicated> Server<M> {
             cx.send(id.client, reply, WriteId::NONE);
             return;
         }
-        let command = HashedOnce::new(command.clone());
-        self.append_entry(Content::Command(id.client, id.number, command), cx);
+        self.append_entry(Content::Command(id.client, id.number, command.clone().into()), cx);
         cx.mark(event::APPEND, None, self.current_term, self.log.last_index());
         self.send_new_entries(cx);
         if !self.config.rules.has(Rules::SYNC_BEFORE_ACK) {

@@ -7,7 +7,9 @@ use crate::process::{NodeId, WriteId};
 use crate::protocols::raft::Rules;
 use crate::protocols::raft::configuration::Configuration;
 use crate::protocols::raft::event;
-use crate::protocols::raft::message::{Entries, InstallSnapshot, Installed, Message, Record};
+use crate::protocols::raft::message::{
+    Compacted, Entries, InstallSnapshot, Installed, Message, Record,
+};
 use crate::protocols::raft::snapshot::{Item, Snapshot, items_of};
 use alloc::boxed::Box;
 use alloc::rc::Rc;
@@ -95,7 +97,7 @@ impl<M: Replicated> Server<M> {
     /// says the same.
     fn save_snapshot(&self, snapshot: &Rc<Snapshot<M>>, behind: Entries<M>, cx: &mut Context<M>) {
         let before = cx.written();
-        cx.write(Record::Snapshot(snapshot.clone(), Box::new(behind)));
+        cx.write(Record::Snapshot(Box::new(Compacted { snapshot: snapshot.clone(), behind })));
         if self.config.rules.has(Rules::PERSIST_TERM) {
             cx.write(Record::Term(self.current_term));
         }

@@ -114,7 +114,7 @@ impl Bench {
         let mut effects = Vec::new();
         (self.host.monotonic_us, self.host.wall_us) = (self.now_us, self.now_us);
         self.host.written = WriteId(self.records.len() as u64);
-        let mut cx = Context { host: &mut self.host, effects: &mut effects };
+        let mut cx = Context::new(&mut self.host, &mut effects);
         act(&mut self.server, &mut cx);
         for effect in effects {
             match effect {

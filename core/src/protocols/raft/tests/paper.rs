@@ -253,3 +253,23 @@ fn a_follower_commits_no_further_than_what_matches() {
     bench.ask(N2, append(2, (0, 0), &[1], 1));
     assert_eq!((bench.log(), bench.s().commit_index), (alloc::vec![1, 2], 2), "late: no step back");
 }
+
+#[test]
+fn a_write_buffer_gets_what_effects_would_have_told() {
+    let entries = [1, 2, 2].into_iter().map(Entry::empty).collect();
+    let append =
+        AppendEntries { term: 2, prev_index: 0, prev_term: 0, entries, commit: 1, round: Later(0) };
+    let message = Message::AppendEntries(append);
+    let bench = Bench::with(3, 0, 1, []);
+    let handle = |cx: &mut Context<Node>| bench.s().clone().on_message(N2, &message, cx);
+    let (mut told, mut records, mut rest) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut telling, mut writing) = (bench.host.clone(), bench.host.clone());
+    telling.run(&mut told, handle);
+    writing.run_writing(&mut records, &mut rest, handle);
+    assert_eq!(telling, writing);
+    assert_eq!(rest.last().map(Effect::after), Some(WriteId(4)), "a term and three entries");
+    let (writes, others): (Vec<_>, _) =
+        told.into_iter().partition(|it| matches!(it, Effect::Write(_)));
+    assert_eq!(writes, records.into_iter().map(Effect::Write).collect::<Vec<_>>());
+    assert_eq!(others, rest);
+}

@@ -163,9 +163,9 @@ fn leader() -> Bench {
         configuration: configuration(),
         items: STATE.iter().map(|(key, value)| item(key, value)).collect(),
     };
-    let behind = alloc::boxed::Box::new([4, 4].into_iter().map(Entry::empty).collect());
-    let mut bench =
-        Bench::with(3, 0, 1, [Record::Snapshot(Rc::new(snapshot), behind), Record::Term(4)]);
+    let behind = [4, 4].into_iter().map(Entry::empty).collect();
+    let log = Box::new(Compacted { snapshot: Rc::new(snapshot), behind });
+    let mut bench = Bench::with(3, 0, 1, [Record::Snapshot(log), Record::Term(4)]);
     assert_eq!((bench.s().last_applied, bench.s().log.last_index()), (4, 6));
     bench.lead();
     bench.ask(N2, stored(5, 6));
