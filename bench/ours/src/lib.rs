@@ -1,6 +1,7 @@
 //! Our side of the benchmark's contests: what is done, not how long it takes. Knows no clock and
 //! no peer, so that the same code is measured natively and in wasm.
 
+mod checksum;
 mod commit;
 mod exploration;
 #[path = "../../peers/src/load.rs"]

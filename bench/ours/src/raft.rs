@@ -1,8 +1,8 @@
 //! Our Raft as the page runs it, all rules on, without the simulated world.
 
-use crate::{Cluster, chain};
+use crate::Cluster;
+use crate::checksum::{Applied, Checksum, Payload};
 use happens_before::host::Host;
-use happens_before::machine::{Machine, Replicated};
 use happens_before::process::{DiskEvent, Effect, EffectOf, NodeId, Process, RequestId, WriteId};
 use happens_before::protocols::client::Said;
 use happens_before::protocols::raft::{self, Config, Raft, Record, Timer};
@@ -14,34 +14,6 @@ type Node = raft::Node<Checksum>;
 type Message = raft::Message<Checksum>;
 /// Sender, receiver, message.
 type Network = VecDeque<(u32, u32, Message)>;
-
-/// What the peers apply their commands to as well.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct Checksum {
-    digest: u64,
-}
-
-impl Machine for Checksum {
-    type Command = [u8; 16];
-    type Answer = ();
-    fn apply(&mut self, command: &[u8; 16]) {
-        self.digest = chain(self.digest, u128::from_le_bytes(*command) as u64);
-    }
-    fn part<'a>(&self, _: &'a [u8; 16]) -> &'a str {
-        ""
-    }
-}
-
-impl Replicated for Checksum {
-    type Logged = [u8; 16];
-    type Piece = Checksum;
-    fn pieces(&self) -> impl Iterator<Item = Checksum> {
-        std::iter::once(self.clone())
-    }
-    fn restore(&mut self, piece: &Checksum) {
-        self.clone_from(piece);
-    }
-}
 
 /// As the peers' storage in memory: a vector, with a record for each entry.
 #[derive(Default)]
@@ -107,7 +79,7 @@ impl Server {
                 match effect {
                     // The caller proposes by a call, and so it is answered: as with the peers, only
                     // what servers tell each other goes through the network.
-                    Effect::Send { message: Message::Reply(id, Said::Result(())), .. } => {
+                    Effect::Send { message: Message::Reply(id, Said::Result(Applied)), .. } => {
                         self.answered += 1;
                         assert_eq!(id.number, self.answered, "commands are answered in order");
                     }
@@ -186,8 +158,7 @@ impl Cluster for Ours {
 
     fn propose(&mut self, number: u64) {
         let client = client(self.servers.len() as u16);
-        let request =
-            Message::Request(RequestId { client, number }, u128::from(number).to_le_bytes());
+        let request = Message::Request(RequestId { client, number }, Payload::of(number));
         self.servers[0].handle(|node, cx| node.on_message(client, &request, cx));
     }
 

@@ -1,16 +1,17 @@
 //! Raft in the world: latency, loss, disks, trace, checks.
 
 use crate::Done;
+use crate::checksum::{Checksum, Payload};
 use happens_before::catalogue::CATALOGUE;
+use happens_before::check::Check;
 use happens_before::declare::Declaration;
-use happens_before::machine::KeyValue;
-use happens_before::process::Process;
-use happens_before::protocols::raft::{Config, Node, Raft};
-use happens_before::protocols::{PROTOCOLS, Registered};
+use happens_before::protocols::Registered;
+use happens_before::protocols::raft::{Config, Invariants, Node, Raft};
 use happens_before::run::{Run, world_among};
 use happens_before::scenario::OperationCall;
 use happens_before::world::{Protocol, Setup};
 use std::fmt::Write;
+use std::marker::PhantomData;
 
 /// What is judged while a run is played.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,23 +22,24 @@ pub enum Checks {
     History,
 }
 
-/// Our Raft without its invariants.
-struct Unchecked;
+/// Our Raft with the peers' commands and machine, watched by `C`.
+struct Watched<C>(PhantomData<C>);
 
-impl Protocol for Unchecked {
-    type Process = Node;
-    type Machine = KeyValue;
-    type Check = ();
+impl<C: Check<Node<Checksum>> + 'static> Protocol for Watched<C> {
+    type Process = Node<Checksum>;
+    type Machine = Checksum;
+    type Check = C;
     const DECLARATION: &'static Declaration = Raft::DECLARATION;
     fn config(setup: &Setup) -> Config {
         Raft::config(setup)
     }
-    fn request(call: &OperationCall, fresh: u64) -> Option<<Node as Process>::Request> {
-        Raft::request(call, fresh)
+    fn request(_: &OperationCall, fresh: u64) -> Option<Payload> {
+        Some(Payload::of(fresh))
     }
 }
 
-const UNCHECKED: &[Registered] = &[Registered::of::<Unchecked>()];
+const CHECKED: &[Registered] = &[Registered::of::<Watched<Invariants<Checksum>>>()];
+const UNCHECKED: &[Registered] = &[Registered::of::<Watched<()>>()];
 
 /// About a thousand commands a second, of 45 clients that speak over the same network: 1 to 10 ms,
 /// and of the messages 1 in 100 is lost.
@@ -57,7 +59,7 @@ fn text(servers: u16, lines: &str) -> String {
 /// # Panics
 /// When a check fails.
 pub fn simulate(servers: u16, span_us: u64, lines: &str, checks: Checks) -> Done {
-    let known = if checks == Checks::All { PROTOCOLS } else { UNCHECKED };
+    let known = if checks == Checks::All { CHECKED } else { UNCHECKED };
     let world = world_among(&text(servers, lines), known);
     let mut world = world.unwrap_or_else(|wrong| panic!("{wrong:?}"));
     // The trace stays where it is.

@@ -3,7 +3,7 @@
 use happens_before_test::Harness;
 use happens_before_test::happens_before::declare::{Declaration, Operation};
 use happens_before_test::happens_before::machine::{Machine, Replicated};
-use happens_before_test::happens_before::protocols::raft::{Config, Node, Raft};
+use happens_before_test::happens_before::protocols::raft::{Config, Invariants, Node, Raft};
 use happens_before_test::happens_before::scenario::OperationCall;
 use happens_before_test::happens_before::world::{Protocol, Setup};
 
@@ -37,13 +37,10 @@ impl Replicated for Tickets {
 impl Protocol for Tickets {
     type Process = Node<Tickets>;
     type Machine = Tickets;
-    type Check = ();
+    type Check = Invariants<Tickets>;
     const DECLARATION: &'static Declaration = &Declaration {
         name: "tickets",
         operations: &[Operation { name: "take", arguments: &[], about: "Takes the next ticket." }],
-        // Only the clients' history is judged, and Raft's own assumptions.
-        checks: Declaration::minimal("", &[]).checks,
-        promises: &[],
         starting_log: false,
         ..*Raft::DECLARATION
     };
@@ -66,6 +63,7 @@ fn no_ticket_is_given_out_twice() {
 
 #[test]
 fn unless_a_snapshot_lacks_its_last_command() {
-    let failure = harness().bug("index-before-state").try_run().expect_err("a ticket comes twice");
-    assert!(failure.to_string().contains("No order explains"), "{failure}");
+    let failure =
+        harness().bug("index-before-state").try_run().expect_err("a ticket would come twice");
+    assert!(failure.to_string().contains("is not the state after it"), "{failure}");
 }

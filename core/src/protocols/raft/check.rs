@@ -1,9 +1,10 @@
 //! What must hold of a Raft cluster, checked after every handler for the server that it
 //! touched: the five properties of figure 3, "committed is on a quorum of synced logs", and
 //! monotonic state. Logs are compared by chained hashes, so each check is O(log n) in the
-//! length of the run. Never looks at messages: only at what servers hold and have on disk.
+//! length of the run; only a snapshot costs what was applied since the one before.
+//! Never looks at messages: only at what servers hold and have on disk.
 
-use super::committed::{Committed, state_of};
+use super::committed::{Committed, Replay};
 use super::configuration::{Configuration, majority};
 use super::declare::{check, event};
 use super::snapshot::Snapshot;
@@ -11,9 +12,11 @@ use super::{Compacted, Entries, Entry, Node, Record, Role};
 use crate::check::{Check, Violation};
 use crate::chunks::Chunked;
 use crate::draw::{StableHasher, mix};
+use crate::machine::{KeyValue, Replicated};
 use crate::process::{Effect, EffectOf, NodeId};
 use crate::renaming::Beside;
 use crate::world::Kernel;
+use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -21,7 +24,7 @@ use core::hash::{Hash, Hasher};
 
 /// What is known of one server.
 #[derive(Clone, Debug, Default, Hash)]
-struct Known {
+struct Known<M: Replicated> {
     term: u64,
     vote: Option<NodeId>,
     commit: u64,
@@ -38,24 +41,26 @@ struct Known {
     configuration: Option<Configuration>,
     /// It has just read its state from disk.
     booted: bool,
+    /// What its last snapshot had to be.
+    replay: Option<Box<Replay<M>>>,
 }
 
-impl Known {
+impl<M: Replicated> Known<M> {
     /// The process is gone; only its disk is left.
-    fn reset(&mut self, records: &Chunked<Record>, committed: &Committed) {
+    fn reset(&mut self, records: &Chunked<Record<M>>, committed: &Committed<M>) {
         let disk = core::mem::take(&mut self.disk);
         *self = Known { disk, records: self.records, settled: self.settled, ..Known::default() };
         self.follow(records, committed);
     }
 
     /// The log in memory begins with a snapshot: it is the committed history up to there.
-    fn begin_at(&mut self, index: u64, committed: &Committed) {
+    fn begin_at(&mut self, index: u64, committed: &Committed<M>) {
         self.log = (0..index as usize).map(|place| committed.hash_at(place)).collect();
     }
 
     /// A snapshot, and the entries behind it, take the place of the log in memory.
     #[cold]
-    fn take_over(&mut self, snapshot: &Snapshot, behind: &Entries, committed: &Committed) {
+    fn take_over(&mut self, snapshot: &Snapshot<M>, behind: &Entries<M>, committed: &Committed<M>) {
         let index = snapshot.last_index as usize;
         // What it commits in this very step is not history yet, and is its own.
         let known = index.checked_sub(1).and_then(|place| committed.entries.get(place));
@@ -74,10 +79,10 @@ impl Known {
     #[cold]
     fn keep_on_disk(
         &mut self,
-        snapshot: &Snapshot,
-        behind: &Entries,
+        snapshot: &Snapshot<M>,
+        behind: &Entries<M>,
         write: u64,
-        committed: &Committed,
+        committed: &Committed<M>,
     ) {
         let index = snapshot.last_index as usize;
         let last = index.checked_sub(1).map_or(0, |place| committed.hash_at(place));
@@ -94,7 +99,7 @@ impl Known {
     }
 
     /// Brings `disk` to these records: more of them than it covers, or the first of those.
-    fn follow(&mut self, records: &Chunked<Record>, committed: &Committed) {
+    fn follow(&mut self, records: &Chunked<Record<M>>, committed: &Committed<M>) {
         if records.len() < self.settled {
             // What a lost record had removed is back: read all anew.
             (self.disk, self.records, self.settled) = (Chunked::default(), 0, 0);
@@ -135,20 +140,20 @@ struct Firsts {
 
 type First = (u64, u64, Beside<NodeId>);
 
-/// The checks' state.
+/// The checks' state, whatever machine is replicated.
 #[derive(Clone, Debug, Hash)]
-pub struct Invariants {
+pub struct Invariants<M: Replicated = KeyValue> {
     /// All of it follows from the servers' processes and disks.
-    servers: Beside<Vec<Known>>,
+    servers: Beside<Vec<Known<M>>>,
     /// Who led each term, by term.
     leaders: Chunked<(u64, NodeId)>,
     /// By index.
     entries: Chunked<Firsts>,
     /// The one committed history.
-    committed: Committed,
+    committed: Committed<M>,
 }
 
-fn chain(before: Option<&u64>, entry: &Entry) -> u64 {
+fn chain<M: Replicated>(before: Option<&u64>, entry: &Entry<M>) -> u64 {
     let mut hasher = StableHasher::with_state(mix(before.copied().unwrap_or(0)));
     entry.hash(&mut hasher);
     hasher.finish()
@@ -158,8 +163,8 @@ fn name(node: NodeId) -> String {
     format!("n{}", node.0 + 1)
 }
 
-impl Check<Node> for Invariants {
-    fn new(servers: u16) -> Invariants {
+impl<M: Replicated> Check<Node<M>> for Invariants<M> {
+    fn new(servers: u16) -> Self {
         Invariants {
             servers: Beside(alloc::vec![Known::default(); usize::from(servers)]),
             leaders: Chunked::default(),
@@ -168,7 +173,7 @@ impl Check<Node> for Invariants {
         }
     }
 
-    fn booted(&mut self, node: NodeId, process: &Node, records: &Chunked<Record>) {
+    fn booted(&mut self, node: NodeId, process: &Node<M>, records: &Chunked<Record<M>>) {
         let Node::Server(server) = process else { return };
         let known = &mut self.servers[node.index()];
         known.reset(records, &self.committed);
@@ -186,8 +191,8 @@ impl Check<Node> for Invariants {
     fn handled(
         &mut self,
         node: NodeId,
-        process: &Node,
-        fresh: &[EffectOf<Node>],
+        process: &Node<M>,
+        fresh: &[EffectOf<Node<M>>],
         kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
@@ -263,7 +268,7 @@ impl Check<Node> for Invariants {
     fn released(
         &mut self,
         node: NodeId,
-        records: &Chunked<Record>,
+        records: &Chunked<Record<M>>,
         _kernel: &Kernel,
         _found: &mut Vec<Violation>,
     ) {
@@ -274,24 +279,25 @@ impl Check<Node> for Invariants {
         }
     }
 
-    fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
+    fn ended(&mut self, node: NodeId, records: &Chunked<Record<M>>) {
         if let Some(known) = self.servers.get_mut(node.index()) {
             known.reset(records, &self.committed);
         }
     }
 
-    fn share(&mut self, earlier: &Invariants) {
+    fn share(&mut self, earlier: &Self) {
         for (known, before) in self.servers.iter_mut().zip(&*earlier.servers) {
             known.log.share(&before.log);
             known.disk.share(&before.disk);
         }
     }
 
-    fn weight(&self, later: Option<&Invariants>) -> usize {
+    fn weight(&self, later: Option<&Self>) -> usize {
         let servers = self.servers.iter().enumerate().map(|(place, known)| {
             let later = later.and_then(|later| later.servers.get(place));
             known.log.weight(later.map(|later| &later.log), |_| 0)
                 + known.disk.weight(later.map(|later| &later.disk), |_| 0)
+                + known.replay.as_deref().map_or(0, Replay::weight)
         });
         size_of_val(&**self.servers)
             + servers.sum::<usize>()
@@ -307,9 +313,9 @@ impl Check<Node> for Invariants {
     }
 }
 
-impl Invariants {
+impl<M: Replicated> Invariants<M> {
     /// Term, vote and commit index never go back while a server runs; a vote is given once.
-    fn check_monotonic(&self, node: NodeId, server: &super::Server, found: &mut Vec<Violation>) {
+    fn check_monotonic(&self, node: NodeId, server: &super::Server<M>, found: &mut Vec<Violation>) {
         let known = &self.servers[node.index()];
         let vote_changed = server.current_term == known.term
             && known.vote.is_some()
@@ -363,7 +369,7 @@ impl Invariants {
 
     /// "If two logs contain an entry with the same index and term, then the logs are
     /// identical in all entries up through the given index" (figure 3).
-    fn check_log_matching(&mut self, node: NodeId, entry: &Entry, found: &mut Vec<Violation>) {
+    fn check_log_matching(&mut self, node: NodeId, entry: &Entry<M>, found: &mut Vec<Violation>) {
         let known = &mut self.servers[node.index()];
         let hash = chain(known.log.last(), entry);
         known.log.push(hash);
@@ -446,7 +452,7 @@ impl Invariants {
         &mut self,
         node: NodeId,
         index: u64,
-        server: &super::Server,
+        server: &super::Server<M>,
         deciding: &Configuration,
         kernel: &Kernel,
         found: &mut Vec<Violation>,
@@ -465,7 +471,7 @@ impl Invariants {
                 )
             }),
             None if place == self.committed.entries.len() => {
-                self.committed.push(hash, term, server.log.get(index));
+                self.committed.push(hash, term, &server.log);
                 self.check_durable(node, index, hash, deciding, kernel, found);
                 for later in 0..self.servers.len() as u16 {
                     let known = &self.servers[usize::from(later)];
@@ -516,18 +522,21 @@ impl Invariants {
 
 /// A snapshot stands for the log that it replaces: the state after its last entry, and the
 /// configuration as of it (dissertation §5.1).
-impl Invariants {
+impl<M: Replicated> Invariants<M> {
     #[cold]
-    fn check_snapshot(&self, node: NodeId, snapshot: &Snapshot, found: &mut Vec<Violation>) {
+    fn check_snapshot(&mut self, node: NodeId, snapshot: &Snapshot<M>, found: &mut Vec<Violation>) {
         let index = snapshot.last_index;
-        let lacks = match self.committed.states.get((index as usize).max(1) - 1) {
-            _ if index == 0 => return,
-            None => "replaces entries that are not committed",
-            Some(&state) if state != state_of(&snapshot.items) => "is not the state after it",
-            Some(_) if self.committed.configuration_at(index) != Some(&snapshot.configuration) => {
-                "does not hold the configuration as of it"
-            }
-            Some(_) => return,
+        let replay = self.servers[node.index()].replay.get_or_insert_default();
+        let lacks = if index == 0 {
+            return;
+        } else if index > self.committed.entries.len() as u64 {
+            "replaces entries that are not committed"
+        } else if !replay.comes_to(snapshot, &self.committed) {
+            "is not the state after it"
+        } else if self.committed.configuration_at(index) != Some(&snapshot.configuration) {
+            "does not hold the configuration as of it"
+        } else {
+            return;
         };
         let statement = format!("{}'s snapshot up to entry {index} {lacks}.", name(node));
         found.push(Violation {

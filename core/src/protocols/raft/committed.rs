@@ -2,30 +2,28 @@
 //! comes to, the configurations in it. Knows no server.
 
 use super::configuration::Configuration;
+use super::log::Log;
 use super::message::Entry;
-use super::snapshot::{Item, Sessions};
+use super::snapshot::{Sessions, Snapshot};
 use crate::chunks::Chunked;
-use crate::draw::StableHasher;
-use crate::machine::{Answer, KeyValue, Machine, Text};
-use crate::process::NodeId;
+use crate::machine::Replicated;
+use crate::process::{NodeId, WriteId};
+use crate::renaming::Beside;
+use crate::segments::Shared;
 use alloc::vec::Vec;
-use core::hash::{Hash, Hasher};
 
-/// What the cluster as a whole has committed, and what that comes to.
+/// What the cluster as a whole has committed.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Committed {
+pub struct Committed<M: Replicated> {
     /// Hash of the log up to each index, and the term of its commit.
     pub entries: Chunked<(u64, u64)>,
-    /// Hash of the state after each index.
-    pub states: Chunked<u64>,
-    /// The state after the last one.
-    machine: KeyValue,
-    sessions: Sessions,
+    /// The entries themselves, also those that all servers have replaced by snapshots.
+    log: Beside<Log<M>>,
     /// The configurations by index, the initial one at 0.
     configurations: Vec<(u64, Configuration)>,
 }
 
-impl Committed {
+impl<M: Replicated> Committed<M> {
     /// A server starts: the first one brings the initial configuration.
     pub fn begin(&mut self, configuration: &Configuration) {
         if self.configurations.is_empty() {
@@ -44,52 +42,112 @@ impl Committed {
         as_of.map(|(_, configuration)| configuration)
     }
 
-    /// The next entry of the history. The hash of the state is a sum over its pieces, so that a
-    /// command costs what it changes.
-    pub fn push(&mut self, hash: u64, term: u64, entry: Option<&Entry>) {
+    /// The next entry of the history, from the log of the server that is the first to commit it.
+    pub fn push(&mut self, hash: u64, term: u64, from: &Log<M>) {
         self.entries.push((hash, term));
-        let mut state = self.states.last().copied().unwrap_or(0);
-        if let Some((id, command)) = entry.and_then(Entry::command)
-            && self.sessions.get(&id.client).is_none_or(|(last, _)| id.number > *last)
-        {
-            let key: &Text = command.key();
-            let value = |machine: &KeyValue| {
-                machine
-                    .get(key)
-                    .map_or(0, |value| piece(&Item::Piece((key.clone(), value.clone()))))
-            };
-            let before = value(&self.machine);
-            let answer = self.machine.apply(command);
-            state = state.wrapping_sub(before).wrapping_add(value(&self.machine));
-            let session = Item::Session(id.client, id.number, answer.clone());
-            if let Some((last, old)) = self.sessions.insert(id.client, (id.number, answer)) {
-                state = state.wrapping_sub(piece(&Item::Session(id.client, last, old)));
-            }
-            state = state.wrapping_add(piece(&session));
-        }
-        self.states.push(state);
-        if let Some(configuration) = entry.and_then(Entry::configuration) {
-            self.configurations.push((self.entries.len() as u64, configuration.clone()));
+        let index = self.entries.len() as u64;
+        // It lacks the entry only if it has taken a snapshot of what was never committed.
+        let entry = from.shared(index).unwrap_or_else(|| Shared::from(Entry::empty(term)));
+        self.log.push(&entry, WriteId(index));
+        if let Some(configuration) = entry.configuration() {
+            self.configurations.push((index, configuration.clone()));
         }
     }
 
     /// About how many bytes it owns that a `later` one does not share.
-    pub fn weight(&self, later: Option<&Committed>) -> usize {
+    pub fn weight(&self, later: Option<&Self>) -> usize {
         self.entries.weight(later.map(|later| &later.entries), |_| 0)
-            + self.states.weight(later.map(|later| &later.states), |_| 0)
-            + self.machine.weight()
-            + self.sessions.len() * size_of::<(NodeId, (u64, Answer))>()
+            + self.log.weight()
             + size_of_val(&*self.configurations)
     }
 }
 
-fn piece(item: &Item) -> u64 {
-    let mut hasher = StableHasher::default();
-    item.hash(&mut hasher);
-    hasher.finish()
+/// What the committed history comes to up to an index. It is applied only when there is a snapshot to
+/// be compared, from where the last one was: a run without snapshots pays nothing.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Replay<M: Replicated> {
+    index: u64,
+    machine: M,
+    sessions: Sessions<M>,
 }
 
-/// Hash of a state in pieces.
-pub fn state_of(items: &[Item]) -> u64 {
-    items.iter().fold(0, |state, item| state.wrapping_add(piece(item)))
+impl<M: Replicated> Replay<M> {
+    /// Whether who starts from this snapshot has the state after its last entry.
+    pub fn comes_to(&mut self, snapshot: &Snapshot<M>, committed: &Committed<M>) -> bool {
+        if snapshot.last_index < self.index {
+            *self = Replay::default();
+        }
+        while self.index < snapshot.last_index {
+            self.index += 1;
+            if let Some((id, command)) = committed.log.get(self.index).and_then(Entry::command)
+                && self.sessions.get(&id.client).is_none_or(|(last, _)| id.number > *last)
+            {
+                self.sessions.insert(id.client, (id.number, self.machine.apply(command)));
+            }
+        }
+        let (machine, sessions) = snapshot.state();
+        machine == self.machine && sessions == self.sessions
+    }
+
+    /// About how many bytes it owns on the heap.
+    pub fn weight(&self) -> usize {
+        self.machine.weight() + self.sessions.len() * size_of::<(NodeId, (u64, M::Answer))>()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::machine::Machine;
+    use crate::protocols::raft::{Content, Item};
+
+    /// A sum, of which a snapshot keeps only the lowest byte.
+    #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+    struct Sum(u64);
+
+    impl Machine for Sum {
+        type Command = u64;
+        type Answer = ();
+        fn apply(&mut self, more: &u64) {
+            self.0 += more;
+        }
+        fn part<'a>(&self, _: &'a u64) -> &'a str {
+            ""
+        }
+    }
+
+    impl Replicated for Sum {
+        type Logged = u64;
+        type Piece = u8;
+        fn pieces(&self) -> impl Iterator<Item = u8> {
+            core::iter::once(self.0 as u8)
+        }
+        fn restore(&mut self, piece: &u8) {
+            self.0 = u64::from(*piece);
+        }
+    }
+
+    #[test]
+    fn a_snapshot_must_restore_what_the_history_came_to() {
+        let client = NodeId(3);
+        let (mut log, mut committed) = (Log::<Sum>::default(), Committed::default());
+        for number in [1, 2, 2, 3] {
+            let content = Content::Command(client, number, 100);
+            log.push(&Entry { term: 1, content }.into(), WriteId::NONE);
+            committed.push(0, 1, &log);
+        }
+        let mut replay = Replay::default();
+        let mut holds = |last_index, sum, number| {
+            let session = Item::Session(client, number, ());
+            let items = Sum(sum).pieces().map(Item::Piece).chain([session]).collect();
+            let configuration = Configuration::first(0, 3);
+            let snapshot = Snapshot { last_index, last_term: 1, configuration, items };
+            replay.comes_to(&snapshot, &committed)
+        };
+        assert!(holds(3, 200, 2), "a repeated command counts once");
+        assert!(holds(1, 100, 1), "an older one may come later");
+        assert!(!holds(2, 100, 2), "it lacks a command");
+        assert!(!holds(2, 200, 1), "its session is old");
+        assert!(!holds(4, 300, 3), "its pieces lose part of the state");
+    }
 }

@@ -86,6 +86,11 @@ impl<M: Replicated> Log<M> {
         extent.entries.get(place)
     }
 
+    /// An entry, to be kept.
+    pub fn shared(&self, index: u64) -> Option<Shared<Entry<M>>> {
+        self.stretch(index, 1)?.shared().next()
+    }
+
     /// The write that puts an entry on disk; for those that a snapshot has replaced, the one
     /// that makes sure of them all.
     #[cfg_attr(fast, inline(always))]
