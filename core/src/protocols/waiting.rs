@@ -75,18 +75,20 @@ fn again<P: Protocol<Process: Served>>(
 }
 
 /// A client asks, and the server that could do it has not heard of it.
-pub struct Asking<'a> {
+pub struct Asking {
     /// The operation.
     pub id: RequestId,
     /// Who could do it.
     pub leads: NodeId,
     /// The kind of message that asks.
     pub ask: u8,
-    /// Kinds of the answers.
-    pub answers: &'a [u8],
+    /// The kind that answers.
+    pub reply: u8,
+    /// The kind that refers it to another server.
+    pub elsewhere: Option<u8>,
 }
 
-impl Asking<'_> {
+impl Asking {
     /// Whom it asks, and why that is of no use.
     pub fn why<P: Protocol<Process: Served>>(
         &self,
@@ -97,16 +99,18 @@ impl Asking<'_> {
         let (name, target, leads) = (scene.name(me), scene.name(asked), scene.name(self.leads));
         let about = |from, to, kinds: &[u8]| scene.coming_about(self.id, from, to, kinds);
         let under_way = scene.servers().find_map(|s| Some((s, about(me, s, &[self.ask])?)));
-        let answering = scene.servers().find_map(|s| Some((s, about(s, me, self.answers)?)));
+        let answering = |kind| scene.servers().find_map(|s| Some((s, about(s, me, &[kind])?)));
         let elsewhere =
             if asked == self.leads { String::new() } else { format!(", but {leads} leads") };
-        let sentence = if let Some(hindrance) = scene.hindrance(me, asked) {
+        let sentence = if let Some((from, coming)) = answering(self.reply) {
+            format!("{}'s answer is {coming}.", scene.name(from))
+        } else if let Some(hindrance) = scene.hindrance(me, asked) {
             format!("{name} asks {target}, and {hindrance}; {}.", again(scene, client, self.id))
         } else if let Some((to, coming)) = under_way {
             let to_name = scene.name(to);
             let but = if to == self.leads { "" } else { &elsewhere };
             format!("{name}'s request is {coming} to {to_name}{but}.")
-        } else if let Some((from, coming)) = answering {
+        } else if let Some((from, coming)) = self.elsewhere.and_then(answering) {
             format!("{} refers {name} elsewhere: that is {coming}.", scene.name(from))
         } else if asked == self.leads {
             let asks = again(scene, client, self.id);

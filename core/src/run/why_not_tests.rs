@@ -506,3 +506,21 @@ fn what_stands_still_in_the_network_is_told_while_somebody_waits() {
         .map(|to| format!("A message from n2 to {to} waits until the clog of its link ends."));
     assert_eq!(*because, expected);
 }
+
+#[test]
+fn the_answer_to_an_earlier_entry_is_not_taken_for_this_one() {
+    for protocol in ["raft", "multipaxos", "primary-backup\nset mode sync"] {
+        // By their first commands the clients find the leader.
+        let text = format!(
+            "protocol {protocol}\nnodes 3\nseed 7\nlatency 20ms\ndisk 1ms\nclient c1\nclient c2\n\
+             at 1s c1 put x 1\nat 1s c2 put y 1\nat 2s c1 put x 2\nat 2015ms c2 put y 2\nend 3s\n"
+        );
+        let asked = asked(&text, 2_050);
+        let [(_, first), (_, second)] = &asked[..] else { panic!("{asked:#?}") };
+        let goes = |sentence: &String| sentence.starts_with("It is on its way to");
+        let returns =
+            |it: &String| it.ends_with("is on its way.") || it.ends_with("are on their way.");
+        assert!(first.last().is_some_and(returns), "{asked:#?}");
+        assert!(second.last().is_some_and(goes), "{asked:#?}");
+    }
+}

@@ -72,7 +72,7 @@ impl Because {
 /// How far a message is that will arrive. Reads well behind "it is", and before "to n2".
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Coming {
-    /// Its sender is busy, and has still to send it.
+    /// It has not left its sender.
     Unsent,
     /// It has left, and is not handled yet.
     Sent,
@@ -81,7 +81,7 @@ pub enum Coming {
 impl core::fmt::Display for Coming {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         f.write_str(match self {
-            Coming::Unsent => "about to be sent",
+            Coming::Unsent => "still to be sent",
             Coming::Sent => "on its way",
         })
     }
@@ -166,7 +166,7 @@ impl<P: Protocol> Scene<'_, P> {
 
     /// How far a message of one of these kinds is, if one will arrive.
     pub fn coming(&self, from: NodeId, to: NodeId, kinds: &[u8]) -> Option<Coming> {
-        self.comes(from, to, &|message| kinds.contains(&message.kind()))
+        self.coming_if(from, to, &|message| kinds.contains(&message.kind()))
     }
 
     /// The same of a message about one operation of a client, which its number tells.
@@ -177,12 +177,13 @@ impl<P: Protocol> Scene<'_, P> {
         to: NodeId,
         kinds: &[u8],
     ) -> Option<Coming> {
-        self.comes(from, to, &|message| {
+        self.coming_if(from, to, &|message| {
             kinds.contains(&message.kind()) && message.number() == id.number
         })
     }
 
-    fn comes(
+    /// The same of a message of which `is` holds.
+    pub fn coming_if(
         &self,
         from: NodeId,
         to: NodeId,

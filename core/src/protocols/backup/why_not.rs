@@ -1,9 +1,9 @@
 //! Why there is no primary, and why an operation has no answer, read from the state of all servers.
 
-use super::message::kind;
+use super::message::{Appended, Message, Outcome, kind};
 use super::server::{Progress, Role};
 use super::{Mode, Node, PrimaryBackup, Server, Timer};
-use crate::process::{NodeId, RequestId};
+use crate::process::{NodeId, RequestId, Wire};
 use crate::protocols::waiting::{self, Asking};
 use crate::world::{Because, Question, Scene};
 use alloc::format;
@@ -105,7 +105,13 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
     if let Some(index) = (of.commit + 1..=of.log.last_index()).find(holds) {
         return unacknowledged(scene, leads, of, index);
     }
-    let asking = Asking { id, leads, ask: kind::REQUEST, answers: &[kind::REPLY, kind::REDIRECT] };
+    let asking = Asking {
+        id,
+        leads,
+        ask: kind::REQUEST,
+        reply: kind::REPLY,
+        elsewhere: Some(kind::REDIRECT),
+    };
     asking.why(scene, client)
 }
 
@@ -130,14 +136,21 @@ fn unacknowledged(scene: &Sight, leads: NodeId, of: &Server, index: u64) -> Vec<
             && of.demands(other.index())
             && known.is_some_and(|progress| progress.matched < index)
     };
+    let carries = |message: &Message| match message {
+        Message::Append(append) => (append.prev_index + 1..=message.number()).contains(&index),
+        _ => false,
+    };
+    let acknowledges = |message: &Message| match message {
+        Message::Appended(Appended { outcome: Outcome::Stored(last), .. }) => *last >= index,
+        _ => false,
+    };
     because.extend(scene.servers().filter(lacks).map(|other| {
         let backup = scene.name(other);
-        let sentence = if let Some(coming) = scene.coming(other, leads, &[kind::STORED, kind::BEAT])
-        {
+        let sentence = if let Some(coming) = scene.coming_if(other, leads, &acknowledges) {
             format!("{backup}'s acknowledgement is {coming}.")
         } else if let Some(hindrance) = scene.hindrance(leads, other) {
             format!("{hindrance}, and is still counted on.")
-        } else if let Some(coming) = scene.coming(leads, other, &[kind::APPEND]) {
+        } else if let Some(coming) = scene.coming_if(leads, other, &carries) {
             format!("It is {coming} to {backup}.")
         } else {
             format!("{backup} has not acknowledged it.")

@@ -118,7 +118,7 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
             format!("{name} {what}: {isr} of the {least} replicas that it needs are in sync.");
         because.push(Because::new(sentence, "min.insync.replicas"));
     }
-    let asking = Asking { id, leads, ask: REQUEST, answers: &[REPLY, ELSEWHERE] };
+    let asking = Asking { id, leads, ask: REQUEST, reply: REPLY, elsewhere: Some(ELSEWHERE) };
     because.extend(asking.why(scene, client));
     because
 }

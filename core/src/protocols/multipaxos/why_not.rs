@@ -1,6 +1,6 @@
 //! Why there is no leader, and why an operation has no answer, read from the state of all servers.
 
-use super::message::kind;
+use super::message::{Message, kind};
 use super::server::{Preparing, Proposal, Role};
 use super::{MultiPaxos, Node, Server, Timer};
 use crate::process::{NodeId, RequestId};
@@ -148,7 +148,13 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
         );
         return alloc::vec![Because::new(sentence, "§3")];
     }
-    let asking = Asking { id, leads, ask: kind::REQUEST, answers: &[kind::REPLY, kind::REDIRECT] };
+    let asking = Asking {
+        id,
+        leads,
+        ask: kind::REQUEST,
+        reply: kind::REPLY,
+        elsewhere: Some(kind::REDIRECT),
+    };
     asking.why(scene, client)
 }
 
@@ -168,6 +174,15 @@ fn proposed(
     );
     let mut because = alloc::vec![Because::new(sentence, "§2.2")];
     let lacks = |other: &NodeId| proposal.accepted.get(other.index()) == Some(&false);
+    let carries = |message: &Message| match message {
+        Message::Accept(it) => (it.first..it.first + it.values.len() as u64).contains(&slot),
+        _ => false,
+    };
+    let answers = |message: &Message| match *message {
+        Message::Accepted(_, first, count) => (first..first + count).contains(&slot),
+        Message::Nack(..) => true,
+        _ => false,
+    };
     for other in scene.servers().filter(lacks) {
         let acceptor = scene.name(other);
         let has = server(scene, other).and_then(|server| {
@@ -175,21 +190,20 @@ fn proposed(
             let (_, value) = kept.accepted.as_ref()?;
             (*value == proposal.value).then_some(kept.write)
         });
-        let (sentence, source) =
-            if let Some(coming) = scene.coming(other, leads, &[kind::ACCEPTED, kind::NACK]) {
-                (format!("{acceptor}'s answer is {coming}."), "")
-            } else if let Some(hindrance) = scene.hindrance(leads, other) {
-                because.push(Because::hindered(&hindrance));
-                continue;
-            } else if has.is_some_and(|write| write > scene.durable(other)) {
-                (format!("{acceptor} has accepted it, but not yet on its disk."), "§2.5")
-            } else if has.is_some() {
-                (format!("{acceptor} has accepted it, and {name} has not heard of it."), "")
-            } else if let Some(coming) = scene.coming(leads, other, &[kind::ACCEPT]) {
-                (format!("It is {coming} to {acceptor}."), "")
-            } else {
-                (format!("{acceptor} has not accepted it, and it is not on its way."), "")
-            };
+        let (sentence, source) = if let Some(coming) = scene.coming_if(other, leads, &answers) {
+            (format!("{acceptor}'s answer is {coming}."), "")
+        } else if let Some(hindrance) = scene.hindrance(leads, other) {
+            because.push(Because::hindered(&hindrance));
+            continue;
+        } else if has.is_some_and(|write| write > scene.durable(other)) {
+            (format!("{acceptor} has accepted it, but not yet on its disk."), "§2.5")
+        } else if has.is_some() {
+            (format!("{acceptor} has accepted it, and {name} has not heard of it."), "")
+        } else if let Some(coming) = scene.coming_if(leads, other, &carries) {
+            (format!("It is {coming} to {acceptor}."), "")
+        } else {
+            (format!("{acceptor} has not accepted it, and it is not on its way."), "")
+        };
         because.push(Because::new(sentence, source));
     }
     because

@@ -46,7 +46,8 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
     if knows(&target) && scene.whereabouts(id.client, target, &|m| asks(m, id)).is_none() {
         return waiting::answer_is_lost(scene, client, id, target, kind::REPLY);
     }
-    Asking { id, leads: target, ask: kind::REQUEST, answers: &[kind::REPLY] }.why(scene, client)
+    Asking { id, leads: target, ask: kind::REQUEST, reply: kind::REPLY, elsewhere: None }
+        .why(scene, client)
 }
 
 fn asks(message: &Message, id: RequestId) -> bool {

@@ -2,8 +2,8 @@
 //! before it commits and answers it.
 
 use super::{Sight, leader, of_each, running, server};
-use crate::process::{NodeId, RequestId, Wire};
-use crate::protocols::raft::message::{Message, kind};
+use crate::process::{NodeId, RequestId};
+use crate::protocols::raft::message::{Message, Outcome, kind};
 use crate::protocols::raft::server::Role;
 use crate::protocols::raft::{Node, Rules, Server, Timer};
 use crate::protocols::waiting::{self, Asking};
@@ -44,7 +44,13 @@ pub fn why_none(scene: &Sight, id: RequestId) -> Vec<Because> {
         because.push(Because::new(sentence, "dissertation §3.10"));
     }
     because.extend(kept_by(scene, id, Some((leads, of))));
-    let asking = Asking { id, leads, ask: kind::REQUEST, answers: &[kind::REPLY, kind::REDIRECT] };
+    let asking = Asking {
+        id,
+        leads,
+        ask: kind::REQUEST,
+        reply: kind::REPLY,
+        elsewhere: Some(kind::REDIRECT),
+    };
     because.extend(asking.why(scene, client));
     because
 }
@@ -234,9 +240,14 @@ impl Entry<'_> {
         }
         let hindrance = scene.hindrance(*leads, id);
         if self.is_stored(id) {
-            let answers = [kind::STORED, kind::BEAT, kind::INSTALLED];
-            let is = |message: &Message| answers.contains(&message.kind());
-            if let Some(coming) = scene.coming(id, *leads, &answers) {
+            let is = |message: &Message| match message {
+                Message::Appended(it) => {
+                    matches!(it.outcome, Outcome::Stored(last) if last >= *index)
+                }
+                Message::Installed(it) => it.done && it.last_index >= *index,
+                _ => false,
+            };
+            if let Some(coming) = scene.coming_if(id, *leads, &is) {
                 return Some(Lack::Answers(coming));
             }
             return Some(match hindrance {
