@@ -71,8 +71,8 @@ impl Host {
     }
 
     /// As `run`, for a caller that does not ask between which effects a record was written: records
-    /// are appended to its write buffer, and no `Effect::Write` is told. After `Effect::Exit` those of
-    /// that handler are not to be stored.
+    /// are appended to its write buffer, and no `Effect::Write` is told. After `Effect::Exit` the caller
+    /// cuts the buffer back to its length before the call.
     #[cfg_attr(fast, inline(always))]
     pub fn run_writing<P: Process, T>(
         &mut self,

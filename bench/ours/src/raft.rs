@@ -76,6 +76,7 @@ impl Server {
         while !self.effects.is_empty() || self.disk.synced < self.host.written.0 {
             let (me, durable) = (self.host.id, WriteId(self.disk.records.len() as u64));
             for effect in self.effects.drain(..) {
+                assert!(effect.after() <= durable, "it leaves before it is stored");
                 match effect {
                     // The caller proposes by a call, and so it is answered: as with the peers, only
                     // what servers tell each other goes through the network.
@@ -83,8 +84,7 @@ impl Server {
                         self.answered += 1;
                         assert_eq!(id.number, self.answered, "commands are answered in order");
                     }
-                    Effect::Send { to, message, after } => {
-                        assert!(after <= durable, "it leaves before it is stored");
+                    Effect::Send { to, message, .. } => {
                         network.push_back((me.0.into(), to.0.into(), message));
                     }
                     Effect::SetTimer(timer, due_us) => self.timers[timer as usize] = Some(due_us),

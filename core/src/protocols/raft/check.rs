@@ -1,7 +1,8 @@
 //! What must hold of a Raft cluster, checked after every handler for the server that it
 //! touched: the five properties of figure 3, "committed is on a quorum of synced logs", and
 //! monotonic state. Logs are compared by chained hashes, so each check is O(log n) in the
-//! length of the run; only a snapshot costs what was applied since the one before.
+//! length of the run; only a snapshot costs what was applied since the one before
+//! (all, if it is older than that).
 //! Never looks at messages: only at what servers hold and have on disk.
 
 use super::committed::{Committed, Replay};
@@ -48,8 +49,14 @@ struct Known<M: Replicated> {
 impl<M: Replicated> Known<M> {
     /// The process is gone; only its disk is left.
     fn reset(&mut self, records: &Chunked<Record<M>>, committed: &Committed<M>) {
-        let disk = core::mem::take(&mut self.disk);
-        *self = Known { disk, records: self.records, settled: self.settled, ..Known::default() };
+        let (disk, replay) = (core::mem::take(&mut self.disk), self.replay.take());
+        *self = Known {
+            disk,
+            replay,
+            records: self.records,
+            settled: self.settled,
+            ..Known::default()
+        };
         self.follow(records, committed);
     }
 

@@ -87,11 +87,15 @@ impl<M: Replicated> Replay<M> {
         }
         let (machine, sessions) = snapshot.state();
         machine == self.machine && sessions == self.sessions
+// A chunk that was taken in twice restores the same.
+&& snapshot.items.len() == machine.pieces().count() + sessions.len()
     }
 
-    /// About how many bytes it owns on the heap.
+    /// About how many bytes it takes.
     pub fn weight(&self) -> usize {
-        self.machine.weight() + self.sessions.len() * size_of::<(NodeId, (u64, M::Answer))>()
+        size_of::<Self>()
+            + self.machine.weight()
+            + self.sessions.len() * size_of::<(NodeId, (u64, M::Answer))>()
     }
 }
 
