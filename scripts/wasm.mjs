@@ -18,7 +18,7 @@ const WORKLOADS = [
   ["raft-events, 5 servers", 20_000, 300],
   ["messages, 2 clients", 300_000, 3_000],
   ["exploration, 3 servers", 8, 5],
-  ["first-scenario", 30_000, 2_000],
+  ["first-scenario", 600_000, 2_000],
   ["gossip, 100 nodes", 200_000, 10_000],
   ["exploration, two-phase commit", 6, 3],
 ];
