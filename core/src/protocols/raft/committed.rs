@@ -63,7 +63,7 @@ impl<M: Replicated> Committed<M> {
 }
 
 /// What the committed history comes to up to an index. It is applied only when there is a snapshot to
-/// be compared, from where the last one was: a run without snapshots pays nothing.
+/// be compared, from where the last one was: a run without snapshots applies nothing.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Replay<M: Replicated> {
     index: u64,
@@ -86,9 +86,9 @@ impl<M: Replicated> Replay<M> {
             }
         }
         let (machine, sessions) = snapshot.state();
-        machine == self.machine && sessions == self.sessions
-// A chunk that was taken in twice restores the same.
-&& snapshot.items.len() == machine.pieces().count() + sessions.len()
+        // Counted, for a chunk that was taken in twice restores the same state.
+        let each_once = snapshot.items.len() == machine.pieces().count() + sessions.len();
+        each_once && machine == self.machine && sessions == self.sessions
     }
 
     /// About how many bytes it takes.
