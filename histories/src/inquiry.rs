@@ -2,7 +2,7 @@
 
 use crate::case::Explanation;
 use crate::formats::{Fault, Reading, Unreadable};
-use crate::models::{Opened, open};
+use crate::models::{Opened, Verdict, open};
 use crate::report::{Asked, Options, Report, report};
 use happens_before::check::linear::{Budget, Decided};
 use serde::Serialize;
@@ -33,6 +33,8 @@ pub struct Inquiry {
     pub(crate) keys: Vec<u32>,
     /// Why it is bad, once that is known.
     pub(crate) explanation: Option<Explanation>,
+    /// What was judged at once and stayed unknown cannot go on: with more budget it is read again.
+    source: Option<(String, Options)>,
     done: bool,
 }
 
@@ -45,11 +47,20 @@ impl Inquiry {
         let (asked, Reading { events, faults, .. }) = Asked::of(text, options)?;
         let opened = open(events, &asked.question())?;
         let keys = keys(&opened);
-        Ok(Inquiry { asked, opened, faults, keys, explanation: None, done: false })
+        let is_stuck = opened.case.parts() == 0
+            && matches!(opened.case.judgement().verdict, Verdict::Unknown(_));
+        let source = is_stuck.then(|| (text.to_string(), options.clone()));
+        Ok(Inquiry { asked, opened, faults, keys, explanation: None, source, done: false })
     }
 
     /// Goes on for about so many steps. Whether there is more to do.
     pub fn advance(&mut self, steps: u64) -> bool {
+        let allowed = self.asked.budget.steps;
+        if let Some((text, options)) = self.source.take_if(|(_, then)| then.steps < allowed)
+            && let Ok(again) = Inquiry::new(&text, &Options { steps: allowed, ..options })
+        {
+            *self = again;
+        }
         self.done = !self.opened.case.advance(steps);
         !self.done
     }

@@ -163,7 +163,7 @@ fn explained(model: Model, left: &[&Operation], state: &State) -> bool {
 
 #[test]
 fn small_histories_are_judged_as_by_all_orders() {
-    let (mut violated, mut missed) = (0, 0);
+    let mut violated = 0;
     let models = [
         Model::Queue,
         Model::Stack,
@@ -184,11 +184,8 @@ fn small_histories_are_judged_as_by_all_orders() {
         let all: Vec<&Operation> = operations.iter().collect();
         let is_fine = explained(model, &all, &State::default());
         let said = report.verdict == "ok";
-        // Of registers of which nobody knows the order of versions not everything is found.
-        let may_differ = model == Model::RwRegister && said;
-        assert!(said == is_fine || may_differ, "{model:?} {is_fine}: {}\n{text}", report.reason);
+        assert_eq!(said, is_fine, "{model:?} {is_fine}: {}\n{text}", report.reason);
         violated += usize::from(!is_fine);
-        missed += usize::from(said && !is_fine);
     }
-    assert!((300..2_000).contains(&violated) && missed < 10, "{violated}, {missed} missed");
+    assert!((300..2_000).contains(&violated), "{violated}");
 }

@@ -1,7 +1,7 @@
 //! Every format with a history that holds and one that does not, and what is unreadable.
 
 use crate::models::Model;
-use crate::{Consistency, Format, Options, Report, Unreadable, check};
+use crate::{Consistency, Format, Inquiry, Options, Report, Unreadable, check};
 
 fn judged(text: &str) -> Result<Report, Unreadable> {
     check(text, &Options::default())
@@ -697,4 +697,20 @@ fn what_is_added_after_the_last_read_is_not_lost() {
     };
     assert_eq!((set(&text).verdict, set(&text).consistency.as_str()), ("ok", "tally"));
     assert_eq!(set(&text.replace("[1]", "[]")).reason, "line 4: lost: 1 added and not there: 1");
+}
+
+#[test]
+fn more_budget_decides_what_is_judged_at_once() {
+    let text = "{:process 0, :type :invoke, :f :write, :value 1}
+        {:process 0, :type :ok, :f :write, :value 1}
+        {:process 1, :type :invoke, :f :read, :value nil}
+        {:process 1, :type :ok, :f :read, :value 1}";
+    let options =
+        Options { consistency: "sequential".parse().ok(), steps: 1, ..Options::default() };
+    let mut inquiry = Inquiry::new(text, &options).unwrap();
+    while inquiry.advance(1_000) {}
+    assert_eq!((inquiry.report().verdict, inquiry.report().steps), ("unknown", 1));
+    inquiry.raise(1_000, options.bytes);
+    while inquiry.advance(1_000) {}
+    assert_eq!(inquiry.report().verdict, "ok");
 }

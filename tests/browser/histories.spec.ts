@@ -168,6 +168,15 @@ test(
   },
 );
 
+test("writes that fit in no order are told case by case", { tag: "@long" }, async ({ page }) => {
+  const all = ["[[:w 1 1] [:w 2 1]]", "[[:w 1 2] [:w 2 2]]", "[[:r 1 1] [:r 2 2]]"];
+  const lines = [call, back].flatMap((line) => all.map((ops, k) => line(k, "txn", ops)));
+  await openPage(page);
+  await drop(page, lines.join(""));
+  await expect(title(page)).toHaveText("Impossible under strict serializable");
+  await expect(sheet(page).getByText("If T1 wrote to 1 before T2:")).toBeVisible();
+});
+
 /** The same operations on a key. */
 const keyed = (text: string, key: string) =>
   text.replaceAll(/:f :(\w+), :value ([^\n]*)\}/g, `:f :$1, :value [${key} $2]}`);

@@ -60,9 +60,11 @@ pub fn judge(
     wanted: elle::Model,
 ) -> Result<Judgement, Unreadable> {
     let history = read(calls, question.model)?;
-    let report = elle::check(&history).map_err(|rule| broken(&rule, &history, calls))?;
+    let budget = usize::try_from(question.budget.steps).unwrap_or(usize::MAX);
+    let report = elle::check(&history, budget).map_err(|rule| broken(&rule, &history, calls))?;
     let mut judgement = Judgement {
         operations: calls.len(),
+        steps: report.steps,
         anomalies: report.counts.iter().map(|(anomaly, _)| anomaly.name().to_string()).collect(),
         ruled_out: report.ruled_out.iter().map(|it| Consistency::Isolation(*it).name()).collect(),
         explanation: explain(&report, calls),
@@ -94,6 +96,11 @@ fn verdict(report: &Report, wanted: elle::Model) -> Verdict {
         return Verdict::Violated(Found { at: None, first: true, sentence, shrunk: Vec::new() });
     }
     if report.undecided_about(wanted) {
+        if !report.undecided.iter().any(|anomaly| matches!(anomaly, Anomaly::Cycle(..))) {
+            let reason = "no cycle rules it out, but the budget ran out in the search for an order of \
+                          the writes; --budget gives more";
+            return Verdict::Unknown(reason.to_string());
+        }
         let kinds: Vec<&str> = report.undecided.iter().map(|anomaly| anomaly.name()).collect();
         let kinds = kinds.join(", ");
         return Verdict::Unknown(format!("the budget ran out in the search for {kinds}"));
@@ -186,7 +193,9 @@ fn explain(report: &Report, calls: &[Call]) -> Vec<String> {
             continue;
         };
         lines.push(match anomaly {
-            Anomaly::Cycle(..) => format!("{}:", anomaly.name()),
+            Anomaly::Cycle(..) | Anomaly::NoSerialOrder(_) | Anomaly::NoSnapshotOrder(_) => {
+                format!("{}:", anomaly.name())
+            }
             _ => format!("{} ({count} found):", anomaly.name()),
         });
         lines.extend(sentences.iter().map(|sentence| format!("  {sentence}")));

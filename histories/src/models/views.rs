@@ -42,6 +42,7 @@ pub fn judge(
         causal::Verdict::Holds if report.reads == 0 => Verdict::NothingToCheck,
         causal::Verdict::Holds => Verdict::Holds("views of all processes explain it".to_string()),
         causal::Verdict::Unknown => {
+            judgement.steps = question.budget.steps;
             Verdict::Unknown("the budget ran out; --budget gives more".to_string())
         }
         causal::Verdict::Violated(found) => {

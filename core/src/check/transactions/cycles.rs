@@ -96,11 +96,8 @@ pub(super) fn search(graph: &Graph, orders: &[Order]) -> Found {
     };
     let mut undecided = Vec::new();
     for &order in orders {
-        let (outside, newest) = match order {
-            Order::Data => (0, 0),
-            Order::Process => (PROCESS, PROCESS),
-            Order::RealTime => (PROCESS | REAL_TIME, REAL_TIME),
-        };
+        let outside = order.kinds();
+        let newest = if order == Order::RealTime { REAL_TIME } else { outside };
         let plain = |kinds| View { graph, kinds: kinds | outside, apart: false };
         // Without orders from outside any edge may be on the cycle; with one the cycles without
         // it are found already.

@@ -1,6 +1,7 @@
 //! Dependencies between transactions, and their strongly connected components (Tarjan 1972,
 //! without recursion).
 
+use super::Order;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
@@ -17,6 +18,17 @@ pub(super) const PROCESS: u8 = 8;
 pub(super) const REAL_TIME: u8 = 16;
 /// Goes on from a helper node with the dependency that led there.
 pub(super) const ON: u8 = 32;
+
+impl Order {
+    /// The kinds of dependency that it adds to those of the data.
+    pub(super) fn kinds(self) -> u8 {
+        match self {
+            Order::Data => 0,
+            Order::Process => PROCESS,
+            Order::RealTime => PROCESS | REAL_TIME,
+        }
+    }
+}
 
 /// One dependency, or a piece of one that goes by way of helper nodes: the first piece has the
 /// kind and what came before, the last one what came after.

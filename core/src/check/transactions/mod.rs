@@ -2,18 +2,21 @@
 //! Inferring Isolation Anomalies from Experimental Observations", VLDB 2020): what was read tells
 //! in which order versions were installed, that order gives the dependencies of Adya's thesis
 //! (1999), and a cycle of dependencies is an anomaly with a name. Never looks at how the history
-//! came about. What it finds is there; what it does not find it may have had no way to see.
+//! came about. Where nothing tells the order of versions, it is searched for.
 
+mod acyclic;
 mod atomic;
 mod cycles;
 mod graph;
 mod lists;
 mod models;
 mod order;
+mod polygraph;
 mod registers;
 mod stale;
 #[cfg(test)]
 mod tests;
+mod unordered;
 mod validate;
 mod versions;
 mod words;
@@ -143,7 +146,7 @@ pub struct Report {
     pub counts: Vec<(Anomaly, usize)>,
     /// Models that this history cannot have come from, in the order of [`Model`].
     pub ruled_out: Vec<Model>,
-    /// Kinds of cycle whose absence was not made sure of within the budget.
+    /// Anomalies whose absence was not made sure of within the budget.
     pub undecided: Vec<Anomaly>,
     /// Transactions that are known to have committed.
     pub committed: usize,
@@ -151,6 +154,8 @@ pub struct Report {
     pub reads: usize,
     /// Dependencies drawn.
     pub edges: usize,
+    /// Steps of the searches for an order of versions.
+    pub steps: u64,
 }
 
 impl Report {
@@ -159,7 +164,7 @@ impl Report {
         !self.ruled_out.contains(&model)
     }
 
-    /// Whether a kind of cycle that was not looked for to the end would rule this model out.
+    /// Whether an anomaly that was not looked for to the end would rule this model out.
     pub fn undecided_about(&self, model: Model) -> bool {
         models::ruled_out(self.undecided.iter().copied()).contains(&model)
     }
@@ -176,12 +181,13 @@ pub const EXAMPLES_MAX: usize = 8;
 /// Judges a history. Errors: the first rule of the input that it breaks; nothing can be inferred
 /// from such a history.
 ///
-/// For lists, [`Model::Serializable`], [`Model::StrongSessionSerializable`] and
-/// [`Model::StrictSerializable`] are ruled out exactly if no order of the transactions explains
-/// every read. For registers less is known about the order of versions: that the first value
-/// comes first, that who reads a value and then writes comes after it, and, under the models that
-/// keep to it, what real time tells of each register alone.
-pub fn check(history: &History) -> Result<Report, Broken> {
+/// [`Model::Serializable`], [`Model::SnapshotIsolation`] and their strong and session kinds are ruled
+/// out exactly if no order of the transactions explains every read, unless the report is
+/// [undecided](Report::undecided_about). Other models are ruled out only by what the reads show.
+///
+/// Each of these six may take `budget` steps of search, and some more for each dependency; a step is
+/// about an edge looked at.
+pub fn check(history: &History, budget: usize) -> Result<Report, Broken> {
     let writes = validate::validate(history)?;
     let mut notes = Notes::default();
     let mut graph = graph::Graph::new(history.transactions.len());
@@ -196,21 +202,22 @@ pub fn check(history: &History) -> Result<Report, Broken> {
     let found = cycles::search(&graph, &[Order::Data, Order::Process, Order::RealTime]);
     let mut undecided = found.undecided;
     notes.add_cycles(history, found.cycles);
-    let ruled_out = |notes: &Notes| models::ruled_out(notes.counts.iter().map(|(it, _)| *it));
-    let snapshots = |notes: &Notes| !ruled_out(notes).contains(&Model::StrongSnapshotIsolation);
+    let snapshots = |notes: &Notes| !notes.ruled_out().contains(&Model::StrongSnapshotIsolation);
     if registers > 0 && snapshots(&notes) {
         stale::note(history, &mut notes);
     }
     if registers > 0 && snapshots(&notes) {
         versions::draw(history, &seen, &mut graph);
-        let found = cycles::search(&graph.finish(), &[Order::RealTime]);
+        graph = graph.finish();
+        let found = cycles::search(&graph, &[Order::RealTime]);
         undecided.retain(|it| found.cycles.iter().all(|cycle| cycle.anomaly != *it));
         undecided.extend(found.undecided);
         undecided.sort_unstable();
         undecided.dedup();
         notes.add_cycles(history, found.cycles);
     }
-    let ruled_out = ruled_out(&notes);
+    undecided.extend(unordered::note(history, &seen, &graph, budget, &mut notes));
+    let ruled_out = notes.ruled_out();
     Ok(Report {
         findings: notes.findings,
         counts: notes.counts,
@@ -219,6 +226,7 @@ pub fn check(history: &History) -> Result<Report, Broken> {
         committed: seen.committed.iter().filter(|committed| **committed).count(),
         reads: lists + registers,
         edges,
+        steps: notes.steps,
     })
 }
 
@@ -227,9 +235,14 @@ pub fn check(history: &History) -> Result<Report, Broken> {
 struct Notes {
     findings: Vec<Finding>,
     counts: Vec<(Anomaly, usize)>,
+    steps: u64,
 }
 
 impl Notes {
+    fn ruled_out(&self) -> Vec<Model> {
+        models::ruled_out(self.counts.iter().map(|(anomaly, _)| *anomaly))
+    }
+
     fn add(&mut self, finding: Finding) {
         if self.count(finding.anomaly) <= EXAMPLES_MAX {
             self.findings.push(finding);

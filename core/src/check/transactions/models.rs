@@ -60,10 +60,14 @@ pub enum Anomaly {
     StaleRead,
     /// A cycle of dependencies.
     Cycle(Shape, Order),
+    /// Every order of the versions gives a cycle.
+    NoSerialOrder(Order),
+    /// Every order of the versions gives a cycle in which no two anti-dependencies are neighbours.
+    NoSnapshotOrder(Order),
 }
 
 impl Anomaly {
-    /// The name in the literature.
+    /// Its name; that of the literature, where it has one.
     pub fn name(self) -> &'static str {
         match self {
             Anomaly::Internal => "internal",
@@ -78,6 +82,12 @@ impl Anomaly {
             Anomaly::ObservedVanishes => "observed-transaction-vanishes",
             Anomaly::FracturedRead => "fractured-read",
             Anomaly::StaleRead => "stale-read",
+            Anomaly::NoSerialOrder(Order::Data) => "no-serial-order",
+            Anomaly::NoSerialOrder(Order::Process) => "no-serial-order-process",
+            Anomaly::NoSerialOrder(Order::RealTime) => "no-serial-order-realtime",
+            Anomaly::NoSnapshotOrder(Order::Data) => "no-snapshot-order",
+            Anomaly::NoSnapshotOrder(Order::Process) => "no-snapshot-order-process",
+            Anomaly::NoSnapshotOrder(Order::RealTime) => "no-snapshot-order-realtime",
             Anomaly::Cycle(shape, order) => {
                 let [data, process, real_time] = match shape {
                     Shape::G0 => ["G0", "G0-process", "G0-realtime"],
@@ -114,6 +124,12 @@ impl Anomaly {
             Anomaly::LostUpdate => &[CursorStability],
             Anomaly::ObservedVanishes => &[MonotonicAtomicView],
             Anomaly::StaleRead => &[StrongSnapshotIsolation],
+            Anomaly::NoSerialOrder(Order::Data) => &[Serializable],
+            Anomaly::NoSerialOrder(Order::Process) => &[StrongSessionSerializable],
+            Anomaly::NoSerialOrder(Order::RealTime) => &[StrictSerializable],
+            Anomaly::NoSnapshotOrder(Order::Data) => &[SnapshotIsolation],
+            Anomaly::NoSnapshotOrder(Order::Process) => &[StrongSessionSnapshotIsolation],
+            Anomaly::NoSnapshotOrder(Order::RealTime) => &[StrongSnapshotIsolation],
             Anomaly::Cycle(shape, Order::Data) => match shape {
                 Shape::G0 => &[ReadUncommitted],
                 Shape::G1c => &[ReadCommitted],

@@ -7,6 +7,7 @@
 
 use super::graph::{Edge, Graph, ON, REAL_TIME, RW, WW};
 use super::order::{Event, in_time};
+use super::polygraph::Writers;
 use super::validate::Observed;
 use super::{History, Op, Outcome, Transaction};
 use alloc::collections::BTreeMap;
@@ -82,6 +83,27 @@ struct Block<'v> {
 /// Draws the dependencies that follow from the order of versions in real time. Each register alone
 /// must be linearizable, and no update may be lost.
 pub(super) fn draw(history: &History, seen: &Observed, graph: &mut Graph) {
+    for (key, versions) in registers(history, seen) {
+        follow(key, &blocks(&versions), graph);
+    }
+}
+
+/// Who wrote the blocks of all registers. No update may be lost.
+pub(super) fn writers(history: &History, seen: &Observed) -> Vec<Writers> {
+    let mut all = Vec::new();
+    for (key, versions) in registers(history, seen) {
+        let of = |Block { first: (_, head), last: (_, last), .. }| {
+            // Nobody wrote the initial version.
+            let first = head.writer.or_else(|| versions.get(&head.next)?.writer)?;
+            Some(Writers { key, first, last: last.writer?, readers: last.readers.clone() })
+        };
+        all.extend(blocks(&versions).into_iter().filter_map(of));
+    }
+    all
+}
+
+/// The versions of each register, by their values.
+fn registers(history: &History, seen: &Observed) -> BTreeMap<u32, BTreeMap<Option<i64>, Version>> {
     let mut registers: BTreeMap<u32, BTreeMap<Option<i64>, Version>> = BTreeMap::new();
     let transactions = (0..).zip(&history.transactions);
     for (place, transaction) in transactions.filter(|(place, _)| seen.committed[*place as usize]) {
@@ -102,9 +124,7 @@ pub(super) fn draw(history: &History, seen: &Observed, graph: &mut Graph) {
             }
         }
     }
-    for (key, versions) in registers {
-        follow(key, &blocks(&versions), graph);
-    }
+    registers
 }
 
 fn blocks(versions: &BTreeMap<Option<i64>, Version>) -> Vec<Block<'_>> {

@@ -1,6 +1,8 @@
 //! Sentences.
 
 use super::cycles::{Because, Shown, Step};
+use super::graph::{PROCESS, REAL_TIME, RW, WR, WW};
+use super::polygraph::Case;
 use super::versions::accesses;
 use super::{History, Op};
 use alloc::string::{String, ToString};
@@ -120,6 +122,36 @@ pub(super) fn cycle(history: &History, steps: &[Step]) -> Vec<String> {
         lines.push(line.text("a contradiction.").done());
     }
     lines
+}
+
+/// A sentence for each of these cases, and at the end that with so many others they are all.
+pub(super) fn cases(history: &History, cases: &[Case], others: usize) -> Vec<String> {
+    let mut lines: Vec<String> = cases.iter().map(|it| case(history, it)).collect();
+    let line = sentence(history).text("Every order of the writes is one of these cases");
+    let line = match others {
+        0 => line,
+        _ => line.text(" or of ").text(&others.to_string()).text(" more"),
+    };
+    lines.push(line.text(", and in each a transaction comes before itself.").done());
+    lines
+}
+
+fn case(history: &History, Case { supposed, cycle }: &Case) -> String {
+    let line =
+        sentence(history).text("If ").several(supposed, " and ", |line, (key, earlier, later)| {
+            line.txn(*earlier).text(" wrote to ").key(*key).text(" before ").txn(*later)
+        });
+    let line = line.text(": ").several(cycle, "", |line, (from, kind, key)| {
+        let line = line.txn(*from);
+        match kind & !REAL_TIME {
+            WW => line.text(" -ww(").key(*key).text(")-> "),
+            WR => line.text(" -wr(").key(*key).text(")-> "),
+            RW => line.text(" -rw(").key(*key).text(")-> "),
+            PROCESS => line.text(" -process-> "),
+            _ => line.text(" -rt-> "),
+        }
+    });
+    line.txn(cycle[0].0).text(".").done()
 }
 
 fn edge(history: &History, step: &Step) -> String {

@@ -1,9 +1,9 @@
 //! Histories of the literature, and one for each anomaly, by hand.
 
 use super::super::{
-    Anomaly, Broken, History, Model, Op, Order, Outcome, Report, Rule, Shape, Transaction, check,
-    weakest,
+    Anomaly, Broken, History, Model, Op, Order, Outcome, Report, Rule, Shape, Transaction, weakest,
 };
+use super::check;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -224,4 +224,19 @@ fn long_chains() {
     long.transactions[99_999].ops.push(Op::Write { key: 1, value: 1 });
     let report = check(&long).expect("keeps the rules");
     assert_eq!(weakest(&report.ruled_out), [Model::ReadCommitted]);
+}
+
+#[test]
+fn writes_that_fit_in_neither_order() {
+    // Write skew is allowed only to those that write no key in common, read or not.
+    let skew = report(&["rx ay1 az1", "ry ax1 az2"]);
+    let finding = skew.finding(Anomaly::NoSnapshotOrder(Order::Data));
+    assert_eq!(
+        finding.map(|it| it.lines.join("\n")).unwrap_or_default(),
+        "If T2 wrote to z before T1: T2 -ww(z)-> T1 -rw(x)-> T2.\n\
+         If T1 wrote to z before T2: T1 -ww(z)-> T2 -rw(y)-> T1.\n\
+         Every order of the writes is one of these cases, and in each a transaction comes before itself."
+    );
+    let torn = found(&["wx1 wy1", "wx2 wy2", "gx1 gy2"]);
+    assert_eq!(torn, (["no-snapshot-order"].to_vec(), [Model::SnapshotIsolation].to_vec()));
 }

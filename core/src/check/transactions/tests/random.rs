@@ -1,19 +1,20 @@
 //! Small random histories, all kinds of isolation, checked against the definitions.
 
 use super::super::{
-    Anomaly, Because, Finding, History, Model, Op, Order, Outcome, Shape, Shown, Transaction, check,
+    Anomaly, Because, Finding, History, Model, Op, Order, Outcome, Shape, Shown, Transaction,
 };
 use super::brute::{Keep, serializable, snapshot_isolation};
+use super::check;
 use super::levels::holds;
 use crate::draw::mix;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
 /// Draws from a seed, one after another.
-struct Draws(u64);
+pub struct Draws(pub u64);
 
 impl Draws {
-    fn below(&mut self, bound: u64) -> u64 {
+    pub fn below(&mut self, bound: u64) -> u64 {
         self.0 = self.0.wrapping_add(1);
         (mix(self.0) >> 16) % bound
     }
@@ -127,14 +128,13 @@ struct Tally {
     serializable: u32,
     snapshot: u32,
     strict: u32,
-    /// Not strict serializable, and not ruled out.
-    missed: u32,
+    /// Findings that took a search.
+    searched: u32,
     skew: u32,
     all: u32,
 }
 
-fn agree(seed: u64, lists: bool, tally: &mut Tally) {
-    let history = history(seed, lists);
+fn agree(seed: u64, history: History, tally: &mut Tally) {
     let report = check(&history).unwrap_or_else(|broken| panic!("{seed}: {broken:?}"));
     assert_eq!(report.undecided, [], "seed {seed}");
     let pairs = [
@@ -145,8 +145,7 @@ fn agree(seed: u64, lists: bool, tally: &mut Tally) {
     let holds = pairs.map(|(model, keep)| {
         let holds = serializable(&history, keep);
         let allowed = report.allows(model);
-        let same = if lists { holds == allowed } else { !holds || allowed };
-        assert!(same, "seed {seed}: {model:?} {holds}: {history:#?} {report:#?}");
+        assert_eq!(holds, allowed, "seed {seed}: {model:?} {holds}: {history:#?} {report:#?}");
         holds
     });
     let pairs = [
@@ -154,41 +153,32 @@ fn agree(seed: u64, lists: bool, tally: &mut Tally) {
         (Model::StrongSessionSnapshotIsolation, Keep::Process),
         (Model::StrongSnapshotIsolation, Keep::RealTime),
     ];
-    // What nobody read has no known order, and snapshot isolation has one all the same. A read
-    // whose transaction may not have happened shows nothing.
-    let seen: Vec<i64> = history
-        .transactions
-        .iter()
-        .filter(|by| by.outcome == Outcome::Ok)
-        .flat_map(|by| &by.ops)
-        .filter_map(|op| if let Op::List { values, .. } = op { Some(values) } else { None })
-        .flatten()
-        .copied()
-        .collect();
-    let whole = history.transactions.iter().flat_map(|by| &by.ops).all(|op| match op {
-        Op::Append { value, .. } => seen.contains(value),
-        _ => lists,
-    });
     let snapshot = pairs.map(|(model, keep)| {
-        let holds = holds[0] && keep == Keep::Nothing || snapshot_isolation(&history, keep);
+        let holds = holds[keep as usize] || snapshot_isolation(&history, keep);
         let allowed = report.allows(model);
-        let same = if whole { holds == allowed } else { !holds || allowed };
-        assert!(same, "seed {seed}: {model:?} {holds}: {history:#?} {report:#?}");
+        assert_eq!(holds, allowed, "seed {seed}: {model:?} {holds}: {history:#?} {report:#?}");
         holds
     });
     for finding in &report.findings {
         sound(&history, finding, seed);
+        tally.searched += u32::from(is_searched(finding));
     }
     tally.all += 1;
     tally.serializable += u32::from(holds[0]);
     tally.strict += u32::from(holds[2]);
-    tally.missed += u32::from(!holds[2] && report.allows(Model::StrictSerializable));
     tally.snapshot += u32::from(snapshot[0]);
     tally.skew += u32::from(snapshot[0] && !holds[0]);
 }
 
+fn is_searched(finding: &Finding) -> bool {
+    matches!(finding.anomaly, Anomaly::NoSerialOrder(_) | Anomaly::NoSnapshotOrder(_))
+}
+
 /// Whether a cycle closes, has the name that its edges give it, and each edge is true.
 fn sound(history: &History, finding: &Finding, seed: u64) {
+    if is_searched(finding) {
+        return super::cases::prove(history, finding, seed);
+    }
     let Anomaly::Cycle(shape, order) = finding.anomaly else {
         assert!(finding.cycle.is_empty() && finding.lines.len() == 1, "seed {seed}");
         return;
@@ -265,7 +255,7 @@ fn sound(history: &History, finding: &Finding, seed: u64) {
 fn many(seeds: core::ops::Range<u64>, lists: bool) -> Tally {
     let mut tally = Tally::default();
     for seed in seeds {
-        agree(seed, lists, &mut tally);
+        agree(seed, history(seed, lists), &mut tally);
     }
     // Neither verdict is rare, or the comparison would say little.
     let share = tally.all / 20;
@@ -281,9 +271,51 @@ fn lists_agree_with_the_definitions() {
 }
 
 #[test]
-fn registers_never_rule_out_what_is_there() {
-    let tally = many(crate::share::share(10_000), false);
-    assert!(tally.missed * 100 < tally.all - tally.strict, "{tally:?}");
+fn registers_agree_with_the_definitions() {
+    many(crate::share::share(10_000), false);
+}
+
+/// Blind writes, and reads of any version or of empty lists: little tells an order.
+fn blind(seed: u64) -> History {
+    let mut draws = Draws(mix(seed));
+    let (lists, keys) = (seed.is_multiple_of(3), 2 + draws.below(3) as u32);
+    let count = 3 + draws.below(4);
+    let all = (0..count).flat_map(|by| (0..keys).map(move |key| (by, key)));
+    let writes: Vec<(u64, u32)> = all.filter(|_| draws.below(5) < 2).collect();
+    let mut history = History::default();
+    for by in 0..count {
+        let mut ops = Vec::new();
+        for key in 0..keys {
+            let (is_written, value) = (writes.contains(&(by, key)), by as i64);
+            if draws.below(if is_written { 10 } else { 2 }) == 0 {
+                let mut older = writes.iter().filter(|it| it.1 == key && it.0 < by);
+                let drawn = draws.below(older.clone().count().max(1) as u64) as usize;
+                let value = older.nth(drawn).map(|it| it.0 as i64);
+                ops.push(if lists {
+                    Op::List { key, values: Vec::new() }
+                } else {
+                    Op::Read { key, value }
+                });
+            }
+            if is_written {
+                ops.push(if lists { Op::Append { key, value } } else { Op::Write { key, value } });
+            }
+        }
+        let outcome = if draws.below(12) == 0 { Outcome::Info } else { Outcome::Ok };
+        let (process, called) = (by % 4, by * 3);
+        let returned = called + draws.below(12);
+        history.transactions.push(Transaction { process, called, returned, outcome, ops });
+    }
+    history
+}
+
+#[test]
+fn orders_that_nothing_tells_are_tried_out() {
+    let mut tally = Tally::default();
+    for seed in crate::share::share(6_000) {
+        agree(seed, blind(seed), &mut tally);
+    }
+    assert!(tally.searched * 30 > tally.all && tally.strict * 10 > tally.all, "{tally:?}");
 }
 
 #[test]
@@ -362,15 +394,13 @@ fn stale_reads_across_registers_are_found() {
         let allowed = report.allows(Model::StrictSerializable);
         // A store that answers as it should is never called wrong.
         let holds = seed % 3 == 0 || serializable(&history, Keep::RealTime);
-        assert!(allowed || !holds, "seed {seed}: {history:#?} {report:#?}");
+        assert_eq!(allowed, holds, "seed {seed}: {history:#?} {report:#?}");
         for finding in &report.findings {
             sound(&history, finding, seed);
         }
         tally.all += 1;
         tally.strict += u32::from(holds);
-        tally.missed += u32::from(allowed && !holds);
     }
-    // What is left takes more than real time to tell the order of versions.
     let wrong = tally.all - tally.strict;
-    assert!(wrong > tally.all / 20 && tally.missed * 100 < wrong, "{tally:?}");
+    assert!(wrong > tally.all / 20, "{tally:?}");
 }

@@ -1,0 +1,111 @@
+//! What no cycle shows, because nothing tells the order of some versions: of blind writes to a
+//! register, of appends that nobody read. Each kind of serializability and of snapshot isolation that
+//! is not ruled out yet gets a search.
+
+use super::graph::{Graph, REAL_TIME, RW, View, WR, WW};
+use super::polygraph::{Answer, Case, Writers, search};
+use super::validate::Observed;
+use super::{Anomaly, Finding, History, Model, Notes, Op, Order, Outcome, models, versions, words};
+use alloc::collections::BTreeSet;
+use alloc::vec::Vec;
+
+/// Steps that a search may take beyond its budget for each edge: length alone is no hardship.
+const BUDGET_PER_EDGE: usize = 200;
+
+/// Notes the weakest models for which there is no order of versions; gives back what is undecided.
+pub(super) fn note(
+    history: &History,
+    seen: &Observed,
+    graph: &Graph,
+    budget: usize,
+    notes: &mut Notes,
+) -> Vec<Anomaly> {
+    let ruled_out = notes.ruled_out();
+    if ruled_out.contains(&Model::SnapshotIsolation) {
+        return Vec::new();
+    }
+    let mut blocks = versions::writers(history, seen);
+    let registers = blocks.len();
+    blocks.extend(unread_appends(history, seen));
+    let budget = BUDGET_PER_EDGE.saturating_mul(graph.list.len()).saturating_add(budget);
+    let (mut ordered, mut refuted, mut undecided) = (Vec::new(), Vec::new(), Vec::new());
+    // The strongest first: an order for it is one for all that it implies.
+    for order in [Order::RealTime, Order::Process, Order::Data] {
+        for (anomaly, apart) in
+            [(Anomaly::NoSerialOrder(order), false), (Anomaly::NoSnapshotOrder(order), true)]
+        {
+            let at_stake = models::ruled_out([anomaly].into_iter());
+            let model = at_stake[0];
+            if ruled_out.contains(&model) || at_stake.iter().any(|it| ordered.contains(it)) {
+                continue;
+            }
+            // One after another, appends that nobody reads fit in any order.
+            let blocks = if apart { &blocks } else { &blocks[..registers] };
+            let view = View { graph, kinds: WW | WR | RW | order.kinds(), apart };
+            let (answer, steps) = match blocks {
+                [] | [_] => (Answer::Ordered, 0),
+                _ => search(view, blocks, &likely(history, graph, order), budget),
+            };
+            notes.steps += steps as u64;
+            match answer {
+                Answer::Ordered => ordered.push(model),
+                Answer::Undecided => undecided.push(anomaly),
+                Answer::Refuted(cases) => {
+                    refuted.retain(|(stronger, _)| !at_stake.contains(stronger));
+                    refuted.push((model, finding(history, anomaly, &cases)));
+                }
+            }
+        }
+    }
+    refuted.into_iter().for_each(|(_, finding)| notes.add(finding));
+    undecided
+}
+
+fn unread_appends(history: &History, seen: &Observed) -> impl Iterator<Item = Writers> {
+    let mut unread = BTreeSet::new();
+    for (by, transaction) in (0..).zip(&history.transactions) {
+        for op in transaction.ops.iter().filter(|_| seen.committed[by as usize]) {
+            if let Op::Append { key, value } = *op
+                && !seen.values.contains(&(key, value))
+            {
+                unread.insert((key, by));
+            }
+        }
+    }
+    unread.into_iter().map(|(key, by)| Writers { key, first: by, last: by, readers: Vec::new() })
+}
+
+/// The transactions that have returned, in the order of their returns. But where real time does not
+/// bind, who only reads may have an old snapshot: it stands right behind what it depends on.
+fn likely(history: &History, graph: &Graph, order: Order) -> Vec<u32> {
+    let of = |place: u32| &history.transactions[place as usize];
+    let has_returned = |place: u32| of(place).outcome == Outcome::Ok;
+    let floats = |place: u32| {
+        order != Order::RealTime && of(place).ops.iter().all(|op| op.written().is_none())
+    };
+    let time = |place: u32| match floats(place) {
+        true => 0,
+        false if has_returned(place) => of(place).returned,
+        false => of(place).called,
+    };
+    let mut times: Vec<u64> = (0..graph.transactions).map(time).collect();
+    let direct = (WR | order.kinds()) & !REAL_TIME;
+    for edge in graph.list.iter().filter(|edge| edge.kind & direct != 0 && floats(edge.to)) {
+        times[edge.to as usize] = times[edge.to as usize].max(times[edge.from as usize]);
+    }
+    let mut places: Vec<u32> =
+        (0..graph.transactions).filter(|place| has_returned(*place)).collect();
+    places.sort_by_key(|place| times[*place as usize]);
+    places
+}
+
+fn finding(history: &History, anomaly: Anomaly, cases: &[Case]) -> Finding {
+    let (told, others) = cases.split_at(cases.len().min(super::EXAMPLES_MAX));
+    let mut named = BTreeSet::new();
+    for Case { supposed, cycle } in told {
+        named.extend(supposed.iter().flat_map(|(_, earlier, later)| [*earlier, *later]));
+        named.extend(cycle.iter().map(|(transaction, ..)| *transaction));
+    }
+    let lines = words::cases(history, told, others.len());
+    Finding { anomaly, transactions: named.into_iter().collect(), cycle: Vec::new(), lines }
+}
