@@ -623,7 +623,7 @@ fn real_time_and_versions_of_several_registers_together() {
         + &one(2, "[[:r :x 2] [:w :y 1]]")
         + &event(0, "ok", "[[:r :y 1] [:r :x 1]]");
     let report = found(&text, Format::Edn);
-    assert_eq!(report.anomalies, ["G-single-realtime"]);
+    assert_eq!(report.anomalies, ["G-single-realtime", "no-snapshot-order-process"]);
     assert!(!report.ruled_out.contains(&"serializable".to_string()), "{:?}", report.ruled_out);
     holds(&text.replace("[:r :x 1]]", "[:r :x 2]]"), Format::Edn, Model::RwRegister, 4);
 }
@@ -704,7 +704,11 @@ fn more_budget_decides_what_is_judged_at_once() {
     let text = "{:process 0, :type :invoke, :f :write, :value 1}
         {:process 0, :type :ok, :f :write, :value 1}
         {:process 1, :type :invoke, :f :read, :value nil}
-        {:process 1, :type :ok, :f :read, :value 1}";
+        {:process 1, :type :ok, :f :read, :value 1}
+        {:process 1, :type :invoke, :f :write, :value 2}
+        {:process 1, :type :ok, :f :write, :value 2}
+        {:process 0, :type :invoke, :f :read, :value nil}
+        {:process 0, :type :ok, :f :read, :value 1}";
     let options =
         Options { consistency: "sequential".parse().ok(), steps: 1, ..Options::default() };
     let mut inquiry = Inquiry::new(text, &options).unwrap();

@@ -15,6 +15,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Operations of a transaction that are shown where it is named.
 const OPS_SHOWN: usize = 6;
+/// Steps of search for each model that was not asked about.
+const UNASKED_BUDGET: usize = 1_000_000;
 
 /// The model of transactions that these events are of; none if they are not transactions.
 pub fn guess(events: &[Event]) -> Option<Model> {
@@ -61,6 +63,7 @@ pub fn judge(
 ) -> Result<Judgement, Unreadable> {
     let history = read(calls, question.model)?;
     let budget = usize::try_from(question.budget.steps).unwrap_or(usize::MAX);
+    let budget = |model| if model == wanted { budget } else { budget.min(UNASKED_BUDGET) };
     let report = elle::check(&history, budget).map_err(|rule| broken(&rule, &history, calls))?;
     let mut judgement = Judgement {
         operations: calls.len(),
@@ -90,7 +93,7 @@ fn verdict(report: &Report, wanted: elle::Model) -> Verdict {
     if !report.allows(wanted) {
         let allowed = match names(&strongest(report)).as_str() {
             "" => "nothing weaker is possible either".to_string(),
-            others => format!("possible: {others}"),
+            others => format!("not ruled out: {others}"),
         };
         let sentence = format!("{kinds}: not {not}, and so not {}; {allowed}", wanted.name());
         return Verdict::Violated(Found { at: None, first: true, sentence, shrunk: Vec::new() });
@@ -112,9 +115,11 @@ fn verdict(report: &Report, wanted: elle::Model) -> Verdict {
     }
 }
 
-/// The strongest models that are not ruled out.
+/// The strongest models that are neither ruled out nor undecided.
 fn strongest(report: &Report) -> Vec<elle::Model> {
-    let allowed = || elle::Model::ALL.into_iter().filter(|model| report.allows(*model));
+    let allowed = || {
+        elle::Model::ALL.into_iter().filter(|it| report.allows(*it) && !report.undecided_about(*it))
+    };
     allowed().filter(|it| !allowed().any(|other| other.implies().contains(it))).collect()
 }
 

@@ -185,9 +185,9 @@ pub const EXAMPLES_MAX: usize = 8;
 /// out exactly if no order of the transactions explains every read, unless the report is
 /// [undecided](Report::undecided_about). Other models are ruled out only by what the reads show.
 ///
-/// Each of these six may take `budget` steps of search, and some more for each dependency; a step is
+/// Each of these six may take its `budget` in steps of search, and some more for each dependency; a step is
 /// about an edge looked at.
-pub fn check(history: &History, budget: usize) -> Result<Report, Broken> {
+pub fn check(history: &History, budget: impl Fn(Model) -> usize) -> Result<Report, Broken> {
     let writes = validate::validate(history)?;
     let mut notes = Notes::default();
     let mut graph = graph::Graph::new(history.transactions.len());

@@ -194,12 +194,19 @@ impl<'w> Search<'w> {
         self.nodes.before(pair, 0, None).map(back).max().unwrap_or(0)
     }
 
-    /// Neighbours among the blocks of a key that overlap, the earliest last. If no neighbours do,
-    /// no two do.
+    /// Pairs of blocks that overlap, the earliest last: each block with its neighbour, or else with one
+    /// that reaches over several. If no neighbours overlap, no two blocks do.
     fn overlaps(&mut self, blocks: &mut [&'w Writers]) -> Vec<[&'w Writers; 2]> {
         blocks.sort_by_key(|block| (block.key, self.place(block)));
-        let pairs = blocks.array_windows().copied().filter(|[one, other]| one.key == other.key);
-        let mut pairs: Vec<_> = pairs.filter(|pair| self.distance(*pair) > 0).collect();
+        self.graph.steps += blocks.len();
+        let mut pairs: Vec<[&Writers; 2]> = Vec::new();
+        let mut reaching = None;
+        for &[neighbour, block] in blocks.array_windows() {
+            let mut earlier =
+                [neighbour].into_iter().chain(reaching).filter(|it| it.key == block.key);
+            reaching = earlier.find(|it| self.distance([it, block]) > 0);
+            pairs.extend(reaching.map(|it| [it, block]));
+        }
         pairs.sort_by_key(|[_, later]| core::cmp::Reverse(self.place(later)));
         pairs
     }

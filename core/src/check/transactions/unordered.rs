@@ -17,7 +17,7 @@ pub(super) fn note(
     history: &History,
     seen: &Observed,
     graph: &Graph,
-    budget: usize,
+    budget: impl Fn(Model) -> usize,
     notes: &mut Notes,
 ) -> Vec<Anomaly> {
     let ruled_out = notes.ruled_out();
@@ -27,7 +27,7 @@ pub(super) fn note(
     let mut blocks = versions::writers(history, seen);
     let registers = blocks.len();
     blocks.extend(unread_appends(history, seen));
-    let budget = BUDGET_PER_EDGE.saturating_mul(graph.list.len()).saturating_add(budget);
+    let allowance = BUDGET_PER_EDGE.saturating_mul(graph.list.len());
     let (mut ordered, mut refuted, mut undecided) = (Vec::new(), Vec::new(), Vec::new());
     // The strongest first: an order for it is one for all that it implies.
     for order in [Order::RealTime, Order::Process, Order::Data] {
@@ -42,6 +42,7 @@ pub(super) fn note(
             // One after another, appends that nobody reads fit in any order.
             let blocks = if apart { &blocks } else { &blocks[..registers] };
             let view = View { graph, kinds: WW | WR | RW | order.kinds(), apart };
+            let budget = allowance.saturating_add(budget(model));
             let (answer, steps) = match blocks {
                 [] | [_] => (Answer::Ordered, 0),
                 _ => search(view, blocks, &likely(history, graph, order), budget),

@@ -12,5 +12,5 @@ use super::{Broken, History, Report};
 
 /// With the budget that the page begins with.
 fn check(history: &History) -> Result<Report, Broken> {
-    super::check(history, 20_000_000)
+    super::check(history, |_| 20_000_000)
 }

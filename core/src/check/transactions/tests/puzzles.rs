@@ -62,8 +62,25 @@ fn the_search_agrees_with_trying_all_ways() {
 #[test]
 fn what_is_too_hard_is_undecided_and_not_passed() {
     let history = history(400, &links(0, 400, 3_600));
-    let report = super::super::check(&history, 0).unwrap_or_else(|broken| panic!("{broken:?}"));
+    let report = super::super::check(&history, |_| 0).unwrap_or_else(|broken| panic!("{broken:?}"));
     assert!(report.undecided.contains(&Anomaly::NoSerialOrder(Order::Data)), "{report:?}");
     assert!(report.undecided_about(Model::StrictSerializable));
     assert!(!report.undecided_about(Model::ReadCommitted));
+}
+
+#[test]
+fn one_very_old_read_costs_no_more_than_the_writes_that_it_missed() {
+    let writes = (0..3_000).map(|value| [Op::Write { key: 0, value }].to_vec());
+    let late = [Op::Read { key: 0, value: Some(0) }, Op::Write { key: 1, value: 0 }].to_vec();
+    let in_turn = |(at, ops)| Transaction {
+        process: at,
+        called: at,
+        returned: at,
+        outcome: Outcome::Ok,
+        ops,
+    };
+    let transactions = (0..).zip(writes.chain([late])).map(in_turn).collect();
+    let report = check(&History { transactions, ..History::default() });
+    let report = report.unwrap_or_else(|broken| panic!("{broken:?}"));
+    assert!(report.allows(Model::Serializable) && report.steps < 3_000 * 500, "{report:?}");
 }
