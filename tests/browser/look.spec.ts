@@ -237,6 +237,7 @@ test("a message covers nothing that is said on the stage, and no button", async 
     WIDE,
     { width: 1280, height: 700 },
     { width: 1000, height: 700 },
+    { width: 800, height: 800 },
     PHONE,
   ]) {
     await page.setViewportSize(viewport);
@@ -246,7 +247,7 @@ test("a message covers nothing that is said on the stage, and no button", async 
       const root = message.getRootNode();
       const others =
         root instanceof ShadowRoot
-          ? root.querySelectorAll(".ring text, .rack [data-key^=row] text, .actions *")
+          ? root.querySelectorAll(".ring text, .rack text, .actions *")
           : [];
       return [...others].flatMap((other) => {
         const { left, right, top, bottom } = other.getBoundingClientRect();

@@ -263,10 +263,11 @@ fn body(pen: &mut Pen, view: &StageView, layout: &Layout, i: usize) {
 /// Paused or down at the upper right; what is slow, a clock, a disk at the other corners.
 fn badges(pen: &mut Pen, node: &NodeView, spot: &Spot) {
     let (at, r) = (spot.at, spot.r);
-    let out = if spot.outline == Outline::Circle { r * 0.74 } else { r };
+    // Not quite at a square's corners, for above or below a client stands what it has asked.
+    let out = if spot.outline == Outline::Circle { (r * 0.74, r * 0.74) } else { (r, r * 0.7) };
     let scale = if r < 18.0 { 0.7 } else { 1.0 };
     let mut badge = |sign: usize, x: f64, y: f64| {
-        signs::write(pen, sign, (at.0 + x * out, at.1 + y * out), scale, 0);
+        signs::write(pen, sign, (at.0 + x * out.0, at.1 + y * out.1), scale, 0);
     };
     match node.status {
         Status::Up => {}

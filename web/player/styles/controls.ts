@@ -546,22 +546,39 @@ export const controlStyles = css`
     gap: 16px;
     max-width: min(560px, calc(100% - 56px));
     min-height: 28px;
-    padding: 0 12px;
+    padding: 2px 12px;
     border-radius: 8px;
+    pointer-events: none;
     background: var(--hb-ink);
     color: var(--hb-bg);
     font-size: 13px;
   }
+  /* Where there is a panel the stage stays free. What is violated stands first among the checks. */
+  :host(:not([data-talk])) .panel ~ .toast {
+    grid-area: panel;
+    inset: auto 8px 6px;
+    box-shadow: 0 0 0 6px var(--hb-bg);
+    max-width: none;
+  }
+  /* Over the line that was written last: it says the same, and the way to the text stays free. */
+  @container hb (max-width: 1099px) {
+    :host(:not([data-talk])) .panel ~ .toast {
+      grid-area: peek;
+      right: 72px;
+      box-shadow: none;
+    }
+  }
   /* A line of help may be covered for a while, a way to the reasons may not. */
-  .frame:has(.help-line .link) .toast {
+  .stage:has(.help-line .link) + .dock ~ .toast {
     margin-bottom: 28px;
   }
   /* Half of it beside the toast would be no help. */
-  .frame:has(.toast:not([data-empty])) .help-line:not(:has(.link)),
+  .stage:has(+ .dock ~ .toast:not([data-empty])) .help-line:not(:has(.link)),
   .toast[data-empty] {
     visibility: hidden;
   }
   .toast .plain {
+    pointer-events: auto;
     color: inherit;
     font-weight: 640;
     text-decoration: underline;
@@ -606,13 +623,6 @@ export const controlStyles = css`
       right: 12px;
       max-width: none;
       bottom: 62px;
-    }
-    /* Over the line that was written last: it says the same, and the way to the text stays free. */
-    .peek ~ .toast {
-      grid-area: peek;
-      left: 8px;
-      right: 72px;
-      bottom: 8px;
     }
   }
 

@@ -194,7 +194,7 @@ export const narrowStyles = css`
     }
   }
 
-  /* Zoomed in to 400 %: the corners are taken, and so is the room beside the clock. */
+  /* Zoomed in to 400 %: the corners are taken. */
   @container hb (max-width: 359px) {
     .touch-hints {
       inset: 96px 12px auto auto;
@@ -208,6 +208,9 @@ export const narrowStyles = css`
     .touch-hint {
       display: none;
     }
+  }
+  /* No room for words beside the clock. */
+  @container hb (max-width: 383px) {
     .verdict-peek span {
       position: absolute;
       width: 1px;
