@@ -141,17 +141,18 @@ mod tests {
             committed.push(0, 1, &log);
         }
         let mut replay = Replay::default();
-        let mut holds = |last_index, sum, number| {
-            let session = Item::Session(client, number, ());
-            let items = Sum(sum).pieces().map(Item::Piece).chain([session]).collect();
+        let mut holds = |last_index, sum, numbers: &[u64]| {
+            let sessions = numbers.iter().map(|number| Item::Session(client, *number, ()));
+            let items = Sum(sum).pieces().map(Item::Piece).chain(sessions).collect();
             let configuration = Configuration::first(0, 3);
             let snapshot = Snapshot { last_index, last_term: 1, configuration, items };
             replay.comes_to(&snapshot, &committed)
         };
-        assert!(holds(3, 200, 2), "a repeated command counts once");
-        assert!(holds(1, 100, 1), "an older one may come later");
-        assert!(!holds(2, 100, 2), "it lacks a command");
-        assert!(!holds(2, 200, 1), "its session is old");
-        assert!(!holds(4, 300, 3), "its pieces lose part of the state");
+        assert!(holds(3, 200, &[2]), "a repeated command counts once");
+        assert!(holds(1, 100, &[1]), "an older one may come later");
+        assert!(!holds(2, 100, &[2]), "it lacks a command");
+        assert!(!holds(2, 200, &[1]), "its session is old");
+        assert!(!holds(2, 200, &[2, 2]), "it has an item twice");
+        assert!(!holds(4, 300, &[3]), "its pieces lose part of the state");
     }
 }
