@@ -73,6 +73,7 @@ function playTag(text, lookUs = TAG_LOOK_US) {
   const last = whole.end() ?? TAG_HORIZON_US;
   while (whole.advance(last) === 1);
   whole.seek(last);
+  hear(whole.step_change());
   hear(whole.digest());
   whole.free();
   const engine = new Engine(text);

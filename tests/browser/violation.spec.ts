@@ -66,3 +66,18 @@ test("the rule can be switched on again", { tag: "@long" }, async ({ page }) => 
   await page.keyboard.press("Control+z");
   await expect.poll(text).toContain("with bug");
 });
+
+test("at the end an unmet expectation is told, and that a line comes too late", async ({
+  page,
+}) => {
+  await openPage(page);
+  await player(page).evaluate(
+    (element: Player & { open(text: string, opening: object): void }, text) =>
+      element.open(text, { playing: true, paceUs: 2_000_000 }),
+    "protocol raft\nnodes 3\nend 1s\nexpect no leader\n",
+  );
+  await expect(page.locator(".checks .summary")).toContainText("1 not met", { timeout: 20_000 });
+  await expect(page.getByText("not met at 1.000 s")).toBeInViewport({ ratio: 1 });
+  await player(page).evaluate((element: Player) => element.apply("crash n1"));
+  await expect(page.locator(".toast")).toContainText("crash n1 comes after the end");
+});

@@ -514,6 +514,30 @@ test("the end is told, however it was reached, and a run begins anew where it is
   }
 });
 
+test("what is expected and not met is told before the end is", async ({ page }) => {
+  for (const controls of ["minimal", "full"]) {
+    await openHost(
+      page,
+      `<happens-before controls="${controls}"><pre>${RAFT}expect no leader</pre></happens-before>`,
+    );
+    await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
+    const told = await tagOf(page).evaluate(
+      (tag: Tag) =>
+        new Promise<unknown[]>((resolve) => {
+          const all: unknown[] = [];
+          tag.addEventListener("verdict", (event) =>
+            all.push(event instanceof CustomEvent && event.detail),
+          );
+          tag.addEventListener("end", () => resolve([...all]));
+          tag.seek(2_000_000);
+        }),
+    );
+    expect(told, controls).toMatchObject([
+      { time: 2_000_000, check: "expect no leader", state: "violated" },
+    ]);
+  }
+});
+
 const OTHER = RAFT.replace("A short run", "Another run").replace("seed 7", "seed 8");
 const textOf = (page: Page) => tagOf(page).evaluate((tag: Tag) => tag.scenario);
 

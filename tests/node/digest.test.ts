@@ -1,9 +1,10 @@
 // The same text gives the same digest natively and in the wasm module under Node. The native
 // digests are those of `digests.txt`, to which the Rust tests hold the native build. Its captions
-// are all seen.
+// are all seen, and what it expects is met.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { CATALOGUE, digest, HORIZON_US, loadEngine } from "../../scripts/engine.mjs";
+import type { CheckView } from "../../web/player/interface.js";
 
 const lines = readFileSync("core/src/catalogue/digests.txt", "utf8").split("\n");
 const native = new Map(
@@ -23,6 +24,8 @@ test.each(CATALOGUE)("$name", async ({ name, text }) => {
 });
 
 const Engine = await loadEngine();
+/** What `advance` comes to at a violation. */
+const VIOLATED = 1;
 
 test("no caption is hidden by another of the same instant", () => {
   const hidden = CATALOGUE.filter(({ text }) => {
@@ -36,4 +39,26 @@ test("no caption is hidden by another of the same instant", () => {
     return spoken.some(({ line }) => !shown.has(line));
   });
   expect(hidden.map(({ name }) => name)).toEqual([]);
+});
+
+test("a violation that is expected is ticked off as it happens, and all else by the end", () => {
+  for (const { name, text } of CATALOGUE) {
+    const engine = new Engine(text);
+    const until = engine.end() ?? 0;
+    const held = (): number =>
+      engine
+        .checks()
+        .filter(
+          ({ plain, state }: CheckView) => plain.startsWith("expect violated") && state === "holds",
+        ).length;
+    if (engine.advance(until) === VIOLATED) expect(held(), name).toBeGreaterThan(0);
+    do engine.seek(until);
+    while (engine.time() < until);
+    const checks: CheckView[] = engine.ended() ? engine.checks() : [];
+    expect(
+      checks.filter(({ formal, state }) => formal === "" && state !== "holds"),
+      name,
+    ).toEqual([]);
+    engine.free();
+  }
 });

@@ -15,7 +15,7 @@ use happens_before::recorded::record;
 use happens_before::run::{Edit, PLAY_US, Run, compare, words_of};
 use happens_before::scenario::ast::ChaosKind;
 use happens_before::scenario::{
-    CHAOS, NEVER_DRAWN, completions, freeze_chaos, remove_bug, remove_line, set_chaos, set_seed,
+    CHAOS, NEVER_DRAWN, completions, freeze_chaos, remove_line, set_chaos, set_seed,
 };
 use happens_before::stamps::StampKind;
 use happens_before::view::{MovedNode, StageView};
@@ -255,7 +255,7 @@ impl Engine {
     /// The text without a bug.
     #[must_use]
     pub fn without_bug(&self, bug: &str) -> String {
-        remove_bug(self.run.text(), self.run.scenario(), bug)
+        self.run.without_bug(bug)
     }
 
     /// The text under another protocol, and which of its lines are comments there and why:

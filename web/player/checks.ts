@@ -39,11 +39,16 @@ function sorted(checks: readonly CheckView[]): readonly CheckView[] {
   return checks.toSorted((a, b) => Number(b.state === "violated") - Number(a.state === "violated"));
 }
 
-/** "all hold", "1 violated", "1 unknown". */
+/** Violated by an event. An expectation, which has no formal name, is only not met. */
+const isBroken = (check: CheckView): boolean => check.state === "violated" && check.formal !== "";
+
+/** "all hold", "1 violated", "1 not met", "1 unknown". */
 export function verdictText(checks: readonly CheckView[]): string {
   const count = (state: CheckView["state"]): number =>
     checks.filter((check) => check.state === state).length;
-  if (count("violated") > 0) return texts.violatedCount(count("violated"));
+  const broken = checks.filter(isBroken).length;
+  if (broken > 0) return texts.violatedCount(broken);
+  if (count("violated") > 0) return texts.unmetCount(count("violated"));
   if (count("unknown") > 0) return texts.unknownCount(count("unknown"));
   return texts.allHold;
 }
@@ -69,7 +74,7 @@ function checkTemplate(host: Host, check: CheckView): TemplateResult {
     ${MARKS[check.state]}
     <span class="check">${check.plain}${unseen}</span>
     ${
-      check.state === "violated"
+      isBroken(check)
         ? html`<button class="formal link" @click=${() => host.perform("!violation")}>
             ${check.expected ? texts.asThisTextExpects(check.detail) : check.detail}
           </button>`

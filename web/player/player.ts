@@ -546,7 +546,6 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
     violated: (violation: Violation) => {
       this.#settled();
       this.#announcer.announce(texts.violatedStatement(violation.statement));
-      this.#emit("verdict", { check: violation.check, state: "violated", time: violation.time });
     },
     ended: () => {
       this.#settled();
@@ -669,12 +668,11 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
       this.#announcer.announce(texts.goalReached(text));
       this.say(texts.goalReachedSentence(text));
     }
-    const changed = view.checks.filter(
-      (check, k) => before && check.state !== before.checks[k]?.state,
+    const changed = view.checks.filter(({ plain, state }) =>
+      before?.checks.every((old) => old.plain !== plain || old.state !== state),
     );
     for (const check of changed) {
-      if (check.state !== "violated")
-        this.#emit("verdict", { check: check.plain, state: check.state, time: this.time });
+      this.#emit("verdict", { check: check.plain, state: check.state, time: this.time });
     }
     if (view.ended && !before?.ended) this.#emit("end", { time: this.time, digest: this.digest });
   }

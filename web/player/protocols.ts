@@ -211,6 +211,9 @@ function perAnswer(count: number, { answered }: Counts): string {
 }
 
 function verdict(checks: readonly CheckView[]): string {
-  const violated = checks.filter(({ state }) => state === "violated").length;
+  // What the text expects it expects of its own protocol: only checks are compared.
+  const violated = checks.filter(
+    ({ state, formal }) => state === "violated" && formal !== "",
+  ).length;
   return violated === 0 ? texts.allHoldTick : texts.violatedCross(violated);
 }

@@ -13,6 +13,7 @@ const SEEDS = 9999;
 /** Writes an action's line now; true when it was written. */
 export function writeAction(host: Host, script: ScriptPane, action: string): boolean {
   try {
+    const ended = host.session?.read((engine) => engine.ended());
     const done = host.session?.act(action);
     if (done === undefined) return false;
     script.drop();
@@ -22,7 +23,7 @@ export function writeAction(host: Host, script: ScriptPane, action: string): boo
     const said = done.rewrites
       ? texts.writtenInThePast(action, time)
       : texts.labelAtTime(action, time);
-    host.say(`${said}${warns}`, true);
+    host.say(`${ended ? texts.writtenAfterTheEnd(action) : said}${warns}`, true);
     script.scrollTo(host.root, done.edit.line);
     return true;
   } catch (error: unknown) {

@@ -260,6 +260,7 @@ export const notDueYet = "not due yet";
 export const showTheHistory = "Show the history";
 export const eventsAndVerdict = (events: number, verdict: string) =>
   `${counted(events, "event", "events")}, ${verdict}`;
+export const unmetCount = (count: number) => `${amount(count)} not met`;
 export const violatedCount = (count: number) => `${amount(count)} violated`;
 export const unknownCount = (count: number) => `${amount(count)} unknown`;
 export const asThisTextExpects = (detail: string) => `${detail}, as this text expects`;
@@ -926,5 +927,7 @@ export const lineTakenOut = "The line is taken out.";
 export const lastChangeUndone = "The last change of the text is taken back.";
 export const changeRedone = "The change of the text is back.";
 export const seedFromTheStart = (seed: number) => `Seed ${seed}, from the start.`;
+export const writtenAfterTheEnd = (action: string) =>
+  `${action} comes after the end: play on to see it`;
 export const writtenInThePast = (action: string, time: string) =>
   `${action} at ${time}, everything after ${time} is played anew`;

@@ -413,8 +413,8 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
         this.#announcer.announce(text);
         this.#tag.tell("event", { time, text });
       }
-      for (const [k, { plain, state }] of now.checks.entries())
-        if (state !== before.checks[k]?.state)
+      for (const { plain, state } of now.checks)
+        if (before.checks.every((old) => old.plain !== plain || old.state !== state))
           this.#tag.tell("verdict", { time: this.time, check: plain, state });
     }
     // Last: who has heard of the end listens no longer.

@@ -259,3 +259,24 @@ fn digests_are_what_they_were() {
          cargo run -q -p happens-before-cli -- catalogue --digests > {FOLDER}/digests.txt"
     );
 }
+
+#[test]
+fn a_repaired_story_does_not_fail_for_want_of_its_violation() {
+    let read = |text: &str| Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:?}"));
+    let mut repaired = 0;
+    for entry in CATALOGUE.iter().filter(|entry| entry.text.contains("expect violated")) {
+        let mut broken = read(entry.text);
+        let [bug] = broken.scenario().bugs() else { continue };
+        let verdicts = read(&broken.without_bug(bug)).finish();
+        // What its protocol never promised may break only now; what broke before is still expected.
+        let before = broken.finish();
+        let was_expected =
+            |formal: &str| before.iter().any(|it| it.formal == formal && it.expected);
+        let failed = verdicts
+            .iter()
+            .find(|it| it.fails && (it.formal.is_empty() || was_expected(&it.formal)));
+        assert_eq!(failed, None, "{}", entry.name);
+        repaired += 1;
+    }
+    assert!(repaired > 20, "{repaired}");
+}

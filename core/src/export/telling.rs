@@ -123,13 +123,15 @@ fn lately(run: &Run) -> String {
 /// What is violated, and how much holds.
 fn verdicts(run: &Run) -> String {
     let verdicts = run.verdicts();
-    let count = |outcome: Outcome| verdicts.iter().filter(|it| it.outcome == outcome).count();
+    let (expected, checks): (Vec<_>, Vec<_>) = verdicts.iter().partition(|it| it.formal.is_empty());
     let mut told = Vec::new();
     if let Some((violation, cause)) = run.violation() {
         let at = seconds(violation.time_us);
         told.push(format!("Violated at {at}: {} {}", violation.statement, cause.sentence));
     }
-    let holds = count(Outcome::Holds);
+    let unmet = expected.iter().filter(|it| it.fails);
+    told.extend(unmet.map(|it| format!("The line \"{}\" was {}.", it.plain, it.detail)));
+    let holds = checks.iter().filter(|it| it.outcome == Outcome::Holds).count();
     let checks = if holds == 1 { "check holds" } else { "checks hold" };
     if holds > 0 {
         told.push(format!("{holds} {checks} so far."));

@@ -5,10 +5,11 @@
 use super::Run;
 use super::judge::Judge;
 use super::story::Story;
-use crate::scenario::Diagnostic;
 use crate::scenario::ast::{Kind, Scenario};
+use crate::scenario::{Diagnostic, comment_out, remove_bug};
 use crate::world::{Event, LineClass, Script, What, World};
 use alloc::rc::Rc;
+use alloc::string::String;
 use alloc::vec::Vec;
 
 /// Lines that say what the world is, before anything happens: when they differ, all differs.
@@ -111,6 +112,19 @@ impl Run {
         }
         self.seek(now_us);
         Ok(())
+    }
+
+    /// The text with this bug switched off. It is played, and what it expects in vain now, the bug's
+    /// violation for example, becomes comments.
+    pub fn without_bug(&self, bug: &str) -> String {
+        let text = remove_bug(&self.text, &self.scenario, bug);
+        if text == self.text || self.judge.is_empty() {
+            return text;
+        }
+        let verdicts =
+            Run::among(&text, self.known).map(|mut run| run.finish()).unwrap_or_default();
+        let unmet = verdicts.iter().filter(|verdict| verdict.fails && verdict.formal.is_empty());
+        unmet.fold(text, |text, verdict| comment_out(&text, verdict.line, "not without the bug"))
     }
 
     /// Forgets all from `from_us` on, for it is to be played with other lines.

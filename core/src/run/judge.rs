@@ -3,7 +3,6 @@
 
 use super::inspect::status_word;
 use super::unjudged::{judged_with, unjudged};
-use crate::check::Violation;
 use crate::declare::{Conditional, Declaration, Family};
 use crate::process::NodeId;
 use crate::scenario::ast::{Expectation, Kind, Name, Property, Reached, Scenario};
@@ -265,11 +264,7 @@ impl Judge {
                         item.windows.retain(waits);
                     }
                 }
-                What::Break(check) => {
-                    let violated = |v: &&Violation| usize::from(v.check) == *check;
-                    let found = world.violations().iter().find(violated);
-                    item.decided = found.map(|violation| (true, violation.time_us));
-                }
+                What::Break(check) => item.decided = violated(*check, None, world),
                 What::Reach(property, after) => {
                     if let Some((_, raised, of)) = after {
                         let happens = |event: &&Event| {
@@ -310,10 +305,7 @@ impl Judge {
                 What::Within(..) | What::Always(..) => true,
                 // Who plays on may still reach it.
                 What::Break(_) | What::Reach(..) | What::Unjudged => continue,
-                What::Violated(check, by_us) => world.violations().iter().any(|violation| {
-                    usize::from(violation.check) == *check
-                        && by_us.is_none_or(|by_us| violation.time_us <= by_us)
-                }),
+                What::Violated(check, by_us) => violated(*check, *by_us, world).is_some(),
             };
             item.decided = Some((result, now_us));
         }
@@ -330,7 +322,7 @@ impl Judge {
         // The protocol's own assumptions are news only when one is broken.
         let checks = checks.filter(|v| v.formal != "Assertions" || v.outcome == Outcome::Violated);
         let items = self.items.iter().filter(|item| !self.is_a_check(item) && !item.what.is_goal());
-        checks.chain(items.map(|item| self.of_item(item, now_us))).collect()
+        checks.chain(items.map(|item| self.of_item(item, now_us, world))).collect()
     }
 
     /// What is to be brought about, and when that was so, as far as `now_us`.
@@ -392,8 +384,15 @@ impl Judge {
         }
     }
 
-    fn of_item(&self, item: &Item, now_us: u64) -> Verdict {
+    fn of_item(&self, item: &Item, now_us: u64, world: &World) -> Verdict {
         let decided = item.decided.filter(|&(_, at_us)| at_us <= now_us);
+        let decided = match item.what {
+            // Met from its event on, which the world knows and an instant does not tell.
+            What::Violated(check, by_us) => {
+                violated(check, by_us, world).or(decided.filter(|(met, _)| !met))
+            }
+            _ => decided,
+        };
         let (outcome, detail) = match decided {
             Some((true, at_us)) => {
                 (Outcome::Holds, alloc::format!("held at {}", super::look::seconds(at_us)))
@@ -416,6 +415,12 @@ impl Judge {
             fails: outcome == Outcome::Violated,
         }
     }
+}
+
+/// Met when this check was violated, if that was in time.
+fn violated(check: usize, by_us: Option<u64>, world: &World) -> Decided {
+    let at_us = world.violations().iter().find(|it| usize::from(it.check) == check)?.time_us;
+    by_us.is_none_or(|by_us| at_us <= by_us).then_some((true, at_us))
 }
 
 fn reached(reached: &Reached, declaration: &Declaration, names: &[Name]) -> Option<What> {

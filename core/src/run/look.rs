@@ -369,11 +369,12 @@ impl Run {
     }
 
     /// On to the next change that can be seen on stage: a message leaves or lands, a node
-    /// changes, a line acts.
+    /// changes, a line acts. False when none is left; then the cursor is at the text's end.
     pub fn step_change(&mut self) -> bool {
         loop {
             let before = self.world.kernel.events as usize;
             if !self.step() {
+                self.advance(self.end_us().unwrap_or(0));
                 return false;
             }
             let seen = self.trace[before..self.world.kernel.events as usize]

@@ -247,8 +247,8 @@ impl Run {
 
     // ---- forward ----
 
-    /// Plays all that happens up to `until_us`, at most to the text's end. Stops at a
-    /// violation; calling again goes on.
+    /// Plays all that happens up to `until_us`, at most to the text's end, where all that it
+    /// expects is judged. Stops at a violation; calling again goes on.
     pub fn advance(&mut self, until_us: u64) -> Stop {
         self.play(until_us, true)
     }
@@ -264,6 +264,7 @@ impl Run {
             let before = self.world.violations().len();
             self.one_step(next_us);
             if stop_at_violation && self.world.violations().len() > before {
+                self.judge_the_end();
                 return Stop::Violated;
             }
         }
@@ -272,7 +273,16 @@ impl Run {
             self.judge.before(self.now_us + 1, &self.world);
             self.head_us = self.now_us;
         }
+        self.judge_the_end();
         if self.ended() { Stop::Ended } else { Stop::Reached }
+    }
+
+    /// Decides what is expected by the end, once the last step of that instant is made.
+    fn judge_the_end(&mut self) {
+        if self.ended() && self.world.next_time().is_none_or(|next_us| next_us > self.now_us) {
+            self.judge.before(self.now_us + 1, &self.world);
+            self.judge.finish(self.now_us, &self.world);
+        }
     }
 
     fn one_step(&mut self, next_us: u64) {
@@ -330,6 +340,7 @@ impl Run {
                 None => return false,
             }
         }
+        self.judge_the_end();
         true
     }
 

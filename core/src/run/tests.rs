@@ -307,3 +307,27 @@ fn a_line_whose_time_never_comes_has_no_effect() {
     let forbidden = run.deeds().pop().expect("it is told");
     assert!(forbidden.note.starts_with("no effect: in a synchronous system"), "{forbidden:?}");
 }
+
+#[test]
+fn what_is_expected_by_the_end_is_judged_by_whoever_gets_there() {
+    let text = "protocol raft\nnodes 3\nend 1s\nexpect no leader\n";
+    let last = |run: &Run| run.verdicts().pop().map(|verdict| verdict.detail).unwrap_or_default();
+    let mut run = Run::new(text).expect("parses");
+    run.advance(1_000_000);
+    assert_eq!(last(&run), "not met at 1.000 s");
+    let mut calm = Run::new(text).expect("parses");
+    while calm.step_change() {}
+    assert_eq!(last(&calm), "not met at 1.000 s");
+    let mut late = Run::new(&format!("{text}at 1s crash all")).expect("parses");
+    while late.step() {}
+    assert_eq!(last(&late), "held at 1.000 s");
+    run.edit(&text.replace("1s", "2s")).expect("parses");
+    assert_eq!(last(&run), "not due yet");
+    run.seek(2_000_000);
+    assert_eq!(last(&run), "not met at 2.000 s");
+    run.seek(1_500_000);
+    assert_eq!(last(&run), "not due yet");
+    run.act("crash all").expect("parses");
+    run.advance(2_000_000);
+    assert_eq!(last(&run), "held at 2.000 s");
+}

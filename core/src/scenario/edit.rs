@@ -138,6 +138,12 @@ pub fn remove_bug(text: &str, scenario: &Scenario, bug: &str) -> String {
     replace(text, line, &list, |tokens| Some((tokens.get(1)?.end(), tokens.last()?.end())))
 }
 
+/// The text with this line as a comment that begins with the reason.
+pub fn comment_out(text: &str, line: u32, why: &str) -> String {
+    let before = |tokens: &[Token]| statement(tokens).map(|(start, _)| (start, start));
+    replace(text, line, &format!("# {why}: "), before)
+}
+
 /// The text with this `chaos` line in the place of the one that it has, or without any; and the
 /// number of that line, 0 for none. Whether the line is a right one, `parse` tells.
 pub fn set_chaos(text: &str, scenario: &Scenario, chaos: Option<&str>) -> (String, u32) {

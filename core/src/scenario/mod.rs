@@ -31,7 +31,9 @@ pub use chaos::{NEVER_DRAWN, expand};
 pub use complete::{Completion, Completions, completions};
 pub use cursor::span_us;
 pub use diagnose::{Diagnostic, suggest};
-pub use edit::{freeze_chaos, insert_action, parse_action, remove_bug, set_chaos, set_seed};
+pub use edit::{
+    comment_out, freeze_chaos, insert_action, parse_action, remove_bug, set_chaos, set_seed,
+};
 pub use markdown::{Fenced, blocks, fenced, without_blocks};
 pub use parse::{LINES_MOST, SPOKEN_MOST, parse};
 pub use print::{Shift, Span};

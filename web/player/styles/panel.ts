@@ -225,7 +225,7 @@ export const panelStyles = css`
     padding: 2px 20px;
   }
   /* What has no room beside the plain name stands below, out of sight: whole or not at all. */
-  .checks li:has(span.formal) {
+  .checks li:not(.violated):has(span.formal) {
     flex-wrap: wrap;
     row-gap: 6px;
     height: 26px;
@@ -262,8 +262,9 @@ export const panelStyles = css`
     width: 100%;
   }
   .checks li.violated .formal {
-    flex: none;
+    flex: 0 1 auto;
     margin-left: 28px;
+    white-space: normal;
     color: var(--hb-bad);
     text-align: left;
   }
