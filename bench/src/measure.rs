@@ -66,6 +66,8 @@ pub struct Sample {
     pub value: f64,
     /// So much was done: messages, states, ...
     pub count: u64,
+    /// What that took, where subjects differ in it: so many "messages".
+    pub also: Option<(u64, &'static str)>,
     /// What it came to; 0 where nothing is to be said.
     pub digest: u64,
 }
@@ -73,7 +75,7 @@ pub struct Sample {
 impl Sample {
     /// Of something that was done.
     pub fn of(value: f64, done: Done) -> Sample {
-        Sample { value, count: done.count, digest: done.digest }
+        Sample { value, count: done.count, also: None, digest: done.digest }
     }
 }
 
@@ -113,7 +115,8 @@ impl Contest<'_> {
                     |other: &Sample| (other.count, other.digest) == (last.count, last.digest);
                 assert!(samples.iter().all(same), "{}: two runs differ", self.workload);
             }
-            let did = format!("{} {}", last.count, self.counts);
+            let also = last.also.map(|(count, what)| format!(", {count} {what}"));
+            let did = format!("{} {}{}", last.count, self.counts, also.unwrap_or_default());
             let digest =
                 if last.digest == 0 { String::new() } else { format!("{:016x}", last.digest) };
             let line = Line::of(self.workload, self.setting, name, self.unit, values.collect());

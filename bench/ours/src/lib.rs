@@ -3,20 +3,23 @@
 
 mod checksum;
 mod commit;
+mod events;
 mod exploration;
 #[path = "../../peers/src/load.rs"]
 mod load;
 mod messages;
+mod proposer;
 mod raft;
 mod replication;
 mod simulation;
 
+pub use events::{Simulated, Ticking, in_heap};
 pub use exploration::{explore, explore_paxos, explore_two_phase};
 pub use load::Load;
 pub use messages::{Trace, exchange};
-pub use raft::Ours;
+pub use raft::{Ours, ticking};
 pub use replication::{Cluster, chain, replicate};
-pub use simulation::{Checks, first_scenario, simulate};
+pub use simulation::{Checks, first_scenario, in_world};
 
 /// What was done, and what it came to: a fast wrong run has another digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +35,11 @@ pub struct Done {
 const WORKLOADS: [fn(u32) -> Done; 8] = [
     |size| replicate::<Ours>(3, size.into(), 1),
     |size| replicate::<Ours>(3, size.into(), 1_024),
-    |size| simulate(5, u64::from(size) * 1_000, "disk 0us", Checks::All),
+    |size| {
+        let Simulated { commands, digest, .. } =
+            in_world(5, u64::from(size) * 1_000, "disk 0us", Checks::On);
+        Done { count: commands, digest }
+    },
     |size| exchange(Load::Echo { clients: 2, window: 32 }, size.into(), Trace::Kept),
     explore,
     |size| first_scenario(u64::from(size) * 1_000),

@@ -1,7 +1,7 @@
 //! Our Raft as the page runs it, all rules on, without the simulated world.
 
-use crate::Cluster;
 use crate::checksum::{Applied, Checksum, Payload};
+use crate::{Cluster, Ticking};
 use happens_before::host::Host;
 use happens_before::process::{DiskEvent, Effect, EffectOf, NodeId, Process, RequestId, WriteId};
 use happens_before::protocols::client::Said;
@@ -56,11 +56,32 @@ fn config(servers: u16) -> Config {
         rules_off: 0,
         first_servers: vec![None],
     };
-    // As many as the peers may have on their way, in messages as large as theirs.
-    Config { batch: 1_000, in_flight: 1 << 20, gather: 1_000, ..Raft::config(&setup) }
+    Raft::config(&setup)
+}
+
+/// So many servers for `in_heap`, with the peer's timeouts.
+pub fn ticking(servers: u16) -> Vec<impl Ticking> {
+    let election_us = (100_000, 200_000);
+    Server::all(servers, Config { heartbeat_us: 10_000, election_us, ..config(servers) })
 }
 
 impl Server {
+    fn all(servers: u16, config: Config) -> Vec<Server> {
+        let config = Rc::new(config);
+        let server = |place| {
+            let mut host = Host::new(NodeId(place), servers, 1);
+            // The peers log nothing either.
+            host.observed = false;
+            let mut effects = Vec::new();
+            let mut disk = std::iter::empty();
+            let booted = host.run(&mut effects, |cx| Node::boot(cx, &config, &mut disk));
+            let node = booted.unwrap_or_else(|why| panic!("{}", why.0));
+            let (disk, timers) = (Disk::default(), [None; 8]);
+            Server { node, host, disk, effects, timers, answered: 0 }
+        };
+        (0..servers).map(server).collect()
+    }
+
     #[inline(always)]
     fn handle(
         &mut self,
@@ -70,9 +91,50 @@ impl Server {
         self.host.run_writing(&mut self.disk.records, &mut self.effects, |cx| handler(node, cx));
     }
 
-    /// Syncs what is written, and hands over what may leave then.
     #[inline(always)]
-    fn drain(&mut self, network: &mut Network) {
+    fn drain_into(&mut self, network: &mut Network) {
+        self.drain(&mut |to, (from, message)| {
+            network.push_back((from.0.into(), to as u32, message));
+        });
+    }
+
+    fn machine(&self) -> &Checksum {
+        let Node::Server(server) = &self.node else { panic!("it was booted as a server") };
+        server.machine()
+    }
+}
+
+impl Ticking for Server {
+    type Message = (NodeId, Message);
+
+    fn tick(&mut self, now_us: u64) {
+        self.host.monotonic_us = now_us;
+        for timer in [Timer::Election, Timer::Heartbeat] {
+            if self.timers[timer as usize].take_if(|due_us| *due_us <= now_us).is_some() {
+                self.handle(|node, cx| node.on_timer(timer, cx));
+            }
+        }
+    }
+
+    fn step(&mut self, now_us: u64, (from, message): (NodeId, Message)) {
+        self.host.monotonic_us = now_us;
+        self.handle(|node, cx| node.on_message(from, &message, cx));
+    }
+
+    fn leads(&self) -> bool {
+        matches!(&self.node, Node::Server(server) if server.leads())
+    }
+
+    #[inline(always)]
+    fn propose(&mut self, now_us: u64, number: u64) {
+        self.host.monotonic_us = now_us;
+        let client = client(self.host.servers);
+        let request = Message::Request(RequestId { client, number }, Payload::of(number));
+        self.handle(|node, cx| node.on_message(client, &request, cx));
+    }
+
+    #[inline(always)]
+    fn drain(&mut self, send: &mut impl FnMut(usize, (NodeId, Message))) {
         while !self.effects.is_empty() || self.disk.synced < self.host.written.0 {
             let (me, durable) = (self.host.id, WriteId(self.disk.records.len() as u64));
             for effect in self.effects.drain(..) {
@@ -84,9 +146,7 @@ impl Server {
                         self.answered += 1;
                         assert_eq!(id.number, self.answered, "commands are answered in order");
                     }
-                    Effect::Send { to, message, .. } => {
-                        network.push_back((me.0.into(), to.0.into(), message));
-                    }
+                    Effect::Send { to, message, .. } => send(to.index(), (me, message)),
                     Effect::SetTimer(timer, due_us) => self.timers[timer as usize] = Some(due_us),
                     Effect::CancelTimer(timer) => self.timers[timer as usize] = None,
                     Effect::Broken(what) => panic!("{what}"),
@@ -101,9 +161,8 @@ impl Server {
         }
     }
 
-    fn machine(&self) -> &Checksum {
-        let Node::Server(server) = &self.node else { panic!("it was booted as a server") };
-        server.machine()
+    fn applied(&self) -> u64 {
+        self.answered
     }
 }
 
@@ -112,7 +171,7 @@ impl Ours {
         let server = &mut self.servers[place];
         server.host.monotonic_us = server.timers[timer as usize].take().unwrap_or(0);
         server.handle(|node, cx| node.on_timer(timer, cx));
-        server.drain(&mut self.network);
+        server.drain_into(&mut self.network);
     }
 
     /// One message arrives; its receiver.
@@ -133,43 +192,29 @@ impl Ours {
 
 impl Cluster for Ours {
     fn new(servers: u16) -> Ours {
-        let config = Rc::new(config(servers));
-        let server = |place| {
-            let mut host = Host::new(NodeId(place), servers, 1);
-            // The peers log nothing either.
-            host.observed = false;
-            let mut effects = Vec::new();
-            let mut disk = std::iter::empty();
-            let booted = host.run(&mut effects, |cx| Node::boot(cx, &config, &mut disk));
-            let node = booted.unwrap_or_else(|why| panic!("{}", why.0));
-            let (disk, timers) = (Disk::default(), [None; 8]);
-            Server { node, host, disk, effects, timers, answered: 0 }
-        };
-        let mut ours = Ours {
-            servers: (0..servers).map(server).collect(),
-            network: VecDeque::new(),
-            delivered: 0,
-        };
-        ours.servers.iter_mut().for_each(|server| server.drain(&mut ours.network));
+        // As many as the peers may have on their way, in messages as large as theirs.
+        let config = Config { batch: 1_000, in_flight: 1 << 20, gather: 1_000, ..config(servers) };
+        let servers = Server::all(servers, config);
+        let mut ours = Ours { servers, network: VecDeque::new(), delivered: 0 };
+        ours.servers.iter_mut().for_each(|server| server.drain_into(&mut ours.network));
         ours.fire(0, Timer::Election);
         while ours.deliver_one() {}
         ours
     }
 
     fn propose(&mut self, number: u64) {
-        let client = client(self.servers.len() as u16);
-        let request = Message::Request(RequestId { client, number }, Payload::of(number));
-        self.servers[0].handle(|node, cx| node.on_message(client, &request, cx));
+        let leader = &mut self.servers[0];
+        leader.propose(leader.host.monotonic_us, number);
     }
 
     fn drain_leader(&mut self) {
-        self.servers[0].drain(&mut self.network);
+        self.servers[0].drain_into(&mut self.network);
     }
 
     #[inline(always)]
     fn deliver_one(&mut self) -> bool {
         let Some(place) = self.arrive() else { return false };
-        self.servers[place].drain(&mut self.network);
+        self.servers[place].drain_into(&mut self.network);
         true
     }
 
@@ -177,7 +222,7 @@ impl Cluster for Ours {
         for _ in 0..self.network.len() {
             self.arrive();
         }
-        self.servers.iter_mut().for_each(|server| server.drain(&mut self.network));
+        self.servers.iter_mut().for_each(|server| server.drain_into(&mut self.network));
     }
 
     fn beat(&mut self) {

@@ -1,11 +1,10 @@
 //! Replicated logs of others, driven as ours is.
 
-pub mod events;
 mod omni;
 mod tikv;
 
 pub use omni::Omni;
-pub use tikv::Tikv;
+pub use tikv::{IN_FLIGHT, Tikv, ticking};
 
 use crate::measure::{Sample, cpu_millis};
 use happens_before_workloads::{Cluster, replicate};

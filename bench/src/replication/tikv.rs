@@ -1,28 +1,36 @@
 //! TiKV's `raft` 0.7.0 with its own storage in memory, driven as its example
 //! `five_mem_node` does.
 
-use happens_before_workloads::{Cluster, chain};
+use happens_before_workloads::{Cluster, Ticking, chain};
 use raft::eraftpb::{Entry, Message};
 use raft::storage::MemStorage;
-use raft::{Config, RawNode};
+use raft::{Config, RawNode, StateRole};
 use std::collections::VecDeque;
 
+/// So many appends may be on their way to one follower, unless it is said otherwise.
+pub const IN_FLIGHT: usize = 256;
+
 /// A server, and what it has applied.
-pub struct Server {
-    pub node: RawNode<MemStorage>,
-    pub applied: u64,
+struct Server {
+    node: RawNode<MemStorage>,
+    applied: u64,
     digest: u64,
+}
+
+/// So many servers for `in_heap`, with at most so many appends on their way to one follower.
+pub fn ticking(servers: u16, in_flight: usize) -> Vec<impl Ticking> {
+    (0..servers).map(|place| Server::new(place, servers, in_flight)).collect()
 }
 
 impl Server {
     /// The `place`-th of so many, from 0.
-    pub fn new(place: u16, servers: u16) -> Server {
+    fn new(place: u16, servers: u16, in_flight: usize) -> Server {
         let config = Config {
             id: u64::from(place) + 1,
             election_tick: 10,
             heartbeat_tick: 1,
             max_size_per_msg: 1 << 20,
-            max_inflight_msgs: 256,
+            max_inflight_msgs: in_flight,
             ..Config::default()
         };
         let voters: Vec<u64> = (1..=u64::from(servers)).collect();
@@ -35,13 +43,6 @@ impl Server {
         Server { node, applied: 0, digest: 0 }
     }
 
-    /// A command of 16 bytes.
-    pub fn propose(&mut self, number: u64) -> bool {
-        let mut data = number.to_le_bytes().to_vec();
-        data.resize(16, 0);
-        self.node.propose(Vec::new(), data).is_ok()
-    }
-
     fn apply(&mut self, entries: Vec<Entry>) {
         for entry in entries {
             // A leader begins its term with an entry without data.
@@ -51,9 +52,36 @@ impl Server {
             }
         }
     }
+}
 
-    /// Stores what is to be stored, applies what is committed, and hands over what may leave.
-    pub fn drain(&mut self, send: &mut impl FnMut(Message)) {
+impl Ticking for Server {
+    type Message = Message;
+
+    fn tick(&mut self, _: u64) {
+        self.node.tick();
+    }
+
+    fn step(&mut self, _: u64, message: Message) {
+        // It refuses what does not concern it; that is its right.
+        let _ = self.node.step(message);
+    }
+
+    fn leads(&self) -> bool {
+        self.node.raft.state == StateRole::Leader
+    }
+
+    fn propose(&mut self, _: u64, number: u64) {
+        let mut data = number.to_le_bytes().to_vec();
+        data.resize(16, 0);
+        self.node.propose(Vec::new(), data).unwrap_or_else(|error| panic!("{error}"));
+    }
+
+    fn applied(&self) -> u64 {
+        self.applied
+    }
+
+    fn drain(&mut self, send: &mut impl FnMut(usize, Message)) {
+        let send = &mut |message: Message| send(message.to as usize - 1, message);
         while self.node.has_ready() {
             let mut ready = self.node.ready();
             ready.take_messages().into_iter().for_each(&mut *send);
@@ -86,7 +114,7 @@ pub struct Tikv {
 impl Tikv {
     fn drain(&mut self, place: usize) {
         let network = &mut self.network;
-        self.servers[place].drain(&mut |message| network.push_back(message));
+        self.servers[place].drain(&mut |_, message| network.push_back(message));
     }
 
     fn arrive(&mut self) -> Option<usize> {
@@ -100,7 +128,7 @@ impl Tikv {
 
 impl Cluster for Tikv {
     fn new(servers: u16) -> Tikv {
-        let all = (0..servers).map(|place| Server::new(place, servers)).collect();
+        let all = (0..servers).map(|place| Server::new(place, servers, IN_FLIGHT)).collect();
         let mut tikv = Tikv { servers: all, network: VecDeque::new(), delivered: 0 };
         tikv.servers[0].node.campaign().unwrap_or_else(|error| panic!("{error}"));
         tikv.drain(0);
@@ -109,7 +137,7 @@ impl Cluster for Tikv {
     }
 
     fn propose(&mut self, number: u64) {
-        assert!(self.servers[0].propose(number), "the leader takes it");
+        self.servers[0].propose(0, number);
     }
 
     fn drain_leader(&mut self) {

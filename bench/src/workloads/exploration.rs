@@ -11,7 +11,7 @@ fn theirs(peer: &Peer, words: &[&str]) -> Sample {
     let unique = run.said.split("Done.").nth(1).and_then(|done| done.split("unique=").nth(1));
     let unique = unique.and_then(|number| number.split(',').next()?.parse().ok());
     let count: u64 = unique.unwrap_or_else(|| panic!("it says “{}”", run.said));
-    Sample { value: count as f64 / run.millis * 1e3, count, digest: 0 }
+    Sample { value: count as f64 / run.millis * 1e3, count, also: None, digest: 0 }
 }
 
 /// Raft up to a depth, and all states of two-phase commit and of Paxos.

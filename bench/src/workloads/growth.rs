@@ -16,7 +16,12 @@ fn cost(text: &str, events: u32) -> Sample {
         }
     });
     let count = u64::from(world.kernel.events - before);
-    Sample { value: millis * 1e6 / count as f64, count, digest: world.kernel.digest_value() }
+    Sample {
+        value: millis * 1e6 / count as f64,
+        count,
+        also: None,
+        digest: world.kernel.digest_value(),
+    }
 }
 
 fn text(nodes: u32, laws: &str) -> String {

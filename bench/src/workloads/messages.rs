@@ -9,7 +9,7 @@ fn theirs(peer: &Peer, words: &[&str], messages: u64) -> Sample {
     let run = peer.run(words);
     let count = run.said.trim().parse().unwrap_or(0);
     assert!(count >= messages, "it says “{}”", run.said);
-    Sample { value: count as f64 / run.millis * 1e3, count, digest: 0 }
+    Sample { value: count as f64 / run.millis * 1e3, count, also: None, digest: 0 }
 }
 
 /// The load that these words of `Load::read` ask for.

@@ -2,8 +2,8 @@
 
 use super::How;
 use crate::measure::{Contest, Line, Sample, US, cpu_millis};
-use crate::replication::{Omni, Tikv, events, throughput};
-use happens_before_workloads::{Checks, Ours, simulate};
+use crate::replication::{self, IN_FLIGHT, Omni, Tikv, throughput};
+use happens_before_workloads::{Checks, Ours, Simulated, in_heap, in_world, ticking};
 
 /// One command after the other; each is on all disks before the next.
 pub fn closed(how: &How) -> Vec<Line> {
@@ -55,24 +55,29 @@ pub fn events(how: &How) -> Vec<Line> {
         setting,
         unit: "simulated s/s",
         counts: "commands",
-        rounds: how.size(1, 5),
+        rounds: how.size(1, 9),
     };
-    let ours = |lines, checks| {
-        let (millis, done) = cpu_millis(|| simulate(5, span_us, lines, checks));
-        Sample::of(span_us as f64 / 1e3 / millis, done)
+    let timed = |simulate: &dyn Fn() -> Simulated| {
+        let (millis, Simulated { commands, messages, digest }) = cpu_millis(simulate);
+        let value = span_us as f64 / 1e3 / millis;
+        Sample { value, count: commands, also: Some((messages, "messages")), digest }
     };
-    let peer = || events::simulate(5, span_us);
-    let mut lines = contest("5 servers, syncs at once, all checks on, with trace")
-        .hold(&[(US, &|| ours("disk 0us", Checks::All)), ("raft", &peer)]);
-    lines.extend(
-        contest("5 servers, syncs at once, invariants off, with trace")
-            .hold(&[(US, &|| ours("disk 0us", Checks::History)), ("raft", &peer)]),
-    );
-    lines.extend(
-        contest("5 servers, syncs at once, checks and trace, ours with `set gather 8`")
-            .hold(&[(US, &|| ours("disk 0us\nset gather 8", Checks::All)), ("raft", &peer)]),
-    );
-    let setting = "5 servers, syncs take 1 ms, all checks on, with trace";
-    lines.extend(contest(setting).hold(&[(US, &|| ours("disk 1ms", Checks::All))]));
-    lines
+    let ours = |lines, checks| timed(&|| in_world(5, span_us, lines, checks));
+    let peer = |in_flight| timed(&|| in_heap(replication::ticking(5, in_flight), span_us));
+    let beside = |setting, ours: &dyn Fn() -> Sample, in_flight| {
+        contest(setting).hold(&[(US, ours), ("raft", &|| peer(in_flight))])
+    };
+    let checked = || ours("disk 0us", Checks::On);
+    let unchecked = || ours("disk 0us", Checks::Off);
+    let bare = || timed(&|| in_heap(ticking(5), span_us));
+    let gathering = || ours("disk 0us\nset gather 1000", Checks::On);
+    let syncing = || ours("disk 1ms", Checks::On);
+    let all = [
+        beside("5 servers, all checks on, with trace", &checked, IN_FLIGHT),
+        beside("5 servers, invariants off, with trace", &unchecked, IN_FLIGHT),
+        beside("5 servers, without the world: both in the heap", &bare, IN_FLIGHT),
+        beside("5 servers, checks and trace, both with one append under way", &gathering, 1),
+        contest("5 servers, checks and trace, syncs take 1 ms").hold(&[(US, &syncing)]),
+    ];
+    all.into_iter().flatten().collect()
 }

@@ -65,7 +65,7 @@ fn judge_all(seeds: u64, threads: usize) -> Sample {
         });
     });
     let (count, digest) = (steps.into_inner(), digest.into_inner());
-    Sample { value: seeds as f64 / millis * 1e3, count, digest }
+    Sample { value: seeds as f64 / millis * 1e3, count, also: None, digest }
 }
 
 fn the_hero() -> Run {
