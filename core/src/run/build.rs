@@ -9,6 +9,7 @@ use crate::view::Status;
 use crate::world::{
     Clock, DiskState, Kernel, Links, Model, Node, Script, Setup, Wall, World, find, role_at,
 };
+use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
 /// The run's nodes in order: servers, services, then clients as their lines stand.
@@ -77,7 +78,7 @@ fn fresh_node(name: Name, role: Role) -> Node {
         slow: (0, 0),
         busy_until_us: 0,
         parting: "",
-        inbox: Vec::new(),
+        inbox: VecDeque::new(),
         effects_wait: false,
         face: None,
         pauses: 0,

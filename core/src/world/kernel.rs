@@ -14,6 +14,7 @@ use crate::draw::{Purpose, StableHasher, below, between, chance, draw};
 use crate::process::{Face, NodeId, RequestId, Role, WriteId};
 use crate::scenario::ast::{Adversary, DiskFault, Name, Range};
 use crate::view::Status;
+use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
@@ -166,7 +167,7 @@ pub struct Node {
     /// Why its process has ended itself; empty when it has not.
     pub parting: &'static str,
     /// What waits while it is paused or its effects wait.
-    pub inbox: Vec<Input>,
+    pub inbox: VecDeque<Input>,
     /// Effects of a handler have not left: triggers are looking at them, or it was paused.
     pub effects_wait: bool,
     /// A pause ends by itself only if nothing else has touched it since.
@@ -370,7 +371,7 @@ impl Kernel {
     pub fn weight(&self, later: &Kernel) -> usize {
         let of_node = |node: &Node| {
             let disk = &node.disk;
-            size_of_val(&*node.inbox)
+            node.inbox.len() * size_of::<Input>()
                 + size_of_val(&*node.timers)
                 + size_of_val(&*disk.faults)
                 + size_of_val(&*disk.rotten)

@@ -567,8 +567,7 @@ impl<P: Protocol> Members for Cast<P> {
         member.records.truncate(written as usize);
         member.torn = torn;
         self.check.ended(id, &member.records);
-        let mut inbox = core::mem::take(&mut kernel.node_mut(id).inbox);
-        for input in inbox.drain(..) {
+        while let Some(input) = kernel.node_mut(id).inbox.pop_front() {
             if let Input::Message { payload, .. } = input {
                 self.payloads.free(payload);
             }

@@ -408,7 +408,7 @@ impl World {
     fn arrive(&mut self, id: NodeId, input: Input) {
         let node = self.kernel.node_mut(id);
         if !node.ready() || node.effects_wait || !node.inbox.is_empty() {
-            node.inbox.push(input);
+            node.inbox.push_back(input);
             return;
         }
         self.process(id, &input);
@@ -526,8 +526,7 @@ impl World {
         if core::mem::take(&mut node.effects_wait) {
             self.members.release(&mut self.kernel, id);
             self.note_face(id);
-        } else if !self.kernel.node(id).inbox.is_empty() {
-            let input = self.kernel.node_mut(id).inbox.remove(0);
+        } else if let Some(input) = self.kernel.node_mut(id).inbox.pop_front() {
             self.process(id, &input);
         }
         self.wake_later(id);

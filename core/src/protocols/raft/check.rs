@@ -1,8 +1,8 @@
 //! What must hold of a Raft cluster, checked after every handler for the server that it
 //! touched: the five properties of figure 3, "committed is on a quorum of synced logs", and
 //! monotonic state. Logs are compared by chained hashes, so each check is O(log n) in the
-//! length of the run; only a snapshot costs what was applied since the one before
-//! (all, if it is older than that).
+//! length of the run. But a snapshot costs what was applied since the one before, and the whole
+//! history where it is older than that or a server starts from it.
 //! Never looks at messages: only at what servers hold and have on disk.
 
 use super::committed::{Committed, Replay};

@@ -2,7 +2,7 @@
 //! ch. 4), and what a majority of it is. Knows no server's state.
 
 use crate::process::NodeId;
-use crate::renaming::hash_set;
+use crate::renaming::{Beside, hash_set};
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -130,6 +130,25 @@ impl Configuration {
     }
 }
 
+/// At most so many servers have more than a majority had when all were counted last. An answer
+/// speaks for one server, so that a leader of a thousand need not count them after each.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Ahead(Beside<usize>);
+
+impl Ahead {
+    /// All are counted.
+    pub fn counted(servers: usize) -> Ahead {
+        Ahead(Beside(servers))
+    }
+
+    /// One server has answered: whether they may now be as many as are needed.
+    #[inline]
+    pub fn may_suffice(&mut self, need: usize) -> bool {
+        *self.0 += 1;
+        *self.0 >= need
+    }
+}
+
 #[inline]
 fn is_among(server: NodeId, servers: &[NodeId]) -> bool {
     // Mostly none before it is left out.
@@ -146,7 +165,10 @@ pub fn sorted(servers: impl IntoIterator<Item = NodeId>) -> Servers {
     // They are few: a sort of the library's would be larger than what is sorted.
     let mut list: Vec<NodeId> = Vec::new();
     for server in servers {
-        if let Err(place) = list.binary_search(&server) {
+        // Mostly they come in order.
+        let found =
+            if list.last() < Some(&server) { Err(list.len()) } else { list.binary_search(&server) };
+        if let Err(place) = found {
             list.insert(place, server);
         }
     }

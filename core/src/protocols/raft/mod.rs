@@ -106,6 +106,7 @@ pub enum Timer {
 
 /// A server or a client of a cluster that replicates the machine `M`.
 #[derive(Clone, Debug, Hash)]
+#[allow(clippy::large_enum_variant, reason = "a box would cost servers in every step")]
 pub enum Node<M: Replicated = KeyValue> {
     /// Of the cluster.
     Server(Server<M>),

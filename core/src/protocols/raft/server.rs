@@ -15,7 +15,7 @@ pub use membership::Change;
 pub use read::ReadMode;
 pub use snapshot::{Partial, Sending};
 
-use super::configuration::Configuration;
+use super::configuration::{Ahead, Configuration};
 use super::declare::order;
 use super::log::Log;
 use super::message::{Entry, Message, Record};
@@ -28,6 +28,7 @@ use crate::renaming::{Beside, PerNode};
 use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+use litemap::LiteMap;
 use read::Reads;
 use transfer::Transfer;
 
@@ -86,12 +87,14 @@ pub struct Server<M: Replicated = KeyValue> {
     /// The configurations in the log, the last one in use: "the latest configuration in its
     /// log, regardless of whether the entry is committed" (dissertation §4.1).
     pub(super) configurations: Vec<(u64, Configuration)>,
-    /// The highest number of a client's command that the log ever held: what is above it need not be
-    /// looked for there.
-    newest: Beside<u64>,
+    /// For each client the highest number of a command that it has appended as leader: what is above
+    /// that need not be looked for in the log.
+    newest: Beside<LiteMap<u16, u64>>,
     // Volatile on all servers.
     pub(super) commit_index: u64,
     pub(super) last_applied: u64,
+    /// As leader: whose matchIndex is above commitIndex.
+    ahead: Ahead,
     pub(super) role: Role<M>,
     pub(super) leader: Option<NodeId>,
     pub(super) machine: M,
@@ -130,9 +133,10 @@ impl<M: Replicated> Server<M> {
             voted_for: None,
             log: Log::default(),
             configurations: alloc::vec![(0, Configuration::first(config.members, cx.servers()))],
-            newest: Beside(0),
+            newest: Beside::default(),
             commit_index: 0,
             last_applied: 0,
+            ahead: Ahead::default(),
             role: Role::Follower,
             leader: None,
             machine: M::default(),
@@ -207,7 +211,8 @@ impl<M: Replicated> Server<M> {
             Role::Leader(progress) => size_of_val(&**progress),
         };
         let sessions = self.sessions.len() * size_of::<(NodeId, (u64, M::Answer))>();
-        self.log.weight() + role + sessions + self.machine.weight() + self.reads.weight()
+        let newest = self.newest.len() * size_of::<(u16, u64)>();
+        self.log.weight() + role + sessions + newest + self.machine.weight() + self.reads.weight()
     }
 
     // ---- Rules for all servers (figure 2, §5.1, §5.3) ----

@@ -173,10 +173,7 @@ impl<M: Replicated> Server<M> {
         let Role::Leader(all) = &self.role else { return };
         let heard_us =
             |server: NodeId| if server == me { now_us } else { all[server.index()].heard_us };
-        let times = (0..cx.servers()).map(|server| heard_us(NodeId(server)));
-        let by_majority = |time_us: &u64| self.has_quorum(|server| heard_us(server) >= *time_us);
-        let since_us = times.filter(by_majority).max().unwrap_or(0);
-        let due_us = since_us + self.config.election_us.1;
+        let due_us = self.reached_by_quorum(0, all.len(), heard_us) + self.config.election_us.1;
         if due_us > now_us {
             cx.set_timer(Timer::Quorum, due_us - now_us);
         } else {
@@ -307,6 +304,32 @@ impl<M: Replicated> Server<M> {
             return holding >= self.quorum(configuration.voting());
         }
         configuration.has_quorum(|of| self.quorum(of), holds)
+    }
+
+    /// Fewer are no quorum, whoever they are.
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn least_quorum(&self) -> usize {
+        self.quorum(self.configuration().voters.len())
+    }
+
+    /// The highest of these values, one for each server, that a quorum has reached; `floor` if none
+    /// above that.
+    #[cfg_attr(fast, inline(always))]
+    pub(super) fn reached_by_quorum(
+        &self,
+        floor: u64,
+        servers: usize,
+        value: impl Fn(NodeId) -> u64,
+    ) -> u64 {
+        // The highest that a quorum has, and the lowest tried that it has not.
+        let (mut reached, mut beyond) = (floor, u64::MAX);
+        for candidate in (0..servers as u16).map(|server| value(NodeId(server))) {
+            if reached < candidate && candidate < beyond {
+                let has = self.has_quorum(|server| value(server) >= candidate);
+                *(if has { &mut reached } else { &mut beyond }) = candidate;
+            }
+        }
+        reached
     }
 
     /// So many of so many are a quorum (§5.2).

@@ -104,23 +104,18 @@ impl<M: Replicated> Server<M> {
     /// An entry at the end of the log: a configuration counts from here on.
     #[cfg_attr(fast, inline(always))]
     pub(super) fn push(&mut self, entry: &Shared<Entry<M>>, write: WriteId) {
-        let command = entry.command();
+        let is_command = entry.command().is_some();
         self.log.push(entry, write);
-        match command {
-            Some((id, _)) => *self.newest = id.number.max(*self.newest),
-            None => self.adopt(entry),
+        if !is_command {
+            self.adopt(entry);
         }
     }
 
     /// As `push` for each, with writes from this one on. Commands of the current term go in at once.
     #[cfg_attr(fast, inline(always))]
     pub(super) fn push_all(&mut self, entries: &Stretch<Entry<M>>, write: WriteId) {
-        let newest = entries.iter().try_fold(*self.newest, |newest, entry| {
-            let (id, _) = entry.command().filter(|_| entry.term == self.current_term)?;
-            Some(id.number.max(newest))
-        });
-        if let Some(newest) = newest {
-            *self.newest = newest;
+        if entries.iter().all(|entry| entry.command().is_some() && entry.term == self.current_term)
+        {
             self.log.extend(entries, self.current_term, write);
         } else {
             self.push_each(entries, write);

@@ -5,6 +5,7 @@ use super::{Context, Role, Server};
 use crate::machine::{KeyValue, Replicated};
 use crate::process::{NodeId, RequestId, WriteId};
 use crate::protocols::client::Said;
+use crate::protocols::raft::configuration::Ahead;
 use crate::protocols::raft::message::Message;
 use crate::protocols::raft::{Rules, event};
 use alloc::vec::Vec;
@@ -48,6 +49,8 @@ pub struct Reads<M: Replicated = KeyValue> {
     /// The last round of heartbeats begun, and the last one that a majority has answered.
     round: u64,
     confirmed: u64,
+    /// Who has answered a later one than that.
+    ahead: Ahead,
     /// Rounds not confirmed, and when they were sent by the own clock, µs.
     sent: Vec<(u64, u64)>,
     waiting: Vec<Waiting<M>>,
@@ -144,7 +147,7 @@ impl<M: Replicated> Server<M> {
         let Role::Leader(all) = &mut self.role else { return };
         let Some(progress) = all.get_mut(from.index()) else { return };
         progress.round = progress.round.max(round);
-        if !self.reads.sent.is_empty() {
+        if !self.reads.sent.is_empty() && self.reads.ahead.may_suffice(self.least_quorum()) {
             self.count_rounds(cx);
         }
     }
@@ -153,11 +156,13 @@ impl<M: Replicated> Server<M> {
     pub(super) fn count_rounds(&mut self, cx: &mut Context<M>) {
         let Role::Leader(all) = &self.role else { return };
         let me = cx.id();
-        let answered = |round: u64| {
-            self.has_quorum(|server| server == me || all[server.index()].round >= round)
+        let answered = |server: NodeId| {
+            if server == me { self.reads.round } else { all[server.index()].round }
         };
-        let confirmed = self.reads.sent.iter().rev().find(|(round, _)| answered(*round));
-        let Some(&(round, sent_us)) = confirmed else { return };
+        let round = self.reached_by_quorum(self.reads.confirmed, all.len(), answered);
+        self.reads.ahead = Ahead::counted(1 + all.iter().filter(|it| it.round > round).count());
+        let confirmed = self.reads.sent.iter().take_while(|(sent, _)| *sent <= round);
+        let Some(&(round, sent_us)) = confirmed.last() else { return };
         self.reads.confirmed = round;
         self.reads.sent.retain(|(other, _)| *other > round);
         let from_start = self.config.rules.has(Rules::LEASE_FROM_START);

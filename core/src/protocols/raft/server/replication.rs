@@ -6,6 +6,7 @@ use super::{Context, Progress, Role, Server};
 use crate::machine::Replicated;
 use crate::process::{NodeId, RequestId, WriteId};
 use crate::protocols::client::Said;
+use crate::protocols::raft::configuration::Ahead;
 use crate::protocols::raft::message::{
     AppendEntries, Appended, Content, Entries, Entry, Later, Message, Outcome, Record,
 };
@@ -170,6 +171,10 @@ impl<M: Replicated> Server<M> {
             return;
         }
         self.append_entry(Content::Command(id.client, id.number, command.clone().into()), cx);
+        match self.newest.get_mut(&id.client.0) {
+            Some(newest) => *newest = id.number.max(*newest),
+            None => _ = self.newest.insert(id.client.0, id.number),
+        }
         cx.mark(event::APPEND, None, self.current_term, self.log.last_index());
         self.send_new_entries(cx);
         if !self.config.rules.has(Rules::SYNC_BEFORE_ACK) {
@@ -202,7 +207,7 @@ impl<M: Replicated> Server<M> {
 
     /// Whether this term's log holds the command and will answer it when it is applied.
     fn is_pending(&self, id: RequestId) -> bool {
-        if id.number > *self.newest {
+        if self.newest.get(&id.client.0).is_some_and(|newest| id.number > *newest) {
             return false;
         }
         let unapplied = (self.last_applied + 1..=self.log.last_index()).rev();
@@ -438,21 +443,19 @@ impl<M: Replicated> Server<M> {
     /// log[N].term == currentTerm: set commitIndex = N" (§5.3, §5.4).
     #[cfg_attr(fast, inline(always))]
     fn advance_commit(&mut self, cx: &mut Context<M>) {
-        let Role::Leader(progress) = &self.role else { return };
-        if self.commit_index == self.log.last_index() {
+        let Role::Leader(all) = &self.role else { return };
+        if self.commit_index == self.log.last_index()
+            || !self.ahead.may_suffice(self.least_quorum())
+        {
             return;
         }
-        // The highest N that a majority has, and the lowest tried that it has not.
-        let (mut index, mut beyond) = (self.commit_index, u64::MAX);
-        for candidate in progress.iter().map(|p| p.matched) {
-            if candidate <= index || candidate >= beyond {
-                continue;
-            }
-            let has = |server: NodeId| progress[server.index()].matched >= candidate;
-            *(if self.has_quorum(has) { &mut index } else { &mut beyond }) = candidate;
-        }
+        let matched = |server: NodeId| all[server.index()].matched;
+        let index = self.reached_by_quorum(self.commit_index, all.len(), matched);
         let own = self.log.term_at(index) == Some(self.current_term);
-        if index > self.commit_index && (own || !self.config.rules.has(Rules::COMMIT_OWN_TERM)) {
+        let counts = own || !self.config.rules.has(Rules::COMMIT_OWN_TERM);
+        let index = if counts { index } else { self.commit_index };
+        self.ahead = Ahead::counted(all.iter().filter(|it| it.matched > index).count());
+        if index > self.commit_index {
             self.commit_index = index;
             cx.mark(event::COMMIT, None, self.current_term, index);
             self.apply_committed(cx);
