@@ -1,6 +1,7 @@
 // Measures and writes BENCHMARKS.md with its pictures: `node scripts/benchmarks.mjs [NAME...]`.
 // With names only these workloads are measured, the other results stay; `--write` measures nothing.
-// Two names are not the binary's: `wasm`, and `page`, which needs `npm run build` before.
+// Three names are not the binary's: `wasm`; `page`, which needs `npm run build` before; and
+// `porcupine`, which needs Go and is measured only when it is named.
 // Results are in bench/results.json, as the measuring programs say them.
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -30,7 +31,7 @@ const BARS = [
   ["raft-window", "3 servers", "omnipaxos", 1.2],
   ["raft-window", "5 servers", "raft", 9],
   ["raft-window", "5 servers", "omnipaxos", 1.2],
-  ["raft-events", "all checks on", "raft", 4],
+  ["raft-events", "all invariants on", "raft", 4],
   ["raft-events", "invariants off", "raft", 5],
   ["messages", "trace kept", "turmoil", 4],
   ["messages", "trace kept", "madsim", 8],
@@ -59,7 +60,8 @@ function printed(name) {
     encoding: "utf8",
     stdio: ["ignore", "pipe", "inherit"],
   });
-  if (stdout === "") throw new Failure(`scripts/${name}.mjs says nothing: is the page built?`);
+  if (stdout === "")
+    throw new Failure(`scripts/${name}.mjs says nothing: is all there that it needs?`);
   // What is indented are single files, whose names change with every build.
   return [name, stdout.replace(/^ {2}.*\n/gm, "").trim()];
 }
@@ -67,20 +69,24 @@ function printed(name) {
 /** @param {string[]} names @param {Results | undefined} before @returns {Results} */
 function measured(names, before) {
   const wanted = (/** @type {string} */ name) => names.length === 0 || names.includes(name);
+  const rustc = output("rustc", ["--version"])?.split(" ")[1] ?? "?";
+  const memory = Math.round(totalmem() / 2 ** 30);
+  const machine = `${cpus().length} cores of ${cpus()[0]?.model.trim()}, ${memory} GB, ${process.platform}, rustc ${rustc}, Node ${process.versions.node}`;
+  if (names.length > 0 && before && before.machine !== machine)
+    throw new Failure(`the other results are of ${before.machine}: measure all, without names`);
   // First what fails most easily, so that it takes no long measurement with it.
-  const page = wanted("page")
-    ? Object.fromEntries(PAGE_SCRIPTS.map(printed))
-    : (before?.page ?? {});
-  const own = names.filter((name) => name !== "wasm" && name !== "page");
+  const scripts = [
+    ...(wanted("page") ? PAGE_SCRIPTS : []),
+    ...names.filter((name) => name === "porcupine"),
+  ];
+  const page = { ...before?.page, ...Object.fromEntries(scripts.map(printed)) };
+  const own = names.filter((name) => !["wasm", "page", "porcupine"].includes(name));
   const native =
     names.length > 0 && own.length === 0 ? "" : output("cargo", [...BENCH.split(" "), ...own]);
   const wasm = wanted("wasm") ? output(process.execPath, ["scripts/wasm.mjs", "--json"]) : "";
   if (native === undefined || wasm === undefined) throw new Failure("the benchmark does not run");
   const lines = parsed(`${native}\n${wasm}`);
   const kept = (before?.lines ?? []).filter(({ workload }) => !wanted(workload));
-  const rustc = output("rustc", ["--version"])?.split(" ")[1] ?? "?";
-  const memory = Math.round(totalmem() / 2 ** 30);
-  const machine = `${cpus().length} cores of ${cpus()[0]?.model.trim()}, ${memory} GB, ${process.platform}, rustc ${rustc}, Node ${process.versions.node}`;
   return { day: new Date().toISOString().slice(0, 10), machine, lines: [...kept, ...lines], page };
 }
 
@@ -93,13 +99,15 @@ function number(value) {
 /** @param {Line[]} lines @param {string} workload */
 const of = (lines, workload) => lines.filter((line) => line.workload === workload);
 
+/** What was done, and what it came to. @param {string} [did] @param {string} [digest] */
+const proof = (did, digest) => [did, digest && `\`${digest}\``].filter(Boolean).join(", ");
+
 /** @param {Line[]} lines @param {string} unit */
 function contests(lines, unit) {
   const rows = lines.map(({ setting, subject, median, min, max, ratio, did, digest }) => {
     const peers = Object.entries(ratio).map(([peer, times]) => `${number(times)} × ${peer}`);
-    const proof = [did, digest && `\`${digest}\``].filter(Boolean).join(", ");
     const spread = `${number(median)} (${number(min)} to ${number(max)})`;
-    return `| ${setting} | ${subject === US ? "**ours**" : subject} | ${spread} | ${peers.join(", ")} | ${proof} |`;
+    return `| ${setting} | ${subject === US ? "**ours**" : subject} | ${spread} | ${peers.join(", ")} | ${proof(did, digest)} |`;
   });
   return [`| | | ${unit} | | what it did |`, "|---|---|---|---|---|", ...rows].join("\n");
 }
@@ -122,8 +130,8 @@ function growth(lines) {
 }
 
 /** @param {Line} line */
-const single = ({ workload, setting, subject, unit, median, min, max, did }) =>
-  `| \`${workload}\` | ${setting}${subject === US ? "" : `: ${subject}`} | ${number(median)} ${unit} (${number(min)} to ${number(max)}) | ${did ?? ""} |`;
+const single = ({ workload, setting, subject, unit, median, min, max, did, digest }) =>
+  `| \`${workload}\` | ${setting}${subject === US ? "" : `: ${subject}`} | ${number(median)} ${unit} (${number(min)} to ${number(max)}) | ${proof(did, digest)} |`;
 
 /** @param {Line[]} lines @param {...string} workloads */
 function singles(lines, ...workloads) {
@@ -133,15 +141,14 @@ function singles(lines, ...workloads) {
 
 /** @param {Line[]} lines */
 function bars(lines) {
-  const rows = BARS.map(([workload, setting, peer, wanted]) => {
+  return BARS.map(([workload, setting, peer, wanted]) => {
     const found = lines.filter(
       (line) => line.workload === workload && line.subject === US && line.setting.includes(setting),
     );
     const times = found.flatMap((line) => line.ratio[peer] ?? []);
     const name = [workload, setting].filter(Boolean).join(", ");
-    return { name: `${name}: ${peer}`, times: Math.min(...times), wanted };
-  }).filter(({ times }) => Number.isFinite(times));
-  return rows;
+    return { name: `${name}: ${peer}`, times: times.length > 0 ? Math.min(...times) : 0, wanted };
+  });
 }
 
 const INK = { gridColor: "#e4e4e7", labelFontSize: 12, titleFontSize: 13, labelLimit: 400 };
@@ -219,7 +226,7 @@ function markdown({ day, machine, lines, page }) {
   const rows = bars(lines);
   const met = rows.map(
     ({ name, times, wanted }) =>
-      `| ${name} | ${times >= wanted ? number(times) : `**${number(times)}**`} | ${wanted} |`,
+      `| ${name} | ${times >= wanted ? number(times) : `**${times > 0 ? number(times) : "not measured"}**`} | ${wanted} |`,
   );
   const section = (/** @type {string} */ workload, /** @type {string} */ unit) =>
     contests(of(lines, workload), unit);

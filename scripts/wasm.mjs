@@ -11,19 +11,27 @@ const ROUNDS = QUICK ? 1 : 7;
 const TARGET = "wasm32-unknown-unknown";
 const CRATE = "happens-before-workloads";
 
-/** As the module numbers them: name, size, the size with `--quick`. @type {[string, number, number][]} */
+/**
+ * As the module numbers them: name, size, the size with `--quick`, what is counted.
+ * @type {[string, number, number, string][]}
+ */
 const WORKLOADS = [
-  ["raft-closed, 3 servers", 100_000, 1_000],
-  ["raft-window, 3 servers", 300_000, 3_000],
-  ["raft-events, 5 servers", 20_000, 300],
-  ["messages, 2 clients", 300_000, 3_000],
-  ["exploration, 3 servers", 8, 5],
-  ["first-scenario", 600_000, 2_000],
-  ["gossip, 100 nodes", 200_000, 10_000],
-  ["exploration, two-phase commit", 6, 3],
+  ["raft-closed, 3 servers", 100_000, 1_000, "messages"],
+  ["raft-closed, 5 servers", 100_000, 1_000, "messages"],
+  ["raft-window, 3 servers", 300_000, 3_000, "messages"],
+  ["raft-window, 5 servers", 300_000, 3_000, "messages"],
+  ["raft-events, all invariants on", 20_000, 1_000, "commands"],
+  ["raft-events, invariants off", 20_000, 1_000, "commands"],
+  ["messages, 2 clients", 300_000, 3_000, "messages"],
+  ["messages, 4 clients", 300_000, 3_000, "messages"],
+  ["gossip, 100 nodes", 200_000, 10_000, "messages"],
+  ["exploration, Raft", 8, 5, "states"],
+  ["exploration, two-phase commit", 6, 3, "states"],
+  ["exploration, Paxos", 2, 1, "states"],
+  ["first-scenario", 600_000, 2_000, "steps"],
 ];
 
-/** Milliseconds, and the digest. @typedef {{ ms: number, digest: string }} Took */
+/** Milliseconds, the digest, and natively the count. @typedef {{ ms: number, digest: string, count?: string | undefined }} Took */
 /** @typedef {(workload: number, size: number) => Took | Promise<Took>} Subject */
 
 /** @param {bigint} digest */
@@ -73,9 +81,9 @@ run("cargo", ["build", "--quiet", "--release", "-p", CRATE, "-p", "happens-befor
 /** @type {Subject} */
 const native = (workload, size) => {
   const said = output("target/release/happens-before-work", [String(workload), String(size)]);
-  const [ms, digest] = (said ?? "").trim().split(" ");
+  const [ms, digest, count] = (said ?? "").trim().split(" ");
   if (!digest) throw new Failure("the native workloads do not run");
-  return { ms: Number(ms), digest };
+  return { ms: Number(ms), digest, count };
 };
 
 const browser = await launchChromium();
@@ -91,14 +99,15 @@ const subjects = [
 /** @param {number[]} values */
 const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 
-for (const [workload, [name, full, quick]] of WORKLOADS.entries()) {
+for (const [workload, [name, full, quick, counts]] of WORKLOADS.entries()) {
   const size = QUICK ? quick : full;
   const times = subjects.map(() => /** @type {number[]} */ ([]));
-  let digest = "";
+  let [digest, count] = ["", ""];
   for (let round = 0; round <= ROUNDS; round += 1) {
     for (const [place, [subject, measure]] of subjects.entries()) {
       const took = await measure(workload, size);
       digest ||= took.digest;
+      count ||= took.count ?? "";
       if (took.digest !== digest) throw new Failure(`${name}: ${subject} comes to another result`);
       if (round > 0) times[place]?.push(took.ms);
     }
@@ -115,13 +124,14 @@ for (const [workload, [name, full, quick]] of WORKLOADS.entries()) {
       min: Math.min(...values),
       max: Math.max(...values),
       ratio: place === 0 ? {} : { native: own / median(values) },
+      did: `${count} ${counts}`,
       digest,
     };
     const speed = place === 0 ? "" : `, ${(own / line.median).toFixed(2)} of the native speed`;
     console.log(
       JSON_LINES
         ? JSON.stringify(line)
-        : `${name}, ${subject}: ${line.median.toFixed(1)} ms${speed} · ${digest}`,
+        : `${name}, ${subject}: ${line.median.toFixed(1)} ms${speed} · ${line.did} · ${digest}`,
     );
   }
 }

@@ -33,6 +33,15 @@ struct Arguments {
     files: Vec<PathBuf>,
 }
 
+/// What is measured on, as far as the system says.
+fn machine() -> String {
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    let told = std::fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
+    let model = told.lines().find_map(|line| line.strip_prefix("model name")?.split_once(": "));
+    let processor = model.map_or(std::env::consts::ARCH, |(_, name)| name);
+    format!("{cores} cores of {processor}, {}", std::env::consts::OS)
+}
+
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
     let known = |name: &&String| workloads::ALL.iter().any(|(known, _)| known == name);
@@ -42,6 +51,8 @@ fn main() -> ExitCode {
         return ExitCode::from(3);
     }
     let how = How { quick: arguments.quick, keep: arguments.keep, files: arguments.files };
+    // Beside the lines, so that each of those is a result.
+    eprintln!("{}", machine());
     for (name, measure) in workloads::ALL {
         if !arguments.names.is_empty() && !arguments.names.iter().any(|wanted| wanted == name) {
             continue;

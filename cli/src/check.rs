@@ -53,6 +53,7 @@ pub fn run(arguments: &Arguments) -> Status {
         steps: arguments.budget,
         bytes: BYTES,
         every_key: arguments.every_key,
+        ..Options::default()
     };
     match check(&text, &options) {
         Ok(report) => {

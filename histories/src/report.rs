@@ -21,15 +21,27 @@ pub struct Options {
     pub steps: u64,
     /// About how many bytes it may hold.
     pub bytes: usize,
+    /// How many it may try after a refutation, to tell the first return and the few operations that
+    /// are bad. With 0 the verdict is the same, and comes sooner.
+    pub explanation_steps: u64,
     /// Whether all keys are to be decided, though one is bad.
     pub every_key: bool,
 }
 
 impl Default for Options {
     fn default() -> Self {
-        let Budget { steps, bytes, .. } = Budget::default();
+        let Budget { steps, bytes, explanation_steps } = Budget::default();
         let (format, model, consistency, init) = (None, None, None, None);
-        Options { format, model, consistency, init, steps, bytes, every_key: false }
+        Options {
+            format,
+            model,
+            consistency,
+            init,
+            steps,
+            bytes,
+            explanation_steps,
+            every_key: false,
+        }
     }
 }
 
@@ -142,7 +154,8 @@ impl Asked {
         let is_register = matches!(model, Model::Register | Model::CasRegister);
         let unwritten = unwritten(events).filter(|_| is_register && options.init.is_none());
         let unwritten = unwritten.cloned();
-        let budget = Budget { steps: options.steps, bytes: options.bytes, ..Budget::default() };
+        let Options { steps, bytes, explanation_steps, .. } = *options;
+        let budget = Budget { steps, bytes, explanation_steps };
         let guessed = |given: bool| if given { "" } else { " (guessed)" };
         let mut assumed = vec![
             format!("format {}{}", format.name(), guessed(options.format.is_some())),

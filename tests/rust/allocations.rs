@@ -14,8 +14,8 @@ fn deliver(world: &mut World, messages: usize) {
 }
 
 /// Allocations during 20,000 messages of a Raft cluster that has settled.
-fn allocations(lines: &str) -> u64 {
-    let text = format!("protocol raft\nseed 1\nset heartbeat 20ms\n{lines}\n");
+fn allocations(heartbeat: &str, lines: &str) -> u64 {
+    let text = format!("protocol raft\nseed 1\nset heartbeat {heartbeat}\n{lines}\n");
     let mut world = world_among(&text, PROTOCOLS).expect("it is a text");
     deliver(&mut world, 60_000);
     allocation_counter::measure(|| deliver(&mut world, 20_000)).count_total
@@ -29,15 +29,17 @@ fn a_message_allocates_nothing() {
         "loss 2%\nduplicate 2%\nreorder 2%",
         "latency n1->n2 5ms\nbandwidth 400KB/s",
     ] {
-        let count = allocations(&format!("nodes 5\n{laws}"));
+        let count = allocations("20ms", &format!("nodes 5\n{laws}"));
         // A table doubles when more is under way than ever before.
         assert!(count <= 2, "{count} with {laws}");
     }
 }
 
-/// What allocates is a command's words, and a chunk now and then of what grows with the log.
+/// What allocates is a command's words, and a chunk now and then of what grows with the log. Among
+/// 31 servers a command is 60 messages, and with rare heartbeats there are few others.
 #[test]
 fn entries_travel_without_an_allocation_for_each_message() {
-    let count = allocations("nodes 15\nclient c1 every 50ms put x");
-    assert!((1..20_000 / 8).contains(&count), "{count}");
+    let lines = "nodes 31\nlatency 2ms\nset election-timeout 1s..2s\nclient c1 every 20ms put x";
+    let count = allocations("200ms", lines);
+    assert!((1..20_000 / 3).contains(&count), "{count}");
 }

@@ -1,6 +1,7 @@
 //! A replicated log as discrete events: a heap of what comes next, messages that take their time
 //! or get lost. What the world does for our protocols, without its clocks, disks, faults, trace.
 
+use crate::chain;
 use happens_before::draw::{below, mix};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -27,6 +28,8 @@ pub trait Ticking {
     fn drain(&mut self, send: &mut impl FnMut(usize, Self::Message));
     /// Commands that it has applied as leader; it may count others, too.
     fn applied(&self) -> u64;
+    /// All that it has applied, by `chain`.
+    fn checksum(&self) -> u64;
 }
 
 /// What a span of time came to.
@@ -36,8 +39,30 @@ pub struct Simulated {
     pub commands: u64,
     /// Messages that were sent.
     pub messages: u64,
-    /// The world's digest; 0 without a world.
+    /// The world's digest; without a world the leader's checksum.
     pub digest: u64,
+}
+
+/// An election takes at most so many commands of a span, and a follower is at most so many behind.
+const MISSED_MOST: u64 = 500;
+
+/// The checksum of so many commands, of which every server has to have applied nearly all in order.
+///
+/// # Panics
+/// When one has not, or the span has had many more: a run that stalls would be the fastest.
+pub fn verified(span_us: u64, commands: u64, checksums: impl Iterator<Item = u64>) -> u64 {
+    assert!(commands + MISSED_MOST >= span_us / COMMAND_US, "only {commands} commands");
+    let first = commands.saturating_sub(MISSED_MOST);
+    let mut digest = (1..=first).fold(0, chain);
+    let mut last = vec![digest];
+    for number in first + 1..=commands {
+        digest = chain(digest, number);
+        last.push(digest);
+    }
+    for checksum in checksums {
+        assert!(last.contains(&checksum), "a server has applied other commands");
+    }
+    digest
 }
 
 enum What<M> {
@@ -74,6 +99,9 @@ impl<M> Agenda<M> {
 
 /// These servers for so many virtual µs: of the messages 1 in 100 is lost, the others take 1
 /// to 10 ms; the first leader gets a command every millisecond.
+///
+/// # Panics
+/// When the servers have not applied nearly all commands, in order.
 pub fn in_heap<S: Ticking>(mut all: Vec<S>, span_us: u64) -> Simulated {
     let mut drawn = 0;
     let mut draw = |bound| {
@@ -112,5 +140,7 @@ pub fn in_heap<S: Ticking>(mut all: Vec<S>, span_us: u64) -> Simulated {
             }
         });
     }
-    Simulated { commands: all.iter().map(S::applied).max().unwrap_or(0), messages, digest: 0 }
+    let commands = all.iter().map(S::applied).max().unwrap_or(0);
+    let digest = verified(span_us, commands, all.iter().map(S::checksum));
+    Simulated { commands, messages, digest }
 }

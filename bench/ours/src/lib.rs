@@ -31,25 +31,37 @@ pub struct Done {
 }
 
 /// The workloads as the wasm module numbers them: `size` is a number of commands, messages,
-/// virtual milliseconds or resource managers, or a depth.
-const WORKLOADS: [fn(u32) -> Done; 8] = [
+/// virtual milliseconds, resource managers or proposals, or a depth.
+const WORKLOADS: [fn(u32) -> Done; 13] = [
     |size| replicate::<Ours>(3, size.into(), 1),
+    |size| replicate::<Ours>(5, size.into(), 1),
     |size| replicate::<Ours>(3, size.into(), 1_024),
-    |size| {
-        let Simulated { commands, digest, .. } =
-            in_world(5, u64::from(size) * 1_000, "disk 0us", Checks::On);
-        Done { count: commands, digest }
-    },
+    |size| replicate::<Ours>(5, size.into(), 1_024),
+    |size| events(size, Checks::On),
+    |size| events(size, Checks::Off),
     |size| exchange(Load::Echo { clients: 2, window: 32 }, size.into(), Trace::Kept),
-    explore,
-    |size| first_scenario(u64::from(size) * 1_000),
+    |size| exchange(Load::Echo { clients: 4, window: 256 }, size.into(), Trace::Kept),
     |size| exchange(Load::Gossip { nodes: 100 }, size.into(), Trace::Kept),
+    explore,
     explore_two_phase,
+    |size| explore_paxos(size as u8),
+    |size| first_scenario(u64::from(size) * 1_000),
 ];
 
-/// Does one of `WORKLOADS`; its digest.
+fn events(span_ms: u32, checks: Checks) -> Done {
+    let span_us = u64::from(span_ms) * 1_000;
+    let Simulated { commands, digest, .. } = in_world(5, span_us, "disk 0us", checks);
+    Done { count: commands, digest }
+}
+
+/// Does one of `WORKLOADS`.
+pub fn done(workload: u32, size: u32) -> Done {
+    WORKLOADS.get(workload as usize).map_or(Done { count: 0, digest: 0 }, |work| work(size))
+}
+
+/// The same for who calls the wasm module; its digest.
 #[expect(unsafe_code, reason = "a module's exports have names")]
 #[unsafe(no_mangle)]
 pub extern "C" fn work(workload: u32, size: u32) -> u64 {
-    WORKLOADS.get(workload as usize).map_or(0, |work| work(size).digest)
+    done(workload, size).digest
 }

@@ -1,12 +1,14 @@
 //! `happens-before-work WORKLOAD SIZE`: does one of the module's workloads twice, and says of the
-//! second time how many ms of the processor it took and what it came to. `scripts/wasm.mjs` runs
+//! second time how many ms of the processor it took, what it came to and its count. `scripts/wasm.mjs` runs
 //! it in turn with the module.
+
+use happens_before_workloads::{Done, done};
 
 fn main() {
     let numbers: Vec<u32> = std::env::args().skip(1).filter_map(|word| word.parse().ok()).collect();
     let [workload, size] = numbers[..] else { panic!("happens-before-work WORKLOAD SIZE") };
-    happens_before_workloads::work(workload, size);
+    done(workload, size);
     let begin = cpu_time::ThreadTime::now();
-    let digest = happens_before_workloads::work(workload, size);
-    println!("{} {digest:016x}", begin.elapsed().as_secs_f64() * 1e3);
+    let Done { count, digest } = done(workload, size);
+    println!("{} {digest:016x} {count}", begin.elapsed().as_secs_f64() * 1e3);
 }

@@ -26,7 +26,8 @@ const NEXT_COMMAND: Timer = Timer::Retry;
 /// A server that is its own client while it leads.
 #[derive(Clone)]
 pub struct Proposer {
-    raft: Node,
+    /// The server within.
+    pub raft: Node,
     /// What that wants done; empty between handlers.
     effects: Vec<EffectOf<Node>>,
     leads: bool,

@@ -46,6 +46,12 @@ fn client(servers: u16) -> NodeId {
     NodeId(servers)
 }
 
+/// All that a server has applied.
+pub fn checksum(node: &Node) -> u64 {
+    let Node::Server(server) = node else { panic!("it was booted as a server") };
+    server.machine().digest
+}
+
 fn config(servers: u16) -> Config {
     let declared = Raft::DECLARATION.parameters.iter();
     let setup = Setup {
@@ -96,11 +102,6 @@ impl Server {
         self.drain(&mut |to, (from, message)| {
             network.push_back((from.0.into(), to as u32, message));
         });
-    }
-
-    fn machine(&self) -> &Checksum {
-        let Node::Server(server) = &self.node else { panic!("it was booted as a server") };
-        server.machine()
     }
 }
 
@@ -163,6 +164,10 @@ impl Ticking for Server {
 
     fn applied(&self) -> u64 {
         self.answered
+    }
+
+    fn checksum(&self) -> u64 {
+        checksum(&self.node)
     }
 }
 
@@ -234,7 +239,7 @@ impl Cluster for Ours {
     }
 
     fn digests(&self) -> Vec<u64> {
-        self.servers.iter().map(|server| server.machine().digest).collect()
+        self.servers.iter().map(Server::checksum).collect()
     }
 
     fn delivered(&self) -> u64 {

@@ -1,7 +1,9 @@
 //! Raft in the world: latency, loss, disks, trace, checks.
 
 use crate::checksum::Checksum;
+use crate::events::verified;
 use crate::proposer::Proposing;
+use crate::raft::checksum;
 use crate::{Done, Simulated};
 use happens_before::catalogue::CATALOGUE;
 use happens_before::protocols::Registered;
@@ -24,7 +26,7 @@ type Unchecked = Proposing<()>;
 /// of the text.
 ///
 /// # Panics
-/// When a check fails, or has not seen all that was committed.
+/// When a check fails or has not seen all that was committed, and as `in_heap` does.
 pub fn in_world(servers: u16, span_us: u64, lines: &str, checks: Checks) -> Simulated {
     let text = format!(
         "protocol raft\nnodes {servers}\nseed 1\nlatency 1ms..10ms\nloss 1%\n{lines}\n\
@@ -39,7 +41,9 @@ pub fn in_world(servers: u16, span_us: u64, lines: &str, checks: Checks) -> Simu
     while world.kernel.now_us < span_us && world.step() {}
     assert!(world.violations().is_empty(), "{:?}", world.violations());
     let server = |id| world.process_of::<Checked>(id).or(world.process_of::<Unchecked>(id));
-    let commands = world.kernel.ids().filter_map(server).map(|server| server.answered).sum();
+    let servers = || world.kernel.ids().filter_map(server);
+    let commands = servers().map(|server| server.answered).sum();
+    verified(span_us, commands, servers().map(|server| checksum(&server.raft)));
     assert!(checks == Checks::Off || world.members.committed() >= commands);
     let messages = world.kernel.traffic().map(|(_, (count, _))| u64::from(count)).sum();
     Simulated { commands, messages, digest: world.kernel.digest_value() }

@@ -80,6 +80,10 @@ impl Ticking for Server {
         self.applied
     }
 
+    fn checksum(&self) -> u64 {
+        self.digest
+    }
+
     fn drain(&mut self, send: &mut impl FnMut(usize, Message)) {
         let send = &mut |message: Message| send(message.to as usize - 1, message);
         while self.node.has_ready() {
@@ -104,14 +108,15 @@ impl Ticking for Server {
     }
 }
 
-/// See the file's head.
-pub struct Tikv {
+/// See the file's head. Where it is `THRIFTY`, followers hear what is committed with the next entries,
+/// as ours do.
+pub struct Tikv<const THRIFTY: bool = false> {
     servers: Vec<Server>,
     network: VecDeque<Message>,
     delivered: u64,
 }
 
-impl Tikv {
+impl<const THRIFTY: bool> Tikv<THRIFTY> {
     fn drain(&mut self, place: usize) {
         let network = &mut self.network;
         self.servers[place].drain(&mut |_, message| network.push_back(message));
@@ -126,10 +131,11 @@ impl Tikv {
     }
 }
 
-impl Cluster for Tikv {
-    fn new(servers: u16) -> Tikv {
+impl<const THRIFTY: bool> Cluster for Tikv<THRIFTY> {
+    fn new(servers: u16) -> Self {
         let all = (0..servers).map(|place| Server::new(place, servers, IN_FLIGHT)).collect();
         let mut tikv = Tikv { servers: all, network: VecDeque::new(), delivered: 0 };
+        tikv.servers[0].node.skip_bcast_commit(THRIFTY);
         tikv.servers[0].node.campaign().unwrap_or_else(|error| panic!("{error}"));
         tikv.drain(0);
         while tikv.deliver_one() {}
@@ -155,6 +161,13 @@ impl Cluster for Tikv {
             self.arrive();
         }
         (0..self.servers.len()).for_each(|place| self.drain(place));
+    }
+
+    fn beat(&mut self) {
+        if THRIFTY {
+            self.servers[0].node.tick();
+            self.drain(0);
+        }
     }
 
     fn applied(&self) -> u64 {

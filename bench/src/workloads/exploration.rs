@@ -18,7 +18,9 @@ fn theirs(peer: &Peer, words: &[&str]) -> Sample {
 pub fn exploration(how: &How) -> Vec<Line> {
     let depth = how.size(4, 9);
     let setting = format!("Raft, 3 servers, every state within {depth} steps");
-    let mut lines = contest(how, &setting, &|| explore(depth), &format!("raft check 3 {depth}"));
+    // It counts states on a way, the first among them, and not steps.
+    let example = format!("raft check 3 {}", depth + 1);
+    let mut lines = contest(how, &setting, &|| explore(depth), &example);
     let managers = how.size(4, 7);
     let setting = format!("two-phase commit, {managers} resource managers, the same states");
     lines.extend(contest(

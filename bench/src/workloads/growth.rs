@@ -15,13 +15,10 @@ fn cost(text: &str, events: u32) -> Sample {
             world.kernel.out.clear();
         }
     });
+    assert!(world.violations().is_empty(), "{:?}", world.violations());
     let count = u64::from(world.kernel.events - before);
-    Sample {
-        value: millis * 1e6 / count as f64,
-        count,
-        also: None,
-        digest: world.kernel.digest_value(),
-    }
+    let also = Some((world.members.committed(), "entries committed"));
+    Sample { value: millis * 1e6 / count as f64, count, also, digest: world.kernel.digest_value() }
 }
 
 fn text(nodes: u32, laws: &str) -> String {
@@ -46,7 +43,7 @@ fn lines(
             setting: &format!("{size} {unit}"),
             unit: "ns/event",
             counts: "events",
-            rounds: how.size(1, 3),
+            rounds: how.size(1, 7),
         };
         contest.hold(&[(US, &|| cost(&text(nodes, laws), events))])
     };

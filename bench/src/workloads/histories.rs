@@ -5,7 +5,7 @@ use super::How;
 use crate::logs;
 use crate::measure::{Line, US, millis};
 use crate::memory::megabytes;
-use happens_before_histories::{Options, check};
+use happens_before_histories::{Inquiry, Options, check};
 use todc_utils::linearizability::WGLChecker;
 use todc_utils::specifications::etcd::{EtcdSpecification, history_from_log};
 
@@ -103,22 +103,37 @@ pub fn hundred_keys(how: &How) -> Vec<Line> {
     lines
 }
 
-/// Histories that were named on the command line, each with its verdict.
+/// Histories that were named on the command line, each with its verdict: from the text to the report,
+/// and from what was read to the verdict, which is what other checkers are measured by.
 pub fn files(how: &How) -> Vec<Line> {
     let mut lines = Vec::new();
     for file in &how.files {
         let measured = || {
             let text = std::fs::read_to_string(file).map_err(|error| error.to_string())?;
-            let judged = || check(&text, &Options::default());
-            let did = judged().map_err(|wrong| wrong.to_string())?.verdict.to_string();
-            let times = (0..how.size(1, 7)).map(|_| millis(judged).0).collect();
+            let whole = || check(&text, &Options::default());
+            let verdict = whole().map_err(|wrong| wrong.to_string())?.verdict;
             let name = file.file_name().unwrap_or_default().to_string_lossy();
-            Ok::<_, String>(Line { did, ..Line::of("files", &name, US, "ms", times) })
+            let line = |part, measure: &dyn Fn() -> f64| {
+                let times = (0..how.size(1, 7)).map(|_| measure()).collect();
+                let line = Line::of("files", &format!("{name}, {part}"), US, "ms", times);
+                Line { did: verdict.to_string(), ..line }
+            };
+            let all = line("read, judged and explained", &|| millis(whole).0);
+            Ok::<_, String>([all, line("judged", &|| judging(&text, verdict))])
         };
         match measured() {
-            Ok(line) => lines.push(line),
+            Ok(both) => lines.extend(both),
             Err(why) => eprintln!("warning: {} is left out: {why}", file.display()),
         }
     }
     lines
+}
+
+/// Milliseconds from what was read to this verdict.
+fn judging(text: &str, verdict: &str) -> f64 {
+    let options = Options { explanation_steps: 0, ..Options::default() };
+    let mut inquiry = Inquiry::new(text, &options).unwrap_or_else(|wrong| panic!("{wrong}"));
+    let (time, ()) = millis(|| while inquiry.advance(u64::MAX) {});
+    assert_eq!(inquiry.report().verdict, verdict);
+    time
 }

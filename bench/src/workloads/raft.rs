@@ -20,6 +20,7 @@ pub fn closed(how: &How) -> Vec<Line> {
             (US, &|| throughput::<Ours>(servers, commands, 1)),
             ("raft", &|| throughput::<Tikv>(servers, commands, 1)),
             ("omnipaxos", &|| throughput::<Omni>(servers, commands, 1)),
+            ("raft with skip_bcast_commit", &|| throughput::<Tikv<true>>(servers, commands, 1)),
         ])
     };
     [3, 5].into_iter().flat_map(of).collect()
@@ -49,7 +50,7 @@ pub fn window(how: &How) -> Vec<Line> {
 
 /// Latency and loss, five servers: simulated seconds a second.
 pub fn events(how: &How) -> Vec<Line> {
-    let span_us = how.size(300_000, 60_000_000);
+    let span_us = how.size(1_000_000, 60_000_000);
     let contest = |setting| Contest {
         workload: "raft-events",
         setting,
@@ -73,11 +74,11 @@ pub fn events(how: &How) -> Vec<Line> {
     let gathering = || ours("disk 0us\nset gather 1000", Checks::On);
     let syncing = || ours("disk 1ms", Checks::On);
     let all = [
-        beside("5 servers, all checks on, with trace", &checked, IN_FLIGHT),
+        beside("5 servers, all invariants on, with trace", &checked, IN_FLIGHT),
         beside("5 servers, invariants off, with trace", &unchecked, IN_FLIGHT),
         beside("5 servers, without the world: both in the heap", &bare, IN_FLIGHT),
-        beside("5 servers, checks and trace, both with one append under way", &gathering, 1),
-        contest("5 servers, checks and trace, syncs take 1 ms").hold(&[(US, &syncing)]),
+        beside("5 servers, invariants and trace, both gather commands", &gathering, 1),
+        contest("5 servers, invariants and trace, syncs take 1 ms").hold(&[(US, &syncing)]),
     ];
     all.into_iter().flatten().collect()
 }

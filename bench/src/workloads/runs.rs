@@ -94,16 +94,16 @@ pub fn million_events(how: &How) -> Vec<Line> {
     let events = how.size(10_000, 1_000_000);
     let mut text = "protocol raft\nnodes 5\nseed 1\nlatency 5ms..10ms\n".to_string();
     (1..=10).for_each(|client| text += &format!("client c{client} every 50ms put x or get x\n"));
-    let (held, (time, mut run)) = megabytes(|| {
-        cpu_millis(|| {
-            let mut run = Run::new(&text).unwrap_or_else(|wrong| panic!("{wrong:?}"));
-            while run.all_events().len() < events {
-                run.advance(run.head_us() + 1_000_000);
-            }
-            run
-        })
-    });
+    let played = || {
+        let mut run = Run::new(&text).unwrap_or_else(|wrong| panic!("{wrong:?}"));
+        while run.all_events().len() < events {
+            run.advance(run.head_us() + 1_000_000);
+        }
+        run
+    };
+    let (held, mut run) = megabytes(played);
     let count = run.all_events().len();
+    let rates = (0..how.size(1, 5)).map(|_| count as f64 / cpu_millis(played).0 * 1e3).collect();
     let digest = run.digest();
     let did = format!("{count} events, {} checkpoints", run.checkpoints().0);
     let line = |unit, samples| Line {
@@ -113,8 +113,9 @@ pub fn million_events(how: &How) -> Vec<Line> {
     };
     vec![
         line("MB", vec![held]),
-        line("bytes/event", vec![held * f64::from(1 << 20) / count as f64]),
-        line("events/s", vec![count as f64 / time * 1e3]),
+        line("bytes/event in all", vec![held * f64::from(1 << 20) / count as f64]),
+        line("bytes/event of trace", vec![(size_of_val(run.all_events()) / count) as f64]),
+        line("events/s", rates),
         line("ms/seek", seeks(&mut run, how.size(5, 200))),
     ]
 }

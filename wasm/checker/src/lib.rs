@@ -146,7 +146,7 @@ impl Checker {
             init: asking.init,
             steps: steps(steps_max),
             bytes: BYTES,
-            every_key: false,
+            ..Options::default()
         };
         let inquiry = Inquiry::new(text, &options).map_err(|wrong| refusal(text, wrong))?;
         Ok(Checker { inquiry })
