@@ -17,7 +17,7 @@ const BUDGETS = [
     name: "the page",
     from: ["index.html"],
     all: 200_000,
-    parts: { wasm: 75_000, scripts: 72_000, fonts: 33_000, rest: 8_600 },
+    parts: { wasm: 74_000, scripts: 73_000, fonts: 33_000, rest: 8_600 },
   },
   {
     // What the engine of tags can play stands in `rehearse.mjs`; beyond that the whole one comes.
@@ -25,7 +25,7 @@ const BUDGETS = [
     name: "a tag that plays Raft",
     from: ["embed.js", chunk("small")],
     all: 110_000,
-    parts: { wasm: 87_000, scripts: 24_000 },
+    parts: { wasm: 85_500, scripts: 24_500 },
   },
   {
     name: "a tag that goes beyond that: all of Raft",

@@ -98,3 +98,12 @@ test("a text that cannot be read is told, and is no markup", async ({ page, base
   await expect.poll(() => types(page)).toContain("error");
   await expect(page.frameLocator("iframe").locator("img")).toHaveCount(0);
 });
+
+test("another address plays another run", async ({ page, baseURL }) => {
+  await openHost(page, baseURL, { at: "300ms" });
+  await expect.poll(() => types(page)).toContain("ready");
+  await page.locator("iframe").evaluate((frame: HTMLIFrameElement) => {
+    frame.src = frame.src.replace("at=300ms", "at=900ms");
+  });
+  await expect.poll(() => heard(page)).toContainEqual(expect.objectContaining({ time: 900_000 }));
+});

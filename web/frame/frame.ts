@@ -12,6 +12,8 @@ import type { Address, Command } from "./protocol.js";
 const EVENTS = ["ready", "event", "verdict", "end", "error"];
 
 const address = readAddress(window.location.hash);
+// Another address is another run, and may name another host.
+window.addEventListener("hashchange", () => window.location.reload());
 /** Who may speak to this page: whom the address names, else who has put it into its page. */
 const host =
   address.host ??

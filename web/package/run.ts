@@ -1,6 +1,7 @@
 // A run without a picture, for Node and for browsers: the same engine that plays on the page, told
 // what to do step by step. Times are virtual µs. Needs no page.
 
+import * as texts from "#texts";
 import { guarded, Refused } from "../player/guard.js";
 import type {
   CheckView,
@@ -90,6 +91,22 @@ function asked<T>(call: () => T): T {
   }
 }
 
+/** JavaScript may hand over anything, and the engine would take it for a place in its memory. */
+function checkText(what: string, value: unknown): void {
+  if (typeof value !== "string") throw new TypeError(texts.isNoText(what, typeof value));
+}
+
+/** The engine would take anything else for 0. */
+function checkTime(value: unknown): void {
+  if (typeof value !== "number" || Number.isNaN(value))
+    throw new TypeError(texts.isNoInstant(String(value)));
+}
+
+function checkWord(what: string, value: string, known: readonly string[]): void {
+  if (!known.includes(value))
+    throw new TypeError(texts.meansNothingHere(what, value, texts.isOneOf(known.join(", "))));
+}
+
 /** Of a picture: as many as there are. */
 const CAPTION_LINES = 0;
 // The layout of `picture::spacetime::record` in the core.
@@ -101,6 +118,7 @@ const BATCH = 4096;
 /** A text being played. */
 export class Run {
   readonly #engine: Engine;
+  #isFreed = false;
 
   private constructor(engine: Engine) {
     this.#engine = engine;
@@ -109,6 +127,7 @@ export class Run {
   /** A run of a scenario's text, at time 0. Loads the engine the first time. Rejects with a
    * `ScenarioError` when the text cannot be read. */
   static async from(text: string): Promise<Run> {
+    checkText("text", text);
     const { loadWhole } = await import("../player/engine.js");
     const Whole = await loadWhole();
     return new Run(asked(() => new Whole(text)));
@@ -162,6 +181,7 @@ export class Run {
   /** Plays all that happens up to an instant, or to the end: that of the text, else 10 s. Stops at
    * a violation; calling again goes on. */
   advance(until: number = this.end ?? HORIZON_US): Stop {
+    checkTime(until);
     for (;;) {
       const before = asked(() => this.#engine.time() + this.#engine.events());
       const reached = asked(() => this.#engine.advance(until));
@@ -185,28 +205,34 @@ export class Run {
 
   /** To an instant, virtual µs, back or forth, through every violation. */
   seek(time: number): void {
+    checkTime(time);
     asked(() => this.#engine.seek(time));
   }
 
   /** Does something now, by writing a line into the text: `crash leader`, `c1 put x 5`. What lies
    * ahead is played anew. Throws a `ScenarioError` and changes nothing when it cannot be done. */
   act(action: string): Edit {
+    checkText("action", action);
     return asked(() => this.#engine.act(action));
   }
 
   /** Another text at the same instant. Throws a `ScenarioError` and keeps the run when it cannot be
    * read. */
   edit(text: string): void {
+    checkText("text", text);
     asked(() => this.#engine.edit(text));
   }
 
   /** This instant as a picture in SVG, the same that `happens-before render` writes. */
   svg(view: "stage" | "spacetime" = "stage", theme: "auto" | "light" | "dark" = "auto"): string {
+    checkWord("view", view, ["stage", "spacetime"]);
+    checkWord("theme", theme, ["auto", "light", "dark"]);
     return asked(() => this.#engine.still(view, theme, CAPTION_LINES));
   }
 
   /** What a node says of itself: names and values. Nothing for a node that there is not. */
   inspect(node: string): Readonly<Record<string, string>> | undefined {
+    checkText("node", node);
     const fields = asked(() => this.#engine.inspect(node))?.fields;
     return fields && Object.fromEntries(fields);
   }
@@ -237,6 +263,7 @@ export class Run {
 
   /** Gives its memory back; the run cannot be used any more. */
   free(): void {
-    this.#engine.free();
+    if (!this.#isFreed) this.#engine.free();
+    this.#isFreed = true;
   }
 }

@@ -15,6 +15,8 @@ export function applyTheme(theme: Theme, elements: readonly HTMLElement[]): void
   }
 }
 
+const PRINT = ["beforeprint", "afterprint"];
+
 /** Keeps a player in the colours of its page. */
 export class HostTheme {
   readonly #player: HTMLElement;
@@ -22,6 +24,7 @@ export class HostTheme {
   readonly #switches: MutationObserver;
   #theme: Theme = "auto";
   #ground = "";
+  #isPrinted = false;
 
   /** `changed` is called when colours are to be read anew. */
   constructor(player: HTMLElement, changed: () => void) {
@@ -30,7 +33,14 @@ export class HostTheme {
     this.#switches = new MutationObserver(() => this.read());
     for (const element of [document.documentElement, document.body])
       this.#switches.observe(element, { attributes: true });
+    for (const name of PRINT) window.addEventListener(name, this.#onPrint);
   }
+
+  /** Paper is light, whatever the screen is. */
+  readonly #onPrint = ({ type }: Event): void => {
+    this.#isPrinted = type === PRINT[0];
+    this.read();
+  };
 
   set(theme: Theme): void {
     this.#theme = theme;
@@ -41,8 +51,9 @@ export class HostTheme {
   read(): void {
     const player = this.#player;
     const before = player.dataset["theme"] ?? "auto";
-    const theme = this.#theme === "auto" ? textAround(player) : this.#theme;
-    const ground = this.#theme === "auto" ? groundAround(player) : "";
+    const wanted = this.#isPrinted ? "light" : this.#theme;
+    const theme = wanted === "auto" ? textAround(player) : wanted;
+    const ground = wanted === "auto" ? groundAround(player) : "";
     if (theme === before && ground === this.#ground) return;
     this.#ground = ground;
     player.style.setProperty("--hb-stage", ground);
@@ -52,6 +63,7 @@ export class HostTheme {
 
   close(): void {
     this.#switches.disconnect();
+    for (const name of PRINT) window.removeEventListener(name, this.#onPrint);
   }
 }
 
@@ -65,9 +77,10 @@ function textAround(player: HTMLElement): Theme {
   return 0.2126 * red + 0.7152 * green + 0.0722 * blue > 140 ? "dark" : "light";
 }
 
-/** The colour that a player without a ground of its own stands on; empty for a picture. */
+/** The colour that a player stands on, not its own, which is that of the theme before; empty for a
+ * picture. */
 function groundAround(player: HTMLElement): string {
-  for (let around: Element | null = player; around !== null; around = above(around)) {
+  for (let around = above(player); around !== null; around = above(around)) {
     const { backgroundColor, backgroundImage } = getComputedStyle(around);
     if (backgroundImage !== "none") return "";
     if (backgroundColor !== "rgba(0, 0, 0, 0)") return backgroundColor;

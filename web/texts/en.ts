@@ -200,6 +200,9 @@ export const meansNothingHere = (name: string, value: string, right: string) =>
 export const isOneOf = (known: string) => `It is one of ${known}.`;
 export const isAWholeNumber = "It is a whole number.";
 export const isATime = "It is a time like 900ms or 1.5s, at most an hour.";
+export const isNoInstant = (value: string) =>
+  `${value} is no instant. It is a number of virtual microseconds, like 900000.`;
+export const isNoText = (what: string, type: string) => `${what} is a string, not of type ${type}.`;
 export const isPixels = "It is a number of pixels.";
 export const textTooLong = (length: number, most: number) =>
   `This text has ${amount(length)} characters; a run has at most ${amount(most)}.`;

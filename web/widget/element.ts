@@ -54,7 +54,7 @@ const OTHER_ATTRIBUTES = ["controls", "view", "autoplay", "loop", "theme", "heig
  * @attr {"auto" | "light" | "dark"} [theme=auto] - Colours; `auto` goes by the text around the tag.
  * @attr {number} [height=400] - Height in pixels, for the stage at least 300; less for `history` alone, more for several views and for `full`.
  *
- * @fires {CustomEvent<ReadyDetail>} ready - The run is there; again for another text.
+ * @fires {CustomEvent<ReadyDetail>} ready - The run is there; again for another text, other `controls`, or another place in the page.
  * @fires {CustomEvent<EventDetail>} event - A caption is spoken, or a node becomes something else.
  * @fires {CustomEvent<VerdictDetail>} verdict - A check stands otherwise than before.
  * @fires {CustomEvent<EndDetail>} end - The run has come to its end.
@@ -91,8 +91,12 @@ export class HappensBefore extends Base {
   /** It has come near, or was told to do something. */
   #isOpen = false;
   #isLoading = false;
-  /** The run as it was when its player was closed. */
-  #left: { text: string; timeUs: number } | undefined;
+  /** The run as it was when its player was closed; of one that had not begun or was over it is not
+   * said whether it played. */
+  #left: { text: string; timeUs: number; playing: boolean | undefined } | undefined;
+  /** Whether `ready` has been told of this run; an end at which it opened waits for that. */
+  #isReady = false;
+  #earlyEnd: (() => void) | undefined;
 
   constructor() {
     super();
@@ -103,11 +107,11 @@ export class HappensBefore extends Base {
 
   /** The scenario's text. Setting it plays another run. */
   get scenario(): string {
-    return this.#player?.scenario ?? this.#left?.text ?? this.#text ?? readContent(this).text ?? "";
+    return this.#current?.scenario ?? this.#left?.text ?? this.#written ?? this.#text ?? "";
   }
 
   set scenario(text: string) {
-    this.#text = text;
+    this.#text = asText(text);
     this.#isSet = true;
     this.#reopen();
   }
@@ -141,7 +145,8 @@ export class HappensBefore extends Base {
     return this.#player?.playing ?? false;
   }
 
-  /** Plays on. Like every command it can be given at any time: it is kept until there is a run. */
+  /** Plays on. Commands are kept until the run is there, and done in their order; those for a text
+   * that cannot be played are dropped. */
   play(): void {
     this.#ask((player) => player.play());
   }
@@ -153,7 +158,8 @@ export class HappensBefore extends Base {
 
   /** Goes to an instant, virtual µs. */
   seek(time: number): void {
-    this.#ask((player) => player.seek(time));
+    if (typeof time === "number" && !Number.isNaN(time)) this.#ask((player) => player.seek(time));
+    else tell(this, "error", { message: texts.isNoInstant(asText(time)), diagnostics: [] });
   }
 
   /** One event on. */
@@ -169,7 +175,7 @@ export class HappensBefore extends Base {
   /** Does something now, as a line of the text: `crash leader`. What cannot be done is told by an
    * `error` event. */
   apply(action: string): void {
-    this.#ask((player) => player.apply(action));
+    this.#ask((player) => player.apply(asText(action)));
   }
 
   // ---- In the page --------------------------------------------------------------------------
@@ -202,10 +208,12 @@ export class HappensBefore extends Base {
   disconnectedCallback(): void {
     this.#sight?.disconnect();
     this.#content?.disconnect();
+    // A player may stop when it leaves the page, which it does next.
+    const { playing } = this;
     // Who only moves is back at once.
     queueMicrotask(() => {
       if (this.isConnected) return;
-      this.#leave();
+      this.#leave(playing);
       this.#isOpen = false;
     });
   }
@@ -243,23 +251,38 @@ export class HappensBefore extends Base {
     if (fromContent && text !== (this.#text ?? "")) this.#reopen();
   }
 
+  /** The player, unless another text is on its way to it. */
+  get #current(): Player | undefined {
+    return this.#isLoading ? undefined : this.#player;
+  }
+
+  /** The text that the tag says; nothing where that stands in a file. */
+  get #written(): string | undefined {
+    if (this.#isSet) return this.#text;
+    const own = this.getAttribute("scenario");
+    return own ?? (this.hasAttribute("src") ? undefined : (readContent(this).text ?? ""));
+  }
+
   #ask(command: (player: Player) => void): void {
-    if (this.#player) {
-      command(this.#player);
+    const player = this.#current;
+    if (player && this.#waiting.length === 0) {
+      command(player);
       return;
     }
     this.#waiting.push(command);
     // Whoever gives commands wants them done, in sight or not.
-    if (this.isConnected && !this.#isLoading) this.#open();
+    if (!this.#player && this.isConnected && !this.#isLoading) this.#open();
   }
 
-  #leave(): void {
+  #leave(playing = this.playing): void {
     this.#turn += 1;
-    if (this.#player) {
-      // Where another text is on its way this one is not gone on with.
-      if (!this.#isLoading) this.#left = { text: this.#player.scenario, timeUs: this.#player.time };
-      this.#player.close();
+    const player = this.#current;
+    if (player) {
+      const isUnderWay = this.#isReady && !player.ended;
+      const { scenario: text, time: timeUs } = player;
+      this.#left = { text, timeUs, playing: isUnderWay ? playing : undefined };
     }
+    this.#player?.close();
     this.#isLoading = false;
     this.#player = undefined;
     this.#box.replaceChildren(this.#fallback);
@@ -308,10 +331,12 @@ export class HappensBefore extends Base {
       const settings = this.#read();
       this.#isLoading = false;
       if (!this.#left) this.#text = text;
-      const timeUs = this.#left?.timeUs ?? settings.atUs;
+      const { timeUs = settings.atUs, playing = settings.autoplay } = this.#left ?? {};
+      this.#isReady = false;
+      this.#earlyEnd = undefined;
       const player = (this.#player ??= make(this.#tag()));
       player.set(settings);
-      player.open(withSeed(text, settings.seed), { timeUs, playing: settings.autoplay });
+      player.open(withSeed(text, settings.seed), { timeUs, playing });
       for (const command of this.#waiting.splice(0)) command(player);
     } catch (error: unknown) {
       if (turn === this.#turn) this.#refuse(error);
@@ -323,11 +348,8 @@ export class HappensBefore extends Base {
       // What stands between the tags may still be on its way.
       await new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve));
     if (this.#left) return this.#left.text;
-    if (this.#isSet) return checkLength(this.#text ?? "");
-    const src = this.getAttribute("src");
-    const written = this.getAttribute("scenario") ?? undefined;
-    if (written === undefined && src !== null) return fetchText(src);
-    return checkLength(written ?? readContent(this).text ?? "");
+    const written = this.#written;
+    return written === undefined ? fetchText(this.getAttribute("src") ?? "") : checkLength(written);
   }
 
   #tag(): Tag {
@@ -339,16 +361,26 @@ export class HappensBefore extends Base {
       hasPoster: this.#fallback
         .assignedElements()
         .some((shown) => shown.matches("img,svg,:has(img,svg)")),
-      tell: (name, detail) => tell(this, name, detail),
+      tell: (name, detail) => this.#pass(name, detail),
       miss: (message) => this.#note(message, true),
       refuse: (error) => this.#refuse(error),
     };
   }
 
+  /** `ready` comes first: what lies before the instant at which a run opens is no news. */
+  #pass<K extends keyof Told>(name: K, detail: Told[K]): void {
+    const now = (): void => tell(this, name, detail);
+    this.#isReady ||= name === "ready";
+    if (this.#isReady || name === "error") now();
+    else if (name === "end") this.#earlyEnd = now;
+    if (name === "ready") this.#earlyEnd?.();
+  }
+
   /** What cannot be played is said over what stands between the tags. */
   #refuse(error: unknown): void {
     const isBad = error instanceof BadTag;
-    if (!isBad) console.error("happens-before:", error);
+    if (isBad) this.#waiting = [];
+    else console.error("happens-before:", error);
     this.#leave();
     this.#note(isBad ? error.message : texts.cannotPlayHere, !isBad);
   }
@@ -384,6 +416,9 @@ function furnish(root: ShadowRoot): HTMLElement {
   root.append(box);
   return box;
 }
+
+/** As the properties of other elements take whatever they are given: the engine would not. */
+const asText = (value: unknown): string => String(value);
 
 function tell<K extends keyof Told>(tag: HTMLElement, name: K, detail: Told[K]): void {
   tag.dispatchEvent(new CustomEvent(name, { detail }));

@@ -3,9 +3,13 @@
 
 import * as texts from "#texts";
 import PICTURE_STYLE from "../generated/picture.css?inline";
+import { loadWhole } from "../player/engine.js";
 import { loadFirstEngine } from "../player/first-engine.js";
+import { Refused } from "../player/guard.js";
 import { HappensBefore } from "../player/player.js";
 import { HostTheme } from "../player/theme.js";
+import { Commands } from "./commands.js";
+import type { Commanded, Need } from "./commands.js";
 import type { ErrorDetail, Opened, Player, Tag } from "./player.js";
 import { LOOP_PAUSE_MS } from "./settings.js";
 import type { Settings } from "./settings.js";
@@ -27,13 +31,18 @@ export async function makeFull(): Promise<(tag: Tag) => Player> {
 const EVENTS = ["ready", "event", "verdict", "end", "error"] as const;
 
 /** The page's player in the place of the small one. */
-class FullPlayer implements Player {
+class FullPlayer implements Player, Commanded {
   readonly #tag: Tag;
   readonly #inner: HappensBefore;
   readonly #theme: HostTheme;
   readonly #darkSystem = window.matchMedia("(prefers-color-scheme: dark)");
+  readonly #commands = new Commands(this);
   #loops = false;
-  #opened: Opened = { timeUs: 0, playing: false };
+  /** Where a loop begins anew, virtual µs. */
+  #atUs = 0;
+  /** The timer of a loop that rests. */
+  #rest = 0;
+  #isRefused = false;
 
   constructor(tag: Tag) {
     this.#tag = tag;
@@ -46,9 +55,12 @@ class FullPlayer implements Player {
         // Whoever listens to errors of the page around is not to hear of mistakes in a text.
         event.stopPropagation();
         if (!(event instanceof CustomEvent)) return;
-        const detail = { diagnostics: [], ...event.detail };
+        const detail = name === "error" ? { diagnostics: [], ...event.detail } : event.detail;
         if (name === "error") this.#refuse(detail);
+        // A hand may have mended the text.
+        if (name === "ready") this.#isRefused = false;
         tag.tell(name, detail);
+        if (name === "ready") this.#commands.goOn();
       });
     this.#inner.addEventListener("end", () => this.#loop());
     tag.box.replaceChildren(this.#inner);
@@ -81,14 +93,16 @@ class FullPlayer implements Player {
   }
 
   open(text: string, opened: Opened): void {
-    this.#opened = opened;
+    this.#isRefused = false;
+    this.#commands.drop();
     if (this.#inner.hidden) this.#tag.box.replaceChildren(this.#inner);
     this.#inner.hidden = false;
     this.#inner.open(text, opened);
   }
 
-  set({ views, theme, loop }: Settings): void {
+  set({ views, theme, loop, atUs }: Settings): void {
     this.#loops = loop;
+    this.#atUs = atUs;
     this.#theme.set(theme);
     // What clients saw stands in its time line in any case.
     this.#inner.panel = views.includes("script") || views.includes("story");
@@ -96,32 +110,58 @@ class FullPlayer implements Player {
   }
 
   play(): void {
-    this.#inner.play();
+    this.#ask(() => this.#inner.play());
   }
 
   pause(): void {
-    this.#inner.pause();
+    window.clearTimeout(this.#rest);
+    this.#ask(() => this.#inner.pause());
   }
 
   seek(timeUs: number): void {
-    this.#inner.seek(timeUs);
+    this.#ask(() => this.#inner.seek(timeUs));
   }
 
   step(): void {
-    this.#inner.step();
+    this.#ask(() => this.#inner.step());
   }
 
   stepBack(): void {
-    this.#inner.stepBack();
+    this.#ask(() => this.#inner.stepBack(), "engine");
   }
 
   apply(action: string): void {
-    this.#inner.apply(action);
+    this.#ask(() => {
+      try {
+        // The player itself tells only who looks at it.
+        this.#inner.session?.ghost(action);
+      } catch (error: unknown) {
+        if (!(error instanceof Refused)) throw error;
+        this.#tag.tell("error", { message: error.message, diagnostics: error.diagnostics });
+      }
+      this.#inner.apply(action);
+    }, "engine");
+  }
+
+  #ask(command: () => void, need?: Need): void {
+    if (!this.#isRefused) this.#commands.add(command, need);
+  }
+
+  isReady(): boolean {
+    return this.#inner.session !== undefined;
+  }
+
+  whenWhole(command: () => void): void {
+    this.#inner.whenWhole(command);
+    // The player says so itself.
+    loadWhole().catch(() => this.#commands.drop());
   }
 
   /** Beside the run stands what is wrong with its text; a tag without that says it in its place. */
   #refuse({ diagnostics }: ErrorDetail): void {
     const { root, box, fallback } = this.#tag;
+    this.#isRefused = this.#inner.session === undefined;
+    if (this.#isRefused) this.#commands.drop();
     if (this.#inner.session || this.#inner.panel || diagnostics.length === 0) return;
     if (!root.adoptedStyleSheets.includes(REFUSAL)) root.adoptedStyleSheets.push(REFUSAL);
     this.#inner.hidden = true;
@@ -131,11 +171,11 @@ class FullPlayer implements Player {
   /** Begins anew after a while, unless a hand was faster. */
   #loop(): void {
     const { time } = this;
-    window.setTimeout(() => {
+    window.clearTimeout(this.#rest);
+    this.#rest = window.setTimeout(() => {
       if (!this.#loops || !this.ended || time !== this.time) return;
-      const { timeUs } = this.#opened;
       // What was opened at its end has nothing to begin anew with there.
-      this.seek(timeUs < time ? timeUs : 0);
+      this.seek(this.#atUs < time ? this.#atUs : 0);
       this.play();
     }, LOOP_PAUSE_MS);
   }

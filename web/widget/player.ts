@@ -4,7 +4,7 @@
 import type { CheckView, Diagnostic } from "../player/interface.js";
 import type { Settings } from "./settings.js";
 
-/** The run is there; sent again for another text. */
+/** The run is there; sent again whenever it is opened anew. */
 export interface ReadyDetail {
   /** Virtual µs. */
   readonly time: number;

@@ -44,9 +44,14 @@ function slice(session: Moved, timeUs: number, stride: { us: number }): Slice {
 
 /**
  * Moves a run to an instant, through violations: at once where that is a matter of milliseconds.
- * `stays` says whether anybody still wants it.
+ * `stays` says whether anybody still wants it; `arrived` is called when it is there.
  */
-export function reach(session: Moved, timeUs: number, stays: () => boolean): void {
+export function reach(
+  session: Moved,
+  timeUs: number,
+  stays: () => boolean,
+  arrived?: () => void,
+): void {
   const { clock } = session;
   let isAnew = false;
   const stride = { us: FIRST_STRIDE_US };
@@ -66,6 +71,7 @@ export function reach(session: Moved, timeUs: number, stays: () => boolean): voi
       // for then the run is looked at: its end would be told at another instant.
       session.seek(Math.min(timeUs, Math.max(session.time, clock.now)));
       clock.release("reach");
+      arrived?.();
       return;
     }
     clock.hold("reach");

@@ -17,6 +17,8 @@ import type { Stage } from "../player/stage.js";
 import { Surroundings } from "../player/surroundings.js";
 import { Bar, barMarkup, LAB } from "./bar.js";
 import type { BarHost } from "./bar.js";
+import { Commands } from "./commands.js";
+import type { Commanded, Need } from "./commands.js";
 import { HostTheme } from "../player/theme.js";
 import { find } from "./find.js";
 import { readMoment } from "./moment.js";
@@ -56,7 +58,7 @@ const markup = (): string =>
   `<div class="frame"><p class="caption" part="caption"></p><div class="views"></div><div class="fallback"></div><div class="bar" part="bar">${barMarkup()}</div><div class="announcer unseen" aria-live="polite"></div><div class="probe" aria-hidden="true"></div></div>`;
 
 /** The player of one tag. */
-class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
+class SmallPlayer implements Player, Commanded, HandoverHost, PaneHost, BarHost {
   session: Session | undefined;
   readonly #tag: Tag;
   readonly #box = document.createElement("div");
@@ -72,8 +74,7 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
   #settings: Settings | undefined;
   #text = "";
   #opened: Opened = { timeUs: 0, playing: false };
-  /** Commands that wait for a run. */
-  #waiting: ((session: Session) => void)[] = [];
+  readonly #commands = new Commands(this);
   #moment: Moment | undefined;
   #wrong: readonly Diagnostic[] = [];
   /** Whether the run is shown, and not what stands between the tags. */
@@ -85,6 +86,10 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
   #spanUs = SPAN_US;
   /** Grows with each instant that is wanted. */
   #goal = 0;
+  /** The last one is not reached yet. */
+  #isOnItsWay = false;
+  /** Grows with each `pause`, which ends a loop that rests. */
+  #rest = 0;
 
   constructor(tag: Tag) {
     this.#tag = tag;
@@ -154,6 +159,8 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
     this.#text = text;
     this.#opened = opened;
     this.#wrong = [];
+    this.#commands.drop();
+    this.#isOnItsWay = false;
     this.#hasWords = false;
     this.#closePanes();
     this.session?.dispose();
@@ -170,9 +177,9 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
   }
 
   play(): void {
-    this.#whenReady((session) => {
+    this.#ask((session) => {
       this.#show();
-      const { timeUs } = this.#opened;
+      const timeUs = this.#settings?.atUs ?? 0;
       // What was opened at its end has nothing to begin anew with there.
       if (this.ended) this.#seek(session, timeUs < this.time ? timeUs : 0);
       session.clock.play();
@@ -180,29 +187,30 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
   }
 
   pause(): void {
-    this.#whenReady((session) => session.clock.pause());
+    this.#rest += 1;
+    this.#ask((session) => session.clock.pause());
   }
 
   seek(timeUs: number): void {
-    this.#whenReady((session) => {
+    this.#ask((session) => {
       this.#show();
       this.#seek(session, timeUs);
     });
   }
 
   step(): void {
-    this.#whenReady((session) => {
+    this.#ask((session) => {
       this.#show();
       session.step();
-    });
+    }, "instant");
   }
 
   stepBack(): void {
-    this.#whenWhole((session) => session.stepBack());
+    this.#ask((session) => session.stepBack(), "engine");
   }
 
   apply(action: string): void {
-    this.#whenWhole((session) => {
+    this.#ask((session) => {
       try {
         session.act(action);
       } catch (error: unknown) {
@@ -210,7 +218,7 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
         const { message, diagnostics } = error;
         this.#tag.tell("error", { message, diagnostics });
       }
-    });
+    }, "engine");
   }
 
   close(): void {
@@ -223,22 +231,32 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
     this.#box.remove();
   }
 
-  #whenReady(command: (session: Session) => void): void {
-    if (this.session) command(this.session);
-    else this.#waiting.push(command);
+  #ask(command: (session: Session) => void, need?: Need): void {
+    if (this.#wrong.length > 0) return;
+    this.#commands.add(() => this.session && command(this.session), need);
   }
 
-  #whenWhole(command: (session: Session) => void): void {
-    this.#whenReady((session) => {
-      this.#show();
-      this.#handover.whenWhole(session, () => command(session));
-    });
+  isReady(need: Need): boolean {
+    return this.session !== undefined && (need === "run" || !this.#isOnItsWay);
+  }
+
+  whenWhole(command: () => void): void {
+    if (this.session === undefined) return;
+    this.#show();
+    this.#handover.whenWhole(this.session, command);
   }
 
   #seek(session: Session, timeUs: number): void {
     this.#goal += 1;
     const goal = this.#goal;
-    reach(session, timeUs, () => goal === this.#goal && session === this.session);
+    this.#isOnItsWay = true;
+    const stays = (): boolean => goal === this.#goal && session === this.session;
+    reach(session, timeUs, stays, () => {
+      if (!stays()) return;
+      this.#isOnItsWay = false;
+      // Not in the midst of what has asked for it.
+      queueMicrotask(() => this.#commands.goOn());
+    });
   }
 
   // ---- A run begins ------------------------------------------------------------------------
@@ -268,7 +286,7 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
     if (moves) clock.play();
     this.#tag.tell("ready", { time: this.time, digest: this.digest });
     this.#openPanes();
-    for (const command of this.#waiting.splice(0)) command(session);
+    this.#commands.goOn();
   }
 
   /** The engine that is there cannot play it. */
@@ -296,7 +314,7 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
     }
     const { message, diagnostics } = error;
     this.#wrong = diagnostics;
-    this.#waiting = [];
+    this.#commands.drop();
     this.#render();
     this.#tag.tell("error", { message, diagnostics });
   }
@@ -306,6 +324,8 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
   }
 
   say(message: string): undefined {
+    // What waits may wait for what has not come.
+    this.#commands.drop();
     if (this.#box.isConnected) this.#tag.miss(message);
   }
 
@@ -362,7 +382,7 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
       this.#loop();
     },
     ended: () => this.#onEnd(),
-    incomplete: () => this.#whenWhole(() => undefined),
+    incomplete: () => this.whenWhole(() => undefined),
   };
 
   #jumped(): void {
@@ -390,10 +410,11 @@ class SmallPlayer implements Player, HandoverHost, PaneHost, BarHost {
 
   /** Goes on by itself after a while, unless a hand was faster. */
   #loop(): void {
-    if (!this.#settings?.loop) return;
     const { time } = this;
+    const rest = this.#rest;
     screen.setTimeout(() => {
-      if (time === this.time && !this.playing) this.play();
+      const isLeftAlone = rest === this.#rest && time === this.time && !this.playing;
+      if (this.#settings?.loop && isLeftAlone) this.play();
     }, LOOP_PAUSE_MS);
   }
 

@@ -70,7 +70,7 @@ const CLASSES: &str = r#"
 .hb-tail{stroke:var(--hb-l);stroke-width:2px;opacity:.38}.hb-picture .hb-tail{stroke-linecap:butt}
 .hb-track{stroke:var(--hb-line);stroke-width:3px}
 .hb-arc{stroke:var(--hb-ink-3);stroke-width:3px}.hb-soon{stroke:var(--hb-ink);stroke-width:5px}
-.hb-node{stroke:var(--hb-l);stroke-width:2px;transition:fill .16s cubic-bezier(.2,0,0,1),stroke .16s cubic-bezier(.2,0,0,1)}
+.hb-node{stroke:var(--hb-l);stroke-width:2px}
 .hb-rests{fill:var(--hb-t)}
 .hb-seeks{fill:var(--hb-stage);stroke-width:3px;stroke-dasharray:7 5}
 .hb-leads{fill:var(--hb-f)}
@@ -98,8 +98,13 @@ const CLASSES: &str = r#"
 .hb-snapshot{fill:var(--hb-sunken);stroke:var(--hb-edge);stroke-width:1.5px}
 .hb-mark{stroke:var(--hb-ink);stroke-width:1.5px}
 .hb-rule{stroke:var(--hb-line);stroke-width:1px}
+"#;
+
+/// What only a picture that plays needs. Print must not catch a colour on its way; and Chromium prints
+/// what is cleared of a canvas as white, over the nodes, unless it is asked for pixels.
+const LIVE: &str = r#"@media screen and (prefers-reduced-motion:no-preference){.hb-node{transition:fill .16s cubic-bezier(.2,0,0,1),stroke .16s cubic-bezier(.2,0,0,1)}}
 [data-still] .hb-node,:host([data-still]) .hb-node{transition:none}
-@media (prefers-reduced-motion:reduce){.hb-node{transition:none}}
+@media print{canvas{image-rendering:pixelated}}
 "#;
 
 /// What only the space-time diagram needs besides; its measures come from its own table.
@@ -174,7 +179,7 @@ pub fn style() -> String {
     tokens(&mut pen, "[data-theme=light],:host([data-theme=light])", false);
     tokens(&mut pen, "[data-theme=dark],:host([data-theme=dark])", true);
     epochs(&mut pen);
-    pen.raw(CLASSES).raw(FORCED);
+    pen.raw(CLASSES).raw(LIVE).raw(FORCED);
     for (name, _, _) in TOKENS {
         let ground = matches!(name, "bg" | "stage" | "sunken" | "bad-tint" | "on-bad");
         let area = name.ends_with("-fill") || name.ends_with("-tint");

@@ -219,7 +219,7 @@ export const frameStyles = css`
     }
   }
 
-  @media (prefers-reduced-motion: reduce) {
+  @media print, (prefers-reduced-motion: reduce) {
     * {
       animation: none !important;
       transition: none !important;

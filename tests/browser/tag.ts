@@ -1,0 +1,43 @@
+// A page of somebody else's with `<happens-before>` in it, loaded by embed.js.
+import type { Page } from "@playwright/test";
+import type { Player } from "./player.js";
+
+/** What these tests use of the tag, besides what all do. */
+export interface Tag extends Player {
+  readonly playing: boolean;
+  seek(time: number): void;
+  step(): void;
+}
+
+export const RAFT = `scenario "A short run"
+protocol raft
+nodes 3
+seed 7
+client c1 every 100ms put x
+when leader again say "{node} leads term {term}."
+end 2s
+`;
+export const FALLBACK = `<img alt="A still" width="40" height="40" src="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg'/%3E">`;
+
+/** Opens a page of somebody else's with this in it; what the browser complains about. */
+export async function openHost(page: Page, body: string, headers: Record<string, string> = {}) {
+  const complaints: string[] = [];
+  page.on("console", (message) => {
+    if (["error", "warning"].includes(message.type())) complaints.push(message.text());
+  });
+  page.on("pageerror", (error) => complaints.push(error.message));
+  await page.route("**/host.html", (route) =>
+    route.fulfill({
+      contentType: "text/html; charset=utf-8",
+      headers,
+      body: `<!doctype html><html lang="en"><title>A page</title><link rel="icon" href="data:,">
+        <body><h1>Somebody's page</h1>${body}<script src="embed.js"></script></body></html>`,
+    }),
+  );
+  await page.goto("./host.html");
+  return complaints;
+}
+
+export const tagOf = (page: Page) => page.locator("happens-before").first();
+export const digestOf = (page: Page) => tagOf(page).evaluate((tag: Tag) => tag.digest ?? "");
+export const timeOf = (page: Page) => tagOf(page).evaluate((tag: Tag) => tag.time);
