@@ -18,8 +18,8 @@ from markdown.preprocessors import Preprocessor
 # Before whatever else reads fences (25), and after white space is mended (30), which would take the
 # marks of the stash away.
 PRIORITY = 27
-FENCE = re.compile(r"^\s*(```+|~~~+)\s*happens-before\b", re.MULTILINE)
-BLOCK = re.compile(r"^(\s*)(<div><happens-before.*</happens-before></div>)\s*$")
+FENCE = re.compile(r"(```|~~~)\s*happens-before\b")
+BLOCK = re.compile(r"^([\s>*+.)\d-]*)(<div><happens-before.*</happens-before></div>)\s*$")
 
 
 class HappensBefore(Extension):

@@ -2,10 +2,10 @@
 //! page of Markdown with all its blocks so.
 
 use crate::input;
+use crate::markdown::blocks;
 use crate::output::{out, out_line};
 use crate::status::Status;
 use happens_before::export::block;
-use happens_before::scenario::blocks;
 use std::path::PathBuf;
 
 /// What to write.
@@ -48,17 +48,21 @@ pub fn run(arguments: &Arguments) -> Status {
 /// # Errors
 /// What is wrong with a block, and where.
 pub fn embedded(page: &str, name: &str, lab: &str) -> Result<(String, usize), String> {
-    let mut out = String::new();
-    let mut rest = 0;
-    let found = blocks(page);
-    for found in &found {
-        let html = block(&found.content, found.options, lab).map_err(|wrong| {
-            wrong.render(&found.content, &format!("{name}, block at line {}", found.first))
+    let lines: Vec<&str> = page.split_inclusive('\n').collect();
+    let (mut out, mut taken, mut count) = (String::new(), 0, 0);
+    for found in blocks(page).iter().filter(|found| !found.is_shown) {
+        let html = block(&found.content, &found.options, lab).map_err(|wrong| {
+            wrong.render(&found.content, &format!("{name}, block at line {}", found.first()))
         })?;
-        out += &page[rest..found.place.start];
-        // A `<div>` begins HTML wherever it stands.
-        out += &format!("{}<div>{html}</div>\n", found.indent);
-        rest = found.place.end;
+        let opening = *found.lines.start() as usize - 1;
+        out.extend(lines[taken..opening].iter().copied());
+        // What puts it into a list or a quotation stays.
+        let before = lines[opening].split(['`', '~']).next().unwrap_or_default();
+        let blank: String =
+            before.chars().map(|it| if "\t>".contains(it) { it } else { ' ' }).collect();
+        // A `<div>` begins HTML wherever it stands, and an empty line ends it.
+        out += &format!("{before}<div>{html}</div>\n{}\n", blank.trim_end());
+        (taken, count) = (*found.lines.end() as usize, count + 1);
     }
-    Ok((out + &page[rest..], found.len()))
+    Ok((out + &lines[taken..].concat(), count))
 }

@@ -13,6 +13,7 @@ mod export;
 mod fmt;
 mod found;
 mod input;
+mod markdown;
 mod mdbook;
 mod models;
 mod output;

@@ -13,6 +13,8 @@ const BEGINS: &str = "digest:";
 pub struct Pin<'a> {
     /// Its line in the text, from 1.
     pub line: u32,
+    /// From its `#` to the end of its versions; more may be said behind it.
+    pub written: &'a str,
     /// As it is written; empty where one is still to be put.
     digest: &'a str,
     /// As they are written; empty: the digest must never change.
@@ -33,12 +35,23 @@ pub enum Held {
 /// All pins of a text; one is enough.
 pub fn pins(text: &str) -> impl Iterator<Item = Pin<'_>> {
     (1u32..).zip(text.lines()).filter_map(|(line, source)| {
-        let comment = source.trim_start().strip_prefix('#')?.trim_start();
-        let said = comment.strip_prefix(BEGINS)?.trim();
-        let (digest, versions) = said.split_once(char::is_whitespace).unwrap_or((said, ""));
-        let versions = versions.trim().trim_start_matches('(').trim_end_matches(')');
-        Some(Pin { line, digest, versions })
+        let said = |&(at, _): &(usize, &str)| {
+            let is_quoted = source[..at].matches(['"', '“', '”']).count() % 2 == 1;
+            !is_quoted && source[at + 1..].trim_start().starts_with(BEGINS)
+        };
+        let comment = &source[source.match_indices('#').find(said)?.0..];
+        let said = comment.split_once(BEGINS)?.1.trim_start();
+        let (digest, rest) = said.split_at(said.find(char::is_whitespace).unwrap_or(said.len()));
+        let enclosed = rest.trim_start().strip_prefix('(').and_then(|rest| rest.split_once(')'));
+        let (versions, rest) = enclosed.unwrap_or(("", rest));
+        let written = comment[..comment.len() - rest.len()].trim_end();
+        Some(Pin { line, written, digest, versions })
     })
+}
+
+/// Of which rules these are versions.
+fn without_numbers(versions: &str) -> String {
+    versions.replace(|it: char| it.is_ascii_digit(), "")
 }
 
 /// What decides how a text of this protocol runs: `world 1, raft 1`.
@@ -64,7 +77,7 @@ impl Pin<'_> {
             Held::Broken(format!("{what}; --update writes it"))
         } else if self.digest == digest {
             Held::Same
-        } else if self.versions.is_empty() || self.versions == now {
+        } else if self.versions == now || without_numbers(self.versions) != without_numbers(&now) {
             let what = format!("the run has changed: {} is pinned, it is {digest}", self.digest);
             Held::Broken(format!("{what}; look at it, then --update"))
         } else {
@@ -74,14 +87,29 @@ impl Pin<'_> {
     }
 }
 
-/// A file with these lines put from their `#` on, each with its number from 1; all else stays byte
-/// for byte.
-pub fn renewed(file: &str, lines: &[(u32, String)]) -> String {
-    let renew = |(number, old): (u32, &str)| {
-        let new = lines.iter().find(|(line, _)| *line == number);
-        let (Some((_, new)), Some(at)) = (new, old.find('#')) else { return old.to_string() };
-        let end = &old[old.trim_end_matches(['\r', '\n']).len()..];
-        format!("{}{new}{end}", &old[..at])
+/// A pin that is to be written anew.
+#[derive(Clone)]
+pub struct Renewal {
+    /// Of the file, from 1.
+    pub line: u32,
+    /// As it is written.
+    pub old: String,
+    /// As it should be.
+    pub new: String,
+}
+
+impl Renewal {
+    /// Whether it stands in that line. In HTML, the lines of a scenario need not be those of the file.
+    pub fn is_in(&self, file: &str) -> bool {
+        file.lines().nth(self.line as usize - 1).is_some_and(|line| line.contains(&self.old))
+    }
+}
+
+/// A file with these pins written anew; all else stays byte for byte.
+pub fn renewed(file: &str, pins: &[Renewal]) -> String {
+    let renew = |(number, line): (u32, &str)| match pins.iter().find(|pin| pin.line == number) {
+        Some(pin) => line.replacen(&pin.old, &pin.new, 1),
+        None => line.to_string(),
     };
     (1u32..).zip(file.split_inclusive('\n')).map(renew).collect()
 }
@@ -115,13 +143,22 @@ mod tests {
         assert!(matches!(judged("# digest: 0000000000000000"), Held::Broken(_)), "any version");
         let older = judged("# digest: 0000000000000000 (world 0, raft 1)");
         assert!(matches!(older, Held::Older(why) if why.contains("world 0, raft 1")));
+        let now = line(other, raft);
+        for same_rules in
+            [now.clone() + " # by Ann", now.replace("raft", "paxos"), format!("end 1s {now}")]
+        {
+            assert!(matches!(judged(&same_rules), Held::Broken(_)), "{same_rules}");
+        }
+        assert_eq!(pins("\u{feff}# digest: x").count(), 1);
         assert_eq!(pins("# The digest: see below\nsay \"# digest: x\"\n").count(), 0);
     }
 
     #[test]
     fn a_pin_is_renewed_in_its_place() {
-        let file = "a\r\n  # digest: x\r\nb # digest: y\n# digest:";
-        let lines = [(2, "# new".to_string()), (4, "# last".to_string())];
-        assert_eq!(renewed(file, &lines), "a\r\n  # new\r\nb # digest: y\n# last");
+        let file = "a\r\n  # digest: x\r\n## b\n<a href=#c># digest: x</pre>";
+        let pin = |line| Renewal { line, old: "# digest: x".into(), new: "# new".into() };
+        assert_eq!([2, 3, 4, 5].map(|line| pin(line).is_in(file)), [true, false, true, false]);
+        let new = "a\r\n  # new\r\n## b\n<a href=#c># new</pre>";
+        assert_eq!(renewed(file, &[pin(2), pin(4)]), new);
     }
 }

@@ -1,5 +1,5 @@
 //! Scenarios in `<happens-before>` tags of HTML, read as the element in a page reads them
-//! (`web/widget/source.ts`). A tag that names a file is none: the file is a scenario itself.
+//! (`web/widget/source.ts`).
 
 use happens_before::export;
 use html5gum::emitters::default::DefaultEmitter;
@@ -17,6 +17,8 @@ pub struct Tagged {
     pub first: u32,
     /// The scenario.
     pub text: String,
+    /// Its attribute `src`, where the scenario stands there instead.
+    pub file: Option<String>,
     /// Its attributes, as a block of Markdown has them: `at=900ms view=stage,script`.
     pub options: String,
 }
@@ -45,7 +47,8 @@ struct Open {
     options: String,
     /// Its attribute `scenario`.
     given: Option<Words>,
-    has_file: bool,
+    /// Its attribute `src`.
+    file: Option<Words>,
     /// What stands in a `<pre>` or a script of our type.
     held: Option<Words>,
     /// What stands there as plain text.
@@ -65,11 +68,7 @@ pub fn tagged(html: &str) -> Vec<Tagged> {
     for token in Tokenizer::new_with_emitter(html, emitter) {
         let Ok(token) = token;
         match (token, &mut open) {
-            // Behind a backtick it is spoken of, not meant.
-            (Token::StartTag(tag), _) if *tag.name == TAG => {
-                let spoken = html[..tag.span.start].ends_with('`');
-                open = (!spoken).then(|| opened(&tag.attributes));
-            }
+            (Token::StartTag(tag), _) if *tag.name == TAG => open = Some(opened(&tag.attributes)),
             (Token::EndTag(tag), _) if *tag.name == TAG => {
                 found.extend(open.take().and_then(|open| closed(open, html)));
             }
@@ -89,15 +88,15 @@ fn opened(attributes: &BTreeMap<HtmlString, Spanned<HtmlString>>) -> Open {
         let words = words.split_whitespace().collect::<Vec<_>>().join(",");
         Some(if words.is_empty() { name.to_string() } else { format!("{name}={words}") })
     };
-    let given = value("scenario").map(|it| {
+    let words = |it: &Spanned<HtmlString>| {
         let mut words = Words::default();
         words.add(&String::from_utf8_lossy(it), it.span.start);
         words
-    });
+    };
     Open {
         options: export::options().filter_map(option).collect::<Vec<_>>().join(" "),
-        given,
-        has_file: value("src").is_some(),
+        given: value("scenario").map(words),
+        file: value("src").map(words),
         held: None,
         plain: Words::default(),
         within: Vec::new(),
@@ -151,10 +150,12 @@ impl Open {
 }
 
 fn closed(open: Open, html: &str) -> Option<Tagged> {
-    let words = open.given.or(open.held).unwrap_or(open.plain);
-    let from = words.from.filter(|_| !open.has_file)?;
-    let first = html[..from].matches('\n').count() as u32 + 1;
-    Some(Tagged { first, text: format!("{}\n", words.text.trim_end()), options: open.options })
+    let is_in_file = open.given.is_none() && open.file.is_some();
+    let words = open.given.or(open.file).or(open.held).unwrap_or(open.plain);
+    let first = html[..words.from?].matches('\n').count() as u32 + 1;
+    let said = words.text.trim_end().to_string();
+    let (text, file) = if is_in_file { (String::new(), Some(said)) } else { (said + "\n", None) };
+    Some(Tagged { first, text, file, options: open.options })
 }
 
 #[cfg(test)]
@@ -198,8 +199,6 @@ mod tests {
     fn what_is_no_scenario() {
         for html in [
             "",
-            "<happens-before src=\"a.hb\"></happens-before>",
-            "the tag `<happens-before>` and its end `</happens-before>`",
             "<!-- <happens-before>seed 1</happens-before> -->",
             "<happens-before>seed 1",
             "<happens-before><a href=x>Only a link</a></happens-before>",

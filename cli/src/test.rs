@@ -3,16 +3,18 @@
 //! holds, every line has an effect, every caption is spoken, and a pinned run is still that run.
 
 use crate::input;
+use crate::markdown;
 use crate::output::{out, out_line};
-use crate::pin::{self, Held};
+use crate::pin::{self, Held, Renewal};
 use crate::play::{self, Report};
 use crate::status::Status;
-use crate::tags::tagged;
+use crate::tags::{Tagged, tagged};
 use happens_before::declare::Declaration;
 use happens_before::export::{Wrong, played};
 use happens_before::run::{Outcome, Run, Verdict};
-use happens_before::scenario::{Diagnostic, blocks, without_blocks};
+use happens_before::scenario::Diagnostic;
 use serde::Serialize;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// Where to look and how to report.
@@ -37,6 +39,8 @@ struct Found {
     text: String,
     /// What stands after the name of its block: the page plays the seed that it gives.
     options: String,
+    /// A tag names its file: its pins are for the file by itself, not for the tag's seed.
+    is_named: bool,
 }
 
 /// How one scenario did.
@@ -52,7 +56,7 @@ struct Result {
     notes: Vec<Problem>,
     /// Lines of the file that pin another run, as they should be.
     #[serde(skip)]
-    pins: Vec<(u32, String)>,
+    pins: Vec<Renewal>,
 }
 
 /// What is wrong, and the line of the file that says so; 0 for the scenario as a whole.
@@ -66,8 +70,9 @@ struct Problem {
 pub fn run(arguments: &Arguments) -> Status {
     let mut files = Vec::new();
     let mut status = Status::Holds;
+    let mut seen = BTreeSet::new();
     for path in &arguments.paths {
-        if let Err(error) = collect(path, &mut files) {
+        if let Err(error) = collect(path, &mut files, &mut seen) {
             eprintln!("error: cannot read {}: {error}", path.display());
             status = Status::Unreadable;
         }
@@ -100,12 +105,19 @@ pub fn run(arguments: &Arguments) -> Status {
     worst.max(status)
 }
 
-/// Files below a path, in order of their names.
-fn collect(path: &Path, files: &mut Vec<PathBuf>) -> std::io::Result<()> {
+/// Files below a path, in order of their names. Links are followed, but into no folder twice.
+fn collect(
+    path: &Path,
+    files: &mut Vec<PathBuf>,
+    seen: &mut BTreeSet<PathBuf>,
+) -> std::io::Result<()> {
     if !path.is_dir() {
         // A file that was named is wanted, whatever it is called.
         std::fs::metadata(path)?;
         files.push(path.to_path_buf());
+        return Ok(());
+    }
+    if !seen.insert(path.canonicalize()?) {
         return Ok(());
     }
     let entries: std::io::Result<Vec<_>> = std::fs::read_dir(path)?.collect();
@@ -114,8 +126,8 @@ fn collect(path: &Path, files: &mut Vec<PathBuf>) -> std::io::Result<()> {
     for path in paths {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let skipped = name.starts_with('.') || name == "node_modules" || name == "target";
-        if path.is_dir() && !path.is_symlink() && !skipped {
-            collect(&path, files)?;
+        if path.is_dir() && !skipped {
+            collect(&path, files, seen)?;
         } else if path.is_file() && (is_markdown(&path) || is_html(&path) || is_scenario(&path)) {
             files.push(path);
         }
@@ -143,16 +155,19 @@ fn is_scenario(path: &Path) -> bool {
 fn scenarios(file: &Path, text: &str) -> Vec<Found> {
     let found = |first, text, options: &str| {
         let (file, options) = (file.to_path_buf(), options.to_string());
-        Found { file, first, text, options }
+        Found { file, first, text, options, is_named: false }
     };
     let in_tags = |html: &str| -> Vec<Found> {
-        let tags = tagged(html).into_iter();
-        tags.map(|tag| found(tag.first, tag.text, &tag.options)).collect()
+        let of = |tag: Tagged| match &tag.file {
+            None => Some(found(tag.first, tag.text, &tag.options)),
+            Some(address) => named(file, &tag, address),
+        };
+        tagged(html).into_iter().filter_map(of).collect()
     };
     if is_markdown(file) {
-        let mut all = in_tags(&without_blocks(text));
-        let ours = blocks(text).into_iter();
-        all.extend(ours.map(|block| found(block.first, block.content, block.options)));
+        let mut all = in_tags(&markdown::html(text));
+        let ours = markdown::blocks(text).into_iter();
+        all.extend(ours.map(|block| found(block.first(), block.content, &block.options)));
         all.sort_by_key(|found| found.first);
         all
     } else if is_html(file) {
@@ -162,9 +177,34 @@ fn scenarios(file: &Path, text: &str) -> Vec<Found> {
     }
 }
 
+/// The file that a tag of this page names, with the tag's options. Where a site puts what is not
+/// beside the page, only its tool knows.
+fn named(page: &Path, tag: &Tagged, address: &str) -> Option<Found> {
+    let file = page.parent().unwrap_or(page).join(address);
+    let is_beside = Path::new(address).is_relative() && file.is_file();
+    let Some(text) = is_beside.then(|| input::read(&file)).flatten() else {
+        let place = format!("{}:{}", page.display(), tag.first);
+        eprintln!("warning: {place}: this tag is not played, for {address} is not beside the page");
+        return None;
+    };
+    Some(Found { file, first: 1, text, options: tag.options.clone(), is_named: true })
+}
+
 /// Writes the pins of a file anew; then they are no problem any more.
 fn update(file: &Path, text: &str, tested: &mut [Result]) -> Status {
-    let pins: Vec<(u32, String)> = tested.iter().flat_map(|result| result.pins.clone()).collect();
+    for result in &mut *tested {
+        let (found, lost): (Vec<_>, _) = result.pins.drain(..).partition(|pin| pin.is_in(text));
+        let told = |pin: Renewal| Problem {
+            line: result.line,
+            what: format!(
+                "its pin has no line of its own in the file; write it there: {}",
+                pin.new
+            ),
+        };
+        result.notes.extend(lost.into_iter().map(told));
+        result.pins = found;
+    }
+    let pins: Vec<Renewal> = tested.iter().flat_map(|result| result.pins.clone()).collect();
     if pins.is_empty() {
         return Status::Holds;
     }
@@ -173,11 +213,10 @@ fn update(file: &Path, text: &str, tested: &mut [Result]) -> Status {
         return Status::Unreadable;
     }
     for result in tested {
-        let renewed = |problem: &Problem| result.pins.iter().any(|(line, _)| *line == problem.line);
+        let renewed = |problem: &Problem| result.pins.iter().any(|pin| pin.line == problem.line);
         result.problems.retain(|problem| !renewed(problem));
         result.notes.retain(|note| !renewed(note));
-        let told =
-            |(line, pin): &(u32, String)| Problem { line: *line, what: format!("now {pin}") };
+        let told = |pin: &Renewal| Problem { line: pin.line, what: format!("now {}", pin.new) };
         result.notes.extend(result.pins.iter().map(told));
         if result.status == Status::Violated && result.problems.is_empty() {
             result.status = Status::Holds;
@@ -227,14 +266,15 @@ fn test(found: &Found) -> Result {
 
 /// Holds the pins of a text against its run.
 fn pinned(result: &mut Result, found: &Found, digest: &str, declaration: &Declaration) {
-    for pin in pin::pins(&found.text) {
+    for pin in pin::pins(&found.text).filter(|_| !found.is_named) {
         let line = found.first + pin.line - 1;
         match pin.judge(digest, declaration) {
             Held::Same => continue,
             Held::Broken(what) => result.problems.push(Problem { line, what }),
             Held::Older(what) => result.notes.push(Problem { line, what }),
         }
-        result.pins.push((line, pin::line(digest, declaration)));
+        let (old, new) = (pin.written.to_string(), pin::line(digest, declaration));
+        result.pins.push(Renewal { line, old, new });
     }
 }
 

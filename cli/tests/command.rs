@@ -228,6 +228,42 @@ fn a_pinned_run_must_stay_the_same() {
 }
 
 #[test]
+fn a_pin_that_has_no_line_of_its_own_damages_nothing() {
+    let block = call(&["embed", "-"], &format!("{GOOD}# digest:\n")).out;
+    let page = block + &"\n## Chapter".repeat(12);
+    let place = folder("one-line", &[("a.md", page.as_str())]).join("a.md");
+    let said = call(&["test", "--update", &place.display().to_string()], "");
+    assert_eq!(said.code, VIOLATED, "{}", said.out);
+    assert!(said.out.contains("write it there: # digest: "), "{}", said.out);
+    assert_eq!(std::fs::read_to_string(&place).expect("the file"), page);
+}
+
+#[test]
+fn a_tag_s_file_is_played_with_the_tag_s_seed() {
+    let text = "protocol raft\nseed 2\nend 600ms\nwhen leader of n1 say \"It leads.\"\n";
+    let tag = |more| format!("A `<script>`:\n\n<happens-before {more}></happens-before>\n");
+    for (attributes, code, told) in [
+        ("src=r.hb", HOLDS, "2 of 2"),
+        ("src=r.hb seed=1", VIOLATED, "never spoken"),
+        ("src=r.hb at=soon", UNREADABLE, "at is a time"),
+        ("src=elsewhere.hb", HOLDS, "a.md:3: this tag is not played"),
+    ] {
+        let place = folder("named", &[("r.hb", text), ("a.md", &tag(attributes))]);
+        let said = call(&["test", &place.display().to_string()], "");
+        let all = said.out + &said.err;
+        assert!(said.code == code && all.contains(told), "{attributes}: {all}");
+    }
+}
+
+#[test]
+fn a_block_stays_in_its_list_or_quotation() {
+    let page = "> a\n> - ```happens-before\n>   protocol raft\n>   ```\n> b\n";
+    let out = call(&["embed", "--markdown", "-"], page).out;
+    assert!(out.starts_with("> a\n> - <div><happens-before"), "{out}");
+    assert!(out.ends_with("</div>\n>\n> b\n"), "{out}");
+}
+
+#[test]
 fn the_reference_tells_a_protocol_or_the_language() {
     let language = call(&["reference"], "");
     assert_eq!(language.code, HOLDS);

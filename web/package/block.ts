@@ -20,8 +20,10 @@ export interface BlockSettings {
 /** What stands after the name in the first line of a fenced block, or nothing when the block is not
  * ours: `happens-before at=900ms view=stage,script`. */
 export function optionsOf(info: string): string | undefined {
-  const [, name, options = ""] = /^\s*([^\s{]+)([^]*)$/.exec(info) ?? [];
-  return name === NAME ? options.replaceAll(/[{}]/g, " ").trim() : undefined;
+  const [, name, options = ""] = /^\s*([^\s,{]+)([^]*)$/.exec(info) ?? [];
+  return name === NAME
+    ? options.replaceAll(/[{}]/g, " ").replaceAll(/^[\s,]+|[\s,]+$/g, "")
+    : undefined;
 }
 
 let isLoaded = false;

@@ -299,7 +299,7 @@ fn others(runs: &[Shown], fenced: bool) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use happens_before::scenario::fenced;
+    use crate::markdown::blocks;
 
     #[test]
     fn a_page_names_every_word_of_its_protocol_and_has_its_runs() {
@@ -313,7 +313,7 @@ mod tests {
             for word in words.chain(bugs).chain(events).chain(kinds) {
                 assert!(page.contains(&word), "{}: {word}", declaration.name);
             }
-            runs += fenced(&page).len();
+            runs += blocks(&page).len();
         }
         assert_eq!(runs, CATALOGUE.len(), "each run stands on the page of its protocol, once");
     }

@@ -9,7 +9,6 @@ mod cursor;
 mod diagnose;
 mod edit;
 mod lex;
-mod markdown;
 mod model;
 mod network;
 mod parse;
@@ -34,7 +33,6 @@ pub use diagnose::{Diagnostic, suggest};
 pub use edit::{
     comment_out, freeze_chaos, insert_action, parse_action, remove_bug, set_chaos, set_seed,
 };
-pub use markdown::{Fenced, blocks, fenced, without_blocks};
 pub use parse::{LINES_MOST, SPOKEN_MOST, parse};
 pub use print::{Shift, Span};
 pub use read::ClientLine;
