@@ -25,7 +25,7 @@ const BUDGETS = [
     name: "a tag that plays Raft",
     from: ["embed.js", chunk("small")],
     all: 110_000,
-    parts: { wasm: 85_500, scripts: 24_500 },
+    parts: { wasm: 85_000, scripts: 25_000 },
   },
   {
     name: "a tag that goes beyond that: all of Raft",

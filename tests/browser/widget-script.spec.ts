@@ -120,6 +120,14 @@ for (const controls of ["minimal", "full"]) {
     }
   });
 
+  test(`it plays on when it moves, and anew at its end: ${controls}`, async ({ page }) => {
+    await open(page, 'at="2s"');
+    await tagOf(page).evaluate((tag: Tag) => tag.play());
+    await expect.poll(() => timeOf(page)).toBeLessThan(1_900_000);
+    await tagOf(page).evaluate((tag) => document.body.append(tag));
+    expect(await plays(page)).toBe(true);
+  });
+
   test(`paper is light, and the screen as it was afterwards: ${controls}`, async ({ page }) => {
     await open(page, 'theme="dark"');
     const ink = (after: string) =>
@@ -149,3 +157,24 @@ for (const controls of ["minimal", "full"]) {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   });
 }
+
+test("a hand does not wait for what a script waits for", async ({ page }) => {
+  await page.route(/happens_before_bg.*\.wasm$/, () => undefined);
+  const text = CATALOGUE.find(({ hero }) => hero)?.text;
+  await openHost(page, `<happens-before at="425ms"><pre>${text}</pre></happens-before>`);
+  await expect.poll(() => timeOf(page)).toBe(425_000);
+  await tagOf(page).evaluate((tag: Tag) => {
+    tag.play();
+    tag.apply("crash n1");
+  });
+  await tagOf(page).getByRole("button", { name: "Pause" }).click();
+  expect(await plays(page)).toBe(false);
+});
+
+test("a run that opens far ahead is ready there", async ({ page }) => {
+  const text = RAFT.replace("end 2s", "end 900s");
+  await openHost(page, `<happens-before at="600s"><pre>${text}</pre></happens-before>${LISTENS}`);
+  await expect
+    .poll(() => heard(page))
+    .toEqual([["ready", expect.objectContaining({ time: 600_000_000 })]]);
+});

@@ -328,7 +328,8 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    this.clock?.pause();
+    // Who only moves is back at once.
+    queueMicrotask(() => this.isConnected || this.clock?.pause());
     this.#surroundings.disconnect();
   }
 

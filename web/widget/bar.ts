@@ -10,7 +10,7 @@ import { find } from "./find.js";
 export interface BarHost {
   readonly clock: Clock | undefined;
   toggle(): void;
-  seek(timeUs: number): void;
+  scrub(timeUs: number): void;
   /** The run's own address is wanted. */
   wantLink(link: HTMLAnchorElement): Promise<void>;
 }
@@ -54,7 +54,7 @@ export class Bar {
     this.#play.addEventListener("click", () => host.toggle());
     const knob = (this.#knob = find(box, "input", HTMLInputElement));
     knob.addEventListener("pointerdown", () => host.clock?.hold("scrub"));
-    knob.addEventListener("input", () => host.seek(Number(knob.value)));
+    knob.addEventListener("input", () => host.scrub(Number(knob.value)));
     for (const end of ["change", "pointerup", "pointercancel"])
       knob.addEventListener(end, () => host.clock?.release("scrub"));
     const link = find(box, "a", HTMLAnchorElement);

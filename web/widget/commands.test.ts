@@ -54,3 +54,14 @@ test("what a command sets off comes behind it, and one that throws is over", () 
   ask("play");
   expect(gets("run")).toBe("pause play");
 });
+
+test("without the engine, what needs none is done all the same", () => {
+  const { commands, ask, gets } = player();
+  gets("run");
+  gets("instant");
+  ask("apply", "engine");
+  ask("pause");
+  ask("step back", "engine");
+  commands.goOnWithoutEngine();
+  expect(gets("engine")).toBe("pause");
+});

@@ -51,6 +51,12 @@ export class Commands {
     }
   }
 
+  /** The whole engine has not come: the others are done. */
+  goOnWithoutEngine(): void {
+    this.#waiting = this.#waiting.filter(({ need }) => need !== "engine");
+    this.goOn();
+  }
+
   /** None of them is done any more. */
   drop(): void {
     this.#waiting = [];

@@ -52,9 +52,9 @@ const OTHER_ATTRIBUTES = ["controls", "view", "autoplay", "loop", "theme", "heig
  * @attr {boolean} autoplay - Plays by itself while it can be seen; not where less motion is wished for.
  * @attr {boolean} loop - Begins anew at the end.
  * @attr {"auto" | "light" | "dark"} [theme=auto] - Colours; `auto` goes by the text around the tag.
- * @attr {number} [height=400] - Height in pixels, for the stage at least 300; less for `history` alone, more for several views and for `full`.
+ * @attr {number} [height=400] - Height in pixels, for the stage at least 300, for `full` 420; less for `history` alone, more for several views and for `full`.
  *
- * @fires {CustomEvent<ReadyDetail>} ready - The run is there; again for another text, other `controls`, or another place in the page.
+ * @fires {CustomEvent<ReadyDetail>} ready - The run is there; again for another text, other `controls`, or when the tag comes back into the page.
  * @fires {CustomEvent<EventDetail>} event - A caption is spoken, or a node becomes something else.
  * @fires {CustomEvent<VerdictDetail>} verdict - A check stands otherwise than before.
  * @fires {CustomEvent<EndDetail>} end - The run has come to its end.
@@ -145,8 +145,8 @@ export class HappensBefore extends Base {
     return this.#player?.playing ?? false;
   }
 
-  /** Plays on. Commands are kept until the run is there, and done in their order; those for a text
-   * that cannot be played are dropped. */
+  /** Plays on. Commands are kept until the run is there, and done in their order; those that still wait
+   * when the text is refused, `controls` change or the tag leaves the page are dropped. */
   play(): void {
     this.#ask((player) => player.play());
   }
@@ -208,12 +208,10 @@ export class HappensBefore extends Base {
   disconnectedCallback(): void {
     this.#sight?.disconnect();
     this.#content?.disconnect();
-    // A player may stop when it leaves the page, which it does next.
-    const { playing } = this;
     // Who only moves is back at once.
     queueMicrotask(() => {
       if (this.isConnected) return;
-      this.#leave(playing);
+      this.#leave();
       this.#isOpen = false;
     });
   }
@@ -274,12 +272,12 @@ export class HappensBefore extends Base {
     if (!this.#player && this.isConnected && !this.#isLoading) this.#open();
   }
 
-  #leave(playing = this.playing): void {
+  #leave(): void {
     this.#turn += 1;
     const player = this.#current;
     if (player) {
       const isUnderWay = this.#isReady && !player.ended;
-      const { scenario: text, time: timeUs } = player;
+      const { scenario: text, time: timeUs, playing } = player;
       this.#left = { text, timeUs, playing: isUnderWay ? playing : undefined };
     }
     this.#player?.close();

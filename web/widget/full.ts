@@ -12,7 +12,7 @@ import { Commands } from "./commands.js";
 import type { Commanded, Need } from "./commands.js";
 import type { ErrorDetail, Opened, Player, Tag } from "./player.js";
 import { LOOP_PAUSE_MS } from "./settings.js";
-import type { Settings } from "./settings.js";
+import type { Settings, View } from "./settings.js";
 import { refusal, STYLE } from "./words.js";
 
 const NAME = "happens-before-full";
@@ -38,6 +38,7 @@ class FullPlayer implements Player, Commanded {
   readonly #darkSystem = window.matchMedia("(prefers-color-scheme: dark)");
   readonly #commands = new Commands(this);
   #loops = false;
+  #view: View | undefined;
   /** Where a loop begins anew, virtual µs. */
   #atUs = 0;
   /** The timer of a loop that rests. */
@@ -106,11 +107,18 @@ class FullPlayer implements Player, Commanded {
     this.#theme.set(theme);
     // What clients saw stands in its time line in any case.
     this.#inner.panel = views.includes("script") || views.includes("story");
-    this.#inner.show(views[0] === "spacetime" ? "space-time" : "stage");
+    // Else it stays what the reader has chosen.
+    if (views[0] !== this.#view)
+      this.#inner.show(views[0] === "spacetime" ? "space-time" : "stage");
+    [this.#view] = views;
   }
 
   play(): void {
-    this.#ask(() => this.#inner.play());
+    this.#ask(() => {
+      // What was opened at its end has nothing to begin anew with there.
+      if (this.ended) this.#inner.seek(this.#atUs < this.time ? this.#atUs : 0);
+      this.#inner.play();
+    });
   }
 
   pause(): void {
@@ -154,7 +162,7 @@ class FullPlayer implements Player, Commanded {
   whenWhole(command: () => void): void {
     this.#inner.whenWhole(command);
     // The player says so itself.
-    loadWhole().catch(() => this.#commands.drop());
+    loadWhole().catch(() => this.#commands.goOnWithoutEngine());
   }
 
   /** Beside the run stands what is wrong with its text; a tag without that says it in its place. */
@@ -173,10 +181,7 @@ class FullPlayer implements Player, Commanded {
     const { time } = this;
     window.clearTimeout(this.#rest);
     this.#rest = window.setTimeout(() => {
-      if (!this.#loops || !this.ended || time !== this.time) return;
-      // What was opened at its end has nothing to begin anew with there.
-      this.seek(this.#atUs < time ? this.#atUs : 0);
-      this.play();
+      if (this.#loops && this.ended && time === this.time) this.play();
     }, LOOP_PAUSE_MS);
   }
 

@@ -16,6 +16,7 @@ test("reads times, views and sizes", () => {
 
 test("a stage has room for its words, whatever is asked for", () => {
   expect(read({ height: "200" }).heightPx).toBe(300);
+  expect(read({ height: "200", controls: "full" }).heightPx).toBe(420);
   expect(read({ view: "history" }).heightPx).toBe(240);
   expect(read({ view: "stage history" }).heightPx).toBe(600);
   expect(read({ height: "200", view: "history" }).heightPx).toBe(200);

@@ -25,7 +25,8 @@ const LATEST_US = 3_600_000_000;
 const TALLEST_PX = 10_000;
 /** In less room the words of a stage run into each other. */
 const LEAST_STAGE_PX = 300;
-/** Room for everything that can be done to a run. */
+/** Room for everything that can be done to a run, and the least that it takes. */
+const LEAST_FULL_PX = 420;
 const FULL_PX = 760;
 /** Room for one view, and for each further one; what clients saw is a few bars. */
 const heightFor = (views: ReadonlySet<View>): number =>
@@ -66,6 +67,7 @@ export function readSettings(attribute: (name: string) => string | null): Settin
     heightPx: Math.max(
       heightOf(value("height")) ?? (controls === "full" ? FULL_PX : heightFor(views)),
       views.has("stage") ? LEAST_STAGE_PX : 0,
+      controls === "full" ? LEAST_FULL_PX : 0,
     ),
   };
 }

@@ -88,6 +88,8 @@ class SmallPlayer implements Player, Commanded, HandoverHost, PaneHost, BarHost 
   #goal = 0;
   /** The last one is not reached yet. */
   #isOnItsWay = false;
+  /** The run of which `ready` has been told. */
+  #ready: Session | undefined;
   /** Grows with each `pause`, which ends a loop that rests. */
   #rest = 0;
 
@@ -177,13 +179,7 @@ class SmallPlayer implements Player, Commanded, HandoverHost, PaneHost, BarHost 
   }
 
   play(): void {
-    this.#ask((session) => {
-      this.#show();
-      const timeUs = this.#settings?.atUs ?? 0;
-      // What was opened at its end has nothing to begin anew with there.
-      if (this.ended) this.#seek(session, timeUs < this.time ? timeUs : 0);
-      session.clock.play();
-    });
+    this.#ask(() => this.#play());
   }
 
   pause(): void {
@@ -192,10 +188,7 @@ class SmallPlayer implements Player, Commanded, HandoverHost, PaneHost, BarHost 
   }
 
   seek(timeUs: number): void {
-    this.#ask((session) => {
-      this.#show();
-      this.#seek(session, timeUs);
-    });
+    this.#ask(() => this.scrub(timeUs));
   }
 
   step(): void {
@@ -255,7 +248,7 @@ class SmallPlayer implements Player, Commanded, HandoverHost, PaneHost, BarHost 
       if (!stays()) return;
       this.#isOnItsWay = false;
       // Not in the midst of what has asked for it.
-      queueMicrotask(() => this.#commands.goOn());
+      queueMicrotask(() => this.#arrived());
     });
   }
 
@@ -284,8 +277,16 @@ class SmallPlayer implements Player, Commanded, HandoverHost, PaneHost, BarHost 
     if (moves || !this.#tag.hasPoster || !isPictured) this.#show();
     this.#jumped();
     if (moves) clock.play();
-    this.#tag.tell("ready", { time: this.time, digest: this.digest });
     this.#openPanes();
+    this.#arrived();
+  }
+
+  /** It is ready when it first stands at the instant that is wanted. */
+  #arrived(): void {
+    if (this.session && !this.#isOnItsWay && this.#ready !== this.session) {
+      this.#ready = this.session;
+      this.#tag.tell("ready", { time: this.time, digest: this.digest });
+    }
     this.#commands.goOn();
   }
 
@@ -324,8 +325,8 @@ class SmallPlayer implements Player, Commanded, HandoverHost, PaneHost, BarHost 
   }
 
   say(message: string): undefined {
-    // What waits may wait for what has not come.
-    this.#commands.drop();
+    // When the handover has given up, too.
+    queueMicrotask(() => this.#commands.goOnWithoutEngine());
     if (this.#box.isConnected) this.#tag.miss(message);
   }
 
@@ -552,9 +553,26 @@ class SmallPlayer implements Player, Commanded, HandoverHost, PaneHost, BarHost 
     if (now) frame.prepend(now);
   }
 
+  // A hand waits for nothing that a script has asked.
+
   toggle(): void {
-    if (this.playing) this.pause();
+    if (this.playing) this.clock?.pause();
+    else if (this.session) this.#play();
     else this.play();
+  }
+
+  scrub(timeUs: number): void {
+    if (this.session === undefined) return;
+    this.#show();
+    this.#seek(this.session, timeUs);
+  }
+
+  #play(): void {
+    this.#show();
+    const timeUs = this.#settings?.atUs ?? 0;
+    // What was opened at its end has nothing to begin anew with there.
+    if (this.ended) this.scrub(timeUs < this.time ? timeUs : 0);
+    this.clock?.play();
   }
 
   /** Gives the link to the lab this run at this instant. */
