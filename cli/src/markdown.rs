@@ -47,7 +47,12 @@ pub fn blocks(text: &str) -> Vec<Fenced> {
                 Fenced { lines, content, options, is_shown: false }
             })),
             CodeBlockKind::Indented if content.contains(INFO) => {
-                found.extend(blocks(&content).into_iter().map(|block| {
+                // All of its indent at once: there may be thousands of spaces.
+                let indent =
+                    &content[..content.len() - content.trim_start_matches([' ', '\t']).len()];
+                let lines = content.split_inclusive('\n');
+                let bare: String = lines.map(|it| it.strip_prefix(indent).unwrap_or(it)).collect();
+                found.extend(blocks(&bare).into_iter().map(|block| {
                     let lines = first() + block.lines.start() - 1..=first() + block.lines.end() - 1;
                     Fenced { lines, is_shown: true, ..block }
                 }));

@@ -152,7 +152,8 @@ impl Open {
 fn closed(open: Open, html: &str) -> Option<Tagged> {
     let is_in_file = open.given.is_none() && open.file.is_some();
     let words = open.given.or(open.file).or(open.held).unwrap_or(open.plain);
-    let first = html[..words.from?].matches('\n').count() as u32 + 1;
+    // By bytes: the place is counted in what was decoded, and may lie within a letter.
+    let first = html.bytes().take(words.from?).filter(|&it| it == b'\n').count() as u32 + 1;
     let said = words.text.trim_end().to_string();
     let (text, file) = if is_in_file { (String::new(), Some(said)) } else { (said + "\n", None) };
     Some(Tagged { first, text, file, options: open.options })
@@ -182,6 +183,7 @@ mod tests {
                 read(1, "view=stage,script loop"),
             ),
             ("a\n<happens-before\n scenario=\"seed 1\nnodes 3\"></happens-before>", read(3, "")),
+            ("<happens-before>\r\n\u{3000}seed 1\nnodes 3</happens-before>", read(2, "")),
             ("<happens-before><p>seed 1<br>nodes 3</p></happens-before>", read(1, "")),
             (
                 "<happens-before><pre><code>seed&#32;1&#10;nodes 3</code></pre></happens-before>",
