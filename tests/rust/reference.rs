@@ -1,22 +1,7 @@
 //! The reference of the scenario language says what the protocols and the parser really do.
 
-use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 use happens_before::scenario::reference::STATEMENTS;
-use happens_before::scenario::{fenced, parse};
-
-const REFERENCE: &str = include_str!("../../docs/scenario.md");
-
-#[test]
-fn its_scenarios_parse() {
-    let blocks = fenced(REFERENCE);
-    assert!(!blocks.is_empty());
-    for (line, text) in blocks {
-        if let Err(wrong) = parse(&text, DECLARATIONS) {
-            panic!("block at line {line}:\n{}", wrong[0].render(&text, "docs/scenario.md"));
-        }
-    }
-}
 
 /// With the line that says what holds without one, the run is the same.
 #[test]

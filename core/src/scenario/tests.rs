@@ -198,23 +198,16 @@ fn a_text_has_an_end() {
     assert!(read(&format!("protocol raft\n{}", "x-".repeat(100_000))).is_err());
 }
 
-/// The reference keeps its word: its scenarios and single lines parse, and the mistake that it shows
-/// is told so. Its tables are held against the parser in `reference`.
+/// The reference keeps its word: its single lines parse, and the mistake that it shows is told so. Its
+/// tables are held against the parser in `reference`, its scenarios played by `happens-before test`.
 #[test]
 fn the_reference_is_true() {
     let reference = include_str!("../../../docs/scenario.md");
-    let whole = fenced(reference);
-    assert!(!whole.is_empty());
-    for (line, text) in &whole {
-        assert!(read(text).is_ok(), "block at line {line}: {:?}", read(text));
-    }
-    let only_lines =
-        reference.replace("```happens-before", "```").replace("```lines", "```happens-before");
-    for (block, lines) in fenced(&only_lines) {
-        for line in lines.lines() {
-            let text = format!("protocol raft\nnodes 5\nclient c1\n{line}\n");
-            assert!(read(&text).is_ok(), "{line} (block at line {block}): {:?}", read(&text));
-        }
+    let blocks: Vec<&str> = reference.split("\n```lines\n").skip(1).collect();
+    assert!(!blocks.is_empty());
+    for line in blocks.iter().flat_map(|block| block.lines().take_while(|line| *line != "```")) {
+        let text = format!("protocol raft\nnodes 5\nclient c1\n{line}\n");
+        assert!(read(&text).is_ok(), "{line}: {:?}", read(&text));
     }
     let text = format!("{}at 1800ms partion n1 | n2\nprotocol raft\n", "\n".repeat(11));
     let wrong = read(&text).err().unwrap_or_default();
