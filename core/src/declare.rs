@@ -4,9 +4,10 @@
 
 use crate::scenario::ast::Name;
 
-/// A sentence that only explains: left out of a build without the feature `prose`.
+/// Returns `text` unchanged.
+#[deprecated(note = "write the text itself")]
 pub const fn prose(text: &'static str) -> &'static str {
-    if cfg!(feature = "prose") { text } else { "" }
+    text
 }
 
 /// The unit in which a parameter is written.
@@ -418,7 +419,7 @@ pub const fn event(
     about: &'static str,
     source: &'static str,
 ) -> EventKind {
-    EventKind { name, fields, about: prose(about), source: prose(source), only_with: "" }
+    EventKind { name, fields, about, source, only_with: "" }
 }
 
 /// A kind of message.
@@ -434,7 +435,7 @@ pub const fn parameter(
     range: (u64, u64),
     about: &'static str,
 ) -> Parameter {
-    Parameter { name, unit, default, range, about: prose(about) }
+    Parameter { name, unit, default, range, about }
 }
 
 /// A parameter whose value is one of the unit's words, the first if the text says nothing.
@@ -459,26 +460,22 @@ pub const fn promise(check: &'static str, given: Given, timing: &'static str) ->
 
 /// A fault that a protocol never tolerates.
 pub const fn beyond(fault: &'static str, because: &'static str) -> Beyond {
-    Beyond { fault, because: prose(because), given: &[] }
+    Beyond { fault, because, given: &[] }
 }
 
 /// The operations of the key-value machine, which `machine::Command::parse` reads.
 pub const KEY_VALUE_OPERATIONS: &[Operation] = &[
-    Operation {
-        name: "put",
-        arguments: &[Argument::Key, Argument::Value],
-        about: prose("Sets a key."),
-    },
-    Operation { name: "get", arguments: &[Argument::Key], about: prose("Reads a key.") },
+    Operation { name: "put", arguments: &[Argument::Key, Argument::Value], about: "Sets a key." },
+    Operation { name: "get", arguments: &[Argument::Key], about: "Reads a key." },
     Operation {
         name: "cas",
         arguments: &[Argument::Key, Argument::Value, Argument::Value],
-        about: prose("Sets a key if it has the first value."),
+        about: "Sets a key if it has the first value.",
     },
     Operation {
         name: "append",
         arguments: &[Argument::Key, Argument::Value],
-        about: prose("Adds to the end of a key's value."),
+        about: "Adds to the end of a key's value.",
     },
 ];
 

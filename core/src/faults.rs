@@ -2,7 +2,7 @@
 //! and the kind under which `chaos` draws it. Only names and sentences; what they do stands in
 //! `world`.
 
-use crate::declare::{Beyond, Declaration, Given, Unit, prose};
+use crate::declare::{Beyond, Declaration, Given, Unit};
 use crate::scenario::ast::{Action, ChaosKind, DiskFault, Fate, Kind, Law, Scenario, Value};
 
 /// One fault of the vocabulary.
@@ -17,7 +17,7 @@ pub struct Fault {
 }
 
 const fn fault(word: &'static str, kind: ChaosKind, models: &'static str) -> Fault {
-    Fault { word, models: prose(models), kind }
+    Fault { word, models, kind }
 }
 
 /// All of them.
@@ -200,7 +200,7 @@ pub fn tolerated(fault: &Fault, declaration: &Declaration, scenario: &Scenario) 
     of_model(fault, declaration, scenario).is_none()
 }
 
-/// Why a protocol does not tolerate a fault; empty when it does, and in a build without prose.
+/// Why a protocol does not tolerate a fault; empty when it does.
 pub fn beyond(fault: &Fault, declaration: &Declaration, scenario: &Scenario) -> &'static str {
     of_model(fault, declaration, scenario).map_or("", |beyond| beyond.because)
 }

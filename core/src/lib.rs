@@ -1,8 +1,6 @@
 //! Happens-Before: distributed protocols as they are, and a deterministic world to run and
 //! break them in. See `ARCHITECTURE.md` for the map.
 #![no_std]
-// With some of the protocols only a part of what they share is needed.
-#![cfg_attr(not(feature = "whole"), allow(dead_code))]
 #![forbid(unsafe_code)]
 extern crate alloc;
 
@@ -19,7 +17,6 @@ pub mod export;
 pub mod faults;
 pub mod fencing;
 pub mod host;
-mod letters;
 pub mod machine;
 pub mod order;
 pub mod picture;

@@ -385,7 +385,7 @@ mod tests {
             let call_us = pick(10 * k + 6, 12);
             rows.push((call_us, call_us + pick(10 * k + 7, 6), command, seen));
         }
-        crate::order::sort_by_key(&mut rows, |row| (row.0, 0));
+        rows.sort_by_key(|row| row.0);
         rows
     }
 

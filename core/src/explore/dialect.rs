@@ -77,7 +77,6 @@ pub(super) const DIALECTS: &[Dialect] = &[
         rare: &["truncate", "refuse", "step-down"],
         frequent: &["append", "commit", "refuse"],
     },
-    #[cfg(feature = "paxos")]
     Dialect {
         protocol: "paxos",
         // Nearly all are answered with what was chosen long ago: there and back.
@@ -93,7 +92,6 @@ pub(super) const DIALECTS: &[Dialect] = &[
         rare: &["take-over", "refuse", "abandon", "learn"],
         frequent: &["refuse"],
     },
-    #[cfg(feature = "multipaxos")]
     Dialect {
         protocol: "multipaxos",
         operation_steps: |nodes| 3 * nodes + 2,
@@ -108,7 +106,6 @@ pub(super) const DIALECTS: &[Dialect] = &[
         rare: &["take-over", "no-op", "step-down", "gap"],
         frequent: &["propose", "chosen", "gap"],
     },
-    #[cfg(feature = "abd")]
     Dialect {
         protocol: "abd",
         operation_steps: |nodes| 6 * nodes + 2,
@@ -123,7 +120,6 @@ pub(super) const DIALECTS: &[Dialect] = &[
         rare: &["keep", "ask-again"],
         frequent: &["keep", "complete", "ask-again"],
     },
-    #[cfg(feature = "commit-wait")]
     Dialect {
         protocol: "commit-wait",
         operation_steps: |_| 6,
@@ -138,7 +134,6 @@ pub(super) const DIALECTS: &[Dialect] = &[
         rare: &["hold", "choose"],
         frequent: &["serve", "hold", "choose"],
     },
-    #[cfg(feature = "dynamo")]
     Dialect {
         protocol: "dynamo",
         operation_steps: |nodes| 3 * nodes.min(4) + 3,
@@ -271,7 +266,6 @@ fn raft(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
 }
 
 /// Back-offs from none at all to a few rounds; patience that mostly suffices for a round.
-#[cfg(feature = "paxos")]
 fn paxos(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     let mut dice = Dice::new(seed, Purpose::Generate, 20);
     let round_us = 4 * pace.latency.high + 4 * pace.disk.high;
@@ -282,7 +276,6 @@ fn paxos(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
 }
 
 /// N, R and W of any size, in every mode.
-#[cfg(feature = "dynamo")]
 fn dynamo(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     let mut dice = Dice::new(seed, Purpose::Generate, 24);
     kinds.push(count("n", dice.between(1, pace.nodes.min(5))));
@@ -313,7 +306,6 @@ fn dynamo(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
 }
 
 /// Quorums of any size; leases in a third of the runs, with a bound that the clocks keep.
-#[cfg(feature = "multipaxos")]
 fn multipaxos(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     kinds.push(set("heartbeat", exactly(pace.heartbeat_us)));
     kinds.push(set("election-timeout", pace.election));
@@ -333,7 +325,6 @@ fn multipaxos(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
 
 /// Intervals from far narrower than a flight to far wider. In two thirds of the runs every clock
 /// wanders within its interval; in the others nothing is said of time, and they wander beyond.
-#[cfg(feature = "commit-wait")]
 fn commit_wait(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     let mut dice = Dice::new(seed, Purpose::Generate, 25);
     let uncertainty_us = (pace.latency.high * *dice.pick(&[5, 30, 100, 300, 1_000]) / 100).max(500);
@@ -356,7 +347,6 @@ fn commit_wait(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
 
 /// A clock is moved now and then, at once, slowly, or by its rate, and never further off than
 /// `most_us`; `pause_us` is about the time between two moves.
-#[cfg(feature = "commit-wait")]
 fn wander(dice: &mut Dice, name: Name, most_us: i64, pause_us: u64, kinds: &mut Vec<Kind>) {
     use crate::scenario::ast::Action;
     let mut at = |time_us: u64, action| kinds.push(Kind::At { time_us, action });

@@ -316,7 +316,7 @@ pub(super) fn workloads(scenario: &Scenario, recording: &Recording) -> Scenario 
     with_timed(&idle, requests)
 }
 
-#[cfg(all(test, feature = "raft"))]
+#[cfg(test)]
 mod tests {
     use super::*;
     use crate::explore::random_text;

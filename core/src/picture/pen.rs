@@ -1,6 +1,5 @@
 //! Writes SVG text: numbers in tenths, escaped text, the few elements that the drawing uses.
-//! Never knows what it draws. Numbers do not go through `core::fmt`: formatting floats
-//! would cost more bytes in the page than the whole drawing.
+//! Never knows what it draws.
 
 use alloc::string::String;
 use core::fmt::Write;
@@ -22,14 +21,12 @@ pub(super) struct Pen {
 
 impl Pen {
     /// Writes markup as it is.
-    #[inline(never)]
     pub fn raw(&mut self, markup: &str) -> &mut Self {
         self.out.push_str(markup);
         self
     }
 
     /// Writes a whole number.
-    #[inline(never)]
     pub fn int(&mut self, n: u64) -> &mut Self {
         // Writing to a String cannot fail.
         let _ = write!(self.out, "{n}");
@@ -37,29 +34,19 @@ impl Pen {
     }
 
     /// Writes a coordinate in tenths, without a trailing zero.
-    #[inline(never)]
     pub fn num(&mut self, x: f64) -> &mut Self {
-        let tenths = if x < 0.0 { x * 10.0 - 0.5 } else { x * 10.0 + 0.5 } as i64;
-        if tenths < 0 {
-            self.raw("-");
-        }
-        let size = tenths.unsigned_abs();
-        self.int(size / 10);
-        if !size.is_multiple_of(10) {
-            self.raw(".").int(size % 10);
-        }
+        // Adding zero turns -0 into 0.
+        let _ = write!(self.out, "{}", libm::round(x * 10.0) / 10.0 + 0.0);
         self
     }
 
     /// Writes a point as "x y".
-    #[inline(never)]
     pub fn point(&mut self, (x, y): (f64, f64)) -> &mut Self {
         self.num(x).raw(" ").num(y)
     }
 
     /// Writes text with the five characters of XML escaped; control characters
     /// become a space.
-    #[inline(never)]
     pub fn text(&mut self, text: &str) -> &mut Self {
         // Only single bytes are replaced, so every cut is at the edge of a character.
         let mut rest = 0;
@@ -81,25 +68,21 @@ impl Pen {
     }
 
     /// Writes ` name="number"`.
-    #[inline(never)]
     pub fn attribute(&mut self, name: &str, value: f64) -> &mut Self {
         self.raw(" ").raw(name).raw("=\"").num(value).raw("\"")
     }
 
     /// Opens an element with a class, without closing its tag.
-    #[inline(never)]
     pub fn open(&mut self, element: &str, class: &str) -> &mut Self {
         self.raw("<").raw(element).raw(" class=\"").raw(class).raw("\"")
     }
 
     /// A circle.
-    #[inline(never)]
     pub fn circle(&mut self, class: &str, (x, y): (f64, f64), r: f64) -> &mut Self {
         self.open("circle", class).attribute("cx", x).attribute("cy", y).attribute("r", r).raw("/>")
     }
 
     /// A rectangle by its centre, with round corners.
-    #[inline(never)]
     pub fn rect(
         &mut self,
         class: &str,
@@ -117,13 +100,11 @@ impl Pen {
     }
 
     /// A path from finished path data.
-    #[inline(never)]
     pub fn path(&mut self, class: &str, d: &str) -> &mut Self {
         self.open("path", class).raw(" d=\"").raw(d).raw("\"/>")
     }
 
     /// One line of text; `y` is the base line.
-    #[inline(never)]
     pub fn label(
         &mut self,
         class: &str,
@@ -136,7 +117,6 @@ impl Pen {
     }
 
     /// The start of a line of text, for what needs more than one style in it.
-    #[inline(never)]
     pub fn open_label(
         &mut self,
         class: &str,
@@ -158,7 +138,6 @@ impl Pen {
     }
 
     /// Adds a straight stroke to path data.
-    #[inline(never)]
     pub fn stroke(&mut self, from: (f64, f64), to: (f64, f64)) -> &mut Self {
         self.raw("M").point(from).raw("L").point(to)
     }

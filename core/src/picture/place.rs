@@ -5,7 +5,6 @@ use super::layout::{Layout, Shape, Spot};
 use super::pen::Anchor;
 use super::plane::{Point, direction, distance, within};
 use super::walls::Barrier;
-use crate::letters;
 
 /// A rectangle: left, top, right, bottom.
 pub(super) type Area = [f64; 4];
@@ -17,7 +16,7 @@ pub(super) fn meet(a: &Area, b: &Area) -> bool {
 
 /// Estimated width of a line of text in the sans face.
 pub(super) fn width(text: &str, size: f64) -> f64 {
-    letters::count(text) as f64 * size * 0.54
+    text.chars().count() as f64 * size * 0.54
 }
 
 /// Where a label stands: the anchor point of its first base line.

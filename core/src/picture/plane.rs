@@ -1,8 +1,6 @@
 //! Plane geometry: points, directions, distances, turns. y points down, as in SVG.
-//! It has its own sine: that of a library comes with reductions for angles of any size,
-//! which weigh more in the page than a tenth of a px is worth.
 
-use libm::sqrt;
+use libm::{sincos, sqrt};
 
 /// A point in a drawing.
 pub(super) type Point = (f64, f64);
@@ -31,8 +29,7 @@ pub(super) fn middle(a: Point, b: Point) -> Point {
     ((a.0 + b.0) / 2.0, (a.1 + b.1) / 2.0)
 }
 
-/// `x` kept between two bounds. (`clamp` panics with the numbers in words when the bounds
-/// are crossed, and formatting floats would weigh more than this whole module.)
+/// `x` kept between two bounds. Unlike `clamp`, it does not panic when the bounds cross.
 pub(super) fn within(x: f64, low: f64, high: f64) -> f64 {
     x.max(low).min(high)
 }
@@ -49,18 +46,7 @@ pub(super) fn nearest(p: Point, a: Point, b: Point) -> Point {
 
 /// The point on a circle at a share of the full turn from twelve, clockwise.
 pub(super) fn around(center: Point, radius: f64, share: f64) -> Point {
-    // The nearest quarter, and the rest of the turn between -1/8 and 1/8.
-    let quarter = (share * 4.0 + 0.5) as i32;
-    let x = (share - f64::from(quarter) / 4.0) * core::f64::consts::TAU;
-    let q = x * x;
-    let sin = x * (1.0 - q / 6.0 * (1.0 - q / 20.0 * (1.0 - q / 42.0)));
-    let cos = 1.0 - q / 2.0 * (1.0 - q / 12.0 * (1.0 - q / 30.0 * (1.0 - q / 56.0)));
-    let (sin, cos) = match quarter & 3 {
-        0 => (sin, cos),
-        1 => (cos, -sin),
-        2 => (-sin, -cos),
-        _ => (-cos, sin),
-    };
+    let (sin, cos) = sincos(share * core::f64::consts::TAU);
     (center.0 + radius * sin, center.1 - radius * cos)
 }
 

@@ -5,7 +5,6 @@ use super::layout::{Layout, Shape, Size};
 use super::pen::{Anchor, Pen};
 use super::{Group, epoch_class, signs, words};
 use crate::declare::{Declaration, Family, Sign};
-use crate::letters;
 use crate::view::{Cell, Ghost, Gone, NodeView, Safety, StageView, Status};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -220,7 +219,7 @@ fn row(pen: &mut Pen, rack: &Rack, i: usize, row: usize) {
 
 /// What of a state has room for so many letters: "x = 3, y = 4" becomes "x=3 y=4", more is cut off.
 pub(super) fn short_state(state: &str, room: usize) -> String {
-    if letters::count(state) <= room {
+    if state.chars().count() <= room {
         return state.into();
     }
     let mut dense = String::new();
@@ -231,10 +230,10 @@ pub(super) fn short_state(state: &str, room: usize) -> String {
         }
         dense.push_str(word.trim_end_matches(','));
     }
-    if letters::count(&dense) <= room {
+    if dense.chars().count() <= room {
         return dense;
     }
-    letters::cut(&dense, room - 1)
+    shortened(&dense, room - 1)
 }
 
 /// The node's shape in small.
@@ -304,7 +303,7 @@ fn cell(
     let new = number(entry.epoch, &entry.label);
     // The old number beside the new one, where both have room.
     let shift = match &old {
-        Some(old) if letters::count(old) == 1 && letters::count(&new) == 1 => {
+        Some(old) if old.chars().count() == 1 && new.chars().count() == 1 => {
             digits(pen, text, (at.0 - 5.0, at.1), old);
             strike(pen, (at.0 - 8.5, at.1), (at.0 - 1.5, at.1));
             5.0
@@ -349,15 +348,15 @@ fn number(epoch: u64, label: &str) -> String {
     let counts = value.trim_matches(['[', ']']);
     let is_vector = counts.len() < value.len() && counts.split(' ').all(|count| count.len() == 1);
     let joined = if is_vector { counts.replace(' ', "") } else { value.replace(" | ", "|") };
-    if siblings > 1 && letters::count(&joined) > 3 {
+    if siblings > 1 && joined.chars().count() > 3 {
         return Pen::default().int(siblings as u64).raw("×").take();
     }
     // What follows the value, such as its timestamp, is for the words beside the picture.
     let shown = joined.split(' ').next().unwrap_or("");
-    if letters::count(shown) <= 3 {
+    if shown.chars().count() <= 3 {
         return shown.into();
     }
-    letters::cut(shown, 2)
+    shortened(shown, 2)
 }
 
 fn digits(pen: &mut Pen, class: &str, at: (f64, f64), text: &str) {
@@ -438,7 +437,7 @@ fn key(pen: &mut Pen, declaration: &Declaration, view: &StageView, end: f64) -> 
     // A label that is longer than its column takes two; the next short one fills what is left.
     let (mut next, mut left) = (0, Vec::new());
     let mut place = |label: &str| {
-        let long = letters::count(label) > LABEL;
+        let long = label.chars().count() > LABEL;
         if long && next % 3 == 2 {
             left.push(next);
             next += 1;
@@ -484,6 +483,11 @@ pub fn legend(view: &StageView, declaration: &Declaration) -> (String, Size) {
     let mut pen = Pen::default();
     let height = key(&mut pen, declaration, view, -8.0) + 16.0;
     (pen.take(), Size { width: 284.0, height })
+}
+
+/// The first `length` characters of a text, and an ellipsis.
+fn shortened(text: &str, length: usize) -> String {
+    text.chars().take(length).chain(['…']).collect()
 }
 
 #[cfg(test)]

@@ -368,7 +368,7 @@ fn pieces(layout: &Layout, group: &[usize]) -> Vec<Vec<Point>> {
             }
         }
     }
-    crate::order::sort_by_key(&mut ways, |way| (way.0 as u64, 0));
+    ways.sort_by_key(|way| way.0 as u64);
     // Which nodes are joined already: those with the same number.
     let mut joined: Vec<usize> = (0..layout.spots.len()).collect();
     for (_, a, b, free, points) in ways {

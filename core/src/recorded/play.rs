@@ -406,7 +406,7 @@ impl Recorded {
             let copy = InFlight { until_us: event.time_us, planned_us, fate: Flight::Lost };
             stage.messages.push(self.message(id, event.cause, copy));
         }
-        crate::order::sort_by_key(&mut stage.messages, |view| (u64::from(view.id), 0));
+        stage.messages.sort_by_key(|view| view.id);
         stage.accused = self.violation().filter(|v| v.time_us == self.now_us).map(|v| Accused {
             nodes: v.nodes.clone(),
             cells: v.cells.clone(),

@@ -180,7 +180,7 @@ impl Run {
         for (id, event) in lost_lately(self.events().iter(), self.now_us) {
             views.push(self.lost_view(id, event));
         }
-        crate::order::sort_by_key(&mut views, |view| (u64::from(view.id), 0));
+        views.sort_by_key(|view| view.id);
         views
     }
 

@@ -3,7 +3,6 @@
 
 use crate::declare::{Declaration, Field};
 use crate::faults;
-use crate::order::sort_by_key;
 use crate::process::NodeId;
 use crate::scenario::SPOKEN_MOST;
 use crate::scenario::ast::{Action, Caption, Kind, Scenario};
@@ -264,7 +263,7 @@ impl Story {
                 beats.push(saying.beat(time, 0, str::to_string));
             }
         }
-        sort_by_key(&mut beats, |beat| (beat.time, u64::from(beat.line)));
+        beats.sort_by_key(|beat| (beat.time, beat.line));
         beats
     }
 
@@ -434,7 +433,7 @@ impl Story {
                 _ => {}
             }
         }
-        sort_by_key(&mut flags, |flag| (flag.time, u64::from(flag.line)));
+        flags.sort_by_key(|flag| (flag.time, flag.line));
         flags
     }
 }

@@ -61,9 +61,7 @@ impl Run {
                 None => links.push((link, 1)),
             }
         }
-        crate::order::sort_by_key(&mut links, |((_, from, to), _)| {
-            (u64::from(from.0), u64::from(to.0))
-        });
+        links.sort_by_key(|((_, from, to), _)| (from.0, to.0));
         let name = |id: NodeId| &self.names[id.index()];
         let because = links.iter().map(|&((why, from, to), count)| {
             let (from, to) = (name(from), name(to));

@@ -66,7 +66,7 @@ pub fn expand(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, Actio
         let quiet_us = round(source.dice.between(source.quiet_us / 4, source.quiet_us * 7 / 4));
         source.next_us = from_us + lasts_us + quiet_us;
     }
-    crate::order::sort_by_key(&mut plan.timed, |(time_us, _)| (*time_us, 0));
+    plan.timed.sort_by_key(|(time_us, _)| *time_us);
     plan.timed
 }
 

@@ -7,7 +7,6 @@ use super::diagnose::{Diagnostic, Place, nearest, suggest};
 use super::print::Span;
 use super::words::{self, LINEARIZABLE};
 use crate::declare::{Argument, Declaration, OrderArgument, Parameter, Unit, WORLD_EVENTS};
-use crate::letters;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -372,7 +371,7 @@ fn operation(
     line: u32,
     place: Place,
 ) -> Option<Diagnostic> {
-    let head = Place { length: letters::count(&call.name) as u32, ..place };
+    let head = Place { length: call.name.chars().count() as u32, ..place };
     let Some(known) = declaration.operations.iter().find(|op| op.name == call.name) else {
         let known = declaration.operations.iter().map(|operation| operation.name);
         return unknown("operation", &call.name, known, line, head);

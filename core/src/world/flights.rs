@@ -3,7 +3,6 @@
 use super::lanes::Lanes;
 use super::network::Flight;
 use crate::chunks::Chunked;
-use crate::order::sort_by_key;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
@@ -36,7 +35,7 @@ impl Flights {
     }
 
     /// One more; its slot.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     pub fn put(&mut self, flight: Flight) -> u32 {
         self.count += 1;
         let slot = self.free.unwrap_or_else(|| self.grow());
@@ -59,7 +58,7 @@ impl Flights {
     }
 
     /// Takes one out.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     pub fn take(&mut self, slot: u32) -> Option<Flight> {
         if self.lanes.is_some() {
             self.leave_lane(slot);
@@ -76,7 +75,7 @@ impl Flights {
         if self.lanes.is_none() {
             let mut all: Vec<_> = self.iter().map(|(slot, it)| (it.face.send, slot)).collect();
             // So that each finds its place at once.
-            sort_by_key(&mut all, |&(send, slot)| (send.into(), slot.into()));
+            all.sort_unstable();
             all.into_iter().for_each(|(_, slot)| self.enter_lane(slot));
         }
         self.lanes.get_or_insert_default()

@@ -393,7 +393,7 @@ impl Kernel {
     // ---- digest and trace ----
 
     /// Adds content to the digest.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     pub fn digest(&mut self, content: &impl Hash) {
         content.hash(&mut self.digest);
     }
@@ -404,7 +404,7 @@ impl Kernel {
     }
 
     /// Records a given event.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     pub fn emit(&mut self, event: Event) -> EventId {
         let id = self.events;
         self.events += 1;
@@ -431,7 +431,7 @@ impl Kernel {
     // ---- queue ----
 
     /// Puts something into the queue; what is put first at one time comes first.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     pub fn schedule(&mut self, time_us: u64, pending: Pending) {
         self.sequence += 1;
         self.queue.push((time_us, self.sequence), pending);
@@ -444,7 +444,7 @@ impl Kernel {
     }
 
     /// The next entry that still means something, and its time.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     pub(super) fn next(&mut self) -> Option<(u64, Pending)> {
         loop {
             let (turn, pending) = self.queue.peek()?;
@@ -456,7 +456,7 @@ impl Kernel {
     }
 
     /// Takes the entry that `next` has just told, and moves the time to it.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     pub(super) fn take_next(&mut self, time_us: u64, pending: Pending) {
         self.queue.take_first();
         self.now_us = time_us;
@@ -484,7 +484,7 @@ impl Kernel {
         false
     }
 
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn is_alive(&mut self, pending: &Pending, turn: Turn) -> bool {
         match *pending {
             Pending::Flight { slot, send } => self
@@ -626,7 +626,7 @@ impl Kernel {
     // ---- disk ----
 
     /// The disk starts a sync of all that is written, if it is idle.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     pub fn start_sync(&mut self, id: NodeId) {
         let disk = &self.node(id).disk;
         if disk.written != disk.durable && disk.syncing.is_none() && !disk.failed {

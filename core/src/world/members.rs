@@ -210,7 +210,7 @@ impl<P: Protocol> Cast<P> {
     }
 
     /// Any effect but a message.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn leave(&mut self, kernel: &mut Kernel, id: NodeId, effect: EffectOf<P::Process>) {
         kernel.digest(&effect);
         match effect {
@@ -263,7 +263,7 @@ impl<P: Protocol> Cast<P> {
         }
     }
 
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn send(
         &mut self,
         kernel: &mut Kernel,

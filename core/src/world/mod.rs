@@ -264,7 +264,7 @@ impl World {
         true
     }
 
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn end_step(&mut self) {
         self.fire_triggers();
         self.kernel.steps += 1;
@@ -288,7 +288,7 @@ impl World {
         }
     }
 
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn handle_pending(&mut self, pending: Pending) {
         match pending {
             Pending::Flight { slot, .. } => self.end_flight(slot),
@@ -306,7 +306,7 @@ impl World {
         }
     }
 
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn end_flight(&mut self, slot: u32) {
         let free = self.kernel.links.hold_nothing() && self.kernel.adversary == Adversary::Off;
         if !free && self.has_to_wait(slot) {
@@ -404,7 +404,7 @@ impl World {
     }
 
     /// A node gets something to handle: now, or when it can.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn arrive(&mut self, id: NodeId, input: Input) {
         let node = self.kernel.node_mut(id);
         if !node.ready() || node.effects_wait || !node.inbox.is_empty() {
@@ -416,7 +416,7 @@ impl World {
     }
 
     /// What came while the node was busy is next.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn wake_later(&mut self, id: NodeId) {
         let node = self.kernel.node(id);
         if !node.inbox.is_empty() && node.ready() && !node.effects_wait {
@@ -426,7 +426,7 @@ impl World {
     }
 
     /// A node handles one thing.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn process(&mut self, id: NodeId, input: &Input) {
         let mut event = self.kernel.event(What::Receive, id);
         match *input {
@@ -469,7 +469,7 @@ impl World {
     /// Triggers look at what a handler did; then its effects leave, unless a trigger stopped
     /// the node in between. What a trigger gives this node to handle waits for that: one
     /// handler's effects never mix with another's. On a slow node they leave later.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn settle(&mut self, id: NodeId) {
         let now_us = self.kernel.now_us;
         let node = self.kernel.node_mut(id);
@@ -546,7 +546,7 @@ impl World {
         self.wake_later(id);
     }
 
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn note_face(&mut self, id: NodeId) {
         let status = self.kernel.node(id).standing();
         let face = self.kernel.node(id).face.filter(|_| status != Status::Down);

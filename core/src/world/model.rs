@@ -142,7 +142,7 @@ impl World {
         let drawn = |id: &NodeId| {
             draw(self.kernel.seed, Purpose::Selector, &[key[0], key[1], key[2], u64::from(id.0)])
         };
-        crate::order::sort_by_key(&mut order, |id| (drawn(id), 0));
+        order.sort_by_key(drawn);
         let mut core: Vec<NodeId> = Vec::new();
         for id in order {
             if self.members.suffices(servers, &core) {

@@ -205,7 +205,7 @@ impl Links {
     }
 
     /// Whether a message can pass this instant.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     pub fn connected(&self, from: NodeId, to: NodeId) -> bool {
         !self.cuts.contains(&(from.0, to.0)) && !self.divided(from, to)
     }
@@ -260,7 +260,7 @@ impl Kernel {
     /// Sends: draws the message's fate and puts it on its way. Returns how many copies of the
     /// payload travel: one that will be lost on the way counts, one that a full network does
     /// not take in does not.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     pub fn send(
         &mut self,
         from: NodeId,
@@ -308,7 +308,7 @@ impl Kernel {
 
     /// Whether all that `send_planned` would give a message is the latency of all links: so it is for
     /// most.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn only_takes_time(&self, from: NodeId, to: NodeId, draws: Draws) -> bool {
         let Laws { latency: _, fifo: _, loss_ppm, duplicate_ppm, reorder_ppm, bandwidth } =
             self.links.laws;
@@ -424,7 +424,7 @@ impl Kernel {
     }
 
     /// How often this link has been used in this µs, this time counted.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     fn rank_in_us(&mut self, from: NodeId, to: NodeId) -> u64 {
         let (time_us, links) = &mut self.burst;
         if *time_us != self.now_us {
@@ -474,7 +474,7 @@ impl Kernel {
     pub fn let_go(&mut self, waits: impl Fn(&Flight) -> bool) {
         let mut slots = self.find_flights(waits);
         let send = |slot: &u32| self.flight(*slot).map_or(0, |flight| flight.face.send);
-        crate::order::sort_by_key(&mut slots, |slot| (u64::from(send(slot)), u64::from(*slot)));
+        slots.sort_by_key(|slot| (send(slot), *slot));
         for slot in slots {
             self.redirect(slot, self.now_us);
         }
@@ -505,7 +505,7 @@ impl Kernel {
     }
 
     /// Takes a flight that has ended; what waited behind it goes on.
-    #[cfg_attr(fast, inline(always))]
+    #[inline]
     pub fn land(&mut self, slot: u32) -> Option<Flight> {
         if !self.links.hold_nothing() {
             self.let_follow(slot);
@@ -598,7 +598,7 @@ fn link_draws(seed: u64, nodes: &[Node], from: NodeId, to: NodeId) -> Draws {
 }
 
 /// Scales one draw to a latency, µs.
-#[cfg_attr(fast, inline(always))]
+#[inline]
 fn spread_over(drawn: u64, range: Range, spread: Spread) -> u64 {
     let span_us = range.high - range.low;
     match spread {

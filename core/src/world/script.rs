@@ -128,7 +128,7 @@ impl Script {
             let at = |(time_us, action)| AtLine { time_us, action, line };
             script.at.extend(drawn.into_iter().map(at));
         }
-        crate::order::sort_by_key(&mut script.at, |line| (line.time_us, u64::from(line.line)));
+        script.at.sort_by_key(|line| (line.time_us, line.line));
         script
     }
 }

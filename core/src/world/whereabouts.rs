@@ -270,7 +270,7 @@ impl<P: Protocol> Scene<'_, P> {
                 known.answered = Some(id_of(place));
             }
         }
-        crate::order::sort_by_key(&mut letters, |(peer, _)| (u64::from(peer.0), 0));
+        letters.sort_by_key(|(peer, _)| peer.0);
         letters.iter().map(|&(peer, known)| (peer, self.of_letters(me, peer, known))).collect()
     }
 

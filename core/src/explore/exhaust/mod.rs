@@ -17,7 +17,7 @@ mod member;
 mod search;
 mod start;
 mod table;
-#[cfg(all(test, feature = "raft", feature = "paxos"))]
+#[cfg(test)]
 mod tests;
 mod text;
 mod way;

@@ -4,7 +4,6 @@
 use super::draw::{ink_or_epoch, words};
 use super::scene::Scene;
 use super::{Shape, number_of};
-use crate::order::sort_by_key;
 use crate::picture::pen::Pen;
 use crate::picture::place::width;
 use crate::world::Event;
@@ -45,7 +44,7 @@ pub(super) fn write(pen: &mut Pen, scene: &Scene) {
         wanted.push(Label { text, x, y: scene.across(lane) - OVER, wide, rank, epoch: 0 });
     }
     epochs(scene, &mut wanted);
-    sort_by_key(&mut wanted, |label| (label.rank, 0));
+    wanted.sort_by_key(|label| label.rank);
     let mut taken: Vec<Label> = Vec::new();
     for label in wanted {
         let clash = taken.iter().any(|other| {

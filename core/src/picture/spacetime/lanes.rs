@@ -288,7 +288,7 @@ pub(super) fn cuts(pen: &mut Pen, scene: &Scene) {
                 (scene.lane_of(usize::from(node)), scene.along(time_us))
             })
             .collect();
-        crate::order::sort_by_key(&mut points, |(lane, _)| (*lane as u64, 0));
+        points.sort_by_key(|(lane, _)| *lane);
         let (Some(&first), Some(&last)) = (points.first(), points.last()) else { continue };
         let (stroke, fill) = if cut.consistent { ("hb-si", "hb-fi") } else { ("hb-sb", "hb-fb") };
         pen.raw("<path class=\"hb-through hb-butt ").raw(stroke).raw("\" d=\"M");

@@ -4,7 +4,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     COMMON_BEYOND, Check, Declaration, Family, FaultModel, Field, REGISTER_OPERATIONS, Role, Sign,
-    State, Unit, event, message, parameter, prose,
+    State, Unit, event, message, parameter,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -48,10 +48,8 @@ pub const DECLARATION: Declaration = Declaration {
     name: "abd",
     title: "ABD register",
     version: 1,
-    source: prose(
-        "Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, 1995; \
+    source: "Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, 1995; \
          many writers: Lynch and Shvartsman 1997; crash-recovery: Guerraoui and Levy 2004",
-    ),
     epoch: "tag",
     counted: &[],
     service_epoch: "",
@@ -126,6 +124,6 @@ pub const DECLARATION: Declaration = Declaration {
     starting_log: false,
     faults: FaultModel {
         beyond: COMMON_BEYOND,
-        live_while: prose("A majority is up and connected to the client. No clock matters."),
+        live_while: "A majority is up and connected to the client. No clock matters.",
     },
 };

@@ -1,6 +1,6 @@
 //! The safety rules that can be switched off one by one, and who made that mistake.
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -54,74 +54,72 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "no-write-back",
         rule: Rules::WRITE_BACK,
-        repair: prose("Write back what is read"),
-        about: prose("A later reader may miss what an earlier one has already seen."),
-        source: prose(
-            "Attiya, Bar-Noy and Dolev 1995; made optional in palantir/cassandra PR 422, argued \
+        repair: "Write back what is read",
+        about: "A later reader may miss what an earlier one has already seen.",
+        source: "Attiya, Bar-Noy and Dolev 1995; made optional in palantir/cassandra PR 422, argued \
              against in scylladb PR 29387",
-        ),
     },
     Bug {
         name: "ack-before-sync",
         rule: Rules::SYNC_BEFORE_ACK,
-        repair: prose("Sync before acknowledging"),
-        about: prose("A power cut takes back what a replica has acknowledged."),
-        source: prose("Guerraoui and Levy 2004"),
+        repair: "Sync before acknowledging",
+        about: "A power cut takes back what a replica has acknowledged.",
+        source: "Guerraoui and Levy 2004",
     },
     Bug {
         name: "tag-without-writer",
         rule: Rules::WRITER_IN_TAG,
-        repair: prose("Put the writer into the tag"),
-        about: prose("Two writers choose the same number, and replicas keep what came first."),
-        source: prose("Lynch and Shvartsman 1997"),
+        repair: "Put the writer into the tag",
+        about: "Two writers choose the same number, and replicas keep what came first.",
+        source: "Lynch and Shvartsman 1997",
     },
     Bug {
         name: "first-answer",
         rule: Rules::HIGHEST_TAG,
-        repair: prose("Take the highest tag of a majority"),
-        about: prose("The first replica to answer may be the one that missed the last write."),
-        source: prose("Attiya, Bar-Noy and Dolev 1995"),
+        repair: "Take the highest tag of a majority",
+        about: "The first replica to answer may be the one that missed the last write.",
+        source: "Attiya, Bar-Noy and Dolev 1995",
     },
     Bug {
         name: "half-is-enough",
         rule: Rules::MAJORITY,
-        repair: prose("Ask more than half"),
-        about: prose("Two halves read and write without each other."),
-        source: prose("Attiya, Bar-Noy and Dolev 1995: n > 2f"),
+        repair: "Ask more than half",
+        about: "Two halves read and write without each other.",
+        source: "Attiya, Bar-Noy and Dolev 1995: n > 2f",
     },
     Bug {
         name: "write-without-query",
         rule: Rules::QUERY_FIRST,
-        repair: prose("Ask for the highest tag before writing"),
-        about: prose("Right for a single writer; with two, one's count lags behind the other's."),
-        source: prose("Lynch and Shvartsman 1997, against Attiya, Bar-Noy and Dolev 1995"),
+        repair: "Ask for the highest tag before writing",
+        about: "Right for a single writer; with two, one's count lags behind the other's.",
+        source: "Lynch and Shvartsman 1997, against Attiya, Bar-Noy and Dolev 1995",
     },
     Bug {
         name: "overwrite-newer",
         rule: Rules::KEEP_NEWER,
-        repair: prose("Keep what is newer"),
-        about: prose("A late update of an old value takes the place of a newer one."),
-        source: prose("Attiya, Bar-Noy and Dolev 1995"),
+        repair: "Keep what is newer",
+        about: "A late update of an old value takes the place of a newer one.",
+        source: "Attiya, Bar-Noy and Dolev 1995",
     },
     Bug {
         name: "reuse-tag",
         rule: Rules::PERSIST_NUMBER,
-        repair: prose("Keep used numbers on disk"),
-        about: prose("A writer that restarts gives a second value the tag of its first."),
-        source: prose("Guerraoui and Levy 2004: a writer logs before it sends"),
+        repair: "Keep used numbers on disk",
+        about: "A writer that restarts gives a second value the tag of its first.",
+        source: "Guerraoui and Levy 2004: a writer logs before it sends",
     },
     Bug {
         name: "count-twice",
         rule: Rules::A_SET,
-        repair: prose("Count each replica once"),
-        about: prose("One answer that the network delivers twice counts as two."),
-        source: prose("The same in Raft: xraft #27"),
+        repair: "Count each replica once",
+        about: "One answer that the network delivers twice counts as two.",
+        source: "The same in Raft: xraft #27",
     },
     Bug {
         name: "count-old-answers",
         rule: Rules::OWN_ROUND,
-        repair: prose("Count answers of this phase only"),
-        about: prose("A late answer to an earlier operation counts for this one."),
-        source: prose("The same in Paxos: luohaha/MyPaxos #18"),
+        repair: "Count answers of this phase only",
+        about: "A late answer to an earlier operation counts for this one.",
+        source: "The same in Paxos: luohaha/MyPaxos #18",
     },
 ];

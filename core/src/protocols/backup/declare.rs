@@ -4,7 +4,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Check, Declaration, Family, FaultModel, Field, KEY_VALUE_OPERATIONS, OFF_ON, Promise, Role,
-    Sign, State, Unit, beyond, conditional, event, message, parameter, promise, prose,
+    Sign, State, Unit, beyond, conditional, event, message, parameter, promise,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -122,10 +122,8 @@ pub const DECLARATION: Declaration = Declaration {
     name: "primary-backup",
     title: "Primary-backup",
     version: 1,
-    source: prose(
-        "Budhiraja, Marzullo, Schneider and Toueg, The Primary-Backup Approach, 1993; Kleppmann, \
+    source: "Budhiraja, Marzullo, Schneider and Toueg, The Primary-Backup Approach, 1993; Kleppmann, \
              Designing Data-Intensive Applications, 2017, chapter 5",
-    ),
     epoch: "epoch",
     counted: EPOCHS,
     service_epoch: "",
@@ -293,8 +291,6 @@ pub const DECLARATION: Declaration = Declaration {
             beyond("hold", TAKEN_FOR_DEAD),
             beyond("delay", TAKEN_FOR_DEAD),
         ],
-        live_while: prose(
-            "A server that has been up since the last primary was, or all of them, are up and connected; with exclude off all of them.",
-        ),
+        live_while: "A server that has been up since the last primary was, or all of them, are up and connected; with exclude off all of them.",
     },
 };

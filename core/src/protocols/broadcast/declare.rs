@@ -4,7 +4,6 @@ use super::rules::BUGS;
 use crate::declare::{
     Argument, Beyond, Check, Declaration, Family, FaultModel, Field, Operation, Order,
     OrderArgument, Role, Sign, State, Unit, beyond, choice, conditional, event, message, parameter,
-    prose,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -59,11 +58,9 @@ pub const DECLARATION: Declaration = Declaration {
     name: "broadcast",
     title: "Broadcast",
     version: 1,
-    source: prose(
-        "Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, ACM \
+    source: "Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, ACM \
          Transactions on Computer Systems 9(3), 1991; Lamport, Time, Clocks, and the Ordering of \
          Events in a Distributed System, Communications of the ACM 21(7), 1978",
-    ),
     epoch: "sender",
     counted: &[],
     service_epoch: "",
@@ -127,15 +124,13 @@ pub const DECLARATION: Declaration = Declaration {
     operations: &[Operation {
         name: "post",
         arguments: &[Argument::Value],
-        about: prose(
-            "The client's process broadcasts a text, and answers when it delivers it itself.",
-        ),
+        about: "The client's process broadcasts a text, and answers when it delivers it itself.",
     }],
     orders: &[Order {
         name: "broadcast",
         arguments: &[OrderArgument::Number],
         label: "Broadcast a number",
-        about: prose("It broadcasts this number."),
+        about: "It broadcasts this number.",
     }],
     bugs: BUGS,
     checks: &[
@@ -155,8 +150,6 @@ pub const DECLARATION: Declaration = Declaration {
     starting_log: false,
     faults: FaultModel {
         beyond: BEYOND,
-        live_while: prose(
-            "A message's sender is up and connected, or comes back; with total order everybody is.",
-        ),
+        live_while: "A message's sender is up and connected, or comes back; with total order everybody is.",
     },
 };

@@ -1,6 +1,6 @@
 //! The rules that can be switched off one by one, and who really made that mistake.
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -38,52 +38,50 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "as-it-comes",
         rule: Rules::IN_SEQUENCE,
-        repair: prose("Wait for what was sent before"),
-        about: prose("Messages of one sender are delivered as the network brings them."),
-        source: prose("FIFO order"),
+        repair: "Wait for what was sent before",
+        about: "Messages of one sender are delivered as the network brings them.",
+        source: "FIFO order",
     },
     Bug {
         name: "deliver-on-receipt",
         rule: Rules::AFTER_CAUSES,
-        repair: prose("Wait for the causes"),
-        about: prose("A reply that is faster than its question is delivered before it."),
-        source: prose("Birman, Schiper and Stephenson 1991, the delivery rule of CBCAST"),
+        repair: "Wait for the causes",
+        about: "A reply that is faster than its question is delivered before it.",
+        source: "Birman, Schiper and Stephenson 1991, the delivery rule of CBCAST",
     },
     Bug {
         name: "deliver-unheard",
         rule: Rules::HEAR_ALL,
-        repair: prose("Wait for everybody's stamp"),
-        about: prose("The earliest message known is delivered, and an earlier one comes later."),
-        source: prose("Lamport 1978, rule 5(ii)"),
+        repair: "Wait for everybody's stamp",
+        about: "The earliest message known is delivered, and an earlier one comes later.",
+        source: "Lamport 1978, rule 5(ii)",
     },
     Bug {
         name: "ignore-ties",
         rule: Rules::TIES,
-        repair: prose("Break ties by process"),
-        about: prose("Messages of the same time are delivered as they come."),
-        source: prose("Lamport 1978, the relation ⇒"),
+        repair: "Break ties by process",
+        about: "Messages of the same time are delivered as they come.",
+        source: "Lamport 1978, the relation ⇒",
     },
     Bug {
         name: "sequence-restarts",
         rule: Rules::KEEP_SEQUENCE,
-        repair: prose("Keep the sequence on disk"),
-        about: prose(
-            "A process that starts again numbers its messages from 1: others take them for old ones.",
-        ),
-        source: prose("An actor's id used again: automerge/hypermerge #5"),
+        repair: "Keep the sequence on disk",
+        about: "A process that starts again numbers its messages from 1: others take them for old ones.",
+        source: "An actor's id used again: automerge/hypermerge #5",
     },
     Bug {
         name: "deliver-twice",
         rule: Rules::ONCE,
-        repair: prose("Take each message once"),
-        about: prose("A message that the network doubles is delivered twice."),
-        source: prose("Chapar's causal store, rocq-community/chapar #3: doubled packets"),
+        repair: "Take each message once",
+        about: "A message that the network doubles is delivered twice.",
+        source: "Chapar's causal store, rocq-community/chapar #3: doubled packets",
     },
     Bug {
         name: "ack-before-sync",
         rule: Rules::SYNC_BEFORE_ACK,
-        repair: prose("Sync before acknowledging"),
-        about: prose("After a power cut nobody sends again what was acknowledged and is gone."),
-        source: prose("the same mistake in consensus: etcd #14370"),
+        repair: "Sync before acknowledging",
+        about: "After a power cut nobody sends again what was acknowledged and is gone.",
+        source: "the same mistake in consensus: etcd #14370",
     },
 ];

@@ -5,7 +5,6 @@ use super::rules::BUGS;
 use crate::declare::{
     Beyond, Check, Declaration, Family, FaultModel, Field, Given, OFF_ON, Order, OrderArgument,
     Promise, Role, Sign, State, Unit, choice, conditional, event, message, parameter, promise,
-    prose,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -81,7 +80,7 @@ const fn forgets(fault: &'static str) -> Beyond {
     Beyond {
         fault,
         given: &[("storage", "off")],
-        because: prose("A clock that is not on the disk begins again at nothing."),
+        because: "A clock that is not on the disk begins again at nothing.",
     }
 }
 
@@ -90,11 +89,9 @@ pub const DECLARATION: Declaration = Declaration {
     name: "clocks",
     title: "Logical clocks",
     version: 1,
-    source: prose(
-        "Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978; Fidge \
+    source: "Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978; Fidge \
              1988; Mattern, Virtual Time and Global States of Distributed Systems, 1989; Kulkarni \
              and others, Logical Physical Clocks, 2014",
-    ),
     epoch: "",
     counted: &[],
     service_epoch: "",
@@ -153,13 +150,13 @@ pub const DECLARATION: Declaration = Declaration {
             name: "send",
             arguments: &[OrderArgument::Node],
             label: "Send a message to {n}",
-            about: prose("An event: a message with its stamp leaves for that process."),
+            about: "An event: a message with its stamp leaves for that process.",
         },
         Order {
             name: "event",
             arguments: &[],
             label: "Do something",
-            about: prose("An event that concerns no other process."),
+            about: "An event that concerns no other process.",
         },
     ],
     bugs: BUGS,
@@ -182,19 +179,19 @@ pub const DECLARATION: Declaration = Declaration {
             Beyond {
                 fault: "wipe",
                 given: &[],
-                because: prose("A clock whose disk is lost begins again at nothing."),
+                because: "A clock whose disk is lost begins again at nothing.",
             },
             Beyond {
                 fault: "disk lies",
                 given: &[],
-                because: prose("Others may know of an event that the disk has not kept."),
+                because: "Others may know of an event that the disk has not kept.",
             },
             Beyond {
                 fault: "step",
                 given: &[("clock", "hlc")],
-                because: prose("A wall clock that goes back leaves the hybrid one ahead of it."),
+                because: "A wall clock that goes back leaves the hybrid one ahead of it.",
             },
         ],
-        live_while: prose("A process that is up."),
+        live_while: "A process that is up.",
     },
 };

@@ -1,6 +1,6 @@
 //! The rules that can be switched off one by one, and who makes that mistake.
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -34,36 +34,36 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "no-max",
         rule: Rules::MAX_ON_RECEIVE,
-        repair: prose("Take the greater number on receipt"),
-        about: prose("A receipt may have a smaller number than the sending that caused it."),
-        source: prose("Lamport 1978, IR2"),
+        repair: "Take the greater number on receipt",
+        about: "A receipt may have a smaller number than the sending that caused it.",
+        source: "Lamport 1978, IR2",
     },
     Bug {
         name: "receipt-not-counted",
         rule: Rules::COUNT_RECEIPT,
-        repair: prose("Count the receipt, too"),
-        about: prose("A receipt may have the very stamp of the sending that caused it."),
-        source: prose("Mattern 1989, section 6: a process counts before each of its events"),
+        repair: "Count the receipt, too",
+        about: "A receipt may have the very stamp of the sending that caused it.",
+        source: "Mattern 1989, section 6: a process counts before each of its events",
     },
     Bug {
         name: "forget-counter",
         rule: Rules::KEEP_COUNTER,
-        repair: prose("Go on from the disk"),
-        about: prose("After a restart a process gives stamps that it has given before."),
-        source: prose("Lamport 1978, IR1: the clock grows between any two events of a process"),
+        repair: "Go on from the disk",
+        about: "After a restart a process gives stamps that it has given before.",
+        source: "Lamport 1978, IR1: the clock grows between any two events of a process",
     },
     Bug {
         name: "compare-by-sum",
         rule: Rules::COMPARE_ENTRIES,
-        repair: prose("Compare entry by entry"),
-        about: prose("Of two concurrent events one is taken for the cause of the other."),
-        source: prose("Mattern 1989, section 6: u ≤ v if it holds for every entry"),
+        repair: "Compare entry by entry",
+        about: "Of two concurrent events one is taken for the cause of the other.",
+        source: "Mattern 1989, section 6: u ≤ v if it holds for every entry",
     },
     Bug {
         name: "trust-fast-clock",
         rule: Rules::REFUSE_FUTURE,
-        repair: prose("Refuse stamps from the future"),
-        about: prose("One clock that is wrong becomes everybody's, and none goes back."),
-        source: prose("YugabyteDB issue 10628: no guard against large jumps of the hybrid clock"),
+        repair: "Refuse stamps from the future",
+        about: "One clock that is wrong becomes everybody's, and none goes back.",
+        source: "YugabyteDB issue 10628: no guard against large jumps of the hybrid clock",
     },
 ];

@@ -113,7 +113,7 @@ impl Client {
                 }
                 // In the order in which they were asked for.
                 let place = |key: &Text| keys.iter().position(|of| of == key).unwrap_or(0) as u64;
-                crate::order::sort_by_key(&mut open.found, |(key, _)| (place(key), 0));
+                open.found.sort_by_key(|(key, _)| place(key));
                 self.read = open.found.clone();
                 Answer::Values(open.at, open.found.clone())
             }

@@ -3,7 +3,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Argument, Beyond, Check, Declaration, Family, FaultModel, Field, Operation, Promise, Role,
-    Sign, State, Unit, beyond, event, message, parameter, promise, prose,
+    Sign, State, Unit, beyond, event, message, parameter, promise,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -71,10 +71,8 @@ pub const DECLARATION: Declaration = Declaration {
     name: "commit-wait",
     title: "Commit wait",
     version: 1,
-    source: prose(
-        "Corbett and others, Spanner: Google's Globally-Distributed Database, 2012, sections 3 \
+    source: "Corbett and others, Spanner: Google's Globally-Distributed Database, 2012, sections 3 \
              and 4; here each server owns its keys alone and a transaction writes one of them",
-    ),
     epoch: "",
     counted: &[],
     service_epoch: "",
@@ -160,17 +158,17 @@ pub const DECLARATION: Declaration = Declaration {
         Operation {
             name: "put",
             arguments: &[Argument::Key, Argument::Value],
-            about: prose("Sets a key, at the server that owns it."),
+            about: "Sets a key, at the server that owns it.",
         },
         Operation {
             name: "get",
             arguments: &[Argument::Key],
-            about: prose("Reads a key at a timestamp."),
+            about: "Reads a key at a timestamp.",
         },
         Operation {
             name: "snapshot",
             arguments: &[Argument::Key, Argument::Key],
-            about: prose("Reads two keys, wherever they are, at one timestamp."),
+            about: "Reads two keys, wherever they are, at one timestamp.",
         },
     ],
     orders: &[],
@@ -196,6 +194,6 @@ pub const DECLARATION: Declaration = Declaration {
             clock("slew"),
             clock("suspend"),
         ],
-        live_while: prose("The servers that own the keys are up and connected, and clocks run."),
+        live_while: "The servers that own the keys are up and connected, and clocks run.",
     },
 };

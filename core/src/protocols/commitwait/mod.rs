@@ -202,7 +202,7 @@ impl Server {
     fn cells(&self, most: usize) -> Cells {
         let all = self.versions.iter().flat_map(|(key, list)| list.iter().map(move |v| (key, v)));
         let mut all: alloc::vec::Vec<_> = all.collect();
-        crate::order::sort_by_key(&mut all, |(_, version)| (version.stamp, 0));
+        all.sort_by_key(|(_, version)| version.stamp);
         let first = all.len().saturating_sub(most);
         let cell = |(key, version): &(&Text, &server::Version)| Cell {
             epoch: 0,

@@ -1,6 +1,6 @@
 //! The rules that can be switched off one by one, and what becomes of timestamps without them.
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -45,66 +45,64 @@ impl Rules {
     }
 }
 
-const SPANNER: &str = prose("Corbett and others, Spanner, 2012, section 4.1.2");
+const SPANNER: &str = "Corbett and others, Spanner, 2012, section 4.1.2";
 
 /// What can be switched off by name.
 pub const BUGS: &[Bug] = &[
     Bug {
         name: "no-commit-wait",
         rule: Rules::COMMIT_WAIT,
-        repair: prose("Wait until the timestamp has passed"),
-        about: prose("A write is done while its timestamp still lies ahead of other clocks."),
+        repair: "Wait until the timestamp has passed",
+        about: "A write is done while its timestamp still lies ahead of other clocks.",
         source: SPANNER,
     },
     Bug {
         name: "wait-by-midpoint",
         rule: Rules::WAIT_OUT_UNCERTAINTY,
-        repair: prose("Wait until the whole interval has passed it"),
-        about: prose("A server waits until its own clock shows the timestamp: half as long."),
+        repair: "Wait until the whole interval has passed it",
+        about: "A server waits until its own clock shows the timestamp: half as long.",
         source: SPANNER,
     },
     Bug {
         name: "stamp-earliest",
         rule: Rules::STAMP_LATEST,
-        repair: prose("Take the latest that it may be"),
-        about: prose("A write gets a time that may be over before the write was asked for."),
+        repair: "Take the latest that it may be",
+        about: "A write gets a time that may be over before the write was asked for.",
         source: SPANNER,
     },
     Bug {
         name: "read-before-safe",
         rule: Rules::SAFE_TIME,
-        repair: prose("Wait until the timestamp is safe"),
-        about: prose("A read at a timestamp is answered while writes may still get earlier ones."),
-        source: prose("Corbett and others, Spanner, 2012, section 4.1.3"),
+        repair: "Wait until the timestamp is safe",
+        about: "A read at a timestamp is answered while writes may still get earlier ones.",
+        source: "Corbett and others, Spanner, 2012, section 4.1.3",
     },
     Bug {
         name: "read-newest",
         rule: Rules::READ_AT_TIMESTAMP,
-        repair: prose("Read as of the timestamp"),
-        about: prose("Each server answers with its newest value, whichever time was asked for."),
-        source: prose("Corbett and others, Spanner, 2012, section 4.1.3"),
+        repair: "Read as of the timestamp",
+        about: "Each server answers with its newest value, whichever time was asked for.",
+        source: "Corbett and others, Spanner, 2012, section 4.1.3",
     },
     Bug {
         name: "forget-timestamp",
         rule: Rules::REMEMBER_HIGHEST,
-        repair: prose("Read the highest timestamp from the disk"),
-        about: prose("After a restart a server gives out a smaller timestamp than before."),
+        repair: "Read the highest timestamp from the disk",
+        about: "After a restart a server gives out a smaller timestamp than before.",
         source: SPANNER,
     },
     Bug {
         name: "answer-before-sync",
         rule: Rules::SYNC_BEFORE_ANSWER,
-        repair: prose("Sync before answering"),
-        about: prose("A power cut takes back what was answered."),
-        source: prose(
-            "Corbett and others, Spanner, 2012, section 4.2.1: commit records are logged",
-        ),
+        repair: "Sync before answering",
+        about: "A power cut takes back what was answered.",
+        source: "Corbett and others, Spanner, 2012, section 4.2.1: commit records are logged",
     },
     Bug {
         name: "write-again",
         rule: Rules::ONCE,
-        repair: prose("Keep the timestamp for the next try"),
-        about: prose("A write that is asked for again is done again, with a later timestamp."),
-        source: prose("Birrell and Nelson 1984: a call is identified, and done at most once"),
+        repair: "Keep the timestamp for the next try",
+        about: "A write that is asked for again is done again, with a later timestamp.",
+        source: "Birrell and Nelson 1984: a call is identified, and done at most once",
     },
 ];

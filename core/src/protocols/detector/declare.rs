@@ -3,7 +3,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Beyond, COMMON_BEYOND, Check, Declaration, Family, FaultModel, Field, Role, Sign, State, Unit,
-    beyond, choice, conditional, event, message, parameter, promise, prose,
+    beyond, choice, conditional, event, message, parameter, promise,
 };
 
 const OTHER: &[Field] = &[Field::Node, Field::To, Field::Index];
@@ -18,14 +18,12 @@ pub(super) const DECLARATION: Declaration = Declaration {
     name: "detector",
     title: "Failure detection",
     version: 2,
-    source: prose(
-        "Chandra and Toueg, Unreliable Failure Detectors, 1996; Hayashibara et al., The φ Accrual \
+    source: "Chandra and Toueg, Unreliable Failure Detectors, 1996; Hayashibara et al., The φ Accrual \
          Failure Detector, 2004; Das, Gupta and Motivala, SWIM, 2002",
-    ),
     epoch: "incarnation",
     counted: &[("verdict", "refutable")],
     service_epoch: "",
-    rack: prose("Who lives"),
+    rack: "Who lives",
     cells: ["dead", "suspect", "alive"],
     roles: &[Role { prefix: 'n', name: "member" }, Role { prefix: 'c', name: "client" }],
     services: &[],
@@ -157,6 +155,6 @@ pub(super) const DECLARATION: Declaration = Declaration {
             late("disk full"),
             late("disk fails"),
         ],
-        live_while: prose("Whoever is alive is heard in time."),
+        live_while: "Whoever is alive is heard in time.",
     },
 };

@@ -1,7 +1,7 @@
 //! The safety rules that can be switched off one by one, and who made that mistake. Sections
 //! are those of Das, Gupta and Motivala, "SWIM" (2002).
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -43,29 +43,29 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "no-refutation",
         rule: Rules::REFUTE,
-        repair: prose("Answer with a higher incarnation"),
-        about: prose("One lost message, and a member that lives is dead for all."),
-        source: prose("habitat#5581: incarnations fell back to 0; SWIM §4.2"),
+        repair: "Answer with a higher incarnation",
+        about: "One lost message, and a member that lives is dead for all.",
+        source: "habitat#5581: incarnations fell back to 0; SWIM §4.2",
     },
     Bug {
         name: "suspect-revives",
         rule: Rules::DEAD_IS_FINAL,
-        repair: prose("Let the dead be dead"),
-        about: prose("An old suspicion puts a member back on the list that is off it."),
-        source: prose("atomix#962: an update that a member is suspect added it again"),
+        repair: "Let the dead be dead",
+        about: "An old suspicion puts a member back on the list that is off it.",
+        source: "atomix#962: an update that a member is suspect added it again",
     },
     Bug {
         name: "suspicion-of-anyone",
         rule: Rules::SUSPECT_INCARNATION,
-        repair: prose("Tie a suspicion to an incarnation"),
-        about: prose("The suspicion of its former life kills a member that has come back."),
-        source: prose("DAOS-19148: a rejoined rank was declared dead by an old suspicion"),
+        repair: "Tie a suspicion to an incarnation",
+        about: "The suspicion of its former life kills a member that has come back.",
+        source: "DAOS-19148: a rejoined rank was declared dead by an old suspicion",
     },
     Bug {
         name: "half-decides",
         rule: Rules::MAJORITY,
-        repair: prose("Ask for more than half"),
-        about: prose("In a town cut into halves each half declares the other dead."),
-        source: prose("Kleppmann, Designing Data-Intensive Applications, chapter 8"),
+        repair: "Ask for more than half",
+        about: "In a town cut into halves each half declares the other dead.",
+        source: "Kleppmann, Designing Data-Intensive Applications, chapter 8",
     },
 ];

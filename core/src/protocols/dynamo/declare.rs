@@ -4,7 +4,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     COMMON_BEYOND, Check, Declaration, Family, FaultModel, Field, Promise, REGISTER_OPERATIONS,
-    Role, Sign, State, Unit, choice, event, message, parameter, promise, prose,
+    Role, Sign, State, Unit, choice, event, message, parameter, promise,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -101,7 +101,7 @@ pub const DECLARATION: Declaration = Declaration {
     name: "dynamo",
     title: "Dynamo register",
     version: 2,
-    source: prose("DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, 2007"),
+    source: "DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, 2007",
     epoch: "",
     counted: &[],
     service_epoch: "",
@@ -245,9 +245,7 @@ pub const DECLARATION: Declaration = Declaration {
     starting_log: false,
     faults: FaultModel {
         beyond: COMMON_BEYOND,
-        live_while: prose(
-            "R or W of the servers that keep the key, or with a sloppy quorum any so many, are \
+        live_while: "R or W of the servers that keep the key, or with a sloppy quorum any so many, are \
              up and connected to the coordinator.",
-        ),
     },
 };

@@ -1,6 +1,6 @@
 //! Files and names, as the clients of a lock service believe that they see them.
 
-use crate::declare::{Argument, Operation, prose};
+use crate::declare::{Argument, Operation};
 use crate::machine::{Machine, Text};
 use crate::scenario::ast::OperationCall;
 use alloc::format;
@@ -58,22 +58,18 @@ pub const OPERATIONS: &[Operation] = &[
     Operation {
         name: "edit",
         arguments: &[Argument::Key, Argument::Value],
-        about: prose("Locks a file, reads it, adds a value and writes it back."),
+        about: "Locks a file, reads it, adds a value and writes it back.",
     },
     Operation {
         name: "both",
         arguments: &[Argument::Key, Argument::Key, Argument::Value],
-        about: prose("The same with two files; their locks are taken in this order."),
+        about: "The same with two files; their locks are taken in this order.",
     },
-    Operation {
-        name: "read",
-        arguments: &[Argument::Key],
-        about: prose("Reads a file without a lock."),
-    },
+    Operation { name: "read", arguments: &[Argument::Key], about: "Reads a file without a lock." },
     Operation {
         name: "claim",
         arguments: &[Argument::Key, Argument::Value],
-        about: prose("Registers a name for somebody, if nobody has it yet."),
+        about: "Registers a name for somebody, if nobody has it yet.",
     },
 ];
 

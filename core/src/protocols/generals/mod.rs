@@ -12,7 +12,7 @@ mod why_not;
 use crate::check::{Check as Watch, Violation};
 use crate::declare::{
     Beyond, Check, Declaration, Family, FaultModel, Field, MessageKind, Parameter, Role, Sign,
-    State, Unit, event, prose,
+    State, Unit, event,
 };
 use crate::machine::{Machine, Text};
 use crate::process::{
@@ -243,7 +243,7 @@ const fn beyond(fault: &'static str) -> Beyond {
     Beyond {
         fault,
         given: &[],
-        because: prose("A messenger that does not come in time leaves his sender sure and alone."),
+        because: "A messenger that does not come in time leaves his sender sure and alone.",
     }
 }
 
@@ -252,10 +252,8 @@ const DECLARATION: Declaration = Declaration {
     name: "two-generals",
     title: "Two generals",
     version: 1,
-    source: prose(
-        "Akkoyunlu, Ekanadham and Huber, Some Constraints and Trade-offs in the Design of Network \
+    source: "Akkoyunlu, Ekanadham and Huber, Some Constraints and Trade-offs in the Design of Network \
              Communications, 1975; Gray 1978; Lynch, Distributed Algorithms, chapter 5",
-    ),
     epoch: "",
     counted: &[],
     service_epoch: "",
@@ -290,23 +288,21 @@ const DECLARATION: Declaration = Declaration {
             unit: Unit::Count,
             default: (1, 1),
             range: (0, 100),
-            about: prose(
-                "How many messengers acknowledge: the plan, the acknowledgement, and so on.",
-            ),
+            about: "How many messengers acknowledge: the plan, the acknowledgement, and so on.",
         },
         Parameter {
             name: "plan",
             unit: Unit::Duration,
             default: (100_000, 100_000),
             range: (0, 60_000_000),
-            about: prose("When the first messenger sets out."),
+            about: "When the first messenger sets out.",
         },
         Parameter {
             name: "dawn",
             unit: Unit::Duration,
             default: (1_000_000, 1_000_000),
             range: (1, 600_000_000),
-            about: prose("When both decide."),
+            about: "When both decide.",
         },
     ],
     operations: &[],
@@ -343,7 +339,7 @@ const DECLARATION: Declaration = Declaration {
             beyond("disk full"),
             beyond("disk corrupts"),
         ],
-        live_while: prose("It is night."),
+        live_while: "It is night.",
     },
 };
 

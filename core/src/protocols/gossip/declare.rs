@@ -3,7 +3,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Argument, COMMON_BEYOND, Check, Declaration, Family, FaultModel, Field, OFF_ON, Operation,
-    Role, Sign, State, Unit, choice, event, message, parameter, promise, prose,
+    Role, Sign, State, Unit, choice, event, message, parameter, promise,
 };
 
 const HEARD: &[Field] = &[Field::Node, Field::From, Field::Term, Field::Index];
@@ -14,10 +14,8 @@ pub(super) const DECLARATION: Declaration = Declaration {
     name: "gossip",
     title: "Gossip",
     version: 1,
-    source: prose(
-        "Demers et al., Epidemic Algorithms for Replicated Database Maintenance, 1987; Pittel, On \
+    source: "Demers et al., Epidemic Algorithms for Replicated Database Maintenance, 1987; Pittel, On \
          Spreading a Rumor, 1987; Karp et al., Randomized Rumor Spreading, 2000",
-    ),
     epoch: "stamp",
     counted: &[],
     service_epoch: "",
@@ -116,17 +114,17 @@ pub(super) const DECLARATION: Declaration = Declaration {
         Operation {
             name: "tell",
             arguments: &[Argument::Key, Argument::Value],
-            about: prose("Sets a key at one node, from where it spreads."),
+            about: "Sets a key at one node, from where it spreads.",
         },
         Operation {
             name: "delete",
             arguments: &[Argument::Key],
-            about: prose("Deletes a key at one node, from where that spreads."),
+            about: "Deletes a key at one node, from where that spreads.",
         },
         Operation {
             name: "read",
             arguments: &[Argument::Key],
-            about: prose("What one node has heard of a key."),
+            about: "What one node has heard of a key.",
         },
     ],
     orders: &[],
@@ -149,9 +147,7 @@ pub(super) const DECLARATION: Declaration = Declaration {
     starting_log: false,
     faults: FaultModel {
         beyond: COMMON_BEYOND,
-        live_while: prose(
-            "Whoever knows is connected, now and then, with whoever does not, and has not lost \
+        live_while: "Whoever knows is connected, now and then, with whoever does not, and has not lost \
              interest, or compares.",
-        ),
     },
 };

@@ -1,7 +1,7 @@
 //! The safety rules that can be switched off one by one, and who made that mistake. Sections
 //! are those of Demers et al., "Epidemic Algorithms for Replicated Database Maintenance" (1987).
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -43,31 +43,29 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "no-tombstone",
         rule: Rules::DEATH_CERTIFICATE,
-        repair: prose("Leave a death certificate"),
-        about: prose("What is deleted here comes back from whoever still has it."),
-        source: prose("Demers et al. §2: “the absence of an item does not spread”"),
+        repair: "Leave a death certificate",
+        about: "What is deleted here comes back from whoever still has it.",
+        source: "Demers et al. §2: “the absence of an item does not spread”",
     },
     Bug {
         name: "tombstone-too-soon",
         rule: Rules::KEEP_CERTIFICATE,
-        repair: prose("Keep the death certificate"),
-        about: prose("It is dropped after a while; one who was away brings the value back."),
-        source: prose(
-            "Cassandra's gc_grace_seconds: data resurrection when a repair comes later than that",
-        ),
+        repair: "Keep the death certificate",
+        about: "It is dropped after a while; one who was away brings the value back.",
+        source: "Cassandra's gc_grace_seconds: data resurrection when a repair comes later than that",
     },
     Bug {
         name: "old-over-new",
         rule: Rules::NEWER_WINS,
-        repair: prose("Let the newer stamp win"),
-        about: prose("Whatever arrives last wins, and old rumours arrive late."),
-        source: prose("Demers et al. §1"),
+        repair: "Let the newer stamp win",
+        about: "Whatever arrives last wins, and old rumours arrive late.",
+        source: "Demers et al. §1",
     },
     Bug {
         name: "forget-stamps",
         rule: Rules::STAMPS_ON_DISK,
-        repair: prose("Keep stamps on disk"),
-        about: prose("Who restarts counts from 1 again: two updates share a stamp."),
-        source: prose("automerge/hypermerge#5: an actor's numbers were given twice"),
+        repair: "Keep stamps on disk",
+        about: "Who restarts counts from 1 again: two updates share a stamp.",
+        source: "automerge/hypermerge#5: an actor's numbers were given twice",
     },
 ];

@@ -4,7 +4,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Check, Declaration, Family, FaultModel, Field, KEY_VALUE_OPERATIONS, OFF_ON, Promise, Role,
-    Sign, State, Unit, beyond, conditional, event, message, parameter, promise, prose,
+    Sign, State, Unit, beyond, conditional, event, message, parameter, promise,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -102,10 +102,8 @@ pub const DECLARATION: Declaration = Declaration {
     name: "kafka",
     title: "Kafka",
     version: 2,
-    source: prose(
-        "Apache Kafka's replication of a partition: Wang and others, Building a Replicated Logging \
+    source: "Apache Kafka's replication of a partition: Wang and others, Building a Replicated Logging \
              System with Apache Kafka, 2015; KIP-101; KIP-279; KIP-497",
-    ),
     epoch: "epoch",
     counted: &[],
     service_epoch: "",
@@ -263,8 +261,6 @@ pub const DECLARATION: Declaration = Declaration {
             beyond("hold", STALE),
             beyond("delay", STALE),
         ],
-        live_while: prose(
-            "The controller and an in-sync replica are up and connected to each other and to the client.",
-        ),
+        live_while: "The controller and an in-sync replica are up and connected to each other and to the client.",
     },
 };

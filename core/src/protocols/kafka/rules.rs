@@ -1,6 +1,6 @@
 //! The rules that can be switched off one by one, and who really made that mistake.
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -34,42 +34,36 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "truncate-to-high-water-mark",
         rule: Rules::LEADER_EPOCH,
-        repair: prose("Cut where the leader's epoch ends"),
-        about: prose(
-            "A follower that starts again cuts its log at its own high-water mark, which is late.",
-        ),
-        source: prose("Kafka before 0.11; KIP-101, scenarios 1 and 2"),
+        repair: "Cut where the leader's epoch ends",
+        about: "A follower that starts again cuts its log at its own high-water mark, which is late.",
+        source: "Kafka before 0.11; KIP-101, scenarios 1 and 2",
     },
     Bug {
         name: "one-epoch-lookup",
         rule: Rules::EPOCH_LINEAGE,
-        repair: prose("Go back to an epoch that both have"),
-        about: prose(
-            "A follower keeps records of an epoch that the leader never had, at the leader's offsets.",
-        ),
-        source: prose("Kafka before 2.0; KIP-279, KAFKA-6361"),
+        repair: "Go back to an epoch that both have",
+        about: "A follower keeps records of an epoch that the leader never had, at the leader's offsets.",
+        source: "Kafka before 2.0; KIP-279, KAFKA-6361",
     },
     Bug {
         name: "shrink-unconfirmed",
         rule: Rules::CONFIRM_ISR,
-        repair: prose("Wait for the controller"),
-        about: prose(
-            "A leader goes on without a lagging replica that may be elected in its place.",
-        ),
-        source: prose("KIP-497, ISR shrink"),
+        repair: "Wait for the controller",
+        about: "A leader goes on without a lagging replica that may be elected in its place.",
+        source: "KIP-497, ISR shrink",
     },
     Bug {
         name: "read-before-mark",
         rule: Rules::READ_AFTER_MARK,
-        repair: prose("Read when the high-water mark has caught up"),
-        about: prose("Behind a change of leader the high-water mark that readers see goes back."),
-        source: prose("Kafka before 2.2; KIP-207"),
+        repair: "Read when the high-water mark has caught up",
+        about: "Behind a change of leader the high-water mark that readers see goes back.",
+        source: "Kafka before 2.2; KIP-207",
     },
     Bug {
         name: "append-twice",
         rule: Rules::DEDUPLICATE,
-        repair: prose("Number what a producer sends"),
-        about: prose("A producer that asks again appends its record again."),
-        source: prose("Kafka's producers without enable.idempotence"),
+        repair: "Number what a producer sends",
+        about: "A producer that asks again appends its record again.",
+        source: "Kafka's producers without enable.idempotence",
     },
 ];

@@ -5,7 +5,7 @@ use super::message::kind;
 use super::rules::BUGS;
 use crate::declare::{
     Beyond, Check, Declaration, Family, FaultModel, Field, Given, MessageKind, OFF_ON, Promise,
-    Role, Sign, State, Unit, choice, event, message, parameter, promise, prose,
+    Role, Sign, State, Unit, choice, event, message, parameter, promise,
 };
 use crate::protocols::files::OPERATIONS;
 use crate::protocols::raft;
@@ -194,10 +194,8 @@ pub const DECLARATION: Declaration = Declaration {
     name: "lock",
     title: "Lock service",
     version: 3,
-    source: prose(
-        "Kleppmann, Designing Data-Intensive Applications, 2017, chapter 8, figures 8-4 and 8-5; How \
+    source: "Kleppmann, Designing Data-Intensive Applications, 2017, chapter 8, figures 8-4 and 8-5; How \
              to do distributed locking, 2016; Gray and Cheriton, Leases, 1989",
-    ),
     epoch: "term",
     counted: &[],
     service_epoch: "token",
@@ -371,29 +369,25 @@ pub const DECLARATION: Declaration = Declaration {
         beyond: &[
             Beyond {
                 fault: "wipe",
-                because: prose("What is on a disk was promised: votes, tokens, the highest seen."),
+                because: "What is on a disk was promised: votes, tokens, the highest seen.",
                 given: &[],
             },
             Beyond {
                 fault: "disk lies",
-                because: prose("What is acknowledged must be on the disk."),
+                because: "What is acknowledged must be on the disk.",
                 given: &[],
             },
             Beyond {
                 fault: "drift",
-                because: prose("A lease relies on clocks whose rates keep within the bound."),
+                because: "A lease relies on clocks whose rates keep within the bound.",
                 given: LEASES,
             },
             Beyond {
                 fault: "suspend",
-                because: prose(
-                    "The clock of a suspended machine stands still: its lease seems to last.",
-                ),
+                because: "The clock of a suspended machine stands still: its lease seems to last.",
                 given: LEASES,
             },
         ],
-        live_while: prose(
-            "A majority of the lock service and the store are up and connected, and hear no leader that does not hear them.",
-        ),
+        live_while: "A majority of the lock service and the store are up and connected, and hear no leader that does not hear them.",
     },
 };

@@ -3,7 +3,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Argument, Check, Declaration, Family, FaultModel, Field, Operation, Promise, Role, Sign, State,
-    Unit, beyond, choice, conditional, event, message, parameter, promise, prose,
+    Unit, beyond, choice, conditional, event, message, parameter, promise,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -62,10 +62,8 @@ pub const DECLARATION: Declaration = Declaration {
     name: "lww",
     title: "Last write wins",
     version: 1,
-    source: prose(
-        "Kleppmann, Designing Data-Intensive Applications, chapter 8, figure 8-3; Kulkarni and \
+    source: "Kleppmann, Designing Data-Intensive Applications, chapter 8, figure 8-3; Kulkarni and \
              others 2014; Preguiça and others, Dotted Version Vectors, 2010",
-    ),
     epoch: "",
     counted: &[],
     service_epoch: "",
@@ -119,9 +117,9 @@ pub const DECLARATION: Declaration = Declaration {
         Operation {
             name: "put",
             arguments: &[Argument::Key, Argument::Value],
-            about: prose("Sets a key, knowing what this client has seen of it."),
+            about: "Sets a key, knowing what this client has seen of it.",
         },
-        Operation { name: "get", arguments: &[Argument::Key], about: prose("Reads a key.") },
+        Operation { name: "get", arguments: &[Argument::Key], about: "Reads a key." },
     ],
     orders: &[],
     bugs: BUGS,
@@ -144,6 +142,6 @@ pub const DECLARATION: Declaration = Declaration {
             beyond("wipe", "A replica that has lost its disk gives names to writes anew."),
             beyond("disk lies", "What is acknowledged must be on the disk."),
         ],
-        live_while: prose("The replica that a client asks is up and connected."),
+        live_while: "The replica that a client asks is up and connected.",
     },
 };

@@ -1,6 +1,6 @@
 //! The rules that can be switched off one by one, and who makes that mistake.
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -30,22 +30,22 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "tie-by-arrival",
         rule: Rules::TIES_BY_REPLICA,
-        repair: prose("Order equal times by replica"),
-        about: prose("Of two writes with one time each replica keeps the one that it got first."),
-        source: prose("Shapiro and others 2011, specification 8: timestamps are unique"),
+        repair: "Order equal times by replica",
+        about: "Of two writes with one time each replica keeps the one that it got first.",
+        source: "Shapiro and others 2011, specification 8: timestamps are unique",
     },
     Bug {
         name: "ignore-carried-time",
         rule: Rules::OBSERVE,
-        repair: prose("Take over the client's time"),
-        about: prose("A logical clock does not move on when a client brings a later time."),
-        source: prose("Lamport 1978, IR2"),
+        repair: "Take over the client's time",
+        about: "A logical clock does not move on when a client brings a later time.",
+        source: "Lamport 1978, IR2",
     },
     Bug {
         name: "replace-everything",
         rule: Rules::REPLACE_SEEN_ONLY,
-        repair: prose("Replace what the client has seen"),
-        about: prose("A write replaces a sibling that its client has never seen."),
-        source: prose("Jepsen: Riak with last-write-wins in place of siblings, 2013"),
+        repair: "Replace what the client has seen",
+        about: "A write replaces a sibling that its client has never seen.",
+        source: "Jepsen: Riak with last-write-wins in place of siblings, 2013",
     },
 ];

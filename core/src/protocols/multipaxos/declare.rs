@@ -3,7 +3,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Beyond, Check, Declaration, Family, FaultModel, Field, Given, KEY_VALUE_OPERATIONS, Promise,
-    Role, Sign, State, Unit, event, message, parameter, promise, prose,
+    Role, Sign, State, Unit, event, message, parameter, promise,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -102,11 +102,9 @@ pub const DECLARATION: Declaration = Declaration {
     name: "multipaxos",
     title: "Multi-Paxos",
     version: 1,
-    source: prose(
-        "Lamport, Paxos Made Simple, 2001, section 3; Chandra, Griesemer and Redstone, Paxos Made \
+    source: "Lamport, Paxos Made Simple, 2001, section 3; Chandra, Griesemer and Redstone, Paxos Made \
          Live, 2007; van Renesse and Altinbuken, Paxos Made Moderately Complex, 2015; Howard, \
          Malkhi and Spiegelman, Flexible Paxos, 2016",
-    ),
     epoch: "ballot",
     counted: &[],
     service_epoch: "",
@@ -294,31 +292,25 @@ pub const DECLARATION: Declaration = Declaration {
         beyond: &[
             Beyond {
                 fault: "wipe",
-                because: prose("What an acceptor has on its disk is what it promised."),
+                because: "What an acceptor has on its disk is what it promised.",
                 given: &[],
             },
             Beyond {
                 fault: "disk lies",
-                because: prose("What is acknowledged must be on the disk."),
+                because: "What is acknowledged must be on the disk.",
                 given: &[],
             },
             Beyond {
                 fault: "drift",
-                because: prose(
-                    "A lease relies on clocks that differ by no more than clock-drift-bound: by a slower one it outlives its leader.",
-                ),
+                because: "A lease relies on clocks that differ by no more than clock-drift-bound: by a slower one it outlives its leader.",
                 given: LEASE,
             },
             Beyond {
                 fault: "suspend",
-                because: prose(
-                    "A lease relies on a clock that runs: one that stood still does not know that the lease is over.",
-                ),
+                because: "A lease relies on a clock that runs: one that stood still does not know that the lease is over.",
                 given: LEASE,
             },
         ],
-        live_while: prose(
-            "A phase-1 and a phase-2 quorum are up and connected for longer than an election takes, and hear no leader that does not hear them.",
-        ),
+        live_while: "A phase-1 and a phase-2 quorum are up and connected for longer than an election takes, and hear no leader that does not hear them.",
     },
 };

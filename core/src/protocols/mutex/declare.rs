@@ -4,7 +4,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Beyond, Check, Declaration, Family, FaultModel, Field, Operation, Order, Role, Sign, State,
-    Unit, beyond, choice, event, message, parameter, prose,
+    Unit, beyond, choice, event, message, parameter,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -77,11 +77,9 @@ pub const DECLARATION: Declaration = Declaration {
     name: "mutex",
     title: "Mutual exclusion",
     version: 2,
-    source: prose(
-        "Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, Communications \
+    source: "Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, Communications \
          of the ACM 21(7), 1978; Ricart and Agrawala, An Optimal Algorithm for Mutual Exclusion \
          in Computer Networks, Communications of the ACM 24(1), 1981",
-    ),
     epoch: "",
     counted: &[],
     service_epoch: "",
@@ -151,20 +149,20 @@ pub const DECLARATION: Declaration = Declaration {
     operations: &[Operation {
         name: "enter",
         arguments: &[],
-        about: prose("The client's process enters and leaves; that is the answer."),
+        about: "The client's process enters and leaves; that is the answer.",
     }],
     orders: &[
         Order {
             name: "enter",
             arguments: &[],
             label: "Ask for the resource",
-            about: prose("It asks, enters, and leaves after its stay."),
+            about: "It asks, enters, and leaves after its stay.",
         },
         Order {
             name: "leave",
             arguments: &[],
             label: "Leave",
-            about: prose("It leaves at once, if it is inside."),
+            about: "It leaves at once, if it is inside.",
         },
     ],
     bugs: BUGS,
@@ -178,6 +176,6 @@ pub const DECLARATION: Declaration = Declaration {
     starting_log: false,
     faults: FaultModel {
         beyond: BEYOND,
-        live_while: prose("Every process is up and every message arrives."),
+        live_while: "Every process is up and every message arrives.",
     },
 };

@@ -1,6 +1,6 @@
 //! The rules that can be switched off one by one.
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -36,45 +36,43 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "ignore-ties",
         rule: Rules::TIES,
-        repair: prose("Break ties by process"),
-        about: prose("Of two requests of the same time neither waits for the other."),
-        source: prose("Lamport 1978, the relation ⇒; Ricart and Agrawala 1981"),
+        repair: "Break ties by process",
+        about: "Of two requests of the same time neither waits for the other.",
+        source: "Lamport 1978, the relation ⇒; Ricart and Agrawala 1981",
     },
     Bug {
         name: "first-come",
         rule: Rules::QUEUE_BY_STAMP,
-        repair: prose("Queue by stamp"),
-        about: prose(
-            "Each process queues requests as they reach it, and they reach each otherwise.",
-        ),
-        source: prose("Lamport 1978, rule 5(i)"),
+        repair: "Queue by stamp",
+        about: "Each process queues requests as they reach it, and they reach each otherwise.",
+        source: "Lamport 1978, rule 5(i)",
     },
     Bug {
         name: "enter-unheard",
         rule: Rules::HEAR_ALL,
-        repair: prose("Hear from everybody first"),
-        about: prose("A process enters when it is the first of those that it knows of."),
-        source: prose("Lamport 1978, rule 5(ii)"),
+        repair: "Hear from everybody first",
+        about: "A process enters when it is the first of those that it knows of.",
+        source: "Lamport 1978, rule 5(ii)",
     },
     Bug {
         name: "overtaking",
         rule: Rules::IN_ORDER,
-        repair: prose("Keep the order"),
-        about: prose("A later acknowledgement overtakes an earlier request."),
-        source: prose("Lamport 1978: messages are received in the order in which they are sent"),
+        repair: "Keep the order",
+        about: "A later acknowledgement overtakes an earlier request.",
+        source: "Lamport 1978: messages are received in the order in which they are sent",
     },
     Bug {
         name: "reply-while-wanting",
         rule: Rules::DEFER,
-        repair: prose("Put the reply off"),
-        about: prose("A process replies to a later request although it waits for the resource."),
-        source: prose("Ricart and Agrawala 1981: the reply is deferred"),
+        repair: "Put the reply off",
+        about: "A process replies to a later request although it waits for the resource.",
+        source: "Ricart and Agrawala 1981: the reply is deferred",
     },
     Bug {
         name: "no-maximum",
         rule: Rules::ADVANCE,
-        repair: prose("Set the clock beyond what it hears"),
-        about: prose("Who asks later asks with a lower number, and passes those that wait."),
-        source: prose("Lamport 1978, IR2; Ricart and Agrawala 1981: the highest sequence number"),
+        repair: "Set the clock beyond what it hears",
+        about: "Who asks later asks with a lower number, and passes those that wait.",
+        source: "Lamport 1978, IR2; Ricart and Agrawala 1981: the highest sequence number",
     },
 ];

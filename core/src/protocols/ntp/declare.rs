@@ -3,7 +3,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Argument, Beyond, Check, Declaration, Family, FaultModel, Field, Operation, Promise, Role,
-    Sign, State, Unit, beyond, choice, event, message, parameter, promise, prose,
+    Sign, State, Unit, beyond, choice, event, message, parameter, promise,
 };
 
 /// Indexes of `DECLARATION.states`.
@@ -99,10 +99,8 @@ pub const DECLARATION: Declaration = Declaration {
     name: "ntp",
     title: "Network time",
     version: 1,
-    source: prose(
-        "Mills, Internet Time Synchronization: the Network Time Protocol, 1991; Mills and others, \
+    source: "Mills, Internet Time Synchronization: the Network Time Protocol, 1991; Mills and others, \
          RFC 5905, 2010; Marzullo and Owicki, Maintaining the Time in a Distributed System, 1983",
-    ),
     epoch: "",
     counted: &[],
     service_epoch: "",
@@ -227,17 +225,11 @@ pub const DECLARATION: Declaration = Declaration {
         ),
     ],
     operations: &[
-        Operation {
-            name: "time",
-            arguments: &[],
-            about: prose("Asks a node what its wall clock shows."),
-        },
+        Operation { name: "time", arguments: &[], about: "Asks a node what its wall clock shows." },
         Operation {
             name: "task",
             arguments: &[Argument::Value],
-            about: prose(
-                "Has a node do something for so long, as `task 50ms`, and say how long it took.",
-            ),
+            about: "Has a node do something for so long, as `task 50ms`, and say how long it took.",
         },
     ],
     orders: &[],
@@ -254,6 +246,6 @@ pub const DECLARATION: Declaration = Declaration {
     starting_log: false,
     faults: FaultModel {
         beyond: BEYOND,
-        live_while: prose("The node that a client asks is up and connected."),
+        live_while: "The node that a client asks is up and connected.",
     },
 };

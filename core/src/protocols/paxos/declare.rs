@@ -3,7 +3,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Argument, COMMON_BEYOND, Check, Declaration, Family, FaultModel, Field, Operation, Role, Sign,
-    State, Unit, event, message, parameter, prose,
+    State, Unit, event, message, parameter,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -64,7 +64,7 @@ pub const DECLARATION: Declaration = Declaration {
     name: "paxos",
     title: "Paxos",
     version: 1,
-    source: prose("Lamport, Paxos Made Simple, 2001, section 2"),
+    source: "Lamport, Paxos Made Simple, 2001, section 2",
     epoch: "ballot",
     counted: &[],
     service_epoch: "",
@@ -163,7 +163,7 @@ pub const DECLARATION: Declaration = Declaration {
     operations: &[Operation {
         name: "propose",
         arguments: &[Argument::Value],
-        about: prose("Proposes a value; the answer is the one that was chosen."),
+        about: "Proposes a value; the answer is the one that was chosen.",
     }],
     orders: &[],
     bugs: BUGS,
@@ -182,6 +182,6 @@ pub const DECLARATION: Declaration = Declaration {
     starting_log: false,
     faults: FaultModel {
         beyond: COMMON_BEYOND,
-        live_while: prose("A majority is up and connected, and one proposer is left alone."),
+        live_while: "A majority is up and connected, and one proposer is left alone.",
     },
 };

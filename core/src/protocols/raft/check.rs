@@ -66,7 +66,6 @@ impl<M: Replicated> Known<M> {
     }
 
     /// A snapshot, and the entries behind it, take the place of the log in memory.
-    #[cold]
     fn take_over(&mut self, snapshot: &Snapshot<M>, behind: &Entries<M>, committed: &Committed<M>) {
         let index = snapshot.last_index as usize;
         // What it commits in this very step is not history yet, and is its own.
@@ -83,7 +82,6 @@ impl<M: Replicated> Known<M> {
 
     /// The same for the log on disk: what it held already it goes on holding, the rest stands
     /// in the snapshot's record.
-    #[cold]
     fn keep_on_disk(
         &mut self,
         snapshot: &Snapshot<M>,
@@ -409,7 +407,6 @@ impl<M: Replicated> Invariants<M> {
     /// "At most one leader can be elected in a given term", and "if a log entry is committed
     /// in a given term, then that entry will be present in the logs of the leaders for all
     /// higher-numbered terms" (figure 3).
-    #[cold]
     fn check_election(&mut self, node: NodeId, term: u64, found: &mut Vec<Violation>) {
         let first = self.first_leader(term, node);
         if first != node {
@@ -427,7 +424,6 @@ impl<M: Replicated> Invariants<M> {
         self.check_complete(node, term, below as u64, found);
     }
 
-    #[cold]
     fn check_complete(&self, node: NodeId, term: u64, index: u64, found: &mut Vec<Violation>) {
         if index == 0 {
             return;
@@ -530,7 +526,6 @@ impl<M: Replicated> Invariants<M> {
 /// A snapshot stands for the log that it replaces: the state after its last entry, and the
 /// configuration as of it (dissertation §5.1).
 impl<M: Replicated> Invariants<M> {
-    #[cold]
     fn check_snapshot(&mut self, node: NodeId, snapshot: &Snapshot<M>, found: &mut Vec<Violation>) {
         let index = snapshot.last_index;
         let replay = self.servers[node.index()].replay.get_or_insert_default();

@@ -60,19 +60,16 @@ impl Configuration {
     }
 
     /// Voters and learners, of both configurations while they are joint.
-    #[inline]
     pub fn everyone(&self) -> Servers {
         self.everyone.clone()
     }
 
     /// Whether a server belongs to it, with or without a vote.
-    #[inline]
     pub fn has(&self, server: NodeId) -> bool {
         is_among(server, &self.everyone)
     }
 
     /// Whether a server's vote counts.
-    #[inline]
     pub fn votes(&self, server: NodeId) -> bool {
         let of = |servers: &Servers| is_among(server, servers);
         of(&self.voters) || self.joint.as_ref().is_some_and(of)
@@ -92,7 +89,6 @@ impl Configuration {
     /// configurations are joint, of each: "agreement (for elections and entry commitment)
     /// requires
     /// separate majorities from both the old and new configurations" (§4.3).
-    #[cfg_attr(fast, inline(always))]
     pub fn has_quorum(
         &self,
         need: impl Fn(usize) -> usize,
@@ -142,14 +138,12 @@ impl Ahead {
     }
 
     /// One server has answered: whether they may now be as many as are needed.
-    #[inline]
     pub fn may_suffice(&mut self, need: usize) -> bool {
         *self.0 += 1;
         *self.0 >= need
     }
 }
 
-#[inline]
 fn is_among(server: NodeId, servers: &[NodeId]) -> bool {
     // Mostly none before it is left out.
     servers.get(server.index()) == Some(&server) || servers.binary_search(&server).is_ok()

@@ -4,7 +4,6 @@ use super::rules::BUGS;
 use crate::declare::{
     Beyond, Check, Declaration, Family, FaultModel, Field, KEY_VALUE_OPERATIONS, OFF_ON, Order,
     OrderArgument, Promise, Role, Sign, State, Unit, choice, event, message, parameter, promise,
-    prose,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -162,10 +161,8 @@ pub const DECLARATION: Declaration = Declaration {
     name: "raft",
     title: "Raft",
     version: 1,
-    source: prose(
-        "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm \
+    source: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm \
              (extended version), 2014",
-    ),
     epoch: "term",
     counted: &[],
     service_epoch: "",
@@ -463,41 +460,37 @@ pub const DECLARATION: Declaration = Declaration {
             name: "transfer",
             arguments: &[OrderArgument::Node],
             label: "Hand over to {n}",
-            about: prose(
-                "The leader hands its leadership over to that server (dissertation §3.10).",
-            ),
+            about: "The leader hands its leadership over to that server (dissertation §3.10).",
         },
         Order {
             name: "snapshot",
             arguments: &[],
             label: "Take a snapshot",
-            about: prose("The server writes its state down and forgets the log up to there."),
+            about: "The server writes its state down and forgets the log up to there.",
         },
         Order {
             name: "add",
             arguments: &[OrderArgument::Node],
             label: "Add {n}",
-            about: prose("The leader brings that server up to date and gives it a vote (§4.2.1)."),
+            about: "The leader brings that server up to date and gives it a vote (§4.2.1).",
         },
         Order {
             name: "remove",
             arguments: &[OrderArgument::Node],
             label: "Remove {n}",
-            about: prose(
-                "The leader takes that server out of the cluster (§4.2.2). It may not hear of that, and disturb the others by asking for votes: with check-quorum they ignore it (§4.2.3).",
-            ),
+            about: "The leader takes that server out of the cluster (§4.2.2). It may not hear of that, and disturb the others by asking for votes: with check-quorum they ignore it (§4.2.3).",
         },
         Order {
             name: "learner",
             arguments: &[OrderArgument::Node],
             label: "Let {n} learn",
-            about: prose("The leader sends that server the log, without a vote (§4.2.1)."),
+            about: "The leader sends that server the log, without a vote (§4.2.1).",
         },
         Order {
             name: "members",
             arguments: &[OrderArgument::Nodes],
             label: "",
-            about: prose("The leader goes over to these voters by joint consensus (§4.3)."),
+            about: "The leader goes over to these voters by joint consensus (§4.3).",
         },
     ],
     bugs: BUGS,
@@ -519,35 +512,25 @@ pub const DECLARATION: Declaration = Declaration {
         beyond: &[
             Beyond {
                 fault: "wipe",
-                because: prose(
-                    "A server that forgets its vote and its log votes twice, and entries that it acknowledged are gone.",
-                ),
+                because: "A server that forgets its vote and its log votes twice, and entries that it acknowledged are gone.",
                 given: &[],
             },
             Beyond {
                 fault: "disk lies",
-                because: prose(
-                    "What a server acknowledges must be on its disk: a power cut shows that it is not.",
-                ),
+                because: "What a server acknowledges must be on its disk: a power cut shows that it is not.",
                 given: &[],
             },
             Beyond {
                 fault: "drift",
-                because: prose(
-                    "A lease read relies on clocks that differ by no more than clock-drift-bound: by a slower one a lease outlives its leader.",
-                ),
+                because: "A lease read relies on clocks that differ by no more than clock-drift-bound: by a slower one a lease outlives its leader.",
                 given: &[("reads", "lease")],
             },
             Beyond {
                 fault: "suspend",
-                because: prose(
-                    "A lease read relies on a clock that runs: one that stood still does not know that the lease is over.",
-                ),
+                because: "A lease read relies on a clock that runs: one that stood still does not know that the lease is over.",
                 given: &[("reads", "lease")],
             },
         ],
-        live_while: prose(
-            "A majority is up and connected for longer than an election takes, and hears neither a leader that does not hear it nor a removed server that asks for votes: with check-quorum such a leader steps down, and such a server is ignored.",
-        ),
+        live_while: "A majority is up and connected for longer than an election takes, and hears neither a leader that does not hear it nor a removed server that asks for votes: with check-quorum such a leader steps down, and such a server is ignored.",
     },
 };

@@ -43,7 +43,6 @@ impl<M: Replicated> Log<M> {
     }
 
     /// The extent of an entry that is there, and its place in that.
-    #[cfg_attr(fast, inline(always))]
     fn find(&self, index: u64) -> Option<(&Extent<M>, usize)> {
         if index > self.last_index {
             return None;
@@ -53,7 +52,6 @@ impl<M: Replicated> Log<M> {
         Some((extent, (index - extent.index) as usize))
     }
 
-    #[inline(never)]
     fn find_earlier(&self, index: u64) -> Option<&Extent<M>> {
         let behind = border(self.extents.len(), &|place| self.extents[place].index <= index);
         self.extents.get(behind.checked_sub(1)?)
@@ -70,7 +68,6 @@ impl<M: Replicated> Log<M> {
     }
 
     /// Term of an entry, if it is known; index 0 has term 0.
-    #[cfg_attr(fast, inline(always))]
     pub fn term_at(&self, index: u64) -> Option<u64> {
         match self.find(index) {
             Some((extent, _)) => Some(extent.term),
@@ -80,7 +77,6 @@ impl<M: Replicated> Log<M> {
     }
 
     /// An entry.
-    #[cfg_attr(fast, inline(always))]
     pub fn get(&self, index: u64) -> Option<&Entry<M>> {
         let (extent, place) = self.find(index)?;
         extent.entries.get(place)
@@ -93,7 +89,6 @@ impl<M: Replicated> Log<M> {
 
     /// The write that puts an entry on disk; for those that a snapshot has replaced, the one
     /// that makes sure of them all.
-    #[cfg_attr(fast, inline(always))]
     pub fn write_of(&self, index: u64) -> WriteId {
         match self.find(index) {
             Some((extent, place)) => WriteId(extent.write.0 + place as u64),
@@ -103,19 +98,16 @@ impl<M: Replicated> Log<M> {
     }
 
     /// Gives a new entry the place in memory from which it is cheapest to `push`.
-    #[cfg_attr(fast, inline(always))]
     pub fn allot(&self, entry: Entry<M>) -> Shared<Entry<M>> {
         Shared::behind(self.extents.last().map(|last| &last.entries), entry)
     }
 
     /// Adds an entry at the end.
-    #[cfg_attr(fast, inline(always))]
     pub fn push(&mut self, entry: &Shared<Entry<M>>, write: WriteId) {
         self.extend(&entry.stretch(), entry.term, write);
     }
 
     /// Adds entries of one term at the end; their writes follow each other from this one on.
-    #[cfg_attr(fast, inline(always))]
     pub fn extend(&mut self, entries: &Stretch<Entry<M>>, term: u64, write: WriteId) {
         let index = self.last_index + 1;
         self.last_index += entries.count() as u64;
@@ -142,7 +134,6 @@ impl<M: Replicated> Log<M> {
     }
 
     /// A snapshot replaces all up to this index; what is behind it stays.
-    #[cold]
     pub fn compact(&mut self, index: u64, term: u64, write: WriteId) {
         let whole = core::mem::take(self);
         self.reset(index, term, write);
@@ -157,7 +148,6 @@ impl<M: Replicated> Log<M> {
     }
 
     /// At most `most` entries from `index` on.
-    #[cfg_attr(fast, inline(always))]
     pub fn slice(&self, index: u64, most: usize) -> Entries<M> {
         let most = (self.last_index + 1).saturating_sub(index).min(most as u64) as usize;
         let Some(first) = self.stretch(index, most) else { return Entries::default() };
@@ -167,7 +157,6 @@ impl<M: Replicated> Log<M> {
         self.slice_behind(first, index, most)
     }
 
-    #[cold]
     fn slice_behind(&self, first: Stretch<Entry<M>>, index: u64, most: usize) -> Entries<M> {
         let (mut taken, mut more) = (first.count(), Vec::new());
         while let Some(next) = self.stretch(index + taken as u64, most - taken) {
@@ -178,7 +167,6 @@ impl<M: Replicated> Log<M> {
     }
 
     /// As `slice`, as far as they are neighbours.
-    #[cfg_attr(fast, inline(always))]
     pub fn stretch(&self, index: u64, most: usize) -> Option<Stretch<Entry<M>>> {
         if most == 0 {
             return None;
@@ -187,7 +175,6 @@ impl<M: Replicated> Log<M> {
     }
 
     /// The last index of which this holds, when it holds of all entries before.
-    #[inline(never)]
     fn last_where(&self, holds: impl Fn(u64) -> bool) -> u64 {
         let len = (self.last_index - self.base.0) as usize;
         self.base.0 + border(len, &|place| holds(self.base.0 + 1 + place as u64)) as u64
@@ -266,7 +253,6 @@ mod tests {
     struct Twin(Log, Vec<(Entry, WriteId)>);
 
     impl Twin {
-        #[cfg_attr(fast, inline(always))]
         fn push(&mut self, entry: &Shared<Entry>, gap: u64) {
             let write = WriteId(self.1.last().map_or(0, |(_, write)| write.0) + gap);
             self.0.push(entry, write);

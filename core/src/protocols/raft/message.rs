@@ -252,7 +252,6 @@ pub mod kind {
 }
 
 impl<M: Replicated> Wire for Message<M> {
-    #[cfg_attr(fast, inline(always))]
     fn kind(&self) -> u8 {
         match self {
             Message::RequestVote(_) => kind::VOTE_REQUEST,
@@ -276,7 +275,6 @@ impl<M: Replicated> Wire for Message<M> {
         }
     }
 
-    #[cfg_attr(fast, inline(always))]
     fn epoch(&self) -> u64 {
         match self {
             Message::RequestVote(request) | Message::PreVote(request) => request.term,
@@ -290,7 +288,6 @@ impl<M: Replicated> Wire for Message<M> {
         }
     }
 
-    #[cfg_attr(fast, inline(always))]
     fn number(&self) -> u64 {
         match self {
             Message::AppendEntries(append) if !append.entries.is_empty() => {

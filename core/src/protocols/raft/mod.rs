@@ -141,7 +141,6 @@ impl<M: Replicated> Process for Node<M> {
         Ok(Node::Client(Client::new(target, config.patience)))
     }
 
-    #[cfg_attr(fast, inline(always))]
     fn on_message(&mut self, from: NodeId, message: &Message<M>, cx: &mut Context<Self>) {
         match (self, message) {
             (Node::Server(server), message) => server.on_message(from, message, cx),
@@ -169,7 +168,6 @@ impl<M: Replicated> Process for Node<M> {
         }
     }
 
-    #[cfg_attr(fast, inline(always))]
     fn on_disk(&mut self, event: DiskEvent, cx: &mut Context<Self>) {
         let Node::Server(server) = self else { return };
         match event {

@@ -218,7 +218,6 @@ impl<M: Replicated> Server<M> {
     // ---- Rules for all servers (figure 2, §5.1, §5.3) ----
 
     /// Everything that arrives.
-    #[cfg_attr(fast, inline(always))]
     pub fn on_message(&mut self, from: NodeId, message: &Message<M>, cx: &mut Context<M>) {
         let term = crate::process::Wire::epoch(message);
         if self.ignores(from, message, cx) {
@@ -276,7 +275,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied]" (§5.3).
-    #[cfg_attr(fast, inline(always))]
     fn apply_committed(&mut self, cx: &mut Context<M>) {
         while self.last_applied < self.commit_index {
             let due = (self.commit_index - self.last_applied) as usize;
@@ -294,7 +292,6 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    #[cfg_attr(fast, inline(always))]
     fn apply_entry(&mut self, entry: &Entry<M>, cx: &mut Context<M>) {
         if !self.config.rules.has(Rules::SNAPSHOT_ATOMIC) && self.snapshot_is_due() {
             self.take_snapshot(cx); // its index says applied, its state does not
@@ -309,7 +306,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// Applies a client's command once, however often the log holds it (§8, dissertation §6.3).
-    #[cfg_attr(fast, inline(always))]
     fn apply(&mut self, id: RequestId, command: &M::Command) -> Option<M::Answer> {
         let session = self.sessions.get_mut(&id.client);
         if self.config.rules.has(Rules::DEDUPLICATE)
@@ -359,7 +355,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// Records are synced: own vote and own entries may count now.
-    #[cfg_attr(fast, inline(always))]
     pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context<M>) {
         self.durable = upto;
         if self.snapshot.is_some() {

@@ -3,7 +3,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Beyond, Check, Declaration, Family, FaultModel, Field, Promise, Role, Sign, State, Unit,
-    choice, event, message, parameter, promise, prose,
+    choice, event, message, parameter, promise,
 };
 use crate::protocols::files::OPERATIONS;
 
@@ -73,7 +73,7 @@ const PROMISES: &[Promise] = &[
 const fn clock(fault: &'static str) -> Beyond {
     Beyond {
         fault,
-        because: prose("How long a lock lasts is a matter of clocks, and of nothing else."),
+        because: "How long a lock lasts is a matter of clocks, and of nothing else.",
         given: &[],
     }
 }
@@ -83,10 +83,8 @@ pub const DECLARATION: Declaration = Declaration {
     name: "redlock",
     title: "Redlock",
     version: 3,
-    source: prose(
-        "Redis documentation, Distributed Locks with Redis; Kleppmann, How to do distributed locking, \
+    source: "Redis documentation, Distributed Locks with Redis; Kleppmann, How to do distributed locking, \
              2016",
-    ),
     epoch: "",
     counted: &[],
     service_epoch: "",
@@ -191,12 +189,12 @@ pub const DECLARATION: Declaration = Declaration {
         beyond: &[
             Beyond {
                 fault: "wipe",
-                because: prose("An instance that forgets a lock gives it away again."),
+                because: "An instance that forgets a lock gives it away again.",
                 given: &[],
             },
             Beyond {
                 fault: "disk lies",
-                because: prose("An instance that forgets a lock gives it away again."),
+                because: "An instance that forgets a lock gives it away again.",
                 given: &[],
             },
             Beyond { given: &[("clock", "wall")], ..clock("step") },
@@ -204,6 +202,6 @@ pub const DECLARATION: Declaration = Declaration {
             clock("drift"),
             clock("suspend"),
         ],
-        live_while: prose("A majority of the instances and the store are up and connected."),
+        live_while: "A majority of the instances and the store are up and connected.",
     },
 };

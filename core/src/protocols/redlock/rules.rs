@@ -1,6 +1,6 @@
 //! The rules that can be switched off one by one.
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -32,31 +32,29 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "two-suffice",
         rule: Rules::MAJORITY,
-        repair: prose("Ask for more than half"),
-        about: prose(
-            "Less than half of the instances count as the lock: two clients have one each.",
-        ),
-        source: prose("Redis documentation, Distributed locks, step 3"),
+        repair: "Ask for more than half",
+        about: "Less than half of the instances count as the lock: two clients have one each.",
+        source: "Redis documentation, Distributed locks, step 3",
     },
     Bug {
         name: "ignore-elapsed",
         rule: Rules::ELAPSED,
-        repair: prose("Take off the time that it took"),
-        about: prose("Answers that were long under way still count as a lock of full length."),
-        source: prose("Redis documentation, Distributed locks, steps 3 and 4; Kleppmann 2016"),
+        repair: "Take off the time that it took",
+        about: "Answers that were long under way still count as a lock of full length.",
+        source: "Redis documentation, Distributed locks, steps 3 and 4; Kleppmann 2016",
     },
     Bug {
         name: "delete-anyone",
         rule: Rules::OWN_VALUE,
-        repair: prose("Delete only one's own value"),
-        about: prose("Who is late deletes the lock that another holds by now."),
-        source: prose("Redis documentation of SETNX: C2 deletes the key that C1 has just set"),
+        repair: "Delete only one's own value",
+        about: "Who is late deletes the lock that another holds by now.",
+        source: "Redis documentation of SETNX: C2 deletes the key that C1 has just set",
     },
     Bug {
         name: "forget-locks",
         rule: Rules::KEEP_LOCKS,
-        repair: prose("Keep locks on disk"),
-        about: prose("An instance that restarts is free again: two majorities share it."),
-        source: prose("Redis documentation, Distributed locks, on crash recovery and fsync"),
+        repair: "Keep locks on disk",
+        about: "An instance that restarts is free again: two majorities share it.",
+        source: "Redis documentation, Distributed locks, on crash recovery and fsync",
     },
 ];

@@ -3,7 +3,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Argument, Beyond, COMMON_BEYOND, Check, Declaration, Family, FaultModel, Field, OFF_ON,
-    Operation, Role, Sign, State, Unit, choice, event, message, parameter, promise, prose,
+    Operation, Role, Sign, State, Unit, choice, event, message, parameter, promise,
 };
 
 /// Remote procedure calls.
@@ -11,14 +11,12 @@ pub(super) const DECLARATION: Declaration = Declaration {
     name: "rpc",
     title: "Remote procedure call",
     version: 1,
-    source: prose(
-        "Birrell and Nelson, Implementing Remote Procedure Calls, 1984; Kleppmann, Designing \
+    source: "Birrell and Nelson, Implementing Remote Procedure Calls, 1984; Kleppmann, Designing \
          Data-Intensive Applications, 2017, chapter 8",
-    ),
     epoch: "",
     counted: &[],
     service_epoch: "",
-    rack: prose("Effects"),
+    rack: "Effects",
     cells: crate::declare::REGISTER_CELLS,
     roles: &[Role { prefix: 'n', name: "server" }, Role { prefix: 'c', name: "client" }],
     services: &[],
@@ -91,9 +89,9 @@ pub(super) const DECLARATION: Declaration = Declaration {
         Operation {
             name: "add",
             arguments: &[Argument::Value],
-            about: prose("Adds a number to the server's counter; 1 if it is left out."),
+            about: "Adds a number to the server's counter; 1 if it is left out.",
         },
-        Operation { name: "read", arguments: &[], about: prose("Reads the server's counter.") },
+        Operation { name: "read", arguments: &[], about: "Reads the server's counter." },
     ],
     orders: &[],
     bugs: BUGS,
@@ -120,10 +118,10 @@ pub(super) const DECLARATION: Declaration = Declaration {
             COMMON_BEYOND[1],
             Beyond {
                 fault: "duplicate",
-                because: prose("Without a key a request that comes twice is done twice."),
+                because: "Without a key a request that comes twice is done twice.",
                 given: &[("keys", "off")],
             },
         ],
-        live_while: prose("The server that a client asks is up and connected."),
+        live_while: "The server that a client asks is up and connected.",
     },
 };

@@ -1,6 +1,6 @@
 //! The safety rules that can be switched off one by one, and who made that mistake.
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -46,53 +46,45 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "key-per-try",
         rule: Rules::KEY_PER_OPERATION,
-        repair: prose("Keep the key for the next try"),
-        about: prose("Each try has a key of its own, so the server takes a retry for a new wish."),
-        source: prose("gocardless-pro-python#12: the key was made anew inside each attempt"),
+        repair: "Keep the key for the next try",
+        about: "Each try has a key of its own, so the server takes a retry for a new wish.",
+        source: "gocardless-pro-python#12: the key was made anew inside each attempt",
     },
     Bug {
         name: "key-without-client",
         rule: Rules::KEY_NAMES_CLIENT,
-        repair: prose("Let the key name the client"),
-        about: prose("A client is given another client's answer, and nothing is done for it."),
-        source: prose(
-            "Truxify#2382: all unauthenticated clients shared one name; the draft of the \
+        repair: "Let the key name the client",
+        about: "A client is given another client's answer, and nothing is done for it.",
+        source: "Truxify#2382: all unauthenticated clients shared one name; the draft of the \
              Idempotency-Key header warns of it",
-        ),
     },
     Bug {
         name: "table-in-memory",
         rule: Rules::TABLE_ON_DISK,
-        repair: prose("Keep the table on disk"),
-        about: prose("A restart forgets the keys and keeps the effects: a retry counts again."),
-        source: prose(
-            "rabbitmq-message-deduplication#92: a persistent queue, and a cache that was not",
-        ),
+        repair: "Keep the table on disk",
+        about: "A restart forgets the keys and keeps the effects: a retry counts again.",
+        source: "rabbitmq-message-deduplication#92: a persistent queue, and a cache that was not",
     },
     Bug {
         name: "two-records",
         rule: Rules::ONE_RECORD,
-        repair: prose("Store both as one record"),
-        about: prose("A power cut between the effect and its key leaves an effect without one."),
-        source: prose(
-            "NServiceBus#5557 had it the other way round: the key was stored, the effect was not",
-        ),
+        repair: "Store both as one record",
+        about: "A power cut between the effect and its key leaves an effect without one.",
+        source: "NServiceBus#5557 had it the other way round: the key was stored, the effect was not",
     },
     Bug {
         name: "evict-early",
         rule: Rules::KEEP_UNTIL_NEXT,
-        repair: prose("Keep a key until its client goes on"),
-        about: prose("The table is full, the oldest key goes, and its client asks again."),
-        source: prose(
-            "Solaris' tunable rpcmod:cotsmaxdupreqs says what happens when the duplicate request \
+        repair: "Keep a key until its client goes on",
+        about: "The table is full, the oldest key goes, and its client asks again.",
+        source: "Solaris' tunable rpcmod:cotsmaxdupreqs says what happens when the duplicate request \
              cache is too small; stregsystemet-rs#54 keeps 256 keys",
-        ),
     },
     Bug {
         name: "answer-before-sync",
         rule: Rules::SYNC_BEFORE_ANSWER,
-        repair: prose("Sync before answering"),
-        about: prose("The client is told that it is done, and a power cut takes it back."),
-        source: prose("etcd#14370: a single member answered before its disk had the entry"),
+        repair: "Sync before answering",
+        about: "The client is told that it is done, and a power cut takes it back.",
+        source: "etcd#14370: a single member answered before its disk had the entry",
     },
 ];

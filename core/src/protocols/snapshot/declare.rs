@@ -4,7 +4,7 @@
 use super::rules::BUGS;
 use crate::declare::{
     Beyond, CUT, Check, Declaration, Family, FaultModel, Field, LEAVES, Operation, Order,
-    OrderArgument, Role, Sign, State, TAKEN, Unit, beyond, event, message, parameter, prose,
+    OrderArgument, Role, Sign, State, TAKEN, Unit, beyond, event, message, parameter,
 };
 
 /// Indexes of `DECLARATION.events`.
@@ -77,10 +77,8 @@ pub const DECLARATION: Declaration = Declaration {
     name: "snapshot",
     title: "Distributed snapshot",
     version: 1,
-    source: prose(
-        "Chandy and Lamport, Distributed Snapshots: Determining Global States of Distributed \
+    source: "Chandy and Lamport, Distributed Snapshots: Determining Global States of Distributed \
          Systems, ACM Transactions on Computer Systems 3(1), 1985",
-    ),
     epoch: "snapshot",
     counted: &[],
     service_epoch: "",
@@ -147,12 +145,12 @@ pub const DECLARATION: Declaration = Declaration {
         Operation {
             name: "transfer",
             arguments: &[],
-            about: prose("A branch sends some of its money to another, both drawn."),
+            about: "A branch sends some of its money to another, both drawn.",
         },
         Operation {
             name: "snapshot",
             arguments: &[],
-            about: prose("A branch begins a snapshot of the whole bank."),
+            about: "A branch begins a snapshot of the whole bank.",
         },
     ],
     orders: &[
@@ -160,13 +158,13 @@ pub const DECLARATION: Declaration = Declaration {
             name: "snapshot",
             arguments: &[],
             label: "Take a snapshot",
-            about: prose("It begins a snapshot of the whole bank."),
+            about: "It begins a snapshot of the whole bank.",
         },
         Order {
             name: "transfer",
             arguments: &[OrderArgument::Node, OrderArgument::Number],
             label: "Send money to {n}",
-            about: prose("It sends so much to another branch, at most what it has."),
+            about: "It sends so much to another branch, at most what it has.",
         },
     ],
     bugs: BUGS,
@@ -181,6 +179,6 @@ pub const DECLARATION: Declaration = Declaration {
     starting_log: false,
     faults: FaultModel {
         beyond: BEYOND,
-        live_while: prose("Every branch is up and every message arrives."),
+        live_while: "Every branch is up and every message arrives.",
     },
 };

@@ -1,6 +1,6 @@
 //! The rules that can be switched off one by one.
 
-use crate::declare::{Bug, prose};
+use crate::declare::Bug;
 
 /// A set of rules, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -34,42 +34,38 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "marker-late",
         rule: Rules::MARKER_FIRST,
-        repair: prose("Send the marker first"),
-        about: prose(
-            "A process records its state and sends its markers a little later: money that it sends \
+        repair: "Send the marker first",
+        about: "A process records its state and sends its markers a little later: money that it sends \
              in between is counted here and there.",
-        ),
-        source: prose("Chandy and Lamport 1985, §3.2, the marker-sending rule"),
+        source: "Chandy and Lamport 1985, §3.2, the marker-sending rule",
     },
     Bug {
         name: "forget-channels",
         rule: Rules::RECORD_CHANNELS,
-        repair: prose("Record the channels"),
-        about: prose("Only processes are recorded: money on its way is in no account."),
-        source: prose("Chandy and Lamport 1985, §3.2, the marker-receiving rule"),
+        repair: "Record the channels",
+        about: "Only processes are recorded: money on its way is in no account.",
+        source: "Chandy and Lamport 1985, §3.2, the marker-receiving rule",
     },
     Bug {
         name: "overtaking",
         rule: Rules::IN_ORDER,
-        repair: prose("Keep the order"),
-        about: prose("Messages overtake markers, and markers messages."),
-        source: prose("Chandy and Lamport 1985, §2: channels deliver messages in the order sent"),
+        repair: "Keep the order",
+        about: "Messages overtake markers, and markers messages.",
+        source: "Chandy and Lamport 1985, §2: channels deliver messages in the order sent",
     },
     Bug {
         name: "by-wall-clock",
         rule: Rules::MARKERS,
-        repair: prose("Send markers"),
-        about: prose("Everybody records when its own clock shows the appointed time."),
-        source: prose("Chandy and Lamport 1985, §1: processes do not share clocks"),
+        repair: "Send markers",
+        about: "Everybody records when its own clock shows the appointed time.",
+        source: "Chandy and Lamport 1985, §1: processes do not share clocks",
     },
     Bug {
         name: "record-later",
         rule: Rules::RECORD_AT_ONCE,
-        repair: prose("Record at the first marker"),
-        about: prose(
-            "A process that gets its first marker records a little later, with what it has been \
+        repair: "Record at the first marker",
+        about: "A process that gets its first marker records a little later, with what it has been \
              sent since.",
-        ),
-        source: prose("Chandy and Lamport 1985, §3.2, the marker-receiving rule"),
+        source: "Chandy and Lamport 1985, §3.2, the marker-receiving rule",
     },
 ];

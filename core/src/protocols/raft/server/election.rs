@@ -14,7 +14,6 @@ impl<M: Replicated> Server<M> {
     // ---- Followers (§5.2) ----
 
     /// Of this leader, if it is known yet.
-    #[inline]
     pub(super) fn become_follower(&mut self, leader: Option<NodeId>, cx: &mut Context<M>) {
         self.leader = leader;
         match self.role {
@@ -26,7 +25,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// All ends that only a leader does.
-    #[cold]
     fn step_down(&mut self, cx: &mut Context<M>) {
         cx.mark(event::STEP_DOWN, None, self.current_term, 0);
         cx.cancel_timer(Timer::Heartbeat);
@@ -42,7 +40,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// "Election timeouts are chosen randomly from a fixed interval" (§5.2), anew each time.
-    #[inline]
     pub(super) fn reset_election_timer(&mut self, cx: &mut Context<M>) {
         let (low_us, high_us) = self.config.election_us;
         let delay_us = cx.random(low_us, high_us);
@@ -69,7 +66,6 @@ impl<M: Replicated> Server<M> {
     /// "If a server receives a RequestVote request within the minimum election timeout of
     /// hearing from a current leader, it does not update its term or grant its vote." But "those
     /// RequestVote requests can include a special flag", when the leader hands over.
-    #[cfg_attr(fast, inline(always))]
     pub(super) fn ignores(&self, from: NodeId, message: &Message<M>, cx: &mut Context<M>) -> bool {
         let Message::RequestVote(request) = message else { return false };
         let ignores = request.term > self.current_term && self.keeps_its_vote(request, cx);
@@ -134,7 +130,6 @@ impl<M: Replicated> Server<M> {
     /// "... (if the candidate's log is sufficiently up-to-date, and the voters have not received
     /// heartbeats from a valid leader for at least a baseline election timeout)." Nothing
     /// changes at the voter.
-    #[cold]
     pub(super) fn on_pre_vote(&mut self, from: NodeId, request: &RequestVote, cx: &mut Context<M>) {
         let free = request.term > self.current_term
             || request.term == self.current_term
@@ -145,7 +140,6 @@ impl<M: Replicated> Server<M> {
         cx.send(from, Message::PreVoted(Vote { term, granted }), after);
     }
 
-    #[cold]
     pub(super) fn on_pre_voted(&mut self, from: NodeId, vote: &Vote, cx: &mut Context<M>) {
         let asked = vote.term == self.current_term + 1 || !vote.granted;
         let Role::PreCandidate { said } = &mut self.role else { return };
@@ -217,7 +211,6 @@ impl<M: Replicated> Server<M> {
     // ---- RequestVote (§5.2, §5.4.1) ----
 
     /// RequestVote RPC, receiver implementation.
-    #[cold]
     pub(super) fn on_request_vote(
         &mut self,
         from: NodeId,
@@ -257,7 +250,6 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    #[cold]
     pub(super) fn on_vote(&mut self, from: NodeId, vote: &Vote, cx: &mut Context<M>) {
         if vote.term == self.current_term {
             if vote.granted { self.count_vote(from, cx) } else { self.count_refusal(from, cx) }
@@ -295,7 +287,6 @@ impl<M: Replicated> Server<M> {
 
     /// Whether those servers of which this holds are a quorum of the configuration: "a majority"
     /// wherever the figures say so.
-    #[cfg_attr(fast, inline(always))]
     pub(in crate::protocols::raft) fn has_quorum(&self, holds: impl Fn(NodeId) -> bool) -> bool {
         let configuration = self.configuration();
         if configuration.joint.is_some() && !self.config.rules.has(Rules::JOINT_BOTH) {
@@ -307,14 +298,12 @@ impl<M: Replicated> Server<M> {
     }
 
     /// Fewer are no quorum, whoever they are.
-    #[cfg_attr(fast, inline(always))]
     pub(super) fn least_quorum(&self) -> usize {
         self.quorum(self.configuration().voters.len())
     }
 
     /// The highest of these values, one for each server, that a quorum has reached; `floor` if none
     /// above that.
-    #[cfg_attr(fast, inline(always))]
     pub(super) fn reached_by_quorum(
         &self,
         floor: u64,

@@ -34,7 +34,6 @@ pub struct Change {
 
 impl Change {
     /// These members, and behind them the others that catch up.
-    #[cold]
     fn behind(&self, members: &[NodeId]) -> Servers {
         let new = self.joining.iter().filter(|server| !members.contains(server));
         members.iter().chain(new).copied().collect()
@@ -61,7 +60,6 @@ impl<M: Replicated> Server<M> {
 
     /// The other servers that a server asks for votes, or a leader sends entries to: those of
     /// its configuration, and those that catch up to be added to it.
-    #[inline]
     pub(super) fn peers(&self, cx: &Context<M>) -> impl Iterator<Item = NodeId> + use<M> {
         let (me, mut all) = (cx.id(), self.configuration().everyone());
         if let Some(change) = &self.change {
@@ -102,7 +100,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// An entry at the end of the log: a configuration counts from here on.
-    #[cfg_attr(fast, inline(always))]
     pub(super) fn push(&mut self, entry: &Shared<Entry<M>>, write: WriteId) {
         let is_command = entry.command().is_some();
         self.log.push(entry, write);
@@ -112,7 +109,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// As `push` for each, with writes from this one on. Commands of the current term go in at once.
-    #[cfg_attr(fast, inline(always))]
     pub(super) fn push_all(&mut self, entries: &Stretch<Entry<M>>, write: WriteId) {
         if entries.iter().all(|entry| entry.command().is_some() && entry.term == self.current_term)
         {
@@ -122,7 +118,6 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    #[cold]
     fn push_each(&mut self, entries: &Stretch<Entry<M>>, write: WriteId) {
         for (entry, write) in entries.shared().zip(write.0..) {
             self.push(&entry, WriteId(write));
@@ -130,7 +125,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// The configuration of the last entry, if it has one.
-    #[inline(never)]
     fn adopt(&mut self, entry: &Entry<M>) {
         if let Some(configuration) = entry.configuration() {
             self.configurations.push((self.log.last_index(), configuration.clone()));
@@ -226,7 +220,6 @@ impl<M: Replicated> Server<M> {
 
     /// Goes on with a change, as far as it can go now: asked whenever a follower has stored
     /// something or something is committed.
-    #[cfg_attr(fast, inline(always))]
     pub(super) fn advance_change(&mut self, cx: &mut Context<M>) {
         let now = self.configuration();
         if self.change.is_some() || now.joint.is_some() || !now.votes(cx.id()) {
@@ -234,7 +227,6 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    #[cold]
     fn take_next_step(&mut self, cx: &mut Context<M>) {
         if !matches!(self.role, Role::Leader(_)) {
             return;

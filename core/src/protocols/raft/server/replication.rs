@@ -117,7 +117,6 @@ impl<M: Replicated> Server<M> {
 
     /// Invoked by leader to replicate log entries; also used as heartbeat (figure 2). The
     /// leader's own disk may still be writing the entries (dissertation §10.2.1).
-    #[cfg_attr(fast, inline(always))]
     fn send_append(
         &mut self,
         peer: NodeId,
@@ -138,7 +137,6 @@ impl<M: Replicated> Server<M> {
 
     /// "If command received from client: append entry to local log, respond after entry
     /// applied to state machine" (§5.3).
-    #[inline(never)]
     pub(super) fn on_client(&mut self, id: RequestId, command: &M::Command, cx: &mut Context<M>) {
         if !matches!(self.role, Role::Leader(_)) {
             let said = Said::Elsewhere(self.leader.filter(|&leader| leader != cx.id()));
@@ -183,7 +181,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// A leader's next entry: on its way to its own disk, and it counts from here on.
-    #[cfg_attr(fast, inline(always))]
     pub(super) fn append_entry(&mut self, content: Content<M>, cx: &mut Context<M>) {
         let entry = self.log.allot(Entry { term: self.current_term, content });
         self.push(&entry, WriteId(cx.written().0 + 1));
@@ -191,7 +188,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// To those whose log is known to agree; the others are probed.
-    #[cfg_attr(fast, inline(always))]
     pub(super) fn send_new_entries(&mut self, cx: &mut Context<M>) {
         let Role::Leader(all) = &self.role else { return };
         if !all.iter().any(|progress| progress.may_send(self.log.last_index(), &self.config)) {
@@ -219,7 +215,6 @@ impl<M: Replicated> Server<M> {
     // ---- AppendEntries (§5.3) ----
 
     /// AppendEntries RPC, receiver implementation.
-    #[inline(never)]
     pub(super) fn on_append_entries(
         &mut self,
         from: NodeId,
@@ -314,7 +309,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// Rule 3; the index of the last of the message's entries that the log has already.
-    #[inline(never)]
     fn keep_what_agrees(&mut self, append: &AppendEntries<M>, cx: &mut Context<M>) -> u64 {
         let mut index = append.prev_index;
         for entry in append.entries.iter().take((self.log.last_index() - index) as usize) {
@@ -338,7 +332,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// The leader hears what became of an AppendEntries.
-    #[inline(never)]
     pub(super) fn on_appended(&mut self, from: NodeId, appended: &Appended, cx: &mut Context<M>) {
         let own_term = appended.term == self.current_term;
         if !own_term && self.config.rules.has(Rules::OWN_TERM_ACKS) {
@@ -390,7 +383,6 @@ impl<M: Replicated> Server<M> {
 
     /// A follower that agrees has all on its way to it that may be ("pipelining", dissertation
     /// §10.2.2).
-    #[cfg_attr(fast, inline(always))]
     fn fill_window(&mut self, peer: NodeId, cx: &mut Context<M>) {
         while let Role::Leader(all) = &self.role
             && all[peer.index()].may_send(self.log.last_index(), &self.config)
@@ -400,7 +392,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// "If successful: update nextIndex and matchIndex for follower" (§5.3).
-    #[cfg_attr(fast, inline(always))]
     pub(super) fn on_stored(&mut self, from: NodeId, index: u64, cx: &mut Context<M>) {
         let (base, last_index) = (self.log.base(), self.log.last_index());
         let Role::Leader(all) = &mut self.role else { return };
@@ -428,7 +419,6 @@ impl<M: Replicated> Server<M> {
     // ---- Commitment (§5.3, §5.4.2) ----
 
     /// The leader's own disk counts like a follower's: up to what is synced.
-    #[cfg_attr(fast, inline(always))]
     pub(super) fn count_own_disk(&mut self, cx: &mut Context<M>) {
         let sync = self.config.rules.has(Rules::SYNC_BEFORE_ACK);
         let synced = self.log.durable_index(self.durable);
@@ -441,7 +431,6 @@ impl<M: Replicated> Server<M> {
 
     /// "If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and
     /// log[N].term == currentTerm: set commitIndex = N" (§5.3, §5.4).
-    #[cfg_attr(fast, inline(always))]
     fn advance_commit(&mut self, cx: &mut Context<M>) {
         let Role::Leader(all) = &self.role else { return };
         if self.commit_index == self.log.last_index()
@@ -472,7 +461,6 @@ impl<M: Replicated> Progress<M> {
 
     /// Whether entries that wait may follow those under way: these leave room, and enough have
     /// gathered to be worth a message (Nagle's algorithm, RFC 896). Nothing waits for nothing.
-    #[inline]
     fn may_send(&self, last_index: u64, config: &Config) -> bool {
         if self.probing {
             return false;

@@ -48,7 +48,6 @@ impl<M: Replicated> Server<M> {
 
     /// The state after the last applied entry replaces the log up to there, as soon as it is on
     /// disk.
-    #[cold]
     pub(in crate::protocols::raft) fn take_snapshot(&mut self, cx: &mut Context<M>) {
         let index = self.last_applied;
         let Some(last_term) = self.log.term_at(index).filter(|_| index > self.snapshot_index())
@@ -70,7 +69,6 @@ impl<M: Replicated> Server<M> {
 
     /// "Once a server completes writing a snapshot, it may delete all log entries up through
     /// the last included index" (§7).
-    #[cold]
     pub(super) fn compact_log(&mut self) {
         let Some(snapshot) = &self.snapshot else { return };
         if self.compaction == WriteId::NONE || self.compaction > self.durable {
@@ -138,7 +136,6 @@ impl<M: Replicated> Server<M> {
     /// "The leader must occasionally send snapshots to followers that lag behind", when it "has
     /// already discarded the next log entry that it needs to send" (paper §7): one chunk, the
     /// next when its answer comes, the same again when none does.
-    #[cold]
     pub(super) fn send_snapshot(&mut self, peer: NodeId, cx: &mut Context<M>) {
         let Some(latest) = self.snapshot.clone() else { return };
         let Role::Leader(all) = &mut self.role else { return };
@@ -164,7 +161,6 @@ impl<M: Replicated> Server<M> {
     }
 
     /// The leader hears how far a follower is.
-    #[cold]
     pub(super) fn on_installed(
         &mut self,
         from: NodeId,
@@ -201,7 +197,6 @@ impl<M: Replicated> Server<M> {
     // ---- InstallSnapshot, the receiver (figure 5.3) ----
 
     /// InstallSnapshot RPC, receiver implementation.
-    #[cold]
     pub(super) fn on_install_snapshot(
         &mut self,
         from: NodeId,

@@ -37,7 +37,6 @@ impl<M: Replicated> Server<M> {
     /// 2. "The prior leader fully updates the target server's log to match its own log, using
     ///    the normal log replication mechanism".
     /// 3. "The prior leader sends a TimeoutNow request to the target server."
-    #[cfg_attr(fast, inline(always))]
     pub(super) fn hand_over(&mut self, cx: &mut Context<M>) {
         let (Some(transfer), Role::Leader(all)) = (&mut self.transfer, &self.role) else { return };
         let target = transfer.target;
