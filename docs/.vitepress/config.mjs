@@ -41,6 +41,7 @@ const REFERENCE = [
   item("Why, and why not", "/why"),
   item("Histories from elsewhere", "/histories"),
   item("Recordings", "/trace"),
+  item("Searching and comparing", "/exploring"),
   item("What is tested", "/testing"),
 ];
 
