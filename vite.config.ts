@@ -3,11 +3,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { fileURLToPath } from "node:url";
-import { minify, type CompressOptions } from "terser";
 import { defineConfig, type Plugin } from "vite";
 import { buildServiceWorker } from "./scripts/offline.mjs";
 import { litWithoutGlobals } from "./scripts/lit.mjs";
-import { oneFilePage, toldEngines } from "./scripts/one-file.mjs";
+import { oneFilePage } from "./scripts/one-file.mjs";
 import { poster } from "./scripts/poster.mjs";
 import { stills } from "./scripts/stills.mjs";
 import { texts } from "./scripts/texts.mjs";
@@ -17,9 +16,6 @@ const PAGE = fileURLToPath(new URL("web/index.html", import.meta.url));
 const FRAME = fileURLToPath(new URL("web/embed.html", import.meta.url));
 /** The entry that upgrades `<happens-before>` on other people's pages. */
 const PLAYER = fileURLToPath(new URL("web/embed.ts", import.meta.url));
-
-/** By the names that the build gives them. */
-const TAG_PARTS = ["embed", "small", "theme"];
 
 /** Puts the picture of the first instant into the HTML, in development and in the build. */
 function posterPlugin(): Plugin {
@@ -141,54 +137,6 @@ function licencesPlugin(): Plugin {
   };
 }
 
-/**
- * What fetches a part of the page tells the browser at once which others that part will ask for.
- * Vite's own does so for styles, too, which stand in our scripts: a tag would load that for nothing.
- */
-function preloadPlugin(): Plugin {
-  const code = `export const __vitePreload = (load, parts = [], from) => {
-    for (const part of parts) {
-      const link = document.createElement("link");
-      link.rel = "modulepreload";
-      link.href = new URL(part, from).href;
-      document.head.append(link);
-    }
-    return load();
-  };`;
-  return {
-    name: "preload",
-    apply: "build",
-    enforce: "pre",
-    load: (id) => (id.endsWith("vite/preload-helper.js") ? code : undefined),
-  };
-}
-
-/** The parts that every tag loads, minified once more: a hundredth less, and there is no more room. */
-function tightPlugin(): Plugin {
-  return {
-    name: "tight",
-    apply: "build",
-    enforce: "post",
-    generateBundle: {
-      // Vite adds what each part fetches with another.
-      order: "post",
-      async handler(_options, bundle) {
-        for (const chunk of Object.values(bundle)) {
-          if (chunk.type !== "chunk" || !TAG_PARTS.includes(chunk.name)) continue;
-          // Only the engines' bindings warn, of what we do not do.
-          const compress: CompressOptions = {
-            passes: 3,
-            ecma: 2020,
-            pure_funcs: ["console.warn"],
-          };
-          const { code } = await minify(chunk.code, { module: true, compress });
-          chunk.code = code ?? chunk.code;
-        }
-      },
-    },
-  };
-}
-
 /** The page works without a network: its service worker knows all files of the build. */
 function offlinePlugin(): Plugin {
   return { name: "offline", apply: "build", closeBundle: buildServiceWorker };
@@ -199,33 +147,20 @@ export default defineConfig({
   base: "./",
   plugins: [
     texts(),
-    toldEngines(),
     litWithoutGlobals(),
-    preloadPlugin(),
     posterPlugin(),
     stillsPlugin(),
     loaderPlugin(),
     oneFilePlugin(),
     licencesPlugin(),
-    tightPlugin(),
     offlinePlugin(),
   ],
-  worker: { format: "es", plugins: () => [toldEngines(), texts()] },
+  worker: { format: "es", plugins: () => [texts()] },
   build: {
     outDir: "../dist",
     emptyOutDir: true,
     target: "es2022",
     assetsInlineLimit: 0,
-    modulePreload: {
-      // What the small player fetches later waits for the whole engine, which is larger than all of
-      // that: every tag would carry the names for nothing. For the same reason a tag knows of the
-      // page's player only the largest part, which takes longer than to find the others.
-      resolveDependencies: (_file, parts, { hostId }) => {
-        if (/\bsmall-[^/]*$/.test(hostId)) return [];
-        if (!/\bembed-[^/]*$/.test(hostId)) return parts;
-        return parts.filter((part) => /\b(?:full|player|small|theme)-[^/]*$/.test(part));
-      },
-    },
     rolldownOptions: {
       input: { index: PAGE, frame: FRAME, ...(existsSync(PLAYER) ? { player: PLAYER } : {}) },
       preserveEntrySignatures: "exports-only",

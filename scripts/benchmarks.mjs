@@ -18,24 +18,24 @@ const BENCH = "run --quiet --release --package happens-before-bench -- --json";
 /**
  * @typedef {{ workload: string, setting: string, subject: string, unit: string, median: number,
  *   min: number, max: number, ratio: Record<string, number>, did?: string, digest?: string }} Line
- * @typedef {{ day: string, machine: string, lines: Line[], page: Record<string, string> }} Results
+ * @typedef {{ machine: string, lines: Line[], page: Record<string, string> }} Results
  */
 
-/** What is wanted: this line of ours is so many times as fast as that peer. @type {[string, string, string, number][]} */
+/** The headline comparisons: workload, setting and peer. @type {[string, string, string][]} */
 const BARS = [
-  ["raft-closed", "3 servers", "raft", 8],
-  ["raft-closed", "3 servers", "omnipaxos", 1.4],
-  ["raft-closed", "5 servers", "raft", 8],
-  ["raft-closed", "5 servers", "omnipaxos", 1.4],
-  ["raft-window", "3 servers", "raft", 9],
-  ["raft-window", "3 servers", "omnipaxos", 1.2],
-  ["raft-window", "5 servers", "raft", 9],
-  ["raft-window", "5 servers", "omnipaxos", 1.2],
-  ["raft-events", "all invariants on", "raft", 4],
-  ["raft-events", "invariants off", "raft", 5],
-  ["messages", "trace kept", "turmoil", 4],
-  ["messages", "trace kept", "madsim", 8],
-  ["exploration", "Raft", "stateright", 5],
+  ["raft-closed", "3 servers", "raft"],
+  ["raft-closed", "3 servers", "omnipaxos"],
+  ["raft-closed", "5 servers", "raft"],
+  ["raft-closed", "5 servers", "omnipaxos"],
+  ["raft-window", "3 servers", "raft"],
+  ["raft-window", "3 servers", "omnipaxos"],
+  ["raft-window", "5 servers", "raft"],
+  ["raft-window", "5 servers", "omnipaxos"],
+  ["raft-events", "all invariants on", "raft"],
+  ["raft-events", "invariants off", "raft"],
+  ["messages", "trace kept", "turmoil"],
+  ["messages", "trace kept", "madsim"],
+  ["exploration", "Raft", "stateright"],
 ];
 
 /** @param {string} line @returns {Line} */
@@ -80,6 +80,8 @@ function measured(names, before) {
     ...names.filter((name) => name === "porcupine"),
   ];
   const page = { ...before?.page, ...Object.fromEntries(scripts.map(printed)) };
+  // It is not measured with the rest, so it may be from another machine.
+  if (scripts.includes("porcupine")) page["porcupine"] += `\non ${machine}`;
   const own = names.filter((name) => !["wasm", "page", "porcupine"].includes(name));
   const native =
     names.length > 0 && own.length === 0 ? "" : output("cargo", [...BENCH.split(" "), ...own]);
@@ -87,7 +89,7 @@ function measured(names, before) {
   if (native === undefined || wasm === undefined) throw new Failure("the benchmark does not run");
   const lines = parsed(`${native}\n${wasm}`);
   const kept = (before?.lines ?? []).filter(({ workload }) => !wanted(workload));
-  return { day: new Date().toISOString().slice(0, 10), machine, lines: [...kept, ...lines], page };
+  return { machine, lines: [...kept, ...lines], page };
 }
 
 /** @param {number} value */
@@ -141,13 +143,13 @@ function singles(lines, ...workloads) {
 
 /** @param {Line[]} lines */
 function bars(lines) {
-  return BARS.map(([workload, setting, peer, wanted]) => {
+  return BARS.map(([workload, setting, peer]) => {
     const found = lines.filter(
       (line) => line.workload === workload && line.subject === US && line.setting.includes(setting),
     );
     const times = found.flatMap((line) => line.ratio[peer] ?? []);
     const name = [workload, setting].filter(Boolean).join(", ");
-    return { name: `${name}: ${peer}`, times: times.length > 0 ? Math.min(...times) : 0, wanted };
+    return { name: `${name}: ${peer}`, times: times.length > 0 ? Math.min(...times) : 0 };
   });
 }
 
@@ -161,7 +163,7 @@ async function draw(spec, file) {
   writeFileSync(file, `${await view.toSVG()}\n`);
 }
 
-/** How many times as fast as each peer, and what is wanted. @param {ReturnType<typeof bars>} rows */
+/** How many times as fast as each peer. @param {ReturnType<typeof bars>} rows */
 const ratios = (rows) =>
   draw(
     {
@@ -175,13 +177,9 @@ const ratios = (rows) =>
             x: {
               field: "times",
               type: "quantitative",
-              axis: { ...INK, title: "times as fast (line: wanted)" },
+              axis: { ...INK, title: "times as fast" },
             },
           },
-        },
-        {
-          mark: { type: "tick", color: "#d55e00", thickness: 2, size: 20 },
-          encoding: { x: { field: "wanted", type: "quantitative" } },
         },
       ],
     },
@@ -222,20 +220,18 @@ const growths = (lines) =>
   );
 
 /** @param {Results} results */
-function markdown({ day, machine, lines, page }) {
+function markdown({ machine, lines, page }) {
   const rows = bars(lines);
-  const met = rows.map(
-    ({ name, times, wanted }) =>
-      `| ${name} | ${times >= wanted ? number(times) : `**${times > 0 ? number(times) : "not measured"}**`} | ${wanted} |`,
+  const ratioRows = rows.map(
+    ({ name, times }) => `| ${name} | ${times > 0 ? number(times) : "not measured"} |`,
   );
   const section = (/** @type {string} */ workload, /** @type {string} */ unit) =>
     contests(of(lines, workload), unit);
   const template = readFileSync("bench/page.md", "utf8");
   /** @type {Record<string, string>} */
   const parts = {
-    day,
     machine,
-    bars: ["| | times as fast | wanted |", "|---|---|---|", ...met].join("\n"),
+    bars: ["| | times as fast |", "|---|---|", ...ratioRows].join("\n"),
     closed: section("raft-closed", "commands/s"),
     window: section("raft-window", "commands/s"),
     events: section("raft-events", "simulated s/s"),

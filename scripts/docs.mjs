@@ -5,7 +5,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } fro
 import { join } from "node:path";
 import { checkLinks } from "./links.mjs";
 import { readme } from "./manifest.mjs";
-import { generate, SETUP, SITE } from "./setup.mjs";
+import { GENERATE, SETUP, SITE } from "./setup.mjs";
 import { fresh, stamp } from "./stamp.mjs";
 import { run, runNode, runStages } from "./stages.mjs";
 
@@ -70,6 +70,6 @@ export const DOCS = [
 ];
 
 if (process.argv[1]?.endsWith("docs.mjs")) {
-  const page = existsSync("dist/embed.js") ? [] : [...generate(), ...SITE];
+  const page = existsSync("dist/embed.js") ? [] : [...GENERATE, ...SITE];
   await runStages([...SETUP, ...page, ...DOCS]);
 }

@@ -5,9 +5,10 @@ import { launchChromium } from "./chromium.mjs";
 import { quantile } from "./tracing.mjs";
 
 const ROUNDS = 7;
+process.env["SITE_GZIP"] = "1";
 await import("./serve.mjs");
 
-/** Round trip in ms, bytes a second. The server packs nothing. @type {[string, number, number][]} */
+/** Round trip in ms, bytes a second. @type {[string, number, number][]} */
 const NETWORKS = [
   ["from this machine", 0, -1],
   ["10 Mbit/s, 40 ms round trip", 40, 1_250_000],

@@ -48,7 +48,7 @@ await player.evaluate(
   async (/** @type {any} */ element, { text, from }) => {
     element.scenario = text;
     element.pause();
-    await new Promise((resolve) => element.whenWhole(() => resolve(undefined)));
+    await new Promise((resolve) => element.whenOpen(() => resolve(undefined)));
     element.time = from * 1e6;
   },
   { text: TEXT, from: FROM_S },

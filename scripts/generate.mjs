@@ -1,5 +1,5 @@
 // Makes web/generated/ anew where its sources have changed, setting up what is missing.
-import { generate, SETUP } from "./setup.mjs";
+import { GENERATE, SETUP } from "./setup.mjs";
 import { runStages } from "./stages.mjs";
 
-await runStages([...SETUP, ...generate("again")]);
+await runStages([...SETUP, ...GENERATE]);

@@ -9,46 +9,18 @@ const WEB = fileURLToPath(new URL("../web", import.meta.url));
 const ENGINE = "\0engine-of-the-page";
 
 /**
- * There is one engine in such a page, the whole one, for there is no first load to keep small.
- * Its address is the page's own content.
+ * The engine's address is the page's own content.
  * @returns {import("vite").Plugin}
  */
 function engineInThePage() {
   return {
     name: "engine-in-the-page",
     enforce: "pre",
-    resolveId(source, importer) {
-      if (/\.(?:wasm|gzip)\?url$/.test(source)) return ENGINE;
-      if (!source.endsWith("generated/playing.js")) return undefined;
-      return this.resolve(source.replace("playing.js", "happens_before.js"), importer);
-    },
+    resolveId: (source) => (source.endsWith(".wasm?url") ? ENGINE : undefined),
     load(id) {
       if (id !== ENGINE) return undefined;
       const content = 'document.querySelector("#engine").textContent.trim()';
       return `export default "data:application/gzip;base64," + ${content};`;
-    },
-  };
-}
-
-/** What the bindings do for browsers that none of our scripts runs in. */
-const OLD_BROWSERS = [
-  /if \(!\('encodeInto' in cachedTextEncoder\)\) \{[^]*?\n\}\n/,
-  /\(typeof FinalizationRegistry === 'undefined'\)\s+\? \{.*\}\s+: /g,
-];
-
-/**
- * An engine is always told where its module is. If it were not it would look beside itself: where
- * files stand in the scripts, that would be a second copy. Nor does it look for old browsers.
- * @returns {import("vite").Plugin}
- */
-export function toldEngines() {
-  return {
-    name: "told-engines",
-    transform(code, id) {
-      if (!/generated\/\w+\.js$/.test(id)) return undefined;
-      let own = code.replace(/new URL\('\w+\.wasm', import\.meta\.url\)/, '""');
-      for (const old of OLD_BROWSERS) own = own.replace(old, "");
-      return { code: own, map: null };
     },
   };
 }
@@ -62,8 +34,8 @@ export async function oneFilePage() {
     base: "./",
     mode: "one-file",
     logLevel: "error",
-    plugins: [engineInThePage(), toldEngines(), texts()],
-    worker: { format: "es", plugins: () => [toldEngines(), texts()] },
+    plugins: [engineInThePage(), texts()],
+    worker: { format: "es", plugins: () => [texts()] },
     build: {
       write: false,
       target: "es2022",

@@ -6,7 +6,7 @@ import { dirname, join, relative } from "node:path";
 import { build } from "vite";
 import { litWithoutGlobals } from "./lit.mjs";
 import { manifest } from "./manifest.mjs";
-import { oneFilePage, toldEngines } from "./one-file.mjs";
+import { oneFilePage } from "./one-file.mjs";
 import { ROOT, runNode } from "./stages.mjs";
 import { texts, withTexts } from "./texts.mjs";
 
@@ -39,8 +39,8 @@ async function scripts(folder, names, inline) {
     publicDir: false,
     mode: "package",
     logLevel: "warn",
-    plugins: [toldEngines(), litWithoutGlobals(), plainImports, texts()],
-    worker: { format: "es", plugins: () => [toldEngines(), texts()] },
+    plugins: [litWithoutGlobals(), plainImports, texts()],
+    worker: { format: "es", plugins: () => [texts()] },
     build: {
       outDir: join(DIST, folder),
       emptyOutDir: false,

@@ -1,8 +1,10 @@
 // A plain static file server for the browser tests: dist/ at the path /some/where/, port
-// SITE_PORT, nothing but files and their types. Not for the open internet.
+// SITE_PORT, nothing but files and their types. With SITE_GZIP it compresses them, as hosts do.
+// Not for the open internet.
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join, normalize, sep } from "node:path";
+import { gzipSync } from "node:zlib";
 import { ROOT } from "./stages.mjs";
 
 const PREFIX = "/some/where/";
@@ -22,6 +24,17 @@ const TYPES = {
   ".woff2": "font/woff2",
 };
 
+const GZIP = process.env["SITE_GZIP"] !== undefined;
+/** @type {Map<string, Buffer>} */
+const compressed = new Map();
+
+/** @param {string} file */
+async function gzipped(file) {
+  const body = compressed.get(file) ?? gzipSync(await readFile(file));
+  compressed.set(file, body);
+  return body;
+}
+
 /** The file that an address means, or undefined when it lies outside.
  * @param {string} address */
 function fileOf(address) {
@@ -38,8 +51,9 @@ async function answer(request, response) {
   try {
     const file = fileOf(request.url ?? "/");
     if (!file) throw new Error("outside");
-    const body = await readFile(file);
+    const body = GZIP ? await gzipped(file) : await readFile(file);
     response.writeHead(200, {
+      ...(GZIP ? { "content-encoding": "gzip" } : {}),
       "content-type": TYPES[extname(file)] ?? "application/octet-stream",
       "cache-control": "no-store",
       // As static hosts do: a page in a sandbox has no origin of its own.

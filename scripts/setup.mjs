@@ -4,6 +4,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fresh, stamp } from "./stamp.mjs";
 import { Failure, output, run, runNode } from "./stages.mjs";
+import { bind, buildTool, CHECKER, compile, ENGINE, optimize, writeAssets } from "./wasm-build.mjs";
 
 /** @typedef {import("./stages.mjs").Stage} Stage */
 
@@ -45,10 +46,10 @@ function rust() {
     return;
   }
   console.log(`installing Rust ${channel}: ${missing.join(", ")}`);
-  if (has && missing.join() === "rust-src") {
-    // Only the wasm's size depends on it: the build goes on without, and says so.
-    const added = output("rustup", ["component", "add", "rust-src", "--toolchain", channel]);
-    if (added === undefined) console.warn("rust-src cannot be had here: the wasm gets larger");
+  if (has) {
+    // Installing the toolchain again would replace all of it.
+    run("rustup", ["target", "add", "--toolchain", channel, ...list("targets")]);
+    run("rustup", ["component", "add", "--toolchain", channel, ...list("components")]);
     return;
   }
   const options = [
@@ -144,12 +145,33 @@ export const BROWSER_SETUP = { name: "Chromium", run: chromium };
 /** @type {Stage} */
 export const FIREFOX_SETUP = { name: "Firefox", run: firefox };
 
-/** What the page needs and git does not hold: web/generated/. `quick` is for who tests or has a look:
- * engines that are made in half the time, and are larger. `again`: as they were made last.
- * @param {"quick" | "again"} [how] @returns {Stage[]} */
-export const generate = (how) => [
-  { name: "wasm", run: () => run("cargo", ["xtask", "wasm", ...(how ? [`--${how}`] : [])]) },
+/** What the first screen needs in web/generated/. @type {Stage[]} */
+export const ENGINE_STAGES = [
+  {
+    name: "engine",
+    run: async () => {
+      await Promise.all([compile(ENGINE), buildTool()]);
+      await bind(ENGINE);
+      await writeAssets();
+    },
+  },
   { name: "fonts", run: () => runNode("scripts/fonts.mjs", []) },
+];
+
+/** All of web/generated/, as it is shipped. @type {Stage[]} */
+export const GENERATE = [
+  ...ENGINE_STAGES,
+  {
+    name: "history checker and wasm-opt",
+    run: async () => {
+      const checker = async () => {
+        await compile(CHECKER);
+        await bind(CHECKER);
+        await optimize(CHECKER);
+      };
+      await Promise.all([optimize(ENGINE), checker()]);
+    },
+  },
 ];
 
 /** The static site in dist/, and its weight.

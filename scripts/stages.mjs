@@ -34,6 +34,27 @@ export function run(command, args, env = {}) {
 }
 
 /**
+ * As `run`, but other work goes on meanwhile.
+ * @param {string} command @param {string[]} args @returns {Promise<void>}
+ */
+export function runAsync(command, args) {
+  const child = spawn(command, args, { cwd: ROOT, stdio: ["ignore", "inherit", "inherit"] });
+  const stop = () => void child.kill();
+  process.once("exit", stop);
+  return new Promise((resolve, reject) => {
+    child.once("error", (error) =>
+      reject(new Failure(`cannot start ${command}: ${error.message}`)),
+    );
+    child.once("close", (status, signal) => {
+      process.off("exit", stop);
+      const ending = signal ?? `exit code ${status}`;
+      if (status === 0) resolve();
+      else reject(new Failure(`${[command, ...args].join(" ")} ended with ${ending}`));
+    });
+  });
+}
+
+/**
  * Starts a command that works beside the next stages, with what these leave of the processor. What
  * it gives waits for the end and shows what the command has said.
  * @param {string} command @param {string[]} args @returns {() => Promise<void>}

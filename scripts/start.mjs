@@ -1,9 +1,28 @@
 // `npm start`: sets up what is missing, builds the engine and serves the page, printing its
-// address. Arguments after `--` go to Vite (`npm start -- --port 8000`).
-import { generate, SETUP } from "./setup.mjs";
+// address. `npm start -- --port 8000` chooses the port. The history checker is built while the page
+// is already served, and wasm-opt is left out: neither is needed for the first screen.
+import { ENGINE_STAGES, SETUP } from "./setup.mjs";
 import { runStages } from "./stages.mjs";
+import { bind, CHECKER, compile } from "./wasm-build.mjs";
 
-await runStages([...SETUP, ...generate("quick")]);
+await runStages([...SETUP, ...ENGINE_STAGES]);
+
+const checker = compile(CHECKER)
+  .then(() => bind(CHECKER))
+  .then(
+    () => console.log("The history checker is ready."),
+    (error) => console.error(`The history checker could not be built: ${String(error)}`),
+  );
+
+/** @type {import("vite").Plugin} */
+const waitForChecker = {
+  name: "wait-for-checker",
+  enforce: "pre",
+  async resolveId(source, _importer, { scan }) {
+    if (source.includes("generated/checker") && !scan) await checker;
+    return undefined;
+  },
+};
 
 const { createServer } = await import("vite");
 const option = process.argv.indexOf("--port");
@@ -12,7 +31,10 @@ const screen =
   process.platform === "darwin" ||
   process.platform === "win32" ||
   Boolean(process.env["DISPLAY"] ?? process.env["WAYLAND_DISPLAY"]);
-const server = await createServer({ server: { port, open: screen && !process.env["CI"] } });
+const server = await createServer({
+  plugins: [waitForChecker],
+  server: { port, open: screen && !process.env["CI"] },
+});
 await server.listen();
 console.log("\nHappens-Before runs at");
 server.printUrls();

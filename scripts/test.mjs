@@ -1,7 +1,8 @@
 // `npm test`: sets up what is missing and runs every check that is short enough to run often.
 // `npm run test:all` adds what is long. `npm test -- WORD...` runs only the checks whose name
 // contains one of the words (and the set-up).
-import { BROWSER_SETUP, FIREFOX_SETUP, generate, SETUP, SITE } from "./setup.mjs";
+import { readFileSync } from "node:fs";
+import { BROWSER_SETUP, FIREFOX_SETUP, GENERATE, SETUP, SITE } from "./setup.mjs";
 import { browserTests } from "./browser-tests.mjs";
 import { beside, run, runNode, runStages } from "./stages.mjs";
 
@@ -30,11 +31,12 @@ const DENY = ["--deny", "warnings"];
 /** How the tests of a whole run start the native ones. */
 const NATIVE = "--native";
 
-/** The core has its own stage; the others need the implementations of others. */
-const APART = ["", "-bench", "-workloads", "-guests"].flatMap((name) => [
-  "--exclude",
-  `happens-before${name}`,
-]);
+/** @param {...string} suffixes */
+const without = (...suffixes) => suffixes.flatMap((name) => ["--exclude", `happens-before${name}`]);
+/** Leaves out what needs other projects' implementations. */
+const PEERS = without("-bench", "-guests");
+/** The core has its own stage, and the wasm modules are tested from JavaScript. */
+const APART = [...PEERS, ...without("", "-workloads", "-wasm", "-checker"), "--exclude", "xtask"];
 
 /** The native tests. They need nothing of the page's, nor it of them. */
 const RUST = [
@@ -48,7 +50,8 @@ const RUST = [
     "scenarios of the documentation",
     "run --quiet --bin happens-before -- test docs README.md".split(" "),
   ),
-  // For a target without std: that the core does without is so a fact, too.
+  cargo("Rust lint", ["clippy", "--workspace", "--all-targets", ...PEERS, "--", ...DENY]),
+  // For a target without std, which proves that the core needs none.
   cargo("lint of the core", [
     ..."clippy --package happens-before --target thumbv7em-none-eabi --".split(" "),
     ...DENY,
@@ -56,7 +59,7 @@ const RUST = [
 ];
 
 const PAGE = [
-  ...generate(isLong ? undefined : "quick"),
+  ...GENERATE,
   node("TypeScript types: page", "typescript/bin/tsc", ["--project", "tsconfig.json"]),
   node("TypeScript types: tools and tests", "typescript/bin/tsc", [
     "--project",
@@ -67,30 +70,23 @@ const PAGE = [
   node("unit tests", "vitest/vitest.mjs", ["run"]),
   ...SITE,
   node("npm package", "../scripts/package.mjs", []),
+  node("package compatibility", "../tests/package/compat.mjs", []),
   { name: "browser tests", run: browserTests, check: true },
 ];
 
+const SWEEP = "run --quiet --release --bin happens-before -- sweep".split(" ");
 /** @param {string} name @param {...string} args @returns {Stage} */
-const sweep = (name, ...args) =>
-  cargo(name, "run --quiet --release --bin happens-before -- sweep".split(" ").concat(args));
+const sweep = (name, ...args) => cargo(name, [...SWEEP, ...args]);
 
-/** Protocols whose runs are short. */
-const ROOMS = [
-  "abd",
-  "lock",
-  "redlock",
-  "rpc",
-  "gossip",
-  "detector",
-  "broadcast",
-  "mutex",
-  "snapshot",
-  "clocks",
-  "lww",
-  "dynamo",
-  "ntp",
-  "commit-wait",
-];
+/** Sweeps every protocol that the engine has. */
+function sweepAll() {
+  /** @type {{ name: string }[]} */
+  const protocols = JSON.parse(readFileSync("web/generated/declarations.json", "utf8"));
+  for (const { name } of protocols) {
+    console.log(`sweep of ${name}`);
+    run("cargo", [...SWEEP, "--protocol", name, "--seeds", "0..5000"]);
+  }
+}
 
 const BROWSER_TESTS = ["node_modules/@playwright/test/cli.js", "test"];
 
@@ -143,7 +139,7 @@ const LONG = [
     "--",
     "--ignored",
   ]),
-  cargo("Rust lint", ["clippy", "--workspace", "--all-targets", "--", ...DENY]),
+  cargo("lint with the peers", ["clippy", "--workspace", "--all-targets", "--", ...DENY]),
   cargo("benchmarks, once", ["test", "--package", "happens-before-bench"]),
   cargo("guests under chaos", ["test", "--package", "happens-before-guests"], {
     HAPPENS_BEFORE_SEEDS: "0..2000",
@@ -158,10 +154,7 @@ const LONG = [
     run: () => runNode("tests/firefox/digests.mjs", []),
     check: true,
   },
-  ...["raft", "paxos", "multipaxos", "primary-backup", "kafka"].map((name) =>
-    sweep(`sweep of ${name}`, "--protocol", name, "--seeds", "0..5000"),
-  ),
-  ...ROOMS.map((name) => sweep(`sweep of ${name}`, "--protocol", name, "--seeds", "0..2000")),
+  { name: "sweep of every protocol", run: sweepAll, check: true },
   sweep("liveness", "--live", "--seeds", "0..2000"),
   sweep("chaos over the catalogue", "--catalogue", "--seeds", "0..20000"),
   sweep("chaos under any rules", "--catalogue", "--any-rules", "--seeds", "0..5000"),

@@ -1,14 +1,14 @@
 // Our side of the benchmark in wasm, under Node and in Chromium, beside the same code natively, in
 // turn: `node scripts/wasm.mjs [--json] [--quick]`. Each has done the same once before it is
-// measured. The module is built for speed, and as small as the page's engine is built.
-import { readFileSync } from "node:fs";
+// measured. The module is built as the page's engine is.
+import { copyFileSync, readFileSync } from "node:fs";
 import { launchChromium } from "./chromium.mjs";
-import { Failure, output, ROOT, run } from "./stages.mjs";
+import { Failure, output, run } from "./stages.mjs";
+import { TARGET_DIR, WASM_TARGET, wasmOpt } from "./wasm-build.mjs";
 
 const JSON_LINES = process.argv.includes("--json");
 const QUICK = process.argv.includes("--quick");
 const ROUNDS = QUICK ? 1 : 7;
-const TARGET = "wasm32-unknown-unknown";
 const CRATE = "happens-before-workloads";
 
 /**
@@ -37,11 +37,13 @@ const WORKLOADS = [
 /** @param {bigint} digest */
 const hex = (digest) => BigInt.asUintN(64, digest).toString(16).padStart(16, "0");
 
-/** The module, built with one of the workspace's profiles. @param {string} profile */
-function built(profile) {
+async function built() {
   const what = ["--quiet", "--package", CRATE, "--lib", "--crate-type", "cdylib"];
-  run("cargo", ["rustc", ...what, "--target", TARGET, "--profile", profile]);
-  return readFileSync(`${ROOT}/target/${TARGET}/${profile}/happens_before_workloads.wasm`);
+  run("cargo", ["rustc", ...what, "--target", WASM_TARGET, "--profile", "wasm"]);
+  const folder = `${TARGET_DIR}/${WASM_TARGET}/wasm`;
+  copyFileSync(`${folder}/happens_before_workloads.wasm`, `${folder}/workloads-optimized.wasm`);
+  await wasmOpt(`${folder}/workloads-optimized.wasm`);
+  return readFileSync(`${folder}/workloads-optimized.wasm`);
 }
 
 /** @param {Buffer} bytes @returns {Promise<Subject>} */
@@ -87,13 +89,12 @@ const native = (workload, size) => {
 };
 
 const browser = await launchChromium();
-const fast = built("checker");
+const module = await built();
 /** @type {[string, Subject][]} */
 const subjects = [
   ["native", native],
-  ["wasm in Node", await inNode(fast)],
-  ["wasm in Chromium", await inPage(fast, await browser.newPage())],
-  ["wasm built small, in Node", await inNode(built("embed"))],
+  ["wasm in Node", await inNode(module)],
+  ["wasm in Chromium", await inPage(module, await browser.newPage())],
 ];
 
 /** @param {number[]} values */

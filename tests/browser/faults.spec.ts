@@ -68,7 +68,6 @@ test("a fault says what it models, and when the protocol does not tolerate it", 
 test("steps of a menu by keyboard, in and out", { tag: "@long" }, async ({ page }) => {
   await openAt(page, 660_000);
   await page.keyboard.press("2");
-  // It opens when the whole engine is there.
   await expect(page.getByRole("menuitem").first()).toBeFocused();
   await page.keyboard.press("d");
   await page.keyboard.press("ArrowRight");

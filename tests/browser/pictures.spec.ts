@@ -117,7 +117,7 @@ for (const [name, timeUs] of share(MOMENTS)) {
     const file = await page
       .locator("happens-before")
       .evaluate((element: Asked) =>
-        element.session.ask((engine) => engine.still("stage", "light", 0)),
+        element.session.read((engine) => engine.still("stage", "light", 0)),
       );
     const size = await page.locator("svg[data-drawing=ring]").first().getAttribute("viewBox");
     const moving = await partOf(page, file ?? "", { keys: ["timers", "messages"] });
@@ -139,7 +139,7 @@ for (const [name, timeUs] of share(MOMENTS)) {
     const { width, height } = (await canvas.boundingBox()) ?? { width: 0, height: 0 };
     const file = await page.locator("happens-before").evaluate(
       (element: Asked, [wide, high, now]) =>
-        element.session.ask((engine) => {
+        element.session.read((engine) => {
           // As the diagram opens: a median flight is 96 px wide, the instant stands at four fifths.
           const perPx = Math.max(1, engine.describe().median_flight / 96);
           const from = Math.max(0, now - 0.8 * (wide - 90) * perPx);

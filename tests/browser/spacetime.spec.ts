@@ -91,7 +91,7 @@ test("keys choose an event, go along its lane and to the other end of a message"
   await expect(said(page)).toContainText("happened before it");
   const words = (event: number) =>
     player(page).evaluate(
-      (element: Asked, id) => element.session.ask((engine) => engine.event_words(id)),
+      (element: Asked, id) => element.session.read((engine) => engine.event_words(id)),
       event,
     );
   const first = await chosen(page);
@@ -126,7 +126,7 @@ test(
       if (a === b) continue;
       const relation = await player(page).evaluate(
         (element: Asked, [one = 0, other = 0]) =>
-          element.session.ask((engine) => engine.relation(one, other)),
+          element.session.read((engine) => engine.relation(one, other)),
         [a, b],
       );
       words.add(relation?.word ?? "");
@@ -184,7 +184,7 @@ test(
     ] as const) {
       await page.getByRole("combobox", { name: "Stamps" }).selectOption({ label: name });
       const stamp = await player(page).evaluate(
-        (element: Asked, [id, of]) => element.session.ask((engine) => engine.stamp(of, id)) ?? "",
+        (element: Asked, [id, of]) => element.session.read((engine) => engine.stamp(of, id)) ?? "",
         [event, kind] as const,
       );
       expect(stamp).not.toBe("");
@@ -196,7 +196,7 @@ test(
 test("a snapshot of the bank is a cut through its lanes", { tag: "@long" }, async ({ page }) => {
   await openAt(page, "money-in-flight", 400_000);
   const cuts = await player(page).evaluate(
-    (element: Asked) => element.session.ask((engine) => engine.cuts()) ?? [],
+    (element: Asked) => element.session.read((engine) => engine.cuts()) ?? [],
   );
   expect(cuts).toHaveLength(1);
 });

@@ -44,17 +44,39 @@ for (const controls of ["minimal", "full"]) {
   }) => {
     const held: Route[] = [];
     await page.route(/happens_before_bg.*\.wasm$/, (route) => void held.push(route));
-    // Every build plays that without the whole engine.
-    await open(page, 'at="425ms"', CATALOGUE.find(({ hero }) => hero)?.text);
+    await openHost(
+      page,
+      `<happens-before controls="${controls}" at="425ms"><pre>${RAFT}</pre></happens-before>`,
+    );
+    await expect.poll(() => held.length).toBe(1);
     await tagOf(page).evaluate((tag: Tag) => {
       tag.apply("crash n1");
       tag.seek(600_000);
       tag.apply("restart n1");
     });
-    await expect.poll(() => held.length).toBe(1);
     for (const route of held) await route.continue();
     await expect.poll(() => textOf(page)).toContain("at 601ms restart n1\n");
     expect(await textOf(page)).toContain("at 426ms crash n1\n");
+  });
+
+  test(`commands for a scenario that is loading do not go to the next: ${controls}`, async ({
+    page,
+  }) => {
+    await open(page);
+    await tagOf(page).evaluate((tag: Tag, other) => {
+      tag.scenario = other.replace("seed 8", "seed 9");
+      tag.apply("crash n1");
+      tag.scenario = other;
+      tag.apply("crash n2");
+    }, OTHER);
+    await expect.poll(() => textOf(page)).toContain("crash n2");
+    expect(await textOf(page)).not.toContain("crash n1");
+  });
+
+  test(`an engine that cannot be fetched is an error event: ${controls}`, async ({ page }) => {
+    await page.route(/happens_before_bg.*\.wasm$/, (route) => route.abort());
+    await open(page);
+    expect(await names(page)).toEqual(["error"]);
   });
 
   test(`what cannot be done is told, whatever it is: ${controls}`, async ({ page }) => {

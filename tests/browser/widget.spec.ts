@@ -40,7 +40,7 @@ test("plays under a strict policy, and leaves the page as it was", async ({ page
 test("ten tags share one engine, and only the one in sight uses frames", async ({ page }) => {
   const engines: string[] = [];
   page.on("request", (request) => {
-    if (/\.(?:wasm|gzip)$/.test(request.url())) engines.push(request.url());
+    if (request.url().endsWith(".wasm")) engines.push(request.url());
   });
   await page.addInitScript(() => {
     const own = window.requestAnimationFrame.bind(window);
@@ -80,67 +80,33 @@ test("ten tags share one engine, and only the one in sight uses frames", async (
   expect(asked).toBeLessThanOrEqual(FRAMES + 1);
 });
 
-/** Texts, the engines that tags of a page fetch for them, and what makes those small. */
-const FETCHED: Record<string, [texts: string[], engines: RegExp[]]> = {
-  "Raft without the whole engine": [
-    [
-      RAFT,
-      // As the package's README has it.
-      `scenario "The leader dies"\nprotocol raft\nnodes 5\nclient c1 every 100ms put x
-at 900ms crash leader\nwhen leader say "{node} leads term {term}."\nend 3s\n`,
-      "protocol raft with bug forget-vote\nset pre-vote on\nend 2s\nexpect n1 term 1\n",
-      "# What is left out\n\nprotocol raft\nat 900ms crash leader\nend 2s\n",
-      "protocol raft\nnodes 5\nseed 21\nat 1s crash leader\nat 2s restart all\nend 4s\n",
-      `protocol raft\nnodes 3\nseed 9\nclient c1 every 50ms put x\nclient c2 every 70ms get x
-at 800ms partition n1 | n2 n3\nat 1600ms heal\nat 2s pause n2\nat 2500ms resume n2\nend 3s
-expect linearizable\n`,
-    ],
-    [/\/tag/],
-  ],
-  "all of Raft with one more engine": [
-    [
-      RAFT,
-      "protocol raft with bug forget-vote\nnodes 5\nset heartbeat 50ms\nat 1s crash leader\nend 2s\n",
-      `protocol raft\nnodes 4\nset members 3\nset snapshot-every 4\nclient c1 every 40ms put x
-at 1s tell leader add n4\nat 1500ms disk n2 lies for 300ms\nend 3s\n`,
-    ],
-    [/\/tag/, /\/raft/],
-  ],
-  "what goes beyond with that one alone": [
-    ["protocol raft with bug half-is-enough\nat 1s kill leader\nend 2s\n"],
-    [/\/raft/],
-  ],
-  "another protocol with the whole engine alone": [
-    ["protocol primary-backup\nnodes 2\nclient c1 every 100ms put x\nend 2s\n"],
-    [/\/happens_before/],
-  ],
-};
-for (const [what, [texts, wanted]] of Object.entries(FETCHED)) {
-  test(
-    `tags play ${what}`,
-    // The quick build of the other tests gives tags what the page needs, and no more.
-    { tag: "@long" },
-    async ({ page }) => {
-      const engines: string[] = [];
-      page.on("request", (request) => {
-        if (/\.(?:wasm|gzip)$/.test(request.url())) engines.push(request.url());
-      });
-      await openHost(
-        page,
-        texts.map((text) => `<happens-before><pre>${text}</pre></happens-before>`).join(""),
-      );
-      for (const [place, text] of texts.entries()) {
-        const tag = page.locator("happens-before").nth(place);
-        await tag.scrollIntoViewIfNeeded();
-        await tag.evaluate((own: Tag) => own.seek(4_000_000));
-        await expect.poll(() => tag.evaluate((own: Tag) => own.ended)).toBe(true);
-        expect(await tag.evaluate((own: Tag) => own.digest)).toBe(await digest(text));
-      }
-      expect(engines).toHaveLength(wanted.length);
-      for (const engine of wanted) expect(engines.some((url) => engine.test(url))).toBe(true);
-    },
+test("tags with different protocols and controls share one engine", async ({ page }) => {
+  const engines: string[] = [];
+  page.on("request", (request) => {
+    if (request.url().endsWith(".wasm")) engines.push(request.url());
+  });
+  const tags = [
+    ["minimal", RAFT],
+    ["full", "protocol primary-backup\nnodes 2\nclient c1 every 100ms put x\nend 2s\n"],
+  ] as const;
+  await openHost(
+    page,
+    tags
+      .map(
+        ([controls, text]) =>
+          `<happens-before controls="${controls}"><pre>${text}</pre></happens-before>`,
+      )
+      .join(""),
   );
-}
+  for (const [place, [, text]] of tags.entries()) {
+    const tag = page.locator("happens-before").nth(place);
+    await tag.scrollIntoViewIfNeeded();
+    await page.waitForFunction(() => customElements.get("happens-before") !== undefined);
+    await tag.evaluate((own: Tag) => own.seek(4_000_000));
+    await expect.poll(() => tag.evaluate((own: Tag) => own.digest)).toBe(await digest(text));
+  }
+  expect(engines).toHaveLength(1);
+});
 
 test("nothing is fetched before the tag comes near; commands wait", async ({ page }) => {
   const asked: string[] = [];
@@ -253,30 +219,16 @@ test("a text refused again and again adds one sheet of styles", async ({ page })
 /** What a tag fetches late; a tag that needs it; what it shows then. */
 const LATE: Record<string, [part: RegExp, tag: string, shown: string | RegExp]> = {
   "its player": [/\/small-.*\.js$/, `<happens-before><pre>${RAFT}</pre>`, /^n1, /],
-  "all of Raft": [
-    /\/beyond-.*\.js$/,
-    `<happens-before><pre>${RAFT}set snapshot-every 4\n</pre>`,
-    /^n1, /,
-  ],
-  "the whole engine for a text": [
+  "the engine": [/happens_before_bg.*\.wasm$/, `<happens-before><pre>${RAFT}</pre>`, /^n1, /],
+  "the engine, with all controls": [
     /happens_before_bg.*\.wasm$/,
-    "<happens-before><pre>protocol echo\nclient c1\nend 1s\n</pre>",
+    `<happens-before controls="full"><pre>${RAFT}</pre>`,
     /^n1, /,
-  ],
-  "the whole engine for a view": [
-    /happens_before_bg.*\.wasm$/,
-    `<happens-before view="stage history" at="1s"><pre>${RAFT}</pre>`,
-    "What the clients saw",
   ],
   "a view": [
     /\/history-pane-.*\.js$/,
     `<happens-before view="stage history" at="1s"><pre>${RAFT}</pre>`,
     "What the clients saw",
-  ],
-  words: [
-    /\/words-.*\.js$/,
-    `<happens-before view="stage script" at="1s"><pre>${RAFT}</pre>`,
-    "Text of this run",
   ],
 };
 for (const [what, [part, tag, shown]] of Object.entries(LATE))
@@ -293,16 +245,6 @@ for (const [what, [part, tag, shown]] of Object.entries(LATE))
     await expect(tagOf(page).getByLabel(shown).first()).toBeVisible();
     await expect(alert).toHaveCount(0);
   });
-
-test("what is wrong with a text is said without a network, too", async ({ page }) => {
-  await page.route(/\/words-.*\.js$/, (route) => route.abort());
-  const broken = RAFT.replace("nodes 3", "nodes many");
-  await openHost(page, `<happens-before><pre>${broken}</pre></happens-before>`);
-  await expect(tagOf(page).getByRole("alert")).toContainText("many");
-  await page.unroute(/\/words-.*\.js$/);
-  await tagOf(page).getByRole("button", { name: "Try again" }).click();
-  await expect(tagOf(page).getByRole("alert")).toContainText("Line 3: nodes many");
-});
 
 test("only a picture of what is shown stays until the run plays", async ({ page }) => {
   await openHost(

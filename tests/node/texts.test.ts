@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, parseSync, Visitor } from "vite";
 import { expect, onTestFinished, test } from "vitest";
-import { folded, readBy, texts } from "../../scripts/texts.mjs";
+import { texts } from "../../scripts/texts.mjs";
 
 const WEB = fileURLToPath(new URL("../../web", import.meta.url));
 const TEXTS = `${WEB}/texts`;
@@ -125,7 +125,9 @@ test("every text of the message file is said somewhere", async () => {
   const english: Language = await import("../../web/texts/en.js");
   const pages = ["index.html", "embed.html"].map((page) => readFileSync(`${WEB}/${page}`, "utf8"));
   const read = new Set([
-    ...modules.flatMap(({ code }) => readBy(code)),
+    ...modules.flatMap(({ code }) =>
+      [...code.matchAll(/\btexts\.(\w+)/g)].map((match) => match[1]),
+    ),
     ...[...pages.join("").matchAll(/\{\{(\w+)\}\}/g)].map((match) => match[1]),
   ]);
   expect(Object.keys(english).filter((name) => !read.has(name))).toEqual([]);
@@ -182,13 +184,4 @@ test("with a second language beside English the page speaks that of its closest 
   const within = { getAttribute: () => "de-AT" };
   expect(await module.speakAs({ closest: () => within })).toBe(true);
   expect(module.says()).toBe("Los");
-});
-
-test("constant texts are put where they are read", () => {
-  const english = { play: 'Play "on" & on', said: (what: string) => what };
-  const code = "f(texts.play); html`<p title=${texts.play}>${texts.play}${texts.said(a)}</p>`";
-  expect(folded(code, english)).toBe(
-    String.raw`f("Play \"on\" & on"); ` +
-      'html`<p title="Play &quot;on&quot; &amp; on">Play &quot;on&quot; &amp; on${texts.said(a)}</p>`',
-  );
 });

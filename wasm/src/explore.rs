@@ -3,7 +3,6 @@
 
 use super::{diagnostics, micros};
 use crate::objects::object;
-use alloc::string::{String, ToString};
 use happens_before::explore::{Shrink, violates_under};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::scenario::{Scenario, parse, set_seed};

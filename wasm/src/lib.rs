@@ -2,48 +2,32 @@
 //! as typed arrays, what is looked at as plain objects. Times are virtual µs as plain
 //! numbers, seeds as strings.
 
-#![cfg_attr(target_arch = "wasm32", no_std)]
-
-extern crate alloc;
-
-#[cfg(feature = "whole")]
+mod assets;
 mod explore;
-mod json;
 mod objects;
-#[cfg(feature = "whole")]
+mod panic;
 mod recording;
 mod shown;
-#[cfg(feature = "whole")]
-mod whole;
+mod tools;
 
-use alloc::string::String;
-use alloc::vec::Vec;
 use happens_before::declare::{Declaration, Family};
 use happens_before::picture::{self, Picture, Shape};
 use happens_before::run::{Run, Stop};
 use happens_before::scenario::Diagnostic;
 use happens_before::view::{MovedNode, StageView, Status};
 use happens_before::world::Event;
-use js_sys::Float64Array;
+use js_sys::{Float64Array, Reflect};
 use objects::{Beats, CheckView, Description, ViolationView, object};
 use shown::Shown;
-use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
-
-/// Half the size of the standard library's, and its time has a bound.
-#[global_allocator]
-static ALLOCATOR: rlsf::SmallGlobalTlsf = rlsf::SmallGlobalTlsf::new();
+use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
+use web_sys::Performance;
 
 /// Numbers of one change in `lanes`: time, node, status, family, epoch.
 const LANE_STRIDE: usize = 5;
 /// Numbers of one operation in `operation_bars`: node, invoked, returned.
 const BAR_STRIDE: usize = 3;
-
-/// A panic ends the engine and nothing else; the page says so, and where.
-#[cfg(all(target_arch = "wasm32", not(feature = "std")))]
-#[panic_handler]
-fn stop(_: &core::panic::PanicInfo) -> ! {
-    core::arch::wasm32::unreachable()
-}
+/// How much virtual time `advance_within` plays before it first looks at the clock.
+const FIRST_STRIDE_US: u64 = 10_000;
 
 /// One scenario being played.
 #[wasm_bindgen]
@@ -70,6 +54,11 @@ fn micros(time: f64) -> u64 {
     time as u64
 }
 
+/// The clock of the window, the worker or Node.
+fn performance() -> Performance {
+    Reflect::get(&js_sys::global(), &"performance".into()).unwrap_or_default().unchecked_into()
+}
+
 fn status_number(status: u32) -> f64 {
     const _: () = assert!(Status::Up as u32 == 0 && Status::Paused as u32 == 1);
     f64::from(status)
@@ -87,16 +76,19 @@ impl Engine {
         env!("CARGO_PKG_VERSION").into()
     }
 
+    /// A new seed from 1 to `most`. This is the engine's only use of real randomness.
+    #[must_use]
+    pub fn random_seed(most: u32) -> u32 {
+        1 + getrandom::u32().expect("the system gives no random numbers") % most.max(1)
+    }
+
     /// A run of this text, at time 0.
     ///
     /// # Errors
     /// What is wrong with the text, as a list of diagnostics.
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str) -> Result<Engine, JsValue> {
-        #[cfg_attr(feature = "whole", expect(unused_mut, reason = "the playing engine changes it"))]
-        let mut run = Run::new(text).map_err(|wrong| diagnostics(&wrong))?;
-        #[cfg(not(feature = "whole"))]
-        run.keep_no_checkpoints();
+        let run = Run::new(text).map_err(|wrong| diagnostics(&wrong))?;
         Ok(Engine {
             run,
             shape: Shape::Wide,
@@ -169,6 +161,31 @@ impl Engine {
             Stop::Ended => 2,
             Stop::Budget => 3,
         }
+    }
+
+    /// Plays towards an instant, through violations, for about `budget_ms` of real time. True when
+    /// it has arrived or the run goes no further; false when there is more to play.
+    #[must_use]
+    pub fn advance_within(&mut self, until: f64, budget_ms: f64) -> bool {
+        let (until_us, clock) = (micros(until), performance());
+        let position = |run: &Run| (run.time_us(), run.events().len());
+        // `Run::advance` cannot be interrupted, so it gets strides that adapt to how long they take.
+        let mut stride_us = FIRST_STRIDE_US;
+        let mut now_ms = clock.now();
+        let deadline_ms = now_ms + budget_ms;
+        while now_ms < deadline_ms {
+            let before = position(&self.run);
+            let target_us = until_us.min(self.run.time_us().saturating_add(stride_us));
+            let stop = self.run.advance(target_us);
+            let arrived = stop == Stop::Reached && target_us == until_us;
+            if arrived || stop == Stop::Ended || position(&self.run) == before {
+                return true;
+            }
+            let began_ms = std::mem::replace(&mut now_ms, clock.now());
+            let was_quick = now_ms - began_ms < budget_ms / 4.0;
+            stride_us = if was_quick { stride_us.saturating_mul(2) } else { stride_us.div_ceil(2) };
+        }
+        false
     }
 
     /// The cursor goes there, back or forth.

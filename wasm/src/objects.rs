@@ -1,17 +1,16 @@
 //! Objects that cross to the page: names as TypeScript knows them.
 
-use crate::json;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
 use happens_before::declare::Declaration;
 use happens_before::run::{Beat, Outcome, Run, Verdict};
 use happens_before::scenario::check_words;
 use serde::Serialize;
+use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::JsValue;
 
-/// A plain object; these types always serialize.
+/// A plain object. Throws if a whole number in it is too large for JavaScript.
 pub fn object<T: Serialize + ?Sized>(value: &T) -> JsValue {
-    js_sys::JSON::parse(&json::written(value)).unwrap_or(JsValue::UNDEFINED)
+    const SERIALIZER: Serializer = Serializer::new().serialize_maps_as_objects(true);
+    value.serialize(&SERIALIZER).unwrap_or_else(|error| wasm_bindgen::throw_val(error.into()))
 }
 
 /// What is said of a protocol all the time.
@@ -61,6 +60,7 @@ pub struct CheckView {
     state: &'static str,
     detail: String,
     expected: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
     line: Option<u32>,
 }
 
@@ -121,7 +121,9 @@ pub struct ViolationView {
     check: &'static str,
     statement: String,
     cause: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
     cause_time: Option<f64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     repair: Option<Repair>,
     expected: bool,
 }

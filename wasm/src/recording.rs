@@ -4,10 +4,7 @@
 use super::{diagnostics, micros, pack_lanes, shape_of};
 use crate::objects::{CheckView, object};
 use crate::shown::Shown;
-use crate::whole::place_node;
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
+use crate::tools::place_node;
 use happens_before::declare::Declaration;
 use happens_before::picture::{self, Picture, Shape, spacetime};
 use happens_before::recorded::{Recorded, Value, Violated};
@@ -49,7 +46,7 @@ fn parse(line: &str) -> Result<Json, String> {
 
 fn complaint(line: u32, message: String) -> JsValue {
     let hint = String::new();
-    diagnostics(&alloc::vec![Diagnostic { line, column: 1, length: 1, message, hint }])
+    diagnostics(&vec![Diagnostic { line, column: 1, length: 1, message, hint }])
 }
 
 #[derive(Serialize)]

@@ -1,13 +1,11 @@
 //! What the page has of the picture, so that it is given only what looks otherwise.
 
 use crate::objects::object;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::hash::Hasher;
 use happens_before::declare::Declaration;
 use happens_before::draw::StableHasher;
 use happens_before::picture::{self, Group, Picture, Shape};
 use happens_before::view::StageView;
+use std::hash::Hasher;
 use wasm_bindgen::prelude::JsValue;
 
 /// See the file's head.
@@ -46,7 +44,7 @@ impl Shown {
     fn is_news(&mut self, group: &Group) -> bool {
         let now = hash(group);
         match self.groups.iter_mut().find(|(key, _)| *key == group.key) {
-            Some((_, known)) => core::mem::replace(known, now) != now,
+            Some((_, known)) => std::mem::replace(known, now) != now,
             None => {
                 self.groups.push((group.key.to_string(), now));
                 true

@@ -2,7 +2,7 @@
 // slice by slice, so that it can be stopped and allowed more. Decides nothing.
 
 import * as texts from "#texts";
-import { compiled, firstWorker, paced } from "../player/worker-hand.js";
+import { firstWorker, paced } from "../player/worker-hand.js";
 import type {
   Asking,
   Choices,
@@ -13,6 +13,7 @@ import type {
   Progress,
   Unreadable,
 } from "./interface.js";
+import { compileModule } from "../player/wasm-module.js";
 import { Job } from "./job.js";
 import type { Answer, Request } from "./job.js";
 import { Rows } from "./rows.js";
@@ -158,8 +159,9 @@ export class Check {
 
 async function hire(): Promise<Hand> {
   const { checker, init, wasmUrl } = await import("./module.js");
+  const module = await compileModule(wasmUrl);
   try {
-    const beginning: Beginning = { module: await compiled(wasmUrl) };
+    const beginning: Beginning = { module };
     const { default: url } = await import("./worker.ts?worker&url");
     const [worker] = await firstWorker<Beginning | Request, Answer>(url, beginning);
     return {
@@ -168,7 +170,7 @@ async function hire(): Promise<Hand> {
       dismiss: () => worker.dismiss(),
     };
   } catch {
-    await init({ module_or_path: wasmUrl });
+    await init({ module_or_path: module });
     const job = new Job(checker);
     return {
       sliceMs: PAGE_SLICE_MS,

@@ -171,6 +171,8 @@ export interface CheckerClass {
 
 /** All that the module does. */
 export interface CheckerModule {
+  /** The message of the last panic, once. */
+  take_panic_message(): string | undefined;
   readonly Checker: CheckerClass;
   choices(): Choices;
   is_log(text: string): boolean;

@@ -55,6 +55,16 @@ export class Job {
   }
 
   async answer(request: Request): Promise<Answer> {
+    try {
+      return await this.#answer(request);
+    } catch (error: unknown) {
+      // A panic reaches JavaScript as a trap; the module has kept its message.
+      if (!(error instanceof WebAssembly.RuntimeError)) throw error;
+      throw new Error(this.#module.take_panic_message() ?? error.message, { cause: error });
+    }
+  }
+
+  async #answer(request: Request): Promise<Answer> {
     if (request.kind === "open") return this.#open(request);
     if (request.kind === "log") return this.#log(await request.file.text(), request.reading);
     if (this.#checker === undefined) throw new Error("No history is open.");

@@ -3,7 +3,6 @@
 
 import * as texts from "#texts";
 import { HERO, loadCatalogue } from "../player/catalogue.js";
-import { loadFirstEngine } from "../player/first-engine.js";
 import type { HappensBefore } from "../player/player.js";
 import { holdsRun } from "../player/opening.js";
 import type { Opening } from "../player/opening.js";
@@ -27,12 +26,6 @@ export async function openAddress(lab: HappensBefore): Promise<void> {
   turn += 1;
   const own = turn;
   const stays: Stays = () => own === turn;
-  try {
-    await loadFirstEngine();
-  } catch {
-    // The player says so itself, and the picture in the page stays.
-    return;
-  }
   const kept = keptHere();
   // Some write it as a path: "#/leader-dies".
   const fragment = window.location.hash.replace(/^#\/?/, "");

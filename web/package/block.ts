@@ -3,10 +3,7 @@
 // Node, while a site is built.
 
 import * as texts from "#texts";
-import { guarded, Refused } from "../player/guard.js";
-import type { EngineClass } from "../player/interface.js";
-import { moduleWithoutNetwork } from "../player/module-file.js";
-import { Engine, initSync, wasmUrl } from "../player/whole.js";
+import { Engine, guarded, loadEngineSync, Refused } from "../player/engine.js";
 
 /** The name of a block of ours. */
 const NAME = "happens-before";
@@ -26,23 +23,12 @@ export function optionsOf(info: string): string | undefined {
     : undefined;
 }
 
-let isLoaded = false;
-
-/** The engine, from the file beside this one and at once: not every tool waits for a plug-in. */
-function engine(): EngineClass {
-  if (!isLoaded) {
-    const module = moduleWithoutNetwork(wasmUrl);
-    if (module === undefined) throw new Error("plug-ins run under Node, while a site is built");
-    initSync({ module });
-    isLoaded = true;
-  }
-  return Engine;
-}
-
 /** A block as HTML in one line. Throws an `Error` that says what is wrong in it, and where. */
 export function blockHtml(text: string, options: string, settings: BlockSettings = {}): string {
+  // Not every tool waits for a plug-in.
+  loadEngineSync();
   try {
-    return guarded(() => engine().block(text, options, settings.lab ?? ""));
+    return guarded(() => Engine.block(text, options, settings.lab ?? ""));
   } catch (error: unknown) {
     throw new Error(texts.blockNotPlayed(reason(error, options)), { cause: error });
   }

@@ -9,7 +9,7 @@ export type {
   EventDetail,
   ReadyDetail,
   VerdictDetail,
-} from "../widget/player.js";
+} from "../player/events.js";
 export { Run, ScenarioError } from "./run.js";
 export type { EventKind, RunEvent, Stop } from "./run.js";
 export type { CheckView, Diagnostic, Edit, OperationView, Violation } from "../player/interface.js";

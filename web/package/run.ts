@@ -117,20 +117,24 @@ const BATCH = 4096;
 
 /** A text being played. */
 export class Run {
-  readonly #engine: Engine;
-  #isFreed = false;
+  #unlessFreed: Engine | undefined;
 
   private constructor(engine: Engine) {
-    this.#engine = engine;
+    this.#unlessFreed = engine;
+  }
+
+  get #engine(): Engine {
+    if (this.#unlessFreed === undefined) throw new Error(texts.runWasFreed);
+    return this.#unlessFreed;
   }
 
   /** A run of a scenario's text, at time 0. Loads the engine the first time. Rejects with a
    * `ScenarioError` when the text cannot be read. */
   static async from(text: string): Promise<Run> {
     checkText("text", text);
-    const { loadWhole } = await import("../player/engine.js");
-    const Whole = await loadWhole();
-    return new Run(asked(() => new Whole(text)));
+    const engine = await import("../player/engine.js");
+    await engine.loadEngine();
+    return new Run(asked(() => new engine.Engine(text)));
   }
 
   /** The text, with what `act` has written. */
@@ -175,7 +179,11 @@ export class Run {
 
   /** What clients have asked and been answered, the last 200. */
   get operations(): readonly OperationView[] {
-    return asked(() => this.#engine.operations());
+    const operations = asked(() => this.#engine.operations());
+    // An open operation has no such key.
+    for (const operation of operations)
+      if (operation.returned === undefined) delete operation.returned;
+    return operations;
   }
 
   /** Plays all that happens up to an instant, or to the end: that of the text, else 10 s. Stops at
@@ -263,7 +271,7 @@ export class Run {
 
   /** Gives its memory back; the run cannot be used any more. */
   free(): void {
-    if (!this.#isFreed) this.#engine.free();
-    this.#isFreed = true;
+    this.#unlessFreed?.free();
+    this.#unlessFreed = undefined;
   }
 }

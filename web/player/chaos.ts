@@ -57,7 +57,7 @@ export class ChaosForm {
   }
 
   template(host: Host): TemplateResult {
-    const kinds = host.session?.ask((engine) => engine.chaos_kinds()) ?? [];
+    const kinds = host.session?.read((engine) => engine.chaos_kinds()) ?? [];
     const line = this.#line(kinds);
     const change = (set: (input: HTMLInputElement) => void) => (event: Event) => {
       if (event.target instanceof HTMLInputElement) set(event.target);
@@ -150,13 +150,13 @@ export class ChaosForm {
   }
 
   #write(host: Host, line: string | undefined): void {
-    const text = host.session?.ask((engine) => engine.with_chaos(line));
+    const text = host.session?.read((engine) => engine.with_chaos(line));
     const said = line === undefined ? texts.chaosGone : line;
     this.#replace(host, text, said);
   }
 
   #freeze(host: Host): void {
-    const text = host.session?.ask((engine) => engine.with_chaos_frozen());
+    const text = host.session?.read((engine) => engine.with_chaos_frozen());
     this.#replace(host, text, texts.chaosFrozen);
   }
 

@@ -12,10 +12,10 @@ const SHOWN = 40;
 /** The dialog's body; `client` is preset. */
 export function clientsTemplate(host: Host, client: string): TemplateResult {
   const description = host.view?.description;
-  const declaration = host.session?.ask((engine) => engine.declaration());
+  const declaration = host.session?.read((engine) => engine.declaration());
   // Stores stand among them, and ask nobody.
   const clients = description?.nodes.filter((name) => /^c\d+$/.test(name)) ?? [];
-  const operations = host.session?.ask((engine) => engine.operations()) ?? [];
+  const operations = host.session?.read((engine) => engine.operations()) ?? [];
   if (clients.length === 0) {
     return html`<p>${texts.noClientsInThisRun} <code>client c1</code></p>`;
   }

@@ -87,7 +87,7 @@ export function paletteEntries(host: Host): Entry[] {
       ? []
       : exportForms().map(({ form, label, extension }) =>
           own(label, `.${extension}`, () => {
-            host.whenWhole(() => host.say(saveExport(host, form, extension)));
+            host.whenOpen(() => host.say(saveExport(host, form, extension)));
           }),
         )),
     own(texts.chooseAnotherRun, "", () => host.openCatalogue()),
@@ -96,7 +96,7 @@ export function paletteEntries(host: Host): Entry[] {
     own(texts.themeCommand, "", () => host.cycleTheme()),
     own(texts.keys, "?", () => host.overlays.openDialog("help")),
   );
-  const ask = (of: (engine: Engine) => Choice[]): Choice[] => host.session?.ask(of) ?? [];
+  const ask = (of: (engine: Engine) => Choice[]): Choice[] => host.session?.read(of) ?? [];
   const network = ask((engine) => engine.network_menu());
   entries.push(...flatEntries(host, network, texts.theNetwork));
   for (const node of host.stage?.names ?? [])

@@ -1,14 +1,14 @@
 // Counters over time, in the panel: messages, bytes, answers, time without service. Small charts
 // with the playhead in them, and the same as a table. Where another run stands beside, its lines
-// stand beside, too. Fetched when it is first opened; plays on engines of its own.
+// stand beside, too. Plays on engines of its own.
 
 import * as texts from "#texts";
 import { html, nothing, svg } from "lit";
 import type { TemplateResult } from "lit";
-import { guarded, loadWhole } from "./engine.js";
+import { Engine, guarded } from "./engine.js";
 import { clockText, spanText } from "./format.js";
 import type { Host } from "./host.js";
-import type { Counts, EngineClass } from "./interface.js";
+import type { Counts } from "./interface.js";
 import { bytesText, countText, millisecondsText } from "./quantities.js";
 import { Samples } from "./samples.js";
 
@@ -42,7 +42,7 @@ interface Line {
 /** The charts of one player. */
 export class Counters {
   readonly #host: Host;
-  #Whole: EngineClass | undefined;
+  #open = false;
   #lines: Line[] = [];
   #problem = "";
   #working: number | undefined;
@@ -54,21 +54,40 @@ export class Counters {
     this.#host = host;
   }
 
-  /** Loads what it plays on. */
-  async load(): Promise<void> {
-    this.#Whole = await loadWhole();
+  /** Unfolds the charts and gives them the focus. */
+  show(): void {
+    this.#host.togglePanel(true);
+    const details = this.#host.root.querySelector<HTMLDetailsElement>(".counters");
+    if (details === null) return;
+    details.open = true;
+    details.querySelector("summary")?.focus();
+  }
+
+  template(): TemplateResult | typeof nothing {
+    if (this.#host.session?.recorded) return nothing;
+    return html`<details class="counters" @toggle=${(event: Event) => this.#toggled(event)}>
+      <summary>${texts.whatItCosts}</summary>
+      ${this.#open ? this.#charts() : nothing}
+    </details>`;
+  }
+
+  #toggled({ target, currentTarget }: Event): void {
+    // The table inside folds, too.
+    if (target !== currentTarget) return;
+    this.#open = target instanceof HTMLDetailsElement && target.open;
+    if (!this.#open) this.#close();
     this.#host.requestUpdate();
   }
 
   /** Nobody looks any more. */
-  close(): void {
+  #close(): void {
     window.clearTimeout(this.#working);
     this.#working = undefined;
     for (const { samples } of this.#lines) samples.free();
     this.#lines = [];
   }
 
-  template(): TemplateResult {
+  #charts(): TemplateResult {
     this.#keepUp();
     const [own] = this.#lines;
     if (this.#problem !== "") return html`<p role="alert">${this.#problem}</p>`;
@@ -85,23 +104,21 @@ export class Counters {
   /** The runs on stage are those that are counted, as far as they are known. */
   #keepUp(): void {
     const { session, fork } = this.#host;
-    if (this.#Whole === undefined || session === undefined || session.stopped !== "") return;
+    if (session === undefined || session.stopped !== "") return;
     const runs = [session.text, ...(fork.other ? [fork.other.text] : [])];
-    if (runs.join("\n") !== this.#lines.map(({ text }) => text).join("\n")) this.#open(runs);
+    if (runs.join("\n") !== this.#lines.map(({ text }) => text).join("\n")) this.#count(runs);
     this.#readNow();
     this.#working ??= window.setTimeout(() => this.#work());
   }
 
-  #open(runs: readonly string[]): void {
-    const Whole = this.#Whole;
-    this.close();
+  #count(runs: readonly string[]): void {
+    this.#close();
     this.#nowUs = -1;
-    if (Whole === undefined) return;
     try {
       this.#problem = "";
       this.#lines = runs.map((text) => ({
         text,
-        samples: guarded(() => new Samples(new Whole(text))),
+        samples: guarded(() => new Samples(new Engine(text))),
       }));
     } catch (error: unknown) {
       this.#problem = texts.cannotBeCounted(error instanceof Error ? error.message : "");
@@ -113,7 +130,7 @@ export class Counters {
     const nowUs = Math.floor(clock?.now ?? 0);
     const early = performance.now() - this.#readMs < READ_EVERY_MS;
     if (nowUs === this.#nowUs || (early && clock?.playing)) return;
-    this.#now = session?.ask((engine) => engine.counts()) ?? this.#now;
+    this.#now = session?.read((engine) => engine.counts()) ?? this.#now;
     this.#nowUs = nowUs;
     this.#readMs = performance.now();
   }

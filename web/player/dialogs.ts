@@ -192,7 +192,7 @@ function helpTemplate(host: Host): TemplateResult {
 
 /** The key of the stage, in words and as the core draws it. */
 function signsTemplate(host: Host): TemplateResult {
-  const key = host.session?.ask((engine) => engine.key());
+  const key = host.session?.read((engine) => engine.key());
   return html`<p>${texts.signsExplained}</p>
     <svg
       class="hb-picture key-picture"
@@ -236,7 +236,7 @@ function differsTemplate(host: Host, dialog: DialogState): TemplateResult {
 function whyTemplate(host: Host): TemplateResult {
   const violation = host.view?.violation;
   if (violation === undefined) return html`<p>${texts.noViolationNow}</p>`;
-  const declaration = host.session?.ask((engine) => engine.declaration());
+  const declaration = host.session?.read((engine) => engine.declaration());
   const bug = declaration?.bugs.find((known) => known.name === violation.repair?.bug);
   const check = declaration?.checks.find((known) => known.plain === violation.check);
   const go = (timeUs: number): void => {
@@ -329,7 +329,7 @@ function messagesTemplate(host: Host): TemplateResult {
   if (messages.length === 0) return html`<p>${texts.nothingInFlight}</p>`;
   return html`<ul class="choices">
     ${messages.slice(0, 60).map((message) => {
-      const name = host.session?.ask((engine) => engine.message_menu(message.id))?.[0];
+      const name = host.session?.read((engine) => engine.message_menu(message.id))?.[0];
       return html`<li>
         <button
           class="choice"

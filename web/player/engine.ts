@@ -1,89 +1,53 @@
-// Loads the engine for all players of a page and keeps a broken run from breaking the page.
-// There are two: a small one, loaded before the first frame, which traps beyond what it was made
-// for; and the whole one, fetched after it (`whole.ts`), which takes over. The small one comes in two
-// sizes, for the page and for a tag, and whoever loads it first says which. Never decides anything
-// about a run.
+// Loads the engine, once for all players of a page.
 
 import * as texts from "#texts";
-import { initSync, Engine as Exported } from "../generated/playing.js";
-import type { EngineClass, PlayingClass } from "./interface.js";
-import { moduleWithoutNetwork, unpacked } from "./module-file.js";
+import init, * as exported from "../generated/happens_before.js";
+import wasmUrl from "../generated/happens_before_bg.wasm?url";
+import type { EngineClass, ExplorerClass, RecordingClass } from "./interface.js";
+import { compileModule, moduleWithoutNetwork } from "./wasm-module.js";
 
-export { attempted, guarded, NeedsWhole, Refused, Stopped } from "./guard.js";
+export { guarded, Refused, Stopped } from "./guard.js";
+export { wasmUrl };
 
-/** The playing engine, with the shapes that its objects have. */
-export let PlayingEngine: PlayingClass = Exported;
+// These classes can be used once `loadEngine` has resolved.
 
-let loading: Promise<void> | undefined;
-let loadingWhole: Promise<EngineClass> | undefined;
-let whole: EngineClass | undefined;
-let announcedBytes = 0;
+/** Runs a scenario. */
+export const Engine: EngineClass = exported.Engine;
+/** Searches for a seed that breaks a scenario. */
+export const Explorer: ExplorerClass = exported.Explorer;
+/** Replays a recorded run. */
+export const Recording: RecordingClass = exported.Recording;
 
-/** From now on runs begin with this one, which plays more. */
-export function beginWith(Other: PlayingClass): void {
-  PlayingEngine = Other;
-  loading ??= Promise.resolve();
-}
+let loading: Promise<WebAssembly.Module> | undefined;
+let loaded = false;
 
-/** Fetches and compiles the playing engine, the first time it is called. */
-export function loadEngine(url: string): Promise<void> {
-  loading ??= fetchModule(url, start).catch((error: unknown) => {
+/** Fetches, compiles and starts the engine. Resolves to the compiled module, which workers can
+ * share. After a failure the next call tries again. */
+export function loadEngine(): Promise<WebAssembly.Module> {
+  loading ??= start().catch((error: unknown) => {
     loading = undefined;
     throw error;
   });
   return loading;
 }
 
-/** The module's own way to start tries more than one, and each player would load all of them. */
-async function start(response: Response): Promise<void> {
-  initSync({ module: await WebAssembly.compileStreaming(response) });
+async function start(): Promise<WebAssembly.Module> {
+  const module = await compileModule(wasmUrl);
+  await init({ module_or_path: module });
+  loaded = true;
+  return module;
 }
 
-/** Fetches and compiles the whole engine, the first time it is called. */
-export function loadWhole(): Promise<EngineClass> {
-  loadingWhole ??= fetchWhole().catch((error: unknown) => {
-    loadingWhole = undefined;
-    throw error;
-  });
-  return loadingWhole;
+/** Starts the engine from its file without waiting. Works only under Node. */
+export function loadEngineSync(): void {
+  if (loaded) return;
+  const module = moduleWithoutNetwork(wasmUrl);
+  if (module === undefined) throw new Error(texts.pluginsNeedNode);
+  exported.initSync({ module });
+  loaded = true;
 }
 
-async function fetchWhole(): Promise<EngineClass> {
-  const { init: initWhole, Engine, wasmUrl } = await import("./whole.js");
-  await fetchModule(wasmUrl, (response) => initWhole({ module_or_path: response }));
-  whole = Engine;
-  return Engine;
-}
-
-/** The whole engine, once it is here. */
-export function wholeEngine(): EngineClass | undefined {
-  return whole;
-}
-
-/** The version of both engines. */
-export function engineVersion(): string {
-  return PlayingEngine.version();
-}
-
-/** "84 KB" as the server announced it, or nothing. */
-export function engineSize(): string {
-  return announcedBytes > 0 ? `${Math.round(announcedBytes / 1024)} KB` : "";
-}
-
-/** Fetches a module of ours, and hands it over unpacked. */
-export async function fetchModule(
-  url: string,
-  use: (module: Response) => Promise<unknown>,
-): Promise<void> {
-  if (typeof WebAssembly !== "object") throw new Error(texts.noWebAssembly);
-  const kept = moduleWithoutNetwork(url);
-  if (kept) {
-    const headers = { "content-type": "application/wasm" };
-    await use(await unpacked(url, new Response(kept, { headers })));
-    return;
-  }
-  const response = await fetch(url, { credentials: "same-origin" });
-  if (!response.ok) throw new Error(texts.engineNotFetched(response.status));
-  announcedBytes = Number(response.headers.get("content-length") ?? 0);
-  await use(await unpacked(url, response));
+/** Whether the engine can be used. */
+export function isEngineLoaded(): boolean {
+  return loaded;
 }

@@ -2,13 +2,11 @@ import { expect, test, vi } from "vitest";
 
 const state = vi.hoisted(() => ({ begun: 0 }));
 
-vi.mock("./whole.js", () => ({ wasmUrl: "" }));
-vi.mock("./engine.js", () => ({ loadWhole: () => Promise.reject(new Error("not needed")) }));
+vi.mock("./engine.js", () => ({ loadEngine: () => Promise.resolve() }));
 vi.mock("./explore-worker.ts?worker&url", () => ({ default: "" }));
 vi.mock("./worker-hand.js", () => {
   const hand = { ask: () => Promise.resolve({}), dismiss: () => undefined };
   return {
-    compiled: () => Promise.resolve(),
     firstWorker: () => Promise.resolve([hand, () => undefined]),
     begun: () => {
       state.begun += 1;

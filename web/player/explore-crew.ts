@@ -2,11 +2,11 @@
 // itself, in slices.
 
 import * as texts from "#texts";
-import { loadWhole } from "./engine.js";
+import { Explorer, guarded, loadEngine } from "./engine.js";
 import { answer } from "./explore-job.js";
 import type { Answer, Request } from "./explore-job.js";
 import type { Beginning } from "./explore-worker.js";
-import { begun, compiled, firstWorker } from "./worker-hand.js";
+import { begun, firstWorker } from "./worker-hand.js";
 import type { WorkerHand } from "./worker-hand.js";
 
 /** Someone who answers one request after the other. */
@@ -21,9 +21,7 @@ const WORKER_SLICE_MS = 100;
 const PAGE_SLICE_MS = 10;
 
 /** The page itself; between two slices it draws and listens. */
-async function pageHand(text: string): Promise<Hand> {
-  await loadWhole();
-  const { Explorer } = await import("./whole.js");
+function pageHand(text: string): Hand {
   const explorer = new Explorer(text);
   return {
     sliceMs: PAGE_SLICE_MS,
@@ -31,7 +29,7 @@ async function pageHand(text: string): Promise<Hand> {
       new Promise((resolve, reject) => {
         setTimeout(() => {
           try {
-            resolve(answer(explorer, request));
+            resolve(guarded(() => answer(explorer, request)));
           } catch (error: unknown) {
             reject(error instanceof Error ? error : new Error(texts.engineStopped));
           }
@@ -44,8 +42,7 @@ async function pageHand(text: string): Promise<Hand> {
 /** Workers for a text, one core left to the page; at least one hand in any case. */
 export async function hire(text: string): Promise<Hand[]> {
   try {
-    const { wasmUrl } = await import("./whole.js");
-    const beginning: Beginning = { module: await compiled(wasmUrl), text };
+    const beginning: Beginning = { module: await loadEngine(), text };
     const { default: url } = await import("./explore-worker.ts?worker&url");
     const [first, start] = await firstWorker<Beginning | Request, Answer>(url, beginning);
     const more = Math.max(1, (navigator.hardwareConcurrency || 2) - 1) - 1;
@@ -56,7 +53,7 @@ export async function hire(text: string): Promise<Hand[]> {
     const there = others.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
     return [first, ...there].map(handOf);
   } catch {
-    return [await pageHand(text)];
+    return [pageHand(text)];
   }
 }
 

@@ -3,6 +3,7 @@
 import init, { Explorer as Exported } from "../generated/happens_before.js";
 import { answer } from "./explore-job.js";
 import type { Request } from "./explore-job.js";
+import { guarded } from "./guard.js";
 import type { Explorer, ExplorerClass } from "./interface.js";
 
 /** The first message; all others are requests. */
@@ -22,7 +23,10 @@ addEventListener("message", (event: MessageEvent<Beginning | Request>) => {
 });
 
 async function handle(message: Beginning | Request): Promise<object> {
-  if (explorer !== undefined && "kind" in message) return answer(explorer, message);
+  if (explorer !== undefined && "kind" in message) {
+    const own = explorer;
+    return guarded(() => answer(own, message));
+  }
   if ("kind" in message) throw new Error("The worker has no engine.");
   await init({ module_or_path: message.module });
   explorer = new Explorer(message.text);

@@ -80,7 +80,7 @@ export class Exploration {
     host.clock?.settle();
     if (this.#chaos === "") return host.session?.text;
     const line = `chaos intensity=${this.#chaos}`;
-    return host.session?.ask((engine) => engine.with_chaos(line));
+    return host.session?.read((engine) => engine.with_chaos(line));
   }
 
   /** Plays seeds until someone has found one. */

@@ -1,9 +1,9 @@
-// The door to two runs side by side: what plays the other one is fetched when it is first opened.
+// Opens and closes a second run beside the one on stage.
 
 import * as texts from "#texts";
 import { nothing } from "lit";
 import type { Forking, Host, Other } from "./host.js";
-import type { SideBySide } from "./side-by-side.js";
+import { SideBySide } from "./side-by-side.js";
 
 /** The run beside the run of one player, or none. */
 export class Fork implements Forking {
@@ -38,8 +38,8 @@ export class Fork implements Forking {
 
   beside(other: Other): void {
     this.#other = other;
+    this.#shown = new SideBySide(this.#host, other);
     this.#host.togglePanel(true);
-    void this.#show(other);
   }
 
   close(): void {
@@ -60,18 +60,5 @@ export class Fork implements Forking {
 
   template(): unknown {
     return this.#shown?.template() ?? nothing;
-  }
-
-  async #show(other: Other): Promise<void> {
-    try {
-      const { SideBySide } = await import("./side-by-side.js");
-      if (this.#other !== other) return;
-      this.#shown = new SideBySide(this.#host, other);
-      this.#host.requestUpdate();
-    } catch (error: unknown) {
-      console.error("happens-before: no run beside", error);
-      this.close();
-      this.#host.say(texts.otherRunNotFetched);
-    }
   }
 }

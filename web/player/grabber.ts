@@ -45,7 +45,7 @@ export class Grabber {
       way: message,
       at: place(message, clock?.now ?? 0),
       flightUs: message.planned - message.sent,
-      choices: session?.ask((engine) => engine.message_menu(message.id)) ?? [],
+      choices: session?.read((engine) => engine.message_menu(message.id)) ?? [],
     };
   }
 

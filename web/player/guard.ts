@@ -1,7 +1,8 @@
-// Calls into an engine, so that a broken run does not break the page: whatever an engine throws
-// becomes one of three errors. Knows no engine.
+// Calls into the engine so that a broken run does not break the page: whatever the engine throws
+// becomes one of two errors.
 
 import * as texts from "#texts";
+import { take_panic_message } from "../generated/happens_before.js";
 import type { Diagnostic } from "./interface.js";
 
 /** The text could not be played; the run that was there is unchanged. */
@@ -17,29 +18,17 @@ export class Refused extends Error {
 /** The engine itself failed: a fault of ours, never of the text. */
 export class Stopped extends Error {}
 
-/** The playing engine has come to its border; the whole one goes on, or says what is wrong. */
-export class NeedsWhole extends Error {}
-
-/** Calls into the whole engine; whatever it throws becomes `Refused` or `Stopped`. */
+/** Calls into the engine; whatever it throws becomes `Refused` or `Stopped`. */
 export function guarded<T>(call: () => T): T {
   try {
     return call();
   } catch (error: unknown) {
     if (isDiagnostics(error)) throw new Refused(error);
-    // A trap has no words of its own: the module is built without them.
+    // A panic reaches JavaScript as a trap; the engine has kept its message.
     if (error instanceof WebAssembly.RuntimeError)
-      throw new Stopped(texts.engineFault(error.message));
+      throw new Stopped(texts.engineFault(take_panic_message() ?? error.message));
     // Or it says in a sentence what it cannot do.
     throw new Stopped(error instanceof Error ? error.message : String(error));
-  }
-}
-
-/** Calls into the playing engine; whatever it throws, the whole one knows better. */
-export function attempted<T>(call: () => T): T {
-  try {
-    return call();
-  } catch (error: unknown) {
-    throw new NeedsWhole("whole engine needed", { cause: error });
   }
 }
 

@@ -133,8 +133,8 @@ export interface Host {
   showEvent(event: number): void;
   readonly overlays: OverlayDoor;
   readonly fork: Forking;
-  /** Does it with the whole engine: now, or as soon as that is here; the clock holds meanwhile. */
-  whenWhole(command: () => void): void;
+  /** Does it now, or as soon as the engine has loaded and there is a run. */
+  whenOpen(command: () => void): void;
   togglePlay(): void;
   step(): void;
   stepBack(): void;

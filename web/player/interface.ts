@@ -2,8 +2,8 @@
 // plain objects that cross. Times are virtual µs. Hot data are typed arrays, made anew on each
 // call; `canvas.ts` and `timeline.ts` name their layouts.
 
-/** One scenario being played: what both engines can do. */
-export interface Playing {
+/** A run that can be watched: of a scenario, or from a recording. */
+export interface Watching {
   free(): void;
   text(): string;
   /** The cursor. */
@@ -43,10 +43,6 @@ export interface Playing {
   lanes_length(): number;
   operation_bars(): Float64Array;
   flags(): FlagView[];
-}
-
-/** What can be asked of a run that only plays, once the first frames stand. */
-export interface Watching extends Playing {
   step_back(): boolean;
   /** Nothing but pulses and timers happens before this time. */
   quiet_until(limit: number): number;
@@ -76,8 +72,11 @@ export interface Watching extends Playing {
   put_back(): void;
 }
 
-/** What only the whole engine can do. */
+/** A run of a scenario, which can also be changed and explained. */
 export interface Engine extends Watching {
+  /** Plays towards an instant, through violations, for about so many ms of real time; false when
+   * there is more to play. */
+  advance_within(until: number, budgetMs: number): boolean;
   /** Where this run and another of the same beginning part, as far as both are known. */
   parting(other: Engine): Parting | undefined;
   /** Does it just after the cursor, by writing a line. Throws `Diagnostic[]`. */
@@ -219,15 +218,11 @@ export interface Relation {
   receives: number[];
 }
 
-/** The playing engine. */
-export interface PlayingClass {
-  /** Throws anything when it cannot play the text: then the whole engine has the word. */
-  new (text: string): Playing;
+/** The engine. */
+export interface EngineClass {
   version(): string;
-}
-
-/** The whole engine. */
-export interface EngineClass extends PlayingClass {
+  /** A new seed from 1 to `most`. */
+  random_seed(most: number): number;
   /** Names of all protocols. */
   protocols(): string[];
   /** A scenario as HTML for a page: the tag, a picture of an instant, its words, a link and the

@@ -37,11 +37,11 @@ export function leaderlessTemplate(host: FlagHost): TemplateResult | undefined {
   const spanUs = clock.now - (since ?? clock.now);
   if (spanUs < LONG_FLIGHTS * view.description.median_flight) return undefined;
   // The protocol's own word for who leads, if anybody can.
-  const states = session.ask((engine) => engine.declaration())?.states;
+  const states = session.read((engine) => engine.declaration())?.states;
   const leader = states?.find(({ family }) => family === "Leads")?.name;
   if (leader === undefined) return undefined;
   // Where nobody is missed while none leads, nothing is asked.
-  const asked = session.ask((engine) => engine.why_not()) ?? [];
+  const asked = session.read((engine) => engine.why_not()) ?? [];
   if (!asked.some(({ question }) => question.endsWith(` ${leader}?`))) return undefined;
   return html`<button class="link" @click=${() => host.overlays.openDialog("why-not")}>
     ${texts.noLeaderFor(leader, spanText(rounded(spanUs)))}

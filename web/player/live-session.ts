@@ -33,7 +33,7 @@ export class LiveSession extends Session {
   ghost(action: string): Edit | undefined {
     if (!this.clock.playing) this.settleForLine();
     else this.clock.settle();
-    return this.ask((engine) => engine.ghost(action));
+    return this.read((engine) => engine.ghost(action));
   }
 
   /** Another text, same instant; `written` is the line that a hand has changed in it. Throws
@@ -42,9 +42,11 @@ export class LiveSession extends Session {
     this.#setEmpty(text.trim() === "");
     if (this.empty) return;
     const before = this.text;
-    if (text === before || !this.complete) return;
+    if (text === before) return;
     this.clock.settle();
-    this.ask((engine) => engine.edit(text));
+    this.read((engine) => engine.edit(text));
+    // If the engine has failed, the run starts again from what the user wrote last.
+    this.lastText = text;
     this.revision += 1;
     this.remember(before, written);
     this.moved();
@@ -63,7 +65,7 @@ export class LiveSession extends Session {
   }
 
   menu(node: string): Choice[] {
-    return this.ask((engine) => engine.menu(node)) ?? [];
+    return this.read((engine) => engine.menu(node)) ?? [];
   }
 
   protected override remember(before: string, written?: Edit): void {
@@ -86,7 +88,7 @@ export class LiveSession extends Session {
     if (text === undefined) return false;
     const before = this.text;
     this.clock.settle();
-    this.ask((engine) => engine.edit(text));
+    this.read((engine) => engine.edit(text));
     to.push(before);
     this.revision += 1;
     this.lastWritten = 0;

@@ -42,7 +42,7 @@ function question(label: string, run: () => void): Entry {
 /** What can be asked of a node of a run that is played. */
 export function explainingEntries(host: Host, node: string): Entry[] {
   if (host.session?.recorded) return [];
-  const last = host.session?.ask((engine) => engine.last_step(node));
+  const last = host.session?.read((engine) => engine.last_step(node));
   const why = question(texts.whyLastStep, () => host.overlays.openDialog("event", `${last}`));
   const whyNot = question(texts.whyNotWaitedFor, () => host.overlays.openDialog("why-not"));
   return last === undefined ? [whyNot] : [why, whyNot];

@@ -21,6 +21,6 @@ export function otherRule(host: Host, name: string): Other {
       text: withBug(text, name),
       within: texts.withThatMistake,
     };
-  const without = host.session?.ask((engine) => engine.without_bug(name)) ?? text;
+  const without = host.session?.read((engine) => engine.without_bug(name)) ?? text;
   return { title: texts.withoutMistake(name), text: without, within: texts.withoutThatMistake };
 }

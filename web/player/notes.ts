@@ -22,14 +22,14 @@ export function aboutFault(host: Host, { models, beyond }: FaultNote): string {
 /** What an action models that is written or drawn by chaos: "crash n3: Power is gone …". */
 export function aboutAction(host: Host, action: string): string {
   const session = host.session;
-  const note = session?.complete ? session.ask((engine) => engine.note(action)) : undefined;
+  const note = session?.read((engine) => engine.note(action));
   return note ? `${action}: ${aboutFault(host, note)}` : "";
 }
 
 /** What is wrong with a node and what that models; empty when nothing is. */
 export function aboutNode(host: Host, node: string): string {
   const session = host.session;
-  const ails = session?.complete ? session.ask((engine) => engine.ails(node)) : undefined;
+  const ails = session?.read((engine) => engine.ails(node));
   return (ails ?? []).map((ail) => `${node}, ${ail.words}: ${aboutFault(host, ail)}`).join(" ");
 }
 

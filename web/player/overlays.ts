@@ -109,10 +109,7 @@ export class Overlays implements OverlayDoor {
   }
 
   openDialog(kind: DialogKind, subject = ""): void {
-    // Commands are typed at once, and what is typed must not fall on the player's keys. Those that
-    // the whole engine knows join the list when it is here.
-    if (kind === "palette" && this.#host.session) this.#openDialog(kind, subject);
-    else this.#host.whenWhole(() => this.#openDialog(kind, subject));
+    this.#host.whenOpen(() => this.#openDialog(kind, subject));
   }
 
   #openDialog(kind: DialogKind, subject: string): void {
@@ -200,7 +197,7 @@ export class Overlays implements OverlayDoor {
   }
 
   openNodeMenu(name: string, at?: Place): void {
-    this.#host.whenWhole(() => this.#openNodeMenu(name, at));
+    this.#host.whenOpen(() => this.#openNodeMenu(name, at));
   }
 
   #openNodeMenu(name: string, at?: Place): void {
@@ -226,20 +223,20 @@ export class Overlays implements OverlayDoor {
   }
 
   openLinkMenu(a: string, b: string, at?: Place): void {
-    this.#host.whenWhole(() => this.#openLinkMenu(a, b, at));
+    this.#host.whenOpen(() => this.#openLinkMenu(a, b, at));
   }
 
   #openLinkMenu(a: string, b: string, at?: Place): void {
     const { stage, session } = this.#host;
-    const actions = session?.ask((engine) => engine.link_menu(a, b)) ?? [];
+    const actions = session?.read((engine) => engine.link_menu(a, b)) ?? [];
     const entries = choiceEntries(this.#host, actions);
     const place = at ?? stage?.middleOf(a, b) ?? NOWHERE;
     this.openMenu({ title: texts.linkBetween(a, b), kind: "actions", entries, ...place });
   }
 
   openNetworkMenu(at?: Place): void {
-    this.#host.whenWhole(() => {
-      const choices = this.#host.session?.ask((engine) => engine.network_menu()) ?? [];
+    this.#host.whenOpen(() => {
+      const choices = this.#host.session?.read((engine) => engine.network_menu()) ?? [];
       const entries = choiceEntries(this.#host, choices);
       if (this.#parted().length > 0) {
         // What dragging the wall's end does, for those who cannot drag.
@@ -254,11 +251,11 @@ export class Overlays implements OverlayDoor {
   }
 
   openMessageMenu(id: number, at?: Place): void {
-    this.#host.whenWhole(() => this.#openMessageMenu(id, at));
+    this.#host.whenOpen(() => this.#openMessageMenu(id, at));
   }
 
   #openMessageMenu(id: number, at?: Place): void {
-    const actions = this.#host.session?.ask((engine) => engine.message_menu(id)) ?? [];
+    const actions = this.#host.session?.read((engine) => engine.message_menu(id)) ?? [];
     const [first] = actions;
     if (first === undefined) return;
     const entries = choiceEntries(this.#host, actions);

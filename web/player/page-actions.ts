@@ -49,7 +49,7 @@ const ACTIONS: Record<string, PageAction> = {
   },
   repair: (host, session, bug) => {
     if (session.recorded) return;
-    host.editText(session.ask((engine) => engine.without_bug(bug)) ?? session.text);
+    host.editText(session.read((engine) => engine.without_bug(bug)) ?? session.text);
     host.say(texts.ruleOnAgain, true);
   },
   "from-start": (host, session) => {

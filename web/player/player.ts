@@ -4,25 +4,22 @@
 import * as texts from "#texts";
 import { html, LitElement, nothing } from "lit";
 import type { PropertyValues, TemplateResult } from "lit";
-import type { CatalogueEntry, CheckView, Engine, Violation } from "./interface.js";
+import type { CatalogueEntry, CheckView, Engine as Simulation } from "./interface.js";
 import PICTURE_STYLE from "../generated/picture.css?inline";
 import { ActionBar } from "./actions.js";
-import { Announcer } from "./announce.js";
 import { CaptionKeeper } from "./caption.js";
 import { checksTemplate } from "./checks.js";
 import type { Clock } from "./clock.js";
 import { dockTemplate, peekTemplate } from "./dock.js";
 import { loadCatalogue } from "./catalogue.js";
-import { engineSize, engineVersion, loadWhole, NeedsWhole, Refused, Stopped } from "./engine.js";
+import { Engine, guarded, loadEngine, Refused } from "./engine.js";
 import { whenFetched } from "./fetched.js";
-import { loadFirstEngine } from "./first-engine.js";
 import { clockText } from "./format.js";
-import { Handover } from "./handover.js";
-import type { HandoverHost } from "./handover.js";
 import { headerTemplate } from "./header.js";
 import type { Host, Mode } from "./host.js";
 import * as icons from "./icons.js";
-import { CountersDoor } from "./counters-door.js";
+import { Controller } from "./controller.js";
+import { Counters } from "./counters.js";
 import { Fork } from "./fork.js";
 import { handleKey } from "./keys.js";
 import { textOfChild } from "./opening.js";
@@ -36,8 +33,7 @@ import { Pointer } from "./pointer.js";
 import { firstDifference } from "./replay.js";
 import { screen } from "./screen.js";
 import { ScriptPane } from "./script.js";
-import { LiveSession } from "./live-session.js";
-import type { Session } from "./session.js";
+import type { LiveSession } from "./live-session.js";
 import { Sparing } from "./sparing.js";
 import type { LiveStage } from "./live-stage.js";
 import { stageTemplate } from "./stage-template.js";
@@ -49,12 +45,12 @@ import { Surroundings } from "./surroundings.js";
 import { acceptDrops, chooseFile, isRecording, readRecording, textIn } from "./recording.js";
 import { goalsTemplate, keepReached } from "./goals.js";
 import { Questions, questionTemplate } from "./question.js";
-import { Talking } from "./talking.js";
+import { Talk } from "./talk.js";
 import { recall, remember, ThemeChoice } from "./theme-choice.js";
 import type { Timeline } from "./timeline.js";
-import type { Tools } from "./tools.js";
+import { Tools } from "./tools.js";
 import { Toast } from "./toast.js";
-import { TranscriptDoor } from "./transcript-door.js";
+import { Transcript } from "./transcript.js";
 import { readView } from "./view.js";
 import type { View } from "./view.js";
 import { Views } from "./views.js";
@@ -68,14 +64,17 @@ import {
   undo,
   writeAction,
 } from "./writing.js";
+import { NotFetched } from "./wasm-module.js";
 import { playheadLine } from "./words.js";
 
 const LOOK_EVERY_MS = 100;
 /** After that in one frame what can wait does: the next one is near. */
 const BUSY_MS = 3;
+/** After this long the player says that the engine is still loading. */
+const SLOW_LOAD_MS = 1500;
 const NOT_MOVED: Moved = new Map();
 
-export class HappensBefore extends LitElement implements Host, HandoverHost {
+export class HappensBefore extends LitElement implements Host {
   static override styles = styles;
   static override properties = {
     lab: { type: Boolean, reflect: true },
@@ -87,9 +86,8 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   /** Text, goals and checks stand beside the run; in the lab they always do. */
   declare panel: boolean;
 
-  session: LiveSession | undefined;
   view: View | undefined;
-  /** What hands take hold of; fetched after the first frames. */
+  /** Dragging of messages, nodes and flags; a player beside another has none. */
   tools: Tools | undefined;
   /** The file of the recorded run on stage; nothing for a run of a text. */
   recording: File | undefined;
@@ -99,17 +97,15 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
 
   readonly #script = new ScriptPane(this);
   readonly #bar = new ActionBar();
-  readonly #announcer = new Announcer();
   readonly #toast = new Toast(() => this.requestUpdate());
   readonly #pointer = new Pointer(this);
   readonly #caption = new CaptionKeeper();
   readonly overlays = new Overlays(this);
   readonly fork = new Fork(this);
   readonly #views = new Views(this);
-  readonly #talking = new Talking(this);
   readonly #questions = new Questions();
-  readonly #counters = new CountersDoor(this);
-  readonly #transcript = new TranscriptDoor(this);
+  readonly #counters = new Counters(this);
+  readonly #transcript = new Transcript(this);
   readonly #theme = new ThemeChoice();
   readonly #surroundings = new Surroundings(this, {
     themeChanged: () => this.readTheme(),
@@ -117,21 +113,40 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
     sizeChanged: () => this.#layout(),
   });
 
-  readonly #handover = new Handover(this);
+  readonly controller = new Controller(
+    {
+      seeksInSlices: false,
+      surroundings: this.#surroundings,
+      tell: (name, detail) => this.#emit(name, detail),
+      opened: (session, opening) => this.#opened(session, opening),
+      failed: (error) => this.#failed(error),
+      act: (session, action) => {
+        // Throws if the action cannot be done, so that a script hears of it.
+        session.ghost(action);
+        this.#write(action);
+      },
+      frame: (happened) => this.#frame(happened),
+      jumped: () => this.#jumped(),
+      state: () => this.#settled(),
+    },
+    screen,
+  );
 
-  #text: string | undefined;
-  #opening: Opening = {};
-  /** Commands that wait for a run. */
-  #waiting: (() => void)[] = [];
   #surface: Surface | undefined;
   #lookedMs = 0;
   /** Where the clock is shown, as last rendered. */
   #clocks: Iterable<HTMLElement> = [];
   #stillReason = "";
+  /** Why the engine failed before there was a session. */
+  #failure = "";
   /** Grows with each run that is asked for: of two that are on their way the last one counts. */
   #asked = 0;
   #slow = false;
   #fromHere = false;
+  #talk: Talk | undefined;
+  #isLoading = false;
+  /** The engine could not be downloaded; the still note offers to try again. */
+  #mayRetry = false;
 
   constructor() {
     super();
@@ -141,9 +156,13 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
 
   // ---- The element's own interface -------------------------------------------------------
 
+  get session(): LiveSession | undefined {
+    return this.controller.session;
+  }
+
   /** The scenario's text. */
   get scenario(): string {
-    return this.session?.text ?? this.#text ?? "";
+    return this.controller.scenario;
   }
 
   set scenario(text: string) {
@@ -152,7 +171,7 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
 
   /** The instant shown, virtual µs. */
   get time(): number {
-    return Math.floor(this.clock?.now ?? this.#opening.timeUs ?? 0);
+    return this.controller.time;
   }
 
   set time(timeUs: number) {
@@ -161,18 +180,17 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
 
   /** Digest of the run at this instant, 16 hex digits. */
   get digest(): string {
-    this.clock?.settle();
-    return this.session?.read((engine) => engine.digest()) ?? "";
+    return this.controller.digest;
   }
 
   /** All checks as they stand at this instant. */
   get verdicts(): readonly CheckView[] {
-    return this.session?.read((engine) => engine.checks()) ?? [];
+    return this.controller.verdicts;
   }
 
   /** Whether the run has come to its end. */
   get ended(): boolean {
-    return this.session?.read((engine) => engine.ended()) ?? false;
+    return this.controller.ended;
   }
 
   get clock(): Clock | undefined {
@@ -197,14 +215,11 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   }
 
   play(): void {
-    this.#whenReady(() => {
-      this.#fromHere = false;
-      this.clock?.play();
-    });
+    this.controller.play();
   }
 
   pause(): void {
-    this.#whenReady(() => this.clock?.pause());
+    this.controller.pause();
   }
 
   /** Shows the instant of another player, which leads. */
@@ -220,7 +235,7 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   }
 
   seek(timeUs: number): void {
-    this.#whenReady(() => this.session?.seek(timeUs));
+    this.controller.seek(timeUs);
   }
 
   /** Shows in the space-time diagram what a client's operation came to. */
@@ -234,39 +249,36 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   }
 
   step(): void {
-    this.#whenReady(() => this.session?.step());
+    this.controller.step();
   }
 
   stepBack(): void {
-    this.whenWhole(() => this.session?.stepBack());
+    this.controller.stepBack();
   }
 
   /** Does an action now, by writing a line of the text. */
   apply(action: string): void {
-    this.whenWhole(() => this.#write(action));
+    this.controller.apply(action);
   }
 
   /** Opens a text. Throws nothing: a text that cannot be played is shown with its errors. */
   open(text: string, opening: Opening = {}): void {
     this.#asked += 1;
     this.recording = undefined;
-    this.#text = text;
-    this.#opening = opening;
-    // Its Undo would be for another run.
-    this.#toast.hide();
-    if (this.#surface === undefined) return;
-    if (this.#stillReason === "") this.#start();
-    else void this.#comeBack();
+    this.#open(text, opening);
   }
 
-  /** The player stands again where only a note was left of it. */
-  async #comeBack(): Promise<void> {
-    this.#stillReason = "";
-    this.show("stage");
-    this.requestUpdate();
-    await this.updateComplete;
-    this.#makeParts();
-    this.#start();
+  #open(text: string, opening: Opening, recording?: Simulation): void {
+    // Its Undo would be for another run.
+    this.#toast.hide();
+    this.#failure = "";
+    this.#questions.forget(undefined);
+    this.view = undefined;
+    this.#script.drop();
+    this.#script.ghost = undefined;
+    this.fork.close();
+    this.controller.open(text, opening, recording);
+    if (this.#mayRetry) void this.#load();
   }
 
   /** Plays the recorded run in a file, or opens the text in it; says what is wrong with it. What
@@ -293,9 +305,7 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
       // As for any other run: first, so that a page can keep what is on stage.
       if (opening.playing) this.#emit("choose", { name: "" });
       this.recording = file;
-      this.#text = recording.text();
-      this.#opening = opening;
-      this.#start(recording);
+      this.#open(recording.text(), opening, recording);
     } catch (error: unknown) {
       this.say(error instanceof Error ? error.message : texts.fileCannotBeRead(file.name));
     }
@@ -308,8 +318,8 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   checkHistory(whose: "clients" | "elsewhere", operation?: number): void {
     if (whose === "elsewhere") this.#emit("history", {});
     else
-      this.whenWhole(() => {
-        const text = this.session?.ask((engine) => engine.exported("jepsen")) ?? "";
+      this.whenOpen(() => {
+        const text = this.session?.read((engine) => engine.exported("jepsen")) ?? "";
         const file = new File([text], texts.whatClientsSawUpTo(clockText(this.time)));
         this.#emit("history", { file, ofRun: true, operation });
       });
@@ -319,7 +329,8 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
 
   override connectedCallback(): void {
     super.connectedCallback();
-    this.#text ??= textOfChild(this);
+    const text = this.hasUpdated || this.scenario !== "" ? undefined : textOfChild(this);
+    if (text !== undefined) this.open(text);
     void speakAs(this).then((changed) => changed && this.requestUpdate());
     this.#theme.apply(this.#themed);
     this.#surroundings.connect();
@@ -356,85 +367,44 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   }
 
   async #load(): Promise<void> {
+    if (this.#isLoading) return;
+    this.#isLoading = true;
     const slow = window.setTimeout(() => {
       this.#slow = true;
       this.requestUpdate();
-    }, 1500);
+    }, SLOW_LOAD_MS);
     try {
-      await loadFirstEngine();
+      await loadEngine();
+      this.#mayRetry = false;
+      this.#stillReason = "";
     } catch (error: unknown) {
       console.error("happens-before: the engine cannot run here", error);
-      this.#stillReason = texts.stillOnly;
-      this.requestUpdate();
-      return;
-    } finally {
-      window.clearTimeout(slow);
-      this.#slow = false;
+      this.#mayRetry = error instanceof NotFetched;
+      this.#stillReason = this.#mayRetry ? texts.engineUnavailable : texts.stillOnly;
     }
+    window.clearTimeout(slow);
+    this.#slow = false;
+    this.#isLoading = false;
+    this.requestUpdate();
+    if (this.#stillReason !== "") return;
+    await this.updateComplete;
     this.#adoptPictureStyle();
     this.#makeParts();
-    if (this.#text === undefined || this.#text.trim() === "") {
-      this.#text = undefined;
-      this.#offerStarts();
-      return;
-    }
-    this.#start();
+    this.controller.enable();
+    if (this.scenario === "") this.#offerStarts();
   }
 
-  #start(recording?: Engine): void {
-    const text = this.#text ?? "";
-    this.session?.dispose();
-    this.#questions.forget(undefined);
-    this.session = undefined;
-    this.view = undefined;
-    this.#script.drop();
-    this.#script.ghost = undefined;
-    this.fork.close();
-    try {
-      this.session = new LiveSession(text, screen, this.#listener, recording);
-    } catch (error: unknown) {
-      if (error instanceof NeedsWhole) void this.#handover.complete();
-      else this.#onBadText(error, text);
-      return;
-    }
-    const { timeUs = 0, paceUs = 0, playing = false, fromHere = false } = this.#opening;
-    const places = this.#opening.places ?? NOT_MOVED;
-    const clock = this.session.clock;
-    clock.setReduced(this.#surroundings.reducedMotion);
-    clock.setVisible(this.#surroundings.visible);
-    if (paceUs > 0) clock.paceUs = paceUs;
-    if (timeUs > 0) this.session.seek(timeUs);
-    // Only the whole engine can draw nodes where a hand has put them.
-    if (this.session.atBorder || (places.size > 0 && !this.session.complete)) {
-      this.session = undefined;
-      void this.#handover.complete();
-      return;
-    }
+  #opened(session: LiveSession, { places = NOT_MOVED, fromHere = false }: Opening): void {
     this.#fromHere = fromHere;
-    this.#surface?.reset(this.session, places);
+    this.#surface?.reset(session, places);
     this.phone = this.clientWidth < 700;
     this.#jumped();
-    if (playing && !this.#surroundings.reducedMotion) clock.play();
-    const waiting = this.#waiting.splice(0);
     if (this.lab && document.activeElement === document.body) this.#focusFrame();
-    if (this.session.atBorder) this.whenWhole(() => this.#ready());
-    else this.#ready();
-    for (const command of waiting) command();
-    // Out of sight no frame is painted, and nothing is fetched until it is asked for.
-    window.requestAnimationFrame(() => {
-      window.requestAnimationFrame(() => void this.#handover.complete());
-    });
-    if (this.session.complete) void this.#fetchTools();
+    this.#compare();
   }
 
-  whenWhole(command: () => void): void {
-    if (this.session) this.#handover.whenWhole(this.session, command);
-    else this.#waiting.push(() => this.whenWhole(command));
-  }
-
-  #ready(): void {
-    void this.#compare();
-    this.#emit("ready", { time: this.time, digest: this.digest });
+  whenOpen(command: () => void): void {
+    this.controller.whenOpen(command);
   }
 
   /** In the lab the player is the page: its keys work from the start. */
@@ -443,14 +413,14 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   }
 
   /** A link says which digest its run had: when this engine plays it differently, say so. */
-  async #compare(): Promise<void> {
-    const made = this.#opening.made;
+  #compare(): void {
+    const { made } = this.controller.opening;
     if (made === undefined || made.digest === "" || made.digest === this.digest) return;
     const version = made.version === "" ? texts.anOlderVersion : made.version;
-    const found = firstDifference(await loadWhole(), this.scenario, this.time, made.way);
+    const found = firstDifference(Engine, this.scenario, this.time, made.way);
     const how =
       found === undefined ? texts.playsDifferently : texts.differsFrom(clockText(found.differsUs));
-    const words = texts.madeWith(version, engineVersion(), how);
+    const words = texts.madeWith(version, Engine.version(), how);
     this.overlays.openDialog("differs", `${words}|${found?.sameUs ?? ""}`);
   }
 
@@ -462,51 +432,16 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
     });
   }
 
-  openWaiting(): void {
-    // It may have left the page meanwhile.
-    if (this.isConnected) this.#start();
-  }
-
-  refuseWaiting(error: unknown): void {
-    this.#onBadText(error, this.#text ?? "");
-  }
-
-  adopted(session: Session): void {
-    this.#surface?.adopt(session);
-    void this.#fetchTools();
-  }
-
-  async #fetchTools(): Promise<void> {
-    if (this.tools || this.hasAttribute("twin")) return;
-    try {
-      const { Tools } = await import("./tools.js");
-      this.tools ??= new Tools(this);
-      this.requestUpdate();
-    } catch (error: unknown) {
-      // Menus and the text do all of it, too.
-      console.error("happens-before: nothing can be taken hold of", error);
-    }
-  }
-
-  #onBadText(error: unknown, text: string): void {
-    if (error instanceof Refused) {
-      // Nothing is no mistake yet.
-      this.#script.refuse(text, text.trim() === "" ? [] : error.diagnostics);
-      this.#offerStarts();
-      this.panelOpen = true;
-      this.#emit("error", { message: error.message, diagnostics: error.diagnostics });
-    } else {
-      this.#stillReason = texts.engineStoppedTextSafe(
-        error instanceof Stopped ? error.message : String(error),
-      );
-      this.#emit("error", { message: this.#stillReason });
-    }
+  /** Shows the scenario in the editor, so that the user can correct or copy it. */
+  #failed(error: unknown): void {
+    const text = this.scenario;
+    // An empty scenario is no mistake yet.
+    const isRefused = error instanceof Refused;
+    this.#script.refuse(text, isRefused && text.trim() !== "" ? error.diagnostics : []);
+    if (isRefused) this.#offerStarts();
+    else this.#failure = error instanceof Error ? error.message : String(error);
+    this.panelOpen = true;
     this.requestUpdate();
-  }
-
-  #whenReady(command: () => void): void {
-    if (this.session && !this.session.empty) command();
-    else this.#waiting.push(command);
   }
 
   #emit(name: string, detail: unknown): void {
@@ -527,7 +462,8 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   #makeParts(): void {
     const surface = new Surface(this.root, this);
     this.#surface = surface;
-    this.#announcer.attach(this.root.querySelector<HTMLElement>(".announcer"));
+    if (!this.hasAttribute("twin")) this.tools = new Tools(this);
+    this.controller.announcer.attach(this.root.querySelector<HTMLElement>(".announcer"));
     this.#pointer.attach(surface.ringBox);
     this.#surroundings.observe(surface.sized);
     void this.#awaitFonts();
@@ -539,21 +475,6 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   }
 
   // ---- What the run tells ----------------------------------------------------------------
-
-  readonly #listener = {
-    frame: (happened: boolean) => this.#frame(happened),
-    jumped: () => this.#jumped(),
-    state: () => this.#settled(),
-    violated: (violation: Violation) => {
-      this.#settled();
-      this.#announcer.announce(texts.violatedStatement(violation.statement));
-    },
-    ended: () => {
-      this.#settled();
-      this.#announcer.announce(texts.runEndsAt(clockText(this.time)));
-    },
-    incomplete: () => this.whenWhole(() => undefined),
-  };
 
   /** Text and picture are older than the run. */
   #dirty = false;
@@ -587,6 +508,7 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
 
   /** The clock goes or stands: nothing more may come that would show the rest. */
   #settled(): void {
+    if (this.controller.playing) this.#fromHere = false;
     this.stage?.catchUp();
     if (this.#stale) this.#refresh();
     this.#look();
@@ -610,11 +532,7 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
     this.#stale = false;
     const labels = this.#surface.refresh(this.session, mayWait);
     this.#views.take();
-    const playing = this.clock?.playing ?? false;
-    this.#announcer.nodes(labels, playing);
-    // On its own page nobody listens.
-    if (playing && !this.lab)
-      for (const text of labels) this.#emit("event", { time: this.time, text });
+    this.controller.reportNodes(labels);
   }
 
   /** Reads what is text, at most ten times a second while playing. */
@@ -637,9 +555,9 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
     this.fork.compare();
     this.#dirty = false;
     this.#lookedMs = performance.now();
-    this.#tell(before, this.view);
     if (this.view) {
-      const asked = this.lab && !this.#talking.on;
+      this.#tell(this.view);
+      const asked = this.lab && this.#talk === undefined;
       this.#questions.see(this.view.beats, this.session.clock, asked);
     }
     this.requestUpdate();
@@ -653,29 +571,12 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
     this.requestUpdate();
   }
 
-  #tell(before: View | undefined, view: View | undefined): void {
-    if (view === undefined) return;
-    const { spoken } = view.beats;
-    const known = before?.beats.spoken ?? [];
-    const beat = spoken.at(-1);
-    if (beat && (spoken.length > known.length || beat.time !== known.at(-1)?.time)) {
-      this.#announcer.announce(beat.text);
-      // Several may have been spoken since the last look.
-      const first = Math.min(before ? known.length : Infinity, spoken.length - 1);
-      for (const { time, text } of spoken.slice(first)) this.#emit("event", { time, text });
-    }
-    const title = view.description.title;
-    for (const { text } of keepReached(title, view.goals)) {
-      this.#announcer.announce(texts.goalReached(text));
+  #tell(view: View): void {
+    for (const { text } of keepReached(view.description.title, view.goals)) {
+      this.controller.announcer.announce(texts.goalReached(text));
       this.say(texts.goalReachedSentence(text));
     }
-    const changed = view.checks.filter(({ plain, state }) =>
-      before?.checks.every((old) => old.plain !== plain || old.state !== state),
-    );
-    for (const check of changed) {
-      this.#emit("verdict", { check: check.plain, state: check.state, time: this.time });
-    }
-    if (view.ended && !before?.ended) this.#emit("end", { time: this.time, digest: this.digest });
+    this.controller.report(view);
   }
 
   /** `busy`: this frame has done enough besides. */
@@ -746,10 +647,10 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   perform(action: string): void {
     if (action.startsWith("!")) {
       if (action.startsWith("!partition")) this.overlays.openDialog("partition");
-      else this.whenWhole(() => pageAction(this, action));
+      else this.whenOpen(() => pageAction(this, action));
       return;
     }
-    this.whenWhole(() => this.#write(action));
+    this.whenOpen(() => this.#write(action));
   }
 
   #write(action: string): void {
@@ -771,12 +672,12 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
 
   retime(line: number, timeUs: number): void {
     if (this.session?.recorded) this.say(texts.recordedRunWatched);
-    else this.whenWhole(() => retime(this, this.#script, line, timeUs));
+    else this.whenOpen(() => retime(this, this.#script, line, timeUs));
   }
 
   removeLine(line: number): void {
     if (this.session?.recorded) this.say(texts.recordedRunWatched);
-    else this.whenWhole(() => removeLine(this, this.#script, line));
+    else this.whenOpen(() => removeLine(this, this.#script, line));
   }
 
   hideGhost(): void {
@@ -816,14 +717,18 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
       this.say(texts.recordedRunWatched);
       return;
     }
-    if (this.session) {
+    if (this.session?.stopped === "") {
       this.session.edit(text);
       // What is being typed is not it, unless it comes from there.
       this.#script.drop();
       if (this.session.empty) this.#offerStarts();
     } else {
-      this.session = new LiveSession(text, screen, this.#listener);
-      this.session.dispose();
+      try {
+        guarded(() => new Engine(text).free());
+      } catch (error: unknown) {
+        // `open` reports a failure of the engine, and keeps the scenario.
+        if (error instanceof Refused) throw error;
+      }
       this.open(text);
     }
   }
@@ -835,7 +740,15 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   }
 
   toggleTalk(): void {
-    this.#talking.toggle();
+    if (this.#talk) {
+      this.#talk.leave();
+      return;
+    }
+    this.#talk = new Talk(this, () => {
+      this.#talk = undefined;
+      this.requestUpdate();
+    });
+    this.requestUpdate();
   }
 
   showCounters(): void {
@@ -847,7 +760,7 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   }
 
   anotherSeed(): void {
-    this.whenWhole(() => anotherSeed(this));
+    this.whenOpen(() => anotherSeed(this));
   }
 
   setPace(paceUs: number): void {
@@ -890,7 +803,7 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
   }
 
   #turn(step: (story: typeof import("./story.js"), session: LiveSession) => void): void {
-    this.whenWhole(() => {
+    this.whenOpen(() => {
       whenFetched(this, import("./story.js"), (story) => this.session && step(story, this.session));
     });
   }
@@ -956,10 +869,13 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
 
   protected override render(): TemplateResult {
     if (this.#stillReason !== "") {
-      return html`<p class="still-note" role="status">${this.#stillReason}</p>
+      return html`<p class="still-note" role="status">
+          ${this.#stillReason}
+          ${this.#mayRetry ? html`<button class="plain" @click=${() => this.#load()}>${texts.tryAgain}</button>` : nothing}
+        </p>
         <slot></slot>`;
     }
-    const stopped = this.session?.stopped ?? "";
+    const stopped = this.session?.stopped ?? this.#failure;
     const asked = this.#questions.open;
     const { caption, under, violated } = this.#caption.now(
       this.view,
@@ -968,8 +884,8 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
       performance.now(),
       this.view ? this.#questions.verdict(this.view.beats) : "",
     );
-    const none = this.session?.empty ?? !this.#handover.fetching;
-    const empty = this.#starts.length > 0 && none;
+    const none = this.session?.empty ?? true;
+    const empty = this.#starts.length > 0 && none && stopped === "";
     const state: StageState = {
       caption: empty
         ? texts.nothingToRunYet
@@ -982,9 +898,7 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
       help: this.#pointer.help || this.tools?.help || this.told,
       waits: this.tools?.waits,
       armed: this.#pointer.armed,
-      loading: this.#slow
-        ? texts.loadingTheEngine(engineSize() === "" ? "" : `, ${engineSize()}`)
-        : "",
+      loading: this.#slow ? texts.loadingTheEngine : "",
       fromHere: this.#fromHere && !(this.clock?.playing ?? false),
       starts: empty ? this.#starts : [],
       bar: this.#bar.template(this),
@@ -1010,7 +924,7 @@ export class HappensBefore extends LitElement implements Host, HandoverHost {
       ${this.#toast.template(this)}
       <div class="announcer unseen" aria-live="polite"></div>
       <div class="probe" aria-hidden="true"></div>
-      ${this.#talking.template() ?? nothing} ${this.overlays.template()}
+      ${this.#talk?.template() ?? nothing} ${this.overlays.template()}
     </div>`;
   }
 

@@ -5,7 +5,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import { guarded, loadWhole, Refused } from "./engine.js";
+import { Engine as Simulator, guarded, Refused } from "./engine.js";
 import { clockText } from "./format.js";
 import type { Host, Other } from "./host.js";
 import type { CheckView, Counts, Engine, Switched } from "./interface.js";
@@ -63,21 +63,20 @@ export class Protocols {
   async play(host: Host): Promise<void> {
     const { session } = host;
     if (session === undefined) return;
-    const Whole = await loadWhole();
     const end = session.read((engine) => engine.end());
     const head = session.read((engine) => engine.head()) ?? 0;
     this.#untilUs = Math.min(MOST_US, end ?? Math.max(LEAST_US, head));
     const own = host.view?.description.protocol.name ?? "";
-    const operations = session.ask(operationsOf) ?? "";
-    for (const name of [own, ...Whole.protocols().filter((known) => known !== own)]) {
+    const operations = session.read(operationsOf) ?? "";
+    for (const name of [own, ...Simulator.protocols().filter((known) => known !== own)]) {
       // One at a time, and a frame between them: the page stays awake.
       await new Promise((resolve) => window.setTimeout(resolve));
       if (this.#stopped) return;
       const switched =
-        name === own ? undefined : trySwitch(() => session.ask((e) => e.switched(name)));
+        name === own ? undefined : trySwitch(() => session.read((e) => e.switched(name)));
       if (name !== own && switched === undefined) continue;
       const column = guarded(() => {
-        const engine = new Whole(switched?.text ?? session.text);
+        const engine = new Simulator(switched?.text ?? session.text);
         if (operationsOf(engine) !== operations) return undefined;
         engine.seek(this.#untilUs);
         const title = engine.describe().protocol.title;
@@ -133,7 +132,7 @@ function sideBySide(host: Host, other: Other): void {
 
 /** The protocol's known mistakes: with one that is off, without one that is on. */
 function mistakesTemplate(host: Host): TemplateResult | typeof nothing {
-  const declaration = host.session?.ask((engine) => engine.declaration());
+  const declaration = host.session?.read((engine) => engine.declaration());
   if (declaration === undefined || declaration.bugs.length === 0) return nothing;
   const on = host.view?.description.bugs ?? [];
   const bugs = declaration.bugs.toSorted(

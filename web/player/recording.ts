@@ -3,7 +3,7 @@
 
 import * as texts from "#texts";
 import type { Diagnostic, Engine, Watching } from "./interface.js";
-import { guarded, loadWhole, Refused } from "./engine.js";
+import { guarded, loadEngine, Recording, Refused } from "./engine.js";
 
 function refuse(): never {
   const wrong: Diagnostic = {
@@ -19,6 +19,7 @@ function refuse(): never {
 
 /** The answers of a recording to what only an engine that executes can do. */
 const REFUSALS: Omit<Engine, keyof Watching> = {
+  advance_within: refuse,
   act: refuse,
   ghost: refuse,
   edit: refuse,
@@ -60,8 +61,7 @@ const LONGEST_BYTES = 256 * 1024 * 1024;
 /** What plays the recording in a file. Throws with the place of what is wrong with it. */
 export async function readRecording(file: File): Promise<Engine> {
   if (file.size > LONGEST_BYTES) throw new Error(texts.fileTooLarge(file.name));
-  const [content] = await Promise.all([file.text(), loadWhole()]);
-  const { Recording } = await import("./whole.js");
+  const [content] = await Promise.all([file.text(), loadEngine()]);
   try {
     return Object.assign(
       guarded(() => new Recording(content)),

@@ -53,6 +53,6 @@ export function saveRun(host: Host, content: BlobPart, extension: string): strin
 
 /** Saves the run up to the instant shown in another tool's form; says under which name. */
 export function saveExport(host: Host, form: ExportForm, extension: string): string {
-  const text = host.session?.ask((engine) => engine.exported(form));
+  const text = host.session?.read((engine) => engine.exported(form));
   return text === undefined ? texts.notMade : saveRun(host, text, extension);
 }

@@ -41,11 +41,7 @@ export class ScriptPane {
       this.#host.say(texts.recordedRunWatched);
       return;
     }
-    const begin = (): void => {
-      void this.#edit((draft) => draft.begin(view?.text ?? "", line));
-    };
-    if (session === undefined) begin();
-    else this.#host.whenWhole(begin);
+    void this.#edit((draft) => draft.begin(view?.text ?? "", line));
   }
 
   /** A text that could not be opened at all: shows it with what is wrong. */

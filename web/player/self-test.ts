@@ -5,7 +5,7 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { loadCatalogue } from "./catalogue.js";
-import { loadWhole } from "./engine.js";
+import { Engine } from "./engine.js";
 import { clockText } from "./format.js";
 import type { Host } from "./host.js";
 import { digestAt, digestAtEnd } from "./replay.js";
@@ -35,13 +35,12 @@ export class SelfTest {
     const { text, time: timeUs } = session;
     const stage = session.read((engine) => engine.digest()) ?? "";
     try {
-      const engineClass = await loadWhole();
       this.#result = {
         timeUs,
         stage,
-        first: digestAt(engineClass, text, timeUs),
-        second: digestAt(engineClass, text, timeUs),
-        golden: await this.#golden(text, (known) => digestAtEnd(engineClass, known)),
+        first: digestAt(Engine, text, timeUs),
+        second: digestAt(Engine, text, timeUs),
+        golden: await this.#golden(text, (known) => digestAtEnd(Engine, known)),
       };
     } catch (error: unknown) {
       this.#problem = error instanceof Error ? error.message : texts.textNotPlayed;

@@ -3,7 +3,6 @@ import type { Diagnostic } from "./interface.js";
 
 const state = vi.hoisted(() => ({
   fails: false,
-  digest: "0123456789abcdef",
   end: undefined as number | undefined,
   parsed(text: string): string {
     const wrong: Diagnostic[] = [{ line: 1, column: 1, length: 3, message: "no", hint: "" }];
@@ -13,10 +12,7 @@ const state = vi.hoisted(() => ({
 }));
 
 // An engine that knows its text and its time, and fails when the test says so.
-vi.mock("../generated/happens_before_bg.wasm?url", () => ({ default: "" }));
-vi.mock("../generated/playing.js", () => exported());
 vi.mock("../generated/happens_before.js", () => exported());
-vi.stubGlobal("fetch", () => Promise.resolve(new Response()));
 
 function exported() {
   class Engine {
@@ -38,9 +34,6 @@ function exported() {
     }
     events(): number {
       return 0;
-    }
-    digest(): string {
-      return state.digest;
     }
     end(): number | undefined {
       return state.end;
@@ -71,11 +64,11 @@ function exported() {
       return { line: 2, text: line, at: this.#now + 1, replaced: this.#text };
     }
   }
-  return { default: () => Promise.resolve(), Engine, Explorer: Engine, Recording: Engine };
+  return { Engine, Explorer: Engine, Recording: Engine, take_panic_message: () => "out of luck" };
 }
 
 const { LiveSession } = await import("./live-session.js");
-const { loadWhole, Refused } = await import("./engine.js");
+const { Refused } = await import("./engine.js");
 
 const told: string[] = [];
 const screen = {
@@ -90,58 +83,11 @@ const listener = {
   state: () => told.push("state"),
   violated: () => told.push("violated"),
   ended: () => told.push("ended"),
-  incomplete: () => told.push("incomplete"),
 };
 
 beforeEach(() => {
   state.fails = false;
   told.length = 0;
-});
-
-describe("a session that begins with the playing engine", () => {
-  const early = new LiveSession("protocol raft\n", screen, listener);
-  const beyond = new LiveSession("protocol raft\n", screen, listener);
-  const far = new LiveSession("protocol raft\n", screen, listener);
-  const other = new LiveSession("protocol raft\n", screen, listener);
-
-  test("goes over to the whole one at the same instant", async () => {
-    early.seek(660_400);
-    expect(early.complete).toBe(false);
-    expect(early.act("crash n1")).toBeUndefined();
-    early.takeOver(await loadWhole());
-    expect(early.complete).toBe(true);
-    expect(early.time).toBe(660_999);
-    expect(early.act("crash n1")?.edit.line).toBe(2);
-  });
-
-  test("waits at the border of what the playing one can do", async () => {
-    beyond.seek(5_000);
-    state.fails = true;
-    expect(beyond.time).toBe(5_000);
-    expect(told).toContain("incomplete");
-    expect(beyond.stopped).toBe("");
-    state.fails = false;
-    expect(beyond.takeOver(await loadWhole())).toBe(false);
-    expect(beyond.complete).toBe(true);
-    expect(beyond.time).toBe(5_000);
-  });
-
-  test("a seek beyond the border is done by the whole one", async () => {
-    state.fails = true;
-    far.seek(9_000);
-    expect(told).toContain("incomplete");
-    state.fails = false;
-    expect(far.takeOver(await loadWhole())).toBe(false);
-    expect(far.time).toBe(9_000);
-  });
-
-  test("stops when the whole one plays it differently", async () => {
-    const digest = vi.spyOn(state, "digest", "get");
-    digest.mockReturnValueOnce("0").mockReturnValueOnce("1");
-    other.takeOver(await loadWhole());
-    expect(other.complete).toBe(false);
-    expect(other.stopped).toContain("differently");
-  });
 });
 
 describe("a session", () => {
@@ -167,11 +113,10 @@ describe("a session", () => {
 
   test("survives a failure of the engine with its text", () => {
     const session = new LiveSession("protocol raft\n", screen, listener);
-    expect(session.complete).toBe(true);
     expect(session.text).toBe("protocol raft\n");
     state.fails = true;
     session.seek(5);
-    expect(session.stopped).toContain("unreachable");
+    expect(session.stopped).toContain("out of luck");
     expect(told).toContain("state");
     expect(session.text).toBe("protocol raft\n");
     state.fails = false;

@@ -1,20 +1,11 @@
-// One run in one player: the engine and its clock. Begins with the engine that is there and goes
-// over to the whole one at the same instant. Knows nothing of the page; whoever shows it listens.
-// `live-session.ts` is one whose text is written by hand.
+// One run in one player: the engine and its clock. Knows nothing of the page; whoever shows it
+// listens. `live-session.ts` adds editing.
 
 import * as texts from "#texts";
-import type { Edit, Engine, EngineClass, Playing, Violation } from "./interface.js";
+import type { Edit, Engine, Violation } from "./interface.js";
 import { Clock, Reached } from "./clock.js";
 import type { Screen, World } from "./clock.js";
-import {
-  attempted,
-  guarded,
-  NeedsWhole,
-  PlayingEngine,
-  Refused,
-  Stopped,
-  wholeEngine,
-} from "./engine.js";
+import { Engine as Simulator, guarded, Refused } from "./engine.js";
 import { defaultPace } from "./format.js";
 
 /** What a session tells its owner. */
@@ -29,8 +20,6 @@ export interface SessionListener {
   violated(violation: Violation): void;
   /** The run came to its end. */
   ended(): void;
-  /** Only the whole engine can go on. */
-  incomplete(): void;
 }
 
 /** A run being watched. */
@@ -47,17 +36,12 @@ export class Session {
   lastText = "";
 
   readonly #listener: SessionListener;
-  #engine: Playing;
-  /** The same engine, when it is the whole one. */
-  #whole: Engine | undefined;
-  /** Where the playing engine could not go on, virtual µs: from then on it is not asked. */
-  #border: number | undefined;
+  #engine: Engine;
 
   /** Of a text; or of a recording of its run, which is then watched and not played. */
   constructor(text: string, screen: Screen, listener: SessionListener, recording?: Engine) {
     this.#listener = listener;
-    [this.#engine, this.#whole] =
-      recording === undefined ? this.#open(text) : [recording, recording];
+    this.#engine = recording ?? guarded(() => new Simulator(text));
     this.recorded = recording !== undefined;
     this.lastText = text;
     this.clock = new Clock(this.#world(), screen, {
@@ -65,91 +49,20 @@ export class Session {
       onState: () => listener.state(),
       onStop: (reached) => this.#onStop(reached),
     });
-    const describe = () => this.#engine.describe();
-    const description = this.complete ? guarded(describe) : attempted(describe);
+    const description = guarded(() => this.#engine.describe());
     this.clock.paceUs = defaultPace(description.median_flight);
   }
 
   /** Reads from the engine; when the engine has failed, what was asked for is missing. */
-  read<T>(question: (engine: Playing) => T): T | undefined {
-    return this.#ask(() => question(this.#engine));
-  }
-
-  /** Asks what only the whole engine knows; missing too while that is not there. */
-  ask<T>(question: (engine: Engine) => T): T | undefined {
-    const whole = this.#whole;
-    return whole === undefined ? undefined : this.#ask(() => question(whole));
-  }
-
-  /** Whether everything can be asked and done. */
-  get complete(): boolean {
-    return this.#whole !== undefined;
-  }
-
-  /**
-   * The whole engine goes on from here; true when nothing can be seen of it. A run is a text, so
-   * it plays the same to the same event: the digests say so, and a difference stops the run.
-   */
-  takeOver(Whole: EngineClass): boolean {
-    if (this.#whole !== undefined || this.stopped !== "") return true;
-    const border = this.#border;
+  read<T>(question: (engine: Engine) => T): T | undefined {
+    if (this.stopped !== "") return undefined;
     try {
-      this.#whole = guarded(() =>
-        border === undefined ? this.#atSameEvent(Whole) : this.#atTime(Whole, border),
-      );
-    } catch (error: unknown) {
-      this.#fail(error);
-      return false;
-    }
-    this.#engine = this.#whole;
-    this.#border = undefined;
-    if (border !== undefined) this.moved();
-    return border === undefined;
-  }
-
-  /** Whether it waits for the whole engine. */
-  get atBorder(): boolean {
-    return this.#border !== undefined;
-  }
-
-  /** The whole engine cannot be had: beyond its border the playing one has nothing to say. */
-  stayAlone(): void {
-    if (this.#border !== undefined) this.#fail(new Error(texts.restNotFetched));
-  }
-
-  #atSameEvent(Whole: EngineClass): Engine {
-    const before = this.#engine;
-    const engine = this.#atTime(Whole, before.head());
-    engine.seek(before.time());
-    // Several events may share an instant, and a hand may have stopped among them.
-    while (engine.events() > before.events() && engine.step_back());
-    if (engine.digest() !== before.digest() || engine.time() !== before.time())
-      throw new Error(texts.enginesDiffer);
-    before.free();
-    return engine;
-  }
-
-  #atTime(Whole: EngineClass, timeUs: number): Engine {
-    const engine = new Whole(this.lastText);
-    engine.seek(Math.min(timeUs, engine.end() ?? Infinity));
-    return engine;
-  }
-
-  #ask<T>(question: () => T): T | undefined {
-    if (this.stopped !== "" || this.#border !== undefined) return undefined;
-    try {
-      return this.complete ? guarded(question) : attempted(question);
+      return guarded(() => question(this.#engine));
     } catch (error: unknown) {
       if (error instanceof Refused) throw error;
-      if (error instanceof NeedsWhole) this.#stopAtBorder();
-      else this.#fail(error);
+      this.#fail(error);
       return undefined;
     }
-  }
-
-  #stopAtBorder(): void {
-    this.#border = Math.floor(this.clock.now);
-    this.#listener.incomplete();
   }
 
   get text(): string {
@@ -177,7 +90,7 @@ export class Session {
     this.settleForLine();
     const before = this.text;
     const rewrites = this.read((engine) => engine.head() > engine.time() + 1000) ?? false;
-    const edit = this.ask((engine) => engine.act(action));
+    const edit = this.read((engine) => engine.act(action));
     if (edit === undefined) return undefined;
     this.revision += 1;
     this.remember(before, edit);
@@ -194,8 +107,6 @@ export class Session {
     const end = this.read((engine) => engine.end()) ?? Infinity;
     const target = Math.max(0, Math.min(Math.floor(timeUs), end));
     this.read((engine) => engine.seek(target));
-    // Beyond its border the whole engine goes on, and from there.
-    if (this.#border !== undefined) this.#border = target;
     this.moved();
   }
 
@@ -207,7 +118,7 @@ export class Session {
 
   stepBack(): void {
     this.clock.pause();
-    this.ask((engine) => engine.step_back());
+    this.read((engine) => engine.step_back());
     this.moved();
   }
 
@@ -219,9 +130,10 @@ export class Session {
   /** Starts over from the text after the engine failed. */
   revive(text: string): void {
     this.stopped = "";
+    this.lastText = text;
     this.revision += 1;
     try {
-      [this.#engine, this.#whole] = this.#open(text);
+      this.#engine = guarded(() => new Simulator(text));
       this.moved();
     } catch (error: unknown) {
       this.#fail(error);
@@ -230,15 +142,8 @@ export class Session {
 
   dispose(): void {
     this.clock.pause();
-    if (this.stopped === "" && this.#border === undefined) this.#engine.free();
+    if (this.stopped === "") this.#engine.free();
     this.stopped = texts.runClosed;
-  }
-
-  #open(text: string): [Playing, Engine | undefined] {
-    const Whole = wholeEngine();
-    if (Whole === undefined) return [attempted(() => new PlayingEngine(text)), undefined];
-    const engine = guarded(() => new Whole(text));
-    return [engine, engine];
   }
 
   #world(): World {
@@ -249,15 +154,10 @@ export class Session {
         this.read((engine) =>
           Math.min(engine.next_time(), engine.fades(), engine.end() ?? Infinity),
         ) ?? Infinity,
-      advance: (until) => this.read((engine) => engine.advance(until)) ?? this.#nowhere,
-      quietUntil: (limit) => this.ask((engine) => engine.quiet_until(limit)) ?? 0,
+      advance: (until) => this.read((engine) => engine.advance(until)) ?? Reached.End,
+      quietUntil: (limit) => this.read((engine) => engine.quiet_until(limit)) ?? 0,
       stepChange: () => this.read((engine) => engine.step_change()) ?? false,
     };
-  }
-
-  /** What an engine that says nothing has reached: its end, or its border, to go on later. */
-  get #nowhere(): Reached {
-    return this.stopped === "" ? Reached.Budget : Reached.End;
   }
 
   /** Another instant, or another text: nothing may glide. */
@@ -275,7 +175,7 @@ export class Session {
   }
 
   #fail(error: unknown): void {
-    this.stopped = error instanceof Stopped || error instanceof Error ? error.message : "unknown";
+    this.stopped = error instanceof Error ? error.message : "unknown";
     this.#listener.state();
   }
 }

@@ -1,6 +1,6 @@
 // Two runs side by side: beside the run stands another in a small stage of its own, the run as it
 // was or the same faults under another protocol or rule. Both show one instant; where they part is
-// said, and marked on the timeline. Fetched when a run is first put beside another.
+// said, and marked on the timeline.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -19,7 +19,6 @@ export interface Twin extends HTMLElement {
   readonly view: View | undefined;
   /** Shows the instant of the player that leads. */
   follow(timeUs: number): void;
-  whenWhole(command: () => void): void;
 }
 
 /** Where there is room, the other run shows its rack, too. */
@@ -62,7 +61,7 @@ export class SideBySide {
     this.#against = both;
     // What the one that is behind does next may not be known yet.
     if (this.#parting === undefined || this.#parting.here === "" || this.#parting.there === "")
-      this.#parting = session.ask((now) => beside.ask((then) => partingOf(then, now)));
+      this.#parting = session.read((now) => beside.read((then) => partingOf(then, now)));
   }
 
   template(): TemplateResult {
@@ -123,8 +122,6 @@ export class SideBySide {
   }
 
   #twin(): Twin | undefined {
-    const twin = this.#host.root.querySelector<Twin>("happens-before.twin") ?? undefined;
-    if (twin?.session && !twin.session.complete) twin.whenWhole(() => this.#host.requestUpdate());
-    return twin;
+    return this.#host.root.querySelector<Twin>("happens-before.twin") ?? undefined;
   }
 }

@@ -55,7 +55,7 @@ export function stepToBeat(session: LiveSession, direction: 1 | -1): boolean {
 export function stepToFlag(session: LiveSession, direction: 1 | -1): void {
   session.clock.settle();
   // The engine knows all faults ahead, and of captions those that have been spoken.
-  const flag = session.ask((engine) => engine.seek_flag(direction)) ?? NaN;
+  const flag = session.read((engine) => engine.seek_flag(direction)) ?? NaN;
   const fault = Number.isFinite(flag) ? flag : undefined;
   const time = direction < 0 ? fault : (nextTold(session, fault ?? Infinity) ?? fault);
   if (time !== undefined) session.seek(time);

@@ -78,7 +78,7 @@ export class Surface {
   /** Puts nodes where they are wanted, or all of them back; links, messages and walls follow. */
   place(session: Session, moved: Moved): void {
     this.#moved = new Map(moved);
-    session.ask((engine) => applyPlaces(engine, moved));
+    session.read((engine) => applyPlaces(engine, moved));
     const picture = session.read((engine) => engine.picture(this.#drawn.shape));
     if (picture) this.stage.movePicture(picture);
     this.#takeFrame(session);
@@ -96,12 +96,6 @@ export class Surface {
     this.#drawn = { scale: 0, shape: "", distance: NEAR };
     this.timeline.reset(session.read((engine) => engine.describe().nodes) ?? []);
     this.layout(session);
-  }
-
-  /** Another engine plays the same run: it is told what the page has of the picture. */
-  adopt(session: Session): void {
-    session.ask((engine) => applyPlaces(engine, this.#moved));
-    session.read((engine) => engine.picture(this.#drawn.shape));
   }
 
   /** Fits both to the room there is. */
@@ -147,10 +141,8 @@ export class Surface {
   /** Takes what need not be new in every frame. */
   look(session: Session): void {
     session.read((engine) => this.timeline.takeRest(engine));
-    if (session.complete) {
-      const troubles = session.ask((engine) => engine.troubles());
-      if (troubles) this.timeline.takeTroubles(troubles);
-    }
+    const troubles = session.read((engine) => engine.troubles());
+    if (troubles) this.timeline.takeTroubles(troubles);
   }
 
   /** Draws the instant of the session's clock. */
@@ -196,9 +188,8 @@ export class Surface {
   }
 
   #shape(session: Session, shape: string): void {
-    session.ask((engine) => applyPlaces(engine, this.#moved));
+    session.read((engine) => applyPlaces(engine, this.#moved));
     const picture = session.read((engine) => engine.picture(shape));
-    // Beyond the playing engine: `refresh` tries anew when the whole one has taken over.
     if (picture === undefined) return;
     this.stage.setPicture(picture);
     this.#takeFrame(session);

@@ -1,7 +1,7 @@
 // The timeline: the space-time diagram in small, on one canvas. Shows what the run was, where
 // the playhead stands and what lies ahead. Reads the run; only the hand on it moves time.
 
-import type { FlagView, Playing, Violation } from "./interface.js";
+import type { FlagView, Watching, Violation } from "./interface.js";
 import { tickStep, tickText } from "./ticks.js";
 import { hatch, drawFlag, drawLane, drawOperation } from "./lanes.js";
 import type { LaneSpan } from "./lanes.js";
@@ -140,7 +140,7 @@ export class Timeline {
   }
 
   /** Takes the changes of nodes since the last time; all of them when the text is another. */
-  take(engine: Playing, revision: number): void {
+  take(engine: Watching, revision: number): void {
     const length = engine.lanes_length();
     if (length < this.#records || revision !== this.#revision) {
       this.#revision = revision;
@@ -163,7 +163,7 @@ export class Timeline {
   }
 
   /** Takes operations and flags; they are few, but all of them each time. */
-  takeRest(engine: Playing): void {
+  takeRest(engine: Watching): void {
     const bars = engine.operation_bars();
     this.#operations = [];
     for (let o = 0; o + OPERATION_STRIDE <= bars.length; o += OPERATION_STRIDE) {

@@ -1,5 +1,4 @@
-// What hands take hold of besides links and walls: messages, nodes, the timeline's flags. All of
-// it asks the whole engine, so it is fetched after the first frames.
+// What hands take hold of besides links and walls: messages, nodes, the timeline's flags.
 
 import type { TemplateResult } from "lit";
 import { Flags } from "./flags.js";

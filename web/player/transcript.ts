@@ -16,6 +16,8 @@ const LISTED = 100;
 /** So many are looked through for them: 1 MB. */
 const LOOKED_THROUGH = 32_768;
 const EVERY_MS = 1000;
+/** The heading of the box stays over what is scrolled. */
+const HEAD_PX = 40;
 
 // The layout of `picture::spacetime::record` in core.
 const RECORD = 8;
@@ -36,6 +38,7 @@ interface Told {
 /** The list of one player. */
 export class Transcript {
   readonly #host: Host;
+  #open = false;
   #traffic = false;
   #told: readonly Told[] = [];
   #readAt = "";
@@ -45,7 +48,36 @@ export class Transcript {
     this.#host = host;
   }
 
+  /** Unfolds the list, scrolls to it and gives it the focus. */
+  show(): void {
+    this.#host.togglePanel(true);
+    const details = this.#host.root.querySelector<HTMLDetailsElement>(".transcript");
+    if (details === null) return;
+    details.open = true;
+    this.#open = true;
+    details.querySelector("summary")?.focus({ preventScroll: true });
+    // Once it is laid out. Only its own box scrolls; the page stays where it is.
+    window.requestAnimationFrame(() => {
+      const box = details.parentElement;
+      const { top } = details.getBoundingClientRect();
+      box?.scrollBy(0, top - box.getBoundingClientRect().top - HEAD_PX);
+    });
+  }
+
   template(): TemplateResult {
+    return html`<details
+      class="transcript"
+      @toggle=${({ currentTarget }: Event) => {
+        this.#open = currentTarget instanceof HTMLDetailsElement && currentTarget.open;
+        this.#host.requestUpdate();
+      }}
+    >
+      <summary>${texts.whatHappenedAsAList}</summary>
+      ${this.#open ? this.#list() : undefined}
+    </details>`;
+  }
+
+  #list(): TemplateResult {
     this.#follow();
     const events = this.#host.view?.events ?? 0;
     return html`<p class="dim">${texts.eventsSoFar(countText(events), this.#told.length)}</p>
@@ -107,7 +139,7 @@ export class Transcript {
   #events(session: Session): Told[] {
     const count = session.read((engine) => engine.events()) ?? 0;
     const from = Math.max(0, count - LOOKED_THROUGH);
-    const packed = session.ask((engine) => engine.spacetime(from, count - from));
+    const packed = session.read((engine) => engine.spacetime(from, count - from));
     const told: Told[] = [];
     if (packed === undefined) return told;
     for (let k = packed.length / RECORD - 1; k >= 0 && told.length < LISTED; k -= 1) {
@@ -118,7 +150,7 @@ export class Transcript {
       told.push({
         key: texts.eventNumber(event),
         time: (packed[o] ?? 0) + (packed[o + 1] ?? 0) * 2 ** 32,
-        words: session.ask((engine) => engine.event_words(event)) ?? "",
+        words: session.read((engine) => engine.event_words(event)) ?? "",
         kind: shape === Shape.Violated ? "violated" : "event",
       });
     }

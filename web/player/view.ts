@@ -27,19 +27,6 @@ export interface View {
   readonly ended: boolean;
 }
 
-/** What is set as a goal; the small engine knows of none. */
-function goalsOf(session: Session, text: string): readonly GoalView[] {
-  if (!session.complete || !/^\s*goal\s/m.test(text)) return [];
-  return (
-    session
-      .ask((engine) => engine.goals())
-      ?.map((goal) => ({
-        ...goal,
-        reached: goal.reached ?? undefined,
-      })) ?? []
-  );
-}
-
 /** Reads a view; nothing when the engine has stopped. What only the text decides is kept. */
 export function readView(session: Session, before: View | undefined): View | undefined {
   return session.read((engine) => {
@@ -53,7 +40,7 @@ export function readView(session: Session, before: View | undefined): View | und
       beats: engine.beats(),
       actions: engine.actions(),
       violation: violation !== undefined && violation.time <= engine.time() ? violation : undefined,
-      goals: goalsOf(session, text),
+      goals: /^\s*goal\s/m.test(text) ? engine.goals() : [],
       events: engine.events(),
       ended: engine.ended(),
     };

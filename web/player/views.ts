@@ -49,19 +49,19 @@ export class Views {
       this.#host.requestUpdate();
       return;
     }
-    this.#host.whenWhole(() => void this.#open());
+    this.#host.whenOpen(() => void this.#open());
   }
 
   /** Shows what a client's operation came to, with all that led to it. */
   showOperation(operation: number): void {
     this.#wanted = "space-time";
-    this.#host.whenWhole(() => void this.#openOperation(operation));
+    this.#host.whenOpen(() => void this.#openOperation(operation));
   }
 
   /** Shows an event, with all that led to it. */
   showEvent(event: number): void {
     this.#wanted = "space-time";
-    this.#host.whenWhole(() => void this.#openEvent(event));
+    this.#host.whenOpen(() => void this.#openEvent(event));
   }
 
   async #openEvent(event: number): Promise<void> {
@@ -72,7 +72,7 @@ export class Views {
 
   async #openOperation(operation: number): Promise<void> {
     const host = this.#host;
-    const last = host.session?.ask((engine) => engine.events_of(operation))?.at(-1);
+    const last = host.session?.read((engine) => engine.events_of(operation))?.at(-1);
     if (last === undefined) return;
     if (this.#mode !== "space-time") await this.#open();
     this.take();

@@ -2,8 +2,6 @@
 // origin: then by a blob that imports it. Who hires one has the page itself do the work where
 // that fails, too.
 
-import { unpacked } from "./module-file.js";
-
 /** A worker that has not begun by then is taken for one that never will. */
 const PATIENCE_MS = 10_000;
 
@@ -70,12 +68,6 @@ export async function begun<Request, Answer>(
     hand.dismiss();
     throw error;
   }
-}
-
-/** The module of an engine, compiled for workers. */
-export async function compiled(wasmUrl: string): Promise<WebAssembly.Module> {
-  const response = await fetch(wasmUrl, { credentials: "same-origin" });
-  return WebAssembly.compile(await (await unpacked(wasmUrl, response)).arrayBuffer());
 }
 
 /** How much to ask for next, so that it takes as long as it should. */

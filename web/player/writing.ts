@@ -2,7 +2,7 @@
 // done, and why something could not be done.
 
 import * as texts from "#texts";
-import { Refused } from "./engine.js";
+import { Engine, Refused } from "./engine.js";
 import { clockText } from "./format.js";
 import type { Host } from "./host.js";
 import { warning } from "./notes.js";
@@ -54,14 +54,14 @@ export function showRetimed(
   timeUs: number,
   how: string,
 ): void {
-  const edit = host.session?.ask((engine) => engine.retimed(line, timeUs));
+  const edit = host.session?.read((engine) => engine.retimed(line, timeUs));
   script.ghost = edit ? { edit, how } : undefined;
   host.requestUpdate();
 }
 
 /** Gives a line another time. */
 export function retime(host: Host, script: ScriptPane, line: number, timeUs: number): void {
-  const edit = host.session?.ask((engine) => engine.retimed(line, timeUs));
+  const edit = host.session?.read((engine) => engine.retimed(line, timeUs));
   if (edit === undefined) return;
   script.drop();
   host.session?.edit(edit.replaced, edit);
@@ -71,7 +71,7 @@ export function retime(host: Host, script: ScriptPane, line: number, timeUs: num
 
 /** Takes a line out of the text. */
 export function removeLine(host: Host, script: ScriptPane, line: number): void {
-  const text = host.session?.ask((engine) => engine.without_line(line));
+  const text = host.session?.read((engine) => engine.without_line(line));
   if (text === undefined) return;
   script.drop();
   host.session?.edit(text);
@@ -92,8 +92,9 @@ export function redo(host: Host, script: ScriptPane): void {
 
 /** The same text with another seed, from the start. */
 export function anotherSeed(host: Host): void {
-  const seed = 1 + Math.floor(Math.random() * SEEDS);
-  const text = host.session?.ask((engine) => engine.with_seed(String(seed)));
+  const seed = host.session?.read(() => Engine.random_seed(SEEDS));
+  if (seed === undefined) return;
+  const text = host.session?.read((engine) => engine.with_seed(String(seed)));
   if (host.session?.recorded) host.say(texts.recordedRunWatched);
   if (host.session === undefined || text === undefined) return;
   host.editText(text);

@@ -1,7 +1,7 @@
 // All that the page says, in English: the one file to translate. What a run says (captions, names
 // of checks, of events and of faults) comes with the protocols and scenarios, from the core.
 //
-// Each module gets only the texts that it reads (`scripts/texts.mjs`). Another language is a file
+// Another language is a file
 // beside this one with the same names, and nothing else: `de.ts` speaks where the closest `lang`
 // begins with "de". Texts are read when they are shown, never when a module loads.
 
@@ -335,7 +335,6 @@ export const noCommandHasTheseWords = "No command has these words.";
 
 // What it costs
 
-export const countersNotFetched = "The counters could not be fetched.";
 export const messagesBetweenServers = "Messages between servers";
 export const bytesBetweenServers = "Bytes between servers";
 export const answersToClients = "Answers to clients";
@@ -445,11 +444,11 @@ export const textOfThisRun = "Text of this run";
 export const noWebAssembly = "WebAssembly is not available.";
 export const engineNotFetched = (status: number) => `The engine could not be fetched (${status}).`;
 export const textNotRead = "The text could not be read.";
-export const engineFault = (message: string) => `a fault of its own, not of the text (${message})`;
-export const onlyPlays = "The rest could not be fetched: this run only plays.";
-export const restNotFetched = "the rest of it could not be fetched";
+export const engineFault = (message: string) => `${message}. This is a bug in the engine`;
+export const viewNotFetched = "A view of this run could not be fetched.";
+export const pluginsNeedNode = "The plug-ins run under Node, while a site is built.";
+export const runWasFreed = "This run cannot be used any more, because free() was called on it.";
 export const runClosed = "This run is closed.";
-export const enginesDiffer = "the whole engine plays this text differently";
 
 // Why, and why not
 
@@ -531,7 +530,6 @@ export const takeLineOut = "Take this line out";
 
 export const asItWas = "As it was";
 export const besideAsItWas = "as it was";
-export const otherRunNotFetched = "The other run could not be fetched.";
 export const sideBySideTitle = (what: string) => `Side by side: ${what}`;
 export const sameSoFar = "The same faults at the same instants, in step. So far both do the same.";
 export const forkedAt = (time: string) =>
@@ -693,14 +691,15 @@ export const differsFrom = (time: string) => `it differs from ${time} on.`;
 export const madeWith = (made: string, here: string, how: string) =>
   `Made with ${made}, this is ${here}: ${how}`;
 export const engineStoppedTextSafe = (reason: string) =>
-  `The engine stopped: ${reason}. Your text is safe.`;
+  `The engine stopped: ${reason}. Your scenario is safe.`;
 export const violatedStatement = (statement: string) => `Violated: ${statement}`;
 export const runEndsAt = (time: string) => `The run ends here, at ${time}.`;
 export const goalReached = (goal: string) => `Goal reached: ${goal}`;
 export const goalReachedSentence = (goal: string) => `Goal reached: ${goal}.`;
 export const themeOfTheSystem = "Theme: as the system says.";
 export const themeIs = (theme: string) => `Theme: ${theme}.`;
-export const loadingTheEngine = (size: string) => `Loading the engine${size}`;
+export const loadingTheEngine = "Loading the engine";
+export const engineUnavailable = "The engine could not be downloaded, so this is only a picture.";
 export const textAndChecks = "Text and checks";
 
 // Questions
@@ -901,11 +900,9 @@ export const logs = "Logs";
 // Talk mode
 
 export const blank = "Blank";
-export const talkNotFetched = "Talk mode could not be fetched.";
 
 // What happened, as a list
 
-export const transcriptNotFetched = "The list could not be fetched.";
 export const eventsSoFar = (events: string, shown: number) =>
   `${events} events so far. The last ${shown} that tell something, the latest first:`;
 export const everyMessageAndTimer = "Every message and timer too";

@@ -5,7 +5,9 @@
 
 import * as texts from "#texts";
 import type { CheckView } from "../player/interface.js";
-import type { Player, Tag, Told } from "./player.js";
+import type { Controller } from "../player/controller.js";
+import type { Told } from "../player/events.js";
+import type { Player, Tag } from "./player.js";
 import { BadTag, readSettings, withSeed } from "./settings.js";
 import type { Controls, Settings } from "./settings.js";
 import { checkLength, fetchText, readContent } from "./source.js";
@@ -52,7 +54,7 @@ const OTHER_ATTRIBUTES = ["controls", "view", "autoplay", "loop", "theme", "heig
  * @attr {boolean} autoplay - Plays by itself while it can be seen; not where less motion is wished for.
  * @attr {boolean} loop - Begins anew at the end.
  * @attr {"auto" | "light" | "dark"} [theme=auto] - Colours; `auto` goes by the text around the tag.
- * @attr {number} [height=400] - Height in pixels, for the stage at least 300, for `full` 420; less for `history` alone, more for several views and for `full`.
+ * @attr {number} [height=400] - Height in pixels, for the stage at least 300 and more with other views beside it, for `full` 420; less for `history` alone, more for several views and for `full`.
  *
  * @fires {CustomEvent<ReadyDetail>} ready - The run is there; again for another text, other `controls`, or when the tag comes back into the page.
  * @fires {CustomEvent<EventDetail>} event - A caption is spoken, or a node becomes something else.
@@ -82,8 +84,10 @@ export class HappensBefore extends Base {
   #text: string | undefined;
   #isSet = false;
   #player: Player | undefined;
-  /** What was asked before there was a player. */
-  #waiting: ((player: Player) => void)[] = [];
+  /** Commands given while the player or the scenario is being fetched. */
+  #waiting: ((controller: Controller) => void)[] = [];
+  /** The run that is being fetched, as the tag names it; empty if it names none yet. */
+  #loadingRun = "";
   #sight: IntersectionObserver | undefined;
   #content: MutationObserver | undefined;
   /** Grows with everything that makes what is being fetched useless. */
@@ -107,7 +111,9 @@ export class HappensBefore extends Base {
 
   /** The scenario's text. Setting it plays another run. */
   get scenario(): string {
-    return this.#current?.scenario ?? this.#left?.text ?? this.#written ?? this.#text ?? "";
+    return (
+      this.#current?.controller.scenario ?? this.#left?.text ?? this.#written ?? this.#text ?? ""
+    );
   }
 
   set scenario(text: string) {
@@ -118,7 +124,7 @@ export class HappensBefore extends Base {
 
   /** The instant shown, virtual µs. Setting it seeks. */
   get time(): number {
-    return this.#player?.time ?? this.#left?.timeUs ?? 0;
+    return this.#player?.controller.time ?? this.#left?.timeUs ?? 0;
   }
 
   set time(time: number) {
@@ -127,55 +133,56 @@ export class HappensBefore extends Base {
 
   /** 16 hex digits over all that has happened up to this instant; empty before there is a run. */
   get digest(): string {
-    return this.#player?.digest ?? "";
+    return this.#player?.controller.digest ?? "";
   }
 
   /** All checks as they stand at this instant. */
   get verdicts(): readonly CheckView[] {
-    return this.#player?.verdicts ?? [];
+    return this.#player?.controller.verdicts ?? [];
   }
 
   /** Whether the run has come to its end. */
   get ended(): boolean {
-    return this.#player?.ended ?? false;
+    return this.#player?.controller.ended ?? false;
   }
 
   /** Whether it plays; out of sight it waits. */
   get playing(): boolean {
-    return this.#player?.playing ?? false;
+    return this.#player?.controller.playing ?? false;
   }
 
   /** Plays on. Commands are kept until the run is there, and done in their order; those that still wait
-   * when the text is refused, `controls` change or the tag leaves the page are dropped. */
+   * when the text is refused or replaced, `controls` change or the tag leaves the page are dropped. */
   play(): void {
-    this.#ask((player) => player.play());
+    this.#ask((controller) => controller.play());
   }
 
   /** Stops the clock. */
   pause(): void {
-    this.#ask((player) => player.pause());
+    this.#ask((controller) => controller.pause());
   }
 
   /** Goes to an instant, virtual µs. */
   seek(time: number): void {
-    if (typeof time === "number" && !Number.isNaN(time)) this.#ask((player) => player.seek(time));
+    if (typeof time === "number" && !Number.isNaN(time))
+      this.#ask((controller) => controller.seek(time));
     else tell(this, "error", { message: texts.isNoInstant(asText(time)), diagnostics: [] });
   }
 
   /** One event on. */
   step(): void {
-    this.#ask((player) => player.step());
+    this.#ask((controller) => controller.step());
   }
 
   /** One event back. */
   stepBack(): void {
-    this.#ask((player) => player.stepBack());
+    this.#ask((controller) => controller.stepBack());
   }
 
   /** Does something now, as a line of the text: `crash leader`. What cannot be done is told by an
    * `error` event. */
   apply(action: string): void {
-    this.#ask((player) => player.apply(asText(action)));
+    this.#ask((controller) => controller.apply(asText(action)));
   }
 
   // ---- In the page --------------------------------------------------------------------------
@@ -261,10 +268,10 @@ export class HappensBefore extends Base {
     return own ?? (this.hasAttribute("src") ? undefined : (readContent(this).text ?? ""));
   }
 
-  #ask(command: (player: Player) => void): void {
+  #ask(command: (controller: Controller) => void): void {
     const player = this.#current;
     if (player && this.#waiting.length === 0) {
-      command(player);
+      command(player.controller);
       return;
     }
     this.#waiting.push(command);
@@ -276,8 +283,8 @@ export class HappensBefore extends Base {
     this.#turn += 1;
     const player = this.#current;
     if (player) {
-      const isUnderWay = this.#isReady && !player.ended;
-      const { scenario: text, time: timeUs, playing } = player;
+      const { scenario: text, time: timeUs, playing, ended } = player.controller;
+      const isUnderWay = this.#isReady && !ended;
       this.#left = { text, timeUs, playing: isUnderWay ? playing : undefined };
     }
     this.#player?.close();
@@ -290,7 +297,17 @@ export class HappensBefore extends Base {
 
   #reopen(): void {
     this.#left = undefined;
+    // Commands belong to the run that was loading when they were given.
+    if (this.#isLoading && this.#loadingRun !== "" && this.#loadingRun !== this.#namedRun)
+      this.#waiting = [];
     if (this.#isOpen) this.#open();
+  }
+
+  /** Tells runs apart; empty while the tag has no scenario, or may not be parsed to its end. */
+  get #namedRun(): string {
+    const source = this.#written ?? this.getAttribute("src") ?? "";
+    const isPartial = document.readyState === "loading" && !this.#isSet;
+    return source === "" || isPartial ? "" : `${this.getAttribute("seed")} ${source}`;
   }
 
   /** Reads the tag, and takes the room that the run needs: nothing moves when it comes. */
@@ -315,15 +332,13 @@ export class HappensBefore extends Base {
     const settings = this.#settings();
     this.#turn += 1;
     this.#isLoading = settings !== undefined;
+    this.#loadingRun = this.#namedRun;
     if (settings) void this.#load(settings.controls, this.#turn);
   }
 
   async #load(controls: Controls, turn: number): Promise<void> {
     try {
-      const [text, make] = await Promise.all([
-        this.#readText(),
-        playerFor(controls, this.scenario),
-      ]);
+      const [text, make] = await Promise.all([this.#readText(), playerFor(controls), loadEngine()]);
       if (turn !== this.#turn) return;
       // Some of it may have changed meanwhile.
       const settings = this.#read();
@@ -335,7 +350,7 @@ export class HappensBefore extends Base {
       const player = (this.#player ??= make(this.#tag()));
       player.set(settings);
       player.open(withSeed(text, settings.seed), { timeUs, playing });
-      for (const command of this.#waiting.splice(0)) command(player);
+      for (const command of this.#waiting.splice(0)) command(player.controller);
     } catch (error: unknown) {
       if (turn === this.#turn) this.#refuse(error);
     }
@@ -361,7 +376,6 @@ export class HappensBefore extends Base {
         .some((shown) => shown.matches("img,svg,:has(img,svg)")),
       tell: (name, detail) => this.#pass(name, detail),
       miss: (message) => this.#note(message, true),
-      refuse: (error) => this.#refuse(error),
     };
   }
 
@@ -422,14 +436,14 @@ function tell<K extends keyof Told>(tag: HTMLElement, name: K, detail: Told[K]):
   tag.dispatchEvent(new CustomEvent(name, { detail }));
 }
 
-/** Fetches the player that the tag asks for, and what it needs for the text, if that is known. */
-async function playerFor(controls: Controls, text: string): Promise<(tag: Tag) => Player> {
-  if (controls === "full") {
-    const full = await import("./full.js");
-    return full.makeFull();
-  }
-  const { makeSmall } = await import("./small.js");
-  return makeSmall(text);
+/** Fetches the player that the tag asks for. */
+async function playerFor(controls: Controls): Promise<(tag: Tag) => Player> {
+  if (controls === "full") return (await import("./full.js")).makeFull;
+  return (await import("./small.js")).makeSmall;
+}
+
+async function loadEngine(): Promise<void> {
+  await (await import("../player/engine.js")).loadEngine();
 }
 
 declare global {

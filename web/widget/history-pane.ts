@@ -23,7 +23,7 @@ export function openPane(host: PaneHost, box: HTMLElement): Pane {
   adopt(host.root, STYLE);
   let usPerPx = 1000;
   const look = (): void => {
-    const operations = host.session?.ask((engine) => engine.operations()) ?? [];
+    const operations = host.session?.read((engine) => engine.operations()) ?? [];
     const nowUs = host.clock?.now ?? 0;
     const medianUs = median(
       operations.map(({ invoked, returned }) => (returned ?? nowUs) - invoked),

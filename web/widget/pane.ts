@@ -1,4 +1,4 @@
-// The views of a run that only the whole engine can fill, fetched when a tag asks for one.
+// The views of a run that are fetched when a tag asks for one.
 
 import type { Session } from "../player/session.js";
 import type { Stage } from "../player/stage.js";

@@ -1,55 +1,10 @@
-// What the tag asks of the player inside it, and what it hears from it. There are two: a small one
-// that plays, and the whole one of the page, with everything that can be done to a run.
+// What the tag asks of the player inside it. There are two: the minimal one, and the full one of the
+// page. Commands and events go through the `Controller` that each of them has.
 
-import type { CheckView, Diagnostic } from "../player/interface.js";
+import type { Controller } from "../player/controller.js";
+import type { Tell } from "../player/events.js";
+import type { Opening } from "../player/opening.js";
 import type { Settings } from "./settings.js";
-
-/** The run is there; sent again whenever it is opened anew. */
-export interface ReadyDetail {
-  /** Virtual µs. */
-  readonly time: number;
-  /** 16 hex digits over all that has happened so far. */
-  readonly digest: string;
-}
-
-/** Something that the run tells: a caption is spoken, or a node becomes something else. */
-export interface EventDetail {
-  /** Virtual µs. */
-  readonly time: number;
-  /** "n3 leads term 2." */
-  readonly text: string;
-}
-
-/** A check stands otherwise than before. */
-export interface VerdictDetail {
-  /** Virtual µs. */
-  readonly time: number;
-  /** Its plain name: "One leader per term". */
-  readonly check: string;
-  readonly state: CheckView["state"];
-}
-
-/** The run has come to its end. */
-export interface EndDetail extends ReadyDetail {}
-
-/** Nothing can be played, or what was asked cannot be done. */
-export interface ErrorDetail {
-  readonly message: string;
-  /** What is wrong with the text, and where. */
-  readonly diagnostics: readonly Diagnostic[];
-}
-
-/** The events of a tag by their names. */
-export interface Told {
-  ready: ReadyDetail;
-  event: EventDetail;
-  verdict: VerdictDetail;
-  end: EndDetail;
-  error: ErrorDetail;
-}
-
-/** Sends an event of the tag. */
-export type Tell = <K extends keyof Told>(name: K, detail: Told[K]) => void;
 
 /** The tag, as its player sees it. */
 export interface Tag {
@@ -65,35 +20,15 @@ export interface Tag {
   readonly tell: Tell;
   /** Says what could not be fetched; the reader may have the player made anew. */
   miss(message: string): void;
-  /** Nothing can be played: the player goes. */
-  refuse(error: unknown): void;
-}
-
-/** How a run is opened. */
-export interface Opened {
-  readonly timeUs: number;
-  readonly playing: boolean;
 }
 
 /** A player. */
 export interface Player {
-  readonly scenario: string;
-  /** Virtual µs. */
-  readonly time: number;
-  readonly digest: string;
-  readonly verdicts: readonly CheckView[];
-  readonly ended: boolean;
-  readonly playing: boolean;
+  readonly controller: Controller;
   /** Plays another text. */
-  open(text: string, opened: Opened): void;
+  open(text: string, opening: Opening): void;
   /** The attributes have changed. */
   set(settings: Settings): void;
-  play(): void;
-  pause(): void;
-  seek(timeUs: number): void;
-  step(): void;
-  stepBack(): void;
-  apply(action: string): void;
   /** Leaves the page and gives all memory back. */
   close(): void;
 }

@@ -8,7 +8,7 @@ test("reads times, views and sizes", () => {
   expect(settings).toMatchObject({
     atUs: 1_500_000,
     views: ["story", "stage"],
-    heightPx: 320,
+    heightPx: 405,
     loop: true,
     autoplay: false,
   });
@@ -17,6 +17,7 @@ test("reads times, views and sizes", () => {
 test("a stage has room for its words, whatever is asked for", () => {
   expect(read({ height: "200" }).heightPx).toBe(300);
   expect(read({ height: "200", controls: "full" }).heightPx).toBe(420);
+  expect(read({ height: "300", view: "stage spacetime story" }).heightPx).toBe(615);
   expect(read({ view: "history" }).heightPx).toBe(240);
   expect(read({ view: "stage history" }).heightPx).toBe(600);
   expect(read({ height: "200", view: "history" }).heightPx).toBe(200);

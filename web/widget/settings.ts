@@ -3,9 +3,6 @@
 
 import * as texts from "#texts";
 
-/** A run that goes on by itself stands still for so long, at its end and at a violation. */
-export const LOOP_PAUSE_MS = 2000;
-
 /** What is shown of the run. */
 export type View = "stage" | "spacetime" | "history" | "script" | "story";
 
@@ -23,8 +20,16 @@ const UNITS: Readonly<Record<string, number>> = { us: 1, ms: 1000, s: 1_000_000 
 /** As in the scenario language. */
 const LATEST_US = 3_600_000_000;
 const TALLEST_PX = 10_000;
-/** In less room the words of a stage run into each other. */
-const LEAST_STAGE_PX = 300;
+/** With less, the labels of the stage run into each other, or another view takes its room. */
+const LEAST_PX: Readonly<Record<View, number>> = {
+  stage: 300,
+  spacetime: 210,
+  history: 145,
+  script: 105,
+  story: 105,
+};
+const leastHeight = (views: readonly View[]): number =>
+  views.reduce((sum, view) => sum + LEAST_PX[view], 0);
 /** Room for everything that can be done to a run, and the least that it takes. */
 const LEAST_FULL_PX = 420;
 const FULL_PX = 760;
@@ -66,7 +71,7 @@ export function readSettings(attribute: (name: string) => string | null): Settin
     theme: oneOf("theme", THEMES, value("theme") ?? "auto"),
     heightPx: Math.max(
       heightOf(value("height")) ?? (controls === "full" ? FULL_PX : heightFor(views)),
-      views.has("stage") ? LEAST_STAGE_PX : 0,
+      views.has("stage") ? leastHeight(controls === "full" ? ["stage"] : [...views]) : 0,
       controls === "full" ? LEAST_FULL_PX : 0,
     ),
   };

@@ -38,7 +38,7 @@ export function openPane(host: PaneHost, box: HTMLElement): Pane {
       view.take();
     },
     look: () => {
-      const troubles = host.session?.ask((engine) => engine.troubles());
+      const troubles = host.session?.read((engine) => engine.troubles());
       host.session?.read((engine) => timeline.takeRest(engine));
       if (troubles) timeline.takeTroubles(troubles);
       view.look();

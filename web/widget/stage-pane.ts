@@ -22,8 +22,6 @@ export class StagePane {
   readonly #box: HTMLElement;
   readonly stage: Stage;
   #session: Session | undefined;
-  /** Whether the whole engine has been told what is drawn. */
-  #complete = false;
   #fits = "";
 
   /** `box` holds the drawings; `probe` is an element that nobody sees. */
@@ -43,18 +41,12 @@ export class StagePane {
 
   /** What has changed since the last time; returns what is new to say of nodes. */
   refresh(session: Session): string[] {
-    if (session !== this.#session || session.complete !== this.#complete) this.#reset(session);
+    if (session !== this.#session) this.#reset(session);
     const groups = session.read((engine) => engine.changed_groups()) ?? [];
     this.stage.update(groups);
     this.#takeFrame(session);
     // What stands in the logs is nothing that a node becomes.
     return groups.filter(({ drawing }) => drawing === "ring").flatMap(({ label }) => label || []);
-  }
-
-  /** Another engine plays the same run: it is told what is drawn. */
-  adopt(session: Session): void {
-    session.read((engine) => engine.picture("phone"));
-    this.#complete = session.complete;
   }
 
   /** Time was moved: nothing that was lost stays. */
@@ -92,10 +84,8 @@ export class StagePane {
 
   #reset(session: Session): void {
     const picture = session.read((engine) => engine.picture("phone"));
-    // Beyond the playing engine: tried anew when the whole one has taken over.
     if (picture === undefined) return;
     this.#session = session;
-    this.#complete = session.complete;
     this.#fits = "";
     this.stage.setPicture(picture);
     this.layout();

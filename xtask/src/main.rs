@@ -1,27 +1,32 @@
-//! Builds what the page needs from Rust: `cargo run -p xtask -- wasm` compiles `wasm/`, makes
-//! its JavaScript and TypeScript bindings and shrinks it, into `web/generated/`, beside the
-//! catalogue and the signs. Writes nowhere else and does nothing when the compiled modules are
-//! the same. With `--quick` the same modules come sooner, and some are larger; with `--again` they
-//! are made as they were made last.
+//! The steps of the page's build that need Rust libraries; `scripts/wasm-build.mjs` calls them.
+//! wasm-bindgen is used as a library, so `Cargo.lock` pins its version and nobody has to install it.
 
-mod data;
-mod order;
-mod rehearse;
 mod sources;
-mod streams;
-mod sweep;
-mod wasm;
 
+use std::path::Path;
 use std::process::ExitCode;
+use wasm_bindgen_cli_support::Bindgen;
+
+const USAGE: &str = "usage: xtask bindgen MODULE NAME FOLDER | xtask sources DECLARATIONS FOLDER";
+
+/// Writes `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm`.
+fn bindgen(module: &Path, name: &str, folder: &Path) -> Result<(), String> {
+    let failed = |error| format!("wasm-bindgen: {error:#}");
+    let mut bindgen = Bindgen::new();
+    bindgen.input_path(module).web(true).map_err(failed)?.typescript(true).out_name(name);
+    // The loader is given the module, so bundlers must not find a second reference to it.
+    bindgen.omit_default_module_path(true).remove_name_section(true);
+    bindgen.generate(folder).map_err(failed)
+}
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let done = match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        ["wasm"] => wasm::build(false),
-        ["wasm", "--quick"] => wasm::build(true),
-        ["wasm", "--again"] => wasm::build_again(),
-        ["sources"] => wasm::sources(),
-        _ => Err("usage: cargo run -p xtask -- wasm [--quick|--again]|sources".into()),
+        ["bindgen", module, name, folder] => bindgen(Path::new(module), name, Path::new(folder)),
+        ["sources", declarations, folder] => {
+            sources::write(Path::new(declarations), Path::new(folder))
+        }
+        _ => Err(USAGE.into()),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,

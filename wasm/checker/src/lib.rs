@@ -2,6 +2,9 @@
 //! of its own that is fetched when a file is opened. No logic lives here: what is many crosses
 //! as typed arrays, what is looked at as plain objects.
 
+#[path = "../../src/panic.rs"]
+mod panic;
+
 use happens_before_histories::{
     Columns, Consistency, Format, Inquiry, Model, Options, Unreadable, causal,
 };

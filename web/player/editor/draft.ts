@@ -4,7 +4,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import { guarded, loadWhole, Refused, wholeEngine } from "../engine.js";
+import { Engine, guarded, isEngineLoaded, Refused } from "../engine.js";
 import type { Host } from "../host.js";
 import type { Completions, Diagnostic } from "../interface.js";
 import { playheadLine } from "../words.js";
@@ -143,8 +143,8 @@ export class Draft {
     if (this.#typing !== undefined) window.clearTimeout(this.#typing);
     this.#typing = undefined;
     if (this.#text === undefined) return;
-    if (this.#host.session === undefined && wholeEngine() === undefined) {
-      void loadWhole().then(() => this.#settle());
+    if (!isEngineLoaded()) {
+      this.#typing = window.setTimeout(() => this.#settle(), TYPING_PAUSE_MS);
       return;
     }
     this.#settling = true;
@@ -200,7 +200,7 @@ export class Draft {
 
 function completions(text: string, prefix: string): Completions | undefined {
   try {
-    return guarded(() => wholeEngine()?.completions(text, prefix));
+    return isEngineLoaded() ? guarded(() => Engine.completions(text, prefix)) : undefined;
   } catch (error: unknown) {
     console.error("happens-before: nothing can be completed", error);
     return undefined;

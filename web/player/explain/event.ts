@@ -17,9 +17,9 @@ export type Fetched = Source | "fetching" | "missing";
 
 /** The whole account of an event. */
 export function eventTemplate(host: Host, event: number, source: Fetched): TemplateResult {
-  const account = host.session?.ask((engine) => engine.account(event));
+  const account = host.session?.read((engine) => engine.account(event));
   if (account === undefined) return html`<p>${texts.eventUnknown}</p>`;
-  const change = host.session?.ask((engine) => engine.state_change(event));
+  const change = host.session?.read((engine) => engine.state_change(event));
   return html`<p class="lead">${sentence(account.words)}</p>
     <p class="dim">${texts.happenedAt(exactText(account.time))}</p>
     ${rulesTemplate(account, source)} ${handledTemplate(account, source)}

@@ -8,7 +8,7 @@ import { changesTemplate } from "./changes.js";
 
 /** All that a node says of itself. */
 export function inspectTemplate(host: Host, node: string): TemplateResult {
-  const inspection = host.session?.ask((engine) => engine.inspect(node));
+  const inspection = host.session?.read((engine) => engine.inspect(node));
   if (inspection === undefined) return html`<p>${texts.nodeUnknown(node)}</p>`;
   return html`<dl class="fields">
       ${inspection.fields.map(
@@ -25,13 +25,13 @@ function lastStepTemplate(
   { session, overlays }: Host,
   node: string,
 ): TemplateResult | typeof nothing {
-  const event = session?.ask((engine) => engine.last_step(node));
+  const event = session?.read((engine) => engine.last_step(node));
   if (session === undefined || event === undefined) return nothing;
-  const change = session.ask((engine) => engine.state_change(event));
+  const change = session.read((engine) => engine.state_change(event));
   if (change === undefined) return nothing;
   return html`<section aria-label=${texts.whatItsLastStepChanged}>
     <h3>${texts.whatItsLastStepChanged}</h3>
-    <p>${session.ask((engine) => engine.event_words(event))}.</p>
+    <p>${session.read((engine) => engine.event_words(event))}.</p>
     ${changesTemplate(change, false)}
     <div class="dialog-tools">
       <button class="button" @click=${() => overlays.openDialog("event", `${event}`)}>

@@ -11,7 +11,7 @@ import type { Because, WhyNot } from "../interface.js";
 /** All that can be asked now, each with its answer. */
 export function whyNotTemplate(host: Host): TemplateResult {
   host.clock?.settle();
-  const asked = host.session?.ask((engine) => engine.why_not()) ?? [];
+  const asked = host.session?.read((engine) => engine.why_not()) ?? [];
   return html`<p class="dim">${texts.readFromStateAt(clockText(host.session?.time ?? 0))}</p>
     ${
       asked.length === 0

@@ -127,23 +127,23 @@ export class SpaceTimeView {
   /** Takes what has happened; another run begins anew. */
   take(): void {
     const { session } = this.host;
-    if (session === undefined || !session.complete) return;
+    if (session === undefined) return;
     if (session !== this.#session) this.#reset(session);
     else if (session.revision !== this.#revision) this.#again(session);
-    session.ask((engine) => this.columns.take(engine));
+    session.read((engine) => this.columns.take(engine));
   }
 
   /** Takes what need not be new in every frame. */
   look(): void {
     const { session } = this.host;
-    const operations = session?.ask((engine) => engine.operations()) ?? [];
+    const operations = session?.read((engine) => engine.operations()) ?? [];
     this.#said = new Map(
       operations.map(({ client, request, invoked }) => [
         `${this.#timeline.names.indexOf(client)} ${invoked}`,
         request,
       ]),
     );
-    this.#cuts = session?.ask((engine) => engine.cuts()) ?? [];
+    this.#cuts = session?.read((engine) => engine.cuts()) ?? [];
     this.#renderBar();
   }
 
@@ -193,7 +193,7 @@ export class SpaceTimeView {
       spans: this.#timeline.lanes,
       operations: this.#timeline.operations,
       said: this.#said,
-      markSaid: (event) => session.ask((engine) => engine.said?.(event)) ?? "",
+      markSaid: (event) => session.read((engine) => engine.said?.(event)) ?? "",
       troubles: this.#timeline.troubles,
       partitions: this.#timeline.partitions(headUs),
       cuts: this.#cuts,
@@ -332,7 +332,7 @@ export class SpaceTimeView {
 
   #select(event: number, cone: Cone): void {
     const first = this.#pinned === event ? NONE : this.#pinned;
-    this.selection = this.host.session?.ask((engine) => new Selection(engine, event, first, cone));
+    this.selection = this.host.session?.read((engine) => new Selection(engine, event, first, cone));
   }
 
   #reset(session: Session): void {
@@ -347,7 +347,7 @@ export class SpaceTimeView {
     this.#order = names.map((_, k) => (k + before) % nodes);
     this.#laneOf = Array.from({ length: nodes }, (_, node) => this.#order.indexOf(node));
     this.#marks =
-      session.ask((engine) => engine.declaration().events.map(({ name }) => name)) ?? [];
+      session.read((engine) => engine.declaration().events.map(({ name }) => name)) ?? [];
     this.#median = description?.median_flight ?? 30_000;
     this.#stampTexts.clear();
     this.camera.usPerPx = Math.max(1, this.#median / MEASURES.flight);
@@ -379,7 +379,7 @@ export class SpaceTimeView {
   #stampOf(event: number): string {
     const known = this.#stampTexts.get(event);
     if (known !== undefined) return known;
-    const text = this.host.session?.ask((engine) => engine.stamp(this.#stamps, event)) ?? "";
+    const text = this.host.session?.read((engine) => engine.stamp(this.#stamps, event)) ?? "";
     if (this.#stampTexts.size > 20_000) this.#stampTexts.clear();
     this.#stampTexts.set(event, text);
     return text;
@@ -400,7 +400,7 @@ export class SpaceTimeView {
     const { session } = host;
     if (selection === undefined || session === undefined) return "";
     const words = (id: number): string =>
-      session.ask((engine) => engine.event_words(id)) ?? texts.anEvent;
+      session.read((engine) => engine.event_words(id)) ?? texts.anEvent;
     const at = exactText(columns.time[selection.event] ?? 0);
     const relation = selection.relation;
     if (relation) return relation.sentence;
@@ -501,7 +501,7 @@ export class SpaceTimeView {
   #operationButton(event: number): TemplateResult | typeof nothing {
     const { host } = this;
     if (!host.lab) return nothing;
-    const operation = host.session?.ask((engine) => engine.operation_of(event));
+    const operation = host.session?.read((engine) => engine.operation_of(event));
     if (operation === undefined) return nothing;
     return html`<button
       title=${texts.itsOperationHelp}
@@ -513,7 +513,7 @@ export class SpaceTimeView {
 
   #toOperation(operation: number): void {
     const { host, columns } = this;
-    const last = host.session?.ask((engine) => engine.events_of(operation))?.at(-1);
+    const last = host.session?.read((engine) => engine.events_of(operation))?.at(-1);
     // The history goes as far as the clock: the answer belongs to it.
     const endUs = last === undefined ? 0 : (columns.time[last] ?? 0);
     if (endUs > (host.clock?.now ?? 0)) host.seek(endUs);

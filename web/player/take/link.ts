@@ -1,6 +1,6 @@
 // The run as a link, paused at its moment.
 
-import { engineVersion, loadWhole } from "../engine.js";
+import { Engine } from "../engine.js";
 import type { Moved } from "../places.js";
 import { digestsOnTheWay } from "../replay.js";
 import type { Session } from "../session.js";
@@ -28,7 +28,7 @@ export async function linkOf(
     timeUs: session.time,
     paceUs: session.clock.paceUs,
     digest: session.read((engine) => engine.digest()) ?? "",
-    version: engineVersion(),
+    version: Engine.version(),
     way: await wayOf(session),
     places,
   });
@@ -40,5 +40,5 @@ export async function linkOf(
 async function wayOf(session: Session): Promise<string> {
   const { text, time } = session;
   const events = session.read((engine) => engine.events()) ?? Infinity;
-  return events > LONGEST_REPLAY ? "" : digestsOnTheWay(await loadWhole(), text, time);
+  return events > LONGEST_REPLAY ? "" : digestsOnTheWay(Engine, text, time);
 }

@@ -2,6 +2,7 @@
 // to be fetched. The build makes the page with the player in it; here the rest is put in.
 
 import * as texts from "#texts";
+import { wasmUrl } from "../engine.js";
 import { packPlaces } from "../places.js";
 import type { Moved } from "../places.js";
 import { escaped } from "./snippets.js";
@@ -25,7 +26,6 @@ export function siteFile(name: string): string {
 
 /** The file. Fetches what it is made of. */
 export async function oneFile(run: Enclosed): Promise<Blob> {
-  const { wasmUrl } = await import("../whole.js");
   const [page, engine] = await Promise.all([
     fetched(siteFile("one-file.html")).then((response) => response.text()),
     fetched(new URL(wasmUrl, import.meta.url).href).then(packed),

@@ -4,7 +4,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import { loadWhole } from "../engine.js";
+import { Engine } from "../engine.js";
 import { clockText } from "../format.js";
 import type { Host } from "../host.js";
 import { exportForms, saveExport, saveRun } from "../saving.js";
@@ -260,7 +260,7 @@ export class Taking {
   }
 
   async #withCamera<T>(use: (camera: Camera) => Promise<T>): Promise<T> {
-    const camera = new Camera(await loadWhole(), this.#session.text, this.#host.places);
+    const camera = new Camera(Engine, this.#session.text, this.#host.places);
     try {
       return await use(camera);
     } finally {

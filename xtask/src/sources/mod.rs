@@ -6,11 +6,10 @@ mod handlers;
 mod room;
 
 use handlers::{Place, once};
-use happens_before::declare::Declaration;
-use happens_before::protocols::DECLARATIONS;
 use room::Room;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use std::fs;
 use std::path::Path;
 
 /// Rooms that are not called like their protocol.
@@ -27,6 +26,19 @@ const ONE_FUNCTION: [&str; 3] = ["clocks", "two-generals", "detector"];
 
 /// A room inside of which another stands: messages of that one's kinds are handled there.
 const INSIDE: [(&str, &str); 1] = [("lock", "raft")];
+
+/// The part of a protocol's declaration that names what needs a handler.
+#[derive(Deserialize)]
+struct Declaration {
+    name: String,
+    messages: Vec<Named>,
+    events: Vec<Named>,
+}
+
+#[derive(Deserialize)]
+struct Named {
+    name: String,
+}
 
 /// A function as the page shows it.
 #[derive(Serialize)]
@@ -51,14 +63,19 @@ struct Source {
     entries: BTreeMap<String, Vec<Place>>,
 }
 
-/// Writes the files of all protocols.
-pub fn write(root: &Path, out: &Path) -> Result<(), String> {
-    let folder = out.join("source");
-    std::fs::create_dir_all(&folder).map_err(|error| error.to_string())?;
-    for declaration in DECLARATIONS {
-        let source = of_protocol(root, declaration)?;
+/// Writes a file into `folder` for each protocol in the JSON file `declarations`. Sources are read
+/// from the working directory, which is the repository's root.
+pub fn write(declarations: &Path, folder: &Path) -> Result<(), String> {
+    let failed = |path: &Path, error: std::io::Error| format!("{}: {error}", path.display());
+    let root = std::env::current_dir().map_err(|error| error.to_string())?;
+    let json = fs::read(declarations).map_err(|error| failed(declarations, error))?;
+    let all: Vec<Declaration> = serde_json::from_slice(&json).map_err(|error| error.to_string())?;
+    fs::create_dir_all(folder).map_err(|error| failed(folder, error))?;
+    for declaration in &all {
+        let source = of_protocol(&root, declaration, &all)?;
         let json = serde_json::to_string(&source).map_err(|error| error.to_string())?;
-        crate::data::write_one(&folder.join(format!("{}.json", declaration.name)), &json)?;
+        let file = folder.join(format!("{}.json", declaration.name));
+        fs::write(&file, json).map_err(|error| failed(&file, error))?;
     }
     Ok(())
 }
@@ -69,8 +86,12 @@ fn read(root: &Path, protocol: &str) -> Result<Room, String> {
     Room::read(root, &root.join("core/src/protocols").join(folder), &SHARED)
 }
 
-fn of_protocol(root: &Path, declaration: &Declaration) -> Result<Source, String> {
-    let name = declaration.name;
+fn of_protocol(
+    root: &Path,
+    declaration: &Declaration,
+    all: &[Declaration],
+) -> Result<Source, String> {
+    let name = declaration.name.as_str();
     let room = read(root, name)?;
     let entry = |what: &str| room.entry(what).ok_or(format!("{name}: no Process::{what}"));
     let mut kept = Kept { room: &room, source: Source::default(), places: BTreeMap::new() };
@@ -79,9 +100,9 @@ fn of_protocol(root: &Path, declaration: &Declaration) -> Result<Source, String>
     for (place, message) in declaration.messages.iter().enumerate() {
         let handlers = kinds_of(&room, on_message, place as u64);
         if handlers.is_empty() && ONE_FUNCTION.contains(&name) {
-            kept.message(message.name, vec![(on_message, 0)]);
+            kept.message(&message.name, vec![(on_message, 0)]);
         } else if !handlers.is_empty() {
-            kept.message(message.name, handlers);
+            kept.message(&message.name, handlers);
         }
     }
     let on_timer = entry("on_timer")?;
@@ -111,16 +132,16 @@ fn of_protocol(root: &Path, declaration: &Declaration) -> Result<Source, String>
         let marking = room.naming("event::", place as u64);
         let marking = kept.keep(marking);
         if !marking.is_empty() {
-            kept.source.marks.insert(event.name.into(), marking);
+            kept.source.marks.insert(event.name.clone(), marking);
         }
     }
     let mut source = kept.source;
     if let Some((_, inner)) = INSIDE.iter().find(|(outer, _)| *outer == name) {
-        let known = DECLARATIONS.iter().find(|known| known.name == *inner);
-        let inner = of_protocol(root, known.ok_or(format!("{name}: no protocol {inner}"))?)?;
+        let known = all.iter().find(|known| known.name == *inner);
+        let inner = of_protocol(root, known.ok_or(format!("{name}: no protocol {inner}"))?, all)?;
         source.add(inner);
     }
-    let lacks: Vec<&str> = declaration.messages.iter().map(|message| message.name).collect();
+    let lacks: Vec<&str> = declaration.messages.iter().map(|message| &*message.name).collect();
     let lacks: Vec<&str> =
         lacks.into_iter().filter(|kind| !source.messages.contains_key(*kind)).collect();
     if lacks.is_empty() && (!source.timers.is_empty() || timer.is_empty()) {

@@ -1,18 +1,13 @@
 import { expect, test, vi } from "vitest";
-import { type Moved, reach } from "./reach.js";
+import { type Seekable, reach } from "./reach.js";
 
 test("the clock of a slow way is there before it goes on", () => {
   vi.useFakeTimers();
-  // Each look at the time takes long, so that the way takes several slices.
-  let nowMs = 0;
-  vi.spyOn(performance, "now").mockImplementation(() => (nowMs += 20));
   let [engineUs, held, released] = [0, false, -1];
   const engine = {
-    time: () => engineUs,
-    events: () => 0,
-    advance: (untilUs: number) => {
-      engineUs = untilUs;
-      return 0;
+    advance_within: (untilUs: number) => {
+      engineUs = Math.min(untilUs, engineUs + 400_000);
+      return engineUs === untilUs;
     },
   };
   const clock = {
@@ -20,20 +15,22 @@ test("the clock of a slow way is there before it goes on", () => {
     hold: () => void (held = true),
     release: () => void (released = clock.now),
   };
-  const session: Moved = {
+  const session: Seekable = {
     clock,
-    atBorder: false,
-    stopped: "",
     get time() {
       return engineUs;
     },
     read: (question) => question(engine),
     seek: (timeUs: number) => void (clock.now = timeUs),
   };
-  reach(session, 1_500_000, () => true);
+  reach(
+    session,
+    1_500_000,
+    () => true,
+    () => undefined,
+  );
   expect([held, released]).toEqual([true, -1]);
   vi.runAllTimers();
   expect(released).toBe(1_500_000);
   vi.useRealTimers();
-  vi.restoreAllMocks();
 });

@@ -1,11 +1,7 @@
-//! What only the whole engine can do: writing into the text, all protocols, what is asked for by
-//! a press. The page loads it after its first frames, so a new export belongs here, unless those
-//! frames need it.
+//! The engine's tools for the user: editing the scenario, menus, explanations and exports.
 
 use super::{Engine, diagnostics, micros, shape_of};
 use crate::objects::object;
-use alloc::string::String;
-use alloc::vec::Vec;
 use happens_before::export::{self, Still, View, Wrong};
 use happens_before::faults::{self, FAULTS, Fault};
 use happens_before::picture::spacetime::{self, Window};

@@ -1,0 +1,39 @@
+// Everything that the page reads of a run can cross into JavaScript, for every scenario. A whole
+// number that JavaScript cannot hold exactly would throw.
+import { expect, test } from "vitest";
+import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/engine.mjs";
+
+const Engine = await loadEngine();
+const VIEWS = [
+  "describe",
+  "declaration",
+  "lines",
+  "checks",
+  "beats",
+  "actions",
+  "flags",
+  "counts",
+  "goals",
+  "cuts",
+  "why_not",
+  "operations",
+  "network_menu",
+  "chaos_kinds",
+  "key",
+  "telling",
+] as const;
+
+test.each(CATALOGUE)("$name", ({ text }) => {
+  const engine = new Engine(text);
+  engine.seek(engine.end() ?? HORIZON_US);
+  for (const view of VIEWS) expect(engine[view](), view).toBeTypeOf("object");
+  expect(engine.inspect("n1")).toMatchObject({ name: "n1" });
+  expect(engine.account(engine.events() - 1)).toBeTypeOf("object");
+  expect(JSON.stringify(engine.picture("wide"))).not.toMatch(/NaN|\binf\b/);
+  engine.free();
+});
+
+test("a new seed is within its bounds, and not always the same", () => {
+  const seeds = new Set(Array.from({ length: 200 }, () => Engine.random_seed(3)));
+  expect([...seeds].toSorted((a, b) => a - b)).toEqual([1, 2, 3]);
+});

@@ -1,0 +1,54 @@
+// Compiles a WebAssembly module from a server, from a `data:` address or, under Node, from a file.
+
+import * as texts from "#texts";
+
+const WASM_TYPE = "application/wasm";
+
+/** The module could not be downloaded; trying again may help. */
+export class NotFetched extends Error {}
+
+/** Compiles the module while it downloads. */
+export async function compileModule(url: string): Promise<WebAssembly.Module> {
+  if (typeof WebAssembly !== "object") throw new Error(texts.noWebAssembly);
+  const local = moduleWithoutNetwork(url);
+  if (local) {
+    // A run saved as one HTML file holds its engine gzipped.
+    const isGzipped = url.startsWith("data:application/gzip");
+    return WebAssembly.compile(isGzipped ? await gunzip(local) : local);
+  }
+  try {
+    const response = await fetch(url, { credentials: "same-origin" });
+    if (!response.ok) throw new NotFetched(texts.engineNotFetched(response.status));
+    // Streaming compilation insists on the right type, which not every static server sends.
+    if (response.headers.get("content-type") === WASM_TYPE)
+      return await WebAssembly.compileStreaming(response);
+    return await WebAssembly.compile(await response.arrayBuffer());
+  } catch (error: unknown) {
+    // This is how a broken connection is reported, before or during the download.
+    throw error instanceof TypeError ? new NotFetched(error.message, { cause: error }) : error;
+  }
+}
+
+/** The bytes behind a `data:` or `file:` address. `fetch` is no use for these: a page's content
+ * security policy may forbid the first, and Node cannot fetch the second. */
+export function moduleWithoutNetwork(url: string): Uint8Array<ArrayBuffer> | undefined {
+  if (url.startsWith("data:")) {
+    const binary = atob(url.slice(url.indexOf(",") + 1));
+    const bytes = new Uint8Array(binary.length);
+    for (let index = 0; index < bytes.length; index += 1) bytes[index] = binary.charCodeAt(index);
+    return bytes;
+  }
+  if (!url.startsWith("file:")) return undefined;
+  const process: NodeProcess | undefined = Reflect.get(globalThis, "process");
+  return process?.getBuiltinModule("node:fs").readFileSync(new URL(url));
+}
+
+function gunzip(bytes: Uint8Array<ArrayBuffer>): Promise<ArrayBuffer> {
+  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
+  return new Response(stream).arrayBuffer();
+}
+
+/** What is needed of Node. */
+interface NodeProcess {
+  getBuiltinModule(name: "node:fs"): { readFileSync(url: URL): Uint8Array<ArrayBuffer> };
+}
