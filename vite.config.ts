@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
+import { addressConstants } from "./scripts/addresses.mjs";
 import { buildServiceWorker } from "./scripts/offline.mjs";
 import { litWithoutGlobals } from "./scripts/lit.mjs";
 import { oneFilePage } from "./scripts/one-file.mjs";
@@ -145,6 +146,7 @@ function offlinePlugin(): Plugin {
 export default defineConfig({
   root: "web",
   base: "./",
+  define: addressConstants(),
   plugins: [
     texts(),
     litWithoutGlobals(),

@@ -1,5 +1,5 @@
 // `npm run build`: sets up what is missing and leaves the static site in dist/, then weighs it.
-import { GENERATE, SETUP, SITE } from "./setup.mjs";
+import { GENERATE, SETUP, SITE, SIZE } from "./setup.mjs";
 import { runStages } from "./stages.mjs";
 
-await runStages([...SETUP, ...GENERATE, ...SITE]);
+await runStages([...SETUP, ...GENERATE, SITE, SIZE]);

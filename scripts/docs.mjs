@@ -5,7 +5,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } fro
 import { join } from "node:path";
 import { checkLinks } from "./links.mjs";
 import { readme } from "./manifest.mjs";
-import { GENERATE, SETUP, SITE } from "./setup.mjs";
+import { GENERATE, LIBRARY, SETUP, SITE } from "./setup.mjs";
 import { fresh, stamp } from "./stamp.mjs";
 import { run, runNode, runStages } from "./stages.mjs";
 
@@ -58,7 +58,7 @@ function rust() {
 /** @type {Stage[]} */
 export const DOCS = [
   { name: "packages of the documentation", run: packages },
-  { name: "npm package", run: () => runNode("scripts/package.mjs", []) },
+  LIBRARY,
   { name: "pages of the protocols", run: protocols },
   { name: "page of the npm package", run: javascript },
   {
@@ -70,6 +70,6 @@ export const DOCS = [
 ];
 
 if (process.argv[1]?.endsWith("docs.mjs")) {
-  const page = existsSync("dist/embed.js") ? [] : [...GENERATE, ...SITE];
+  const page = existsSync("dist/embed.js") ? [] : [...GENERATE, SITE];
   await runStages([...SETUP, ...page, ...DOCS]);
 }

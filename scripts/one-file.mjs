@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
+import { addressConstants } from "./addresses.mjs";
 import { texts } from "./texts.mjs";
 
 const WEB = fileURLToPath(new URL("../web", import.meta.url));
@@ -33,6 +34,7 @@ export async function oneFilePage() {
     root: WEB,
     base: "./",
     mode: "one-file",
+    define: addressConstants(),
     logLevel: "error",
     plugins: [engineInThePage(), texts()],
     worker: { format: "es", plugins: () => [texts()] },

@@ -1,99 +1,13 @@
-// The npm package `happens-before`, ready to be packed in package/: the element and `Run` with the
-// engine beside them, the same with the engine in the scripts, the page for an `<iframe>`, types, and
-// the manifest of the element. `node scripts/package.mjs`, after the engine has been built.
-import { copyFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
-import { build } from "vite";
-import { litWithoutGlobals } from "./lit.mjs";
-import { manifest } from "./manifest.mjs";
-import { oneFilePage } from "./one-file.mjs";
-import { ROOT, runNode } from "./stages.mjs";
-import { texts, withTexts } from "./texts.mjs";
+// `npm run package`: sets up what is missing and builds the npm package into package/: the site, the
+// library and the native command. npm and pip run this when they install from git.
+import { buildCommand } from "./command.mjs";
+import { GENERATE, LIBRARY, SETUP, SITE } from "./setup.mjs";
+import { runStages } from "./stages.mjs";
 
-const PACKAGE = join(ROOT, "package");
-const DIST = join(PACKAGE, "dist");
-/** The element with `Run`, and plug-ins of documentation tools. */
-const ENTRIES = ["index", "markdown-it", "remark", "vitepress"];
-
-/**
- * Vite puts a helper around each `import()` that asks the browser for other parts at the same time, by
- * addresses that webpack cannot read. A bundler of the page that the package is for does that itself.
- * @type {import("vite").Plugin}
- */
-const plainImports = {
-  name: "plain-imports",
-  enforce: "pre",
-  load: (id) =>
-    id.endsWith("vite/preload-helper.js")
-      ? "export const __vitePreload = (load) => load();"
-      : undefined,
-};
-
-/** Scripts, with the engine beside them or in them.
- * @param {string} folder @param {string[]} names @param {boolean} inline */
-async function scripts(folder, names, inline) {
-  await build({
-    configFile: false,
-    root: join(ROOT, "web"),
-    base: "./",
-    publicDir: false,
-    mode: "package",
-    logLevel: "warn",
-    plugins: [litWithoutGlobals(), plainImports, texts()],
-    worker: { format: "es", plugins: () => [texts()] },
-    build: {
-      outDir: join(DIST, folder),
-      emptyOutDir: false,
-      chunkSizeWarningLimit: Infinity,
-      target: "es2022",
-      assetsInlineLimit: inline ? Number.MAX_SAFE_INTEGER : 0,
-      modulePreload: false,
-      rolldownOptions: {
-        input: {
-          ...Object.fromEntries(names.map((name) => [name, join(ROOT, `web/package/${name}.ts`)])),
-          // That of the page for an `<iframe>`.
-          ...(inline ? {} : { frame: join(ROOT, "web/frame/frame.ts") }),
-        },
-        preserveEntrySignatures: "strict",
-        output: {
-          entryFileNames: "[name].js",
-          chunkFileNames: "parts/[name]-[hash].js",
-          assetFileNames: "parts/[name]-[hash][extname]",
-        },
-      },
-    },
-  });
-}
-
-/** The types that the entries lead to. The compiler writes those of every file that it has read. */
-function types() {
-  const all = join(DIST, "all-types");
-  const emit = "--noEmit false --declaration --emitDeclarationOnly --rootDir web --outDir";
-  const compiler = "node_modules/typescript/bin/tsc";
-  runNode(compiler, ["--project", "tsconfig.json", ...emit.split(" "), all]);
-  const wanted = new Set(ENTRIES.map((name) => join(all, `package/${name}.d.ts`)));
-  for (const file of wanted) {
-    const text = readFileSync(file, "utf8");
-    for (const [, from = ""] of text.matchAll(/from "(\.[^"]+)\.js"/g))
-      wanted.add(join(dirname(file), `${from}.d.ts`));
-    const to = join(DIST, "types", relative(all, file));
-    cpSync(file, to);
-  }
-  rmSync(all, { recursive: true });
-}
-
-rmSync(DIST, { recursive: true, force: true });
-await scripts(".", ENTRIES, false);
-await scripts("inline", ["index"], true);
-types();
-const loader = readFileSync(join(ROOT, "web/embed-loader.js"), "utf8");
-writeFileSync(join(DIST, "embed.js"), loader.replace("PLAYER_MODULE", "index.js"));
-const frame = readFileSync(join(ROOT, "web/embed.html"), "utf8");
-writeFileSync(
-  join(DIST, "embed.html"),
-  await withTexts(frame.replace("./frame/frame.ts", "./frame.js")),
-);
-writeFileSync(join(DIST, "one-file.html"), await oneFilePage());
-writeFileSync(join(PACKAGE, "custom-elements.json"), JSON.stringify(manifest(), undefined, 2));
-for (const licence of ["LICENSE-MIT", "LICENSE-APACHE"])
-  copyFileSync(join(ROOT, licence), join(PACKAGE, licence));
+await runStages([
+  ...SETUP,
+  ...GENERATE,
+  SITE,
+  { name: "command", run: () => buildCommand() },
+  LIBRARY,
+]);

@@ -74,8 +74,10 @@ function packages() {
     return;
   }
   const npm = process.env["npm_execpath"];
-  if (npm) run(process.execPath, [npm, "ci"]);
-  else run("npm", ["ci"]);
+  // During an install from git, the environment holds the options of the user's own `npm install`.
+  const ci = ["ci", "--include=dev", "--no-global", "--ignore-scripts", "--prefix", "."];
+  if (npm) run(process.execPath, [npm, ...ci]);
+  else run("npm", ci);
   mkdirSync("node_modules", { recursive: true });
   writeFileSync("node_modules/.stamp", mark);
 }
@@ -174,9 +176,20 @@ export const GENERATE = [
   },
 ];
 
-/** The static site in dist/, and its weight.
- * @type {Stage[]} */
-export const SITE = [
-  { name: "site", run: () => runNode("node_modules/vite/bin/vite.js", ["build"]) },
-  { name: "size", run: () => runNode("scripts/size.mjs", []), check: true },
-];
+/** The static site in dist/. @type {Stage} */
+export const SITE = {
+  name: "site",
+  run: () => runNode("node_modules/vite/bin/vite.js", ["build"]),
+};
+
+/** @type {Stage} */
+export const SIZE = { name: "size", run: () => runNode("scripts/size.mjs", []), check: true };
+
+/** The npm package in package/, from the site and whatever commands are in bin/. @type {Stage} */
+export const LIBRARY = {
+  name: "npm package",
+  run: () => {
+    runNode("scripts/library.mjs", []);
+    runNode("scripts/assemble.mjs", []);
+  },
+};

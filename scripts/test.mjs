@@ -2,8 +2,9 @@
 // `npm run test:all` adds what is long. `npm test -- WORD...` runs only the checks whose name
 // contains one of the words (and the set-up).
 import { readFileSync } from "node:fs";
-import { BROWSER_SETUP, FIREFOX_SETUP, GENERATE, SETUP, SITE } from "./setup.mjs";
+import { BROWSER_SETUP, FIREFOX_SETUP, GENERATE, LIBRARY, SETUP, SITE, SIZE } from "./setup.mjs";
 import { browserTests } from "./browser-tests.mjs";
+import { pythonChecks } from "./python-checks.mjs";
 import { beside, run, runNode, runStages } from "./stages.mjs";
 
 /** @typedef {import("./stages.mjs").Stage} Stage */
@@ -24,7 +25,7 @@ const isLong = options.includes("--all");
 if (isLong) process.env["HAPPENS_BEFORE_ALL"] = "1";
 
 /** What the formatter looks at; `npm run format` mends it. */
-const SOURCES = ["web", "scripts", "tests", "*.ts"];
+const SOURCES = ["bin", "web", "scripts", "tests", "*.ts"];
 
 const DENY = ["--deny", "warnings"];
 
@@ -67,9 +68,11 @@ const PAGE = [
   ]),
   node("TypeScript format", "prettier/bin/prettier.cjs", ["--check", ...SOURCES]),
   node("TypeScript lint", "oxlint/bin/oxlint", ["--type-aware", "--deny-warnings"]),
+  { name: "Python lint and types", run: pythonChecks, check: true },
   node("unit tests", "vitest/vitest.mjs", ["run"]),
-  ...SITE,
-  node("npm package", "../scripts/package.mjs", []),
+  SITE,
+  SIZE,
+  LIBRARY,
   node("package compatibility", "../tests/package/compat.mjs", []),
   { name: "browser tests", run: browserTests, check: true },
 ];
@@ -99,6 +102,8 @@ const LONG = [
     "test --profile units --package happens-before --doc".split(" "),
   ),
   node("npm package, installed", "../tests/package/check.mjs", []),
+  node("installs from packages", "../tests/install/packages.mjs", []),
+  node("installs from git", "../tests/install/git.mjs", []),
   {
     name: "site of the documentation",
     run: () => runNode("scripts/docs.mjs", []),

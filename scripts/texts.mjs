@@ -26,13 +26,6 @@ function filled(html, english) {
   });
 }
 
-/** A page's HTML with its texts, for who does not build it. @param {string} html */
-export async function withTexts(html) {
-  /** @type {{ module: Record<string, unknown> }} */
-  const { module } = await runnerImport(`${TEXTS}/en.ts`, OWN);
-  return filled(html, module);
-}
-
 /**
  * While English is the only language its texts are constants. With another one they are bindings
  * that change when the page learns what it speaks.

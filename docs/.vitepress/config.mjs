@@ -34,6 +34,8 @@ const SUBJECTS = [
 ];
 
 const REFERENCE = [
+  item("Installing", "/install"),
+  item("The command", "/command"),
   item("The scenario language", "/scenario"),
   item("Protocols", "/protocols/"),
   item("Runs in your own pages", "/embedding"),

@@ -1,13 +1,13 @@
 // Links that a code host cannot have, or has otherwise. Out of docs/: to the page of the runs, or to
 // files on the code host. And code that names a protocol or a run of the catalogue: to its page, and to
 // the run itself.
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
+import { addresses } from "../../scripts/addresses.mjs";
 import { BASE } from "./relative.mjs";
 
 /** @param {string} path */
 const here = (path) => new URL(`../../${path}`, import.meta.url);
-const REPOSITORY =
-  /^repository = "(.+)"/m.exec(readFileSync(here("Cargo.toml"), "utf8"))?.[1] ?? "";
+const { repository } = addresses();
 const RUNS = new Set(
   readdirSync(here("core/src/catalogue"))
     .filter((name) => name.endsWith(".hb"))
@@ -37,7 +37,9 @@ export function links(markdown) {
         const up = /^(?:\.\.\/)+/.exec(href)?.[0] ?? "";
         if (up.length / 3 === depth) {
           const rest = href.slice(up.length);
-          token.attrSet("href", rest ? `${REPOSITORY}/blob/main/${rest}` : `${BASE}../`);
+          token.attrSet("href", rest ? `${repository}/blob/main/${rest}` : `${BASE}../`);
+          // With no repository to link to, the reader is told where the file is.
+          if (rest && !repository) token.attrs = [["title", `In the repository: ${rest}`]];
           if (!rest) token.attrSet("target", "_self");
         }
         const found = token.type === "code_inline" && inside === 0;

@@ -1,6 +1,6 @@
 // The npm package as a stranger gets it: packed, judged by publint and "are the types wrong",
 // installed into a fresh project, and there used from Node, from strict TypeScript and from a page
-// that Vite builds. `node tests/package/check.mjs` after `node scripts/package.mjs`.
+// that Vite builds. `node tests/package/check.mjs` after `npm run package`.
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";

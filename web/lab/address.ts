@@ -1,5 +1,5 @@
-// Which run an address means, and how it is opened: what the history keeps, a link, a name of
-// the catalogue, or the first run.
+// Which run an address means, and how it is opened: what the history keeps, a link, a file that
+// the command serves, a name of the catalogue, or the first run.
 
 import * as texts from "#texts";
 import { HERO, loadCatalogue } from "../player/catalogue.js";
@@ -11,6 +11,7 @@ import { keptHere } from "./keeper.js";
 import type { Kept } from "./keeper.js";
 import { nearestName } from "./nearest.js";
 import { keptRecording } from "./recordings.js";
+import { SERVED, servedFile } from "./served-file.js";
 
 /** Where the hero scenario opens: as four squares leave the leader. The poster shows it too. */
 const HERO_US = 425_000;
@@ -31,6 +32,8 @@ export async function openAddress(lab: HappensBefore): Promise<void> {
   const fragment = window.location.hash.replace(/^#\/?/, "");
   if (kept) await openKept(lab, kept, stays);
   else if (holdsRun(fragment)) await openLink(lab, fragment, stays);
+  else if (fragment.startsWith(SERVED))
+    await openServed(lab, decoded(fragment.slice(SERVED.length)), stays);
   else await openName(lab, decoded(fragment), stays);
 }
 
@@ -71,6 +74,17 @@ async function openLink(lab: HappensBefore, fragment: string, stays: Stays): Pro
     if (!stays()) return;
     openHero(lab);
     lab.say(texts.firstRunInstead(error.message));
+  }
+}
+
+async function openServed(lab: HappensBefore, name: string, stays: Stays): Promise<void> {
+  try {
+    const file = await servedFile(name);
+    if (stays()) await lab.openFile(file);
+  } catch (error: unknown) {
+    if (!stays()) return;
+    openHero(lab);
+    lab.say(texts.firstRunInstead(error instanceof Error ? error.message : String(error)));
   }
 }
 

@@ -5,7 +5,7 @@
 import * as texts from "#texts";
 import type { HappensBefore } from "../player/player.js";
 
-/** The rest of the engine has come by then, as a rule; nothing waits for this. */
+/** The first run has started by then; nothing waits for this. */
 const LATER_MS = 3000;
 
 /** Keeps all files of the page, where the browser can and may. */

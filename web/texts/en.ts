@@ -213,6 +213,10 @@ export const fileTooLong = (address: string) =>
 export const playAgain = "Play again";
 export const openInTheLab = "Open in the lab";
 export const openInTheLabHelp = "Everything can be done to this run there";
+export const startThePlayground =
+  "This link needs the playground on your own machine. Start it with happens-before open, or with npm start in a clone.";
+export const fileNotServed = (name: string) =>
+  `${name} is no longer served. Run happens-before open again.`;
 export const logsOfAllNodes = "Logs of all nodes";
 export const whatTheClientsSaw = "What the clients saw";
 export const nothingToldYet = "Nothing has been told yet.";

@@ -2,6 +2,7 @@
 // the door to the page where everything can be done to it.
 
 import * as texts from "#texts";
+import { playground, PLAYGROUND_IS_LOCAL } from "../player/addresses.js";
 import type { Clock } from "../player/clock.js";
 import { clockText } from "../player/format.js";
 import { find } from "./find.js";
@@ -28,15 +29,9 @@ const PLAY = "M4.5 2.5V13.5L13.5 8Z";
 const PAUSE = "M4 3H6.6V13H4ZM9.4 3H12V13H9.4Z";
 const AGAIN = "M8 3V.5L4 4L8 7.5V5A4 4 0 1 1 4 9H2A6 6 0 1 0 8 3Z";
 
-/** The page of Happens-Before: that which the player came from, or the public one. */
-export const LAB =
-  import.meta.env.MODE === "package"
-    ? "https://happens-before.github.io/happens-before/"
-    : new URL(import.meta.env.DEV ? "/" : "../", import.meta.url).href;
-
 /** What stands in the bar. */
 export const barMarkup = (): string =>
-  `<button class="play"><svg width="20" height="20" viewBox="0 0 16 16" aria-hidden="true"><path fill="currentColor"/></svg></button><div class="way"><svg class="flags" viewBox="0 0 1000 6" preserveAspectRatio="none" aria-hidden="true"><path vector-effect="non-scaling-stroke"/></svg><input type="range" aria-label="${texts.timeOfTheRun}" min="0" step="1000"></div><span class="clock"></span><a part="lab" target="_blank" rel="noopener" href="${LAB}" title="${texts.openInTheLabHelp}"><span>${texts.openInTheLab}</span> ↗</a>`;
+  `<button class="play"><svg width="20" height="20" viewBox="0 0 16 16" aria-hidden="true"><path fill="currentColor"/></svg></button><div class="way"><svg class="flags" viewBox="0 0 1000 6" preserveAspectRatio="none" aria-hidden="true"><path vector-effect="non-scaling-stroke"/></svg><input type="range" aria-label="${texts.timeOfTheRun}" min="0" step="1000"></div><span class="clock"></span><a part="lab" target="_blank" rel="noopener" href="${playground()}" title="${PLAYGROUND_IS_LOCAL ? texts.startThePlayground : texts.openInTheLabHelp}"><span>${texts.openInTheLab}</span> ↗</a>`;
 
 /** The bar in its element. */
 export class Bar {

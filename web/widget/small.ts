@@ -2,6 +2,7 @@
 
 import * as texts from "#texts";
 import PICTURE_STYLE from "../generated/picture.css?inline";
+import { playground } from "../player/addresses.js";
 import { CaptionKeeper } from "../player/caption.js";
 import type { Clock } from "../player/clock.js";
 import { Controller } from "../player/controller.js";
@@ -11,7 +12,7 @@ import { screen } from "../player/screen.js";
 import type { Session } from "../player/session.js";
 import type { Stage } from "../player/stage.js";
 import { Surroundings } from "../player/surroundings.js";
-import { Bar, barMarkup, LAB } from "./bar.js";
+import { Bar, barMarkup } from "./bar.js";
 import type { BarHost } from "./bar.js";
 import { HostTheme } from "../player/theme.js";
 import { find } from "./find.js";
@@ -344,7 +345,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
   async wantLink(link: HTMLAnchorElement): Promise<void> {
     const { packFragment } = await import("../player/share.js");
     const { digest, scenario: text, time: timeUs } = this.controller;
-    link.href = `${LAB}#${await packFragment({ text, timeUs, digest })}`;
+    link.href = `${playground()}#${await packFragment({ text, timeUs, digest })}`;
   }
 
   #find(selector: string): HTMLElement {

@@ -38,6 +38,7 @@ for (const { Run, ScenarioError, HappensBefore } of [beside, inline]) {
   await assert.rejects(Run.from(5), TypeError);
   run.free();
   run.free();
+  assert.throws(() => run.step(), /free\(\) was called/);
   await assert.rejects(Run.from("protocol raft\nnodes many\n"), (error) => {
     assert.ok(error instanceof ScenarioError);
     assert.deepEqual([error.line, error.column], [2, 7]);

@@ -1,20 +1,14 @@
 // The run as a link, paused at its moment.
 
+import { playground } from "../addresses.js";
 import { Engine } from "../engine.js";
 import type { Moved } from "../places.js";
 import { digestsOnTheWay } from "../replay.js";
 import type { Session } from "../session.js";
 import { LONGEST_FRAGMENT, packFragment } from "../share.js";
-import { siteFile } from "./one-file.js";
 
 /** A run of more events is not played again for its link. */
 const LONGEST_REPLAY = 100_000;
-
-/** The page of Happens-Before, as seen from a tag on somebody else's page. */
-const LAB =
-  import.meta.env.MODE === "package"
-    ? "https://happens-before.github.io/happens-before/"
-    : siteFile("");
 
 /** The link of what is shown; nothing when it would be too long to send. `inLab`: this page opens
  * such links itself. */
@@ -33,7 +27,7 @@ export async function linkOf(
     places,
   });
   if (fragment.length > LONGEST_FRAGMENT) return undefined;
-  return `${inLab ? (window.location.href.split("#", 1)[0] ?? "") : LAB}#${fragment}`;
+  return `${inLab ? (window.location.href.split("#", 1)[0] ?? "") : playground()}#${fragment}`;
 }
 
 /** Digests on the way, unless making them would take a while. */

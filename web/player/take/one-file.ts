@@ -2,6 +2,7 @@
 // to be fetched. The build makes the page with the player in it; here the rest is put in.
 
 import * as texts from "#texts";
+import { siteFile } from "../addresses.js";
 import { wasmUrl } from "../engine.js";
 import { packPlaces } from "../places.js";
 import type { Moved } from "../places.js";
@@ -16,12 +17,6 @@ export interface Enclosed {
   readonly paceUs: number;
   /** Nodes that a hand has moved on the picture. */
   readonly places: Moved;
-}
-
-/** The page that others load the player with stands beside this one's folder. */
-export function siteFile(name: string): string {
-  const here: string = import.meta.url;
-  return new URL(import.meta.env.DEV ? `/${name}` : `../${name}`, here).href;
 }
 
 /** The file. Fetches what it is made of. */

@@ -16,7 +16,7 @@ describe("a test in Rust", () => {
   it("plays the text to the instant and compares the digest", () => {
     expect(cargoTest(TESTED)).toMatchInlineSnapshot(`
       "// In Cargo.toml, under [dev-dependencies]:
-      // happens-before = { git = "https://github.com/happens-before/happens-before" }
+      // happens-before = { path = "PATH/TO/YOUR/CLONE/core" }
       use happens_before::run::Run;
 
       const SCENARIO: &str = r#"scenario "The leader dies mid-write"

@@ -1,7 +1,9 @@
 // A run as code to paste: a test in Rust, a tag in a page. Only texts in, texts out.
 
-/** The crate's home, for a `Cargo.toml`. */
-const REPOSITORY = "https://github.com/happens-before/happens-before";
+import { REPOSITORY } from "../addresses.js";
+
+/** Where a `Cargo.toml` finds the crate. */
+const SOURCE = REPOSITORY === "" ? 'path = "PATH/TO/YOUR/CLONE/core"' : `git = "${REPOSITORY}"`;
 
 /** What a test of a run is made from. */
 export interface Tested {
@@ -17,7 +19,7 @@ export function cargoTest({ title, text, timeUs, digest }: Tested): string {
   const plain = plainText(text);
   const fence = "#".repeat(fenceLength(plain));
   return `// In Cargo.toml, under [dev-dependencies]:
-// happens-before = { git = "${REPOSITORY}" }
+// happens-before = { ${SOURCE} }
 use happens_before::run::Run;
 
 const SCENARIO: &str = r${fence}"${plain}"${fence};

@@ -4,6 +4,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
+import { PLAYGROUND_IS_LOCAL, siteFile } from "../addresses.js";
 import { Engine } from "../engine.js";
 import { clockText } from "../format.js";
 import type { Host } from "../host.js";
@@ -13,7 +14,7 @@ import { dressOf, withoutFonts } from "./dress.js";
 import { Film } from "./film.js";
 import { FilmForm } from "./film-form.js";
 import { linkOf } from "./link.js";
-import { oneFile, siteFile } from "./one-file.js";
+import { oneFile } from "./one-file.js";
 import { cargoTest, embedTags } from "./snippets.js";
 import { Camera, pngFile, svgFile } from "./still.js";
 import { takeStyles } from "./styles.js";
@@ -73,7 +74,7 @@ export class Taking {
     const link = this.#link;
     return html`<section class="take" aria-label=${texts.linkHeading}>
       <h3>${texts.aLink}</h3>
-      <p>${texts.linkExplained}</p>
+      <p>${texts.linkExplained} ${PLAYGROUND_IS_LOCAL ? texts.startThePlayground : nothing}</p>
       <input
         class="link-field mono"
         aria-label=${texts.linkOfThisRun}

@@ -1,0 +1,19 @@
+// Installs the last commit from its git URL with npm, pip and cargo; each builds what it needs.
+// `node tests/install/git.mjs [npm] [pip] [cargo]` runs only some of them.
+import { pathToFileURL } from "node:url";
+import { ROOT, runStages } from "../../scripts/stages.mjs";
+import { checkCargo, checkNpm, checkPip } from "./jobs.mjs";
+
+const url = pathToFileURL(ROOT).href.replace(/\/$/, "");
+const command = ["--locked", "--git", url, "happens-before-cli"];
+const wanted = process.argv.slice(2);
+
+await runStages(
+  [
+    { name: "npm", run: () => checkNpm(`git+${url}`) },
+    { name: "pip", run: () => checkPip(`git+${url}#subdirectory=python`) },
+    { name: "cargo", run: () => checkCargo({ dependency: `{ git = "${url}" }`, command }) },
+  ]
+    .filter(({ name }) => wanted.length === 0 || wanted.includes(name))
+    .map((stage) => ({ ...stage, check: true })),
+);

@@ -1,0 +1,156 @@
+// Installs each package into a folder outside the checkout and has it do its main job there.
+import assert from "node:assert/strict";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { launchChromium } from "../../scripts/chromium.mjs";
+import { ROOT } from "../../scripts/stages.mjs";
+import { TARGET_DIR } from "../../scripts/wasm-build.mjs";
+
+const SCENARIO = join(ROOT, "tests/compat/stored/stored.hb");
+const RECORDING = join(ROOT, "tests/compat/stored/stored.jsonl");
+const TEXT = readFileSync(SCENARIO, "utf8");
+const DIGEST = /"digest":"(\w{16})"/.exec(readFileSync(RECORDING, "utf8"))?.[1];
+const STALE_READ = `{:process 0 :type :invoke :f :write :value 1}
+{:process 0 :type :ok :f :write :value 1}
+{:process 1 :type :invoke :f :read :value nil}
+{:process 1 :type :ok :f :read :value 2}
+`;
+
+/** A user's environment: nothing of `npm run` is in it. What is tested here is the way to an
+ * install, so Rust is compiled without optimisation, into a folder that is kept between runs. */
+const env = {
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name))),
+  CARGO_TARGET_DIR: join(TARGET_DIR, "installs"),
+  CARGO_INCREMENTAL: "0",
+  CARGO_PROFILE_DEV_DEBUG: "0",
+  CARGO_PROFILE_DEV_OPT_LEVEL: "0",
+  CARGO_PROFILE_RELEASE_OPT_LEVEL: "0",
+  CARGO_PROFILE_RELEASE_LTO: "off",
+  CARGO_PROFILE_RELEASE_CODEGEN_UNITS: "16",
+};
+
+export const scratch = mkdtempSync(join(tmpdir(), "happens-before-installs-"));
+process.once("exit", () => rmSync(scratch, { recursive: true }));
+
+function folderFor(name) {
+  const folder = join(scratch, name);
+  mkdirSync(folder);
+  return folder;
+}
+
+const run = (cwd, command, ...args) => execFileSync(command, args, { cwd, env, stdio: "inherit" });
+
+function checkCommand(cwd, [command, ...first]) {
+  const call = (...args) => spawnSync(command, [...first, ...args], { cwd, env, encoding: "utf8" });
+  assert.equal(call("digest", SCENARIO).stdout.trim(), DIGEST);
+  writeFileSync(join(cwd, "stale.edn"), STALE_READ);
+  assert.equal(call("check", "stale.edn").status, 1);
+}
+
+/** Starts a command that serves a page, and looks at the address that it prints first. */
+async function served(cwd, [command, ...args], look) {
+  const child = spawn(command, args, { cwd, env, detached: true, stdio: ["ignore", "pipe", 2] });
+  const browser = await launchChromium();
+  try {
+    const [address] = await Promise.race([
+      once(createInterface({ input: child.stdout }), "line"),
+      once(child, "exit").then(() => assert.fail(`${command} ended instead of serving`)),
+    ]);
+    assert.match(address, /^http:\/\/localhost:\d+\//);
+    const page = await browser.newPage();
+    await page.goto(address);
+    await look(page);
+  } finally {
+    await browser.close();
+    if (child.exitCode === null) process.kill(-child.pid);
+  }
+}
+
+async function playsTheScenario(page) {
+  await page.waitForFunction((text) => {
+    const player = document.querySelector("happens-before");
+    return player?.digest && player.scenario.trim() === text.trim();
+  }, TEXT);
+  await page.locator("happens-before").evaluate((player) => player.seek(Infinity));
+  await page.waitForFunction(
+    (digest) => document.querySelector("happens-before").digest === digest,
+    DIGEST,
+  );
+}
+
+/** `source` is what follows `npm install`. */
+export async function checkNpm(source) {
+  const folder = folderFor("npm");
+  writeFileSync(join(folder, "package.json"), '{ "private": true, "type": "module" }');
+  const { devDependencies } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+  const tools = ["markdown-it", "remark"].map((name) => `${name}@${devDependencies[name]}`);
+  run(folder, "npm", "install", "--no-audit", "--no-fund", source, ...tools);
+  cpSync(join(ROOT, "tests/compat/js/use.mjs"), join(folder, "use.mjs"));
+  run(folder, process.execPath, "use.mjs");
+
+  // With --no, npx never looks in a registry.
+  const npx = ["npx", "--no", "--", "happens-before"];
+  checkCommand(folder, npx);
+  await served(folder, npx, async (page) => {
+    await page.getByRole("button", { name: /^n1, / }).waitFor();
+    const tag = `<happens-before><pre>${TEXT}</pre></happens-before>`;
+    await page.route("**/host.html", (route) =>
+      route.fulfill({
+        contentType: "text/html",
+        body: `${tag}<script type="module" src="index.js"></script>`,
+      }),
+    );
+    await page.goto(new URL("host.html", page.url()).href);
+    await playsTheScenario(page);
+  });
+  await served(folder, [...npx, "open", SCENARIO], playsTheScenario);
+  await served(folder, [...npx, "open", RECORDING], async (page) => {
+    await playsTheScenario(page);
+    await page.locator(".made-of", { hasText: "recorded" }).waitFor();
+  });
+  await served(folder, [...npx, "open", "stale.edn"], (page) =>
+    page
+      .getByText(/not linearizable/i)
+      .first()
+      .waitFor(),
+  );
+}
+
+/** `source` is what follows `pip install`. */
+export async function checkPip(source) {
+  const folder = folderFor("pip");
+  const tool = (name) => join(folder, "venv/bin", name);
+  run(folder, "python3", "-m", "venv", "venv");
+  run(folder, tool("pip"), "install", "--quiet", "mkdocs==1.6.1", source);
+  checkCommand(folder, [tool("happens-before")]);
+  await served(folder, [tool("happens-before"), "open", SCENARIO], playsTheScenario);
+
+  mkdirSync(join(folder, "docs"));
+  writeFileSync(join(folder, "docs/index.md"), `# A run\n\n\`\`\`happens-before\n${TEXT}\`\`\`\n`);
+  const theme = "theme: { name: mkdocs, highlightjs: false }";
+  writeFileSync(join(folder, "mkdocs.yml"), `site_name: Runs\n${theme}\nplugins: [happens-before]`);
+  run(folder, tool("mkdocs"), "build", "--strict");
+  await served(folder, [tool("happens-before"), "open", "--playground", "site"], playsTheScenario);
+}
+
+/** `dependency` gives what follows a crate's name in Cargo.toml, `command` what follows
+ * `cargo install`; `config` is passed to every call of cargo. */
+export function checkCargo({ dependency, command, config = [] }) {
+  const folder = folderFor("cargo");
+  cpSync(join(ROOT, "tests/compat/rust"), folder, { recursive: true });
+  const manifest = readFileSync(join(folder, "Cargo.toml"), "utf8");
+  const own = manifest.replaceAll(/^(happens-before\S* = ).*$/gm, `$1${dependency}`);
+  writeFileSync(join(folder, "Cargo.toml"), own);
+  run(folder, "cargo", "test", "--quiet", ...config);
+
+  run(folder, "cargo", "install", "--quiet", "--root", folder, ...command, ...config);
+  const installed = join(folder, "bin/happens-before");
+  checkCommand(folder, [installed]);
+  const { status, stderr } = spawnSync(installed, ["open", SCENARIO], { env, encoding: "utf8" });
+  assert.equal(status, 3);
+  assert.match(stderr, /has no page to serve[^]*npm run build/);
+}

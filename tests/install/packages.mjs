@@ -1,0 +1,42 @@
+// Builds the files of a release for this machine, and installs from them with npm, pip and cargo.
+// Needs the built site.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { buildCommand } from "../../scripts/command.mjs";
+import { CRATES, writeReleaseFiles } from "../../scripts/release-files.mjs";
+import { LIBRARY } from "../../scripts/setup.mjs";
+import { ROOT, run, runStages } from "../../scripts/stages.mjs";
+import { checkCargo, checkNpm, checkPip, scratch } from "./jobs.mjs";
+
+const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+const files = join(scratch, "release");
+const fileEnding = (end) =>
+  join(files, readdirSync(files).find((name) => name.endsWith(end)) ?? end);
+const unpacked = (crate) => join(files, `${crate}-${version}`);
+
+function checkCrates() {
+  for (const crate of CRATES) {
+    run("tar", ["-xzf", `${unpacked(crate)}.crate`, "-C", files]);
+    const read = (name) => readFileSync(join(unpacked(crate), name), "utf8");
+    assert.ok(read("README.md").startsWith(`# ${crate}\n`), crate);
+    assert.match(read("LICENSE-MIT"), /Permission is hereby granted/, crate);
+    assert.match(read("LICENSE-APACHE"), /Apache License/, crate);
+  }
+  // The crates depend on each other by version, and are in no registry.
+  const config = CRATES.slice(0, -1).flatMap((crate) => [
+    "--config",
+    `patch.crates-io.${crate}.path=${JSON.stringify(unpacked(crate))}`,
+  ]);
+  const command = ["--path", unpacked("happens-before-cli")];
+  checkCargo({ dependency: `"${version}"`, command, config });
+}
+
+await runStages([
+  { name: "command", run: () => buildCommand() },
+  LIBRARY,
+  { name: "files of a release", run: () => writeReleaseFiles(files, version) },
+  { name: "npm", run: () => checkNpm(fileEnding(".tgz")), check: true },
+  { name: "pip", run: () => checkPip(fileEnding(".whl")), check: true },
+  { name: "cargo", run: checkCrates, check: true },
+]);
