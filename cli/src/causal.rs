@@ -1,18 +1,21 @@
 //! `causal FILE`: what happened before what in a log with vector clocks.
 
-use crate::input;
+use crate::check::files;
 use crate::output::out_line;
 use crate::status::Status;
-use happens_before_histories::causal::{Options, Report, causal, recorded};
+use happens_before_histories::causal::{Options, Report, causal_files, recorded_files};
+use happens_before_histories::{Files, one_line};
+use serde::Serialize;
 use std::path::{Path, PathBuf};
 
 /// What to read, how, and what to ask of it.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A ShiViz log; - is standard input.
-    file: PathBuf,
+    /// A ShiViz or GoVector log, one log per process, or a folder of them; - is standard input.
+    #[arg(required = true, value_name = "FILE")]
+    files: Vec<PathBuf>,
     /// A regular expression of JavaScript with the named groups host, clock and event; else the
-    /// log's own first line, or ShiViz's default.
+    /// log's own first line, GoVector's layout, or ShiViz's default.
     #[arg(long, value_name = "RE", allow_hyphen_values = true)]
     parser: Option<String>,
     /// Another one that splits the log into executions; its group trace is their label.
@@ -34,7 +37,7 @@ pub struct Arguments {
 
 /// Reads a log and tells of it.
 pub fn run(arguments: &Arguments) -> Status {
-    let Some(text) = input::read(&arguments.file) else { return Status::Unreadable };
+    let Some(files) = files::log(&arguments.files) else { return Status::Unreadable };
     let relation = match arguments.relation.as_deref() {
         Some([a, b]) => Some((a.clone(), b.clone())),
         _ => None,
@@ -45,45 +48,69 @@ pub fn run(arguments: &Arguments) -> Status {
         execution: arguments.execution.clone(),
         relation,
     };
-    match read(&text, &options, arguments.trace.as_deref()) {
-        Ok(report) if arguments.json => match serde_json::to_string(&report) {
+    let Some(report) = read(&files, &options, arguments.trace.as_deref()) else {
+        return Status::Unreadable;
+    };
+    if arguments.json {
+        let starts = files.first_lines().map(|(name, first_line)| Start { name, first_line });
+        let files = if starts.len() > 1 { starts.collect() } else { Vec::new() };
+        match serde_json::to_string(&Json { report: &report, files }) {
             Ok(line) => out_line!("{line}"),
             Err(error) => eprintln!("error: {error}"),
-        },
-        Ok(report) => tell(&report),
-        Err(wrong) => {
-            eprintln!("error: {}: {wrong}", arguments.file.display());
-            return Status::Unreadable;
         }
+    } else {
+        tell(&report, &files);
     }
     Status::Holds
 }
 
-fn read(text: &str, options: &Options, trace: Option<&Path>) -> Result<Report, String> {
-    let Some(file) = trace else {
-        return causal(text, options).map_err(|wrong| wrong.to_string());
-    };
-    let (recording, report) = recorded(text, options).map_err(|wrong| wrong.to_string())?;
-    std::fs::write(file, recording)
-        .map_err(|error| format!("{} cannot be written: {error}", file.display()))?;
-    Ok(report)
+/// The report as JSON. Its lines are numbered through all files.
+#[derive(Serialize)]
+struct Json<'a> {
+    #[serde(flatten)]
+    report: &'a Report,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    files: Vec<Start<'a>>,
 }
 
-fn tell(report: &Report) {
+#[derive(Serialize)]
+struct Start<'a> {
+    name: &'a str,
+    first_line: usize,
+}
+
+/// Orders a log and writes its recording; complains on standard error if it cannot.
+fn read(files: &Files, options: &Options, trace: Option<&Path>) -> Option<Report> {
+    let complain = |wrong| files::complain(files, &wrong);
+    let Some(file) = trace else { return causal_files(files, options).map_err(complain).ok() };
+    let (recording, report) = recorded_files(files, options).map_err(complain).ok()?;
+    let written = std::fs::write(file, recording);
+    written
+        .map_err(|error| eprintln!("error: {} cannot be written: {error}", file.display()))
+        .ok()?;
+    Some(report)
+}
+
+fn tell(report: &Report, files: &Files) {
+    let say = |line: String| out_line!("{}", one_line(&line));
+    let place = |line: usize| match (files.locate(line), files.first_lines().len()) {
+        ((_, line), 1) => format!("line {line}"),
+        ((name, line), _) => format!("{name}, line {line}"),
+    };
     let Report { events, hosts, edges, pairs, concurrent, .. } = report;
     let counts: Vec<String> =
-        hosts.iter().map(|host| format!("{} {}", host.name, host.events)).collect();
+        hosts.iter().map(|host| format!("{} {}", one_line(&host.name), host.events)).collect();
     if report.executions.len() > 1 {
         let (execution, of) = (&report.execution, report.executions.len());
-        out_line!("execution {execution:?}, one of {of}: {}", report.executions.join(", "));
+        say(format!("execution {execution:?}, one of {of}: {}", report.executions.join(", ")));
     }
     out_line!("{events} events on {} hosts: {}", hosts.len(), counts.join(", "));
     out_line!("{edges} edge{} between hosts", if *edges == 1 { "" } else { "s" });
     out_line!("{concurrent} of {pairs} pairs are concurrent");
     if let Some(related) = &report.relation {
-        let (a, b) = (&related.a.name, &related.b.name);
+        let (a, b) = (one_line(&related.a.name), one_line(&related.b.name));
         for event in [&related.a, &related.b] {
-            out_line!("{} (line {}): {}", event.name, event.line, event.text);
+            say(format!("{} ({}): {}", event.name, place(event.line), event.text));
         }
         match related.relation {
             "before" => out_line!("{a} happened before {b}"),
@@ -93,7 +120,7 @@ fn tell(report: &Report) {
         }
     }
     for warning in &report.warnings {
-        out_line!("warning: line {}: {}", warning.line, warning.reason);
+        say(format!("warning: {}: {}", place(warning.line), warning.reason));
     }
     let untold = report.warnings_total - report.warnings.len();
     if untold > 0 {

@@ -1,9 +1,14 @@
 //! `check FILE`: whether a history that was recorded elsewhere keeps to a consistency model.
 
-use crate::input;
+pub mod files;
+
 use crate::output::{counted, out_line};
 use crate::status::Status;
-use happens_before_histories::{Consistency, Format, Model, Options, Report, check};
+use clap::ValueEnum;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use happens_before_histories::{
+    Consistency, Format, Model, Options, Report, Workload, check_files, one_line,
+};
 use std::path::PathBuf;
 
 /// What a search may hold in memory.
@@ -12,21 +17,23 @@ const BYTES: usize = 1 << 30;
 /// What to check, and against what.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A history; - is standard input.
-    file: PathBuf,
+    /// A history, or the folder of a test run; - is standard input. Several files are merged by
+    /// time.
+    #[arg(required = true, value_name = "FILE")]
+    files: Vec<PathBuf>,
     /// How it is written; else that is guessed, and said.
     #[arg(long)]
     format: Option<Format>,
     /// What it is judged against; else that is guessed from its operations, and said.
-    #[arg(long)]
-    model: Option<Model>,
+    #[arg(long, value_parser = model_names())]
+    model: Option<(Option<Model>, Option<Workload>)>,
     /// What it is asked to keep to: linearizable, sequential, causal, pram, ... for reads and
     /// writes; serializable, snapshot-isolation, ... for transactions; tally. A wrong name lists
     /// them all. Else the strongest that is usual for its model, and said.
     #[arg(long)]
     consistency: Option<Consistency>,
-    /// What a register, or each key, holds at first: a number, a word, or nil.
-    #[arg(long)]
+    /// What a register, or each key, holds at first: a number, a word, nil, or any EDN value.
+    #[arg(long, allow_negative_numbers = true)]
     init: Option<String>,
     /// How many operations the search may try before the verdict is unknown.
     #[arg(long, default_value_t = Options::default().steps)]
@@ -39,15 +46,24 @@ pub struct Arguments {
     json: bool,
 }
 
+/// Parses the name of a model or of a workload.
+fn model_names() -> impl TypedValueParser<Value = (Option<Model>, Option<Workload>)> {
+    let models = Model::value_variants().iter().filter_map(ValueEnum::to_possible_value);
+    let workloads = Workload::value_variants().iter().filter_map(ValueEnum::to_possible_value);
+    PossibleValuesParser::new(models.chain(workloads))
+        .map(|name| (Model::from_str(&name, false).ok(), Workload::from_str(&name, false).ok()))
+}
+
 /// Keys that are named, and places.
 const SHOWN: usize = 20;
 
 /// Reads, judges, tells.
 pub fn run(arguments: &Arguments) -> Status {
-    let Some(text) = input::read(&arguments.file) else { return Status::Unreadable };
+    let Some(files) = files::history(&arguments.files) else { return Status::Unreadable };
+    let (model, workload) = arguments.model.unwrap_or_default();
     let options = Options {
         format: arguments.format,
-        model: arguments.model,
+        model,
         consistency: arguments.consistency,
         init: arguments.init.clone(),
         steps: arguments.budget,
@@ -55,8 +71,12 @@ pub fn run(arguments: &Arguments) -> Status {
         every_key: arguments.every_key,
         ..Options::default()
     };
-    match check(&text, &options) {
-        Ok(report) => {
+    match check_files(&files, &options, workload) {
+        Ok(mut report) => {
+            let chosen =
+                arguments.files.iter().any(|path| path.is_dir()).then(|| files.locate(1).0);
+            let chosen = chosen.map(|name| format!("the history is {}", one_line(name)));
+            report.assumed.extend(files::numbering(&files).or(chosen));
             tell(&report, arguments.json);
             match report.verdict {
                 "ok" => Status::Holds,
@@ -65,7 +85,7 @@ pub fn run(arguments: &Arguments) -> Status {
             }
         }
         Err(wrong) => {
-            eprintln!("error: {}: {wrong}", arguments.file.display());
+            files::complain(&files, &wrong);
             Status::Unreadable
         }
     }

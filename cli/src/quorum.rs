@@ -1,6 +1,6 @@
 //! `quorum FILE`: whether a table of votes and commits, as etcd's raft has them, is right.
 
-use crate::input;
+use crate::check::files;
 use crate::output::out_line;
 use crate::status::Status;
 use happens_before_histories::quorum::{Report, table};
@@ -18,7 +18,7 @@ pub struct Arguments {
 
 /// Computes a table and tells where it differs.
 pub fn run(arguments: &Arguments) -> Status {
-    let Some(text) = input::read(&arguments.file) else { return Status::Unreadable };
+    let Some(text) = files::text(&arguments.file) else { return Status::Unreadable };
     let report = match table(&text) {
         Ok(report) => report,
         Err(wrong) => {

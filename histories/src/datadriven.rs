@@ -16,22 +16,27 @@ pub struct Case<'a> {
     pub command: &'a str,
     /// `key=value`, `key=(value,value)` or a bare `key`.
     pub arguments: Arguments<'a>,
+    /// The first line of input between the command and its output, if there is any.
+    pub input: Option<usize>,
     /// Each with its line.
     pub output: Vec<(usize, &'a str)>,
 }
 
 /// The cases of a file. Lines with `#` in front are comments.
 pub fn read(text: &str) -> Result<Vec<Case<'_>>, Unreadable> {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut lines = text.lines().enumerate().map(|(at, line)| (at + 1, line)).peekable();
     let mut cases = Vec::new();
     while let Some((line, text)) = lines.next() {
-        if text.trim().is_empty() || text.starts_with('#') {
+        if text.trim().is_empty() || text.trim_start().starts_with('#') {
             continue;
         }
         let (command, arguments) = directive(text, line)?;
         // What a command is given.
-        if !lines.any(|(_, text)| text.trim_end() == SEPARATOR) {
+        let mut input = None;
+        while let Some((line, text)) = lines.next_if(|(_, text)| text.trim_end() != SEPARATOR) {
+            input = input.or(Some(line).filter(|_| !text.trim().is_empty()));
+        }
+        if lines.next().is_none() {
             let reason = format!("the command {command} has no {SEPARATOR} and output behind it");
             return Err(Unreadable::new(line, reason));
         }
@@ -54,7 +59,7 @@ pub fn read(text: &str) -> Result<Vec<Case<'_>>, Unreadable> {
             let reason = format!("the output of {command} is never closed by two {SEPARATOR}");
             return Err(Unreadable::new(line, reason));
         }
-        cases.push(Case { line, command, arguments, output });
+        cases.push(Case { line, command, arguments, input, output });
     }
     Ok(cases)
 }

@@ -112,14 +112,19 @@ fn messages(draws: &mut Draws) -> String {
             "\"type\":\"broadcast\",\"message\":[7]",
             "\"type\":\"txn\",\"txn\":[[\"r\",1,null]]",
         ]);
-        let answer = draws.pick(&["\"type\":\"ok\",\"value\":3", "\"type\":\"error\",\"code\":13"]);
+        let function = ask.split('"').nth(3).unwrap();
+        let ok = format!("\"type\":\"{function}_ok\",\"value\":3,\"txn\":[[\"r\",1,2]]");
+        let answer = draws.pick(&[&ok, "\"type\":\"error\",\"code\":13"]);
         let _ = writeln!(
             out,
             "{{\"src\":\"c{client}\",\"dest\":\"n1\",\"body\":{{{ask},\"msg_id\":{id}}}}}\n\
              {{\"src\":\"n1\",\"dest\":\"c{client}\",\"body\":{{{answer},\"in_reply_to\":{id}}}}}"
         );
     }
-    out
+    if draws.below(2) == 0 {
+        return out;
+    }
+    out.lines().map(|line| format!("2031/02/03 10:20:30 Sent {line}\n")).collect()
 }
 
 /// A log of three hosts that tell each other all they know.

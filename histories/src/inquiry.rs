@@ -1,9 +1,12 @@
 //! A check that can be driven in slices, by a worker for example, and stopped, and allowed more.
 
 use crate::case::Explanation;
+use crate::caveats;
+use crate::files::Part;
 use crate::formats::{Fault, Reading, Unreadable};
-use crate::models::{Opened, Verdict, open};
-use crate::report::{Asked, Options, Report, report};
+use crate::models::{Judgement, Opened, Verdict, open};
+use crate::question::{Asked, Source};
+use crate::report::{Options, Report, report};
 use happens_before::check::linear::{Budget, Decided};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -44,13 +47,27 @@ impl Inquiry {
     /// # Errors
     /// If the text cannot be read in its format, or no model knows its operations.
     pub fn new(text: &str, options: &Options) -> Result<Inquiry, Unreadable> {
-        let (asked, Reading { events, faults, .. }) = Asked::of(text, options)?;
-        let opened = open(events, &asked.question())?;
+        let source = Source { parts: &Part::whole(text), workload: None, test_log: None };
+        let mut inquiry = Inquiry::of(&source, options)?;
+        let case = &inquiry.opened.case;
+        if case.parts() == 0 && matches!(case.judgement().verdict, Verdict::Unknown(_)) {
+            inquiry.source = Some((text.to_string(), options.clone()));
+        }
+        Ok(inquiry)
+    }
+
+    pub(crate) fn of(source: &Source, options: &Options) -> Result<Inquiry, Unreadable> {
+        let (asked, Reading { events, faults, .. }) = Asked::of(source, options)?;
+        let opened = open(events, &asked)?;
         let keys = keys(&opened);
-        let is_stuck = opened.case.parts() == 0
-            && matches!(opened.case.judgement().verdict, Verdict::Unknown(_));
-        let source = is_stuck.then(|| (text.to_string(), options.clone()));
-        Ok(Inquiry { asked, opened, faults, keys, explanation: None, source, done: false })
+        Ok(Inquiry { asked, opened, faults, keys, explanation: None, source: None, done: false })
+    }
+
+    /// What is known so far.
+    pub(crate) fn judgement(&self) -> Judgement {
+        let mut judgement = self.opened.case.judgement();
+        caveats::apply(&mut judgement, &self.opened.calls, !self.faults.is_empty(), &self.asked);
+        judgement
     }
 
     /// Goes on for about so many steps. Whether there is more to do.
@@ -84,9 +101,9 @@ impl Inquiry {
 
     /// The verdict so far: unknown as long as there is more to do.
     pub fn report(&self) -> Report {
-        let mut report = report(self.opened.case.judgement(), &self.asked);
+        let mut report = report(self.judgement(), &self.asked);
         let keys = self.keys();
-        if keys.len() > 1 {
+        if keys.len() > 1 && !(report.verdict == "unknown" && report.nothing_to_check) {
             report.keys = keys.len();
             for key in keys {
                 match key.verdict {

@@ -8,6 +8,7 @@ use crate::formats::Event;
 use crate::inquiry::Inquiry;
 use crate::models::{Call, Ending, Verdict};
 use crate::report::Report;
+use crate::value::Value;
 use faults::{Band, bands};
 use happens_before::check::linear::Decided;
 use serde::Serialize;
@@ -260,7 +261,7 @@ impl Inquiry {
             let first = operations.first().map(|&it| &self.opened.calls[self.opened.judged[it]]);
             let key = first.and_then(|call| call.event.key.as_ref());
             Key {
-                name: key.map_or_else(String::new, ToString::to_string),
+                name: key.map_or_else(String::new, Value::name),
                 verdict: match case.part(part) {
                     Decided::Explained => "holds",
                     Decided::Refuted => "violated",
@@ -270,9 +271,9 @@ impl Inquiry {
             }
         };
         if case.parts() == 0 {
-            let verdict = match case.judgement().verdict {
+            let verdict = match self.judgement().verdict {
                 Verdict::Holds(_) | Verdict::NothingToCheck => "holds",
-                Verdict::Unknown(_) | Verdict::Full(_) => "undecided",
+                Verdict::Unknown(_) | Verdict::Full(_) | Verdict::Inconclusive(_) => "undecided",
                 Verdict::Violated(_) => "violated",
             };
             let operations = self.opened.calls.len();
@@ -343,10 +344,10 @@ fn label((asked, answered): (String, Option<String>)) -> String {
 
 /// What one that has no words of its own wanted and got, in those of the source.
 fn unjudged(call: &Call) -> String {
-    let key = call.event.key.as_ref().map(|key| format!("{key} ")).unwrap_or_default();
-    let asked = format!("{} {key}{}", call.event.function, call.event.value);
+    let key = call.event.key.as_ref().map(|key| format!("{key:#} ")).unwrap_or_default();
+    let asked = format!("{} {key}{:#}", call.event.function, call.event.value);
     match call.answer() {
-        Some(answer) if *answer != call.event.value => format!("{asked} → {answer}"),
+        Some(answer) if *answer != call.event.value => format!("{asked} → {answer:#}"),
         None if call.ending() == Ending::Fail => format!("{asked}, failed"),
         _ => asked,
     }

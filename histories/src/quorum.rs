@@ -11,6 +11,9 @@ use std::collections::BTreeMap;
 /// More voters are refused.
 const VOTERS_MAX: usize = 64;
 
+/// Larger tables are refused.
+const BYTES_MAX: usize = 16 << 20;
+
 /// A case whose output is another.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Mismatch {
@@ -40,6 +43,11 @@ pub struct Report {
 /// # Errors
 /// If the table has another form, or other commands.
 pub fn table(text: &str) -> Result<Report, Unreadable> {
+    if text.len() > BYTES_MAX {
+        let reason = format!("the table is larger than the limit of {} MiB", BYTES_MAX >> 20);
+        return Err(Unreadable::new(1, reason));
+    }
+    let text = &crate::text::plain(text);
     let mut report = Report { cases: 0, committed: 0, votes: 0, mismatches: Vec::new() };
     for case in datadriven::read(text)? {
         let question = Question::of(&case)?;
@@ -98,6 +106,10 @@ impl Question {
                 return Err(wrong(format!("there is no command {other}: committed or vote")));
             }
         };
+        if let Some(line) = case.input {
+            let reason = format!("the command in line {} must be followed by ----", case.line);
+            return Err(Unreadable::new(line, reason));
+        }
         let (mut first, mut second, mut said) = (Vec::new(), None, Vec::new());
         for (key, values) in &case.arguments {
             let ids = || {

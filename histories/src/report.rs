@@ -1,9 +1,12 @@
 //! The verdict on a history, in words: what the command prints and the page shows.
 
-use crate::formats::{Format, Reading, Unit, Unreadable};
+use crate::files::{Files, Part};
+use crate::formats::{Format, Unreadable};
 use crate::inquiry::Inquiry;
-use crate::models::{Consistency, Cycle, Found, Judgement, Model, Question, Verdict, unwritten};
-use happens_before::check::linear::{Budget, Value};
+use crate::models::{Consistency, Cycle, Found, Judgement, Model, Verdict, Workload};
+use crate::question::{Asked, Source};
+use crate::text::one_line;
+use happens_before::check::linear::Budget;
 use serde::Serialize;
 
 /// What is asked of a check; what is not said is guessed from the text.
@@ -62,7 +65,8 @@ pub struct Report {
     pub anomalies: Vec<String>,
     /// Consistency models that this history cannot have come from.
     pub ruled_out: Vec<String>,
-    /// No result says anything about the state.
+    /// No result says anything about the state. If the verdict is unknown, the history itself
+    /// cannot settle it, and a higher budget does not help.
     pub nothing_to_check: bool,
     /// It is unknown because no memory was left: a higher budget does not help.
     pub out_of_memory: bool,
@@ -109,80 +113,29 @@ impl Report {
     }
 }
 
-/// Who brings a log with vector clocks is told what reads it.
-fn or_a_log(mut wrong: Unreadable, text: &str) -> Unreadable {
-    if crate::causal::has_clocks(text) {
-        wrong
-            .reason
-            .push_str("; this looks like a log with vector clocks, which the command causal reads");
-    }
-    wrong
-}
-
-/// What is to be judged, with all guesses made.
-pub struct Asked {
-    pub format: Format,
-    pub model: Model,
-    pub consistency: Consistency,
-    pub init: Value,
-    /// What may have been there at first instead, where nobody says it.
-    pub unwritten: Option<Value>,
-    pub budget: Budget,
-    /// What its places are.
-    pub unit: Unit,
-    /// What nobody said and was taken for true, a phrase each.
-    pub assumed: Vec<String>,
-}
-
-impl Asked {
-    /// Reads a text, and guesses what is not said.
-    pub fn of(text: &str, options: &Options) -> Result<(Asked, Reading), Unreadable> {
-        let format = options.format.unwrap_or_else(|| Format::guess(text));
-        let mut reading = format.read(text).map_err(|wrong| or_a_log(wrong, text))?;
-        let unit = reading.unit();
-        let said = std::mem::take(&mut reading.assumed);
-        let events = &reading.events;
-        let Some(model) = options.model.or_else(|| Model::guess(events)) else {
-            let (line, function) =
-                events.first().map_or((1, ""), |event| (event.place.line, event.function.as_str()));
-            let reason =
-                format!("no model has an operation called {function}: say which model is meant");
-            return Err(Unreadable { line, reason });
-        };
-        let consistency = options.consistency.unwrap_or_else(|| model.usual(events));
-        let init = start(options.init.as_deref(), model);
-        let is_register = matches!(model, Model::Register | Model::CasRegister);
-        let unwritten = unwritten(events).filter(|_| is_register && options.init.is_none());
-        let unwritten = unwritten.cloned();
-        let Options { steps, bytes, explanation_steps, .. } = *options;
-        let budget = Budget { steps, bytes, explanation_steps };
-        let guessed = |given: bool| if given { "" } else { " (guessed)" };
-        let mut assumed = vec![
-            format!("format {}{}", format.name(), guessed(options.format.is_some())),
-            format!("model {}{}", model.name(), guessed(options.model.is_some())),
-            format!("consistency {}{}", consistency.name(), guessed(options.consistency.is_some())),
-        ];
-        if model.has_start() && (model != Model::Bank || options.init.is_some()) {
-            assumed.push(format!("at first {}{}", shown(&init), guessed(options.init.is_some())));
-        }
-        assumed.extend(said);
-        let asked = Asked { format, model, consistency, init, unwritten, budget, unit, assumed };
-        Ok((asked, reading))
-    }
-
-    /// What its judge is asked.
-    pub fn question(&self) -> Question<'_> {
-        let Asked { format, model, consistency, ref init, budget, .. } = *self;
-        Question { format, model, consistency, init, budget }
-    }
-}
-
 /// Reads a history and judges it.
 ///
 /// # Errors
 /// If the text cannot be read in its format, or no model knows its operations.
 pub fn check(text: &str, options: &Options) -> Result<Report, Unreadable> {
-    let mut inquiry = Inquiry::new(text, options)?;
+    judge(&Source { parts: &Part::whole(text), workload: None, test_log: None }, options)
+}
+
+/// Reads a history from one file, or from several that are merged by time, and judges it. A
+/// `workload` takes the place of a model if `options` name none.
+///
+/// # Errors
+/// As [`check`]; [`Files::locate`] finds the file of the line.
+pub fn check_files(
+    files: &Files,
+    options: &Options,
+    workload: Option<Workload>,
+) -> Result<Report, Unreadable> {
+    judge(&Source { parts: &files.parts(), workload, test_log: files.test_log() }, options)
+}
+
+fn judge(source: &Source, options: &Options) -> Result<Report, Unreadable> {
+    let mut inquiry = Inquiry::of(source, options)?;
     while inquiry.advance(u64::MAX) {}
     if options.every_key {
         inquiry.raise(options.steps, options.bytes);
@@ -191,24 +144,9 @@ pub fn check(text: &str, options: &Options) -> Result<Report, Unreadable> {
     Ok(inquiry.report())
 }
 
-/// What the object holds at first.
-fn start(given: Option<&str>, model: Model) -> Value {
-    match (given, given.map(str::parse)) {
-        (None, _) if model == Model::Kv => Value::Text(String::new()),
-        (None | Some("nil"), _) => Value::Nil,
-        (_, Some(Ok(number))) => Value::Int(number),
-        (Some(text), _) => Value::Text(text.to_string()),
-    }
-}
-
-/// A value that an object holds at first, in words.
-fn shown(init: &Value) -> String {
-    if *init == Value::Text(String::new()) { "\"\"".to_string() } else { init.to_string() }
-}
-
 /// The report on what was asked.
 pub fn report(judgement: Judgement, asked: &Asked) -> Report {
-    let Asked { format, model, consistency, .. } = *asked;
+    let Asked { format, subject, consistency, .. } = *asked;
     let unit = asked.unit.name();
     let mut report = Report {
         verdict: "ok",
@@ -228,9 +166,9 @@ pub fn report(judgement: Judgement, asked: &Asked) -> Report {
         keys_undecided: Vec::new(),
         steps: judgement.steps,
         format: format.name(),
-        model: model.name(),
+        model: subject.name(),
         consistency: consistency.name(),
-        init: shown(&asked.init),
+        init: asked.init.to_string(),
         assumed: [asked.assumed.as_slice(), &judgement.assumed].concat(),
     };
     report.out_of_memory = matches!(judgement.verdict, Verdict::Full(_));
@@ -239,6 +177,10 @@ pub fn report(judgement: Judgement, asked: &Asked) -> Report {
         Verdict::NothingToCheck => {
             report.nothing_to_check = true;
             report.reason = "nothing to check: no result says anything about the state".to_string();
+        }
+        Verdict::Inconclusive(reason) => {
+            (report.verdict, report.nothing_to_check) = ("unknown", true);
+            report.reason = reason;
         }
         Verdict::Unknown(reason) | Verdict::Full(reason) => {
             report.verdict = "unknown";
@@ -253,10 +195,9 @@ pub fn report(judgement: Judgement, asked: &Asked) -> Report {
                 None => sentence,
             };
             report.shrunk = shrunk;
-            report.explanation.extend(asked.unwritten.as_ref().map(|value| {
-                format!("nobody wrote {value}: if it was there at first, --init {value} says so")
-            }));
         }
     }
+    let lines = report.explanation.iter_mut().chain(&mut report.assumed);
+    lines.chain([&mut report.reason]).for_each(|line| *line = one_line(line));
     report
 }

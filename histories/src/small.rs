@@ -183,8 +183,12 @@ fn small_histories_are_judged_as_by_all_orders() {
         let report = check(&text, &options).unwrap_or_else(|wrong| panic!("{wrong}: {text}"));
         let all: Vec<&Operation> = operations.iter().collect();
         let is_fine = explained(model, &all, &State::default());
-        let said = report.verdict == "ok";
-        assert_eq!(said, is_fine, "{model:?} {is_fine}: {}\n{text}", report.reason);
+        let expected = match (is_fine, operations.iter().any(|it| it.returned.is_some())) {
+            (false, _) => "violated",
+            (true, true) => "ok",
+            (true, false) => "unknown",
+        };
+        assert_eq!(report.verdict, expected, "{model:?} {is_fine}: {}\n{text}", report.reason);
         violated += usize::from(!is_fine);
     }
     assert!((300..2_000).contains(&violated), "{violated}");

@@ -1,5 +1,13 @@
 //! Every format with a history that holds and one that does not, and what is unreadable.
 
+mod console;
+mod counters;
+mod kafka;
+mod maelstrom;
+mod porcupine;
+mod refusals;
+mod values;
+
 use crate::models::Model;
 use crate::{Consistency, Format, Inquiry, Options, Report, Unreadable, check};
 
@@ -46,6 +54,18 @@ INFO  jepsen.util - 0\t:fail\t:cas\t[7 8]
 INFO  jepsen.util - 3\t:invoke\t:read\tnil
 INFO  jepsen.util - 3\t:ok\t:read\t4
 ";
+
+/// Asserts that a text is refused in this line, for a reason that contains these words.
+#[track_caller]
+fn refused(text: &str, line: usize, words: &str) {
+    let wrong = judged(text).unwrap_err();
+    assert!(wrong.line == line && wrong.reason.contains(words), "{wrong}");
+}
+
+#[track_caller]
+fn verdict(text: &str) -> &'static str {
+    judged(text).unwrap().verdict
+}
 
 #[test]
 fn a_console_log_of_etcd() {
@@ -192,10 +212,11 @@ fn what_is_unreadable_is_named_with_its_line() {
     let cas = "{:process 0 :type :invoke :f :cas :value 3}";
     let known = "cas of 3 is nothing that cas-register knows: read, write value, cas [old new]";
     unreadable(cas, 1, known);
+    let too_deep = "values are nested more deeply than the limit of 100 levels";
     let deep = "[".repeat(100_000);
-    unreadable(&deep, 1, "values are nested too deeply");
-    unreadable(&"#_".repeat(100_000), 1, "values are nested too deeply");
-    unreadable(&"#a ".repeat(100_000), 1, "values are nested too deeply");
+    unreadable(&deep, 1, too_deep);
+    unreadable(&"#_".repeat(100_000), 1, too_deep);
+    unreadable(&"#a ".repeat(100_000), 1, too_deep);
 }
 
 /// Calls and returns as EDN, one after another: process, function, what was asked, and what came
@@ -342,7 +363,7 @@ fn transactions_on_lists() {
     unreadable(
         &edn(&[(0, "txn", "[[:append :x nil]]", "info")]),
         1,
-        "txn of [[append x nil]] is nothing that list-append knows: \
+        "txn of [[:append :x nil]] is nothing that list-append knows: \
          txn [[:append key value] [:r key [values]]]",
     );
 }
@@ -367,7 +388,7 @@ fn transactions_of_which_only_the_ends_are_told() {
         .replace("[:append :y 1]", "[:append :y \"one\"]")
         .replace("[:r :y [1]]", "[:r :y [\"one\"]]");
     let report = found(&words, Format::Edn);
-    assert!(report.cycles[0].transactions.iter().any(|it| it.reason.contains("append of one")));
+    assert!(report.cycles[0].transactions.iter().any(|it| it.reason.contains("append of \"one\"")));
 }
 
 #[test]
@@ -460,13 +481,17 @@ fn a_key_that_holds_nothing_is_nil_or_empty() {
 
 #[test]
 fn what_may_have_been_there_at_first() {
-    let hint = "nobody wrote 0: if it was there at first, --init 0 says so";
+    let hint = "0 was read before anyone wrote it: if it is the initial value, use --init 0";
     let text = edn(&[(0, "read", "nil", "0"), (0, "write", "1", "1")]);
     assert_eq!(found(&text, Format::Edn).explanation, [hint]);
     let options = Options { init: Some("0".to_string()), ..Options::default() };
     assert_eq!(check(&text, &options).unwrap().verdict, "ok");
-    // It was written, though in vain; or it came too late.
-    let aborted = text.clone() + &edn(&[(0, "write", "0", "fail")]);
+    let again = text.clone() + &edn(&[(0, "write", "0", "0")]);
+    assert_eq!(found(&again, Format::Edn).explanation, [hint]);
+    let swapped = edn(&[(0, "cas", "[7 [0 1]]", "[7 [0 1]]")]);
+    assert_eq!(found(&swapped, Format::Edn).explanation, [hint]);
+    // It was written before, though in vain; or it came too late.
+    let aborted = edn(&[(0, "write", "0", "fail")]) + &text;
     assert_eq!(found(&aborted, Format::Edn).explanation, [""; 0]);
     let late = edn(&[(0, "write", "1", "1"), (0, "read", "nil", "0")]);
     assert_eq!(found(&late, Format::Edn).explanation, [""; 0]);
@@ -532,7 +557,7 @@ fn what_is_judged_by_counting() {
     let ids = [(0, "generate", "nil", "\"a\""), (1, "generate", "nil", "\"b\"")];
     holds(&edn(&ids), Format::Edn, Model::UniqueIds, 2);
     let report = found(&edn(&ids).replace("\"b\"", "\"a\""), Format::Edn);
-    assert_eq!(report.reason, "duplicated: 1 handed out more than once: a");
+    assert_eq!(report.reason, "duplicated: 1 handed out more than once: \"a\"");
 }
 
 #[test]
@@ -555,6 +580,7 @@ fn a_bank_and_comments() {
     let comments =
         edn(&[(0, "write", "1", "1"), (0, "write", "2", "2"), (1, "read", "nil", "#{1}")]);
     holds(&comments, Format::Edn, Model::Comments, 3);
+    assert_eq!(found(&comments.replace("#{1}", "#{1 7}"), Format::Edn).anomalies, ["unexpected"]);
     let gap = found(&comments.replace("#{1}", "#{2}"), Format::Edn);
     assert_eq!(gap.reason, "line 6: found 2 and not 1, which was there before that was written");
 }

@@ -80,6 +80,7 @@ fn a_jepsen_history_has_the_verdict_of_its_run() {
         let report = check(&history, &CheckOptions::default());
         let expected = match outcome {
             Outcome::Violated => "violated",
+            Outcome::Holds if !history.is_empty() && !history.contains(":type :ok") => "unknown",
             Outcome::Holds => "ok",
             Outcome::Unknown | Outcome::Pending => continue,
         };

@@ -19,6 +19,7 @@ export interface Report {
   readonly first_unexplained: number | null;
   readonly first_is_certain: boolean;
   readonly operations: number;
+  /** With the verdict unknown: the history cannot settle it, and `reason` says why. */
   readonly nothing_to_check: boolean;
   /** It is unknown, and a higher budget does not help. */
   readonly out_of_memory: boolean;

@@ -28,6 +28,8 @@ export function verdictOf(
   if (bad !== null) return violated(bad.sentence, report, unit);
   if (report.verdict === "violated")
     return { tone: "bad", title: capital(heading), under: sentence(capital(report.reason)) };
+  if (report.verdict === "unknown" && report.nothing_to_check)
+    return { tone: "none", title: texts.verdictUnknown, under: sentence(capital(report.reason)) };
   if (report.verdict === "unknown") {
     const spent = report.out_of_memory ? texts.memorySpent : texts.budgetSpent;
     const why = stopped ? texts.searchStopped : spent;

@@ -9,7 +9,10 @@ mod recording;
 #[cfg(test)]
 mod tests;
 
+use crate::files::{Files, Part};
 use crate::formats::Unreadable;
+use crate::limits::{self, Meter};
+use crate::text::plain;
 use log::{Execution, Grammar};
 use order::{EventId, Order};
 use serde::Serialize;
@@ -22,7 +25,8 @@ const WARNINGS_MAX: usize = 20;
 #[derive(Clone, Debug, Default)]
 pub struct Options {
     /// A regular expression of JavaScript with the groups `host`, `clock` and `event`. Without
-    /// one the log's own first line is taken if it is one, or else ShiViz's default.
+    /// one the log's own first line is taken if it is one, or else GoVector's layout or ShiViz's
+    /// default, whichever fits.
     pub parser: Option<String>,
     /// Another one, which splits the log into executions; its group `trace` is a label.
     pub delimiter: Option<String>,
@@ -131,6 +135,7 @@ impl Report {
 
 /// Lines looked at to tell whether a text is such a log.
 const LOOKED_AT: usize = 100;
+const LOOKED_AT_BYTES: usize = 1 << 20;
 
 /// Whether a text has vector clocks as ShiViz writes them, `{"host":1}`, in more than one line.
 pub fn has_clocks(text: &str) -> bool {
@@ -139,7 +144,8 @@ pub fn has_clocks(text: &str) -> bool {
         let inside = line.get(begin..=end).unwrap_or_default();
         serde_json::from_str::<BTreeMap<String, u64>>(inside).is_ok_and(|it| !it.is_empty())
     };
-    text.lines().take(LOOKED_AT).filter(clock).count() > 1
+    let lines = text.split(['\n', '\r']).filter(|line| (1..LOOKED_AT_BYTES).contains(&line.len()));
+    lines.take(LOOKED_AT).filter(clock).count() > 1
 }
 
 /// Reads a log and says what happened before what.
@@ -148,7 +154,19 @@ pub fn has_clocks(text: &str) -> bool {
 /// If the expressions, the log or its clocks are wrong, or if there is no such execution or
 /// event.
 pub fn causal(text: &str, options: &Options) -> Result<Report, Unreadable> {
-    let (executions, place) = executions(text, options)?;
+    causal_parts(&Part::whole(text), options)
+}
+
+/// As [`causal`], of a log in several files, such as one for each process.
+///
+/// # Errors
+/// As [`causal`]; [`Files::locate`] finds the file of the line.
+pub fn causal_files(files: &Files, options: &Options) -> Result<Report, Unreadable> {
+    causal_parts(&files.parts(), options)
+}
+
+fn causal_parts(parts: &[Part], options: &Options) -> Result<Report, Unreadable> {
+    let (executions, place) = executions(parts, options)?;
     let order = Order::of(&executions[place])?;
     report(&executions, place, &order, options)
 }
@@ -158,7 +176,19 @@ pub fn causal(text: &str, options: &Options) -> Result<Report, Unreadable> {
 /// # Errors
 /// As `causal`, or if there are too many hosts for a recording.
 pub fn recorded(text: &str, options: &Options) -> Result<(String, Report), Unreadable> {
-    let (executions, place) = executions(text, options)?;
+    recorded_parts(&Part::whole(text), options)
+}
+
+/// As [`recorded`], of a log in several files.
+///
+/// # Errors
+/// As [`recorded`].
+pub fn recorded_files(files: &Files, options: &Options) -> Result<(String, Report), Unreadable> {
+    recorded_parts(&files.parts(), options)
+}
+
+fn recorded_parts(parts: &[Part], options: &Options) -> Result<(String, Report), Unreadable> {
+    let (executions, place) = executions(parts, options)?;
     let execution = &executions[place];
     let order = Order::of(execution)?;
     let report = report(&executions, place, &order, options)?;
@@ -169,19 +199,45 @@ pub fn recorded(text: &str, options: &Options) -> Result<(String, Report), Unrea
 /// Whether a text is a log that `causal` reads without being told how: it brings its parser, has
 /// vector clocks, or is a trace of etcd's raft.
 pub fn looks_so(text: &str) -> bool {
-    log::carries(text) || has_clocks(text) || raft::looks_so(text)
+    log::carries(text) || has_clocks(text) || raft::looks_so(&plain(text))
 }
 
-/// All executions of a log, and the place of the one that is meant.
-fn executions(text: &str, options: &Options) -> Result<(Vec<Execution>, usize), Unreadable> {
-    let executions = match (&options.parser, &options.delimiter) {
-        (None, None) if raft::looks_so(text) => vec![raft::read(text)?],
-        (None, None) => log::read(text, None)?,
+/// The executions in one file.
+fn read(part: &Part, options: &Options, meter: &mut Meter) -> Result<Vec<Execution>, Unreadable> {
+    limits::check_input(part.text.len())?;
+    let text = &*plain(part.text);
+    let grammar = match (options.parser.as_deref(), options.delimiter.as_deref()) {
+        (None, None) if part.lines_before == 0 && raft::looks_so(text) => {
+            return Ok(vec![raft::read(text)?]);
+        }
+        (None, None) => None,
         (parser, delimiter) => {
-            let parser = parser.as_deref().unwrap_or(log::PARSER);
-            log::read(text, Some(Grammar::new(parser, delimiter.as_deref())?))?
+            Some(Grammar::new(parser.unwrap_or_else(|| log::default_parser(text)), delimiter)?)
         }
     };
+    if grammar.as_ref().is_some_and(|grammar| grammar.misses(text)) {
+        return Err(part.place(Unreadable::new(1, "the delimiter matches nothing in this log")));
+    }
+    log::read(text, part.lines_before, grammar.as_ref(), meter)
+}
+
+/// All executions of a log, and the place of the one that is meant. Executions with the same label
+/// in different files are one.
+fn executions(parts: &[Part], options: &Options) -> Result<(Vec<Execution>, usize), Unreadable> {
+    let (mut executions, mut meter) = (Vec::<Execution>::new(), Meter::default());
+    let mut places = BTreeMap::new();
+    for part in parts {
+        for execution in read(part, options, &mut meter)? {
+            let place = *places.entry(execution.label.clone()).or_insert(executions.len());
+            match executions.get_mut(place) {
+                Some(known) => known.absorb(execution),
+                None => executions.push(execution),
+            }
+        }
+    }
+    if executions.is_empty() {
+        return Err(Unreadable::new(1, "there is no log, only white space"));
+    }
     let wanted = options.execution.as_ref();
     let meant = |it: &Execution| wanted.is_none_or(|label| *label == it.label);
     let Some(place) = executions.iter().position(meant) else {

@@ -309,7 +309,8 @@ fn exist(
         match place.get(name.as_str()).map(|&at| events[at].len()) {
             None => {
                 return wrong(format!(
-                    "the clock of host {host:?} counts {name:?}, a host without events"
+                    "the clock of host {host:?} counts {name:?}, a host without events; if it has \
+                     a log of its own, give that, too"
                 ));
             }
             Some(there) if (count as usize) > there => {

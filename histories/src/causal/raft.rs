@@ -5,8 +5,9 @@
 //! other work, the threads that do so are hosts, too: they are sent what to do, and behind
 //! `Responses:` stands what they answer.
 
-use super::log::{Entry, Execution};
+use super::log::{Entry, Execution, event_bytes};
 use crate::formats::Unreadable;
+use crate::limits::Meter;
 use std::collections::{BTreeMap, VecDeque};
 
 /// A trace of more nodes is refused: each step has a clock of all.
@@ -49,6 +50,7 @@ struct Trace {
     /// What each message under way knows, by its line.
     sent: BTreeMap<String, VecDeque<Clock>>,
     entries: Vec<Entry>,
+    meter: Meter,
 }
 
 /// The steps of a trace, in its order.
@@ -151,6 +153,8 @@ impl Trace {
         let own = clock.entry(host.to_string()).or_default();
         *own =
             own.checked_add(1).ok_or_else(|| Unreadable::new(line, "there are too many steps"))?;
+        // The clock is kept with the event, and with each message that it sends.
+        self.meter.add(2 * (event_bytes(clock.len()) + text.len()), line)?;
         self.entries.push(Entry { line, host: host.to_string(), clock: clock.clone(), text });
         if self.clocks.len() > NODES_MAX {
             let reason = format!("the trace has more than {NODES_MAX} nodes");

@@ -130,7 +130,8 @@ fn what_is_wrong_is_named_with_host_and_line() {
     unreadable(
         &swap("\"b\": 0", "\"c\": 1"),
         2,
-        "the clock of host \"a\" counts \"c\", a host without events",
+        "the clock of host \"a\" counts \"c\", a host without events; if it has a log of its \
+         own, give that, too",
     );
     unreadable(
         &swap("\"b\": 0", "\"b\": 9"),
@@ -144,4 +145,29 @@ fn what_is_wrong_is_named_with_host_and_line() {
     );
     let no_event = causal(LOG, &asking("a#1", "a#9")).unwrap_err();
     assert!(no_event.reason.starts_with("there is no event a#9; they are called host#1"));
+}
+
+#[test]
+fn govector_writes_each_clock_before_its_event() {
+    let log = "a {\"a\":1}\nasks {\"id\":1}\nb {\"a\":1, \"b\":1}\nhears\n";
+    let stamped =
+        log.replace("a {", "1700000000000000000 a {").replace("b {", "1700000000000000001 b {");
+    let appended = format!(" \n=== Execution #Mon Feb  3 10:20:30 UTC 2031  ===\n{log}");
+    for text in [log, &stamped, &appended, &log.replace('\n', "\r")] {
+        let report = told(text, &asking("a#1", "b#1"));
+        assert_eq!((report.events, report.edges, report.warnings_total), (2, 1, 0), "{text}");
+        assert_eq!(report.relation.unwrap().b.text, "hears");
+    }
+}
+
+#[test]
+fn a_clock_that_the_parser_skips_is_an_error() {
+    let reason = "this line has a vector clock, but the parser does not match it, so an event would \
+                  be lost";
+    unreadable(&format!("{LOG}cut off\nb {{\"a\":1,"), 12, reason);
+    let options = Options { delimiter: Some("^---$".to_string()), ..Options::default() };
+    assert_eq!(
+        causal(LOG, &options).unwrap_err().reason,
+        "the delimiter matches nothing in this log"
+    );
 }

@@ -1,9 +1,36 @@
 //! An operation as Jepsen prints it: `PROCESS :TYPE :F VALUE [ERROR]`, with tabs or other white
-//! space between. Lines of history.txt are so, and, behind a head, those of the console.
+//! space between. Lines of history.txt are so, and, behind a head, those of the console. The error
+//! is not quoted, so it may continue on the following lines.
 
-use super::edn::Edn;
-use super::{Entry, Event, Fault, Kind, Place, Unreadable, edn};
-use happens_before::check::linear::Value;
+use super::jepsen::needs_value;
+use super::{Entry, Event, Fault, Kind, Place, Reading, Unreadable, edn};
+use crate::limits;
+use crate::text::without_colours;
+use crate::value::Value;
+
+/// One operation, read.
+pub struct Row {
+    pub entry: Entry,
+    /// Whether it states an error.
+    pub has_error: bool,
+    /// Whether the following lines may belong to it.
+    pub may_continue: bool,
+}
+
+/// Reads a history.txt.
+pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
+    let mut in_error = false;
+    for (index, line) in text.lines().enumerate() {
+        let line = &*without_colours(line);
+        if line.trim().is_empty() || in_error && !resembles(line) {
+            continue;
+        }
+        let row = row(line, Place::of_line(index + 1), reading)?;
+        in_error = row.may_continue;
+        reading.push(row.entry);
+    }
+    Ok(())
+}
 
 /// Whether a line begins as such an operation does.
 pub fn looks_so(line: &str) -> bool {
@@ -13,8 +40,23 @@ pub fn looks_so(line: &str) -> bool {
     kind.is_some() && (process.starts_with(':') || process.bytes().all(|it| it.is_ascii_digit()))
 }
 
-/// What a line says. The value may be left out; what stands behind it is an error in words.
-pub fn entry(line: &str, place: Place) -> Result<Entry, Unreadable> {
+/// Whether a line seems meant as an operation, even a damaged one. Such a line is never skipped.
+pub fn resembles(line: &str) -> bool {
+    let mut columns = line.split_whitespace();
+    let mut column = || columns.next().unwrap_or_default();
+    let (process, kind, function) = (column(), column(), column());
+    let is_kind = kind.strip_prefix(':').and_then(Kind::of).is_some();
+    if process.parse::<u64>().is_err() {
+        let is_name = !process.contains([':', '.', '{', '[', '(']) && function.starts_with(':');
+        return is_kind && (process == ":nemesis" || is_name);
+    }
+    let lacks_colon = kind == "invoke" || Kind::of(kind).is_some() && line.contains('\t');
+    is_kind || lacks_colon || kind.starts_with(':') && function.starts_with(':')
+}
+
+/// What a line says. It is counted against the limits of the reading, but not added to it.
+pub fn row(line: &str, place: Place, reading: &mut Reading) -> Result<Row, Unreadable> {
+    limits::check_record(line.len(), place.line)?;
     let wrong = |what: String| Unreadable::new(place.line, what);
     let mut rest = line;
     let mut column = |what: &str| {
@@ -30,31 +72,49 @@ pub fn entry(line: &str, place: Place) -> Result<Entry, Unreadable> {
         .strip_prefix(':')
         .and_then(Kind::of)
         .ok_or_else(|| wrong(format!("there is no type {kind}")))?;
-    let function = column("what was asked")?.trim_start_matches(':').to_string();
-    let value = if rest.trim().is_empty() { Ok(Edn::Nil) } else { edn::first_value(rest) };
-    let time = None;
+    let function = column("what was asked")?.trim_start_matches(':');
+    let is_bare = rest.trim().is_empty();
+    let value = if is_bare { Ok((Value::Nil, "")) } else { edn::first_value(rest) };
     if let Some(process) = process.strip_prefix(':') {
         // What a nemesis did may be told in any words.
-        let words = || Value::Text(rest.trim().to_string());
-        let (process, value) =
-            (process.to_string(), value.map_or_else(|_| words(), |it| it.to_value()));
-        return Ok(Entry::Fault(Fault { place, after: 0, process, kind, function, value, time }));
+        let may_continue = value.as_ref().map_or(true, |(_, error)| is_open_ended(error));
+        let value = value.map_or_else(|_| Value::Text(rest.trim().to_string()), |(value, _)| value);
+        reading.meter.event([&value], place.line)?;
+        let (process, function) = (process.to_string(), function.to_string());
+        let fault = Fault { place, after: 0, process, kind, function, value, time: None };
+        return Ok(Row { entry: Entry::Fault(fault), has_error: false, may_continue });
     }
     let process =
         process.parse().map_err(|_| wrong(format!("{process} is no number of a process")))?;
-    let value = value.map_err(|wrong| wrong.in_line(place.line))?.to_value();
-    // The reason of a failure stands where the value would be.
-    let is_reason = matches!(kind, Kind::Fail | Kind::Info) && matches!(value, Value::Text(_));
+    if is_bare && needs_value(kind, function) {
+        return Err(wrong(format!("this {function} has no value")));
+    }
+    let (value, error) = value.map_err(|wrong| wrong.in_line(place.line))?;
+    let failed = matches!(kind, Kind::Fail | Kind::Info);
+    let has_more = !error.trim().is_empty();
+    if has_more && !failed && !error.starts_with('\t') && !error.trim_start().starts_with(':') {
+        return Err(wrong(format!("{:?} follows the value {value}", error.trim())));
+    }
+    // In old logs the reason for a failure stands where the value would be.
+    let is_reason = failed && matches!(value, Value::Keyword(_) | Value::Symbol(_));
     let value = if is_reason { Value::Nil } else { value };
-    Ok(Entry::Event(Event {
-        place,
-        process,
-        name: None,
-        kind,
-        function,
-        key: None,
-        value,
-        time,
-        is_final: false,
-    }))
+    reading.meter.event([&value], place.line)?;
+    Ok(Row {
+        entry: Entry::Event(Event::new(place, process, kind, function, value)),
+        has_error: is_reason || has_more,
+        // The message of an exception may also begin with a line break.
+        may_continue: is_open_ended(error) || failed && !has_more && error.starts_with('\t'),
+    })
+}
+
+/// Whether an error may go on in the next line: a keyword or a closed collection cannot.
+fn is_open_ended(error: &str) -> bool {
+    let error = error.trim();
+    let count = |brackets: [char; 2]| error.matches(brackets).count();
+    match error.chars().next() {
+        None => false,
+        Some(':') => error.contains(char::is_whitespace),
+        Some('[' | '{') => !error.ends_with([']', '}']) || count(['[', '{']) != count([']', '}']),
+        Some(_) => true,
+    }
 }

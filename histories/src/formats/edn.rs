@@ -1,113 +1,108 @@
-//! As much of EDN as histories are written in: nil, truth values, numbers, strings, characters,
-//! keywords, symbols, vectors, lists, maps, sets, tags (passed over), `#_` and `;`. Its own
-//! parser, because tagged records of unknown types have to be tolerated and lines be known.
+//! As much of EDN as histories are written in, and what Clojure prints beyond it: vars, regular
+//! expressions, metadata and namespaced maps. Its own parser, because tagged records of unknown
+//! types have to be tolerated and lines be known.
+
+mod atoms;
 
 use super::{Record, Unreadable};
-use happens_before::check::linear::Value;
+use crate::limits;
+use crate::value::Value;
+use atoms::atom;
 
-/// How deep values may be nested.
-const DEPTH_MAX: usize = 64;
-
-/// A value.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Edn {
-    Nil,
-    Bool(bool),
-    Int(i64),
-    /// A string, character, symbol, or a number that is no whole one of 64 bits.
-    Text(String),
-    /// Without its colon.
-    Keyword(String),
-    /// Vector or list; a set in the order of its elements.
-    Sequence(Vec<Edn>),
-    /// In the order of the keys.
-    Map(Vec<(Edn, Edn)>),
-}
-
-impl Edn {
-    /// The value of a key of a map, which is a keyword or a string.
-    pub fn get(&self, name: &str) -> Option<&Edn> {
-        let Edn::Map(entries) = self else { return None };
-        let entry = entries.iter().find(|(key, _)| key.word() == Some(name));
-        entry.map(|(_, value)| value)
-    }
-
-    /// A keyword or a string.
-    pub fn word(&self) -> Option<&str> {
-        match self {
-            Edn::Text(word) | Edn::Keyword(word) => Some(word),
-            _ => None,
+/// Whether a line begins as a record or a sequence of records does.
+pub fn looks_so(line: &str) -> bool {
+    match line.strip_prefix('[').map(str::trim_start) {
+        Some(rest) => {
+            let second = rest.split_whitespace().nth(1).unwrap_or_default();
+            rest.is_empty()
+                || rest.starts_with(['{', '[', '#', ';', ']'])
+                || second.starts_with(':')
         }
-    }
-
-    /// As a value that a register can hold.
-    pub fn to_value(&self) -> Value {
-        match self {
-            Edn::Nil => Value::Nil,
-            Edn::Bool(value) => Value::Bool(*value),
-            Edn::Int(value) => Value::Int(*value),
-            Edn::Text(word) | Edn::Keyword(word) => Value::Text(word.clone()),
-            Edn::Sequence(values) => Value::List(values.iter().map(Edn::to_value).collect()),
-            Edn::Map(entries) => {
-                let pair =
-                    |(key, value): &(Edn, Edn)| Value::List(vec![key.to_value(), value.to_value()]);
-                Value::List(entries.iter().map(pair).collect())
-            }
-        }
+        None => line.starts_with(['{', '(', '#']),
     }
 }
 
 /// The records of a text: either the elements of one sequence, or values one after another.
-pub fn records(text: &str) -> Result<Vec<Record>, Unreadable> {
-    let mut reader = Reader { rest: text, line: 1, depth: 0 };
-    reader.skip()?;
-    let opener = reader.rest.chars().next();
-    let sequence = opener == Some('(') || opener == Some('[') && !reader.is_at_event()?;
-    let closer = match opener {
-        Some('[') if sequence => Some(']'),
-        Some('(') if sequence => Some(')'),
-        _ => None,
-    };
-    let begin = reader.line;
-    if sequence {
-        reader.take();
-    }
-    let mut records = Vec::new();
-    loop {
-        reader.skip()?;
-        let line = reader.line;
-        match reader.rest.chars().next() {
-            None if closer.is_some() => {
-                let reason = format!("what begins in line {begin} is never closed");
-                return Err(Unreadable::new(line, reason));
-            }
-            None => return Ok(records),
-            next if next == closer => {
-                reader.take();
-                reader.skip()?;
-                if reader.rest.is_empty() {
-                    return Ok(records);
-                }
-                return Err(Unreadable::new(reader.line, "more follows after the end"));
-            }
-            Some(_) => records.push(Record { line, value: reader.value()? }),
-        }
-    }
+pub fn records(text: &str) -> impl Iterator<Item = Record> {
+    let mut reader = Reader::new(text);
+    let mut sequence = Some(reader.open());
+    std::iter::from_fn(move || {
+        let open = sequence.take()?;
+        let record = open.clone().and_then(|open| reader.record(open)).transpose()?;
+        sequence = record.is_ok().then_some(open);
+        Some(record)
+    })
 }
 
-/// The value that a text begins with, whatever follows.
-pub fn first_value(text: &str) -> Result<Edn, Unreadable> {
-    Reader { rest: text, line: 1, depth: 0 }.value()
+/// The value that a text begins with, and what follows it.
+pub fn first_value(text: &str) -> Result<(Value, &str), Unreadable> {
+    let mut reader = Reader::new(text);
+    Ok((reader.value()?, reader.rest))
 }
+
+/// The value that a text consists of, if it is exactly one.
+pub fn whole_value(text: &str) -> Option<Value> {
+    first_value(text).ok().filter(|(_, rest)| rest.trim().is_empty()).map(|(value, _)| value)
+}
+
+/// The sequence around all records: its closing bracket, and the line in which it begins.
+type Sequence = Option<(char, usize)>;
 
 #[derive(Clone)]
 struct Reader<'a> {
     rest: &'a str,
     line: usize,
     depth: usize,
+    /// Values read of the current record, and the length of `rest` where that began.
+    count: usize,
+    start: usize,
 }
 
-impl Reader<'_> {
+impl<'a> Reader<'a> {
+    fn new(text: &'a str) -> Self {
+        Reader { rest: text, line: 1, depth: 0, count: 0, start: text.len() }
+    }
+
+    /// Enters the sequence around the records, if there is one.
+    fn open(&mut self) -> Result<Sequence, Unreadable> {
+        self.skip()?;
+        let closer = match self.rest.chars().next() {
+            Some('(') => ')',
+            Some('[') if !self.is_at_event()? => ']',
+            _ => return Ok(None),
+        };
+        self.take();
+        Ok(Some((closer, self.line)))
+    }
+
+    fn record(&mut self, sequence: Sequence) -> Result<Option<(usize, Value)>, Unreadable> {
+        (self.count, self.start) = (0, self.rest.len());
+        self.skip()?;
+        match (self.rest.chars().next(), sequence) {
+            (None, None) => Ok(None),
+            (None, Some((_, begin))) => {
+                self.wrong(format!("what begins in line {begin} is never closed"))
+            }
+            (Some(next), Some((closer, _))) if next == closer => {
+                self.take();
+                self.skip()?;
+                if self.rest.is_empty() {
+                    Ok(None)
+                } else {
+                    self.wrong("more follows after the end")
+                }
+            }
+            _ => {
+                self.start = self.rest.len();
+                Ok(Some((self.line, self.value()?)))
+            }
+        }
+    }
+
+    fn check_length(&self) -> Result<(), Unreadable> {
+        limits::check_record(self.start - self.rest.len(), self.line)
+    }
+
     /// Whether a `[process type f value]` begins here, not a vector of those.
     fn is_at_event(&self) -> Result<bool, Unreadable> {
         let mut ahead = self.clone();
@@ -144,35 +139,30 @@ impl Reader<'_> {
         }
     }
 
-    fn value(&mut self) -> Result<Edn, Unreadable> {
+    fn value(&mut self) -> Result<Value, Unreadable> {
         self.depth += 1;
-        if self.depth > DEPTH_MAX {
-            return self.wrong("values are nested too deeply");
-        }
+        self.count += 1;
+        limits::check_value(self.count, self.depth).or_else(|reason| self.wrong(reason))?;
         self.skip()?;
-        let value = self.bare_value();
+        let value = self.bare_value()?;
         self.depth -= 1;
-        value
+        self.check_length()?;
+        Ok(value)
     }
 
-    fn bare_value(&mut self) -> Result<Edn, Unreadable> {
+    fn bare_value(&mut self) -> Result<Value, Unreadable> {
         match self.rest.chars().next() {
             None => self.wrong("the text ends where a value should be"),
-            Some('[') => Ok(Edn::Sequence(self.sequence(']')?)),
-            Some('(') => Ok(Edn::Sequence(self.sequence(')')?)),
+            Some('[') => Ok(Value::List(self.sequence(']')?)),
+            Some('(') => Ok(Value::List(self.sequence(')')?)),
             Some('{') => self.map(),
             Some('"') => self.string(),
-            Some('#') => {
+            Some('#') => self.dispatch(),
+            Some('^') => {
+                // Metadata does not count when values are compared.
                 self.take();
-                if self.rest.starts_with('{') {
-                    let mut values = self.sequence('}')?;
-                    values.sort();
-                    return Ok(Edn::Sequence(values));
-                }
-                // `##Inf` and its like are numbers. A tag says of which type the value is; the
-                // value is enough.
-                let tag = self.symbol();
-                if tag.starts_with('#') { Ok(Edn::Text(tag.to_string())) } else { self.value() }
+                self.value()?;
+                self.value()
             }
             Some('\\') => self.character(),
             Some(closer @ (']' | ')' | '}')) => self.wrong(format!("{closer} closes nothing")),
@@ -183,8 +173,56 @@ impl Reader<'_> {
         }
     }
 
-    /// `\a`, `\newline`, `\u0041`: as a string of one character.
-    fn character(&mut self) -> Result<Edn, Unreadable> {
+    /// What begins with `#`.
+    fn dispatch(&mut self) -> Result<Value, Unreadable> {
+        self.take();
+        if self.rest.starts_with('{') {
+            let mut values = self.sequence('}')?;
+            values.sort();
+            return Ok(Value::Set(values));
+        }
+        if self.rest.starts_with('<') {
+            return self.object();
+        }
+        let tag = self.symbol();
+        if tag.starts_with('#') {
+            return Ok(Value::Number(format!("#{tag}")));
+        }
+        if tag.starts_with('\'') {
+            return Ok(Value::Symbol(format!("#{tag}")));
+        }
+        match (tag.strip_prefix(':'), self.value()?) {
+            (Some(namespace), Value::Map(entries)) => {
+                if namespace.len().saturating_mul(entries.len()) > limits::RECORD_BYTES_MAX {
+                    return self.wrong("the namespace of this map is too long");
+                }
+                let entry = |(key, value)| (atoms::qualified(namespace, key), value);
+                Value::map(entries.into_iter().map(entry).collect()).or_else(|it| self.wrong(it))
+            }
+            (_, Value::Text(id)) if tag == "uuid" => {
+                Ok(tagged(tag, Value::Text(id.to_lowercase())))
+            }
+            (_, value) => Ok(tagged(tag, value)),
+        }
+    }
+
+    /// `#<Class text>`, as Clojure printed Java objects before version 1.7.
+    fn object(&mut self) -> Result<Value, Unreadable> {
+        let mut depth = 0;
+        let end = self.rest.find(|it| {
+            depth += i32::from(it == '<') - i32::from(it == '>');
+            depth == 0 || it == '\n'
+        });
+        let Some(end) = end.filter(|_| depth == 0) else {
+            return self.wrong("#< is never closed");
+        };
+        let (object, rest) = self.rest.split_at(end + 1);
+        self.rest = rest;
+        Ok(Value::Symbol(format!("#{object}")))
+    }
+
+    /// `\a`, `\newline`, `\u0041`.
+    fn character(&mut self) -> Result<Value, Unreadable> {
         self.take();
         let Some(first) = self.take() else {
             return self.wrong("the text ends where a character should be");
@@ -201,12 +239,13 @@ impl Reader<'_> {
             "formfeed" => Some('\u{c}'),
             "backspace" => Some('\u{8}'),
             name if name.len() == 5 => code(name.strip_prefix('u'), 16),
+            name if name.len() == first.len_utf8() => Some(first),
             _ => None,
         };
-        Ok(Edn::Text(known.map_or(name, String::from)))
+        Ok(known.map_or_else(|| Value::Symbol(format!("\\{name}")), Value::Char))
     }
 
-    fn symbol(&mut self) -> &str {
+    fn symbol(&mut self) -> &'a str {
         let ends = |c: char| c.is_whitespace() || ",;\"()[]{}".contains(c);
         let end = self.rest.find(ends).unwrap_or(self.rest.len());
         let (symbol, rest) = self.rest.split_at(end);
@@ -214,7 +253,7 @@ impl Reader<'_> {
         symbol
     }
 
-    fn sequence(&mut self, closer: char) -> Result<Vec<Edn>, Unreadable> {
+    fn sequence(&mut self, closer: char) -> Result<Vec<Value>, Unreadable> {
         let begin = self.line;
         self.take();
         let mut values = Vec::new();
@@ -225,52 +264,44 @@ impl Reader<'_> {
             }
             if self.rest.starts_with(closer) {
                 self.take();
+                values.shrink_to_fit();
                 return Ok(values);
             }
             values.push(self.value()?);
         }
     }
 
-    fn map(&mut self) -> Result<Edn, Unreadable> {
+    fn map(&mut self) -> Result<Value, Unreadable> {
         let values = self.sequence('}')?;
         if values.len() % 2 != 0 {
             return self.wrong("a key of this map has no value");
         }
-        let mut entries = Vec::new();
+        let mut entries = Vec::with_capacity(values.len() / 2);
         let mut values = values.into_iter();
         while let (Some(key), Some(value)) = (values.next(), values.next()) {
             entries.push((key, value));
         }
-        // One order for equal maps; the first of two equal keys stays the first.
-        entries.sort_by(|(one, _), (other, _)| one.cmp(other));
-        Ok(Edn::Map(entries))
+        Value::map(entries).or_else(|reason| self.wrong(reason))
     }
 
-    fn string(&mut self) -> Result<Edn, Unreadable> {
+    fn string(&mut self) -> Result<Value, Unreadable> {
         let begin = self.line;
         self.take();
         let mut string = String::new();
         loop {
+            self.check_length()?;
             match self.take() {
                 None => {
                     return self.wrong(format!("the string of line {begin} is never closed"));
                 }
-                Some('"') => return Ok(Edn::Text(string)),
+                Some('"') => return Ok(Value::Text(string)),
                 Some('\\') => match self.take() {
                     Some('n') => string.push('\n'),
                     Some('t') => string.push('\t'),
                     Some('r') => string.push('\r'),
                     Some('b') => string.push('\u{8}'),
                     Some('f') => string.push('\u{c}'),
-                    Some('u') => {
-                        let code =
-                            self.rest.get(..4).and_then(|it| u32::from_str_radix(it, 16).ok());
-                        let Some(character) = code.and_then(char::from_u32) else {
-                            return self.wrong("\\u needs four hex digits of a character");
-                        };
-                        string.push(character);
-                        self.rest = &self.rest[4..];
-                    }
+                    Some('u') => self.unicode_escape(&mut string)?,
                     Some(other) => string.push(other),
                     None => {}
                 },
@@ -278,20 +309,27 @@ impl Reader<'_> {
             }
         }
     }
+
+    /// What follows `\u`: a character, or the two halves of a surrogate pair.
+    fn unicode_escape(&mut self, string: &mut String) -> Result<(), Unreadable> {
+        let unit = |text: &str| u16::from_str_radix(text.get(..4)?, 16).ok();
+        let Some(first) = unit(self.rest) else {
+            return self.wrong("\\u needs four hex digits of a character");
+        };
+        self.rest = &self.rest[4..];
+        let second = self.rest.strip_prefix("\\u").and_then(unit);
+        match char::decode_utf16([first].into_iter().chain(second)).next() {
+            Some(Ok(character)) => {
+                self.rest = &self.rest[6 * (character.len_utf16() - 1)..];
+                string.push(character);
+            }
+            // Java strings may hold half a pair. Rust's may not, so it stays escaped.
+            _ => string.push_str(&format!("\\u{first:04x}")),
+        }
+        Ok(())
+    }
 }
 
-/// What a symbol stands for.
-fn atom(symbol: &str) -> Edn {
-    match symbol {
-        "nil" => Edn::Nil,
-        "true" => Edn::Bool(true),
-        "false" => Edn::Bool(false),
-        symbol => match symbol.strip_prefix(':') {
-            Some(keyword) => Edn::Keyword(keyword.to_string()),
-            None => {
-                let whole = symbol.strip_suffix('N').unwrap_or(symbol).parse();
-                whole.map_or_else(|_| Edn::Text(symbol.to_string()), Edn::Int)
-            }
-        },
-    }
+fn tagged(tag: &str, value: Value) -> Value {
+    Value::Tagged(Box::new((tag.to_string(), value)))
 }

@@ -1,47 +1,124 @@
-//! The console log of Jepsen's etcd test: `INFO  jepsen.util - PROCESS :TYPE :F VALUE`. Later
-//! versions of Jepsen write another head, and say more than operations.
+//! The console output or `jepsen.log` of a Jepsen or Maelstrom test. The oldest form, that of the
+//! etcd test, is `INFO  jepsen.util - PROCESS :TYPE :F VALUE`; later versions write another head,
+//! and log much besides operations.
 
-use super::{Place, Reading, Unreadable, columns};
+use super::{Entry, Kind, Place, Reading, Unreadable, columns, time};
+use crate::models::Consistency;
+use crate::text::without_colours;
 
 /// What stands before an operation in the logs of the etcd test.
-const HEAD: &str = "jepsen.util - ";
+const ETCD_HEAD: &str = "jepsen.util - ";
 
 /// Levels of a log.
-const LEVELS: [&str; 5] = ["INFO", "WARN", "ERROR", "DEBUG", "TRACE"];
+const LEVELS: [&str; 6] = ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "FATAL"];
 
-/// Whether a line begins as one of a log does: with a level, or with a time before it.
+/// The head of a line has at most this many words, and this many before its level.
+const HEAD_WORDS: usize = 16;
+const WORDS_BEFORE_LEVEL: usize = 5;
+
+/// Whether a line begins as one of a log does: with a level, perhaps after a time or a CI's prefix.
 pub fn looks_so(line: &str) -> bool {
-    let is_time = |word: &&str| word.starts_with(|it: char| it.is_ascii_digit());
-    let level = line.split_whitespace().find(|word| !is_time(word));
-    level.is_some_and(|word| LEVELS.contains(&word))
+    let line = without_colours(line);
+    let mut words = line.split_whitespace().take(WORDS_BEFORE_LEVEL + 1);
+    words.any(|word| LEVELS.contains(&word.trim_matches(['[', ']'])))
+}
+
+/// Whether a line was logged by Jepsen.
+pub fn is_jepsen(line: &str) -> bool {
+    line.contains("jepsen") && looks_so(line)
+}
+
+/// The consistency model on the command line that a log begins with, if it names exactly one.
+pub fn asked_consistency(log: &str) -> Option<Consistency> {
+    let (_, rest) = log.split_once("--consistency-models")?;
+    rest.trim_start_matches([' ', '=']).split_whitespace().next()?.parse().ok()
+}
+
+/// Where in its run a log is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Phase {
+    Running,
+    /// Maelstrom has healed the cluster; the reads that follow are final.
+    Recovered,
+    /// The analysis may quote operations, which are not read a second time.
+    Analysing,
 }
 
 /// Reads a log; its places are lines. Messages that are no operations are passed over, with the
-/// lines that belong to them.
+/// lines that belong to them, and so is what a shell or the JVM printed before the first.
 pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
-    let mut in_message = false;
+    let (mut in_message, mut phase) = (true, Phase::Running);
+    reading.origin.is_log = true;
+    reading.origin.consistency = asked_consistency(text);
     for (index, line) in text.lines().enumerate() {
-        let place = Place::of_line(index + 1);
-        if let Some(operation) = operation(line) {
-            reading.push(columns::entry(operation, place)?);
-            in_message = false;
-        } else if let Some((_, wrong)) = line.split_once(HEAD) {
-            reading.push(columns::entry(wrong, place)?);
-        } else if looks_so(line) {
+        let (line, place) = (without_colours(line), Place::of_line(index + 1));
+        let wrong = |reason: &str| Err(Unreadable::new(place.line, reason));
+        let is_bare = columns::resembles(&line);
+        let has_head = !is_bare && looks_so(&line);
+        let operation = match has_head {
+            true => line.split_once(ETCD_HEAD).map(|(_, rest)| rest).or_else(|| operation(&line)),
+            false => (is_bare && phase != Phase::Analysing).then_some(&*line),
+        };
+        if let Some(operation) = operation {
+            if phase == Phase::Analysing {
+                return wrong("a second test run begins here; check one run at a time");
+            }
+            let mut row = columns::row(operation, place, reading)?;
+            if let Entry::Event(event) = &mut row.entry {
+                let head = &line[..line.len() - operation.len()];
+                event.stamp = time::in_head(head);
+                let is_late = phase == Phase::Recovered && event.kind == Kind::Invoke;
+                event.is_final = is_late && reading.origin.is_maelstrom;
+                // Only the etcd test promises that a cas which fails without an error has compared.
+                let is_failed_cas = event.kind == Kind::Fail && event.function == "cas";
+                event.is_refusal = is_failed_cas && !row.has_error && head.ends_with(ETCD_HEAD);
+            }
+            in_message = row.may_continue;
+            reading.push(row.entry);
+        } else if has_head || in_message {
             in_message = true;
-        } else if !in_message && !line.trim().is_empty() {
-            let reason = "this is not `INFO jepsen.util - PROCESS :TYPE :F VALUE`";
-            return Err(Unreadable::new(place.line, reason));
+            reading.origin.is_maelstrom |= names_maelstrom(&line);
+            if has_head && line.contains("Waiting for recovery") && phase == Phase::Running {
+                phase = Phase::Recovered;
+            } else if has_head && line.contains("jepsen.core") && line.contains("Run complete") {
+                phase = Phase::Analysing;
+            }
+        } else if !line.trim().is_empty() {
+            return wrong("this is not `INFO jepsen.util - PROCESS :TYPE :F VALUE`");
         }
+    }
+    if reading.events.is_empty() && reading.faults.is_empty() && !text.trim().is_empty() {
+        let reason = "no line of this log is an operation such as `INFO jepsen.util - 0 :invoke \
+                      :write 1`";
+        return Err(Unreadable::new(1, reason));
     }
     Ok(())
 }
 
-/// What a line says behind its head, if that is an operation.
+/// Whether a message shows that the test is one of Maelstrom's.
+fn names_maelstrom(line: &str) -> bool {
+    ["maelstrom.", "maelstrom test", " g-counter", " pn-counter"].iter().any(|it| line.contains(it))
+}
+
+/// What a line says behind its head, if that seems meant as an operation.
 fn operation(line: &str) -> Option<&str> {
-    let begins = |&(at, it): &(usize, char)| {
-        !it.is_whitespace() && line[..at].ends_with(char::is_whitespace)
-    };
-    let mut words = line.char_indices().filter(begins).map(|(at, _)| &line[at..]);
-    words.find(|rest| columns::looks_so(rest))
+    let mut rest = line.trim_start();
+    for _ in 0..HEAD_WORDS {
+        let (word, behind) = rest.split_once(char::is_whitespace)?;
+        rest = behind.trim_start();
+        // A head ends with the logger's name or the thread's, and perhaps a colon or a dash.
+        let ends_head = word == "-"
+            || word.ends_with([':', ']'])
+            || word.starts_with("jepsen.")
+            || LEVELS.contains(&word);
+        let is_printer = word.starts_with("jepsen.util") || word.starts_with("jepsen.print");
+        // What Jepsen's own printer logs is an operation even if it is cut off.
+        let has_type = rest.split_whitespace().nth(1).is_some_and(|it| it.starts_with(':'));
+        let is_printed =
+            is_printer && has_type && rest.starts_with(|it: char| it == ':' || it.is_ascii_digit());
+        if ends_head && !rest.starts_with("- ") && (columns::resembles(rest) || is_printed) {
+            return Some(rest);
+        }
+    }
+    None
 }

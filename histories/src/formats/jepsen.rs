@@ -1,67 +1,149 @@
 //! Jepsen's operations: maps with :process, :type, :f and :value, or vectors of these four.
 
-use super::edn::Edn;
+mod fields;
+
 use super::processes::{Processes, Who};
+use super::time::{self, SECOND};
 use super::{Entry, Event, Fault, Kind, Place, Reading, Record, Unit, Unreadable};
-use happens_before::check::linear::Value;
+use crate::value::Value;
+use fields::Fields;
+pub use fields::needs_value;
+
+/// The fields of a record that matter, before its process is known.
+struct Draft {
+    process: Option<Value>,
+    /// The kind, or why there is none.
+    kind: Result<Kind, Box<str>>,
+    function: Option<Box<str>>,
+    key: Option<Value>,
+    value: Option<Value>,
+    time: Time,
+    is_final: bool,
+}
+
+/// What a record says about its time.
+#[derive(Clone, Copy)]
+enum Time {
+    None,
+    /// Nanoseconds, unless the file has fractions.
+    Whole(i64),
+    /// Seconds.
+    Fraction(f64),
+    /// Nanoseconds of a date or a time of day.
+    Clock(i64),
+}
 
 /// Reads records. Their places are their lines, or where several begin in one line their indexes,
 /// those of faults counted, too.
-pub fn read(records: &[Record], reading: &mut Reading) -> Result<(), Unreadable> {
-    let mut processes = Processes::of(records);
-    let lines: Vec<usize> = records.iter().map(|record| record.line).collect();
+pub fn read(
+    records: impl Iterator<Item = Record>,
+    reading: &mut Reading,
+) -> Result<(), Unreadable> {
+    let (mut lines, mut drafts, mut fields) = (Vec::new(), Vec::new(), Fields::default());
+    for record in records {
+        let (line, record) = record?;
+        let draft = draft(record, line, &mut fields).map_err(|why| Unreadable::new(line, why))?;
+        let name = draft.process.iter().filter(|it| it.int().is_none());
+        reading.meter.event(name.chain(&draft.key).chain(&draft.value), line)?;
+        lines.push(line);
+        drafts.push(draft);
+    }
+    drafts.shrink_to_fit();
+    let is_active = |draft: &Draft| draft.kind != Ok(Kind::Info);
+    let mut processes = Processes::of(drafts.iter().map(|it| (it.process.as_ref(), is_active(it))));
+    let in_seconds = drafts.iter().any(|it| matches!(it.time, Time::Fraction(_)));
     let place = Place::of_records(&lines);
-    for (index, Record { value, .. }) in records.iter().enumerate() {
-        reading.push(entry(value, place(index), &mut processes)?);
+    reading.events.reserve_exact(drafts.len());
+    for (index, draft) in drafts.into_iter().enumerate() {
+        let place = place(index);
+        let wrong = |what: String| match place.unit {
+            // The line is said anyway.
+            Unit::Line => Unreadable::new(place.line, what),
+            Unit::Record => Unreadable::new(place.line, format!("{place}: {what}")),
+        };
+        let has_value = draft.value.is_some();
+        let entry = entry(draft, place, in_seconds, &mut processes).map_err(wrong)?;
+        if let Entry::Event(event) = &entry {
+            fields.check(event, has_value).map_err(wrong)?;
+        }
+        reading.push(entry);
     }
     reading.assumed.extend(processes.assumed());
+    reading.assumed.extend(fields.assumed());
     Ok(())
 }
 
-/// A field of a record: of a map by its name, of a vector by its position.
-pub fn field<'a>(record: &'a Edn, name: &str, position: usize) -> Option<&'a Edn> {
-    match record {
-        Edn::Sequence(fields) => fields.get(position),
-        _ => record.get(name),
+fn draft(record: Value, line: usize, fields: &mut Fields) -> Result<Draft, String> {
+    if record.get("valid?").is_some() && record.get("type").is_none() {
+        return Err("this is what a checker found; the history stands in history.edn".into());
+    }
+    let [process, kind, function, value, key, time, is_final] = fields.take(record, line)?;
+    let kind = match kind.as_ref().and_then(Value::word) {
+        Some(word) => {
+            Kind::of(word.trim()).ok_or_else(|| format!("there is no :type {word}").into())
+        }
+        None => Err("it has no :type".into()),
+    };
+    // Elle's examples leave out what they do not need.
+    let function = match &function {
+        Some(function) => function.word(),
+        None => value.as_ref().and_then(Value::list).map(|_| "txn"),
+    };
+    Ok(Draft {
+        process,
+        kind,
+        function: function.map(Box::from),
+        key: key.filter(|key| *key != Value::Nil),
+        value,
+        time: time.as_ref().map_or(Ok(Time::None), Time::of)?,
+        is_final: is_final == Some(Value::Bool(true)),
+    })
+}
+
+impl Time {
+    /// Larger numbers are not seconds, even since 1970.
+    const SECONDS_MAX: f64 = 9e9;
+
+    fn of(value: &Value) -> Result<Time, String> {
+        let time = match value.untagged() {
+            Value::Nil => Some(Time::None),
+            Value::Int(time) => Some(Time::Whole(*time)),
+            Value::Number(text) | Value::Text(text) => {
+                let clock = time::date_and_time(text).or_else(|| time::time_of_day(text));
+                let whole = || text.parse().ok().map(Time::Whole);
+                let fraction = |time: f64| match time.abs() < Time::SECONDS_MAX {
+                    true => Time::Fraction(time),
+                    false => Time::Whole(time as i64),
+                };
+                clock.map(Time::Clock).or_else(whole).or_else(|| text.parse().ok().map(fraction))
+            }
+            _ => None,
+        };
+        time.ok_or_else(|| format!("the time {value} is neither nanoseconds nor an ISO 8601 date"))
+    }
+
+    fn stamp(self, in_seconds: bool) -> Option<i64> {
+        match self {
+            Time::None => None,
+            Time::Whole(time) if in_seconds => Some(time.checked_mul(SECOND).unwrap_or(time)),
+            Time::Whole(time) | Time::Clock(time) => Some(time),
+            Time::Fraction(time) => Some((time * SECOND as f64) as i64),
+        }
     }
 }
 
 /// What a record says.
-fn entry(record: &Edn, place: Place, processes: &mut Processes) -> Result<Entry, Unreadable> {
-    let wrong = |what: &str| {
-        // The line is said anyway.
-        let reason = match place.unit {
-            Unit::Line => what.to_string(),
-            Unit::Record => format!("{place}: {what}"),
-        };
-        Unreadable::new(place.line, reason)
-    };
-    if !matches!(record, Edn::Map(_) | Edn::Sequence(_)) {
-        return Err(wrong(
-            "this is no operation: that is a map with :process, :type, :f and :value, or a vector of these",
-        ));
-    }
-    if record.get("valid?").is_some() && record.get("type").is_none() {
-        return Err(wrong("this is what a checker found; the history stands in history.edn"));
-    }
-    let kind = match field(record, "type", 1).and_then(Edn::word) {
-        Some(word) => Kind::of(word).ok_or_else(|| wrong(&format!("there is no :type {word}"))),
-        None => Err(wrong("it has no :type")),
-    };
-    let said = field(record, "value", 3);
-    let value = said.map_or(Value::Nil, Edn::to_value);
-    let time = match record.get("time") {
-        Some(Edn::Int(time)) => u64::try_from(*time).ok(),
-        _ => None,
-    };
-    // Elle's examples leave out what they do not need.
-    let transaction = matches!(said, Some(Edn::Sequence(_))).then_some("txn");
-    let function = match field(record, "f", 2) {
-        Some(function) => function.word(),
-        None => transaction,
-    };
-    let named = field(record, "process", 0);
-    let process = match processes.who(named) {
+fn entry(
+    draft: Draft,
+    place: Place,
+    in_seconds: bool,
+    processes: &mut Processes,
+) -> Result<Entry, String> {
+    let Draft { process: named, kind, function, key, value, time, is_final } = draft;
+    let (function, value) = (function.as_deref(), value.unwrap_or_default());
+    let stamp = time.stamp(in_seconds);
+    let time = stamp.filter(|_| !matches!(time, Time::Clock(_))).and_then(|it| it.try_into().ok());
+    let process = match processes.who(named.as_ref()) {
         Who::Client(process) => process,
         // The nemesis and its like are no clients.
         Who::Nemesis(process) => {
@@ -70,22 +152,15 @@ fn entry(record: &Edn, place: Place, processes: &mut Processes) -> Result<Entry,
             let fault = Fault { place, after: 0, process, kind, function, value, time };
             return Ok(Entry::Fault(fault));
         }
-        Who::Negative => return Err(wrong("a process has a negative number")),
+        Who::Negative => return Err("a process has a negative number".into()),
         Who::Unnamed => {
-            let function = function.ok_or_else(|| wrong("it has no :f"))?;
-            processes.unnamed(kind.clone()?, function, &value)
+            processes.unnamed(kind.clone()?, function.ok_or("it has no :f")?, &value)?
         }
-        Who::Missing => return Err(wrong("it has no :process, but others have")),
+        Who::Missing => return Err("it has no :process, but others have".into()),
     };
-    Ok(Entry::Event(Event {
-        place,
-        process,
-        name: named.and_then(Edn::word).map(str::to_string),
-        kind: kind?,
-        function: processes.function(process, function).ok_or_else(|| wrong("it has no :f"))?,
-        key: record.get("key").map(Edn::to_value),
-        value,
-        time,
-        is_final: record.get("final?") == Some(&Edn::Bool(true)),
-    }))
+    let kind = kind?;
+    let function = processes.function(process, function).ok_or("it has no :f")?;
+    let name = named.as_ref().and_then(Value::word).map(str::to_string);
+    let event = Event::new(place, process, kind, &function, value);
+    Ok(Entry::Event(Event { name, key, time, stamp, is_final, ..event }))
 }

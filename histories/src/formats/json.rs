@@ -1,29 +1,31 @@
-//! Jepsen histories as JSON: an array of objects, or objects one after another.
+//! Records in JSON: an array of objects, or objects one after another.
 
-use super::edn::Edn;
+mod values;
+
+pub use values::parse;
+
 use super::{Record, Unreadable};
-use serde_json::Value;
 
 /// Whether a text begins as JSON records do: a brace and a quote, or a bracket before these.
 pub fn looks_so(text: &str) -> bool {
     let text = text.trim_start();
     let text = text.strip_prefix('[').map_or(text, str::trim_start);
+    if let Some(row) = text.strip_prefix('[') {
+        // Arrays of process, type, function and value.
+        return row.split(',').nth(1).is_some_and(|kind| kind.trim() == "\"invoke\"");
+    }
     text.strip_prefix('{').is_some_and(|text| text.trim_start().starts_with('"'))
 }
 
-/// The records of a text.
-pub fn records(text: &str) -> Result<Vec<Record>, Unreadable> {
-    let mut records = Vec::new();
-    for record in elements(text) {
-        let (line, value) = record?;
-        records.push(Record { line, value: to_edn(&value) });
-    }
-    Ok(records)
+/// Whether the first record has all these fields.
+pub fn first_has(text: &str, fields: &[&str]) -> bool {
+    let first = records(text).next().and_then(Result::ok);
+    first.is_some_and(|(_, record)| fields.iter().all(|name| record.get(name).is_some()))
 }
 
 /// The elements of an array, or the values one after another, each with the line in which it
 /// begins.
-pub fn elements(text: &str) -> impl Iterator<Item = Result<(usize, Value), Unreadable>> {
+pub fn records(text: &str) -> impl Iterator<Item = Record> {
     let mut elements = Elements { rest: text, line: 1, state: State::Start };
     std::iter::from_fn(move || {
         let next = elements.next();
@@ -64,7 +66,7 @@ impl Elements<'_> {
         passed.is_some()
     }
 
-    fn next(&mut self) -> Option<Result<(usize, Value), Unreadable>> {
+    fn next(&mut self) -> Option<Record> {
         if self.state == State::Start {
             self.pass(None);
             let line = self.line;
@@ -98,15 +100,10 @@ impl Elements<'_> {
         Err(Unreadable::new(self.line, reason))
     }
 
-    fn value(&mut self) -> Result<(usize, Value), Unreadable> {
+    fn value(&mut self) -> Record {
         let line = self.line;
         let (text, rest) = self.rest.split_at(length(self.rest));
-        let value = serde_json::from_str(text).map_err(|error| {
-            let message = error.to_string();
-            // The line is said apart, and counted from the beginning of the text.
-            let what = message.split(" at line ").next().unwrap_or(&message);
-            Unreadable::new(line + error.line().max(1) - 1, what)
-        })?;
+        let value = parse(text, line)?;
         self.line += newlines(text);
         self.rest = rest;
         Ok((line, value))
@@ -139,21 +136,4 @@ fn length(text: &str) -> usize {
         }
     }
     text.len()
-}
-
-/// As EDN: a key is a string. A number beyond 64 bits is rounded, as most readers of JSON do.
-pub fn to_edn(value: &Value) -> Edn {
-    match value {
-        Value::Null => Edn::Nil,
-        Value::Bool(value) => Edn::Bool(*value),
-        Value::Number(number) => {
-            number.as_i64().map_or_else(|| Edn::Text(number.to_string()), Edn::Int)
-        }
-        Value::String(text) => Edn::Text(text.clone()),
-        Value::Array(values) => Edn::Sequence(values.iter().map(to_edn).collect()),
-        Value::Object(entries) => {
-            let entry = |(key, value): (&String, &Value)| (Edn::Text(key.clone()), to_edn(value));
-            Edn::Map(entries.iter().map(entry).collect())
-        }
-    }
 }

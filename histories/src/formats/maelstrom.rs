@@ -1,151 +1,232 @@
 //! Messages of a Maelstrom network, a JSON object each: `{"src", "dest", "body"}`. What clients
-//! (`c1`, `c2`, ...) ask of nodes and are answered is the history; what nodes say to each other
-//! is passed over. A request stands where it was sent, a reply where it was received.
+//! ask of nodes and are answered is the history; what nodes say to each other is passed over. A
+//! request stands where it was sent, a reply where it was received.
 
-use super::{Entry, Event, Kind, Place, Reading, Unreadable, json};
-use happens_before::check::linear::Value;
-use serde_json::Value as Json;
-use std::collections::BTreeMap;
+mod bodies;
+
+use super::{Entry, Event, Kind, Place, Reading, Record, Unreadable, json};
+use crate::value::Value;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The services that Maelstrom offers to nodes.
+const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 
 /// Whether the first record of JSON is a message.
 pub fn looks_so(text: &str) -> bool {
-    let first = json::elements(text).next().and_then(Result::ok);
-    first.is_some_and(|(_, it)| ["src", "dest", "body"].iter().all(|key| it.get(key).is_some()))
+    json::first_has(text, &["src", "dest", "body"])
 }
 
-/// A request that no reply has been seen of.
-struct Asked {
-    process: u64,
-    function: String,
-    value: Value,
+/// A message that may be from or to a client.
+struct Message {
+    /// Among all messages of the file.
+    index: usize,
+    src: String,
+    dest: String,
+    time: Option<i64>,
+    body: Value,
 }
 
-/// Who waits for what.
+/// Tells clients from servers.
 #[derive(Default)]
-struct Clients {
-    /// By client and number of its message.
-    asked: BTreeMap<(String, i64), Option<Asked>>,
-    /// The process of a client that waits for nothing.
-    idle: BTreeMap<String, u64>,
-    processes: u64,
+struct Roles {
+    /// The nodes that `init` names.
+    nodes: BTreeSet<String>,
+    /// Those who received a message that is not a reply.
+    asked: BTreeSet<String>,
+}
+
+impl Roles {
+    fn is_server(&self, name: &str) -> bool {
+        is_numbered(name, 'n') || SERVICES.contains(&name) || self.nodes.contains(name)
+    }
+
+    /// A client is called `c1`, `c2`, ..., or else only ever receives replies.
+    fn is_client(&self, name: &str) -> bool {
+        !self.is_server(name) && (is_numbered(name, 'c') || !self.asked.contains(name))
+    }
+}
+
+fn is_numbered(name: &str, letter: char) -> bool {
+    name.strip_prefix(letter).is_some_and(|number| number.parse::<u64>().is_ok())
 }
 
 /// Reads messages.
-pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
-    let mut clients = Clients::default();
-    let messages = json::elements(text).collect::<Result<Vec<_>, _>>()?;
-    let lines: Vec<usize> = messages.iter().map(|(line, _)| *line).collect();
-    let place = Place::of_records(&lines);
-    for (index, (line, message)) in messages.into_iter().enumerate() {
-        let wrong = |what: &str| Unreadable::new(line, what);
-        let word = |key: &str| message.get(key).and_then(Json::as_str);
-        let (Some(src), Some(dest)) = (word("src"), word("dest")) else {
-            return Err(wrong("this is no message: it has no \"src\" and \"dest\""));
-        };
-        let body = message.get("body").filter(|body| body.is_object());
-        let body = body.ok_or_else(|| wrong("this message has no \"body\" that is an object"))?;
-        let kind = body.get("type").and_then(Json::as_str);
-        let kind = kind.ok_or_else(|| wrong("this message has no \"type\" in its body"))?;
-        let number = |key: &str| body.get(key).and_then(Json::as_i64);
-        let event = if let (true, Some(number)) = (is_client(dest), number("in_reply_to")) {
-            clients.reply(dest, number, kind, body)
-        } else if let (true, Some(number)) = (is_client(src), number("msg_id")) {
-            clients.request(src, number, kind, body)
-        } else {
-            None
-        };
-        if let Some(event) = event {
-            let (place, time) = (place(index), message.get("time").and_then(Json::as_u64));
-            reading.push(Entry::Event(Event { place, time, ..event }));
+pub fn read(
+    records: impl Iterator<Item = Record>,
+    reading: &mut Reading,
+) -> Result<(), Unreadable> {
+    let (mut lines, mut messages, mut roles) = (Vec::new(), Vec::new(), Roles::default());
+    for record in records {
+        let (line, record) = record?;
+        let message = message(record, lines.len()).map_err(|why| Unreadable::new(line, why))?;
+        lines.push(line);
+        if message.body.get("type").and_then(Value::word) == Some("init") {
+            let nodes = message.body.get("node_ids").and_then(Value::list).unwrap_or_default();
+            roles.nodes.extend(nodes.iter().map(Value::name));
         }
+        if !roles.is_server(&message.src) || !roles.is_server(&message.dest) {
+            reading.meter.event([&message.body], line)?;
+            if !message.is_reply() {
+                roles.asked.insert(message.dest.clone());
+            }
+            messages.push(message);
+        }
+    }
+    let (place, mut clients) = (Place::of_records(&lines), Clients::default());
+    let mut contacted = BTreeSet::new();
+    for message in &messages {
+        let place = place(message.index);
+        let event = if roles.is_client(&message.dest) {
+            clients.reply(message, place)
+        } else if roles.is_client(&message.src) {
+            contacted.insert(&message.dest);
+            clients.request(message, place)
+        } else {
+            continue;
+        };
+        if let Some(event) = event.map_err(|why| Unreadable::new(place.line, why))? {
+            let time = message.time.and_then(|time| time.try_into().ok());
+            reading.push(Entry::Event(Event { time, stamp: message.time, ..event }));
+        }
+    }
+    reading.origin.is_maelstrom = true;
+    if reading.origin.is_log {
+        reading.origin.logged = contacted.into_iter().cloned().collect();
+        reading.origin.cluster = roles.nodes;
+    } else if let (true, Some(&line)) = (reading.events.is_empty(), lines.first()) {
+        let reason = "none of these messages is a client's request, so there is no operation";
+        return Err(Unreadable::new(line, reason));
     }
     Ok(())
 }
 
-fn is_client(name: &str) -> bool {
-    name.strip_prefix('c').is_some_and(|it| it.parse::<u64>().is_ok())
+fn message(record: Value, index: usize) -> Result<Message, &'static str> {
+    let word = |key: &str| record.get(key).and_then(Value::word).map(str::to_string);
+    let (Some(src), Some(dest)) = (word("src"), word("dest")) else {
+        return Err("this is no message: it has no \"src\" and \"dest\"");
+    };
+    let time = record.get("time").and_then(Value::int);
+    let body = record.get("body").filter(|body| body.entries().is_some());
+    let body = body.ok_or("this message has no \"body\" that is an object")?.clone();
+    Ok(Message { index, src, dest, time, body })
 }
 
-impl Clients {
+impl Message {
+    fn kind(&self) -> Result<&str, &'static str> {
+        let kind = self.body.get("type").and_then(Value::word);
+        kind.ok_or("this message has no \"type\" in its body")
+    }
+
+    fn id(&self, field: &str) -> Option<&Value> {
+        self.body.get(field).filter(|id| **id != Value::Nil)
+    }
+
+    fn is_reply(&self) -> bool {
+        self.id("in_reply_to").is_some_and(|id| *id != Value::Int(0))
+            || self.kind().is_ok_and(|kind| kind == "error" || kind.ends_with("_ok"))
+    }
+}
+
+/// A client's request.
+struct Request<'a> {
+    message: &'a Message,
+    line: usize,
+    process: u64,
+    reply: Option<&'a Value>,
+    /// Whether it was sent again after its reply.
+    is_repeated: bool,
+}
+
+/// Who waits for what.
+#[derive(Default)]
+struct Clients<'a> {
+    /// By client and id of its message.
+    requests: BTreeMap<(&'a str, &'a Value), Request<'a>>,
+    /// The process of a client that waits for nothing.
+    idle: BTreeMap<&'a str, u64>,
+    processes: u64,
+}
+
+/// Whether a message belongs to what the test itself says to nodes at the beginning.
+fn is_setup(kind: &str) -> bool {
+    matches!(kind, "init" | "topology" | "init_ok" | "topology_ok")
+}
+
+impl<'a> Clients<'a> {
     /// A client that asks before it is answered goes on as another process, as in Jepsen.
-    fn request(&mut self, client: &str, number: i64, kind: &str, body: &Json) -> Option<Event> {
-        let id = (client.to_string(), number);
-        // What the test itself says to nodes at the beginning; a message that is sent once more.
-        if matches!(kind, "init" | "topology") || self.asked.contains_key(&id) {
-            return None;
+    fn request(&mut self, message: &'a Message, place: Place) -> Result<Option<Event>, String> {
+        let (client, kind, line) = (message.src.as_str(), message.kind()?, place.line);
+        let mut request = Request { message, line, process: 0, reply: None, is_repeated: false };
+        if is_setup(kind) {
+            self.requests.extend(message.id("msg_id").map(|id| ((client, id), request)));
+            return Ok(None);
         }
-        let process = self.idle.remove(client).unwrap_or_else(|| {
+        let id = message.id("msg_id").ok_or_else(|| format!("this {kind} has no \"msg_id\""))?;
+        if let Some(earlier) = self.requests.get_mut(&(client, id)) {
+            if earlier.message.body == message.body {
+                earlier.is_repeated |= earlier.reply.is_some();
+                return Ok(None);
+            }
+            if earlier.reply.is_none() && !is_setup(earlier.message.kind()?) {
+                let line = earlier.line;
+                return Err(format!("{client} still waits for its msg_id {id} of line {line}"));
+            }
+        }
+        request.process = self.idle.remove(client).unwrap_or_else(|| {
             self.processes += 1;
             self.processes - 1
         });
-        let (function, value) = (kind.to_string(), asked_value(kind, body));
-        let event = event(process, Kind::Invoke, &function, value.clone());
-        self.asked.insert(id, Some(Asked { process, function, value }));
-        Some(event)
+        let value = bodies::argument(kind, &message.body)?;
+        let event = Event::new(place, request.process, Kind::Invoke, kind, value);
+        self.requests.insert((client, id), request);
+        Ok(Some(Event { name: Some(client.to_string()), ..event }))
     }
 
-    /// None for a second reply, and one to what was not asked in this file.
-    fn reply(&mut self, client: &str, number: i64, kind: &str, body: &Json) -> Option<Event> {
-        let asked = self.asked.get_mut(&(client.to_string(), number))?.take()?;
-        let Asked { process, function, value } = asked;
-        let code = body.get("code").and_then(Json::as_i64);
-        let kind = match kind {
-            "error" if code.is_some_and(is_definite) => Kind::Fail,
-            "error" => Kind::Info,
-            _ => Kind::Ok,
+    /// A client takes the first reply to a request and ignores further ones.
+    fn reply(&mut self, message: &'a Message, place: Place) -> Result<Option<Event>, String> {
+        let (client, kind, body) = (message.dest.as_str(), message.kind()?, &message.body);
+        let id = message.id("in_reply_to");
+        let Some(request) = id.and_then(|id| self.requests.get_mut(&(client, id))) else {
+            return match id {
+                _ if is_setup(kind) => Ok(None),
+                Some(id) => {
+                    Err(format!("this {kind} answers msg_id {id}, which {client} never sent"))
+                }
+                None => Err(format!("this {kind} to the client {client} has no \"in_reply_to\"")),
+            };
         };
-        let value = if kind == Kind::Ok { answered_value(&function, value, body) } else { value };
+        let (function, line) = (request.message.kind()?, request.line);
+        if is_setup(function) {
+            return Ok(None);
+        }
+        if let Some(first) = request.reply {
+            if request.is_repeated && !bodies::say_the_same(first, body) {
+                return Err(format!(
+                    "the {function} of line {line} was sent twice with one msg_id and got two \
+                     different replies; give each request its own msg_id"
+                ));
+            }
+            return Ok(None);
+        }
+        request.reply = Some(body);
+        let argument = bodies::argument(function, &request.message.body)?;
+        let (kind, value) = match kind {
+            "error" if bodies::is_definite(body) => (Kind::Fail, argument),
+            "error" => (Kind::Info, argument),
+            _ if kind.strip_suffix("_ok") == Some(function) => {
+                (Kind::Ok, bodies::result(function, argument, body)?)
+            }
+            _ => {
+                return Err(format!(
+                    "the reply to the {function} of line {line} must be {function}_ok or error, \
+                     but is {kind}"
+                ));
+            }
+        };
         if kind != Kind::Info {
-            self.idle.insert(client.to_string(), process);
+            self.idle.insert(client, request.process);
         }
-        Some(event(process, kind, &function, value))
+        let event = Event::new(place, request.process, kind, function, value);
+        Ok(Some(Event { name: Some(client.to_string()), ..event }))
     }
-}
-
-/// Error codes that say that nothing has happened; all others, 0 (timeout) and 13 (crash) among
-/// them, leave it open.
-fn is_definite(code: i64) -> bool {
-    matches!(code, 1 | 10 | 11 | 12 | 14 | 20 | 21 | 22 | 30)
-}
-
-/// An event whose place and time are not said yet.
-fn event(process: u64, kind: Kind, function: &str, value: Value) -> Event {
-    let (place, function) = (Place::of_line(1), function.to_string());
-    let (name, key, time) = (None, None, None);
-    Event { place, process, name, kind, function, key, value, time, is_final: false }
-}
-
-/// What a request asks with, as Maelstrom's own histories write it: key and value in a pair.
-fn asked_value(kind: &str, body: &Json) -> Value {
-    let field = |name: &str| body.get(name).map_or(Value::Nil, |it| json::to_edn(it).to_value());
-    let keyed = |value: Value| Value::List(vec![field("key"), value]);
-    match kind {
-        "read" if body.get("key").is_some() => keyed(Value::Nil),
-        "write" if body.get("key").is_some() => keyed(field("value")),
-        "cas" => keyed(Value::List(vec![field("from"), field("to")])),
-        _ => rest_of(body).unwrap_or(Value::Nil),
-    }
-}
-
-/// What a reply tells. One without a value of its own tells that what was asked is done.
-fn answered_value(function: &str, asked: Value, body: &Json) -> Value {
-    match (function, asked, rest_of(body)) {
-        ("read", Value::List(pair), value) if pair.len() == 2 => {
-            Value::List(vec![pair[0].clone(), value.unwrap_or(Value::Nil)])
-        }
-        (_, asked, value) => value.unwrap_or(asked),
-    }
-}
-
-/// What a body holds beside what every body does: the value if it is one, else all, by name.
-fn rest_of(body: &Json) -> Option<Value> {
-    let own = ["type", "msg_id", "in_reply_to"];
-    let fields = body.as_object()?.iter().filter(|(key, _)| !own.contains(&key.as_str()));
-    let mut fields: Vec<(&String, Value)> =
-        fields.map(|(key, value)| (key, json::to_edn(value).to_value())).collect();
-    if fields.len() <= 1 {
-        return fields.pop().map(|(_, value)| value);
-    }
-    let pair = |(key, value): (&String, Value)| Value::List(vec![Value::Text(key.clone()), value]);
-    Some(Value::List(fields.into_iter().map(pair).collect()))
 }

@@ -1,11 +1,12 @@
 //! Who does what in a Jepsen history: clients go by numbers, mostly; a nemesis has a name; and
 //! some histories name nobody.
 
-use super::edn::Edn;
-use super::jepsen::field;
-use super::{Kind, Record};
-use happens_before::check::linear::Value;
+use super::Kind;
+use crate::value::Value;
 use std::collections::{BTreeMap, BTreeSet};
+
+/// Operations that may run at once where no process is named: each reply is tried on all of them.
+const UNNAMED_RUNNING_MAX: usize = 10_000;
 
 /// Who a record is about.
 pub enum Who {
@@ -45,23 +46,17 @@ pub struct Processes {
 }
 
 impl Processes {
-    /// Of these records.
-    pub fn of(records: &[Record]) -> Processes {
+    /// Of records with these processes, and whether each has a type other than `info`.
+    pub fn of<'a>(records: impl Iterator<Item = (Option<&'a Value>, bool)>) -> Processes {
         let mut it = Processes::default();
         let mut names: Vec<&str> = Vec::new();
-        for Record { value, .. } in records {
-            let process = field(value, "process", 0);
+        for (process, is_active) in records {
             it.named |= process.is_some();
             match process {
-                Some(Edn::Int(number)) => {
+                Some(Value::Int(number)) => {
                     it.fresh = it.fresh.max(u64::try_from(*number).map_or(0, |it| it + 1));
                 }
-                Some(Edn::Keyword(name) | Edn::Text(name)) if name != "nemesis" => {
-                    let kind = field(value, "type", 1).and_then(Edn::word);
-                    if kind.is_some_and(|kind| kind != "info") {
-                        names.push(name);
-                    }
-                }
+                Some(name) if is_active => names.extend(name.word().filter(|it| *it != "nemesis")),
                 _ => {}
             }
         }
@@ -75,13 +70,15 @@ impl Processes {
     }
 
     /// Who a process is.
-    pub fn who(&self, process: Option<&Edn>) -> Who {
+    pub fn who(&self, process: Option<&Value>) -> Who {
         match process {
-            Some(Edn::Int(number)) => u64::try_from(*number).map_or(Who::Negative, Who::Client),
-            Some(Edn::Keyword(name) | Edn::Text(name)) => match self.names.get(name) {
-                Some(&number) => Who::Client(number),
-                None => Who::Nemesis(name.clone()),
-            },
+            Some(Value::Int(number)) => u64::try_from(*number).map_or(Who::Negative, Who::Client),
+            Some(Value::Keyword(name) | Value::Text(name) | Value::Symbol(name)) => {
+                match self.names.get(name) {
+                    Some(&number) => Who::Client(number),
+                    None => Who::Nemesis(name.clone()),
+                }
+            }
             None if !self.named => Who::Unnamed,
             _ => Who::Missing,
         }
@@ -99,17 +96,18 @@ impl Processes {
 
     /// A process for an event of which nobody says whose it is. What ends belongs to the first
     /// that runs and asked for such a thing; what was never called has a process of its own.
-    pub fn unnamed(&mut self, kind: Kind, function: &str, value: &Value) -> u64 {
+    pub fn unnamed(&mut self, kind: Kind, function: &str, value: &Value) -> Result<u64, String> {
         if kind != Kind::Invoke {
             let asked = |it: &Running| it.function == function;
-            let place = self.running.iter().position(|it| asked(it) && answers(&it.value, value));
+            let place =
+                self.running.iter().position(|it| asked(it) && it.value.is_completed_by(value));
             let place = place.or_else(|| self.running.iter().position(asked));
             if let Some(place) = place {
                 let process = self.running.remove(place).process;
                 if kind != Kind::Info {
                     self.free.insert(process);
                 }
-                return process;
+                return Ok(process);
             }
         }
         let process = self.free.pop_first().unwrap_or_else(|| {
@@ -120,24 +118,18 @@ impl Processes {
             let (function, value) = (function.to_string(), value.clone());
             self.running.push(Running { process, function, value });
         }
-        process
+        if self.running.len() > UNNAMED_RUNNING_MAX {
+            return Err(format!(
+                "more than the limit of {UNNAMED_RUNNING_MAX} operations without a process run at \
+                 once; give each record a process"
+            ));
+        }
+        Ok(process)
     }
 
     /// What nobody said and was taken for true.
     pub fn assumed(&self) -> Option<String> {
         let words = "no process is named: an answer belongs to the first call that it fits";
         (!self.named && self.fresh > 0).then(|| words.to_string())
-    }
-}
-
-/// Whether a value can answer another, in which what was not known yet is nil.
-fn answers(asked: &Value, got: &Value) -> bool {
-    match (asked, got) {
-        (Value::Nil, _) => true,
-        (Value::List(asked), Value::List(got)) => {
-            asked.len() == got.len()
-                && asked.iter().zip(got).all(|(asked, got)| answers(asked, got))
-        }
-        _ => asked == got,
     }
 }

@@ -5,13 +5,13 @@ use happens_before::check::linear::Value;
 
 /// Reads a text in the format that it is guessed to have.
 #[track_caller]
-fn reading(text: &str, format: Format) -> Reading {
+fn reading(text: &str, format: Format) -> Reading<Value> {
     assert_eq!(Format::guess(text), format);
     format.read(text).unwrap()
 }
 
 /// An event in a line of its own: process, kind, function, value.
-fn shown(event: &Event) -> String {
+fn shown(event: &Event<Value>) -> String {
     let Event { process, kind, function, value, .. } = event;
     format!("{process} {kind:?} {function} {value}")
 }
@@ -75,9 +75,9 @@ fn edn_of_every_kind() {
         "0 Invoke write [1 2 3]",
         "0 Ok write [1 2 3]",
         "1 Invoke read 1/3",
-        "1 Ok read 123456789012345678901234567890N",
-        "2 Invoke write [a   A \n #Inf 1.5M 7 42]",
-        "2 Ok write [[a 2020] [z 1]]",
+        "1 Ok read 123456789012345678901234567890",
+        "2 Invoke write [a   A \n ##Inf 1.5M 7 42]",
+        "2 Ok write [[ns/a 2020] [ns/z 1]]",
     ];
     events(text, Format::Edn, &expected);
     let reading = reading(text, Format::Edn);
@@ -88,7 +88,7 @@ fn edn_of_every_kind() {
     assert_eq!((fault.after, fault.time, fault.function.as_str()), (1, Some(500), "kill"));
     let answered = "{:process 0 :type :invoke :f :read}\n{:process 0 :type :info}";
     events(answered, Format::Edn, &["0 Invoke read nil", "0 Info read nil"]);
-    let missing = "{:process 0 :type :ok\n :f :read}\n{:process 1\n :type :ok}";
+    let missing = "{:process 0 :type :ok\n :f :read :value 1}\n{:process 1\n :type :ok}";
     unreadable(missing, Format::Edn, 3, "it has no :f");
 }
 
@@ -104,7 +104,7 @@ fn json_names_the_line_of_each_record() {
     let line = "{\"process\":3,\"type\":\"info\",\"f\":\"read\",\"value\":1e400}\n";
     unreadable(line, Format::Json, 1, "number out of range");
     let line = "{\"process\":3,\"type\":\"info\",\"f\":\"read\",\"value\":18446744073709551616}\n";
-    events(line, Format::Json, &["3 Info read 1.8446744073709552e+19"]);
+    events(line, Format::Json, &["3 Info read 18446744073709551616"]);
     let lines = "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}\r\n\
         {\"process\":\"nemesis\",\"type\":\"info\",\"f\":null}\r\n\
         {\"process\":0,\"type\":\"ok\",\"f\":\"read\",\"value\":false,\"time\":1.5}";
@@ -161,7 +161,7 @@ fn a_maelstrom_network_is_what_its_clients_saw() {
     let read = reading(&array, Format::Maelstrom);
     assert_eq!(read.events[1].place, Place { line: 1, index: 4, unit: Unit::Record });
     let wrong = |text: &str, line, reason| unreadable(text, Format::Maelstrom, line, reason);
-    let good = r#"{"src":"c1","dest":"n0","body":{"type":"echo","msg_id":1}}"#;
+    let good = r#"{"src":"c1","dest":"n0","body":{"type":"read","msg_id":1}}"#;
     wrong(&format!("{good}\n{{}}"), 2, "this is no message: it has no \"src\" and \"dest\"");
     let bare = r#"{"src":"c1","dest":"n0","body":{}}"#;
     wrong(&format!("{good}\n\n{bare}"), 3, "this message has no \"type\" in its body");
@@ -183,7 +183,11 @@ fn each_maelstrom_workload_has_its_words() {
             &[expected[0].as_str(), expected[1].as_str()],
         );
     };
-    told(r#""type":"echo","echo":"hi""#, r#""type":"echo_ok","echo":"hi""#, ["echo hi"; 2]);
+    told(
+        r#""type":"echo","echo":"hi""#,
+        r#""type":"echo_ok","echo":"hi""#,
+        ["echo hi", "echo [[echo hi]]"],
+    );
     told(r#""type":"generate""#, r#""type":"generate_ok","id":7"#, ["generate nil", "generate 7"]);
     told(r#""type":"broadcast","message":5"#, r#""type":"broadcast_ok""#, ["broadcast 5"; 2]);
     told(r#""type":"add","element":5"#, r#""type":"add_ok""#, ["add 5"; 2]);
@@ -198,7 +202,7 @@ fn each_maelstrom_workload_has_its_words() {
     told(
         r#""type":"send","key":"k","msg":1"#,
         r#""type":"send_ok","offset":3"#,
-        ["send [[key k] [msg 1]]", "send 3"],
+        ["send [[send k 1]]", "send [[send k [3 1]]]"],
     );
 }
 

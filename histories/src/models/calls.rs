@@ -3,7 +3,7 @@
 
 use super::Model;
 use crate::formats::{Event, Kind, Place, Unreadable};
-use happens_before::check::linear::Value;
+use crate::value::Value;
 use std::collections::BTreeMap;
 
 /// An operation before its meaning is known. Orders are places among all events.
@@ -53,22 +53,41 @@ impl Call {
 
     /// Its function is nothing that the model knows, or not with such values.
     pub fn stranger(&self, model: Model) -> Unreadable {
-        const SHOWN: usize = 40;
+        self.unknown_to(model.name(), model.functions())
+    }
+
+    /// The same of a model or workload with this name and these functions.
+    pub fn unknown_to(&self, name: &str, known: &str) -> Unreadable {
         let Event { function, value, place, .. } = &self.event;
-        let mut value = value.to_string();
-        if let Some((end, _)) = value.char_indices().nth(SHOWN) {
-            value.truncate(end);
-            value.push_str("...");
-        }
-        let (model, known) = (model.name(), model.functions());
-        let reason = format!("{function} of {value} is nothing that {model} knows: {known}");
+        let reason = format!("{function} of {value} is nothing that {name} knows: {known}");
         Unreadable::new(place.line, reason)
+    }
+
+    /// Its result does not have the expected form.
+    pub fn strange_answer(&self, expected: &str) -> Unreadable {
+        let (Event { function, place, .. }, answer) = (&self.event, self.answer());
+        let reason = format!(
+            "this reply does not match the {function} of line {}: it must be {expected}, but is {}",
+            place.line,
+            answer.unwrap_or(&Value::Nil)
+        );
+        Unreadable::new(self.place().line, reason)
+    }
+
+    /// Whether it is marked as made at the end of the test.
+    pub fn is_final(&self) -> bool {
+        self.event.is_final || self.end.as_ref().is_some_and(|(end, _)| end.is_final)
+    }
+
+    /// Whether it is a compare-and-set that is known to have found another value.
+    pub fn is_refusal(&self) -> bool {
+        self.end.as_ref().is_some_and(|(end, _)| end.is_refusal)
     }
 }
 
 /// Whether a history says only how operations ended, not when they were called, as Elle's
 /// examples do.
-pub fn only_ends(events: &[Event]) -> bool {
+pub fn only_ends<V>(events: &[Event<V>]) -> bool {
     !events.is_empty() && events.iter().all(|event| event.kind != Kind::Invoke)
 }
 
@@ -89,15 +108,16 @@ pub fn ended(events: Vec<Event>) -> Vec<Call> {
 
 /// Joins calls and returns.
 pub fn pair(events: Vec<Event>) -> Result<Vec<Call>, Unreadable> {
-    let mut calls: Vec<Call> = Vec::new();
+    let invoked = events.iter().filter(|event| event.kind == Kind::Invoke).count();
+    let mut calls: Vec<Call> = Vec::with_capacity(invoked);
     let mut running: BTreeMap<u64, usize> = BTreeMap::new();
     for (order, event) in events.into_iter().enumerate() {
-        let (process, who, order) = (event.process, event.who(), order as u64);
+        let (process, who, order) = (event.process, || event.who(), order as u64);
         let Place { line, .. } = event.place;
         let wrong = |reason: String| Err(Unreadable::new(line, reason));
         if event.kind == Kind::Invoke {
             if let Some(&call) = running.get(&process) {
-                let since = calls[call].event.place.line;
+                let (who, since) = (who(), calls[call].event.place.line);
                 return wrong(format!(
                     "process {who} invokes again, but its operation of line {since} runs"
                 ));
@@ -108,14 +128,28 @@ pub fn pair(events: Vec<Event>) -> Result<Vec<Call>, Unreadable> {
         }
         match running.remove(&process).map(|call| &mut calls[call]) {
             Some(call) if call.event.function != event.function => {
-                let (asked, got) = (&call.event.function, &event.function);
+                let (who, asked, got) = (who(), &call.event.function, &event.function);
                 return wrong(format!("process {who} asked to {asked}, but this ends {got}"));
             }
             Some(_) if event.kind == Kind::Info => {}
             Some(call) => call.end = Some((event, order)),
             None if event.kind == Kind::Info => {}
-            None => return wrong(format!("process {who} has invoked nothing that could end")),
+            None => return wrong(format!("process {} has invoked nothing that could end", who())),
         }
     }
     Ok(calls)
+}
+
+/// Renumbers operations that are ordered by their stamps, so that at each instant all calls come
+/// before all returns: which of them was first is not known.
+pub fn overlap_ties(calls: &mut [Call]) {
+    let mut orders = Vec::with_capacity(2 * calls.len());
+    for Call { event, order, end } in calls {
+        orders.push(((event.stamp, false, *order), order));
+        orders.extend(end.as_mut().map(|(end, order)| ((end.stamp, true, *order), order)));
+    }
+    orders.sort_unstable_by_key(|(rank, _)| *rank);
+    for (place, (_, order)) in (0..).zip(orders) {
+        *order = place;
+    }
 }

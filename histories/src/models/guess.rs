@@ -4,13 +4,21 @@
 use super::calls::only_ends;
 use super::{Consistency, Model, transactions};
 use crate::formats::{Event, Kind};
-use happens_before::check::linear::Value;
+use crate::value::Value;
+use happens_before::check::linear;
 use happens_before::check::transactions::Model as Isolation;
-use std::collections::BTreeSet;
 
 impl Model {
     /// The model that has the functions of these events; none if none has.
-    pub fn guess(events: &[Event]) -> Option<Model> {
+    pub fn guess(events: &[Event<linear::Value>]) -> Option<Model> {
+        Model::guess_from(
+            &events.iter().map(|it| it.convert(Value::from_core)).collect::<Vec<_>>(),
+            false,
+        )
+    }
+
+    /// The same, knowing whether the events are of a Maelstrom test.
+    pub(crate) fn guess_from(events: &[Event], is_maelstrom: bool) -> Option<Model> {
         let any = |names: &[&str]| events.iter().any(|it| names.contains(&it.function.as_str()));
         if let Some(model) = transactions::guess(events) {
             return Some(model);
@@ -32,6 +40,9 @@ impl Model {
         if any(&["add"]) {
             return Some(added(events));
         }
+        if let Some(model) = only_read(events, is_maelstrom) {
+            return Some(model);
+        }
         if reads_all(events) {
             return Some(Model::Comments);
         }
@@ -39,8 +50,8 @@ impl Model {
     }
 
     /// How its histories are judged if nobody says how.
-    pub fn usual(self, events: &[Event]) -> Consistency {
-        let removes = |it: &Event| matches!(it.function.as_str(), "remove" | "contains");
+    pub fn usual<V>(self, events: &[Event<V>]) -> Consistency {
+        let removes = |it: &Event<V>| matches!(it.function.as_str(), "remove" | "contains");
         match self {
             Model::ListAppend | Model::RwRegister => {
                 Consistency::Isolation(match only_ends(events) {
@@ -58,36 +69,41 @@ impl Model {
 
 /// Whether single values are written and several are read at once.
 fn reads_all(events: &[Event]) -> bool {
-    let is_list = |it: &Event| matches!(it.value, Value::List(_));
+    let is_list = |it: &Event| it.value.elements().is_some();
     let all = |function: &'static str, kind: Kind| {
         events.iter().filter(move |it| it.function == function && it.kind == kind)
     };
     let (writes, reads) = (|| all("write", Kind::Invoke), || all("read", Kind::Ok));
-    writes().count() > 0 && !writes().any(is_list) && reads().count() > 0 && reads().all(is_list)
+    let is_collection = |it: &Event| is_list(it) || it.value.entries().is_some();
+    writes().count() > 0
+        && !writes().any(is_collection)
+        && reads().count() > 0
+        && reads().all(is_list)
+        && events.iter().all(|it| it.function != "cas")
 }
 
-/// The one value that was read before anything had been written, and that nobody ever wrote, not
-/// even in vain: it may have been there at first.
-pub fn unwritten<'e>(events: &'e [Event]) -> Option<&'e Value> {
-    let of = |function: &'static str| events.iter().filter(move |it| it.function == function);
-    let is_pair = |it: &Event| matches!(&it.value, Value::List(pair) if pair.len() == 2);
-    let keyed = of("read").all(is_pair);
-    let last =
-        |value: &'e Value| if let Value::List(values) = value { values.last() } else { None };
-    let bare = |value: &'e Value| if keyed { last(value) } else { Some(value) };
-    let swapped = of("cas").filter_map(|it| last(bare(&it.value)?));
-    let written = of("write").filter_map(|it| bare(&it.value)).chain(swapped);
-    let written: BTreeSet<&Value> = written.collect();
-    let done = events.iter().filter(|it| it.kind == Kind::Ok);
-    let read = done.take_while(|it| it.function == "read").filter_map(|it| bare(&it.value));
-    let mut values: BTreeSet<&Value> = read.filter(|it| !written.contains(it)).collect();
-    values.pop_first().filter(|value| values.is_empty() && **value != Value::Nil)
+/// The model of a short run in which clients happened only to read: a set if they found
+/// collections, a counter if they found numbers and the run is Maelstrom's.
+fn only_read(events: &[Event], is_maelstrom: bool) -> Option<Model> {
+    let is_plain_read = |it: &Event| {
+        it.function == "read" && it.key.is_none() && (it.kind == Kind::Ok || it.value == Value::Nil)
+    };
+    let mut results = events.iter().filter(|it| it.kind == Kind::Ok).map(|it| &it.value);
+    if !events.iter().all(is_plain_read) {
+        None
+    } else if results.clone().any(|value| value.elements().is_some()) {
+        Some(Model::SetFull)
+    } else {
+        let is_maelstrom = is_maelstrom || events.iter().any(|it| it.is_final);
+        (is_maelstrom && results.any(|value| value.int().is_some())).then_some(Model::Counter)
+    }
 }
 
 /// Something is added, and read as a number or as a set; the set is read at the end or all along.
 fn added(events: &[Event]) -> Model {
     let reads = || events.iter().filter(|it| it.function == "read");
-    if reads().any(|it| it.kind == Kind::Ok && matches!(it.value, Value::Int(_))) {
+    if reads().any(|it| it.kind == Kind::Ok && matches!(it.value, Value::Int(_) | Value::Number(_)))
+    {
         return Model::Counter;
     }
     let last_add = events.iter().rposition(|it| it.function == "add");

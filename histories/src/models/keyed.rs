@@ -1,30 +1,21 @@
 //! One object for each key, as Jepsen's independent workloads have them: values are [key value].
 
 use super::calls::{Call, Ending};
-use happens_before::check::linear::{Effects, Outcomes, Specification, Value};
-
-/// The key and the value of a keyed value.
-fn split(value: &Value) -> Option<(&Value, &Value)> {
-    match value {
-        Value::List(pair) => match pair.as_slice() {
-            [key, value] => Some((key, value)),
-            _ => None,
-        },
-        _ => None,
-    }
-}
+use crate::value::Value;
+use happens_before::check::linear::{Effects, Outcomes, Specification};
 
 /// Takes the keys out of the values, if all of them are [key value]; whether they are.
 pub fn separate(calls: &mut [Call]) -> bool {
     let counts = |call: &&Call| call.ending() != Ending::Fail;
-    let keyed = is_keyed(calls.iter().filter(counts));
+    let has_keys = calls.iter().any(|call| call.event.key.is_some());
+    let keyed = !has_keys && is_keyed(calls.iter().filter(counts));
     if keyed {
         for call in calls {
-            if let Some((key, value)) = split(&call.event.value) {
+            if let Some((key, value)) = call.event.value.pair() {
                 (call.event.key, call.event.value) = (Some(key.clone()), value.clone());
             }
             if let Some((end, _)) = &mut call.end
-                && let Some((_, value)) = split(&end.value)
+                && let Some((_, value)) = end.value.pair()
             {
                 end.value = value.clone();
             }
@@ -36,8 +27,8 @@ pub fn separate(calls: &mut [Call]) -> bool {
 /// Whether all operations have such values.
 fn is_keyed<'a>(mut calls: impl Iterator<Item = &'a Call> + Clone) -> bool {
     let fits = |call: &Call| match call.asked() {
-        ("cas", value) => split(value).is_some_and(|(_, pair)| split(pair).is_some()),
-        (_, value) => split(value).is_some() && call.answer().is_none_or(|it| split(it).is_some()),
+        ("cas", value) => value.pair().is_some_and(|(_, pair)| pair.pair().is_some()),
+        (_, value) => value.pair().is_some() && call.answer().is_none_or(|it| it.pair().is_some()),
     };
     calls.clone().next().is_some() && calls.all(fits)
 }
@@ -114,7 +105,7 @@ impl<S: Specification> Specification for Keyed<S> {
     fn name_input(&self, asked: &Self::Input) -> String {
         let name = self.0.name_input(&asked.input);
         match &asked.key {
-            Some(key) => format!("{name} of {key}"),
+            Some(key) => format!("{name} of {key:#}"),
             None => name,
         }
     }

@@ -7,20 +7,27 @@ mod consistency;
 mod guess;
 mod keyed;
 mod names;
+pub mod notes;
 mod objects;
+mod replies;
+mod subject;
 mod tallies;
 mod transactions;
 mod views;
+mod workloads;
 
 pub use calls::{Call, Ending};
 pub use consistency::Consistency;
-pub use guess::unwritten;
 pub use objects::words;
+pub use subject::Subject;
 pub use transactions::Cycle;
+pub use workloads::Workload;
 
 use crate::case::{Case, Settled};
-use crate::formats::{Event, Format, Unreadable};
-use happens_before::check::linear::{Budget, Value};
+use crate::formats::{Event, Format, Origin, Unreadable};
+use crate::question::Asked;
+use crate::value::Value;
+use happens_before::check::linear::Budget;
 
 /// What a history is judged against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -130,8 +137,19 @@ impl Model {
     pub fn has_start(self) -> bool {
         matches!(
             self,
-            Model::Register | Model::CasRegister | Model::MultiRegister | Model::Kv | Model::Bank
+            Model::Register
+                | Model::CasRegister
+                | Model::MultiRegister
+                | Model::Kv
+                | Model::Bank
+                | Model::Counter
+                | Model::RwRegister
         )
+    }
+
+    /// Whether its operations are transactions of several steps.
+    fn has_steps(self) -> bool {
+        matches!(self, Model::MultiRegister | Model::ListAppend | Model::RwRegister)
     }
 
     /// Whether histories of this model can be judged so.
@@ -167,6 +185,7 @@ pub struct Question<'a> {
     /// What a register, or each key, holds at first.
     pub init: &'a Value,
     pub budget: Budget,
+    pub origin: &'a Origin,
 }
 
 /// The end of a search, in the words of the source.
@@ -199,6 +218,8 @@ pub enum Verdict {
     Unknown(String),
     /// Nobody knows, and no memory is left to find out: why, in one sentence.
     Full(String),
+    /// The history cannot settle it, however long it is searched: why, in one sentence.
+    Inconclusive(String),
     Violated(Found),
 }
 
@@ -224,32 +245,38 @@ pub struct Opened {
     pub case: Box<dyn Case>,
 }
 
+impl Opened {
+    /// Operations whose judgement needs no search.
+    fn settled(calls: Vec<Call>, judgement: Judgement) -> Opened {
+        Opened { calls, judged: Vec::new(), case: Box::new(Settled(judgement)) }
+    }
+}
+
 /// Prepares to judge events.
 ///
 /// # Errors
-/// If they make no operations, if the model does not know one of those, or if it cannot be
-/// judged so.
-pub fn open(events: Vec<Event>, question: &Question) -> Result<Opened, Unreadable> {
-    let Question { model, consistency, .. } = *question;
-    if !model.knows(consistency) {
-        let known: Vec<String> =
-            Consistency::all().filter(|it| model.knows(*it)).map(Consistency::name).collect();
-        let (model, asked, known) = (model.name(), consistency.name(), known.join(", "));
-        let reason = format!("{model} is not judged as {asked}, but as {known}");
-        return Err(Unreadable::new(1, reason));
-    }
-    let transactions = matches!(consistency, Consistency::Isolation(_));
+/// If they make no operations, or if the model does not know one of those.
+pub fn open(events: Vec<Event>, asked: &Asked) -> Result<Opened, Unreadable> {
+    let transactions = matches!(asked.consistency, Consistency::Isolation(_));
     let mut calls = match transactions && calls::only_ends(&events) {
         true => calls::ended(events),
         false => calls::pair(events)?,
     };
-    let judgement = match consistency {
-        Consistency::Linearizable if model != Model::SetFull => {
+    if asked.origin.by_time {
+        calls::overlap_ties(&mut calls);
+    }
+    let question = &match asked.subject {
+        Subject::Model(model) => asked.question(model),
+        Subject::Workload(workload) => return workload.open(calls, asked.budget),
+    };
+    replies::reconcile(&mut calls, question.model)?;
+    let judgement = match question.consistency {
+        Consistency::Linearizable if question.model != Model::SetFull => {
             return objects::open(calls, question);
         }
         Consistency::Views(wanted) => views::judge(&mut calls, question, wanted),
         Consistency::Isolation(wanted) => transactions::judge(&calls, question, wanted),
         Consistency::Linearizable | Consistency::Tally => tallies::judge(&mut calls, question),
     }?;
-    Ok(Opened { calls, judged: Vec::new(), case: Box::new(Settled(judgement)) })
+    Ok(Opened::settled(calls, judgement))
 }

@@ -1,6 +1,6 @@
 //! Values as numbers, which is what the core's checkers of whole histories tell apart.
 
-use happens_before::check::linear::Value;
+use crate::value::Value;
 use std::collections::BTreeMap;
 
 /// Whole numbers from here on stand for themselves; those below are given out.

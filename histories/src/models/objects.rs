@@ -3,13 +3,15 @@
 
 use super::calls::{Call, Ending};
 use super::keyed::{Keyed, KeyedInput, assumed, separate};
+use super::transactions::step;
 use super::{Found, Model, Opened, Question, Verdict};
 use crate::case::{Case, Judged};
-use crate::formats::{Format, Place, Unreadable};
+use crate::formats::{Place, Unreadable};
+use crate::value::{Key, Value};
 use happens_before::check::linear::{
     self, Access, History, Map, MapAction, MapInput, MapOutput, MultiRegister, Mutex, MutexInput,
     MutexOutput, Queue, QueueInput, QueueOutput, Register, RegisterInput, RegisterOutput, Search,
-    Set, SetInput, SetOutput, Specification, Stack, StackInput, StackOutput, Value,
+    Set, SetInput, SetOutput, Specification, Stack, StackInput, StackOutput,
 };
 
 /// What an operation is to an object: what was asked, and what came back if it has returned.
@@ -17,27 +19,23 @@ type Meaning<S> = (<S as Specification>::Input, Option<<S as Specification>::Out
 
 /// Prepares to judge operations on an object.
 pub fn open(mut calls: Vec<Call>, question: &Question) -> Result<Opened, Unreadable> {
-    let Question { format, model, .. } = *question;
+    let model = question.model;
     let mut assumed = assumed(model != Model::MultiRegister && separate(&mut calls));
-    // What failed has not happened; only etcd's log promises that a refused compare-and-set has
-    // seen another value, if it does not say why it failed.
-    let refused = |call: &Call| {
-        let said = call.end.as_ref().map(|(end, _)| &end.value);
-        format == Format::Etcd && call.event.function == "cas" && said == Some(&call.event.value)
-    };
-    let counts = |call: &Call| call.ending() != Ending::Fail || refused(call);
+    let counts = |call: &Call| call.ending() != Ending::Fail || call.is_refusal();
     let judged: Vec<usize> = (0..calls.len()).filter(|&index| counts(&calls[index])).collect();
     assumed.push("what failed has not happened".to_string());
-    if format == Format::Etcd {
-        assumed.push("a cas that failed saw another value".to_string());
+    if calls.iter().any(Call::is_refusal) {
+        assumed.push("a cas that failed without an error saw another value".to_string());
     }
     assumed.push("what never returned may happen late or never".to_string());
     let operations: Vec<&Call> = judged.iter().map(|&index| &calls[index]).collect();
     let (it, start) = (Joined { operations: &operations, question, assumed }, some(question.init));
     let case = match model {
         Model::Register | Model::CasRegister => {
-            let cas = model == Model::CasRegister;
-            it.keyed(Register { start }, |call| register(call, cas))
+            it.keyed(Register { start }, |call| register(call, model))
+        }
+        Model::Kv if mixes_kinds(&operations) => {
+            it.keyed(Register { start: held(question.init) }, |call| register(call, Model::Kv))
         }
         Model::Kv => it.case(Map::new(Some(text(question.init))), key_value),
         Model::MultiRegister => it.case(MultiRegister::new(start), multi_register),
@@ -74,21 +72,29 @@ impl Joined<'_> {
         specification: S,
         meaning: impl Fn(&Call) -> Option<Meaning<S>>,
     ) -> Result<Box<dyn Case>, Unreadable> {
-        let mut history = History::new();
-        for call in self.operations {
-            let Place { index, .. } = call.event.place;
-            let Some((input, output)) = meaning(call) else {
-                return Err(call.stranger(self.question.model));
-            };
-            let operation = history.call(call.event.process, call.order, index as u64, input);
-            if let (Some((end, order)), Some(output)) = (&call.end, output) {
-                let returned = history.returns(operation, *order, end.place.index as u64, output);
-                returned.map_err(|error| Unreadable::new(end.place.line, format!("{error:?}")))?;
-            }
-        }
+        let meaning = |call: &Call| meaning(call).ok_or_else(|| call.stranger(self.question.model));
+        let history = history(self.operations.iter().copied(), meaning)?;
         let search = Search::new(specification, history, self.question.budget);
         Ok(Box::new(Judged::new(search, self.assumed)))
     }
+}
+
+/// The history of these operations, given what each asked and what came back.
+pub fn history<'a, I, O>(
+    calls: impl Iterator<Item = &'a Call>,
+    meaning: impl Fn(&Call) -> Result<(I, Option<O>), Unreadable>,
+) -> Result<History<I, O>, Unreadable> {
+    let mut history = History::new();
+    for call in calls {
+        let Place { index, .. } = call.event.place;
+        let (input, output) = meaning(call)?;
+        let operation = history.call(call.event.process, call.order, index as u64, input);
+        if let (Some((end, order)), Some(output)) = (&call.end, output) {
+            let returned = history.returns(operation, *order, end.place.index as u64, output);
+            returned.map_err(|error| Unreadable::new(end.place.line, format!("{error:?}")))?;
+        }
+    }
+    Ok(history)
 }
 
 /// The verdict of a search in the words of the source.
@@ -139,23 +145,28 @@ pub fn some(value: &Value) -> Option<Value> {
 }
 
 /// A read, write or compare-and-set.
-fn register(call: &Call, has_cas: bool) -> Option<Meaning<Register<Value>>> {
+fn register(call: &Call, model: Model) -> Option<Meaning<Register<Value>>> {
+    let content = if model == Model::Kv { held } else { some };
+    let input = match (call.asked(), model) {
+        (("read", _), _) | (("get", _), Model::Kv) => {
+            return Some((
+                RegisterInput::Read,
+                call.ended(|it| RegisterOutput::Value(content(it))),
+            ));
+        }
+        (("write", value), _) | (("put", value), Model::Kv) => RegisterInput::Write(content(value)),
+        (("cas", values), Model::CasRegister | Model::Kv) => {
+            let (from, to) = values.pair()?;
+            RegisterInput::Cas(content(from), content(to))
+        }
+        _ => return None,
+    };
     let answer = if call.refused() { RegisterOutput::Refused } else { RegisterOutput::Done };
-    match call.asked() {
-        ("read", _) => {
-            Some((RegisterInput::Read, call.ended(|value| RegisterOutput::Value(some(value)))))
-        }
-        ("write", value) => Some((RegisterInput::Write(some(value)), call.ended(|_| answer))),
-        ("cas", Value::List(values)) if has_cas => {
-            let [from, to] = values.as_slice() else { return None };
-            Some((RegisterInput::Cas(some(from), some(to)), call.ended(|_| answer)))
-        }
-        _ => None,
-    }
+    Some((input, call.ended(|_| answer)))
 }
 
 /// Reads and writes of several registers at once. What a read returned stands in the answer.
-fn multi_register(call: &Call) -> Option<Meaning<MultiRegister<Value, Value>>> {
+fn multi_register(call: &Call) -> Option<Meaning<MultiRegister<Key, Value>>> {
     let accesses = |value: &Value| {
         let Value::List(accesses) = value else { return None };
         accesses.iter().map(access).collect::<Option<Vec<_>>>()
@@ -167,28 +178,53 @@ fn multi_register(call: &Call) -> Option<Meaning<MultiRegister<Value, Value>>> {
     Some((input, Some(output.map(|(_, value)| value).collect())))
 }
 
-fn access(access: &Value) -> Option<(Access<Value, Value>, Option<Value>)> {
-    let Value::List(access) = access else { return None };
-    match access.as_slice() {
-        [Value::Text(read), key, value @ ..]
-            if value.len() < 2 && (read == "read" || read == "r") =>
-        {
-            Some((Access::Read(key.clone()), value.first().and_then(some)))
-        }
-        [Value::Text(write), key, value] if write == "write" || write == "w" => {
-            Some((Access::Write(key.clone(), value.clone()), None))
-        }
+fn access(access: &Value) -> Option<(Access<Key, Value>, Option<Value>)> {
+    let (function, key, value) = step(access)?;
+    match function {
+        "read" | "r" => Some((Access::Read(Key(key.clone())), some(value))),
+        "write" | "w" => Some((Access::Write(Key(key.clone()), value.clone()), None)),
         _ => None,
     }
 }
 
-/// What a key holds. Some systems say nil of one that holds nothing, others the empty string.
-fn text(value: &Value) -> String {
-    some(value).map(|value| value.to_string()).unwrap_or_default()
+/// Whether the values of a key-value store cannot all be compared as strings: `7` is not `"7"`.
+/// Appends make strings of whatever they are given.
+fn mixes_kinds(calls: &[&Call]) -> bool {
+    let has = |test: fn(&Value) -> bool| {
+        let has = |call: &&Call| match call.asked() {
+            ("get" | "read", _) => call.answer().is_some_and(test),
+            ("cas", values) => values.list().is_some_and(|values| values.iter().any(test)),
+            (_, value) => test(value),
+        };
+        calls.iter().any(has)
+    };
+    let has_others = has(|it| !matches!(it, Value::Nil | Value::Int(_) | Value::Text(_)));
+    let has_strings = || has(|it| matches!(it, Value::Text(text) if !text.is_empty()));
+    calls.iter().all(|call| call.event.function != "append")
+        && (has_others || has(|it| it.int().is_some()) && has_strings())
 }
 
-fn key_value(call: &Call) -> Option<Meaning<Map<Value>>> {
-    let key = call.event.key.clone().unwrap_or(Value::Nil);
+/// What a key holds, where nil and the empty string are both nothing.
+fn held(value: &Value) -> Option<Value> {
+    some(value).filter(|value| !matches!(value, Value::Text(text) if text.is_empty()))
+}
+
+/// What a key holds. Some systems say nil of one that holds nothing, others the empty string.
+fn text(value: &Value) -> String {
+    match value {
+        Value::Nil => String::new(),
+        _ => value.word().map_or_else(|| value.to_string(), str::to_string),
+    }
+}
+
+fn key_value(call: &Call) -> Option<Meaning<Map<Key>>> {
+    let key = Key(call.event.key.clone().unwrap_or(Value::Nil));
+    let is_collection = |value: &Value| value.elements().is_some() || value.entries().is_some();
+    let has_collection =
+        is_collection(&call.event.value) || call.answer().is_some_and(is_collection);
+    if has_collection && call.event.function != "cas" {
+        return None;
+    }
     let action = match call.asked() {
         ("get" | "read", _) => {
             let input = MapInput { key, action: MapAction::Get };
@@ -242,11 +278,12 @@ fn set(call: &Call) -> Option<Meaning<Set<Value>>> {
         ("remove", value) => {
             Some((SetInput::Remove(value.clone()), call.ended(|_| SetOutput::Done)))
         }
+        ("contains", _) if call.answer().is_some_and(|it| !matches!(it, Value::Bool(_))) => None,
         ("contains", value) => Some((SetInput::Contains(value.clone()), call.ended(was))),
         ("read", _) => {
-            let elements = |value: &Value| match value {
-                Value::List(values) => SetOutput::Elements(values.iter().cloned().collect()),
-                _ => SetOutput::Elements(some(value).into_iter().collect()),
+            let elements = |value: &Value| match value.elements() {
+                Some(values) => SetOutput::Elements(values.iter().cloned().collect()),
+                None => SetOutput::Elements(some(value).into_iter().collect()),
             };
             Some((SetInput::Read, call.ended(elements)))
         }

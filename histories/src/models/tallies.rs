@@ -1,7 +1,8 @@
 //! Sets, queues, counters, ids and a bank, judged by counting as Jepsen's checkers of the same
 //! names do.
 
-mod amounts;
+mod bank;
+mod counter;
 mod queues;
 mod sets;
 
@@ -9,7 +10,7 @@ use super::calls::{Call, Ending};
 use super::keyed::{assumed, separate};
 use super::{Found, Judgement, Model, Question, Verdict};
 use crate::formats::Unreadable;
-use happens_before::check::linear::Value;
+use crate::value::Value;
 use happens_before::check::tallies::{Add, Outcome};
 use std::collections::BTreeMap;
 
@@ -28,7 +29,7 @@ pub fn judge(calls: &mut [Call], question: &Question) -> Result<Judgement, Unrea
     for (key, calls) in keys {
         let mut one = judge_one(&calls, question)?;
         if let (true, Some(key)) = (several, key) {
-            let named = |line: &String| format!("{key}: {line}");
+            let named = |line: &String| format!("{key:#}: {line}");
             one.explanation = one.explanation.iter().map(named).collect();
             if let Verdict::Violated(found) = &mut one.verdict {
                 found.sentence = named(&found.sentence);
@@ -51,8 +52,8 @@ fn judge_one(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadab
         Model::Set => sets::at_the_end(calls),
         Model::SetFull => sets::all_along(calls, question),
         Model::Comments => sets::comments(calls),
-        Model::Counter => amounts::counter(calls, question.format),
-        Model::Bank => amounts::bank(calls, question.init),
+        Model::Counter => counter::judge(calls, question),
+        Model::Bank => bank::bank(calls, question.init),
         _ => queues::ids(calls),
     }
 }
@@ -65,7 +66,8 @@ fn worse(one: Verdict, other: Verdict) -> Verdict {
             Verdict::Violated(if at(&other) < at(&one) { other } else { one })
         }
         (Verdict::Violated(found), _) | (_, Verdict::Violated(found)) => Verdict::Violated(found),
-        (Verdict::NothingToCheck, other) => other,
+        (Verdict::NothingToCheck, other) | (other, Verdict::NothingToCheck) => other,
+        (Verdict::Holds(_), other) => other,
         (one, _) => one,
     }
 }
@@ -87,11 +89,8 @@ impl Numbers {
     }
 
     fn all(&mut self, value: &Value) -> Option<Vec<i64>> {
-        match value {
-            Value::List(values) => Some(values.iter().map(|value| self.of(value)).collect()),
-            Value::Nil => Some(Vec::new()),
-            _ => None,
-        }
+        let values = if *value == Value::Nil { &[] } else { value.elements()? };
+        Some(values.iter().map(|value| self.of(value)).collect())
     }
 
     /// The first few, in words.

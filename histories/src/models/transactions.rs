@@ -5,7 +5,7 @@ use super::calls::{Call, Ending};
 use super::names::Names;
 use super::{Consistency, Found, Judgement, Model, Question, Verdict};
 use crate::formats::{Event, Unreadable};
-use happens_before::check::linear::Value;
+use crate::value::Value;
 use happens_before::check::transactions::{
     self as elle, Anomaly, Because, Broken, Finding, History, Op, Outcome, Report, Step,
     Transaction,
@@ -36,18 +36,19 @@ pub fn guess(events: &[Event]) -> Option<Model> {
 }
 
 /// The parts of a transaction; none if it is no transaction.
-fn micro(value: &Value) -> Option<impl Iterator<Item = (&str, &Value, &Value)>> {
+pub fn micro(value: &Value) -> Option<impl Iterator<Item = (&str, &Value, &Value)>> {
     let Value::List(ops) = value else { return None };
-    ops.iter().all(|op| part(op).is_some()).then(|| ops.iter().filter_map(part))
+    ops.iter().all(|op| step(op).is_some()).then(|| ops.iter().filter_map(step))
 }
 
-fn part(op: &Value) -> Option<(&str, &Value, &Value)> {
+/// Function, key and value of one step.
+pub fn step(op: &Value) -> Option<(&str, &Value, &Value)> {
     let Value::List(op) = op else { return None };
     let (function, key, value) = match op.as_slice() {
-        [Value::Text(function), key, value] => (function.as_str(), key, value),
+        [function, key, value] => (function.word()?, key, value),
         // Who asks to read need not say that the answer is not known yet.
-        [Value::Text(function), key] if matches!(function.as_str(), "r" | "read") => {
-            (function.as_str(), key, &Value::Nil)
+        [function, key] if matches!(function.word()?, "r" | "read") => {
+            (function.word()?, key, &Value::Nil)
         }
         _ => return None,
     };
@@ -61,7 +62,7 @@ pub fn judge(
     question: &Question,
     wanted: elle::Model,
 ) -> Result<Judgement, Unreadable> {
-    let history = read(calls, question.model)?;
+    let history = read(calls, question)?;
     let budget = usize::try_from(question.budget.steps).unwrap_or(usize::MAX);
     let budget = |model| if model == wanted { budget } else { budget.min(UNASKED_BUDGET) };
     let report = elle::check(&history, budget).map_err(|rule| broken(&rule, &history, calls))?;
@@ -75,10 +76,12 @@ pub fn judge(
         ..Judgement::default()
     };
     judgement.verdict = verdict(&report, wanted);
-    judgement.assumed = vec![
-        "lists are empty and registers nil at first".to_string(),
-        "transactions of unknown end have committed if somebody saw their writes".to_string(),
+    let assumed = [
+        (question.model == Model::ListAppend, "lists are empty at first"),
+        (true, "transactions of unknown end have committed if somebody saw their writes"),
+        (question.origin.by_time, "times are positions in the merged history"),
     ];
+    judgement.assumed = assumed.iter().filter(|it| it.0).map(|it| it.1.to_string()).collect();
     Ok(judgement)
 }
 
@@ -124,7 +127,9 @@ fn strongest(report: &Report) -> Vec<elle::Model> {
 }
 
 /// The transactions of a history, for the core.
-fn read(calls: &[Call], model: Model) -> Result<History, Unreadable> {
+fn read(calls: &[Call], question: &Question) -> Result<History, Unreadable> {
+    let Question { model, init, .. } = *question;
+    let mut lanes = Lanes::after(calls);
     let mut history = History::default();
     let (mut keys, mut names) = (BTreeMap::<Value, u32>::new(), Names::default());
     for call in calls {
@@ -137,24 +142,66 @@ fn read(calls: &[Call], model: Model) -> Result<History, Unreadable> {
         for (function, key, value) in micro(value).ok_or_else(|| call.stranger(model))? {
             let fresh = keys.len() as u32;
             let key = *keys.entry(key.clone()).or_insert_with_key(|key| {
-                history.keys.push(key.to_string());
+                history.keys.push(key.name());
                 fresh
             });
-            let op = op(model, function, key, value, &mut names);
+            if function == "w" && value == init && *init != Value::Nil {
+                let reason = format!(
+                    "{value} is written, but it is also the initial value; each value of a key \
+                     must be unique"
+                );
+                return Err(Unreadable::new(call.event.place.line, reason));
+            }
+            let op = match (model, function) {
+                (Model::RwRegister, "r")
+                    if value == init || outcome != Outcome::Ok && *value == Value::Nil =>
+                {
+                    Some(Op::Read { key, value: None })
+                }
+                (Model::RwRegister, "r") => {
+                    Some(Op::Read { key, value: Some(names.number(value)) })
+                }
+                _ => op(model, function, key, value, &mut names),
+            };
             ops.push(op.ok_or_else(|| call.stranger(model))?);
         }
-        let process = call.event.process;
+        let (process, called, returned) = match question.origin.by_time {
+            true => lanes.place(call),
+            false => (call.event.process, call.event.place.index as u64, call.index()),
+        };
         history.processes.extend(call.event.name.clone().map(|name| (process, name)));
-        history.transactions.push(Transaction {
-            process,
-            called: call.event.place.index as u64,
-            returned: call.index(),
-            outcome,
-            ops,
-        });
+        history.transactions.push(Transaction { process, called, returned, outcome, ops });
     }
     history.values = names.words();
     Ok(history)
+}
+
+/// Processes for transactions that are ordered by time. Where stamps are coarse, those of one
+/// process overlap, and the later one continues as another process.
+struct Lanes {
+    /// For each process of the file: the process that it is now, and its last return.
+    current: BTreeMap<u64, (u64, Option<u64>)>,
+    fresh: u64,
+}
+
+impl Lanes {
+    fn after(calls: &[Call]) -> Lanes {
+        let fresh = calls.iter().map(|call| call.event.process + 1).max().unwrap_or(0);
+        Lanes { current: BTreeMap::new(), fresh }
+    }
+
+    /// The process, call and return of the next transaction.
+    fn place(&mut self, call: &Call) -> (u64, u64, u64) {
+        let own = call.event.process;
+        let (process, last) = self.current.entry(own).or_insert((own, None));
+        if *last > Some(call.order) {
+            *process = self.fresh;
+            self.fresh += 1;
+        }
+        let returned = call.end.as_ref().map_or(call.order, |(_, order)| *order);
+        *last = Some(returned);
+        (*process, call.order, returned)
+    }
 }
 
 fn op(model: Model, function: &str, key: u32, value: &Value, names: &mut Names) -> Option<Op> {
@@ -167,8 +214,6 @@ fn op(model: Model, function: &str, key: u32, value: &Value, names: &mut Names) 
             Some(Op::List { key, values })
         }
         (Model::RwRegister, "w", _) => Some(Op::Write { key, value: number(value)? }),
-        (Model::RwRegister, "r", Value::Nil) => Some(Op::Read { key, value: None }),
-        (Model::RwRegister, "r", _) => Some(Op::Read { key, value: Some(number(value)?) }),
         _ => None,
     }
 }
@@ -271,7 +316,11 @@ fn cycles(report: &Report, calls: &[Call]) -> Vec<Cycle> {
 /// The operations of a transaction, the first few of them.
 fn shown(value: &Value) -> String {
     let Value::List(ops) = value else { return value.to_string() };
-    let mut words: Vec<String> = ops.iter().take(OPS_SHOWN).map(Value::to_string).collect();
+    let words = |op: &Value| match step(op) {
+        Some((function, key, value)) => format!("[{function} {key:#} {value}]"),
+        None => op.to_string(),
+    };
+    let mut words: Vec<String> = ops.iter().take(OPS_SHOWN).map(words).collect();
     if ops.len() > OPS_SHOWN {
         words.push(format!("and {} more", ops.len() - OPS_SHOWN));
     }

@@ -6,8 +6,8 @@ use super::keyed::{assumed, separate};
 use super::names::Names;
 use super::{Consistency, Found, Judgement, Model, Question, Verdict};
 use crate::formats::Unreadable;
+use crate::value::Value;
 use happens_before::check::causal::{self, Action, History, Op};
-use happens_before::check::linear::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Judges reads and writes.
@@ -114,8 +114,7 @@ fn read<'a>(
         let Some((key, action)) = meaning(call, question, &mut names)? else { continue };
         let fresh = keys.len() as u32;
         let key = *keys.entry(key).or_insert_with_key(|key| {
-            let name =
-                if *key == Value::Nil { "the register".to_string() } else { key.to_string() };
+            let name = if *key == Value::Nil { "the register".to_string() } else { key.name() };
             history.keys.push(name);
             fresh
         });

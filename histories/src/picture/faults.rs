@@ -2,7 +2,7 @@
 //! with that, and later when it takes it back.
 
 use crate::formats::Fault;
-use happens_before::check::linear::Value;
+use crate::value::Value;
 use serde::Serialize;
 
 /// What was wrong with the system for a while: a band on the axis of calls and returns.
@@ -79,7 +79,7 @@ pub fn bands(faults: &[Fault]) -> Vec<Band> {
 
 /// What it was, and to whom.
 fn name(Fault { function, value, .. }: &Fault) -> String {
-    let whom: String = value.to_string().chars().take(WHOM_MAX).collect();
+    let whom: String = value.name().chars().take(WHOM_MAX).collect();
     let word = if function.is_empty() { "fault" } else { function };
     match value {
         Value::Nil => word.to_string(),

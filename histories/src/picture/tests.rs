@@ -133,7 +133,7 @@ fn a_fault_has_its_own_instants() {
     let text = "{:process 0, :type :invoke, :f :read, :time 100}\n\
                 {:process :nemesis, :type :info, :f :kill, :time 250}\n\
                 {:process :nemesis, :type :info, :f :restart, :time 300}\n\
-                {:process 0, :type :ok, :f :read, :time 900}";
+                {:process 0, :type :ok, :f :read, :value nil, :time 900}";
     let picture = decided(text, &Options::default()).picture();
     let bands: Vec<_> = picture.faults.iter().map(|it| (it.from_ns, it.to_ns)).collect();
     assert_eq!(bands, [(Some(250), Some(300))]);

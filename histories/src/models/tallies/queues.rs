@@ -4,7 +4,7 @@ use super::{Numbers, add, kinds};
 use crate::formats::Unreadable;
 use crate::models::calls::Call;
 use crate::models::{Judgement, Model, Verdict};
-use happens_before::check::linear::Value;
+use crate::value::Value;
 use happens_before::check::tallies::{total_queue, unique_ids};
 
 /// Whether all that went in came out.
@@ -16,7 +16,7 @@ pub fn total(calls: &[&Call]) -> Result<Judgement, Unreadable> {
             ("dequeue", Some(Value::Nil)) => {}
             ("dequeue", Some(answer)) => taken.push(numbers.of(answer)),
             ("drain", Some(answer)) => {
-                let all = numbers.all(answer).ok_or_else(|| call.stranger(Model::TotalQueue))?;
+                let all = numbers.all(answer).ok_or_else(|| call.strange_answer("a collection"))?;
                 taken.extend(all);
             }
             ("dequeue" | "drain", None) => {}

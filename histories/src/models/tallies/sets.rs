@@ -5,6 +5,10 @@ use crate::formats::Unreadable;
 use crate::models::calls::Call;
 use crate::models::{Consistency, Found, Judgement, Model, Question, Verdict};
 use happens_before::check::tallies::{self, Gap, Outcome, SetRead, set, set_full};
+use std::collections::BTreeSet;
+
+/// Adds times reads: each element is looked for in each read.
+const PAIRS_MAX: u64 = 1_000_000_000;
 
 /// What one read at the end found.
 pub fn at_the_end(calls: &[&Call]) -> Result<Judgement, Unreadable> {
@@ -13,7 +17,8 @@ pub fn at_the_end(calls: &[&Call]) -> Result<Judgement, Unreadable> {
         match (call.event.function.as_str(), call.answer()) {
             ("add" | "broadcast", _) => adds.push(add(call, &mut numbers)),
             ("read", Some(answer)) => {
-                let found = numbers.all(answer).ok_or_else(|| call.stranger(Model::Set))?;
+                let found =
+                    numbers.all(answer).ok_or_else(|| call.strange_answer("a collection"))?;
                 last = Some((found, call));
             }
             ("read", None) => {}
@@ -48,12 +53,22 @@ pub fn all_along(calls: &[&Call], question: &Question) -> Result<Judgement, Unre
         match (call.event.function.as_str(), call.answer(), &call.end) {
             ("add" | "broadcast", ..) => adds.push(add(call, &mut numbers)),
             ("read", Some(answer), Some((_, returned))) => {
-                let values = numbers.all(answer).ok_or_else(|| call.stranger(Model::SetFull))?;
+                let values =
+                    numbers.all(answer).ok_or_else(|| call.strange_answer("a collection"))?;
                 reads.push(SetRead { called: call.order, returned: *returned, values });
             }
             ("read", ..) => {}
             _ => return Err(call.stranger(Model::SetFull)),
         }
+    }
+    if adds.len() as u64 * reads.len() as u64 > PAIRS_MAX {
+        let reason = format!(
+            "{} adds times {} reads exceed the limit of {PAIRS_MAX}; --model set checks only the \
+             last read",
+            adds.len(),
+            reads.len()
+        );
+        return Ok(Judgement { verdict: Verdict::Full(reason), ..Judgement::default() });
     }
     let mut unordered = Vec::new();
     if linearizable {
@@ -62,9 +77,15 @@ pub fn all_along(calls: &[&Call], question: &Question) -> Result<Judgement, Unre
         unordered = tallies::unordered(&adds, &reads);
     }
     let seen = set_full(&adds, &reads);
+    let mut unread: BTreeSet<i64> = seen.lost.iter().copied().collect();
+    for value in reads.iter().flat_map(|read| &read.values) {
+        unread.remove(value);
+    }
+    let (unread, gone): (Vec<i64>, Vec<i64>) = seen.lost.iter().partition(|it| unread.contains(it));
     let later = "missing from a read that found what came later";
-    let table: [(&str, &str, &[i64], bool); 6] = [
-        ("lost", "there and then gone", &seen.lost, true),
+    let table: [(&str, &str, &[i64], bool); 7] = [
+        ("lost", "there and then gone", &gone, true),
+        ("lost", "acknowledged, but in no read", &unread, true),
         ("duplicated", "more than once in one read", &seen.duplicated, true),
         ("unexpected", "there, but nobody can have added", &seen.unexpected, true),
         ("stale", "missing from a read after it was there", &seen.stale, linearizable),
@@ -91,12 +112,22 @@ pub fn comments(calls: &[&Call]) -> Result<Judgement, Unreadable> {
         match (call.event.function.as_str(), call.answer(), &call.end) {
             ("write" | "add", ..) => adds.push(add(call, &mut numbers)),
             ("read", Some(answer), Some((_, returned))) => {
-                let values = numbers.all(answer).ok_or_else(|| call.stranger(Model::Comments))?;
+                let values =
+                    numbers.all(answer).ok_or_else(|| call.strange_answer("a collection"))?;
                 reads.push(SetRead { called: call.order, returned: *returned, values });
                 whose.push(call.index());
             }
             ("read", ..) => {}
             _ => return Err(call.stranger(Model::Comments)),
+        }
+    }
+    let written: BTreeSet<i64> = adds.iter().map(|add| add.value).collect();
+    for (read, at) in reads.iter().zip(&whose) {
+        if let Some(value) = read.values.iter().find(|value| !written.contains(value)) {
+            let sentence = format!("found {}, which nobody wrote", numbers.words(&[*value]));
+            let found = Found { at: Some(*at), first: true, sentence, shrunk: vec![*at] };
+            let (verdict, anomalies) = (Verdict::Violated(found), vec!["unexpected".to_string()]);
+            return Ok(Judgement { verdict, anomalies, ..Judgement::default() });
         }
     }
     let gaps = tallies::comments(&adds, &reads);

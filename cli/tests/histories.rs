@@ -1,0 +1,118 @@
+//! `check` and `causal` on files and folders as test runs leave them.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+/// A fresh folder with these files.
+fn folder(name: &str, files: &[(&str, &[u8])]) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("histories").join(name);
+    for (file, bytes) in files {
+        let path = folder.join(file);
+        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+        std::fs::write(path, bytes).unwrap();
+    }
+    folder
+}
+
+/// Runs the command in a folder, and asserts its exit code and a part of its output.
+#[track_caller]
+fn expect(folder: &Path, arguments: &str, code: i32, words: &str) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_happens-before"));
+    let output = command.args(arguments.split(' ')).current_dir(folder).output().unwrap();
+    let said = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    assert_eq!(output.status.code(), Some(code), "{said}");
+    assert!(said.contains(words), "{said}");
+}
+
+const STALE: &str = "\
+{:process 0 :type :invoke :f :txn :value [[:w 1 1]]}
+{:process 0 :type :ok :f :txn :value [[:w 1 1]]}
+{:process 1 :type :invoke :f :txn :value [[:r 1 nil]]}
+{:process 1 :type :ok :f :txn :value [[:r 1 nil]]}
+";
+
+#[test]
+fn a_run_folder_stands_for_its_history() {
+    let log = b"lein run test --consistency-models read-uncommitted --rate 10\n";
+    let store = folder(
+        "store",
+        &[
+            ("latest/history.edn", STALE.as_bytes()),
+            ("latest/history.txt", b"not this one"),
+            ("weak/history.edn", STALE.as_bytes()),
+            ("weak/jepsen.log", log),
+            ("other/results.edn", b"{}"),
+        ],
+    );
+    expect(&store, "check latest", 1, "impossible under strict serializable");
+    expect(&store, "check .", 1, "history.edn");
+    expect(&store, "check weak", 0, "possible under read uncommitted");
+    expect(&store, "check weak --consistency strict-serializable", 1, "impossible");
+    expect(&store, "check other", 3, "this folder has no history.edn");
+    expect(&store, "check latest --model kafka", 3, "nothing that kafka knows");
+}
+
+#[test]
+fn histories_of_single_clients_are_merged_by_time() {
+    let client = |function: &str, value: &str, time: u8| {
+        let record = |kind: &str, time: u8| {
+            format!(
+                "{{\"process\":0,\"type\":\"{kind}\",\"f\":\"{function}\",\"value\":{value},\"time\":{time}}}\n"
+            )
+        };
+        (record("invoke", time) + &record("ok", time + 1)).into_bytes()
+    };
+    let (write, early, late) =
+        (client("write", "1", 3), client("read", "null", 1), client("read", "null", 5));
+    let (append, read) =
+        (client("txn", "[[\"append\",1,1]]", 3), client("txn", "[[\"r\",1,null]]", 1));
+    let files: [(&str, &[u8]); 6] = [
+        ("w", &write),
+        ("early", &early),
+        ("late", &late),
+        ("append", &append),
+        ("read", &read),
+        ("untimed", STALE.as_bytes()),
+    ];
+    let clients = folder("clients", &files);
+    expect(&clients, "check w early", 0, "linearizable: 2 operations");
+    expect(&clients, "check late w", 1, "line 2: read returned nil");
+    expect(&clients, "check append read", 0, "possible under strict serializable");
+    expect(&clients, "check untimed untimed", 3, "untimed: line 1: this record has no time");
+}
+
+#[test]
+fn govector_writes_one_log_per_process() {
+    let utf16: Vec<u8> = "\u{feff}b {\"b\":1}\r\nstarts\r\nb {\"a\":1, \"b\":2}\r\nhears\r\n"
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes)
+        .collect();
+    let files: [(&str, &[u8]); 3] =
+        [("a-Log.txt", b"a {\"a\":1}\nasks"), ("b-Log.txt", &utf16), ("notes.txt", b"no log")];
+    let logs = folder("govector", &files);
+    expect(&logs, "causal .", 0, "3 events on 2 hosts");
+    expect(
+        &logs,
+        "causal a-Log.txt b-Log.txt --relation a#1 b#2",
+        0,
+        "b#2 (b-Log.txt, line 3): hears",
+    );
+    expect(
+        &logs,
+        "causal a-Log.txt b-Log.txt --json",
+        0,
+        "{\"name\":\"b-Log.txt\",\"first_line\":3}",
+    );
+    expect(&logs, "causal b-Log.txt", 3, "b-Log.txt: line 3: the clock of host \"b\" counts \"a\"");
+}
+
+#[test]
+fn a_file_beyond_the_limit_is_refused_unread() {
+    let large = folder("large", &[("history.edn", b"")]);
+    let file = large.join("history.edn");
+    std::fs::File::create(&file).unwrap().set_len(513 << 20).unwrap();
+    for command in ["check", "causal", "quorum"] {
+        expect(&large, &format!("{command} history.edn"), 3, "limit of 512 MiB");
+    }
+    std::fs::remove_file(file).unwrap();
+}

@@ -1,0 +1,87 @@
+//! Several files that together make one history or log, such as one file per process.
+
+use crate::formats::Unreadable;
+use crate::{limits, text};
+
+/// The files of one history or log. Reports number lines through all files, in the order in which
+/// they were added; [`Files::locate`] finds the file of such a line.
+#[derive(Clone, Debug, Default)]
+pub struct Files {
+    files: Vec<File>,
+    bytes: usize,
+    lines: usize,
+    test_log: Option<String>,
+}
+
+#[derive(Clone, Debug)]
+struct File {
+    name: String,
+    text: String,
+    lines_before: usize,
+}
+
+/// The text of one file, and the number of lines in the files before it.
+#[derive(Clone, Copy)]
+pub struct Part<'a> {
+    pub text: &'a str,
+    pub lines_before: usize,
+}
+
+impl Part<'_> {
+    /// A text that stands alone.
+    pub fn whole(text: &str) -> [Part<'_>; 1] {
+        [Part { text, lines_before: 0 }]
+    }
+
+    /// Renumbers an error in this part.
+    pub fn place(&self, error: Unreadable) -> Unreadable {
+        Unreadable { line: error.line + self.lines_before, ..error }
+    }
+}
+
+impl Files {
+    /// How many bytes all files together may have.
+    pub const BYTES_MAX: usize = limits::INPUT_BYTES_MAX;
+
+    /// Decodes a file and adds it.
+    ///
+    /// # Errors
+    /// If it is not text, or the files are too large. The line is that of this file.
+    pub fn add(&mut self, name: &str, bytes: Vec<u8>) -> Result<(), Unreadable> {
+        self.bytes = self.bytes.saturating_add(bytes.len());
+        limits::check_input(self.bytes)?;
+        let mut text = text::decode(bytes)?;
+        if text.contains('\r') {
+            // Done here so that the readers need no second copy.
+            text = text::plain(&text).into_owned();
+        }
+        let lines_before = self.lines;
+        self.lines += text.matches('\n').count() + 1;
+        self.files.push(File { name: name.to_string(), text, lines_before });
+        Ok(())
+    }
+
+    /// Gives the start of the `jepsen.log` of the same run, which says what the test checked.
+    pub fn set_test_log(&mut self, text: String) {
+        self.test_log = Some(text);
+    }
+
+    /// The name of each file, with the number that reports give to its first line.
+    pub fn first_lines(&self) -> impl ExactSizeIterator<Item = (&str, usize)> {
+        self.files.iter().map(|file| (file.name.as_str(), file.lines_before + 1))
+    }
+
+    /// The file that holds a line of a report, and the number of that line within it.
+    pub fn locate(&self, line: usize) -> (&str, usize) {
+        let file = self.files.iter().rfind(|file| file.lines_before < line);
+        file.map_or(("", line), |file| (&file.name, line - file.lines_before))
+    }
+
+    pub(crate) fn parts(&self) -> Vec<Part<'_>> {
+        self.files.iter().map(|it| Part { text: &it.text, lines_before: it.lines_before }).collect()
+    }
+
+    pub(crate) fn test_log(&self) -> Option<&str> {
+        self.test_log.as_deref()
+    }
+}

@@ -1,0 +1,64 @@
+//! Reads the files of a history and puts their events into one order.
+
+use super::{Format, Reading, Unit, Unreadable, time};
+use crate::files::Part;
+use std::collections::BTreeMap;
+
+/// Reads one file, or several that are merged by time.
+pub fn read_parts(parts: &[Part], format: Format) -> Result<Reading, Unreadable> {
+    let mut all = Reading::default();
+    let mut processes = BTreeMap::new();
+    for (file, part) in parts.iter().enumerate() {
+        let mut reading = read(part.text, format, &all).map_err(|error| part.place(error))?;
+        if parts.len() == 1 {
+            return Ok(reading);
+        }
+        for event in &mut reading.events {
+            event.place.line += part.lines_before;
+            (event.place.index, event.place.unit) = (event.place.line, Unit::Line);
+            if event.stamp.is_none() {
+                let reason = "this record has no time, so it cannot be ordered against the other \
+                              files; check one history at a time";
+                return Err(Unreadable::new(event.place.line, reason));
+            }
+            // The same number in two files is not the same process.
+            let fresh = processes.len() as u64;
+            event.name = Some(event.who());
+            event.process = *processes.entry((file, event.process)).or_insert(fresh);
+        }
+        // Within a file its own order counts, even where its stamps jitter.
+        let mut latest = None;
+        for event in &mut reading.events {
+            latest = latest.max(event.stamp);
+            event.stamp = latest;
+        }
+        all.absorb(reading);
+    }
+    all.events.sort_by_key(|event| event.stamp);
+    all.origin.by_time = true;
+    all.assumed.push("the files share a clock, and equal times are concurrent".to_string());
+    Ok(all)
+}
+
+fn read(text: &str, format: Format, earlier: &Reading) -> Result<Reading, Unreadable> {
+    let reading = format.parse(text, earlier.meter)?;
+    time::check_order(&reading)?;
+    Ok(reading)
+}
+
+impl Reading {
+    /// Appends the events of another file.
+    fn absorb(&mut self, other: Reading) {
+        self.events.extend(other.events);
+        self.meter = other.meter;
+        for phrase in other.assumed {
+            if !self.assumed.contains(&phrase) {
+                self.assumed.push(phrase);
+            }
+        }
+        self.origin.is_maelstrom |= other.origin.is_maelstrom;
+        self.origin.workload = self.origin.workload.or(other.origin.workload);
+        self.origin.cluster.extend(other.origin.cluster);
+        self.origin.logged.extend(other.origin.logged);
+    }
+}

@@ -1,0 +1,69 @@
+//! The log of a node written with Maelstrom's Go library. Among whatever else the node logs, it has
+//! `Received {c1 n0 {"type":...}}` and `Sent {"src":...}` for each message.
+
+use super::{Reading, Unreadable, json, maelstrom, time};
+use crate::value::Value;
+
+/// A message as it is logged.
+enum Logged<'a> {
+    /// All of it as JSON.
+    Json(&'a str),
+    /// As Go prints a struct: source, destination, and the body with the closing brace.
+    Struct(&'a str, &'a str, &'a str),
+}
+
+/// Whether a line logs a message.
+pub fn has_message(line: &str) -> bool {
+    logged(line).is_some()
+}
+
+fn logged(line: &str) -> Option<Logged<'_>> {
+    let (head, _) = line.split_once('{')?;
+    if !head.ends_with("Received ") && !head.ends_with("Sent ") {
+        return None;
+    }
+    let message = line[head.len()..].trim_end();
+    if message.starts_with("{\"") {
+        let is_message = ["\"src\"", "\"dest\""].iter().any(|field| message.contains(field));
+        return is_message.then_some(Logged::Json(message));
+    }
+    let mut words = message[1..].splitn(3, ' ');
+    let (src, dest, body) = (words.next()?, words.next()?, words.next()?);
+    body.starts_with('{').then_some(Logged::Struct(src, dest, body))
+}
+
+/// Reads a log; its places are lines.
+pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
+    let messages = text.lines().enumerate().filter_map(|(index, line)| {
+        let message = message(&logged(line)?, index + 1);
+        Some(message.map(|message| (index + 1, message)))
+    });
+    reading.origin.is_log = true;
+    maelstrom::read(messages, reading)?;
+    let (mut lines, mut last) = (text.lines(), 0);
+    for event in &mut reading.events {
+        event.stamp = lines.nth(event.place.line - last - 1).and_then(time::in_head);
+        last = event.place.line;
+    }
+    if reading.events.is_empty() && reading.origin.logged.is_empty() && !text.trim().is_empty() {
+        return Err(Unreadable::new(1, "no line of this log is a message from or to a client"));
+    }
+    if reading.origin.logged.len() > 1 {
+        let reason = "this file joins the logs of several nodes, so its order is not that of time; \
+                      give the logs as separate files";
+        return Err(Unreadable::new(1, reason));
+    }
+    Ok(())
+}
+
+fn message(logged: &Logged, line: usize) -> Result<Value, Unreadable> {
+    match *logged {
+        Logged::Json(message) => json::parse(message, line),
+        Logged::Struct(src, dest, body) => {
+            let text = |text: &str| Value::Text(text.to_string());
+            let body = json::parse(body.strip_suffix('}').unwrap_or(body), line)?;
+            let fields = [("body", body), ("dest", text(dest)), ("src", text(src))];
+            Ok(Value::Map(fields.map(|(name, value)| (text(name), value)).into()))
+        }
+    }
+}

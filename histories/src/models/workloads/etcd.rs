@@ -1,0 +1,147 @@
+//! The requests and responses of etcd's robustness tests, as their reports store them in JSON.
+
+mod store;
+
+use crate::case::Judged;
+use crate::formats::Unreadable;
+use crate::models::Opened;
+use crate::models::calls::{Call, Ending};
+use crate::models::objects::history;
+use crate::value::Value;
+use happens_before::check::linear::{Budget, Search};
+use store::{Condition, Entry, Outcome, Request, Response, Step, Store};
+
+const FUNCTIONS: &str = "range, txn, leaseGrant, leaseRevoke, compact and defragment, with the \
+                         fields that etcd's robustness tests record";
+
+/// Prepares to judge whether the operations are linearizable.
+pub fn open(calls: Vec<Call>, budget: Budget) -> Result<Opened, Unreadable> {
+    let counts = |index: &usize| calls[*index].ending() != Ending::Fail;
+    let judged: Vec<usize> = (0..calls.len()).filter(counts).collect();
+    let history = history(judged.iter().map(|&index| &calls[index]), |call| {
+        let request = request(call.asked()).ok_or_else(|| call.unknown_to("etcd", FUNCTIONS))?;
+        let unfit = || call.strange_answer("etcd's response to that request");
+        let response = call.answer().map(|answer| response(&request, answer).ok_or_else(unfit));
+        let response = response.transpose()?;
+        Ok((request, response))
+    })?;
+    let assumed = [
+        "the store is empty at revision 1, and these are all its clients",
+        "a request that ended with an error may happen late or never",
+        "reads at a given revision are not checked",
+    ];
+    let search = Search::new(Store, history, budget);
+    let case = Box::new(Judged::new(search, assumed.map(String::from).into()));
+    Ok(Opened { calls, judged, case })
+}
+
+/// A number; Go's zero value if it is left out.
+fn number(record: &Value, name: &str) -> Option<i64> {
+    record.get(name).map_or(Some(0), Value::int)
+}
+
+fn text(record: &Value, name: &str) -> Option<String> {
+    record.get(name).map_or(Some(""), Value::word).map(str::to_string)
+}
+
+/// The elements of a slice, each converted; Go writes an empty one as null.
+fn each<T>(record: &Value, name: &str, convert: impl Fn(&Value) -> Option<T>) -> Option<Vec<T>> {
+    match record.get(name) {
+        None | Some(Value::Nil) => Some(Vec::new()),
+        Some(values) => values.list()?.iter().map(convert).collect(),
+    }
+}
+
+/// A part of a record that must be there.
+fn part<'a>(record: &'a Value, name: &str) -> Option<&'a Value> {
+    record.get(name).filter(|part| part.entries().is_some())
+}
+
+/// The stored value of a record. Long values are recorded as their hashes.
+fn stored(record: &Value) -> Option<Value> {
+    let value = part(record, "Value")?;
+    match number(value, "Hash")? {
+        0 => text(value, "Value").map(Value::Text),
+        hash => Some(Value::Symbol(format!("hash:{hash}"))),
+    }
+}
+
+fn request((function, input): (&str, &Value)) -> Option<Request> {
+    Some(match function {
+        "range" => match part(input, "Range")? {
+            options if number(options, "Revision")? == 0 => Request::Range(range(options)?),
+            _ => Request::Unchecked("range at a revision"),
+        },
+        "txn" => {
+            let txn = part(input, "Txn")?;
+            Request::Txn {
+                conditions: each(txn, "Conditions", condition)?,
+                then: each(txn, "OperationsOnSuccess", step)?,
+                otherwise: each(txn, "OperationsOnFailure", step)?,
+            }
+        }
+        "leaseGrant" => Request::Grant(number(part(input, "LeaseGrant")?, "LeaseID")?),
+        "leaseRevoke" => Request::Revoke(number(part(input, "LeaseRevoke")?, "LeaseID")?),
+        "compact" => Request::Unchecked("compact"),
+        "defragment" => Request::Unchecked("defragment"),
+        _ => return None,
+    })
+}
+
+fn range(options: &Value) -> Option<Step> {
+    let start = options.get("Start")?.word()?.to_string();
+    let limit = usize::try_from(number(options, "Limit")?).ok()?;
+    Some(Step::Range { start, end: text(options, "End")?, limit })
+}
+
+fn condition(condition: &Value) -> Option<Condition> {
+    let key = text(condition, "Key")?;
+    Some(match number(condition, "ExpectedVersion")? {
+        0 => Condition::Revision(key, number(condition, "ExpectedRevision")?),
+        version => Condition::Version(key, version),
+    })
+}
+
+fn step(step: &Value) -> Option<Step> {
+    match step.get("Type")?.word()? {
+        "range-operation" => range(part(step, "Range")?),
+        "put-operation" => {
+            let put = part(step, "Put")?;
+            Some(Step::Put {
+                key: text(put, "Key")?,
+                value: stored(put)?,
+                lease: number(put, "LeaseID")?,
+            })
+        }
+        "delete-operation" => Some(Step::Delete(text(part(step, "Delete")?, "Key")?)),
+        _ => None,
+    }
+}
+
+fn response(request: &Request, output: &Value) -> Option<Response> {
+    let revision = number(output, "Revision")?;
+    match request {
+        Request::Range(_) => {
+            let outcomes = vec![outcome(part(output, "Range")?)?];
+            Some(Response { revision, failed: false, outcomes })
+        }
+        Request::Txn { then, otherwise, .. } => {
+            let txn = part(output, "Txn")?;
+            let failed = txn.get("Failure") == Some(&Value::Bool(true));
+            let outcomes = each(txn, "Results", outcome)?;
+            let steps = if failed { otherwise } else { then };
+            (outcomes.len() == steps.len()).then_some(Response { revision, failed, outcomes })
+        }
+        // The revision in these responses is not linearizable.
+        Request::Grant(_) | Request::Revoke(_) | Request::Unchecked(_) => Some(Response::default()),
+    }
+}
+
+fn outcome(result: &Value) -> Option<Outcome> {
+    let entry = |it: &Value| {
+        let (revision, version) = (number(it, "ModRevision")?, number(it, "Version")?);
+        Some((text(it, "Key")?, Entry { value: stored(it)?, revision, version, lease: 0 }))
+    };
+    let (count, deleted) = (number(result, "Count")?, number(result, "Deleted")?);
+    Some(Outcome { entries: each(result, "KVs", entry)?, count, deleted })
+}

@@ -1,0 +1,271 @@
+//! What one copy of etcd does: keys with revisions and leases, and transactions on them. The
+//! revision is shared by all keys, so the store is checked as a whole.
+
+use crate::value::Value;
+use happens_before::check::linear::{Outcomes, Specification};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Keys that are listed when a state or a response is described.
+const KEYS_SHOWN: usize = 6;
+
+/// The specification.
+pub struct Store;
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct State {
+    revision: i64,
+    entries: BTreeMap<String, Entry>,
+    leases: BTreeSet<i64>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Entry {
+    pub value: Value,
+    /// The revision of its last change.
+    pub revision: i64,
+    /// How often it was put since it was created.
+    pub version: i64,
+    /// 0 for none.
+    pub lease: i64,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Request {
+    Range(Step),
+    Txn {
+        conditions: Vec<Condition>,
+        then: Vec<Step>,
+        otherwise: Vec<Step>,
+    },
+    Grant(i64),
+    Revoke(i64),
+    /// A request that changes no key and whose response is not checked, by its name.
+    Unchecked(&'static str),
+}
+
+/// What a key must have; both are 0 for a key that does not exist.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Condition {
+    Revision(String, i64),
+    Version(String, i64),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Step {
+    /// An empty `end` means only the key `start`, and a `limit` of 0 means no limit.
+    Range {
+        start: String,
+        end: String,
+        limit: usize,
+    },
+    Put {
+        key: String,
+        value: Value,
+        lease: i64,
+    },
+    Delete(String),
+}
+
+/// A revision or version of 0 was not recorded, and matches any.
+#[derive(Clone, Debug, Default)]
+pub struct Response {
+    pub revision: i64,
+    /// Whether a condition was false.
+    pub failed: bool,
+    pub outcomes: Vec<Outcome>,
+}
+
+/// The result of one step.
+#[derive(Clone, Debug, Default)]
+pub struct Outcome {
+    pub entries: Vec<(String, Entry)>,
+    pub count: i64,
+    pub deleted: i64,
+}
+
+impl State {
+    fn apply(&mut self, request: &Request) -> Response {
+        let mut changed = false;
+        let (failed, steps) = match request {
+            Request::Range(step) => (false, std::slice::from_ref(step)),
+            Request::Txn { conditions, then, otherwise } => {
+                let failed = !conditions.iter().all(|condition| self.meets(condition));
+                (failed, if failed { &otherwise[..] } else { &then[..] })
+            }
+            Request::Grant(lease) => {
+                self.leases.insert(*lease);
+                (false, &[][..])
+            }
+            Request::Revoke(lease) => {
+                let before = self.entries.len();
+                self.leases.remove(lease);
+                self.entries.retain(|_, entry| entry.lease == 0 || entry.lease != *lease);
+                changed = self.entries.len() < before;
+                (false, &[][..])
+            }
+            Request::Unchecked(_) => (false, &[][..]),
+        };
+        let outcomes = steps.iter().map(|step| self.take(step, &mut changed)).collect();
+        self.revision += i64::from(changed);
+        Response { revision: self.revision, failed, outcomes }
+    }
+
+    fn meets(&self, condition: &Condition) -> bool {
+        match condition {
+            Condition::Revision(key, is) => {
+                self.entries.get(key).map_or(0, |it| it.revision) == *is
+            }
+            Condition::Version(key, is) => self.entries.get(key).map_or(0, |it| it.version) == *is,
+        }
+    }
+
+    fn take(&mut self, step: &Step, changed: &mut bool) -> Outcome {
+        let mut outcome = Outcome::default();
+        match step {
+            Step::Range { start, end, limit } => {
+                let within = |key: &String| match end.as_str() {
+                    "" => key == start,
+                    "\0" => true,
+                    end => key.as_str() < end,
+                };
+                let all = self.entries.range(start.clone()..).take_while(|(key, _)| within(key));
+                outcome.count = all.clone().count() as i64;
+                let returned = all.take(if *limit == 0 { usize::MAX } else { *limit });
+                outcome.entries = returned.map(|(key, it)| (key.clone(), it.clone())).collect();
+            }
+            Step::Put { lease, .. } if *lease != 0 && !self.leases.contains(lease) => {}
+            Step::Put { key, value, lease } => {
+                let version = self.entries.get(key).map_or(1, |it| it.version + 1);
+                let revision = self.revision + 1;
+                let entry = Entry { value: value.clone(), revision, version, lease: *lease };
+                self.entries.insert(key.clone(), entry);
+                *changed = true;
+            }
+            Step::Delete(key) => {
+                outcome.deleted = i64::from(self.entries.remove(key).is_some());
+                *changed |= outcome.deleted > 0;
+            }
+        }
+        outcome
+    }
+}
+
+impl Response {
+    /// Whether this recorded response is the one that the store gives.
+    fn matches(&self, given: &Response) -> bool {
+        let fits = |recorded: i64, given: i64| recorded == 0 || recorded == given;
+        let same_entry =
+            |((key, one), (other_key, other)): (&(String, Entry), &(String, Entry))| {
+                key == other_key
+                    && one.value == other.value
+                    && fits(one.revision, other.revision)
+                    && fits(one.version, other.version)
+            };
+        let same = |(one, other): (&Outcome, &Outcome)| {
+            (one.count, one.deleted, one.entries.len())
+                == (other.count, other.deleted, other.entries.len())
+                && one.entries.iter().zip(&other.entries).all(same_entry)
+        };
+        fits(self.revision, given.revision)
+            && self.failed == given.failed
+            && self.outcomes.iter().zip(&given.outcomes).all(same)
+    }
+}
+
+impl Specification for Store {
+    type State = State;
+    type Input = Request;
+    type Output = Response;
+    type Key = ();
+
+    fn start(&self) -> State {
+        State { revision: 1, entries: BTreeMap::new(), leases: BTreeSet::new() }
+    }
+
+    fn step(&self, state: &State, request: &Request, output: Option<&Response>) -> Outcomes<State> {
+        let mut after = state.clone();
+        let response = after.apply(request);
+        if output.is_some_and(|recorded| !recorded.matches(&response)) {
+            Outcomes::Illegal
+        } else if after.revision == state.revision && after.leases == state.leases {
+            Outcomes::Same
+        } else {
+            Outcomes::One(after)
+        }
+    }
+
+    fn only_reads(&self, request: &Request, output: Option<&Response>) -> bool {
+        let read = |steps: &[Step]| steps.iter().all(|step| matches!(step, Step::Range { .. }));
+        match (request, output) {
+            (Request::Range(_) | Request::Unchecked(_), _) => true,
+            (Request::Txn { then, otherwise, .. }, None) => read(then) && read(otherwise),
+            (Request::Txn { then, otherwise, .. }, Some(response)) => {
+                read(if response.failed { otherwise } else { then })
+            }
+            (Request::Grant(_) | Request::Revoke(_), _) => false,
+        }
+    }
+
+    fn tells(&self, request: &Request, _output: &Response) -> bool {
+        matches!(request, Request::Range(_) | Request::Txn { .. })
+    }
+
+    fn name_input(&self, request: &Request) -> String {
+        let steps = |steps: &[Step]| steps.iter().map(name_step).collect::<Vec<_>>().join(", ");
+        match request {
+            Request::Range(step) => name_step(step),
+            Request::Txn { conditions, then, .. } if conditions.is_empty() => steps(then),
+            Request::Txn { conditions, then, otherwise } => {
+                let name = |condition: &Condition| match condition {
+                    Condition::Revision(key, revision) => format!("{key} has revision {revision}"),
+                    Condition::Version(key, version) => format!("{key} has version {version}"),
+                };
+                let conditions: Vec<String> = conditions.iter().map(name).collect();
+                let (then, otherwise) = (steps(then), steps(otherwise));
+                format!("if({}) then({then}) else({otherwise})", conditions.join(" and "))
+            }
+            Request::Grant(lease) => format!("grant({lease})"),
+            Request::Revoke(lease) => format!("revoke({lease})"),
+            Request::Unchecked(name) => name.to_string(),
+        }
+    }
+
+    fn name_output(&self, response: &Response) -> String {
+        let Response { revision, failed, outcomes } = response;
+        if outcomes.is_empty() && *revision == 0 && !failed {
+            return "succeeded".to_string();
+        }
+        let entries = name_entries(outcomes.iter().flat_map(|it| &it.entries).map(|(k, v)| (k, v)));
+        let branch = if *failed { " from its else branch" } else { "" };
+        format!("returned {entries}{branch} at revision {revision}")
+    }
+
+    fn name_state(&self, state: &State) -> String {
+        format!("{} at revision {}", name_entries(state.entries.iter()), state.revision)
+    }
+
+    fn weight(&self, state: &State) -> usize {
+        // A node of a B-tree has room for eleven entries, and may be half empty.
+        let entry =
+            |(key, it): (&String, &Entry)| 220 + key.len() + it.value.word().map_or(0, str::len);
+        1_000 + state.entries.iter().map(entry).sum::<usize>() + 24 * state.leases.len()
+    }
+}
+
+fn name_step(step: &Step) -> String {
+    match step {
+        Step::Range { start, end, .. } if end.is_empty() => format!("get({start})"),
+        Step::Range { start, end, .. } => format!("range({start}..{end})"),
+        Step::Put { key, value, .. } => format!("put({key}, {value})"),
+        Step::Delete(key) => format!("delete({key})"),
+    }
+}
+
+fn name_entries<'a>(entries: impl Iterator<Item = (&'a String, &'a Entry)>) -> String {
+    let name = |(key, it): (&String, &Entry)| format!("{key}={}@{}", it.value, it.revision);
+    let mut names: Vec<String> = entries.take(KEYS_SHOWN + 1).map(name).collect();
+    if let Some(more) = names.get_mut(KEYS_SHOWN) {
+        *more = "…".to_string();
+    }
+    format!("{{{}}}", names.join(", "))
+}

@@ -1,0 +1,168 @@
+//! What a history is checked against: the options, completed by what the history itself shows.
+
+use crate::files::Part;
+use crate::formats::{self, Event, Format, Origin, Reading, Unit, Unreadable};
+use crate::models::{Consistency, Model, Question, Subject, Workload};
+use crate::report::Options;
+use crate::value::Value;
+use happens_before::check::linear::Budget;
+
+/// A history before it is read.
+pub struct Source<'a> {
+    pub parts: &'a [Part<'a>],
+    /// The workload, if the user names one.
+    pub workload: Option<Workload>,
+    /// The start of the log of the same test run.
+    pub test_log: Option<&'a str>,
+}
+
+/// What is to be judged, with all guesses made.
+pub struct Asked {
+    pub format: Format,
+    pub subject: Subject,
+    pub consistency: Consistency,
+    pub init: Value,
+    pub is_init_given: bool,
+    pub budget: Budget,
+    /// What its places are.
+    pub unit: Unit,
+    pub origin: Origin,
+    /// What nobody said and was taken for true, a phrase each.
+    pub assumed: Vec<String>,
+}
+
+impl Asked {
+    /// Reads a history, and guesses what is not said.
+    pub fn of(source: &Source, options: &Options) -> Result<(Asked, Reading), Unreadable> {
+        let mut texts = source.parts.iter().map(|part| part.text);
+        let text = texts.find(|text| !text.trim().is_empty()).unwrap_or_default();
+        let format = options.format.unwrap_or_else(|| Format::guess(text));
+        let mut reading =
+            formats::read_parts(source.parts, format).map_err(|wrong| or_a_log(wrong, text))?;
+        let origin = std::mem::take(&mut reading.origin);
+        let events = &reading.events;
+
+        let given = options.model.map(Subject::Model).or(source.workload.map(Subject::Workload));
+        let subject = given.map_or_else(|| guess(events, &origin), Ok)?;
+        let of_test = origin.consistency.or(source.test_log.and_then(formats::asked_consistency));
+        let of_test = of_test.filter(|it| subject.knows(*it) && options.consistency.is_none());
+        let consistency = options.consistency.or(of_test).unwrap_or_else(|| subject.usual(events));
+        let init = start(options.init.as_deref(), subject, events);
+        check_options(options, subject, consistency, &init).map_err(|it| Unreadable::new(1, it))?;
+
+        let guessed = |given: bool| if given { "" } else { " (guessed)" };
+        let by =
+            of_test.map_or(guessed(options.consistency.is_some()), |_| " (as in the test's log)");
+        let mut assumed = vec![
+            format!("format {}{}", format.name(), guessed(options.format.is_some())),
+            format!("model {}{}", subject.name(), guessed(given.is_some())),
+            format!("consistency {}{by}", consistency.name()),
+        ];
+        let is_init_given = options.init.is_some();
+        if subject.has_start() && (subject != Subject::Model(Model::Bank) || is_init_given) {
+            assumed.push(format!("at first {init}{}", guessed(is_init_given)));
+        }
+        assumed.append(&mut reading.assumed);
+        let Options { steps, bytes, explanation_steps, .. } = *options;
+        let (budget, unit) = (Budget { steps, bytes, explanation_steps }, reading.unit());
+        let asked = Asked {
+            format,
+            subject,
+            consistency,
+            init,
+            is_init_given,
+            budget,
+            unit,
+            origin,
+            assumed,
+        };
+        Ok((asked, reading))
+    }
+
+    /// What the checker of a model is asked.
+    pub fn question(&self, model: Model) -> Question<'_> {
+        let Asked { format, consistency, ref init, budget, ref origin, .. } = *self;
+        Question { format, model, consistency, init, budget, origin }
+    }
+}
+
+/// Who brings a log with vector clocks is told what reads it.
+fn or_a_log(mut wrong: Unreadable, text: &str) -> Unreadable {
+    if crate::causal::has_clocks(text) {
+        wrong
+            .reason
+            .push_str("; this looks like a log with vector clocks, which the command causal reads");
+    }
+    wrong
+}
+
+fn guess(events: &[Event], origin: &Origin) -> Result<Subject, Unreadable> {
+    let workload = origin.workload.or_else(|| Workload::guess(events)).map(Subject::Workload);
+    let model = || Model::guess_from(events, origin.is_maelstrom).map(Subject::Model);
+    workload.or_else(model).ok_or_else(|| {
+        let (line, function) = events.first().map_or((1, ""), |it| (it.place.line, &it.function));
+        let reason =
+            format!("no model has an operation called {function}: say which model is meant");
+        Unreadable::new(line, reason)
+    })
+}
+
+/// Refuses options that cannot apply to this history.
+fn check_options(
+    options: &Options,
+    subject: Subject,
+    consistency: Consistency,
+    init: &Value,
+) -> Result<(), String> {
+    let (name, asked) = (subject.name(), consistency.name());
+    if !subject.knows(consistency) {
+        let known = Consistency::all().filter(|it| subject.knows(*it)).map(Consistency::name);
+        let known = known.collect::<Vec<_>>().join(", ");
+        return Err(format!("{name} is not judged as {asked}, but as {known}"));
+    }
+    if *init != Value::Nil && !subject.has_start() {
+        return Err(format!("--init does not apply: {name} has no initial value to set"));
+    }
+    let is_amount = matches!(subject, Subject::Model(Model::Bank | Model::Counter));
+    if is_amount && !matches!(init, Value::Nil | Value::Int(_)) {
+        return Err(format!("--init must be an integer for {name}, but is {init}"));
+    }
+    let is_whole = matches!(consistency, Consistency::Isolation(_) | Consistency::Views(_))
+        || matches!(
+            subject,
+            Subject::Model(Model::MultiRegister) | Subject::Workload(Workload::Etcd)
+        );
+    if options.every_key && is_whole {
+        return Err(format!(
+            "--every-key does not apply: {name} is checked for {asked} as a whole"
+        ));
+    }
+    Ok(())
+}
+
+/// What the object holds at first. It is given as EDN; a bare word is a string, unless the history
+/// has it as a keyword or symbol.
+fn start(given: Option<&str>, subject: Subject, events: &[Event]) -> Value {
+    let Some(given) = given else {
+        return match subject {
+            Subject::Model(Model::Kv) => Value::Text(String::new()),
+            Subject::Model(Model::Counter) => Value::Int(0),
+            _ => Value::Nil,
+        };
+    };
+    let occurs = |value: &Value| events.iter().any(|it| it.value.any(&mut |it| it == value));
+    let text = Value::Text(given.to_string());
+    match formats::whole_value(given) {
+        Some(Value::Symbol(word)) if word == "null" && !occurs(&text) => Value::Nil,
+        Some(Value::Symbol(word)) => {
+            let kinds = [text.clone(), Value::Keyword(word.clone()), Value::Symbol(word)];
+            kinds.into_iter().find(occurs).unwrap_or(text)
+        }
+        // JSON's 1.0 was read as 1.
+        Some(Value::Number(number)) if !occurs(&Value::Number(number.clone())) => {
+            number.strip_suffix(".0").map_or(Value::Number(number.clone()), Value::integer)
+        }
+        Some(value) => value,
+        None => text,
+    }
+}

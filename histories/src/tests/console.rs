@@ -1,0 +1,89 @@
+//! Jepsen's text formats as they are really saved: history.txt, jepsen.log and console output.
+
+use super::{judged, refused, verdict};
+
+/// A jepsen.log with these messages, all within one second.
+pub fn log(messages: &[&str]) -> String {
+    let line = |it: &&str| format!("2031-02-03 09:00:00,007{{GMT}}\tINFO\t[worker 0] {it}\n");
+    messages.iter().map(line).collect()
+}
+
+const STALE: [&str; 4] = [
+    "jepsen.util: 0\t:invoke\t:write\t1",
+    "jepsen.util: 0\t:ok\t:write\t1",
+    "jepsen.print: 1\t:invoke\t:read\tnil",
+    "jepsen.print: 1\t:ok\t:read\t7",
+];
+
+#[test]
+fn any_line_ending_will_do() {
+    for ending in ["\n", "\r\n", "\r"] {
+        let report = judged(&log(&STALE).replace('\n', ending)).unwrap();
+        assert_eq!(report.first_unexplained, Some(4), "{ending:?}");
+    }
+}
+
+#[test]
+fn what_a_terminal_adds_is_passed_over() {
+    let coloured = log(&STALE).replace("INFO", "\x1b[34mINFO\x1b[0;39m");
+    let analysis = log(&["jepsen.core: Run complete, writing"]) + "0\t:invoke\t:write\t1\n";
+    let text = format!("$ lein run test\nWARNING: abs already refers to x\n{coloured}{analysis}");
+    let report = judged(&text).unwrap();
+    assert_eq!((report.first_unexplained, report.operations), (Some(6), 2));
+    refused(&(text + &log(&STALE)), 9, "a second test run");
+}
+
+#[test]
+fn an_error_may_have_several_lines() {
+    let rows = |error: &str| format!("0\t:invoke\t:write\t1\n0\t:info\t:write\t1\t{error}\n");
+    let read = "1\t:invoke\t:read\tnil\n1\t:ok\t:read\t1\n";
+    for error in
+        ["indeterminate: ERROR x\n\n{:type :ok :f :read}\n  Hint: 3 ok rows", "[:crash at\nb]"]
+    {
+        assert_eq!(judged(&(rows(error) + read)).unwrap().operations, 2);
+        assert_eq!(
+            judged(&(log(&["jepsen.core: Hi"]) + &rows(error) + read)).unwrap().operations,
+            2
+        );
+    }
+    refused(&(rows(":timeout\nwhat is this") + read), 3, "there is no type is");
+    refused(&rows("lost\n1\t:invok\t:read\tnil"), 3, "there is no type :invok");
+}
+
+#[test]
+fn a_cas_that_states_its_error_saw_nothing() {
+    let etcd = |error: &str| {
+        let rows = [":invoke :write 2", ":ok :write 2", ":invoke :cas [2 3]"];
+        let rows = rows.map(String::from).into_iter().chain([format!(":fail :cas [2 3]{error}")]);
+        rows.map(|row| format!("INFO  jepsen.util - 0 {row}\n")).collect::<String>()
+    };
+    assert_eq!(verdict(&etcd("\t[:unavailable \"not a leader\"]")), "ok");
+    let report = judged(&etcd("")).unwrap();
+    assert_eq!(report.verdict, "violated");
+    assert!(report.explanation[0].starts_with("Knossos"));
+    assert_eq!(verdict(&etcd("").replace("util -", "util:")), "ok");
+}
+
+#[test]
+fn a_damaged_log_is_refused() {
+    refused(&log(&["jepsen.core: Running test"]), 1, "no line of this log is an operation");
+    refused(&log(&[STALE[2], "jepsen.util: 1\t:ok\t:read"]), 2, "has no value");
+    refused(&log(&[STALE[2], "jepsen.util: 1\t:o"]), 2, "there is no type :o");
+    refused("0 :invoke :cas 1 2", 1, "follows the value");
+    let later = log(&STALE[..2]).replace("09:00:00", "09:00:05");
+    refused(&(later + &log(&STALE[2..])), 3, "time runs backwards");
+}
+
+#[test]
+fn the_log_says_which_consistency_was_tested() {
+    let text = log(&[
+        "jepsen.core: Command line:\nlein run test --consistency-models read-committed",
+        "jepsen.util: 0\t:invoke\t:txn\t[[:w 1 1]]",
+        "jepsen.util: 0\t:ok\t:txn\t[[:w 1 1]]",
+        "jepsen.util: 1\t:invoke\t:txn\t[[:r 1 nil]]",
+        "jepsen.util: 1\t:ok\t:txn\t[[:r 1 nil]]",
+    ]);
+    let report = judged(&text).unwrap();
+    assert_eq!((report.verdict, report.consistency.as_str()), ("ok", "read-committed"));
+    assert_eq!(verdict(&text.replace("--consistency-models", "")), "violated");
+}

@@ -1,0 +1,151 @@
+//! What is not understood never passes, and differences from other checkers are explained.
+
+use super::{edn, judged, refused, verdict};
+use crate::{Options, check, quorum};
+
+#[test]
+fn a_value_in_another_field_is_named() {
+    let write = "{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write}\n";
+    let read = |fields: &str| {
+        format!(
+            "{write}{{:process 0 :type :invoke :f :read}}\n{{:process 0 :type :ok :f :read {fields}}}"
+        )
+    };
+    refused(&write.replace(":value", ":val"), 1, "unknown field val");
+    refused(&write.replace(":value 1", ""), 1, "no field called value");
+    refused(&read(":got 1"), 4, "unknown field got");
+    refused(&read(":value nil :result 1"), 4, "unknown field result");
+    refused(&read(":value 1 :k 2"), 4, "rename the field to key");
+    refused(&read(":value 1 :value 2"), 4, "occurs twice");
+    assert_eq!(verdict(&read(":Value 1 :by :me")), "ok");
+    assert_eq!(verdict(&read("")), "violated");
+}
+
+#[test]
+fn a_reply_must_match_its_call() {
+    for (function, asked, answer) in [
+        ("write", "1", "2"),
+        ("cas", "[1 2]", "[1 3]"),
+        ("cas", "[1 2]", "false"),
+        ("read", "[1 nil]", "[2 5]"),
+        ("read", "[1 nil]", "5"),
+        ("enqueue", "1", "2"),
+        ("txn", "[[:r 1 nil]]", "[[:append 1 1]]"),
+        ("txn", "[[:r 1 nil]]", "[[:r 2 nil]]"),
+        ("txn", "[[:w 1 1]]", "[[:w 1 2]]"),
+        ("txn", "[[:w 1 1] [:w 2 1]]", "[[:w 1 1]]"),
+        ("send", "[[:send \"a\" 1]]", "[[:send \"b\" [0 1]]]"),
+    ] {
+        refused(&edn(&[(0, function, asked, answer)]), 2, "does not match");
+    }
+    refused(
+        "{:process 0 :type :invoke :f :get :key 1}\n{:process 0 :type :ok :key 2 :value 1}",
+        2,
+        "does not match",
+    );
+    for answer in ["nil", "true", "\"OK\"", "{:revision 5}"] {
+        assert_eq!(verdict(&edn(&[(0, "write", "1", answer), (0, "read", "nil", "1")])), "ok");
+    }
+}
+
+#[test]
+fn time_must_not_run_backwards() {
+    let history = |times: [&str; 2]| {
+        format!(
+            "{{:process 0 :type :invoke :f :write :value 1 :time {}}}\n\
+             {{:process 0 :type :ok :f :write :value 1 :time {}}}",
+            times[0], times[1]
+        )
+    };
+    for times in [
+        ["5000000", "3000000"],
+        ["2.5", "2"],
+        ["\"2031-03-01T00:00:00Z\"", "\"2031-02-28T23:59:59.5Z\""],
+    ] {
+        refused(&history(times), 2, "time runs backwards");
+    }
+    for times in [
+        ["5000000", "4100000"],
+        ["\"2031-03-01T01:00:00+01:00\"", "#inst \"2031-03-01T00:00:01Z\""],
+    ] {
+        assert_eq!(verdict(&history(times)), "ok");
+    }
+    refused(&history(["1", "\"soon\""]), 2, "the time \"soon\"");
+}
+
+#[test]
+fn a_history_in_which_nothing_succeeded_is_unknown() {
+    for text in [
+        edn(&[(0, "write", "1", "info"), (1, "read", "nil", "fail")]),
+        edn(&[(0, "txn", "[[:append 1 1]]", "fail")]),
+        edn(&[(0, "broadcast", "1", "1"), (1, "read", "nil", "fail")]),
+        "{:process :nemesis :type :info :f :kill}".to_string(),
+    ] {
+        let report = judged(&text).unwrap();
+        assert_eq!((report.verdict, report.nothing_to_check), ("unknown", true), "{text}");
+        assert!(report.reason.contains("succeeded"), "{}", report.reason);
+    }
+    for text in ["", " \n", "[]", &edn(&[(0, "read", "nil", "[]"), (1, "read", "nil", "#{}")])] {
+        assert_eq!(verdict(text), "ok", "{text}");
+    }
+}
+
+#[test]
+fn an_option_that_cannot_apply_is_an_error() {
+    let reason = |text: &str, options: &Options| check(text, options).unwrap_err().reason;
+    let init = Options { init: Some("x".to_string()), ..Options::default() };
+    let append = edn(&[(0, "txn", "[[:append 1 1]]", "[[:append 1 1]]")]);
+    assert!(reason(&append, &init).starts_with("--init does not apply"));
+    let counter = edn(&[(0, "add", "1", "1"), (0, "read", "nil", "1")]);
+    assert!(reason(&counter, &init).starts_with("--init must be an integer"));
+    let every_key = Options { every_key: true, ..Options::default() };
+    assert!(reason(&append, &every_key).starts_with("--every-key does not apply"));
+}
+
+#[test]
+fn differences_from_knossos_and_elle_are_explained() {
+    let mentions = |text: &str, checker: &str| {
+        judged(text).unwrap().explanation.iter().any(|line| line.starts_with(checker))
+    };
+    assert!(mentions(&edn(&[(0, "write", "3", "3"), (0, "read", "nil", "nil")]), "Knossos"));
+    assert!(!mentions(&edn(&[(0, "write", "3", "3"), (0, "read", "nil", "4")]), "Knossos"));
+    let stale = |first: &str| {
+        edn(&[
+            (0, "txn", "[[:w :x 1]]", first),
+            (1, "txn", "[[:w :x 2]]", "[[:w :x 2]]"),
+            (2, "txn", "[[:r :x nil]]", "[[:r :x 1]]"),
+        ])
+    };
+    assert!(mentions(&stale("[[:w :x 1]]"), "Elle"));
+    assert!(!mentions(&stale("fail"), "Elle"));
+}
+
+#[test]
+fn an_element_that_no_read_held_was_not_there_and_then_gone() {
+    let text = edn(&[
+        (0, "broadcast", "1", "1"),
+        (0, "broadcast", "2", "2"),
+        (0, "read", "nil", "[1]"),
+        (0, "read", "nil", "[]"),
+    ]);
+    let reason = "lost: 1 there and then gone: 1; lost: 1 acknowledged, but in no read: 2";
+    assert_eq!(judged(&text).unwrap().reason, reason);
+}
+
+#[test]
+fn input_beyond_a_limit_is_refused() {
+    let deep = "[".repeat(200) + &"]".repeat(200);
+    refused(&format!("{{\"process\":0,\"value\":{deep}}}"), 1, "limit of 100 levels");
+    refused(&"{:type :invoke :f :read}\n".repeat(10_001), 10_001, "limit of 10000 operations");
+    assert!(crate::limits::check_value(4_000_001, 1).unwrap_err().contains("4000000 values"));
+    let mut meter = crate::limits::Meter::default();
+    let refused_at = (1..).find(|line| meter.add(500_000_000, *line).is_err());
+    assert_eq!(refused_at, Some(5));
+}
+
+#[test]
+fn a_quorum_case_without_its_output_does_not_swallow_the_next() {
+    let case = "vote cfg=(1) votes=(y)\r";
+    assert_eq!(quorum::table(&format!("{case}----\rVoteWon\r")).unwrap().cases, 1);
+    assert_eq!(quorum::table(&format!("{case}\r{case}----\rVoteWon\r")).unwrap_err().line, 3);
+}
