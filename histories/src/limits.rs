@@ -19,7 +19,7 @@ pub const DEPTH_MAX: usize = 100;
 const MEMORY_MAX: u64 = 2_000_000_000;
 
 /// Estimated bytes for an event without its values, and for a value without its text.
-const EVENT_BYTES: usize = 450;
+const EVENT_BYTES: usize = 650;
 const VALUE_BYTES: usize = 48;
 
 /// How often a checker may hold the same text.

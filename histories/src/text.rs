@@ -59,7 +59,7 @@ fn last_line(text: &[u8]) -> usize {
 /// start of each file that went into it.
 pub fn plain(text: &str) -> Cow<'_, str> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    if !text.contains('\r') && !text.contains("\n\u{feff}") {
+    if !text.contains('\r') && !text.contains('\u{feff}') {
         return Cow::Borrowed(text);
     }
     let mut plain = String::with_capacity(text.len());

@@ -133,7 +133,7 @@ impl Report {
     }
 }
 
-/// Lines looked at to tell whether a text is such a log.
+/// Lines and bytes looked at to tell whether a text is such a log.
 const LOOKED_AT: usize = 100;
 const LOOKED_AT_BYTES: usize = 1 << 20;
 
@@ -144,8 +144,8 @@ pub fn has_clocks(text: &str) -> bool {
         let inside = line.get(begin..=end).unwrap_or_default();
         serde_json::from_str::<BTreeMap<String, u64>>(inside).is_ok_and(|it| !it.is_empty())
     };
-    let lines = text.split(['\n', '\r']).filter(|line| (1..LOOKED_AT_BYTES).contains(&line.len()));
-    lines.take(LOOKED_AT).filter(clock).count() > 1
+    let start = &text[..text.floor_char_boundary(LOOKED_AT_BYTES)];
+    plain(start).lines().take(LOOKED_AT).filter(clock).count() > 1
 }
 
 /// Reads a log and says what happened before what.

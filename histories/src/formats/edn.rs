@@ -11,14 +11,15 @@ use atoms::atom;
 
 /// Whether a line begins as a record or a sequence of records does.
 pub fn looks_so(line: &str) -> bool {
-    match line.strip_prefix('[').map(str::trim_start) {
+    match line.strip_prefix(['[', '(']).map(str::trim_start) {
         Some(rest) => {
             let second = rest.split_whitespace().nth(1).unwrap_or_default();
             rest.is_empty()
-                || rest.starts_with(['{', '[', '#', ';', ']'])
+                || rest.starts_with(['{', '[', '#', ';', ']', ')'])
                 || second.starts_with(':')
         }
-        None => line.starts_with(['{', '(', '#']),
+        // A shell's prompt may be `# `.
+        None => line.starts_with(['{', '#']) && !line.starts_with("# "),
     }
 }
 

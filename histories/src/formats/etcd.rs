@@ -16,6 +16,9 @@ const LEVELS: [&str; 6] = ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "FATAL"];
 const HEAD_WORDS: usize = 16;
 const WORDS_BEFORE_LEVEL: usize = 5;
 
+/// Bytes at the start of a log in which its command line is looked for.
+const COMMAND_LINE_WITHIN: usize = 1 << 16;
+
 /// Whether a line begins as one of a log does: with a level, perhaps after a time or a CI's prefix.
 pub fn looks_so(line: &str) -> bool {
     let line = without_colours(line);
@@ -30,7 +33,8 @@ pub fn is_jepsen(line: &str) -> bool {
 
 /// The consistency model on the command line that a log begins with, if it names exactly one.
 pub fn asked_consistency(log: &str) -> Option<Consistency> {
-    let (_, rest) = log.split_once("--consistency-models")?;
+    let start = &log[..log.floor_char_boundary(COMMAND_LINE_WITHIN)];
+    let (_, rest) = start.split_once("--consistency-models")?;
     rest.trim_start_matches([' ', '=']).split_whitespace().next()?.parse().ok()
 }
 

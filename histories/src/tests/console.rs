@@ -27,7 +27,8 @@ fn any_line_ending_will_do() {
 fn what_a_terminal_adds_is_passed_over() {
     let coloured = log(&STALE).replace("INFO", "\x1b[34mINFO\x1b[0;39m");
     let analysis = log(&["jepsen.core: Run complete, writing"]) + "0\t:invoke\t:write\t1\n";
-    let text = format!("$ lein run test\nWARNING: abs already refers to x\n{coloured}{analysis}");
+    let text =
+        format!("(venv) $ lein run test\nWARNING: abs already refers to x\n{coloured}{analysis}");
     let report = judged(&text).unwrap();
     assert_eq!((report.first_unexplained, report.operations), (Some(6), 2));
     refused(&(text + &log(&STALE)), 9, "a second test run");
