@@ -51,6 +51,12 @@ describe("a link", () => {
   test("that would unpack without end is refused", async () => {
     const bomb = await packFragment({ ...RUN, text: "a".repeat(2_000_000) });
     await expect(unpackFragment(bomb)).rejects.toThrow(BadLink);
+    await expect(unpackFragment(bomb)).rejects.toThrow(/more text/);
+  });
+
+  test("keeps a byte order mark, and a version with signs of an address", async () => {
+    const run = { ...RUN, text: `\uFEFF${RUN.text}`, version: "0.2.0+a&v=" };
+    expect(await unpackFragment(await packFragment(run))).toEqual(run);
   });
 
   test("is told from the name of a run", () => {

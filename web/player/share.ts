@@ -41,7 +41,7 @@ export async function packFragment(shared: Carried): Promise<string> {
   const fields = [`t=${Math.round(timeUs)}`];
   if (paceUs > 0) fields.push(`p=${Math.round(paceUs)}`);
   if (places?.size) fields.push(`n=${packPlaces(places)}`);
-  fields.push(`d=${digest}`, `v=${version}`);
+  fields.push(`d=${digest}`, `v=${encodeURIComponent(version)}`);
   if (way !== "") fields.push(`w=${way}`);
   return `${PREFIX}${packed}&${fields.join("&")}`;
 }
@@ -55,9 +55,10 @@ export async function unpackFragment(fragment: string): Promise<Shared> {
   const fields = new URLSearchParams(rest.join("&"));
   let text: string;
   try {
-    text = new TextDecoder("utf-8", { fatal: true }).decode(await inflate(fromBase64Url(packed)));
-  } catch {
-    throw new BadLink(texts.linkDamaged);
+    const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+    text = decoder.decode(await inflate(fromBase64Url(packed)));
+  } catch (error: unknown) {
+    throw error instanceof BadLink ? error : new BadLink(texts.linkDamaged);
   }
   return {
     text,

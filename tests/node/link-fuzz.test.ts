@@ -1,0 +1,101 @@
+// A seeded fuzzer for the parser of share links. It tries 300 links by default; FUZZ_SECONDS and
+// FUZZ_SEED ask for a longer or a different run (see fuzz/README.md).
+import { readdirSync, readFileSync } from "node:fs";
+import { deflateRawSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { BadLink, packFragment, unpackFragment } from "../../web/player/share.js";
+
+const SEED = Number(process.env["FUZZ_SEED"] ?? 1);
+const SECONDS = Number(process.env["FUZZ_SECONDS"] ?? 0);
+const QUICK_RUNS = 300;
+const LONGEST_TEXT = 400_000;
+
+const FOLDER = "tests/compat/scenarios";
+const SCENARIOS = readdirSync(FOLDER)
+  .toSorted()
+  .map((name) => readFileSync(`${FOLDER}/${name}`, "utf8"));
+const STORED = readFileSync("tests/compat/stored/link.txt", "utf8").trim().replace(/^.*?#/, "");
+const PIECES = String.raw`& = % %00 %ff %26 + # - _ . &t= &p= &n= &d= &v= &w= 1e21 -1 NaN 0x10
+  9007199254740993 n1-0-0 n1-1001-0 __proto__ é 😀`
+  .split(/\s+/)
+  .concat(" ", "\n", "\r", "\0", "\uFEFF");
+
+let state = SEED >>> 0;
+
+/** A whole number below `limit`, from a linear congruential generator. */
+function below(limit: number): number {
+  state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+  return Math.floor((state / 2 ** 32) * limit);
+}
+
+function pick(choices: readonly string[]): string {
+  return choices[below(choices.length)] ?? "";
+}
+
+/** The text after a few insertions, deletions and repetitions, often at one of its ends. */
+function mutate(text: string): string {
+  const letters = Array.from(text);
+  for (let edits = below(4); edits > 0; edits -= 1) {
+    const at = [0, Math.max(0, letters.length - below(90))][below(4)] ?? below(letters.length + 1);
+    const piece = pick([pick(PIECES), "", letters.slice(at, at + below(40)).join("")]);
+    letters.splice(at, below(2) * below(20), piece);
+  }
+  return letters.join("");
+}
+
+function linkOf(bytes: Buffer): string {
+  return `1=${bytes.toString("base64url")}`;
+}
+
+/** A link gives back what was put in. Returns the link. */
+async function checkRoundTrip(): Promise<string> {
+  const run = {
+    text: mutate(pick(SCENARIOS)),
+    timeUs: below(2 ** 32),
+    paceUs: below(2) * below(1e6),
+    digest: "0123456789abcdef",
+    version: mutate("0.1.0"),
+    way: "00ff".repeat(below(5)),
+    places: new Map([[`n${below(1000)}`, { x: below(1001), y: below(1001) }]]),
+  };
+  const link = await packFragment(run);
+  expect(await unpackFragment(link), link).toEqual(run);
+  return link;
+}
+
+/** Any fragment is refused with a `BadLink`, or gives values that the player can use. */
+async function checkDamaged(link: string): Promise<void> {
+  const run = await unpackFragment(link).catch((error: unknown) => {
+    expect(error, link).toBeInstanceOf(BadLink);
+  });
+  if (!run) return;
+  const inRange = (most: number) => (value: number) =>
+    Number.isInteger(value) && value >= 0 && value <= most;
+  const coordinates = [...run.places.values()].flatMap(({ x, y }) => [x, y]);
+  expect([run.timeUs, run.paceUs].every(inRange(Number.MAX_SAFE_INTEGER)), link).toBe(true);
+  expect(coordinates.every(inRange(1000)), link).toBe(true);
+  expect(run.text.length, link).toBeLessThanOrEqual(LONGEST_TEXT);
+  expect(`${run.digest} ${run.way}`, link).toMatch(/^([0-9a-f]{16})? [0-9a-f]*$/);
+}
+
+/** A text just below the limit opens, and one just above it is refused for its length. */
+async function checkLimit(): Promise<void> {
+  const length = LONGEST_TEXT - 2 + below(5);
+  const opened = unpackFragment(linkOf(deflateRawSync("#".repeat(length))));
+  if (length > LONGEST_TEXT) await expect(opened).rejects.toThrow(/more text/);
+  else expect((await opened).text.length).toBe(length);
+}
+
+test(`share links, seed ${SEED}`, { timeout: (SECONDS + 600) * 1000 }, async () => {
+  const deadline = Date.now() + SECONDS * 1000;
+  let runs = 0;
+  for (; runs < QUICK_RUNS || Date.now() < deadline; runs += 1) {
+    const link = await checkRoundTrip();
+    await checkDamaged(mutate(pick([link, STORED])));
+    const packed = deflateRawSync(pick(SCENARIOS), { level: below(10) });
+    packed[below(2) === 0 ? below(8) : below(packed.length)] = below(256);
+    await checkDamaged(linkOf(packed));
+    if (below(30) === 0) await checkLimit();
+  }
+  if (SECONDS > 0) console.log(`${runs} runs with seed ${SEED}`);
+});
