@@ -239,9 +239,10 @@ impl<P: Protocol> Harness<P> {
         self
     }
 
-    /// This text instead of a drawn one. Nodes, clients, bugs, length and faults are its own, and
-    /// the harness adds none. If it names a seed it is played with that one alone, unless
-    /// [`seeds`](Harness::seeds) says otherwise; else each seed in turn takes its place.
+    /// Plays this scenario instead of a generated one. It has its own nodes, clients, length and
+    /// faults; the harness adds only what [`bug`](Harness::bug) and [`line`](Harness::line) name.
+    /// If it names a seed it is played with that one alone, unless [`seeds`](Harness::seeds) says
+    /// otherwise; else each seed in turn takes its place.
     #[must_use]
     pub fn scenario(mut self, text: &str) -> Self {
         self.scenario = Some(text.to_string());
@@ -336,7 +337,7 @@ impl<P: Protocol> Harness<P> {
     /// The seeds that the test names, or its text.
     fn own_seeds(&self) -> Range<u64> {
         let of_text = || {
-            let scenario = parse(self.scenario.as_deref()?, &[P::DECLARATION]).ok()?;
+            let scenario = parse(&self.own_scenario()?, &[P::DECLARATION]).ok()?;
             let named = scenario.statements.iter().any(|s| matches!(s.kind, Kind::Seed(_)));
             named.then(|| scenario.seed()..scenario.seed().saturating_add(1))
         };
@@ -353,12 +354,34 @@ impl<P: Protocol> Harness<P> {
         clients || !declared.operations.is_empty() && !judged
     }
 
+    /// The test's own scenario, if it has one, with the test's lines and bugs added.
+    fn own_scenario(&self) -> Option<String> {
+        let mut lines: Vec<&str> = self.scenario.as_ref()?.lines().collect();
+        lines.extend(self.lines.iter().map(String::as_str));
+        let text = lines.join("\n") + "\n";
+        match parse(&text, &[P::DECLARATION]) {
+            Ok(mut scenario) if !self.bugs.is_empty() => {
+                for statement in &mut scenario.statements {
+                    let Kind::Protocol { bugs, .. } = &mut statement.kind else { continue };
+                    for bug in &self.bugs {
+                        if !bugs.contains(bug) {
+                            bugs.push(bug.clone());
+                        }
+                    }
+                }
+                // An unknown bug is reported when this text is parsed for its run.
+                Some(scenario.to_string())
+            }
+            _ => Some(text),
+        }
+    }
+
     /// The text of a seed.
     fn text(&self, seed: u64) -> String {
-        if let Some(text) = &self.scenario {
-            return match parse(text, &[P::DECLARATION]) {
-                Ok(scenario) => set_seed(text, &scenario, seed),
-                Err(_) => text.clone(),
+        if let Some(text) = self.own_scenario() {
+            return match parse(&text, &[P::DECLARATION]) {
+                Ok(scenario) => set_seed(&text, &scenario, seed),
+                Err(_) => text,
             };
         }
         let drawn = |room: u64, low: u64, high: u64| {

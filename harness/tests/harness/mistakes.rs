@@ -428,3 +428,29 @@ fn a_text_keeps_its_own_seed_unless_others_are_named() {
 fn a_text_that_cannot_be_read_says_where() {
     Harness::<Mistaken>::new("text").scenario("protocol mistaken\nat 1s crush n1\n").run();
 }
+
+#[test]
+fn a_scenario_gets_the_lines_of_the_test() {
+    let text = "protocol mistaken\nnodes 1\nseed 1\nclient c1 every 50ms put x\nend 1s";
+    let test = || Harness::<Mistaken>::new("lines").scenario(text);
+    test().run();
+    let failure = test().line("expect answered 1000").try_run().expect_err("too few replies");
+    assert_eq!(failure.check, "expect answered 1000");
+}
+
+#[test]
+fn a_scenario_gets_the_bugs_of_the_test() {
+    use happens_before_test::happens_before::protocols::raft::Raft;
+    let text = "protocol raft\nnodes 4\nseed 1\nclient c1 every 100ms put x\n\
+                at 1s partition n1 n2 | n3 n4\nat 3s heal\nend 4s\n";
+    let test = || Harness::<Raft>::new("bugs").scenario(text);
+    test().run();
+    let failure = test().bug("half-is-enough").try_run().expect_err("half is no quorum");
+    assert!(failure.text.contains("protocol raft with bug half-is-enough\n"), "{failure}");
+}
+
+#[test]
+#[should_panic(expected = "no-such-bug")]
+fn an_unknown_bug_is_refused_for_a_scenario_too() {
+    Harness::<Mistaken>::new("text").scenario("protocol mistaken\n").bug("no-such-bug").run();
+}
