@@ -74,8 +74,21 @@ pub fn survey(
     settings: &str,
     seeds: core::ops::Range<u64>,
 ) -> Result<Vec<Row>, Vec<Diagnostic>> {
+    survey_with_unknown(protocol, settings, seeds).map(|(rows, _)| rows)
+}
+
+/// Like [`survey`], and also counts the runs that reached a limit before they were decided.
+///
+/// # Errors
+/// What is wrong with the settings.
+pub fn survey_with_unknown(
+    protocol: &str,
+    settings: &str,
+    seeds: core::ops::Range<u64>,
+) -> Result<(Vec<Row>, u64), Vec<Diagnostic>> {
+    let mut unknown = 0;
     let Some(declared) = DECLARATIONS.iter().find(|known| known.name == protocol) else {
-        return Ok(Vec::new());
+        return Ok((Vec::new(), 0));
     };
     let names = declared.checks.iter().map(|check| check.plain).chain([PROGRESS]);
     let mut rows: Vec<Row> =
@@ -91,6 +104,7 @@ pub fn survey(
         for seed in seeds.clone() {
             let text = system_text(protocol, settings, seed, system)?;
             let report = judge_run(&text, Extent::default()).unwrap_or_default();
+            unknown += u64::from(report.unknown);
             // A text that cannot be read shows nothing of any promise.
             let unread = report.digest.is_empty();
             for violation in report.violations.iter().chain(&report.beyond) {
@@ -111,7 +125,7 @@ pub fn survey(
     }
     // Of what nobody judges nobody knows whether it was kept.
     rows.retain(|row| !row.kept.is_empty());
-    Ok(rows)
+    Ok((rows, unknown))
 }
 
 /// Progress needs a time after which messages arrive (Fischer, Lynch and Paterson 1985): with it,

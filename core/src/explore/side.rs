@@ -2,7 +2,7 @@
 //! run costs. Decides nothing about which is better.
 
 use crate::protocols::Registered;
-use crate::run::{Counts, Outcome, Run};
+use crate::run::{Counts, Outcome, PLAY_US, Run};
 use crate::scenario::{Diagnostic, set_seed};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -21,7 +21,7 @@ pub struct Column {
     pub runs: u32,
     /// Runs that violate a check, unless the text expects that.
     pub violated: u32,
-    /// Runs whose history could not be judged within the budget.
+    /// Runs that reached the event limit, or whose history could not be judged within the budget.
     pub unknown: u32,
     /// Of all runs the medians, one number by itself.
     pub counts: Counts,
@@ -68,6 +68,8 @@ fn play(text: &str, column: &mut Column) -> Result<Counts, Vec<Diagnostic>> {
     let checks = || verdicts.iter().filter(|verdict| !verdict.formal.is_empty());
     column.runs += 1;
     column.violated += u32::from(checks().any(|verdict| verdict.fails));
-    column.unknown += u32::from(checks().any(|verdict| verdict.outcome == Outcome::Unknown));
+    let is_cut_short = run.time_us() < run.end_us().unwrap_or(PLAY_US);
+    let is_undecided = checks().any(|verdict| verdict.outcome == Outcome::Unknown);
+    column.unknown += u32::from(is_cut_short || is_undecided);
     Ok(run.counts())
 }

@@ -1,6 +1,7 @@
 //! A run as a ShiViz log: what each process did, with its vector clock.
 
 use crate::run::{Run, words_of};
+use crate::stamps::Stamps;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -17,9 +18,9 @@ const TOLD_MAX: usize = 6;
 ///
 /// Open the file in ShiViz: its first two lines say how it is to be read.
 pub fn shiviz(run: &Run) -> String {
-    let stamps = run.stamps();
     let names = run.names();
     let events = run.events();
+    let stamps = Stamps::with_all_vectors(names.len(), events);
     let mut steps: Vec<(u32, Vec<u32>)> = Vec::new();
     // The place in `steps` of each node's latest.
     let mut latest: Vec<Option<usize>> = alloc::vec![None; names.len()];

@@ -93,6 +93,8 @@ pub struct Stamps {
     step_of: Vec<u32>,
     /// Vectors of the first steps, one after the other.
     vectors: Vec<u32>,
+    /// Whether the vector of every step is kept, whatever memory that takes.
+    keeps_all: bool,
 }
 
 impl Stamps {
@@ -104,6 +106,14 @@ impl Stamps {
     /// Of a whole trace.
     pub fn of(nodes: usize, trace: &[Event]) -> Stamps {
         let mut stamps = Stamps::new(nodes);
+        stamps.extend(trace);
+        stamps
+    }
+
+    /// Like [`Stamps::of`], for a caller that will ask for the vector of every step. All vectors
+    /// are kept, at 4 bytes per node and step, so that none has to be computed from its past.
+    pub fn with_all_vectors(nodes: usize, trace: &[Event]) -> Stamps {
+        let mut stamps = Stamps { keeps_all: true, ..Stamps::new(nodes) };
         stamps.extend(trace);
         stamps
     }
@@ -183,7 +193,8 @@ impl Stamps {
     fn keep_vector(&mut self, node: NodeId, rank: u32, sender: Option<u32>) {
         let width = self.lanes.len();
         let from = self.vectors.len();
-        if width > WIDE || from != self.steps.len() * width || from + width > ENTRIES_MAX {
+        let fits = self.keeps_all || width <= WIDE && from + width <= ENTRIES_MAX;
+        if !fits || from != self.steps.len() * width {
             return;
         }
         match self.lanes[node.index()].steps.last() {
