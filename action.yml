@@ -5,7 +5,7 @@ branding:
   color: gray-dark
 inputs:
   paths:
-    description: Files and folders to look through, with spaces between them
+    description: Files and folders to look through, one per line or with spaces between them
     default: docs
 runs:
   using: composite
@@ -31,6 +31,22 @@ runs:
       env:
         PATHS: ${{ inputs.paths }}
       run: |
+        # A line is one path if that exists, and otherwise several with spaces between them.
+        paths=()
+        while read -r line; do
+          if [ -e "$line" ]; then
+            paths+=("$line")
+          elif [ -n "$line" ]; then
+            read -ra words <<< "$line"
+            paths+=("${words[@]}")
+          fi
+        done <<< "${PATHS//$'\r'/}"
         echo "::add-matcher::$GITHUB_ACTION_PATH/.github/problems.json"
-        read -ra paths <<< "$PATHS"
-        "$RUNNER_TEMP/happens-before/bin/happens-before" test "${paths[@]}"
+        # Titles and file names come from the repository: the runner must not obey them.
+        token="$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')"
+        echo "::stop-commands::$token"
+        status=0
+        "$RUNNER_TEMP/happens-before/bin/happens-before" test -- "${paths[@]}" 2>&1 || status=$?
+        echo "::$token::"
+        echo "::remove-matcher owner=happens-before::"
+        exit "$status"

@@ -21,8 +21,8 @@ const place = mkdtempSync(join(tmpdir(), "happens-before-action-"));
 const GOOD = "protocol raft\nseed 3\nend 1s\nexpect leader\n";
 
 /** What GitHub puts in the place of an expression. @param {string} text */
-function filled(text) {
-  const values = { "github.action_path": ROOT, "inputs.paths": action.inputs.paths.default };
+function filled(text, paths = action.inputs.paths.default) {
+  const values = { "github.action_path": ROOT, "inputs.paths": paths };
   return text.replaceAll(/\$\{\{ *(.+?) *\}\}/g, (_, name) => {
     const value = Object.entries(values).find(([known]) => known === name)?.[1];
     assert(value !== undefined, `nothing is known of ${name}`);
@@ -30,9 +30,9 @@ function filled(text) {
   });
 }
 
-/** @param {Step} step */
-function play({ run = "", env = {}, "working-directory": folder = place }) {
-  const given = Object.entries(env).map(([name, value]) => [name, filled(value)]);
+/** @param {Step} step @param {string} [paths] */
+function play({ run = "", env = {}, "working-directory": folder = place }, paths) {
+  const given = Object.entries(env).map(([name, value]) => [name, filled(value, paths)]);
   const { status, stdout } = spawnSync(
     "bash",
     ["--noprofile", "--norc", "-eo", "pipefail", "-c", run],
@@ -77,6 +77,23 @@ try {
   assert.equal(problem[file], "docs/raft.md");
   assert.equal(problem[line], "7");
   assert.match(problem[message] ?? "", /^expect no leader/);
+
+  writeFileSync(join(place, "good.hb"), GOOD);
+  writeFileSync(join(place, "two words.hb"), GOOD);
+  for (const paths of ["good.hb docs", "good.hb\ndocs\n", "\r\n  good.hb\r\n\r\ndocs\r\n"]) {
+    const result = play(last, paths);
+    assert.equal(result.status, 1, `every path of ${JSON.stringify(paths)} is tested`);
+    assert.match(result.stdout, /^1 of 2 scenarios pass$/m);
+  }
+  assert.match(play(last, "good.hb\ntwo words.hb").stdout, /^2 of 2 scenarios pass$/m);
+  for (const paths of ["good.hb\nmissing", "\n", "--help"])
+    assert.equal(play(last, paths).status, 3, JSON.stringify(paths));
+
+  writeFileSync(join(place, "title.hb"), `scenario "##[error]Forged"\n${GOOD}expect no leader\n`);
+  const log = play(last, "title.hb").stdout;
+  const [inert = ""] = /^::stop-commands::([0-9a-f]{32})$[^]*^::\1::$/m.exec(log) ?? [];
+  assert(inert.includes("##[error]Forged"), log);
+  assert(!log.replace(inert, "").includes("Forged"), log);
   console.log(
     "the action installs the command, passes what is true and names the line that is not",
   );
