@@ -140,6 +140,8 @@ const LONG = [
     "happens-before-tests",
     "--package",
     "happens-before-test",
+    "--package",
+    "happens-before-cli",
     "--",
     "--ignored",
   ]),

@@ -2,7 +2,7 @@
 //! text is switched, is decided in the library.
 
 use crate::input;
-use crate::output::out;
+use crate::output::{counted, out};
 use crate::play::print_json;
 use crate::seeds::{Seeds, seeds};
 use crate::status::Status;
@@ -15,6 +15,9 @@ use std::path::PathBuf;
 
 /// The protocols that are compared unless others are named.
 const USUAL: [&str; 3] = ["raft", "multipaxos", "primary-backup"];
+
+/// The counts of every run are kept for the medians, so the number of seeds is limited.
+const MAX_SEEDS: u64 = 100_000;
 
 /// What to play under which protocols.
 #[derive(clap::Args)]
@@ -40,8 +43,12 @@ struct Summary {
 
 /// Plays the text under each protocol; fails if one of the runs violates a check.
 pub fn run(arguments: &Arguments) -> Status {
-    let Some(text) = input::read(&arguments.file) else { return Status::Unreadable };
+    let Some(text) = input::read_scenario(&arguments.file) else { return Status::Unreadable };
     let Some(protocols) = protocols(&arguments.protocols) else { return Status::Unreadable };
+    if arguments.seeds.is_some_and(|seeds| seeds.to - seeds.from > MAX_SEEDS) {
+        eprintln!("error: compare plays at most {MAX_SEEDS} seeds; use `sweep` for more");
+        return Status::Unreadable;
+    }
     let seeds = arguments.seeds.map_or(Vec::new(), |seeds| (seeds.from..seeds.to).collect());
     let columns = match side_by_side(&text, &protocols, &seeds) {
         Ok(columns) => columns,
@@ -50,6 +57,10 @@ pub fn run(arguments: &Arguments) -> Status {
             return Status::Unreadable;
         }
     };
+    for Column { title, unknown, .. } in columns.iter().filter(|column| column.unknown > 0) {
+        let runs = counted(u64::from(*unknown), "run");
+        eprintln!("warning: under {title}, {runs} reached the limit on events or on the search");
+    }
     let status = match columns.as_slice() {
         all if all.iter().any(|column| column.violated > 0) => Status::Violated,
         all if all.iter().any(|column| column.unknown > 0) => Status::Unknown,

@@ -2,6 +2,7 @@
 
 use crate::input;
 use crate::output::out_line;
+use crate::play;
 use crate::status::Status;
 use std::path::PathBuf;
 
@@ -15,7 +16,7 @@ pub struct Arguments {
 /// Plays a text to its end, or for 10 s, whatever is violated on the way.
 pub fn run(arguments: &Arguments) -> Status {
     let Some(mut run) = input::load(&arguments.file) else { return Status::Unreadable };
-    run.finish();
+    let status = play::seek(&mut run, None, arguments.file.display());
     out_line!("{}", run.digest());
-    Status::Holds
+    status
 }

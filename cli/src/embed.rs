@@ -1,12 +1,20 @@
 //! `embed FILE`: a scenario as a block of HTML for a page, with a picture where no script runs; or a
 //! page of Markdown with all its blocks so.
 
+use crate::file::{Limit, TextFile, is_standard};
+use crate::include::{Expanded, Origin, expand};
 use crate::input;
-use crate::markdown::blocks;
+use crate::markdown::{Fenced, try_blocks};
 use crate::output::{out, out_line};
+use crate::play;
 use crate::status::Status;
-use happens_before::export::block;
-use std::path::PathBuf;
+use happens_before::export::{Wrong, block, played};
+use happens_before::run::Run;
+use happens_before::scenario::{Diagnostic, span_us};
+use std::path::{Path, PathBuf};
+
+/// How many errors of one block are printed.
+const MAX_ERRORS: usize = 20;
 
 /// What to write.
 #[derive(clap::Args)]
@@ -16,6 +24,10 @@ pub struct Arguments {
     /// The file is a page of Markdown: its fenced happens-before blocks are replaced.
     #[arg(long)]
     markdown: bool,
+    /// The file that the page on standard input came from. Errors name it and its lines, and
+    /// includes are relative to it.
+    #[arg(long, value_name = "FILE", requires = "markdown", conflicts_with = "options")]
+    source: Option<PathBuf>,
     /// Attributes of the tag, as a fenced block has them: "at=900ms view=stage,script".
     #[arg(long, value_name = "WORDS", default_value = "", conflicts_with = "markdown")]
     options: String,
@@ -24,36 +36,107 @@ pub struct Arguments {
     lab: String,
 }
 
-/// Writes the block in one line, or the page.
-pub fn run(arguments: &Arguments) -> Status {
-    let Some(text) = input::read(&arguments.file) else { return Status::Unreadable };
-    let name = arguments.file.display().to_string();
-    let written = if arguments.markdown {
-        embedded(&text, &name, &arguments.lab).map(|(page, _)| out!("{page}"))
-    } else {
-        let block = block(&text, &arguments.options, &arguments.lab);
-        block.map(|html| out_line!("{html}")).map_err(|wrong| wrong.render(&text, &name))
-    };
-    match written {
-        Ok(()) => Status::Holds,
-        Err(why) => {
-            eprint!("{why}");
-            Status::Unreadable
-        }
-    }
+/// A page of Markdown whose blocks are HTML, each in a line of its own.
+pub struct Embedded {
+    pub page: String,
+    pub blocks: usize,
+    /// `Unknown` if a run reached the limit on events before the instant of its picture.
+    pub status: Status,
 }
 
-/// A page of Markdown whose blocks are HTML, each in a line of its own, and how many there are.
+/// Writes the block in one line, or the page.
+pub fn run(arguments: &Arguments) -> Status {
+    let Arguments { file, markdown, source, options, lab } = arguments;
+    if source.is_some() && !is_standard(file) {
+        eprintln!("error: --source applies only to a page on standard input");
+        return Status::Unreadable;
+    }
+    let limit = if *markdown { Limit::MARKDOWN } else { Limit::SCENARIO };
+    let Some(text) = input::open(file, limit).map(|file| file.text()) else {
+        return Status::Unreadable;
+    };
+    let name = file.display().to_string();
+    if *markdown {
+        match embedded(&text, source.as_ref().unwrap_or(file), lab) {
+            Ok(Embedded { page, status, .. }) => {
+                out!("{page}");
+                return status;
+            }
+            Err(why) => eprint!("{why}"),
+        }
+    } else {
+        match html(&text, options, lab, &name) {
+            Ok((html, status)) => {
+                out_line!("{html}");
+                return status;
+            }
+            Err(Wrong::Text(wrong)) => input::complain(&wrong, &text, &name),
+            Err(wrong) => eprint!("{}", wrong.render(&text, &name)),
+        }
+    }
+    Status::Unreadable
+}
+
+/// A scenario as HTML, and whether its run gets as far as the picture needs.
+fn html(text: &str, options: &str, lab: &str, name: &str) -> Result<(String, Status), Wrong> {
+    let html = block(text, options, lab)?;
+    let at = options.split_whitespace().rev().find_map(|word| word.strip_prefix("at="));
+    let at_us = at.and_then(|time| span_us(time.trim_matches(['"', '\''])));
+    let mut run = Run::new(&played(text, options)?).map_err(Wrong::Text)?;
+    Ok((html, play::seek(&mut run, at_us, name)))
+}
+
+/// The HTML of a block of the page at `path`, or its errors with file and line.
+fn block_html(found: &Fenced, path: &Path, lab: &str) -> Result<(String, Status), String> {
+    let place = |line: u32| format!("{}:{line}", path.display());
+    let scenario = expand(&found.content, path, found.first())
+        .map_err(|wrong| format!("error: {}\n --> {}\n", wrong.why, place(wrong.line)))?;
+    html(&scenario.text, &found.options, lab, &place(found.first())).map_err(|wrong| {
+        let (fence, scenario) =
+            in_file(path, found, &scenario.text).unwrap_or((*found.lines.start(), scenario));
+        match wrong {
+            Wrong::Text(all) => {
+                all.iter().take(MAX_ERRORS).map(|one| placed(one, &scenario, path)).collect()
+            }
+            wrong => wrong.render("", &place(fence)),
+        }
+    })
+}
+
+/// The same block as it is in the file: the line of its fence, and its text. Tools remove front
+/// matter and expand includes before they hand over a page, which moves its lines.
+fn in_file(path: &Path, found: &Fenced, text: &str) -> Option<(u32, Expanded)> {
+    let is_file = !is_standard(path) && path.is_file();
+    let file = is_file.then(|| TextFile::open(path, Limit::MARKDOWN))?.ok()?;
+    try_blocks(&file.text()).ok()?.into_iter().find_map(|block| {
+        let scenario = expand(&block.content, path, block.first()).ok()?;
+        let is_same = scenario.text.split_whitespace().eq(text.split_whitespace())
+            && (&block.options, block.is_shown) == (&found.options, found.is_shown);
+        is_same.then(|| (*block.lines.start(), scenario))
+    })
+}
+
+/// A diagnostic with the file and line that it is about.
+fn placed(wrong: &Diagnostic, scenario: &Expanded, page: &Path) -> String {
+    let Origin { line, included } = scenario.origin(wrong.line);
+    let (file, line) = included.unwrap_or((page.into(), line));
+    let source = scenario.text.lines().nth(wrong.line.saturating_sub(1) as usize);
+    let text = "\n".repeat(line as usize - 1) + source.unwrap_or_default();
+    Diagnostic { line, ..wrong.clone() }.render(&text, &file.display().to_string()) + "\n"
+}
+
+/// Replaces the blocks of a page that came from `path`.
 ///
 /// # Errors
 /// What is wrong with a block, and where.
-pub fn embedded(page: &str, name: &str, lab: &str) -> Result<(String, usize), String> {
+pub fn embedded(page: &str, path: &Path, lab: &str) -> Result<Embedded, String> {
+    let blocks = try_blocks(page).map_err(|why| format!("error: {}:{why}\n", path.display()))?;
     let lines: Vec<&str> = page.split_inclusive('\n').collect();
     let (mut out, mut taken, mut count) = (String::new(), 0, 0);
-    for found in blocks(page).iter().filter(|found| !found.is_shown) {
-        let html = block(&found.content, &found.options, lab).map_err(|wrong| {
-            wrong.render(&found.content, &format!("{name}, block at line {}", found.first()))
-        })?;
+    let mut worst = Status::Holds;
+    for found in blocks.iter().filter(|found| !found.is_shown) {
+        let (html, status) = block_html(found, path, lab)?;
+        worst = worst.max(status);
         let opening = *found.lines.start() as usize - 1;
         out.extend(lines[taken..opening].iter().copied());
         // What puts it into a list or a quotation stays.
@@ -64,5 +147,5 @@ pub fn embedded(page: &str, name: &str, lab: &str) -> Result<(String, usize), St
         out += &format!("{before}<div>{html}</div>\n{}\n", blank.trim_end());
         (taken, count) = (*found.lines.end() as usize, count + 1);
     }
-    Ok((out + &lines[taken..].concat(), count))
+    Ok(Embedded { page: out + &lines[taken..].concat(), blocks: count, status: worst })
 }

@@ -87,7 +87,15 @@ struct Report {
 impl Limits {
     /// Whether the command line has any of them.
     pub fn are_given(&self) -> bool {
-        self.from.is_some() || self.bounds() != Bounds::default()
+        let counts = [self.requests, self.retries, self.campaigns, self.beats, self.crashes];
+        let switches = [self.split_sync, self.no_symmetry, self.keep_inert, self.json];
+        counts.iter().any(Option::is_some)
+            || switches.contains(&true)
+            || self.from.is_some()
+            || self.terms.is_some()
+            || self.duplicates.is_some()
+            || self.depth.is_some()
+            || self.states.is_some()
     }
 
     fn bounds(&self) -> Bounds {
@@ -118,7 +126,7 @@ impl Limits {
 
 /// Explores, and says what came of it.
 pub fn run(file: &Path, check: Option<&str>, limits: &Limits) -> Status {
-    let Some(text) = input::read(file) else { return Status::Unreadable };
+    let Some(text) = input::read_scenario(file) else { return Status::Unreadable };
     let Some(from_us) = limits.start_us() else {
         eprintln!("error: --from wants a time: 900ms, 1.5s.");
         return Status::Unreadable;

@@ -4,15 +4,17 @@
 
 use crate::exhaust;
 use crate::input;
-use crate::output::out;
+use crate::output::{counted, out};
+use crate::play;
 use crate::progress::Progress;
 use crate::seeds::{Seeds, Source, Wanted, seeds};
 use crate::status::Status;
 use crate::sweep::check_of;
 use happens_before::explore::{Extent, Hit, NoShrink, Proposal, Shrink, judge_run};
-use happens_before::run::{Run, why_unjudged};
+use happens_before::run::{Run, Verdict, why_unjudged};
 use happens_before::scenario::check_called;
 use happens_before_test::link;
+use std::num::NonZeroUsize;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -31,7 +33,7 @@ pub struct Arguments {
     check: Option<String>,
     /// Random search: threads; all cores without it. The result does not depend on their number.
     #[arg(long, value_name = "NUMBER")]
-    threads: Option<usize>,
+    threads: Option<NonZeroUsize>,
     #[command(flatten)]
     bounds: exhaust::Limits,
 }
@@ -43,6 +45,9 @@ enum Cause {
     /// Lines of the text do not hold.
     Lines(Vec<String>),
 }
+
+/// A run reached a limit before it failed or was known to hold.
+struct Undecided;
 
 /// A small text that fails.
 pub struct Small {
@@ -60,11 +65,16 @@ pub struct Small {
 pub fn run(arguments: &Arguments) -> Status {
     let wanted = &arguments.wanted;
     if let (Some(file), None, None) = (&wanted.file, &wanted.chaos, arguments.seeds) {
+        if arguments.threads.is_some() {
+            eprintln!("error: --threads applies only to a random search: add --seeds or --chaos.");
+            return Status::Unreadable;
+        }
         return exhaust::run(file, arguments.check.as_deref(), &arguments.bounds);
     }
     if arguments.bounds.are_given() {
         eprintln!(
-            "error: bounds are for an exhaustive search: a file, and neither --seeds nor --chaos."
+            "error: bounds and --json are for an exhaustive search: a file, and neither --seeds \
+             nor --chaos."
         );
         return Status::Unreadable;
     }
@@ -81,10 +91,17 @@ pub fn run(arguments: &Arguments) -> Status {
         }
     }
     let threads = threads(arguments.threads);
-    let Some((seed, text, cause)) = find(arguments, &source, threads) else {
+    let undecided = AtomicU64::new(0);
+    let Some((seed, text, cause)) = find(arguments, &source, threads, &undecided) else {
         let Seeds { from, to } = range(arguments);
         eprintln!("no violation under seeds {from}..{to}");
-        return Status::Holds;
+        let undecided = undecided.into_inner();
+        if undecided == 0 {
+            return Status::Holds;
+        }
+        let runs = counted(undecided, "run");
+        eprintln!("warning: {runs} reached a limit or left a check unknown, and may hide one");
+        return Status::Unknown;
     };
     let check = match cause {
         Cause::Check(check) => check,
@@ -124,16 +141,27 @@ fn range(arguments: &Arguments) -> Seeds {
 }
 
 /// All cores, or as many as asked for.
-pub fn threads(wanted: Option<usize>) -> usize {
+pub fn threads(wanted: Option<NonZeroUsize>) -> usize {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    wanted.unwrap_or(cores).clamp(1, 4 * cores)
+    wanted.map_or(cores, usize::from).min(4 * cores)
 }
 
-/// The lowest failing seed, whoever finds it first; a scenario's own comes before all.
-fn find(arguments: &Arguments, source: &Source, threads: usize) -> Option<(u64, String, Cause)> {
-    let check = arguments.check.as_deref();
+/// The lowest failing seed, whoever finds it first; a scenario's own comes before all. Counts the
+/// runs without a verdict in `undecided`.
+fn find(
+    arguments: &Arguments,
+    source: &Source,
+    threads: usize,
+    undecided: &AtomicU64,
+) -> Option<(u64, String, Cause)> {
+    let cause = |text: &str| {
+        cause(text, source, arguments.check.as_deref()).unwrap_or_else(|Undecided| {
+            undecided.fetch_add(1, Ordering::Relaxed);
+            None
+        })
+    };
     if let Source::Text(text) = source
-        && let Some(cause) = cause(text, source, check)
+        && let Some(cause) = cause(text)
     {
         let own = Run::new(text).map_or(0, |run| run.scenario().seed());
         return Some((own, text.clone(), cause));
@@ -150,7 +178,7 @@ fn find(arguments: &Arguments, source: &Source, threads: usize) -> Option<(u64, 
                     if seed >= lowest.load(Ordering::Relaxed) {
                         return;
                     }
-                    let found = cause(&source.text(seed), source, check).is_some();
+                    let found = cause(&source.text(seed)).is_some();
                     if found {
                         lowest.fetch_min(seed, Ordering::Relaxed);
                     }
@@ -163,29 +191,34 @@ fn find(arguments: &Arguments, source: &Source, threads: usize) -> Option<(u64, 
     });
     let seed = lowest.into_inner();
     let text = (seed < to).then(|| source.text(seed))?;
-    let cause = cause(&text, source, check)?;
+    let cause = cause(&text)?;
     Some((seed, text, cause))
 }
 
 /// Why a run fails: by the check that is asked for, whether or not it is promised, or else by
 /// whatever `run` finds wrong with it. Of random texts only what is promised counts.
-fn cause(text: &str, source: &Source, check: Option<&str>) -> Option<Cause> {
-    if let Some(check) = check {
-        return Shrink::new(text, Some(check)).is_ok().then(|| Cause::Check(check.to_string()));
+fn cause(text: &str, source: &Source, check: Option<&str>) -> Result<Option<Cause>, Undecided> {
+    if check.is_none() && matches!(source, Source::Text(_)) {
+        let mut run = Run::new(text).map_err(|_| Undecided)?;
+        let report = play::finish(&mut run);
+        let is_known = report.status != Status::Unknown;
+        return if is_known { Ok(cause_of_run(&run, report.verdicts)) } else { Err(Undecided) };
     }
-    if let Source::Text(_) = source {
-        return cause_of_run(&mut Run::new(text).ok()?);
-    }
-    let report = judge_run(text, Extent::default()).ok()?;
-    match check_of(text, &report) {
-        check if !check.is_empty() => Some(Cause::Check(check)),
-        _ => (!report.broken.is_empty()).then_some(Cause::Lines(report.broken)),
-    }
+    let report = judge_run(text, Extent::default()).map_err(|_| Undecided)?;
+    let is_clean = report.holds() && report.beyond.is_empty();
+    let cause = match check {
+        Some(check) => (!is_clean && Shrink::new(text, Some(check)).is_ok())
+            .then(|| Cause::Check(check.to_string())),
+        None => match check_of(text, &report) {
+            check if !check.is_empty() => Some(Cause::Check(check)),
+            _ => (!report.broken.is_empty()).then_some(Cause::Lines(report.broken)),
+        },
+    };
+    if cause.is_none() && report.unknown { Err(Undecided) } else { Ok(cause) }
 }
 
 /// The first check that is violated and not expected to be, or else the lines that do not hold.
-fn cause_of_run(run: &mut Run) -> Option<Cause> {
-    let mut failing = run.finish();
+fn cause_of_run(run: &Run, mut failing: Vec<Verdict>) -> Option<Cause> {
     failing.retain(|verdict| verdict.fails);
     let checks = run.declaration().checks;
     let mut violated = run.violations().iter().map(|it| checks[usize::from(it.check)].plain);

@@ -2,12 +2,17 @@
 
 use crate::input;
 use crate::output::out;
+use crate::play;
 use crate::render::time_of;
 use crate::status::Status;
 use happens_before::export::{jepsen, mermaid, shiviz};
 use happens_before::recorded::record;
-use happens_before::run::{Run, Stop};
+use happens_before::run::{Run, seconds};
+use happens_before::stamps::Stamps;
 use std::path::PathBuf;
+
+/// How many vector clock entries one output may have: about 250 MB of ShiViz log.
+const MAX_VECTOR_ENTRIES: usize = 25_000_000;
 
 /// What to write.
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
@@ -38,12 +43,18 @@ pub struct Arguments {
 /// Plays a text and writes it in another form.
 pub fn run(arguments: &Arguments) -> Status {
     let Some(mut run) = input::load(&arguments.file) else { return Status::Unreadable };
-    match arguments.until {
-        Some(until_us) => play_to(&mut run, until_us),
-        None => drop(run.finish()),
+    let mut status = play::seek(&mut run, arguments.until, arguments.file.display());
+    if arguments.until.is_none() && status == Status::Holds {
+        // Judges what is expected at the end, which a recording holds.
+        run.finish();
     }
     match arguments.form {
-        Form::Shiviz => out!("{}", shiviz(&run)),
+        Form::Shiviz => {
+            let begins_step =
+                |stamps: &Stamps, id| stamps.step_of(id).is_some_and(|(first, _)| first == id);
+            status = status.max(limit_vectors(&mut run, begins_step));
+            out!("{}", shiviz(&run));
+        }
         Form::Jepsen => out!("{}", jepsen(&run)),
         Form::Mermaid => out!("{}", mermaid(&run)),
         Form::Json => {
@@ -54,14 +65,22 @@ pub fn run(arguments: &Arguments) -> Status {
             });
         }
     }
-    Status::Holds
+    status
 }
 
-/// On to a time, whatever is violated on the way.
-fn play_to(run: &mut Run, until_us: u64) {
-    while run.time_us() < until_us {
-        if matches!(run.advance(until_us), Stop::Budget | Stop::Ended) {
-            return;
-        }
-    }
+/// Vector clocks take events times nodes of output. If those of the events for which `is_printed`
+/// holds would pass the limit, moves the run back to the last instant that fits, and says so.
+pub fn limit_vectors(run: &mut Run, is_printed: impl Fn(&Stamps, u32) -> bool) -> Status {
+    let nodes = run.names().len();
+    let stamps = Stamps::of(nodes, run.events());
+    let mut printed = (0..).zip(run.events()).filter(|(id, _)| is_printed(&stamps, *id));
+    let Some((_, event)) = printed.nth(MAX_VECTOR_ENTRIES / nodes) else { return Status::Holds };
+    let time_us = event.time_us.saturating_sub(1);
+    run.seek(time_us);
+    eprintln!(
+        "warning: the output was cut short at {}: the vector clocks of {nodes} nodes would have \
+         more than {MAX_VECTOR_ENTRIES} entries",
+        seconds(time_us)
+    );
+    Status::Unknown
 }

@@ -1,5 +1,6 @@
 //! `fmt FILE...`: the canonical text, as the library prints it.
 
+use crate::file::{Limit, is_standard};
 use crate::input;
 use crate::output::{out, out_line};
 use crate::status::Status;
@@ -29,7 +30,8 @@ pub fn run(arguments: &Arguments) -> Status {
 }
 
 fn format(file: &Path, arguments: &Arguments) -> Status {
-    let Some(text) = input::read(file) else { return Status::Unreadable };
+    let Some(source) = input::open(file, Limit::SCENARIO) else { return Status::Unreadable };
+    let text = source.text();
     let canonical = match parse(&text, DECLARATIONS) {
         Ok(scenario) => scenario.to_string(),
         Err(wrong) => {
@@ -37,22 +39,21 @@ fn format(file: &Path, arguments: &Arguments) -> Status {
             return Status::Unreadable;
         }
     };
+    // The encoding and the line endings belong to the file, not to the canonical form.
+    let is_canonical = canonical == text.replace("\r\n", "\n");
     if arguments.check {
-        if canonical == text {
+        if is_canonical {
             return Status::Holds;
         }
         out_line!("{}", file.display());
         return Status::Violated;
     }
-    if !arguments.write || input::is_standard(file) {
+    if !arguments.write || is_standard(file) {
         out!("{canonical}");
         return Status::Holds;
     }
-    match std::fs::write(file, canonical) {
-        Ok(()) => Status::Holds,
-        Err(error) => {
-            eprintln!("error: cannot write {}: {error}", file.display());
-            Status::Unreadable
-        }
+    if is_canonical {
+        return Status::Holds;
     }
+    input::rewrite(&source, &canonical.replace('\n', source.line_ending()))
 }

@@ -2,12 +2,16 @@
 //! finished piece, so that a sweep that was stopped goes on, and the files of several shards
 //! make one when they are put behind one another.
 
+use crate::file::{Limit, is_standard};
 use crate::seeds::{Seeds, Shard};
 use happens_before::explore::Tally;
 use serde::{Deserialize, Serialize};
 use std::fs::{File, OpenOptions};
-use std::io::{Read, Write};
+use std::io::{Error, Write};
 use std::path::Path;
+
+/// How every line of the file begins.
+const LINE_START: &str = "{\"of\":";
 
 /// A failing seed.
 #[derive(Clone, Serialize, Deserialize)]
@@ -87,10 +91,20 @@ impl Notes {
         let of = fingerprint(text);
         let Some(path) = path else { return Some(Notes { of, known: Vec::new(), file: None }) };
         let complain = |error| eprintln!("error: cannot use {}: {error}", path.display());
+        if is_standard(path) {
+            complain(Error::other("--resume needs a file"));
+            return None;
+        }
         let file = OpenOptions::new().read(true).append(true).create(true).open(path);
         let mut file = file.map_err(complain).ok()?;
-        let mut text = String::new();
-        file.read_to_string(&mut text).map_err(complain).ok()?;
+        let bytes = Limit::RESUME.read(&file).map_err(complain).ok()?;
+        let text = String::from_utf8_lossy(&bytes);
+        // Lines are appended, which would damage any other kind of file.
+        let first = text.trim_start_matches('\u{feff}').trim_start().lines().next().unwrap_or("");
+        if !first.starts_with(LINE_START) && !LINE_START.starts_with(first) {
+            complain(Error::other("it is not a resume file of a sweep"));
+            return None;
+        }
         // A sweep that was stopped may have left half a line: that piece is played again.
         let known = text.lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
         if !text.is_empty() && !text.ends_with('\n') {

@@ -1,46 +1,45 @@
 //! Reading texts, and saying what is wrong with them. Never plays one.
 
+use crate::file::{Limit, TextFile};
+use crate::status::Status;
 use happens_before::declare::Declaration;
 use happens_before::protocols::DECLARATIONS;
 use happens_before::recorded::FORMAT;
 use happens_before::run::Run;
 use happens_before::scenario::{Diagnostic, check_words, parse, suggest};
 use std::collections::BTreeSet;
-use std::io::{Read, Write};
+use std::io::Write;
 use std::path::Path;
-
-/// What stands for standard input, or output, instead of a path.
-const STANDARD: &str = "-";
 
 /// Who has made so many mistakes has taken the wrong file.
 const COMPLAINTS_MOST: usize = 20;
 
-/// Whether a path stands for standard input or output.
-pub fn is_standard(path: &Path) -> bool {
-    path.as_os_str() == STANDARD
+/// A file, or standard input. Prints an error if it cannot be read.
+pub fn open(path: &Path, limit: Limit) -> Option<TextFile> {
+    let file = TextFile::open(path, limit);
+    file.map_err(|why| eprintln!("error: cannot read {}: {why}", path.display())).ok()
 }
 
-/// The text of a file, or of standard input; a complaint on standard error if there is none.
+/// The decoded content of any file, with its line endings as they are.
 pub fn read(path: &Path) -> Option<String> {
-    let bytes = if is_standard(path) {
-        let mut bytes = Vec::new();
-        std::io::stdin().read_to_end(&mut bytes).map(|_| bytes)
-    } else {
-        std::fs::read(path)
-    };
-    let text = bytes.map_err(|error| error.to_string()).and_then(|bytes| {
-        String::from_utf8(bytes).map_err(|error| {
-            let good = error.utf8_error().valid_up_to();
-            let line = error.as_bytes()[..good].iter().filter(|&&it| it == b'\n').count() + 1;
-            format!("line {line}: this is no text in UTF-8")
-        })
-    });
-    text.map_err(|why| eprintln!("error: cannot read {}: {why}", path.display())).ok()
+    open(path, Limit::ANY).map(|file| file.content)
+}
+
+/// The text of a scenario file.
+pub fn read_scenario(path: &Path) -> Option<String> {
+    open(path, Limit::SCENARIO).map(|file| file.text())
+}
+
+/// Replaces the content of a file. Prints an error if that fails.
+pub fn rewrite(file: &TextFile, content: &str) -> Status {
+    let Err(error) = file.rewrite(content) else { return Status::Holds };
+    eprintln!("error: cannot write {}: {error}", file.path.display());
+    Status::Unreadable
 }
 
 /// A run of a file, or complaints on standard error.
 pub fn load(path: &Path) -> Option<Run> {
-    let text = read(path)?;
+    let text = read_scenario(path)?;
     match Run::new(&text) {
         Ok(run) => Some(run),
         Err(wrong) => {

@@ -1,11 +1,15 @@
 //! Scenarios in Markdown: the fenced blocks whose info string begins with `happens-before`, and what
 //! of a page is HTML. Reads CommonMark; where MkDocs or MDX see a fence and that does not, so does this.
 
+use crate::file::LineIndex;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+use std::fmt;
 use std::ops::{Range, RangeInclusive};
 
 /// What marks a block as ours.
 const INFO: &str = "happens-before";
+/// How deeply indented code is searched for blocks. Each level is parsed again.
+const MAX_DEPTH: usize = 10;
 
 /// A fenced block of ours.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,56 +31,83 @@ impl Fenced {
     }
 }
 
+/// A page has a block in indented code that is nested too deeply, starting on this line.
+#[derive(Debug)]
+pub struct TooDeep(u32);
+
+impl fmt::Display for TooDeep {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        write!(
+            out,
+            "{}: a block is nested in more than {MAX_DEPTH} levels of indented code",
+            self.0
+        )
+    }
+}
+
 /// Every fenced `happens-before` block. A block inside a fenced block, a comment or the front matter
 /// is none; a block without end goes as far as what holds it.
-pub fn blocks(text: &str) -> Vec<Fenced> {
-    let page = as_commonmark(text);
-    let line =
-        |at: usize| page.as_bytes()[..at].iter().filter(|&&it| it == b'\n').count() as u32 + 1;
+pub fn try_blocks(text: &str) -> Result<Vec<Fenced>, TooDeep> {
     let mut found = Vec::new();
-    let mut events = events(&page);
-    while let Some((event, place)) = events.next() {
-        let Event::Start(Tag::CodeBlock(kind)) = event else { continue };
-        let within = events.by_ref().take_while(|(it, _)| *it != Event::End(TagEnd::CodeBlock));
-        let said = |(event, _)| if let Event::Text(said) = event { Some(said) } else { None };
-        let content: String = within.filter_map(said).map(|said| said.into_string()).collect();
-        let first = || line(place.start);
-        match kind {
-            CodeBlockKind::Fenced(info) => found.extend(options(&info).map(|options| {
-                let lines = first()..=line(place.start + page[place.clone()].trim_end().len());
-                Fenced { lines, content, options, is_shown: false }
-            })),
-            CodeBlockKind::Indented if content.contains(INFO) => {
-                // All of its indent at once: there may be thousands of spaces.
-                let indent =
-                    &content[..content.len() - content.trim_start_matches([' ', '\t']).len()];
-                let lines = content.split_inclusive('\n');
-                let bare: String = lines.map(|it| it.strip_prefix(indent).unwrap_or(it)).collect();
-                found.extend(blocks(&bare).into_iter().map(|block| {
-                    let lines = first() + block.lines.start() - 1..=first() + block.lines.end() - 1;
-                    Fenced { lines, is_shown: true, ..block }
-                }));
+    // The page, and then the indented code in it: text, lines before it, depth.
+    let mut pending = vec![(text.to_string(), 0, 0)];
+    while let Some((text, before, depth)) = pending.pop() {
+        if !text.lines().any(opens_ours) {
+            continue;
+        } else if depth > MAX_DEPTH {
+            return Err(TooDeep(before + 1));
+        }
+        let page = as_commonmark(&text);
+        let index = LineIndex::of(&page);
+        let line = |at: usize| before + index.line(at);
+        let mut events = events(&page);
+        while let Some((event, place)) = events.next() {
+            let Event::Start(Tag::CodeBlock(kind)) = event else { continue };
+            let within = events.by_ref().take_while(|(it, _)| *it != Event::End(TagEnd::CodeBlock));
+            let said = |(event, _)| if let Event::Text(said) = event { Some(said) } else { None };
+            let content: String = within.filter_map(said).map(|said| said.into_string()).collect();
+            let first = line(place.start);
+            match kind {
+                CodeBlockKind::Fenced(info) => found.extend(options(&info).map(|options| {
+                    let lines = first..=line(place.start + page[place].trim_end().len());
+                    Fenced { lines, content, options, is_shown: depth > 0 }
+                })),
+                CodeBlockKind::Indented => pending.push((dedent(&content), first - 1, depth + 1)),
             }
-            CodeBlockKind::Indented => {}
         }
     }
-    found
+    found.sort_by_key(Fenced::first);
+    Ok(found)
+}
+
+/// The blocks of a page that is known to be well formed.
+#[cfg(test)]
+pub fn blocks(text: &str) -> Vec<Fenced> {
+    try_blocks(text).expect("the page is not nested too deeply")
+}
+
+/// Removes the indent of the first line from every line that has it.
+fn dedent(code: &str) -> String {
+    let indent = &code[..code.len() - code.trim_start_matches([' ', '\t']).len()];
+    code.split_inclusive('\n').map(|line| line.strip_prefix(indent).unwrap_or(line)).collect()
 }
 
 /// The page with all its lines, in which nothing looks like a tag that a browser does not get as one.
 pub fn html(text: &str) -> String {
     let mut bytes = text.as_bytes().to_vec();
+    let index = LineIndex::of(text);
+    // For each line, how many more quotations continue on it than on the line before.
+    let mut quotes = vec![0i32; index.line(text.len()) as usize + 1];
     let mut is_indented = false;
     for (event, place) in events(&as_commonmark(text)) {
-        let own = &mut bytes[place];
+        let own = &mut bytes[place.clone()];
         match event {
             Event::Start(Tag::CodeBlock(kind)) => is_indented = kind == CodeBlockKind::Indented,
             Event::End(TagEnd::CodeBlock) => is_indented = false,
             Event::Start(Tag::BlockQuote(_)) => {
-                for line in own.split_mut(|&it| it == b'\n') {
-                    let before = line.iter_mut().take_while(|it| b"> \t".contains(it));
-                    before.filter(|it| **it == b'>').take(1).for_each(|it| *it = b' ');
-                }
+                blank_quote_marks(own, 1);
+                quotes[index.line(place.start) as usize] += 1;
+                quotes[index.line(place.end - 1) as usize] -= 1;
             }
             Event::Text(_) | Event::Code(_) if !is_indented => {
                 own.iter_mut().filter(|it| **it == b'<').for_each(|it| *it = b'(');
@@ -84,7 +115,17 @@ pub fn html(text: &str) -> String {
             _ => {}
         }
     }
+    let mut depth = 0;
+    for (line, change) in bytes.split_mut(|&it| it == b'\n').zip(quotes) {
+        depth += change;
+        blank_quote_marks(line, depth as usize);
+    }
     String::from_utf8_lossy(&bytes).into_owned()
+}
+
+fn blank_quote_marks(line: &mut [u8], count: usize) {
+    let before = line.iter_mut().take_while(|it| b"> \t".contains(it));
+    before.filter(|it| **it == b'>').take(count).for_each(|it| *it = b' ');
 }
 
 fn events(page: &str) -> impl Iterator<Item = (Event<'_>, Range<usize>)> {
@@ -105,38 +146,79 @@ fn as_commonmark(text: &str) -> String {
             page.push_str("   ");
             rest
         });
-        let (said, indent) = (line.trim(), line.len() - line.trim_start().len());
         let is_before_ours = lines.peek().is_some_and(|next| opens_ours(next));
-        if ["!!! ", "??? ", "???+", "=== "].iter().any(|sign| said.starts_with(sign)) {
-            // An admonition or a tab of MkDocs holds what is indented by four, as this item does.
-            page.extend([&line[..indent], "-   ", &line[indent + 4..]]);
-        } else if is_before_ours && is_tag(said) {
+        let said = line.trim();
+        if is_tag(said) && (is_before_ours || has_markdown_attribute(said)) {
             // HTML would go on up to an empty line.
             let end = line.trim_end().len();
             page.extend([&" ".repeat(end), &line[end..]]);
+            continue;
+        }
+        let content = without_markers(line);
+        // A definition holds what is indented below it, as a list item does.
+        page.push_str(&line[..line.len() - content.len()].replace(':', "-"));
+        if opens_container(content) {
+            // So does an admonition or a tab, if the item's text begins in the fifth column.
+            let end = content.ceil_char_boundary(5);
+            page.extend(["-   ", &"x".repeat(end - 4), &content[end..]]);
         } else {
-            page.push_str(line);
+            page.push_str(content);
         }
     }
     page
+}
+
+/// A line without its indent and the markers of quotations, lists and definitions.
+fn without_markers(mut line: &str) -> &str {
+    loop {
+        line = line.trim_start_matches([' ', '\t', '>']);
+        let after_number = line.trim_start_matches(|it: char| it.is_ascii_digit());
+        let markers: &[char] =
+            if after_number.len() < line.len() { &['.', ')'] } else { &['-', '*', '+', ':'] };
+        match after_number.strip_prefix(markers) {
+            Some(rest) if rest.starts_with([' ', '\t']) => line = rest,
+            _ => return line,
+        }
+    }
+}
+
+/// Whether a line opens an admonition (`!!! note`, `!!!note`), details (`???+ note`) or a tab
+/// (`=== "A"`, `===+ "A"`, `===! "A"`) of MkDocs.
+fn opens_container(line: &str) -> bool {
+    let rest = ["!!!", "???", "==="].iter().find_map(|sign| line.strip_prefix(sign));
+    let title = rest.unwrap_or_default().trim_start_matches(['+', '!']).trim_start();
+    line.trim_end().len() >= 5
+        && title.starts_with(|it: char| it.is_alphanumeric() || "\"-_".contains(it))
 }
 
 fn is_tag(said: &str) -> bool {
     said.starts_with('<') && said.ends_with('>') && !said.starts_with("<!")
 }
 
-fn opens_ours(line: &str) -> bool {
-    let line = line.trim_start();
-    let info = line.trim_start_matches(['`', '~']);
-    line.len() - info.len() >= 3 && options(info).is_some()
+/// Whether a line is one tag whose content Python-Markdown reads as Markdown.
+fn has_markdown_attribute(tag: &str) -> bool {
+    tag.matches('<').count() == 1 && tag.split([' ', '=', '>']).any(|word| word == "markdown")
 }
 
-/// What stands after our name in an info string; nothing if it begins with another. As
-/// `web/package/block.ts` reads it.
+/// Whether a line may open a block of ours. What is before the fence is for the parser to judge.
+fn opens_ours(line: &str) -> bool {
+    let info = line.split_once("```").or_else(|| line.split_once("~~~"));
+    info.is_some_and(|(_, info)| options(info.trim_start_matches(['`', '~'])).is_some())
+}
+
+/// The options in an info string, or nothing if it names another language. The name may be in
+/// braces or written as a class, `{.happens-before}`; other classes and an id are no options.
+/// `web/package/block.ts` reads it in the same way.
 fn options(info: &str) -> Option<String> {
-    let rest = info.trim_start().strip_prefix(INFO)?;
-    let is_ours = rest.chars().next().is_none_or(|it| it.is_whitespace() || ",{".contains(it));
-    is_ours.then(|| rest.replace(['{', '}'], " ").trim().trim_matches([' ', ',']).to_string())
+    let words = info.split(|it: char| it.is_whitespace() || "{}".contains(it));
+    let mut words = words.filter(|word| !word.is_empty() && !word.starts_with('#'));
+    let first = words.next()?;
+    let (name, attached) = first.split_once(',').unwrap_or((first, ""));
+    name.strip_prefix('.').unwrap_or(name).eq_ignore_ascii_case(INFO).then(|| {
+        let words = words.filter(|word| !word.starts_with('.'));
+        let options: Vec<&str> = std::iter::once(attached).chain(words).collect();
+        options.join(" ").trim_matches([' ', ',']).to_string()
+    })
 }
 
 #[cfg(test)]
@@ -162,6 +244,21 @@ mod tests {
             (2, format!("!!! note\n{}", within("    ", "    "))),
             (3, format!("=== \"Tab\"\n\n{}", within("    ", "    "))),
             (3, format!("<details>\n<summary>a</summary>\n{BLOCK}</details>\n")),
+            (3, format!("===+ \"Tab\"\n\n{}", within("    ", "    "))),
+            (3, format!("===! \"Tab\"\n\n{}", within("    ", "    "))),
+            (3, format!("===!+ \"Tab\"\n\n{}", within("    ", "    "))),
+            (3, format!("!!!note\n\n{}", within("    ", "    "))),
+            (3, format!("!!!été\n\n{}", within("    ", "    "))),
+            (3, format!("???+ note\n\n{}", within("    ", "    "))),
+            (3, format!("> ???note\n>\n{}", within(">     ", ">     "))),
+            (3, format!("- !!! note\n\n{}", within("        ", "        "))),
+            (4, format!("Term\n:   Definition\n\n{}", within("    ", "    "))),
+            (4, format!("Term\n: Definition\n\n{}", within("    ", "    "))),
+            (2, format!("Term\n{}", within(":   ", "    "))),
+            (3, format!("<div markdown>\nText\n{BLOCK}</div>\n")),
+            (1, BLOCK.replace(INFO, "{.happens-before}")),
+            (1, BLOCK.replace(INFO, " { #id .happens-before .wide }")),
+            (1, BLOCK.replace(INFO, ".Happens-Before")),
             (2, format!("::: tip\n{BLOCK}:::\n")),
             (4, format!("a\n\n---\n{BLOCK}\n---\n")),
             // Behind fences whose ends are easily missed.
@@ -197,6 +294,7 @@ mod tests {
     fn what_is_no_block_of_ours() {
         for text in [
             "```rust\nhappens-before\n```\n".to_string(),
+            "```{.rust .happens-before}\nx\n```\n".to_string(),
             "```happens-before-not\nx\n```\n".to_string(),
             "```happens-before``` in a line\nx\n".to_string(),
             format!("````markdown\n{BLOCK}````\n"),

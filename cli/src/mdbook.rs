@@ -2,11 +2,12 @@
 //! mdBook's protocol: a pair of context and book as JSON comes in, the book goes out. Reads of the
 //! book only what a chapter is, so that it works with every version of mdBook.
 
-use crate::embed::embedded;
+use crate::embed::{Embedded, embedded};
+use crate::file::Limit;
 use crate::output::out_line;
 use crate::status::Status;
 use serde_json::Value;
-use std::io::Read;
+use std::path::{Path, PathBuf};
 
 /// What mdBook calls it with.
 #[derive(clap::Args)]
@@ -31,6 +32,10 @@ struct Settings {
     player: String,
     /// Address of a page of Happens-Before, for links.
     lab: String,
+    /// The folder of the chapters.
+    sources: PathBuf,
+    /// Whether mdBook is told to expand `{{#include}}` first.
+    is_after_links: bool,
 }
 
 /// Answers mdBook.
@@ -38,9 +43,9 @@ pub fn run(arguments: &Arguments) -> Status {
     if let Some(Question::Supports { renderer }) = &arguments.question {
         return if renderer == "html" { Status::Holds } else { Status::Violated };
     }
-    let mut input = String::new();
-    let read = std::io::stdin().read_to_string(&mut input).map_err(|error| error.to_string());
-    let book = read.and_then(|_| processed(&input));
+    let read = Limit::BOOK.read(std::io::stdin());
+    let read = read.map_err(|error| format!("error: cannot read the book: {error}"));
+    let book = read.and_then(|bytes| processed(&String::from_utf8_lossy(&bytes)));
     match book {
         Ok(book) => {
             out_line!("{book}");
@@ -67,7 +72,17 @@ fn processed(input: &str) -> Result<Value, String> {
     };
     let table = &context["config"]["preprocessor"]["happens-before"];
     let word = |name: &str| table[name].as_str().unwrap_or_default().to_string();
-    let settings = Settings { player: word("player"), lab: word("lab") };
+    let config = &context["config"];
+    let has =
+        |list: &Value, name: &str| list.as_array().is_some_and(|it| it.contains(&name.into()));
+    let settings = Settings {
+        player: word("player"),
+        lab: word("lab"),
+        sources: Path::new(context["root"].as_str().unwrap_or_default())
+            .join(config["book"]["src"].as_str().unwrap_or("src")),
+        is_after_links: has(&table["after"], "links")
+            || has(&config["preprocessor"]["links"]["before"], "happens-before"),
+    };
     chapters(&mut book, &settings)?;
     Ok(book)
 }
@@ -91,8 +106,21 @@ fn chapters(value: &mut Value, settings: &Settings) -> Result<(), String> {
 
 /// A chapter whose blocks are live runs, and the player if it has one.
 fn replaced(content: &str, path: &str, settings: &Settings) -> Result<String, String> {
-    let (mut page, count) = embedded(content, path, &settings.lab)?;
-    if count > 0 && !settings.player.is_empty() {
+    let file = settings.sources.join(path);
+    Limit::MARKDOWN
+        .check(content.len())
+        .map_err(|why| format!("error: {}: {why}", file.display()))?;
+    // A run that was cut short has had its warning. Any exit code but 0 would fail the whole book.
+    let Embedded { mut page, blocks, .. } = embedded(content, &file, &settings.lab)?;
+    let includes_page = |rest: &str| rest.split('}').next().is_some_and(|it| it.contains(".md"));
+    if !settings.is_after_links && page.split("{{#include").skip(1).any(includes_page) {
+        eprintln!(
+            "warning: {} includes another page, whose happens-before blocks will stay code. Add \
+             after = [\"links\"] to [preprocessor.happens-before] in book.toml.",
+            file.display()
+        );
+    }
+    if blocks > 0 && !settings.player.is_empty() {
         let player = from_chapter(&settings.player, path).replace('"', "%22");
         page += &format!("\n\n<script async src=\"{player}\"></script>\n");
     }
@@ -130,7 +158,7 @@ mod tests {
     #[test]
     fn a_wrong_block_is_told_with_its_chapter() {
         let why = processed(&BOOK.replace("protocol raft", "protocol rift")).expect_err("wrong");
-        assert!(why.contains("a/one.md, block at line 4:1:10"), "{why}");
+        assert!(why.contains("a/one.md:4:10"), "{why}");
         assert!(processed("{}").is_err() && processed("no JSON").is_err());
     }
 }

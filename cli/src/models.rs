@@ -6,7 +6,7 @@ use crate::output::{counted, out};
 use crate::play::print_json;
 use crate::seeds::{Seeds, seeds};
 use crate::status::Status;
-use happens_before::explore::{Kept, Row, SYSTEMS, survey, system_text};
+use happens_before::explore::{Kept, Row, SYSTEMS, survey_with_unknown, system_text};
 use happens_before::protocols::find;
 use happens_before::scenario::Diagnostic;
 use serde::Serialize;
@@ -24,7 +24,7 @@ pub struct Arguments {
     #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "0..200")]
     seeds: Seeds,
     /// Only print the text of the first seed in this system: "partial crash-stop".
-    #[arg(long, value_name = "WORDS")]
+    #[arg(long, value_name = "WORDS", conflicts_with = "json")]
     print: Option<String>,
     /// As JSON.
     #[arg(long)]
@@ -60,12 +60,19 @@ pub fn run(arguments: &Arguments) -> Status {
             Err(wrong) => refuse(&wrong, &settings),
         };
     }
-    let rows = match survey(&arguments.protocol, &settings, seeds) {
-        Ok(rows) => rows,
+    let (rows, unknown) = match survey_with_unknown(&arguments.protocol, &settings, seeds) {
+        Ok(surveyed) => surveyed,
         Err(wrong) => return refuse(&wrong, &settings),
     };
     let failed = rows.iter().flat_map(|row| &row.kept).any(|kept| kept.promised && kept.broken > 0);
-    let status = if failed { Status::Violated } else { Status::Holds };
+    let mut status = if failed { Status::Violated } else { Status::Holds };
+    if unknown > 0 {
+        eprintln!(
+            "warning: {} reached the limit on steps or on the search",
+            counted(unknown, "run")
+        );
+        status = status.max(Status::Unknown);
+    }
     if arguments.json {
         return print_json(&Summary { status, rows }).max(status);
     }

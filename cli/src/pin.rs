@@ -3,6 +3,7 @@
 //! Markdown tool leaves as it is: not all of them allow more than a word behind a fence. Never
 //! plays anything.
 
+use crate::file::lines;
 use happens_before::declare::Declaration;
 use happens_before::world;
 
@@ -101,7 +102,7 @@ pub struct Renewal {
 impl Renewal {
     /// Whether it stands in that line. In HTML, the lines of a scenario need not be those of the file.
     pub fn is_in(&self, file: &str) -> bool {
-        file.lines().nth(self.line as usize - 1).is_some_and(|line| line.contains(&self.old))
+        lines(file).nth(self.line as usize - 1).is_some_and(|line| line.contains(&self.old))
     }
 }
 
@@ -111,7 +112,7 @@ pub fn renewed(file: &str, pins: &[Renewal]) -> String {
         Some(pin) => line.replacen(&pin.old, &pin.new, 1),
         None => line.to_string(),
     };
-    (1u32..).zip(file.split_inclusive('\n')).map(renew).collect()
+    (1u32..).zip(lines(file)).map(renew).collect()
 }
 
 #[cfg(test)]

@@ -3,33 +3,10 @@
 
 use crate::output::out_line;
 use crate::status::Status;
-use happens_before::declare::Family;
-use happens_before::run::{Deed, GoalView, Outcome, PLAY_US, Run, Verdict};
-use happens_before::view::Status as NodeStatus;
-use happens_before::world::What;
+use crate::story::Moment;
+use happens_before::run::{EVENTS_MAX, GoalView, Outcome, PLAY_US, Run, Stop, Verdict, seconds};
 use serde::Serialize;
-
-/// What happened at a time.
-#[derive(Serialize)]
-#[serde(rename_all = "lowercase", tag = "kind")]
-pub enum Happening {
-    /// A caption, and what stands under it.
-    Caption { text: String, under: String },
-    /// A line of the text acted, on these nodes.
-    Line { action: String, note: String },
-    /// A node took an active role: it asks for votes, it leads.
-    Role { node: String, role: String, epoch: String },
-    /// A check failed, for this reason.
-    Violation { statement: String, cause: String },
-}
-
-/// A happening and its time.
-#[derive(Serialize)]
-pub struct Moment {
-    pub time_us: u64,
-    #[serde(flatten)]
-    pub what: Happening,
-}
+use std::fmt::Display;
 
 /// A line that did not do what its author meant.
 #[derive(Serialize)]
@@ -52,6 +29,7 @@ pub struct Report {
     pub cut_short: bool,
     pub events: u64,
     pub digest: String,
+    /// Empty until `run` fills it in: `test` does not need it.
     pub story: Vec<Moment>,
     pub verdicts: Vec<Verdict>,
     pub goals: Vec<GoalView>,
@@ -73,7 +51,7 @@ pub fn finish(run: &mut Run) -> Report {
         ended_us: run.time_us(),
         events: run.events().len() as u64,
         digest: run.digest(),
-        story: story(run),
+        story: Vec::new(),
         without_effect: run.without_effect().into_iter().map(idle).collect(),
         unspoken: run.unspoken(),
         goals: run.goals(),
@@ -85,6 +63,22 @@ fn is_cut_short(run: &Run) -> bool {
     run.time_us() < run.end_us().unwrap_or(PLAY_US)
 }
 
+/// Says that a run reached the limit on events at this time.
+pub fn cut_short_at(time_us: u64) -> String {
+    let time = seconds(time_us);
+    format!("the run was cut short at {time}: no more than {EVENTS_MAX} events are played")
+}
+
+/// Plays a run to a time; without one, to its end or for 10 s. If it reaches the limit on events
+/// first, warns about the scenario `name` and returns `Unknown`.
+pub fn seek(run: &mut Run, time_us: Option<u64>, name: impl Display) -> Status {
+    if run.seek(time_us.or(run.end_us()).unwrap_or(PLAY_US)) != Stop::Budget {
+        return Status::Holds;
+    }
+    eprintln!("warning: {name}: {}", cut_short_at(run.time_us()));
+    Status::Unknown
+}
+
 fn status(run: &Run, verdicts: &[Verdict]) -> Status {
     if verdicts.iter().any(|verdict| verdict.fails) {
         Status::Violated
@@ -93,51 +87,6 @@ fn status(run: &Run, verdicts: &[Verdict]) -> Status {
     } else {
         Status::Holds
     }
-}
-
-/// In order of time; at one instant what is said comes last.
-fn story(run: &Run) -> Vec<Moment> {
-    let mut story = roles(run);
-    for Deed { time, action, note } in run.deeds() {
-        story.push(Moment { time_us: time, what: Happening::Line { action, note } });
-    }
-    for violation in run.violations() {
-        let cause = run.world().members.explain(violation, run.events(), run.names());
-        let what =
-            Happening::Violation { statement: violation.statement.clone(), cause: cause.sentence };
-        story.push(Moment { time_us: violation.time_us, what });
-    }
-    for beat in run.beats().0 {
-        let what = Happening::Caption { text: beat.text, under: beat.under };
-        story.push(Moment { time_us: beat.time, what });
-    }
-    story.sort_by_key(|moment| moment.time_us);
-    story.retain(|moment| moment.time_us <= run.time_us());
-    story
-}
-
-/// Who began to seek or to lead, as the protocol calls it.
-fn roles(run: &Run) -> Vec<Moment> {
-    let declaration = run.declaration();
-    let mut seen = vec![(u8::MAX, 0); run.names().len()];
-    let mut story = Vec::new();
-    for event in run.events().iter().filter(|event| event.what == What::Face) {
-        let node = event.node.index();
-        let up = event.b != NodeStatus::Down as u32;
-        let face = if up { (event.sub, event.a) } else { (u8::MAX, 0) };
-        let state = &declaration.states[usize::from(event.sub)];
-        let active = matches!(state.family, Family::Seeks | Family::Leads);
-        if std::mem::replace(&mut seen[node], face) != face && up && active {
-            let word = declaration.epoch;
-            let what = Happening::Role {
-                node: run.names()[node].clone(),
-                role: state.name.to_string(),
-                epoch: if word.is_empty() { "".into() } else { format!("{word} {}", event.a) },
-            };
-            story.push(Moment { time_us: event.time_us, what });
-        }
-    }
-    story
 }
 
 /// Prints anything as JSON.

@@ -1,11 +1,13 @@
 //! `render FILE...`: runs at instants as pictures, in SVG, or in words.
 
+use crate::file::{is_same, is_standard};
 use crate::input;
 use crate::output::out;
+use crate::play;
 use crate::status::Status;
 use happens_before::export::{self, Still, still, telling, telling_instant};
 use happens_before::picture;
-use happens_before::run::Run;
+use happens_before::run::{Run, seconds};
 use happens_before::scenario::span_us;
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
@@ -48,9 +50,9 @@ pub struct Arguments {
     /// Where the space-time diagram begins; else some flights before the instant.
     #[arg(long, value_name = "TIME", value_parser = time_of)]
     since: Option<u64>,
-    /// Whose colours.
-    #[arg(long, value_enum, default_value = "auto")]
-    theme: Theme,
+    /// Whose colours [default: auto]
+    #[arg(long, value_enum)]
+    theme: Option<Theme>,
     /// The stage for a narrow column: logs below nodes.
     #[arg(long)]
     narrow: bool,
@@ -79,6 +81,10 @@ pub fn time_of(word: &str) -> Result<u64, String> {
 /// Plays texts and draws instants of them.
 pub fn run(arguments: &Arguments) -> Status {
     let Arguments { files, at, output, .. } = arguments;
+    if let Some(why) = misplaced_flag(arguments) {
+        eprintln!("error: {why}");
+        return Status::Unreadable;
+    }
     let several = files.len() * at.len().max(1) > 1;
     let folder = output.is_dir() || is_of_folder(output, several);
     if several && !folder {
@@ -105,12 +111,30 @@ pub fn run(arguments: &Arguments) -> Status {
         let path = |when: &str| {
             if folder { output.join(format!("{name}{when}.{extension}")) } else { output.clone() }
         };
+        if let Some(end_us) = run.end_us()
+            && let Some(late) = at.iter().find(|instant| instant.time_us > end_us)
+        {
+            let (word, end) = (&late.word, seconds(end_us));
+            let why = format!("--at {word} is after the end of {}, at {end}", file.display());
+            // Scenarios of different lengths can share their instants.
+            if files.len() == 1 {
+                eprintln!("error: {why}");
+                return Status::Unreadable;
+            }
+            eprintln!("warning: {why}; its end is drawn instead");
+        }
         if at.is_empty() {
-            telling_instant(&mut run);
+            worst = worst.max(play::seek(&mut run, None, file.display()));
+            let instant_us = telling_instant(&mut run);
+            if arguments.since.is_some_and(|since_us| since_us >= instant_us) {
+                let (file, instant) = (file.display(), seconds(instant_us));
+                eprintln!("error: --since must be before the instant drawn, {instant} in {file}");
+                return Status::Unreadable;
+            }
             worst = worst.max(write(&path(""), &drawn(&run, arguments)));
         }
         for instant in at {
-            run.seek(instant.time_us);
+            worst = worst.max(play::seek(&mut run, Some(instant.time_us), file.display()));
             let when = if at.len() > 1 { format!("-{}", instant.word) } else { String::new() };
             worst = worst.max(write(&path(&when), &drawn(&run, arguments)));
         }
@@ -118,11 +142,29 @@ pub fn run(arguments: &Arguments) -> Status {
     worst
 }
 
+/// Why one of the flags cannot apply, if that is so.
+fn misplaced_flag(arguments: &Arguments) -> Option<&'static str> {
+    let Arguments { files, at, view, since, theme, narrow, output } = arguments;
+    if since.is_some() && !matches!(view, View::Spacetime) {
+        Some("--since applies only to --view spacetime")
+    } else if since.is_some_and(|since_us| at.iter().any(|it| it.time_us <= since_us)) {
+        Some("--since must be before --at")
+    } else if *narrow && !matches!(view, View::Stage) {
+        Some("--narrow applies only to --view stage")
+    } else if theme.is_some() && matches!(view, View::Words) {
+        Some("--theme does not apply to --view words")
+    } else if files.iter().any(|file| is_same(file, output)) {
+        Some("--output would overwrite the scenario")
+    } else {
+        None
+    }
+}
+
 /// Whether a path that is not there is meant for a folder: it ends like one, or is to hold several
 /// pictures and has no file's ending.
 fn is_of_folder(path: &Path, several: bool) -> bool {
     let ends_like_one = path.as_os_str().to_string_lossy().ends_with(std::path::is_separator);
-    ends_like_one || several && !input::is_standard(path) && path.extension().is_none()
+    ends_like_one || several && !is_standard(path) && path.extension().is_none()
 }
 
 /// What the pictures of a file are called.
@@ -144,7 +186,7 @@ fn drawn(run: &Run, arguments: &Arguments) -> String {
         View::Spacetime => export::View::Spacetime,
         View::Words => return telling(run).join("\n\n") + "\n",
     };
-    let theme = match arguments.theme {
+    let theme = match arguments.theme.unwrap_or(Theme::Auto) {
         Theme::Auto => picture::Theme::Auto,
         Theme::Light => picture::Theme::Light,
         Theme::Dark => picture::Theme::Dark,
@@ -154,7 +196,7 @@ fn drawn(run: &Run, arguments: &Arguments) -> String {
 }
 
 fn write(path: &Path, text: &str) -> Status {
-    if input::is_standard(path) {
+    if is_standard(path) {
         out!("{text}");
         return Status::Holds;
     }

@@ -1,18 +1,22 @@
 //! `run FILE`: the story of a run as text, then what holds.
 
+use crate::export::limit_vectors;
+use crate::file::{is_same, is_standard};
 use crate::input;
-use crate::output::out;
-use crate::play::{self, Happening, Moment, Report};
+use crate::output::{out, out_line, plain};
+use crate::play::{self, Report};
 use crate::status::Status;
+use crate::story::{Happening, Moment, story};
 use happens_before::recorded::record;
 use happens_before::run::{Outcome, Run, Verdict, seconds, words_of};
-use happens_before::stamps::StampKind;
+use happens_before::stamps::{StampKind, Stamps};
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
-/// Changes of roles with nothing between them that are told one by one.
-const ROLES_IN_A_ROW: usize = 20;
+/// How many role changes, replies or membership changes in a row are printed one by one.
+const IN_A_ROW: usize = 20;
 
 /// What to play and how to tell it.
 #[derive(clap::Args)]
@@ -27,7 +31,7 @@ pub struct Arguments {
     trace: Option<PathBuf>,
     /// Instead of the story every event of every process, with its stamp: lamport, vector (in
     /// the order of the nodes) or hlc.
-    #[arg(long, value_name = "KIND", value_parser = kind_of)]
+    #[arg(long, value_name = "KIND", value_parser = kind_of, conflicts_with = "json")]
     stamps: Option<StampKind>,
 }
 
@@ -37,8 +41,23 @@ fn kind_of(word: &str) -> Result<StampKind, String> {
 
 /// Plays a text and tells what happened.
 pub fn run(arguments: &Arguments) -> Status {
+    if let Some(path) = &arguments.trace
+        && (is_standard(path) || is_same(path, &arguments.file))
+    {
+        eprintln!(
+            "error: --trace needs a file other than the scenario. To print a recording, use \
+             `export --as json`."
+        );
+        return Status::Unreadable;
+    }
     let Some(mut run) = input::load(&arguments.file) else { return Status::Unreadable };
-    let report = play::finish(&mut run);
+    let mut report = play::finish(&mut run);
+    if report.cut_short {
+        eprintln!("warning: {}: {}", arguments.file.display(), play::cut_short_at(run.time_us()));
+    }
+    if arguments.stamps.is_none() {
+        report.story = story(&run);
+    }
     if let Some(path) = &arguments.trace
         && let Err(error) = save_trace(&mut run, path)
     {
@@ -49,10 +68,9 @@ pub fn run(arguments: &Arguments) -> Status {
         return play::print_json(&report).max(report.status);
     }
     if let Some(kind) = arguments.stamps {
-        list(&run, kind);
-    } else {
-        out!("{}", tell(&report));
+        return list(&mut run, kind).max(report.status);
     }
+    tell(&report).split_terminator('\n').for_each(|line| out_line!("{}", plain(line)));
     report.status
 }
 
@@ -74,13 +92,19 @@ fn save_trace(run: &mut Run, path: &Path) -> std::io::Result<()> {
 }
 
 /// Every event of a process: when, its stamp, what.
-fn list(run: &Run, kind: StampKind) {
-    let stamps = run.stamps();
+fn list(run: &mut Run, kind: StampKind) -> Status {
+    let (status, stamps) = if kind == StampKind::Vector {
+        let status = limit_vectors(run, |stamps, id| stamps.has(id));
+        (status, Stamps::with_all_vectors(run.names().len(), run.events()))
+    } else {
+        (Status::Holds, Stamps::of(run.names().len(), run.events()))
+    };
     for (id, event) in run.events().iter().enumerate() {
         if let Some(stamp) = stamps.text(id as u32, kind) {
             out!("{:>9}  {stamp:<24}  {}\n", seconds(event.time_us), words_of(run, id as u32));
         }
     }
+    status
 }
 
 fn tell(report: &Report) -> String {
@@ -91,15 +115,8 @@ fn tell(report: &Report) -> String {
     let Report { protocol, nodes, seed, .. } = report;
     let plural = if *nodes == 1 { "" } else { "s" };
     out += &format!("{protocol}, {nodes} node{plural}, seed {seed}\n\n");
-    // What a crowd does one after the other is told of the first few.
-    let is_role = |moment: &Moment| matches!(moment.what, Happening::Role { .. });
-    for group in report.story.chunk_by(|a, b| is_role(a) && is_role(b)) {
-        let told = if group.len() > ROLES_IN_A_ROW { ROLES_IN_A_ROW / 2 } else { group.len() };
-        group[..told].iter().for_each(|moment| out += &line_of(moment));
-        if let Some(last) = group[told..].last() {
-            let more = group.len() - told;
-            out += &format!("{:>9}  ... and {more} more like these\n", seconds(last.time_us));
-        }
+    for stretch in report.story.chunk_by(|a, b| routine_kind(a).and(routine_kind(b)).is_some()) {
+        out += &abridged(stretch);
     }
     let end = if report.cut_short { "no more than this is played" } else { "the end" };
     out += &format!("{:>9}  {end}, {} events\n\n", seconds(report.ended_us), report.events);
@@ -122,6 +139,36 @@ fn tell(report: &Report) -> String {
     out
 }
 
+/// For moments that can come in great numbers, how the rest of them is called.
+fn routine_kind(moment: &Moment) -> Option<&'static str> {
+    match moment.what {
+        Happening::Role { .. } => Some("like these"),
+        Happening::Reply { .. } => Some("replies"),
+        Happening::Membership { .. } => Some("membership changes"),
+        _ => None,
+    }
+}
+
+/// The lines of a stretch of routine moments. Of a kind that has many, only the first are printed.
+fn abridged(stretch: &[Moment]) -> String {
+    let mut totals = BTreeMap::new();
+    stretch.iter().for_each(|moment| *totals.entry(routine_kind(moment)).or_insert(0) += 1);
+    let mut counts = BTreeMap::new();
+    let mut out = String::new();
+    for moment in stretch {
+        let kind = routine_kind(moment);
+        let count = *counts.entry(kind).and_modify(|count| *count += 1).or_insert(1);
+        let shown = if totals[&kind] > IN_A_ROW { IN_A_ROW / 2 } else { IN_A_ROW };
+        if count <= shown {
+            out += &line_of(moment);
+        } else if count == totals[&kind] {
+            let (time, kind) = (seconds(moment.time_us), kind.unwrap_or_default());
+            out += &format!("{time:>9}  ... and {} more {kind}\n", count - shown);
+        }
+    }
+    out
+}
+
 fn line_of(moment: &Moment) -> String {
     let what = match &moment.what {
         Happening::Caption { text, under } if under.is_empty() => format!("“{text}”"),
@@ -130,6 +177,13 @@ fn line_of(moment: &Moment) -> String {
         Happening::Line { action, note } => format!("> {action} ({note})"),
         Happening::Role { node, role, epoch } if epoch.is_empty() => format!("{node}: {role}"),
         Happening::Role { node, role, epoch } => format!("{node}: {role}, {epoch}"),
+        Happening::Reply { client, request, reply: Some(reply) } => {
+            format!("{client}: {request} -> {reply}")
+        }
+        Happening::Reply { client, request, reply: None } => {
+            format!("{client}: {request} -> no reply, the client gives up")
+        }
+        Happening::Membership { node, change } => format!("{node}: {change}"),
         Happening::Violation { statement, cause } => {
             format!("VIOLATED: {statement} {cause}").trim_end().to_string()
         }

@@ -82,10 +82,11 @@ pub struct Wanted {
     pub catalogue: bool,
     /// Switch a drawn set of bugs on in each of these: they may be violated, but nothing panics
     /// and no two ways of judging disagree.
-    #[arg(long, requires = "catalogue")]
+    #[arg(long, requires = "catalogue", conflicts_with_all = ["file", "bug", "live", "protocol"])]
     pub any_rules: bool,
     /// Faults to add to the scenario, as behind `chaos` in a text: "intensity=5 crash partition".
     #[arg(long, value_name = "WORDS", requires = "file", num_args = 0..=1, default_missing_value = "")]
+    #[arg(conflicts_with_all = ["catalogue", "any_rules", "bug", "live", "protocol"])]
     pub chaos: Option<String>,
 }
 
@@ -127,7 +128,7 @@ impl Wanted {
     }
 
     fn text(&self, file: &std::path::Path) -> Option<String> {
-        let text = input::read(file)?;
+        let text = input::read_scenario(file)?;
         let name = file.display().to_string();
         let scenario = readable(&text, &name)?;
         let Some(words) = &self.chaos else { return Some(text) };

@@ -18,6 +18,7 @@ use happens_before_test::link;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Write;
+use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -43,7 +44,7 @@ pub struct Arguments {
     shard: Option<Shard>,
     /// Threads; all cores without it.
     #[arg(long, value_name = "NUMBER")]
-    threads: Option<usize>,
+    threads: Option<NonZeroUsize>,
     /// A file that keeps what is done, a line for each piece: the same command goes on from
     /// there. Files of shards, put behind one another, make that of the whole.
     #[arg(long, value_name = "FILE", conflicts_with = "first")]
@@ -52,7 +53,7 @@ pub struct Arguments {
     #[arg(long)]
     no_shrink: bool,
     /// Only print the texts.
-    #[arg(long)]
+    #[arg(long, conflicts_with_all = ["first", "threads", "resume", "no_shrink", "json"])]
     print: bool,
     /// As JSON.
     #[arg(long)]
@@ -79,6 +80,10 @@ pub fn run(arguments: &Arguments) -> Status {
     let Some(source) = arguments.wanted.source() else { return Status::Unreadable };
     let Seeds { from, to } = arguments.seeds;
     let shard = arguments.shard.unwrap_or(ALL);
+    if shard.which > to - from {
+        eprintln!("error: shard {}/{} gets none of the seeds {from}..{to}", shard.which, shard.of);
+        return Status::Unreadable;
+    }
     if arguments.print {
         let texts = arguments.seeds.of_shard(arguments.seeds, shard).map(|seed| source.text(seed));
         texts.for_each(|text| out!("{text}"));

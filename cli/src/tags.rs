@@ -1,6 +1,7 @@
 //! Scenarios in `<happens-before>` tags of HTML, read as the element in a page reads them
 //! (`web/widget/source.ts`).
 
+use crate::file::LineIndex;
 use happens_before::export;
 use html5gum::emitters::default::DefaultEmitter;
 use html5gum::{HtmlString, Spanned, StartTag, Token, Tokenizer};
@@ -9,6 +10,8 @@ use std::collections::BTreeMap;
 const TAG: &[u8] = b"happens-before";
 /// Elements that have no end.
 const VOID: [&[u8]; 6] = [b"img", b"br", b"source", b"hr", b"input", b"wbr"];
+/// Browsers do not nest elements more deeply than this, either.
+const MAX_DEPTH: usize = 512;
 
 /// What stands in a tag.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,6 +66,7 @@ struct Open {
 pub fn tagged(html: &str) -> Vec<Tagged> {
     let mut emitter = DefaultEmitter::<usize>::new_with_span();
     emitter.naively_switch_states(true);
+    let lines = LineIndex::of(html);
     let mut found = Vec::new();
     let mut open: Option<Open> = None;
     for token in Tokenizer::new_with_emitter(html, emitter) {
@@ -70,7 +74,7 @@ pub fn tagged(html: &str) -> Vec<Tagged> {
         match (token, &mut open) {
             (Token::StartTag(tag), _) if *tag.name == TAG => open = Some(opened(&tag.attributes)),
             (Token::EndTag(tag), _) if *tag.name == TAG => {
-                found.extend(open.take().and_then(|open| closed(open, html)));
+                found.extend(open.take().and_then(|open| closed(open, &lines)));
             }
             (Token::StartTag(tag), Some(open)) => open.begin(&tag),
             (Token::EndTag(tag), Some(open)) => open.end(&tag.name),
@@ -116,7 +120,7 @@ impl Open {
         } else if name == b"br" {
             self.line();
         }
-        if !VOID.contains(&name) && !tag.self_closing {
+        if !VOID.contains(&name) && !tag.self_closing && self.within.len() < MAX_DEPTH {
             self.within.push(tag.name.clone());
         }
     }
@@ -149,11 +153,10 @@ impl Open {
     }
 }
 
-fn closed(open: Open, html: &str) -> Option<Tagged> {
+fn closed(open: Open, lines: &LineIndex) -> Option<Tagged> {
     let is_in_file = open.given.is_none() && open.file.is_some();
     let words = open.given.or(open.file).or(open.held).unwrap_or(open.plain);
-    // By bytes: the place is counted in what was decoded, and may lie within a letter.
-    let first = html.bytes().take(words.from?).filter(|&it| it == b'\n').count() as u32 + 1;
+    let first = lines.line(words.from?);
     let said = words.text.trim_end().to_string();
     let (text, file) = if is_in_file { (String::new(), Some(said)) } else { (said + "\n", None) };
     Some(Tagged { first, text, file, options: open.options })

@@ -2,20 +2,21 @@
 //! documentation never lies. A scenario passes when everything in it is true: what must hold
 //! holds, every line has an effect, every caption is spoken, and a pinned run is still that run.
 
+use crate::file::TextFile;
+use crate::include::{Expanded, Origin};
 use crate::input;
-use crate::markdown;
-use crate::output::{out, out_line};
+use crate::output::{out, out_line, plain};
 use crate::pin::{self, Held, Renewal};
 use crate::play::{self, Report};
+use crate::sources::{self, Found, collect};
 use crate::status::Status;
-use crate::tags::{Tagged, tagged};
 use happens_before::declare::Declaration;
 use happens_before::export::{Wrong, played};
 use happens_before::run::{Outcome, Run, Verdict};
 use happens_before::scenario::Diagnostic;
 use serde::Serialize;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 /// Where to look and how to report.
 #[derive(clap::Args)]
@@ -29,18 +30,6 @@ pub struct Arguments {
     /// As JSON.
     #[arg(long)]
     json: bool,
-}
-
-/// A scenario and where it stands.
-struct Found {
-    file: PathBuf,
-    /// Line of the file on which the scenario begins, from 1.
-    first: u32,
-    text: String,
-    /// What stands after the name of its block: the page plays the seed that it gives.
-    options: String,
-    /// A tag names its file: its pins are for the file by itself, not for the tag's seed.
-    is_named: bool,
 }
 
 /// How one scenario did.
@@ -79,13 +68,20 @@ pub fn run(arguments: &Arguments) -> Status {
     }
     let mut results = Vec::new();
     for file in files {
-        let Some(text) = input::read(&file) else {
+        let Some(source) = sources::open(&file) else {
             status = Status::Unreadable;
             continue;
         };
-        let mut tested: Vec<Result> = scenarios(&file, &text).iter().map(test).collect();
+        let mut tested: Vec<Result> = match sources::scenarios(&file, &source.text()) {
+            Ok(found) => found.iter().map(test).collect(),
+            Err(too_deep) => {
+                eprintln!("error: {}:{too_deep}", file.display());
+                status = Status::Unreadable;
+                continue;
+            }
+        };
         if arguments.update {
-            status = status.max(update(&file, &text, &mut tested));
+            status = status.max(update(&source, &mut tested));
         }
         results.extend(tested);
     }
@@ -105,93 +101,9 @@ pub fn run(arguments: &Arguments) -> Status {
     worst.max(status)
 }
 
-/// Files below a path, in order of their names. Links are followed, but into no folder twice.
-fn collect(
-    path: &Path,
-    files: &mut Vec<PathBuf>,
-    seen: &mut BTreeSet<PathBuf>,
-) -> std::io::Result<()> {
-    if !path.is_dir() {
-        // A file that was named is wanted, whatever it is called.
-        std::fs::metadata(path)?;
-        files.push(path.to_path_buf());
-        return Ok(());
-    }
-    if !seen.insert(path.canonicalize()?) {
-        return Ok(());
-    }
-    let entries: std::io::Result<Vec<_>> = std::fs::read_dir(path)?.collect();
-    let mut paths: Vec<PathBuf> = entries?.iter().map(std::fs::DirEntry::path).collect();
-    paths.sort();
-    for path in paths {
-        let name = path.file_name().unwrap_or_default().to_string_lossy();
-        let skipped = name.starts_with('.') || name == "node_modules" || name == "target";
-        if path.is_dir() && !skipped {
-            collect(&path, files, seen)?;
-        } else if path.is_file() && (is_markdown(&path) || is_html(&path) || is_scenario(&path)) {
-            files.push(path);
-        }
-    }
-    Ok(())
-}
-
-fn has_extension(path: &Path, wanted: &str) -> bool {
-    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case(wanted))
-}
-
-fn is_markdown(path: &Path) -> bool {
-    ["md", "mdx", "markdown"].iter().any(|wanted| has_extension(path, wanted))
-}
-
-fn is_html(path: &Path) -> bool {
-    ["html", "htm"].iter().any(|wanted| has_extension(path, wanted))
-}
-
-fn is_scenario(path: &Path) -> bool {
-    has_extension(path, "hb")
-}
-
-/// In the order in which they stand there.
-fn scenarios(file: &Path, text: &str) -> Vec<Found> {
-    let found = |first, text, options: &str| {
-        let (file, options) = (file.to_path_buf(), options.to_string());
-        Found { file, first, text, options, is_named: false }
-    };
-    let in_tags = |html: &str| -> Vec<Found> {
-        let of = |tag: Tagged| match &tag.file {
-            None => Some(found(tag.first, tag.text, &tag.options)),
-            Some(address) => named(file, &tag, address),
-        };
-        tagged(html).into_iter().filter_map(of).collect()
-    };
-    if is_markdown(file) {
-        let mut all = in_tags(&markdown::html(text));
-        let ours = markdown::blocks(text).into_iter();
-        all.extend(ours.map(|block| found(block.first(), block.content, &block.options)));
-        all.sort_by_key(|found| found.first);
-        all
-    } else if is_html(file) {
-        in_tags(text)
-    } else {
-        vec![found(1, text.to_string(), "")]
-    }
-}
-
-/// The file that a tag of this page names, with the tag's options. Where a site puts what is not
-/// beside the page, only its tool knows.
-fn named(page: &Path, tag: &Tagged, address: &str) -> Option<Found> {
-    let file = page.parent().unwrap_or(page).join(address);
-    let is_beside = Path::new(address).is_relative() && file.is_file();
-    let Some(text) = is_beside.then(|| input::read(&file)).flatten() else {
-        let place = format!("{}:{}", page.display(), tag.first);
-        eprintln!("warning: {place}: this tag is not played, for {address} is not beside the page");
-        return None;
-    };
-    Some(Found { file, first: 1, text, options: tag.options.clone(), is_named: true })
-}
-
 /// Writes the pins of a file anew; then they are no problem any more.
-fn update(file: &Path, text: &str, tested: &mut [Result]) -> Status {
+fn update(source: &TextFile, tested: &mut [Result]) -> Status {
+    let text = &source.content;
     for result in &mut *tested {
         let (found, lost): (Vec<_>, _) = result.pins.drain(..).partition(|pin| pin.is_in(text));
         let told = |pin: Renewal| Problem {
@@ -208,8 +120,7 @@ fn update(file: &Path, text: &str, tested: &mut [Result]) -> Status {
     if pins.is_empty() {
         return Status::Holds;
     }
-    if let Err(error) = std::fs::write(file, pin::renewed(text, &pins)) {
-        eprintln!("error: cannot write {}: {error}", file.display());
+    if input::rewrite(source, &pin::renewed(text, &pins)) != Status::Holds {
         return Status::Unreadable;
     }
     for result in tested {
@@ -236,20 +147,29 @@ fn test(found: &Found) -> Result {
         notes: Vec::new(),
         pins: Vec::new(),
     };
-    let text = match played(&found.text, &found.options) {
+    let scenario = match &found.scenario {
+        Ok(scenario) => scenario,
+        Err(wrong) => {
+            result.problems = vec![Problem { line: wrong.line, what: wrong.why.clone() }];
+            return result;
+        }
+    };
+    let text = match played(&scenario.text, &found.options) {
         Ok(text) => text,
         Err(Wrong::Options(what)) => {
             result.problems = vec![Problem { line: found.first - 1, what }];
             return result;
         }
         // Said below, with its places.
-        Err(Wrong::Text(_)) => found.text.clone(),
+        Err(Wrong::Text(_)) => scenario.text.clone(),
     };
     match Run::new(&text) {
         Ok(mut run) => {
             let report = play::finish(&mut run);
-            result.problems = problems(&report, found, &text);
-            pinned(&mut result, found, &report.digest, run.declaration());
+            result.problems = problems(&report, scenario, &text);
+            if !found.is_named {
+                pinned(&mut result, scenario, &report.digest, run.declaration());
+            }
             result.status = match report.status {
                 Status::Holds if !result.problems.is_empty() => Status::Violated,
                 status => status,
@@ -258,16 +178,16 @@ fn test(found: &Found) -> Result {
             result.digest = report.digest;
         }
         Err(wrong) => {
-            result.problems = wrong.iter().map(|wrong| unreadable(wrong, found)).collect();
+            result.problems = wrong.iter().map(|wrong| unreadable(wrong, scenario)).collect();
         }
     }
     result
 }
 
-/// Holds the pins of a text against its run.
-fn pinned(result: &mut Result, found: &Found, digest: &str, declaration: &Declaration) {
-    for pin in pin::pins(&found.text).filter(|_| !found.is_named) {
-        let line = found.first + pin.line - 1;
+/// Holds the pins of a text against its run. A pin in an included file is for that file by itself.
+fn pinned(result: &mut Result, scenario: &Expanded, digest: &str, declaration: &Declaration) {
+    for pin in pin::pins(&scenario.text) {
+        let Origin { line, included: None } = scenario.origin(pin.line) else { continue };
         match pin.judge(digest, declaration) {
             Held::Same => continue,
             Held::Broken(what) => result.problems.push(Problem { line, what }),
@@ -278,49 +198,45 @@ fn pinned(result: &mut Result, found: &Found, digest: &str, declaration: &Declar
     }
 }
 
-fn unreadable(wrong: &Diagnostic, found: &Found) -> Problem {
+/// A problem with a line of a scenario, placed in its file. Line 0 is the scenario as a whole.
+fn problem(scenario: &Expanded, line: u32, what: String) -> Problem {
+    match scenario.origin(line) {
+        _ if line == 0 => Problem { line, what },
+        Origin { line, included: None } => Problem { line, what },
+        Origin { line, included: Some((file, number)) } => {
+            Problem { line, what: format!("in {}, line {number}: {what}", file.display()) }
+        }
+    }
+}
+
+fn unreadable(wrong: &Diagnostic, scenario: &Expanded) -> Problem {
     let Diagnostic { column, message, hint, .. } = wrong;
     let what = format!("column {column}: {message} {hint}");
-    Problem { line: found.first + wrong.line - 1, what: what.trim_end().to_string() }
+    problem(scenario, wrong.line, what.trim_end().to_string())
 }
 
 /// Everything that makes a scenario fail, in order of lines. `played` may have a line more than what
 /// stands in the file: the seed.
-fn problems(report: &Report, found: &Found, played: &str) -> Vec<Problem> {
-    let added = played.lines().count() > found.text.lines().count();
-    let same = played.lines().zip(found.text.lines()).take_while(|(one, other)| one == other);
+fn problems(report: &Report, scenario: &Expanded, played: &str) -> Vec<Problem> {
+    let added = played.lines().count() > scenario.text.lines().count();
+    let same = played.lines().zip(scenario.text.lines()).take_while(|(one, other)| one == other);
     let same = same.count() as u32;
-    let at = |line: u32| match line {
-        0 => 0,
-        _ if added && line > same => found.first + line - 2,
-        _ => found.first + line - 1,
-    };
+    let at = |line: u32, what| problem(scenario, line - u32::from(added && line > same), what);
+    let detailed = |it: &Verdict| at(it.line, format!("{}: {}", it.plain, it.detail));
     let open = |verdict: &&Verdict| verdict.outcome == Outcome::Pending && !report.cut_short;
-    let open = report.verdicts.iter().filter(open).map(|verdict| Problem {
-        line: at(verdict.line),
-        what: format!("{}: the run ends before that is decided", verdict.plain),
-    });
-    let failed = report.verdicts.iter().filter(|verdict| verdict.fails).map(|verdict| Problem {
-        line: at(verdict.line),
-        what: format!("{}: {}", verdict.plain, verdict.detail),
-    });
-    let idle = report.without_effect.iter().map(|idle| Problem {
-        line: at(idle.line),
-        what: format!("this line has no effect: {}", idle.why),
-    });
-    let unspoken = report
-        .unspoken
-        .iter()
-        .map(|&line| Problem { line: at(line), what: "this caption is never spoken".to_string() });
+    let open = report.verdicts.iter().filter(open);
+    let open =
+        open.map(|it| at(it.line, format!("{}: the run ends before that is decided", it.plain)));
+    let failed = report.verdicts.iter().filter(|verdict| verdict.fails).map(detailed);
+    let idle = report.without_effect.iter();
+    let idle = idle.map(|idle| at(idle.line, format!("this line has no effect: {}", idle.why)));
+    let unspoken = report.unspoken.iter();
+    let unspoken = unspoken.map(|&line| at(line, "this caption is never spoken".to_string()));
     // Of what fails it does not matter what else nobody knows.
     let is_unknown = report.status == Status::Unknown;
     let unknown = report.verdicts.iter().filter(|it| is_unknown && it.outcome == Outcome::Unknown);
-    let unknown = unknown.map(|verdict| Problem {
-        line: at(verdict.line),
-        what: format!("{}: {}", verdict.plain, verdict.detail),
-    });
-    let spent = (is_unknown && report.cut_short)
-        .then(|| Problem { line: 0, what: "a budget ran out before all was known".to_string() });
+    let unknown = unknown.map(detailed);
+    let spent = report.cut_short.then(|| at(0, play::cut_short_at(report.ended_us)));
     let mut problems: Vec<Problem> =
         failed.chain(open).chain(idle).chain(unspoken).chain(unknown).chain(spent).collect();
     problems.sort_by_key(|problem| problem.line);
@@ -334,16 +250,17 @@ fn tell(result: &Result) -> String {
         Status::Unknown => "unknown",
         Status::Violated | Status::Unreadable => "FAILED",
     };
-    let file = result.file.display();
-    let place = if result.line > 1 { format!("{file}:{}", result.line) } else { file.to_string() };
-    let title = if result.title.is_empty() { String::new() } else { format!("  {}", result.title) };
+    let file = plain(&result.file.display().to_string());
+    let place = if result.line > 1 { format!("{file}:{}", result.line) } else { file.clone() };
+    let title =
+        if result.title.is_empty() { String::new() } else { format!("  {}", plain(&result.title)) };
     let mut out = format!("{word:<7} {place}{title}\n");
     for problem in &result.problems {
         let line = if problem.line == 0 { result.line } else { problem.line };
-        out += &format!("        {file}:{line}: {}\n", problem.what);
+        out += &format!("        {file}:{line}: {}\n", plain(&problem.what));
     }
     for note in &result.notes {
-        out += &format!("        {file}:{}: note: {}\n", note.line, note.what);
+        out += &format!("        {file}:{}: note: {}\n", note.line, plain(&note.what));
     }
     out
 }

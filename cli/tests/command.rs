@@ -1,62 +1,10 @@
 //! The command as scripts see it: what it prints, and its exit codes.
 
-use std::io::Write;
+mod common;
+
+use common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call, folder};
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
-
-const HOLDS: i32 = 0;
-const VIOLATED: i32 = 1;
-const UNREADABLE: i32 = 3;
-
-const GOOD: &str = "\
-scenario \"Good\"
-protocol raft
-seed 7
-client c1 every 100ms put x
-when leader say \"{node} leads.\" \"In term {term}.\"
-at 900ms crash leader
-end 2s
-
-expect linearizable
-";
-
-/// What one call printed.
-struct Said {
-    code: i32,
-    out: String,
-    err: String,
-}
-
-fn call(arguments: &[&str], input: &str) -> Said {
-    let mut child = Command::new(env!("CARGO_BIN_EXE_happens-before"))
-        .args(arguments)
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-        .expect("the command starts");
-    let mut stdin = child.stdin.take().expect("a pipe");
-    // A command that does not read its input has closed the pipe: that is its right.
-    let _ = stdin.write_all(input.as_bytes());
-    drop(stdin);
-    let output = child.wait_with_output().expect("the command ends");
-    Said {
-        code: output.status.code().expect("an exit code"),
-        out: String::from_utf8(output.stdout).expect("UTF-8"),
-        err: String::from_utf8(output.stderr).expect("UTF-8"),
-    }
-}
-
-/// A fresh folder with these files.
-fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
-    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
-    for (file, text) in files {
-        let path = folder.join(file);
-        std::fs::create_dir_all(path.parent().expect("a folder")).expect("a folder");
-        std::fs::write(path, text).expect("a file");
-    }
-    folder
-}
+use std::process::Command;
 
 #[test]
 fn a_run_tells_its_story_and_its_verdicts() {
@@ -76,6 +24,18 @@ fn a_run_tells_its_story_and_its_verdicts() {
     assert_eq!(json["digest"], digest.trim());
     assert_eq!(json["ended_us"], 2_000_000);
     assert!(json["story"].as_array().is_some_and(|story| story.len() > 3));
+}
+
+#[test]
+fn a_run_prints_client_replies_and_membership_changes() {
+    let text = "protocol raft\nnodes 4\nset members 3\nclient c1\nat 10ms timeout n1\n\
+                at 300ms c1 put x 7\nat 600ms c1 get x\nat 900ms tell n1 add n4\nend 2s\n";
+    let said = call(&["run", "-"], text);
+    for part in ["c1: get x -> 7\n", "n1: appends the configuration n1 n2 n3 n4\n"] {
+        assert!(said.out.contains(part), "{part} in {}{}", said.out, said.err);
+    }
+    let json = call(&["run", "-", "--json"], text).out;
+    assert!(json.contains(r#""reply": "7""#) && json.contains(r#""kind": "membership""#), "{json}");
 }
 
 #[test]

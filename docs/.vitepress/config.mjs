@@ -41,6 +41,7 @@ const REFERENCE = [
   item("Why, and why not", "/why"),
   item("Histories from elsewhere", "/histories"),
   item("Recordings", "/trace"),
+  item("Limits", "/limits"),
   item("What is tested", "/testing"),
 ];
 

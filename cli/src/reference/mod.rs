@@ -7,6 +7,7 @@ mod language;
 mod protocol;
 mod table;
 
+use crate::file::Limit;
 use crate::input;
 use crate::output::{out, out_line};
 use crate::play;
@@ -26,7 +27,7 @@ pub struct Arguments {
     #[arg(long, value_name = "FILE", num_args = 1..)]
     update: Vec<PathBuf>,
     /// Only name the files whose tables are not these; exit code 1 if there are any.
-    #[arg(long, requires = "update")]
+    #[arg(long, requires = "update", conflicts_with_all = ["protocol", "pages", "json"])]
     check: bool,
     /// Write a Markdown page for each protocol into this folder, its runs in fenced blocks.
     #[arg(long, value_name = "FOLDER", conflicts_with = "update")]
@@ -65,7 +66,8 @@ pub fn run(arguments: &Arguments) -> Status {
 
 /// Puts the tables of the language into a file, or says that others stand there.
 fn update(file: &Path, check: bool) -> Status {
-    let Some(text) = input::read(file) else { return Status::Unreadable };
+    let Some(source) = input::open(file, Limit::MARKDOWN) else { return Status::Unreadable };
+    let text = source.text();
     let fresh = match table::replaced(&text, language::named) {
         Ok(fresh) => fresh,
         Err(why) => {
@@ -81,7 +83,7 @@ fn update(file: &Path, check: bool) -> Status {
         eprintln!("its tables are old; without --check this command writes them anew");
         return Status::Violated;
     }
-    written(file, &fresh)
+    input::rewrite(&source, &fresh)
 }
 
 fn written(file: &Path, text: &str) -> Status {

@@ -1,0 +1,131 @@
+//! Finds the scenarios below a path: `.hb` files, fenced blocks and `<happens-before>` tags.
+
+use crate::file::{Limit, TextFile};
+use crate::include::{Expanded, Unresolved, expand};
+use crate::input;
+use crate::markdown::{self, TooDeep};
+use crate::output::plain;
+use crate::tags::{Tagged, tagged};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+/// A scenario and where it is written.
+pub struct Found {
+    pub file: PathBuf,
+    /// Line of the file on which the scenario begins, from 1.
+    pub first: u32,
+    pub scenario: Result<Expanded, Unresolved>,
+    /// What follows the name of its block: the page plays the seed that it gives.
+    pub options: String,
+    /// A tag names its file: its pins are for the file by itself, not for the tag's seed.
+    pub is_named: bool,
+}
+
+/// Files below a path, in order of their names. Links are followed, but into no folder twice.
+pub fn collect(
+    path: &Path,
+    files: &mut Vec<PathBuf>,
+    seen: &mut BTreeSet<PathBuf>,
+) -> std::io::Result<()> {
+    if !path.is_dir() {
+        // A file that was named is wanted, whatever it is called.
+        std::fs::metadata(path)?;
+        files.push(path.to_path_buf());
+        return Ok(());
+    }
+    if !seen.insert(path.canonicalize()?) {
+        return Ok(());
+    }
+    let entries: std::io::Result<Vec<_>> = std::fs::read_dir(path)?.collect();
+    let mut paths: Vec<PathBuf> = entries?.iter().map(std::fs::DirEntry::path).collect();
+    paths.sort();
+    for path in paths {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let skipped = name.starts_with('.') || name == "node_modules" || name == "target";
+        if path.is_dir() && !skipped {
+            collect(&path, files, seen)?;
+        } else if path.is_file() && (is_markdown(&path) || is_html(&path) || is_scenario(&path)) {
+            files.push(path);
+        }
+    }
+    Ok(())
+}
+
+fn has_extension(path: &Path, wanted: &str) -> bool {
+    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case(wanted))
+}
+
+fn is_markdown(path: &Path) -> bool {
+    ["md", "mdx", "markdown"].iter().any(|wanted| has_extension(path, wanted))
+}
+
+fn is_html(path: &Path) -> bool {
+    ["html", "htm"].iter().any(|wanted| has_extension(path, wanted))
+}
+
+fn is_scenario(path: &Path) -> bool {
+    has_extension(path, "hb")
+}
+
+/// Reads a file under the size limit of its kind, or prints an error.
+pub fn open(file: &Path) -> Option<TextFile> {
+    let limit = match file {
+        _ if is_markdown(file) => Limit::MARKDOWN,
+        _ if is_html(file) => Limit::HTML,
+        _ => Limit::SCENARIO,
+    };
+    input::open(file, limit)
+}
+
+/// The scenarios of a file, in their order. Warns of those that only the site's tool can find.
+pub fn scenarios(file: &Path, text: &str) -> Result<Vec<Found>, TooDeep> {
+    let found = |first, scenario, options: &str| {
+        let (file, options) = (file.to_path_buf(), options.to_string());
+        Found { file, first, scenario, options, is_named: false }
+    };
+    let in_page = |first, text: &str, options: &str| match expand(text, file, first) {
+        Err(Unresolved { line, why, depends_on_site: true }) => {
+            warn(file, line, &format!("this scenario is not played: {why}"));
+            None
+        }
+        scenario => Some(found(first, scenario, options)),
+    };
+    let in_tags = |html: &str| -> Vec<Found> {
+        let of = |tag: Tagged| match &tag.file {
+            None => in_page(tag.first, &tag.text, &tag.options),
+            Some(address) => named(file, &tag, address),
+        };
+        tagged(html).into_iter().filter_map(of).collect()
+    };
+    Ok(if is_markdown(file) {
+        let blocks = markdown::try_blocks(text)?;
+        let has_tags = text.to_ascii_lowercase().contains("<happens-before");
+        let mut all = if has_tags { in_tags(&markdown::html(text)) } else { Vec::new() };
+        all.extend(blocks.iter().filter_map(|it| in_page(it.first(), &it.content, &it.options)));
+        all.sort_by_key(|found| found.first);
+        all
+    } else if is_html(file) {
+        in_tags(text)
+    } else {
+        vec![found(1, Ok(Expanded::plain(text.to_string(), 1)), "")]
+    })
+}
+
+/// The file that a tag of this page names, with the tag's options. Where a site puts what is not
+/// beside the page, only its tool knows.
+fn named(page: &Path, tag: &Tagged, address: &str) -> Option<Found> {
+    let file = page.parent().unwrap_or(page).join(address);
+    if !Path::new(address).is_relative() || !file.is_file() {
+        let why = format!("this tag is not played, for {address} is not beside the page");
+        warn(page, tag.first, &why);
+        return None;
+    }
+    let scenario = TextFile::open(&file, Limit::SCENARIO)
+        .map(|file| Expanded::plain(file.text(), 1))
+        .map_err(|error| Unresolved { line: 1, why: error.to_string(), depends_on_site: false });
+    Some(Found { file, first: 1, scenario, options: tag.options.clone(), is_named: true })
+}
+
+fn warn(page: &Path, line: u32, what: &str) {
+    eprintln!("warning: {}", plain(&format!("{}:{line}: {what}", page.display())));
+}

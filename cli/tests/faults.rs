@@ -1,0 +1,65 @@
+//! Runs the regression cases in `tests/faults` of the repository.
+
+use regex::RegexBuilder;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+const COMMAND: &str = env!("CARGO_BIN_EXE_happens-before");
+
+fn folder() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/faults")
+}
+
+/// The command, on Linux with at most 4 GB of memory and 5 minutes of processor time.
+fn limited_command() -> Command {
+    if !cfg!(target_os = "linux") {
+        return Command::new(COMMAND);
+    }
+    let mut shell = Command::new("sh");
+    shell.args(["-c", r#"ulimit -v 4194304; ulimit -t 300; exec "$0" "$@""#, COMMAND]);
+    shell
+}
+
+/// Patterns are in Python's dialect. The regex crate writes `\Z` as `\z` and has no lookahead.
+fn is_match(pattern: &str, output: &str) -> bool {
+    if let Some(forbidden) = pattern.strip_prefix(r"\A(?!").and_then(|it| it.strip_suffix(')')) {
+        return !is_match(&format!(r"\A{forbidden}"), output);
+    }
+    let regex = RegexBuilder::new(&pattern.replace(r"\Z", r"\z")).multi_line(true).build();
+    regex.expect("a valid pattern").is_match(output)
+}
+
+/// What is wrong with the result of a case, if anything.
+fn failure(arguments: &str, codes: &str, pattern: &str) -> Option<String> {
+    let mut command = limited_command();
+    command.args(arguments.split(' ')).current_dir(folder().join("files"));
+    let result = command.output().expect("the command starts");
+    let output = String::from_utf8_lossy(&[result.stdout, result.stderr].concat()).into_owned();
+    let code = result.status.code().map(|code| code.to_string());
+    let why = if !codes.split('|').any(|allowed| Some(allowed) == code.as_deref()) {
+        format!("{}, expected {codes}", result.status)
+    } else if pattern != "-" && !is_match(pattern, &output) {
+        format!("the output does not match {pattern}")
+    } else {
+        return None;
+    };
+    Some(format!("{arguments}: {why}\n{output:.500}"))
+}
+
+#[test]
+fn every_case_gives_its_expected_result() {
+    let table = std::fs::read_to_string(folder().join("cases.tsv")).expect("the table");
+    let rows: Vec<Vec<&str>> = table.lines().skip(1).map(|row| row.split('\t').collect()).collect();
+    assert!(!rows.is_empty());
+    let failures: Vec<_> = rows.iter().filter_map(|row| failure(row[0], row[1], row[2])).collect();
+    assert!(failures.is_empty(), "{} cases fail:\n\n{}", failures.len(), failures.join("\n"));
+}
+
+#[test]
+fn every_scenario_passes() {
+    let count = folder().join("scenarios").read_dir().expect("the folder").count();
+    let all_pass = format!("^{count} of {count} scenarios pass$");
+    if let Some(why) = failure("test ../scenarios", "0", &all_pass) {
+        panic!("{why}");
+    }
+}
