@@ -9,6 +9,7 @@ The blocks are written by the command `happens-before`, which has to be installe
 like is decided in one place.
 """
 
+import logging
 import re
 import subprocess
 
@@ -18,8 +19,10 @@ from markdown.preprocessors import Preprocessor
 # Before whatever else reads fences (25), and after white space is mended (30), which would take the
 # marks of the stash away.
 PRIORITY = 27
-FENCE = re.compile(r"(```|~~~)\s*happens-before\b")
-BLOCK = re.compile(r"^([\s>*+.)\d-]*)(<div><happens-before.*</happens-before></div>)\s*$")
+FENCE = re.compile(r"(```|~~~).*happens-before\b", re.IGNORECASE)
+BLOCK = re.compile(r"^([\s>*+.):\d-]*)(<div><happens-before.*</happens-before></div>)\s*$")
+# The command's exit code when a run reached a limit. The page is complete all the same.
+CUT_SHORT = 2
 
 
 class HappensBefore(Extension):
@@ -55,6 +58,8 @@ class Blocks(Preprocessor):
         """The page as the command writes it."""
         command = self.settings["command"]
         call = [command, "embed", "--markdown", "--lab", self.settings["lab"], "-"]
+        if source := self.source():
+            call.append(f"--source={source}")
         try:
             done = subprocess.run(call, input=page.encode(), capture_output=True, check=False)
         except OSError as error:
@@ -62,9 +67,17 @@ class Blocks(Preprocessor):
                 f"the command {command} cannot be started ({error}); it plays the happens-before "
                 "blocks of this page"
             ) from error
-        if done.returncode != 0:
+        if done.returncode == CUT_SHORT:
+            logging.getLogger("mkdocs.happens_before").warning(done.stderr.decode().strip())
+        elif done.returncode != 0:
             raise ValueError(done.stderr.decode())
         return done.stdout.decode()
+
+    def source(self):
+        """The page's file under MkDocs, which tells it only to its own processor of links."""
+        processors = self.md.treeprocessors
+        links = processors["relpath"] if "relpath" in processors else None
+        return getattr(getattr(links, "file", None), "abs_src_path", None)
 
     def kept(self, line):
         """Markdown leaves alone what lies in its stash."""

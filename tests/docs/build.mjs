@@ -1,6 +1,6 @@
 // Builds the example sites with the real documentation tools, each in a folder of its own below
 // target/docs, where the tools stay installed for the next time.
-import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { Failure, ROOT, run } from "../../scripts/stages.mjs";
 
@@ -8,6 +8,7 @@ const SOURCES = join(ROOT, "tests/docs");
 const TARGET = join(ROOT, "target/docs");
 const MDBOOK = "0.5.4";
 const MKDOCS = "1.6.1";
+const PYMDOWN = "14.0.1";
 /** The command is called by its name, as a stranger would have it. */
 const COMMAND = { PATH: [join(ROOT, "target/debug"), process.env["PATH"]].join(delimiter) };
 
@@ -27,6 +28,12 @@ function npm(folder) {
   run("npm", ["install", "--prefix", folder, "--no-fund", ...quiet]);
 }
 
+/** Fails unless a built page has this many widgets. @param {string} file @param {number} expected */
+function expectWidgets(file, expected) {
+  const found = readFileSync(file, "utf8").split("<happens-before").length - 1;
+  if (found !== expected) throw new Failure(`${file} has ${found} widgets, not ${expected}`);
+}
+
 /**
  * `page`: where the page goes; `site`: where the built site is then.
  * @typedef {{ page: string, site: string, install: (folder: string) => void, build: (folder: string) => void }} Tool
@@ -41,7 +48,10 @@ const TOOLS = {
       const command = `install --debug --locked --no-default-features mdbook@${MDBOOK} --root`;
       run("cargo", [...command.split(" "), TARGET]);
     },
-    build: (folder) => run(mdbook, ["build", folder], COMMAND),
+    build(folder) {
+      run(mdbook, ["build", folder], COMMAND);
+      expectWidgets(join(folder, "book/includes.html"), 2);
+    },
   },
   vitepress: {
     page: "index.md",
@@ -70,13 +80,20 @@ const TOOLS = {
     site: "site",
     install() {
       if (!existsSync(python)) run("python3", ["-m", "venv", join(TARGET, "python")]);
-      run(python, [...PIP, `mkdocs==${MKDOCS}`]);
+      run(python, [...PIP, `mkdocs==${MKDOCS}`, `pymdown-extensions==${PYMDOWN}`]);
     },
     build(folder) {
       run(python, [...PIP, "--force-reinstall", "--no-deps", join(ROOT, "python")]);
       const config = join(folder, "mkdocs.yml");
       run(python, ["-m", "mkdocs", "build", "--strict", "--config-file", config], COMMAND);
+      expectWidgets(join(folder, "site/containers/index.html"), 10);
     },
+  },
+  remark: {
+    page: "index.md",
+    site: "site",
+    install: npm,
+    build: (folder) => run(process.execPath, [join(folder, "build.js")]),
   },
 };
 

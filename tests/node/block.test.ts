@@ -1,8 +1,19 @@
 // Fenced blocks of documentation, as the plug-ins hand them to the engine.
-import { expect, test } from "vitest";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { loadEngine } from "../../scripts/engine.mjs";
 import { optionsOf } from "../../web/package/block.js";
+import { elementsOf } from "../../web/package/hast.js";
+import { happensBefore } from "../../web/package/markdown-it.js";
+import { remarkHappensBefore } from "../../web/package/remark.js";
 import { guarded } from "../../web/player/guard.js";
+
+// The packaged plug-ins find the engine by a file URL; the development server gives a path instead.
+vi.mock("../../web/generated/happens_before_bg.wasm?url", () => ({
+  default: new URL("../../web/generated/happens_before_bg.wasm", import.meta.url).href,
+}));
 
 test("an option that means nothing is told with what could stand there", async () => {
   const Engine = await loadEngine();
@@ -16,5 +27,49 @@ test("an option that means nothing is told with what could stand there", async (
 test("options are read in each tool's manner, as the command reads them", () => {
   for (const info of [" at=1s", ",at=1s", "{at=1s}", " {at=1s} ", " at=1s,"])
     expect(optionsOf(`happens-before${info}`), info).toBe("at=1s");
+  for (const info of ["{.happens-before at=1s}", " { #id .Happens-Before .wide at=1s }"])
+    expect(optionsOf(info), info).toBe("at=1s");
   expect(optionsOf("happens-before-not")).toBeUndefined();
+  expect(optionsOf("{.rust .happens-before}")).toBeUndefined();
+});
+
+const MISSPELT = "protocol raft\nat 1s crsh n1\n";
+
+const transform = (meta: string, path?: string) => () => {
+  const position = { start: { line: 10 } };
+  const code = { type: "code", lang: "happens-before", meta, value: MISSPELT, position };
+  remarkHappensBefore()({ type: "root", children: [code] }, { path });
+};
+
+test("remark's errors give the file and its line", () => {
+  expect(transform("", "docs/a.md")).toThrow("docs/a.md:12:7: ");
+  expect(transform("at=9", "docs/a.md")).toThrow("docs/a.md:10: ");
+  expect(transform("")).toThrow("Line 12, column 7: ");
+});
+
+test("markdown-it's errors count the front matter that the tool removed", () => {
+  const folder = mkdtempSync(join(tmpdir(), "happens-before-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const path = join(folder, "a.md");
+  writeFileSync(path, `---\ntitle: A\n---\nText\n~~~happens-before\n${MISSPELT}~~~\n`);
+  const rules: { fence?: (...given: unknown[]) => string } = {};
+  happensBefore({ renderer: { rules } });
+  const tokens = [{ info: "happens-before", content: MISSPELT, map: [1, 5] }];
+  expect(() => rules.fence?.(tokens, 0, {}, { path })).toThrow(`${path}:7:7: `);
+  expect(() => rules.fence?.(tokens, 0, {}, {})).toThrow("Line 4, column 7: ");
+});
+
+test("a block becomes elements, and its text stays text", () => {
+  const html =
+    '<happens-before at="1s" loop><img alt="&quot;"><pre>&lt;b&gt;&#10;&amp;lt;</pre></happens-before>';
+  expect(elementsOf(html)).toMatchObject([
+    {
+      tagName: "happens-before",
+      properties: { at: "1s", loop: true },
+      children: [
+        { tagName: "img", properties: { alt: '"' }, children: [] },
+        { tagName: "pre", children: [{ type: "text", value: "<b>\n&lt;" }] },
+      ],
+    },
+  ]);
 });

@@ -63,14 +63,15 @@ async function checkRoundTrip(): Promise<string> {
   return link;
 }
 
+const inRange = (most: number) => (value: number) =>
+  Number.isInteger(value) && value >= 0 && value <= most;
+
 /** Any fragment is refused with a `BadLink`, or gives values that the player can use. */
 async function checkDamaged(link: string): Promise<void> {
   const run = await unpackFragment(link).catch((error: unknown) => {
     expect(error, link).toBeInstanceOf(BadLink);
   });
   if (!run) return;
-  const inRange = (most: number) => (value: number) =>
-    Number.isInteger(value) && value >= 0 && value <= most;
   const coordinates = [...run.places.values()].flatMap(({ x, y }) => [x, y]);
   expect([run.timeUs, run.paceUs].every(inRange(Number.MAX_SAFE_INTEGER)), link).toBe(true);
   expect(coordinates.every(inRange(1000)), link).toBe(true);

@@ -5,6 +5,12 @@ theme:
   highlightjs: false
 markdown_extensions:
   - smarty
+  - admonition
+  - def_list
+  - pymdownx.details
+  - pymdownx.superfences
+  - pymdownx.tabbed:
+      alternate_style: true
   - happens_before:
       lab: /player/
 extra_javascript:
