@@ -1,0 +1,22 @@
+#!/usr/bin/env bash
+# Fills fuzz/corpus with seeds from the repository's own files.
+# Usage: fuzz/seed.sh [PATH/TO/happens-before]
+set -euo pipefail
+command="${1:-happens-before}"
+root="$(dirname "$0")/.."
+corpus="$root/fuzz/corpus"
+faults="$root/tests/faults"
+mkdir -p "$corpus"/{scenario,edn,text_log,recording}
+
+cp "$root"/core/src/catalogue/*.hb "$faults"/{files,scenarios}/*.hb "$corpus/scenario"
+cp "$faults"/files/*.edn "$corpus/edn"
+cp "$faults"/files/*.{log,txt,json,jsonl} "$corpus/text_log"
+cp "$root/tests/compat/stored/stored.jsonl" "$corpus/recording"
+
+for name in echo-retry last-messenger old-over-new forget-promise forgotten-vote split-brain two-clocks; do
+  scenario="$root/core/src/catalogue/$name.hb"
+  "$command" export "$scenario" --as jepsen > "$corpus/edn/$name.edn"
+  "$command" export "$scenario" --as shiviz --until 300ms > "$corpus/text_log/$name.log"
+  # The header, the first events and the last line: short inputs are fuzzed faster.
+  "$command" export "$scenario" --as json | sed -n '1,60p;61,${$p;}' > "$corpus/recording/$name.jsonl"
+done
