@@ -148,6 +148,7 @@ fn what_is_wrong_with_a_file_is_said_with_its_line() {
         (7, "{\"id\":6,\"t\":0,\"kind\":\"crash\",\"cause\":6}", "earlier event"),
         (7, "{\"id\":6,\"t\":-1,\"kind\":\"crash\"}", "whole number"),
         (7, "{\"id\":9,\"t\":0,\"kind\":\"crash\"}", "Event 6 is missing"),
+        (7, r#"{"id":6,"t":0,"kind":"crash","now":{"flights":[{"id":6}]}}"#, "Flight 6 is not"),
     ];
     for (place, line, part) in cases {
         let (at, message) = said(&with(place, line)).expect(line);

@@ -305,7 +305,7 @@ fn event<V: Value>(recorded: &mut Recorded, line: &V) -> Read<()> {
         sub: 0,
     };
     details(recorded, line, &mut event)?;
-    let change = line.field("now").map(|now| change(recorded, &now, id)).transpose()?;
+    let change = line.field("now").map(|now| change(recorded, &now, id, what)).transpose()?;
     recorded.events.push(event);
     recorded.changes.push(change.map(Box::new));
     recorded.head_us = time_us;
@@ -409,7 +409,7 @@ fn operation<V: Value>(recorded: &mut Recorded, line: &V, event: &mut Event) -> 
 
 // ---- what an event changes on stage ----
 
-fn change<V: Value>(recorded: &mut Recorded, now: &V, id: u64) -> Read<Changes> {
+fn change<V: Value>(recorded: &mut Recorded, now: &V, id: u64, what: What) -> Read<Changes> {
     let mut change = Changes::default();
     for value in items_or_none(now, "nodes")? {
         change.nodes.push(node_change(recorded, &value)?);
@@ -417,7 +417,7 @@ fn change<V: Value>(recorded: &mut Recorded, now: &V, id: u64) -> Read<Changes> 
     for value in items_or_none(now, "flights")? {
         let of = number(&value, "id")?;
         let sent = recorded.events.get(of as usize).map(|event| event.what);
-        if sent != Some(What::Send) && of != id {
+        if sent.or((of == id).then_some(what)) != Some(What::Send) {
             return Err(format!("Flight {of} is not of a message that was sent."));
         }
         let copies = items(&value, "copies")?.iter().map(copy).collect::<Read<Vec<InFlight>>>()?;
