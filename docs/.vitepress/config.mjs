@@ -44,6 +44,7 @@ const REFERENCE = [
   item("Histories from elsewhere", "/histories"),
   item("Recordings", "/trace"),
   item("Searching and comparing", "/exploring"),
+  item("Limits", "/limits"),
   item("What is tested", "/testing"),
 ];
 
