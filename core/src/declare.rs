@@ -97,7 +97,8 @@ pub struct Operation {
 pub struct Bug {
     /// The word after `with bug`, kebab-case.
     pub name: &'static str,
-    /// The bit of the protocol's rules that it switches off.
+    /// The rule that it switches off, as a bit mask in `Setup::rules_off`: `1 << 0`, `1 << 1`, and
+    /// so on. With 0 it would switch nothing, so a scenario that names such a bug is refused.
     pub rule: u32,
     /// What the mended rule does, as the label of a button: "Keep votes on disk".
     pub repair: &'static str,

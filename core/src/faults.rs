@@ -169,6 +169,7 @@ pub fn of_action(action: &Action) -> Option<&'static Fault> {
         Action::Step(..) => "step",
         Action::Slew(..) => "slew",
         Action::Network(_, of) => law(of)?,
+        Action::Fate(_, message) if message.is_whole_kind() => "cut",
         Action::Fate(of, _) => fate(*of),
         Action::Disk(_, fault, _) => match fault {
             DiskFault::Lies => "disk lies",

@@ -259,7 +259,7 @@ impl Machine for KeyValue {
             }
             Command::Append(key, value) => {
                 let joined = match self.0.get(key) {
-                    Some(old) => alloc::format!("{old}{value}"),
+                    Some(old) => [&**old, &**value].concat(),
                     None => value.to_string(),
                 };
                 self.set(key, joined.into());

@@ -31,7 +31,13 @@ pub enum Verdict {
 /// Bytes that the states of a search may take.
 const BYTES: usize = 64 << 20;
 
+/// Machine steps for each of the searches that look for a conflicting operation.
+const CONFLICT_BUDGET: u64 = 50_000;
+
+#[derive(Clone)]
 struct Op<'a, M: Machine> {
+    /// Its place in the history.
+    place: usize,
     client: u64,
     call_us: u64,
     return_us: u64,
@@ -49,15 +55,73 @@ pub fn search<M: Machine>(
     only: Option<usize>,
     budget: u64,
 ) -> Verdict {
+    let mut left = budget;
+    let mut verdict = Verdict::Linearizable;
+    for (_, ops) in parts::<M>(history, commands, answers, only).iter() {
+        // An answer that was too long to keep counts as open. That can hide a violation, but it
+        // cannot cause one.
+        let complete = ops.iter().all(|op| op.answer.is_some() || op.return_us == u64::MAX);
+        match search_part(&Copies::new(ops), history_of(ops), &mut left) {
+            Verdict::Linearizable if complete => {}
+            Verdict::Violated => return Verdict::Violated,
+            Verdict::Linearizable | Verdict::Unknown => verdict = Verdict::Unknown,
+        }
+    }
+    verdict
+}
+
+/// For an operation whose answer made the history non-linearizable, finds the first operation whose
+/// completion rules that answer out. There is none if the answer is impossible whichever of the
+/// other operations took effect.
+pub(crate) fn conflict<M: Machine>(
+    history: &Chunked<Operation>,
+    commands: &Chunked<M::Command>,
+    answers: &Chunked<Option<M::Answer>>,
+    place: usize,
+) -> Option<usize> {
+    let parts = parts::<M>(history, commands, answers, Some(place));
+    let (_, ops) = parts.iter().next()?;
+    let is_other = |k: &usize| ops[*k].answer.is_some() && ops[*k].place != place;
+    let mut returned: Vec<usize> = (0..ops.len()).filter(is_other).collect();
+    returned.sort_by_key(|&k| ops[k].return_us);
+    // Whether it is still a violation if only the first `kept` of the others have returned.
+    let violated = |kept: usize| {
+        let mut relaxed = ops.clone();
+        returned[kept..].iter().for_each(|&k| relaxed[k].answer = None);
+        let mut left = CONFLICT_BUDGET;
+        search_part(&Copies::new(&relaxed), history_of(&relaxed), &mut left) == Verdict::Violated
+    };
+    // The conflict is usually recent, so step back in growing strides before bisecting.
+    let (mut low, mut high, mut stride) = (0, returned.len(), 1);
+    while low < high {
+        let kept = high.saturating_sub(stride).max(low.midpoint(high));
+        if violated(kept) {
+            (high, stride) = (kept, 2 * stride);
+        } else {
+            low = kept + 1;
+        }
+    }
+    Some(ops[returned[high.checked_sub(1)?]].place)
+}
+
+/// The operations by the part of the state that they touch; with `only`, just that operation's part.
+fn parts<'a, M: Machine>(
+    history: &'a Chunked<Operation>,
+    commands: &'a Chunked<M::Command>,
+    answers: &'a Chunked<Option<M::Answer>>,
+    only: Option<usize>,
+) -> LiteMap<&'a str, Vec<Op<'a, M>>> {
     let machine = M::default();
     let wanted = only.and_then(|place| commands.get(place)).map(|command| machine.part(command));
     let mut parts: LiteMap<&str, Vec<Op<M>>> = LiteMap::new();
-    for ((operation, command), answer) in history.iter().zip(commands.iter()).zip(answers.iter()) {
+    let all = history.iter().zip(commands.iter()).zip(answers.iter());
+    for (place, ((operation, command), answer)) in all.enumerate() {
         let part = machine.part(command);
         if wanted.is_some_and(|wanted| wanted != part) {
             continue;
         }
         let op = Op {
+            place,
             client: u64::from(operation.id.client.0),
             call_us: operation.invoked_us,
             return_us: operation.returned_us.unwrap_or(u64::MAX),
@@ -69,16 +133,7 @@ pub fn search<M: Machine>(
             None => drop(parts.insert(part, alloc::vec![op])),
         }
     }
-    let mut left = budget;
-    let mut verdict = Verdict::Linearizable;
-    for (_, ops) in parts.iter() {
-        match search_part(&Copies::new(ops), history_of(ops), &mut left) {
-            Verdict::Linearizable => {}
-            Verdict::Violated => return Verdict::Violated,
-            Verdict::Unknown => verdict = Verdict::Unknown,
-        }
-    }
-    verdict
+    parts
 }
 
 /// Numbers for things, in the order in which they are met.

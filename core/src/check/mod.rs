@@ -10,6 +10,7 @@ pub mod tallies;
 pub mod transactions;
 mod witness;
 
+pub(crate) use live::conflict;
 pub use live::{Verdict, search};
 pub use tags::{Tag, Tags};
 pub use witness::Witness;

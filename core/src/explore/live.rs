@@ -71,6 +71,8 @@ pub(super) fn ask_for_progress(
         Kind::Expect(Expectation::Within(Property::Progress, within_us, core)),
         Kind::End(core_us + within_us + 1_000),
     ];
+    // Progress means an answered operation. Without clients only the checks are judged.
+    more.retain(|kind| !clients.is_empty() || !matches!(kind, Kind::Expect(_)));
     more.extend(clients.into_iter().map(|name| at(Action::Restart(Selector::Names(vec![name])))));
     scenario.statements.retain(|statement| statement.kind != Kind::Blank);
     scenario.statements.extend(more.into_iter().map(|kind| Statement { kind, comment: None }));

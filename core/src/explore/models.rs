@@ -104,7 +104,8 @@ pub fn survey(
         let scenario = parse(&text, DECLARATIONS).unwrap_or_default();
         for (place, (row, (broken, seed))) in rows.iter_mut().zip(tried).enumerate() {
             let promised = is_promised_in(&scenario, declared, place, system);
-            if why_unjudged(&scenario, declared, place).is_none() {
+            let unasked = row.promise == PROGRESS && declared.operations.is_empty();
+            if !unasked && why_unjudged(&scenario, declared, place).is_none() {
                 row.kept.push(Kept { system, promised, broken, seed });
             }
         }

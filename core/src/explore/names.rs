@@ -2,6 +2,7 @@
 //! Exhaustive on purpose: whoever adds a line says here whom it names. Never plays anything.
 
 use crate::scenario::ast::*;
+use crate::scenario::split_parameter;
 use alloc::vec::Vec;
 
 /// The selectors of an action whose nodes are each acted on; a partition's are groups.
@@ -46,6 +47,12 @@ pub fn renamed(kind: &Kind, to: &impl Fn(Name) -> Option<Name>) -> Option<Kind> 
             rename(name, to)
         }
         Kind::Log { node, .. } => rename(node, to),
+        Kind::Set { name, .. } => {
+            if let (Some(node), parameter) = split_parameter(name) {
+                *name = alloc::format!("{} {parameter}", to(node)?);
+            }
+            true
+        }
         Kind::At { action, .. } => rename_action(action, to),
         Kind::Fate { message, .. } => rename_link(&mut message.link, to),
         Kind::When { event, then, .. } => {
@@ -76,7 +83,6 @@ pub fn renamed(kind: &Kind, to: &impl Fn(Name) -> Option<Name>) -> Option<Kind> 
         | Kind::Disk(_)
         | Kind::Timing(_)
         | Kind::Failures(_)
-        | Kind::Set { .. }
         | Kind::Chaos(_)
         | Kind::End(_) => true,
     };

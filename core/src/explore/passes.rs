@@ -36,8 +36,6 @@ pub(super) enum Pass {
     Requests,
     /// Servers.
     Nodes,
-    /// Another seed under which the violation comes much sooner.
-    Seeds,
     /// Lines that set how things are: latency, disk, parameters, starting logs.
     Settings,
     /// Shorter waits between lines.
@@ -50,78 +48,43 @@ pub(super) enum Pass {
     End,
 }
 
-/// Passes that are gone through again and again until none helps.
-pub(super) struct Phase {
-    passes: &'static [Pass],
-    /// Each proposal is also tried under some other seeds: what is left may need other luck.
-    elsewhere: bool,
-}
-
+/// Each phase is a list of passes that are gone through again and again until none helps.
+///
 /// First the text stays alive: `leader` means whoever leads, whatever else changes. Then it is
-/// frozen and thinned out line by line; then what is left is made round.
-pub(super) const PHASES: &[Phase] = &[
-    Phase {
-        passes: &[Pass::Tail, Pass::Causes, Pass::Faults, Pass::Clients, Pass::Nodes, Pass::Seeds],
-        elsewhere: false,
-    },
-    Phase {
-        passes: &[
-            Pass::Causes,
-            Pass::Faults,
-            Pass::Clients,
-            Pass::Nodes,
-            Pass::Settings,
-            Pass::Gaps,
-            Pass::Seeds,
-        ],
-        elsewhere: true,
-    },
-    Phase {
-        passes: &[
-            Pass::Chaos,
-            Pass::Tail,
-            Pass::Causes,
-            Pass::Rates,
-            Pass::Triggers,
-            Pass::Selectors,
-            Pass::Faults,
-            Pass::Clients,
-            Pass::Workloads,
-            Pass::Requests,
-            Pass::Nodes,
-            Pass::Settings,
-        ],
-        elsewhere: false,
-    },
-    Phase {
-        passes: &[Pass::Faults, Pass::Requests, Pass::Clients, Pass::Nodes, Pass::Gaps],
-        elsewhere: true,
-    },
-    Phase {
-        passes: &[
-            Pass::End,
-            Pass::Tail,
-            Pass::Triggers,
-            Pass::Selectors,
-            Pass::Faults,
-            Pass::Clients,
-            Pass::Requests,
-            Pass::Nodes,
-            Pass::Settings,
-            Pass::Gaps,
-            Pass::Times,
-            Pass::Values,
-        ],
-        elsewhere: false,
-    },
+/// frozen and thinned out line by line; then what is left is made round. The seed never changes,
+/// so a report can name one seed for both the failure and its shrunk scenario.
+pub(super) const PHASES: &[&[Pass]] = &[
+    &[Pass::Tail, Pass::Causes, Pass::Faults, Pass::Clients, Pass::Nodes],
+    &[Pass::Causes, Pass::Faults, Pass::Clients, Pass::Nodes, Pass::Settings, Pass::Gaps],
+    &[
+        Pass::Chaos,
+        Pass::Tail,
+        Pass::Causes,
+        Pass::Rates,
+        Pass::Triggers,
+        Pass::Selectors,
+        Pass::Faults,
+        Pass::Clients,
+        Pass::Workloads,
+        Pass::Requests,
+        Pass::Nodes,
+        Pass::Settings,
+    ],
+    &[
+        Pass::End,
+        Pass::Tail,
+        Pass::Triggers,
+        Pass::Selectors,
+        Pass::Faults,
+        Pass::Clients,
+        Pass::Requests,
+        Pass::Nodes,
+        Pass::Settings,
+        Pass::Gaps,
+        Pass::Times,
+        Pass::Values,
+    ],
 ];
-
-/// Seeds that are tried for a sooner violation.
-const SEEDS: usize = 100;
-/// The other seeds that are tried for one proposal may take about so many steps, and are at
-/// least and at most so many.
-const ELSEWHERE_STEPS: u64 = 20_000;
-const ELSEWHERE: (u64, u64) = (3, 40);
 
 /// Steps of rounding, µs, the roundest first.
 const UNITS_US: &[u64] = &[1_000_000, 100_000, 10_000, 1_000];
@@ -137,45 +100,27 @@ pub(super) struct Cursor {
     size: usize,
     /// Place within the pass.
     at: usize,
-    /// How many other seeds have been tried at this place, and how many are to be.
-    seeds: (u64, u64),
 }
 
 impl Cursor {
-    /// The beginning of a phase, for a text that takes so many steps to fail.
-    pub fn of_phase(phase: usize, steps: u64) -> Cursor {
-        let elsewhere = PHASES.get(phase).is_some_and(|phase| phase.elsewhere);
-        let most = (ELSEWHERE_STEPS / steps.max(1)).clamp(ELSEWHERE.0, ELSEWHERE.1);
-        let seeds = (0, if elsewhere { most } else { 0 });
-        Cursor { phase, seeds, ..Cursor::default() }
+    /// The beginning of a phase.
+    pub fn of_phase(phase: usize) -> Cursor {
+        Cursor { phase, ..Cursor::default() }
     }
 
     /// The pass that it is in.
     pub fn pass(self) -> Option<Pass> {
-        PHASES.get(self.phase)?.passes.get(self.pass).copied()
+        PHASES.get(self.phase)?.get(self.pass).copied()
     }
 
-    /// What comes when a proposal is of no use.
-    pub fn rejected(self) -> Cursor {
-        let (tried, most) = self.seeds;
-        if tried < most && self.pass() != Some(Pass::Seeds) {
-            return Cursor { seeds: (tried + 1, most), ..self };
-        }
-        self.skipped()
-    }
-
-    /// The next place.
-    fn skipped(self) -> Cursor {
-        Cursor { at: self.at + self.size.max(1), ..self.accepted() }
-    }
-
-    /// What comes when it is: the same place, where something else stands now.
-    pub fn accepted(self) -> Cursor {
-        Cursor { seeds: (0, self.seeds.1), ..self }
+    /// The next place, for when a proposal is of no use. After an accepted one the cursor stays,
+    /// because something else is at its place now.
+    pub fn skipped(self) -> Cursor {
+        Cursor { at: self.at + self.size.max(1), ..self }
     }
 
     fn next_pass(self) -> Cursor {
-        Cursor { pass: self.pass + 1, size: 0, at: 0, ..self.accepted() }
+        Cursor { pass: self.pass + 1, size: 0, at: 0, ..self }
     }
 }
 
@@ -205,24 +150,13 @@ pub(super) fn next(
         };
         match proposal {
             Proposal::Try(scenario) if scenario != best.scenario => {
-                return Some((cursor, elsewhere(scenario, cursor.seeds.0)));
+                return Some((cursor, scenario));
             }
             Proposal::Try(_) | Proposal::Nothing => cursor = cursor.skipped(),
             Proposal::Over => cursor = cursor.next_pass(),
         }
     }
     None
-}
-
-/// The same with another seed, the `rank`-th from its own; 0 leaves it.
-fn elsewhere(scenario: Scenario, rank: u64) -> Scenario {
-    match rank {
-        0 => scenario,
-        rank => {
-            let seed = (scenario.seed() % 1_000 + rank) % 1_000;
-            with_seed(&scenario, seed)
-        }
-    }
 }
 
 fn propose(best: &Best, protocol: &Registered, pass: Pass, at: usize) -> Proposal {
@@ -246,7 +180,6 @@ fn propose(best: &Best, protocol: &Registered, pass: Pass, at: usize) -> Proposa
         Pass::Workloads if at == 0 && works(scenario) => {
             Proposal::Try(workloads(scenario, &whole()))
         }
-        Pass::Seeds if at < SEEDS => Proposal::Try(with_seed(scenario, at as u64 + 1)),
         Pass::Nodes => match scenario.nodes().checked_sub(at as u16) {
             Some(number) if number > 0 && scenario.nodes() > protocol.declaration.nodes.0 => {
                 Proposal::Try(without_server(scenario, Name { prefix: 'n', number }))

@@ -191,7 +191,7 @@ impl Shrink {
                 aim: self.aim.clone(),
                 protocol: self.protocol,
             });
-            cursor = at.rejected();
+            cursor = at.skipped();
         }
         proposals
     }
@@ -200,9 +200,6 @@ impl Shrink {
     fn limit(&self, cursor: Cursor) -> Limit {
         let hit = self.best.hit;
         let pass = cursor.pass();
-        if pass == Some(Pass::Seeds) {
-            return Limit { time_us: u64::MAX, steps: hit.steps / 2, whole: false };
-        }
         let time_us = hit.time_us + hit.time_us / 4 + 1_000;
         let near = self.best.scenario.end_us().is_some_and(|end_us| end_us <= time_us);
         let whole = near || pass == Some(Pass::End);
@@ -216,18 +213,18 @@ impl Shrink {
             let phase = self.cursor.phase + usize::from(!self.changed);
             self.over |= phase == PHASES.len();
             self.changed = false;
-            self.cursor = Cursor::of_phase(phase, self.best.hit.steps);
+            self.cursor = Cursor::of_phase(phase);
             return;
         }
         for (proposal, &(hit, steps)) in proposals.into_iter().zip(went) {
             self.played += 1;
             self.steps += steps;
             let Some(hit) = hit else {
-                self.cursor = proposal.cursor.rejected();
+                self.cursor = proposal.cursor.skipped();
                 continue;
             };
             self.best = Best { scenario: proposal.scenario, hit };
-            self.cursor = proposal.cursor.accepted();
+            self.cursor = proposal.cursor;
             self.changed = true;
             break;
         }
@@ -308,7 +305,8 @@ fn play_until(
     let until_us = scenario.end_us().unwrap_or(PLAY_US);
     loop {
         world.kernel.out.clear();
-        let spent = world.kernel.steps >= super::STEPS_MAX || enough(&world);
+        let spent =
+            world.kernel.steps >= super::STEPS_MAX || world.is_overloaded() || enough(&world);
         match world.next_time().filter(|&next_us| next_us <= until_us && !spent) {
             Some(_) => world.step(),
             None => return world,

@@ -117,12 +117,14 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent) -> Report {
         events.iter().for_each(|event| counter.take(event));
         if !judge.is_empty() {
             judge.after(&events, &world);
-            broken = judge.verdicts(world.kernel.now_us, &world).iter().any(|v| v.fails);
+            // Only lines count here: a violated check that is not promised does not end the run.
+            let verdicts = judge.verdicts(world.kernel.now_us, &world);
+            broken = verdicts.iter().any(|verdict| verdict.line > 0 && verdict.fails);
         }
         if let Some(twin) = &mut twin {
             disagreements.extend(compare(twin, &world, &events));
         }
-        let spent = world.kernel.steps >= STEPS_MAX;
+        let spent = world.kernel.steps >= STEPS_MAX || world.is_overloaded();
         let violated = world.violations().iter().any(|violation| counts(&violation));
         if spent || broken || violated || !disagreements.is_empty() {
             break spent;

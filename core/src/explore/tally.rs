@@ -11,6 +11,10 @@ use alloc::vec::Vec;
 /// From so many random runs on, a count of 0 fails the sweep.
 const JUDGED_FROM: u64 = 100;
 
+/// Events, by protocol, that only a fault outside the protocol's fault model can cause. Random runs
+/// do not draw such faults.
+const BEYOND_MODEL: &[(&str, &str)] = &[("two-generals", "stay")];
+
 /// One count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
@@ -170,16 +174,18 @@ impl Counter {
         let bugs = scenario.bugs();
         for (event, times) in declared.events.iter().zip(&self.marks) {
             let may = event.only_with.is_empty() || bugs.iter().any(|bug| bug == event.only_with);
+            let may = may && !BEYOND_MODEL.contains(&(declared.name, event.name));
             tally.add("events", event.name, *times, random && may);
         }
         self.faults(&mut tally, world);
         self.losses(&mut tally, scenario, random);
         let beyond = world.members.declaration().faults.beyond;
         let may_tear = random && !beyond.iter().any(|beyond| beyond.fault == "disk tears");
-        tally.add("also", "boots with a torn record", self.torn, may_tear);
+        tally.add("also", "boots with a torn record", self.torn, may_tear && stores(world));
         tally.add("also", "lines without effect", self.skipped, false);
-        // Where clients are not promised one copy nothing is committed.
+        // Where clients are not promised one copy, or nothing is stored, nothing is committed.
         let commits = declared.checks.iter().any(|check| check.formal == "Linearizable");
+        let commits = commits && stores(world);
         tally.add("also", "committed entries", world.members.committed(), random && commits);
         tally.add("also", "checks violated", self.violated, false);
         tally
@@ -195,7 +201,9 @@ impl Counter {
             let planned = world.kernel.fates.iter().filter(|fate| fate.line == (class, rank));
             let twice: i64 = planned.map(|fate| 1 + i64::from(fate.used)).sum();
             let times = acted.saturating_sub(twice).max(0) as u64;
-            tally.add("faults", word(action), times, !mends_in_vain(action, declared));
+            let needs_record = matches!(action, Action::Disk(_, DiskFault::Corrupts(_), _));
+            let possible = !mends_in_vain(action, declared) && (!needs_record || stores(world));
+            tally.add("faults", word(action), times, possible);
             if class == 1 {
                 tally.add("also", "triggers", times, false);
             }
@@ -227,6 +235,11 @@ impl Counter {
             tally.add("lost", name, self.losses[place], has[place]);
         }
     }
+}
+
+/// Whether any node has a record on its disk.
+fn stores(world: &World) -> bool {
+    world.kernel.nodes.iter().any(|node| node.disk.written > 0)
 }
 
 fn operations(tally: &mut Tally, world: &World, random: bool) -> u64 {
@@ -287,6 +300,7 @@ fn word(action: &Action) -> &'static str {
         Action::Tell(..) => "tell",
         Action::Adversary(_) => "adversary",
         Action::Request(..) => "request",
+        Action::Fate(_, message) if message.is_whole_kind() => "cut one kind",
         Action::Fate(fate, _) => fate_word(*fate),
         Action::Deliver(_) => "deliver",
         Action::Say(..) => "say",

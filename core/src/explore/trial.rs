@@ -65,7 +65,7 @@ pub(super) fn trial(
         if hit.is_none() && world.violations().iter().any(|v| v.check == aim.check) {
             hit = Some(Hit { time_us: world.kernel.now_us, steps });
         }
-        if hit.is_some() && !limit.whole || steps >= limit.steps {
+        if hit.is_some() && !limit.whole || steps >= limit.steps || world.is_overloaded() {
             return (hit, steps);
         }
         match world.next_time().filter(|&next_us| next_us <= until_us) {

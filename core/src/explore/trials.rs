@@ -10,7 +10,7 @@ use crate::dice::Dice;
 use crate::draw::Purpose;
 use crate::faults::FAULTS;
 use crate::protocols::DECLARATIONS;
-use crate::run::parameters_of;
+use crate::run::{parameters_at, parameters_of};
 use crate::scenario::ast::*;
 use crate::scenario::{expand, parse};
 use alloc::format;
@@ -217,9 +217,12 @@ pub fn promised_under(
         let order = ["synchronous", "partial", "asynchronous", "crash-stop", "crash-recovery"];
         order.iter().position(|known| *known == word)
     };
-    let values = parameters_of(scenario, declaration);
-    let is_set = |(name, word): &(&str, &str)| {
-        let known = declaration.parameters.iter().zip(&values).find(|(p, _)| p.name == *name);
+    // A choice that a promise depends on must be made on every node.
+    let mut all = alloc::vec![parameters_of(scenario, declaration)];
+    let own = scenario.nodes_with_parameters().into_iter();
+    all.extend(own.map(|node| parameters_at(scenario, declaration, Some(node))));
+    let is_set = |values: &[(u64, u64)], (name, word): &(&str, &str)| {
+        let known = declaration.parameters.iter().zip(values).find(|(p, _)| p.name == *name);
         known.is_some_and(|(parameter, value)| match parameter.unit {
             Unit::Choice(words) => words.get(value.0 as usize) == Some(word),
             _ => false,
@@ -229,6 +232,6 @@ pub fn promised_under(
         promise.check == check.formal
             && rank(timing) <= rank(promise.timing)
             && rank(failures) <= rank(promise.failures)
-            && promise.given.iter().all(is_set)
+            && all.iter().all(|values| promise.given.iter().all(|given| is_set(values, given)))
     })
 }

@@ -3,8 +3,8 @@
 //! checkers know them: `:f :get :key "x" :value nil`.
 
 use super::is_fault;
-use crate::run::Run;
-use crate::world::{Event, NO_NODE, Operation, What};
+use crate::run::{FlagView, Run};
+use crate::world::{DISK_WORDS, Event, LAW_WORDS, NO_NODE, Operation, What};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -22,18 +22,24 @@ pub fn jepsen(run: &Run) -> String {
     events.sort_by_key(|event| (event.time_us, ends(event.what)));
     let servers = usize::from(run.scenario().nodes());
     let mut processes = Processes::new(run.names().len().saturating_sub(servers).max(1));
+    let flags = run.flags();
     let mut out = String::new();
     for (index, event) in events.iter().enumerate() {
         let place = event.a as usize;
         let words = match history.get(place).filter(|_| !is_fault(event.what)) {
-            None => nemesis(run, event),
+            None => nemesis(run, &flags, event),
             Some(operation) => {
                 let client = event.node.index().saturating_sub(servers);
-                let process = match event.what {
+                // A checker must not take an abridged answer for the real one.
+                let what = match event.what {
+                    What::Answer if run.world().members.is_abridged(place) => What::GiveUp,
+                    what => what,
+                };
+                let process = match what {
                     What::Request => processes.begin(client, place),
                     what => processes.end(client, place, what == What::Answer),
                 };
-                format!(":process {process}, {}", asked(operation, event.what))
+                format!(":process {process}, {}", asked(operation, what))
             }
         };
         out += &format!("{{:index {index}, :time {}, {words}}}\n", event.time_us * 1000);
@@ -117,18 +123,23 @@ fn asked(operation: &Operation, what: What) -> String {
 }
 
 /// A fault: who did what to whom.
-fn nemesis(run: &Run, event: &Event) -> String {
+fn nemesis(run: &Run, flags: &[FlagView], event: &Event) -> String {
     let name = |node: crate::process::NodeId| run.names().get(node.index()).map(|it| quoted(it));
     let whom: Vec<String> = [event.node, event.peer]
         .into_iter()
         .filter(|&node| node != NO_NODE)
         .filter_map(name)
         .collect();
-    let word = event.what.word();
+    let sub = usize::from(event.sub);
+    let word = match event.what {
+        What::Law => String::from(LAW_WORDS[sub]),
+        What::Disk if event.b == 0 => format!("stop-disk-{}", DISK_WORDS[sub]),
+        What::Disk => format!("disk-{}", DISK_WORDS[sub]),
+        what => String::from(what.word()),
+    };
     // What a line did to the whole network it says in its own words.
     let said = || {
-        let flags = run.flags();
-        let by = flags.iter().find(|it| it.time == event.time_us && it.label.starts_with(word));
+        let by = flags.iter().find(|it| it.time == event.time_us && it.label.starts_with(&word));
         by.map_or(String::from("nil"), |flag| quoted(&flag.label))
     };
     let value = if whom.is_empty() { said() } else { format!("[{}]", whom.join(" ")) };

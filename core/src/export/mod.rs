@@ -11,7 +11,7 @@ mod telling;
 pub use block::{Wrong, block, options, played};
 pub use jepsen::jepsen;
 pub use mermaid::{LINES_MAX, mermaid};
-pub use shiviz::shiviz;
+pub use shiviz::{SHIVIZ_BYTES_MAX, shiviz, shiviz_within};
 pub use still::{Still, View, still, telling_instant};
 pub use telling::telling;
 

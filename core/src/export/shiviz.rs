@@ -1,9 +1,11 @@
 //! A run as a ShiViz log: what each process did, with its vector clock.
 
 use crate::run::{Run, words_of};
+use crate::world::{NONE, What};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::fmt::Write;
 
 /// The first line: ShiViz reads its parser there, and no delimiter in the second.
 const PARSER: &str = r"(?<time>\S+) (?<host>\S+) (?<clock>{[^}]*}) (?<event>.*)";
@@ -11,46 +13,96 @@ const PARSER: &str = r"(?<time>\S+) (?<host>\S+) (?<clock>{[^}]*}) (?<event>.*)"
 /// So much of what a step does is told; the rest is counted.
 const TOLD_MAX: usize = 6;
 
-/// The log, up to the run's cursor. An event is a step of a process, as in `stamps`: what begins
-/// it and what it does stand in one line. What the environment does is no event of a process and
-/// is not in it.
+/// A log ends after this many bytes. Every line has an entry for every node, so the log of a large
+/// cluster would otherwise run to gigabytes.
+pub const SHIVIZ_BYTES_MAX: usize = 200_000_000;
+
+/// The log, up to the run's cursor or [`SHIVIZ_BYTES_MAX`]. An event is a step of a process, as in
+/// `stamps`: what begins it and what it does stand in one line. What the environment does is no
+/// event of a process and is not in it.
 ///
 /// Open the file in ShiViz: its first two lines say how it is to be read.
 pub fn shiviz(run: &Run) -> String {
-    let stamps = run.stamps();
-    let names = run.names();
-    let events = run.events();
-    let mut steps: Vec<(u32, Vec<u32>)> = Vec::new();
-    // The place in `steps` of each node's latest.
-    let mut latest: Vec<Option<usize>> = alloc::vec![None; names.len()];
-    for id in 0..events.len() as u32 {
-        let Some((first, _)) = stamps.step_of(id) else { continue };
-        let node = events[id as usize].node.index();
-        match latest[node] {
-            Some(step) if steps[step].0 == first => steps[step].1.push(id),
-            _ => {
-                latest[node] = Some(steps.len());
-                steps.push((first, alloc::vec![id]));
+    shiviz_within(run, SHIVIZ_BYTES_MAX).0
+}
+
+/// The same, ending with the line that reaches `bytes`. If events are left out, the second value is
+/// the time of the first of them in µs. The shortened log is still a valid one.
+pub fn shiviz_within(run: &Run, bytes: usize) -> (String, Option<u64>) {
+    let (names, events) = (run.names(), run.events());
+    let mut steps = steps(run);
+    let mut clocks = alloc::vec![alloc::vec![0u32; names.len()]; names.len()];
+    let mut out = format!("{PARSER}\n\n");
+    for place in 0..steps.len() {
+        let event = &events[steps[place].events[0] as usize];
+        if out.len() >= bytes {
+            return (out, Some(event.time_us));
+        }
+        let (host, clock) = (&names[event.node.index()], &mut clocks[event.node.index()]);
+        if let Some(sender) = steps[place].sender {
+            let sender = &mut steps[sender];
+            clock.iter_mut().zip(&sender.clock).for_each(|(own, sent)| *own = (*own).max(*sent));
+            sender.receipts -= 1;
+            if sender.receipts == 0 {
+                sender.clock = Vec::new();
             }
         }
-    }
-    let mut out = format!("{PARSER}\n\n");
-    for (first, does) in steps {
-        let event = &events[first as usize];
-        let Some(counts) = stamps.counts(first) else { continue };
-        let entries = counts.iter().zip(names).filter(|(count, _)| **count > 0);
-        let entries: Vec<String> =
-            entries.map(|(count, name)| format!("\"{name}\":{count}")).collect();
-        let host = &names[event.node.index()];
-        let mut told: Vec<String> =
-            does.iter().take(TOLD_MAX).map(|&id| said(run, host, id)).collect();
-        if does.len() > TOLD_MAX {
-            told.push(format!("and {} more", does.len() - TOLD_MAX));
+        clock[event.node.index()] += 1;
+        let step = &mut steps[place];
+        if step.receipts > 0 {
+            step.clock.clone_from(clock);
         }
-        let (time_us, told) = (event.time_us, told.join("; "));
-        out += &format!("{time_us}us {host} {{{}}} {told}\n", entries.join(","));
+        // Writing into a String cannot fail.
+        let _ = write!(out, "{}us {host} ", event.time_us);
+        let mut separator = '{';
+        for (count, name) in clock.iter().zip(names).filter(|(count, _)| **count > 0) {
+            let _ = write!(out, "{separator}\"{name}\":{count}");
+            separator = ',';
+        }
+        let mut told: Vec<String> =
+            step.events.iter().take(TOLD_MAX).map(|&id| said(run, host, id)).collect();
+        if step.events.len() > TOLD_MAX {
+            told.push(format!("and {} more", step.events.len() - TOLD_MAX));
+        }
+        let _ = writeln!(out, "}} {}", told.join("; "));
     }
-    out
+    (out, None)
+}
+
+/// A step of a process.
+#[derive(Default)]
+struct Step {
+    /// Its events, beginning with the one that starts it.
+    events: Vec<u32>,
+    /// The step that sent the message which this one receives.
+    sender: Option<usize>,
+    /// How many receipts of its messages are still to be written.
+    receipts: u32,
+    /// Its vector clock, kept only until those are written.
+    clock: Vec<u32>,
+}
+
+/// The steps of a run, each after all that happened before it.
+fn steps(run: &Run) -> Vec<Step> {
+    let (stamps, events) = (run.stamps(), run.events());
+    let mut steps: Vec<Step> = Vec::new();
+    let mut step_of = alloc::vec![NONE; events.len()];
+    for (id, event) in (0u32..).zip(events) {
+        let Some((first, _)) = stamps.step_of(id) else { continue };
+        if first == id {
+            let sender = step_of.get(event.cause as usize).copied();
+            let sender = sender.filter(|step| *step != NONE && event.what == What::Receive);
+            let sender = sender.map(|step| step as usize);
+            if let Some(sender) = sender {
+                steps[sender].receipts += 1;
+            }
+            step_of[id as usize] = steps.len() as u32;
+            steps.push(Step { sender, ..Step::default() });
+        }
+        step_of[id as usize] = step_of[first as usize];
+        steps[step_of[id as usize] as usize].events.push(id);
+    }
+    steps
 }
 
 /// What an event says, without the name of its own node in front.

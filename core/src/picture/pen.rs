@@ -46,22 +46,22 @@ impl Pen {
     }
 
     /// Writes text with the five characters of XML escaped; control characters
-    /// become a space.
+    /// become a space, and the two code points that XML forbids become U+FFFD.
     pub fn text(&mut self, text: &str) -> &mut Self {
-        // Only single bytes are replaced, so every cut is at the edge of a character.
         let mut rest = 0;
-        for (i, byte) in text.bytes().enumerate() {
-            let instead = match byte {
-                b'&' => "&amp;",
-                b'<' => "&lt;",
-                b'>' => "&gt;",
-                b'"' => "&quot;",
-                b'\'' => "&#39;",
-                0..=31 => " ",
+        for (i, letter) in text.char_indices() {
+            let instead = match letter {
+                '&' => "&amp;",
+                '<' => "&lt;",
+                '>' => "&gt;",
+                '"' => "&quot;",
+                '\'' => "&#39;",
+                '\0'..='\x1f' => " ",
+                '\u{fffe}' | '\u{ffff}' => "\u{fffd}",
                 _ => continue,
             };
             self.raw(text.get(rest..i).unwrap_or_default()).raw(instead);
-            rest = i + 1;
+            rest = i + letter.len_utf8();
         }
         self.raw(text.get(rest..).unwrap_or_default());
         self
@@ -170,5 +170,6 @@ mod tests {
     fn text_is_escaped() {
         let written = Pen::default().text("<b> & \"x\" 'y' \u{1}z").take();
         assert_eq!(written, "&lt;b&gt; &amp; &quot;x&quot; &#39;y&#39;  z");
+        assert_eq!(Pen::default().text("é\u{fffe}<\u{ffff}").take(), "é\u{fffd}&lt;\u{fffd}");
     }
 }

@@ -16,6 +16,7 @@ pub use write::{Extra, Line, record};
 
 use crate::declare::{Family, Sign};
 use crate::view::{Flight, Safety, Status};
+use crate::world::{DISK_WORDS, LAW_WORDS, What};
 
 /// What the first line says it is.
 pub const FORMAT: &str = "happens-before-trace";
@@ -53,6 +54,15 @@ const SIGNS: [(Sign, &str); 8] = [
     (Sign::Request, "Request"),
     (Sign::Reply, "Reply"),
 ];
+
+/// The names that tell apart the faults of one kind of event, indexed by the event's `sub`.
+fn fault_names(what: What) -> &'static [&'static str] {
+    match what {
+        What::Law => &LAW_WORDS,
+        What::Disk => &DISK_WORDS,
+        _ => &[],
+    }
+}
 
 #[cfg(feature = "serde")]
 fn word_of<T: PartialEq>(table: &[(T, &'static str)], value: &T) -> &'static str {

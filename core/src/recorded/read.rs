@@ -13,6 +13,7 @@ use crate::run::{
     Beat, EVENTS_MAX, FlagView, LineState, LineView, OperationState, OperationView, Outcome,
     Verdict,
 };
+use crate::scenario::shorten;
 use crate::view::{Ail, Cell, OwnLaw, TimerView, Votes};
 use crate::world::{Event, NO_NODE, NONE, What};
 use alloc::boxed::Box;
@@ -63,7 +64,7 @@ impl Recorded {
                 Some(recorded) if line.field("end").is_some() => end(recorded, &line),
                 Some(recorded) => event(recorded, &line),
             });
-            read.map_err(|message| Wrong { line: number, message })?;
+            read.map_err(|message| Wrong { line: number, message: shorten(&message, 300) })?;
         }
         let mut recorded =
             recorded.ok_or_else(|| Wrong { line: 1, message: "The file is empty.".to_string() })?;
@@ -369,6 +370,12 @@ fn details<V: Value>(recorded: &mut Recorded, line: &V, event: &mut Event) -> Re
             recorded.faces.push(recorded.events.len() as u32);
         }
         What::Request | What::Answer | What::GiveUp => operation(recorded, line, event)?,
+        What::Law | What::Disk => {
+            let name = text_or_empty(line, "name");
+            let known = super::fault_names(event.what).iter().position(|known| *known == name);
+            event.sub = known.map_or(u8::MAX, |place| place as u8);
+            event.a = small(number_or(line, "detail", 0)?, "detail")?;
+        }
         _ => event.a = small(number_or(line, "detail", 0)?, "detail")?,
     }
     Ok(())

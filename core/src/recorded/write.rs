@@ -297,6 +297,12 @@ fn line_of<'a>(run: &Run, place: usize, names: &'a [String]) -> EventLine<'a> {
             });
         }
         What::Violated => line.name = declaration.checks.get(sub).map(|check| check.plain),
+        What::Law | What::Disk | What::Step | What::Slew | What::Cut => {
+            line.name = super::fault_names(event.what).get(sub).copied();
+            line.detail = Some(event.a);
+            line.number = Some(event.b).filter(|b| *b > 0);
+            line.count = Some(event.c).filter(|c| *c > 0);
+        }
         _ => line.detail = Some(event.a),
     }
     line

@@ -40,8 +40,7 @@ impl Run {
     }
 
     pub(super) fn is_cut(&self) -> bool {
-        let links = &self.world.kernel.links;
-        !links.cuts.is_empty() || !links.groups.is_empty()
+        self.world.kernel.links.has_cuts()
     }
 
     /// At most four actions for the bar, the best first.

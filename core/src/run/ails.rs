@@ -63,7 +63,7 @@ pub(super) fn of(node: &Node, now_us: u64) -> Vec<Ail> {
 }
 
 /// Links with laws of their own, where these are not those of all links.
-pub(super) fn own_laws(links: &Links) -> Vec<OwnLaw> {
+pub(super) fn own_laws(links: &Links, declaration: &crate::declare::Declaration) -> Vec<OwnLaw> {
     let all = links.laws.each();
     let mut views = Vec::new();
     for ((from, to), laws) in links.own() {
@@ -71,6 +71,13 @@ pub(super) fn own_laws(links: &Links) -> Vec<OwnLaw> {
             laws.iter().filter(|law| !all.contains(law)).map(in_short).collect();
         if !words.is_empty() {
             views.push(OwnLaw { from, to, words: words.join(", ") });
+        }
+    }
+    for &(from, to, kind) in &links.kind_cuts {
+        let words = format!("no {}", declaration.messages[usize::from(kind)].name);
+        match views.iter_mut().find(|view| (view.from, view.to) == (from, to)) {
+            Some(view) => view.words += &format!(", {words}"),
+            None => views.push(OwnLaw { from, to, words }),
         }
     }
     views

@@ -63,7 +63,13 @@ pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
             logs.push((NodeId(index), terms.to_vec()));
         }
     }
-    World::new(kernel, (protocol.cast)(&setup), script, names.into(), &logs)
+    let mut members = (protocol.cast)(&setup);
+    for name in scenario.nodes_with_parameters() {
+        let Some(id) = find(&names, name) else { continue };
+        let parameters = parameters_at(scenario, protocol.declaration, Some(name));
+        members.configure(id, &Setup { parameters, ..setup.clone() });
+    }
+    World::new(kernel, members, script, names.into(), &logs)
 }
 
 fn fresh_node(name: Name, role: Role) -> Node {
@@ -89,7 +95,19 @@ fn fresh_node(name: Name, role: Role) -> Node {
 
 /// The values of the declared parameters, in their order: (lowest, highest).
 pub fn parameters_of(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, u64)> {
-    let value = |parameter: &Parameter| match (scenario.parameter(parameter.name), parameter.unit) {
+    parameters_at(scenario, declaration, None)
+}
+
+/// The same for one node, whose own `set` lines come first.
+pub(crate) fn parameters_at(
+    scenario: &Scenario,
+    declaration: &Declaration,
+    node: Option<Name>,
+) -> Vec<(u64, u64)> {
+    let set = |name: &str| {
+        node.and_then(|node| scenario.parameter_of(node, name)).or_else(|| scenario.parameter(name))
+    };
+    let value = |parameter: &Parameter| match (set(parameter.name), parameter.unit) {
         (Some(Value::Count(count)), _) => (count, count),
         (Some(Value::Duration(range)), _) => (range.low, range.high),
         (Some(Value::Word(word)), Unit::Choice(words)) => {

@@ -6,7 +6,7 @@ use super::unjudged::{judged_with, unjudged};
 use crate::declare::{Conditional, Declaration, Family};
 use crate::process::NodeId;
 use crate::scenario::ast::{Expectation, Kind, Name, Property, Reached, Scenario};
-use crate::scenario::check_index;
+use crate::scenario::{Comparison, Total, check_index, is_same_time, shorten};
 use crate::view::Status;
 use crate::world::{Event, Raised, World, find, raised_by};
 use alloc::string::{String, ToString};
@@ -244,12 +244,16 @@ impl Judge {
                 continue;
             }
             match &item.what {
-                What::Always(property, wanted) if holds(property, 0, world) != *wanted => {
+                What::Always(property, wanted) if breaks(property, *wanted, world) => {
                     item.decided = Some((false, now_us));
+                    if is_comparison(property) {
+                        item.missing = instead(property, world);
+                    }
                 }
-                What::Always(Property::Field { node, field, .. }, _) if item.windows.is_empty() => {
-                    let there =
-                        find(world.names(), *node).and_then(|id| field_of(id, field, world));
+                What::Always(Property::Field { node, field, value }, _)
+                    if item.windows.is_empty() =>
+                {
+                    let there = shown(*node, field, world).and_then(|text| matches(&text, value));
                     item.windows.extend(there.map(|_| now_us));
                 }
                 What::Within(property, span_us, raised, of) => {
@@ -298,8 +302,13 @@ impl Judge {
                 }
                 What::At(..) => false, // the run is over before its time
                 What::Within(..) if !item.windows.is_empty() => continue,
-                What::Always(Property::Field { node, field, .. }, _) if item.windows.is_empty() => {
-                    item.missing = alloc::format!("{node} has nothing called {field}");
+                What::Always(property @ Property::Field { node, field, .. }, _)
+                    if item.windows.is_empty() =>
+                {
+                    item.missing = match shown(*node, field, world) {
+                        Some(_) => instead(property, world),
+                        None => alloc::format!("{node} has nothing called {field}"),
+                    };
                     false
                 }
                 What::Within(..) | What::Always(..) => true,
@@ -338,7 +347,7 @@ impl Judge {
 
     /// `expect one leader per term` says nothing that the check's own row doesn't.
     fn is_a_check(&self, item: &Item) -> bool {
-        matches!(&item.what, What::Finally(Property::Check(_)))
+        matches!(&item.what, What::Finally(property @ Property::Check(_)) if !is_comparison(property))
     }
 
     fn expects(&self, check: usize) -> bool {
@@ -445,6 +454,9 @@ pub fn holds(property: &Property, since_us: u64, world: &World) -> bool {
     let mut servers = (0..world.kernel.servers).map(NodeId);
     match property {
         Property::Check(name) => {
+            if let Some((total, comparison)) = Total::compared_in(name) {
+                return comparison.holds_of(&count(total, world).to_string()) == Some(true);
+            }
             let check = check_index(world.members.declaration(), name);
             !world.violations().iter().any(|v| Some(usize::from(v.check)) == check)
         }
@@ -455,18 +467,63 @@ pub fn holds(property: &Property, since_us: u64, world: &World) -> bool {
         Property::Progress => world.progressed(since_us),
         Property::Answered(count) => world.members.judged().answers >= *count,
         Property::Field { node, field, value } => {
-            let there = find(world.names(), *node).and_then(|id| field_of(id, field, world));
-            there.is_some_and(|text| text == *value)
+            shown(*node, field, world).and_then(|text| matches(&text, value)) == Some(true)
         }
     }
 }
 
-/// What a node has instead of the value that is wanted of it; nothing of other properties.
+/// Whether an `always` line (`wanted` is true) or a `never` line is broken now. A comparison says
+/// nothing while there is no value to compare, for example while the node is down.
+fn breaks(property: &Property, wanted: bool, world: &World) -> bool {
+    match property {
+        Property::Field { node, field, value } if is_comparison(property) => {
+            shown(*node, field, world).and_then(|text| matches(&text, value)) == Some(!wanted)
+        }
+        _ => holds(property, 0, world) != wanted,
+    }
+}
+
+fn is_comparison(property: &Property) -> bool {
+    match property {
+        Property::Field { value, .. } => Comparison::parse(value).is_some(),
+        Property::Check(name) => Total::compared_in(name).is_some(),
+        _ => false,
+    }
+}
+
+/// Whether a field's text is what a line asks for; none if the two cannot be compared.
+fn matches(text: &str, wanted: &str) -> Option<bool> {
+    match Comparison::parse(wanted) {
+        Some(comparison) => comparison.holds_of(text),
+        None => Some(text == wanted || is_same_time(text, wanted)),
+    }
+}
+
+fn count(total: Total, world: &World) -> u64 {
+    match total {
+        Total::Committed => world.members.committed(),
+        Total::Answered => world.members.judged().answers,
+    }
+}
+
+fn shown(node: Name, field: &str, world: &World) -> Option<String> {
+    field_of(find(world.names(), node)?, field, world)
+}
+
+/// The value that is there instead of the one that is wanted; nothing of other properties.
 fn instead(property: &Property, world: &World) -> String {
-    let Property::Field { node, field, .. } = property else { return String::new() };
+    if let Property::Check(name) = property
+        && let Some((total, _)) = Total::compared_in(name)
+    {
+        return alloc::format!("it is {}", count(total, world));
+    }
+    let Property::Field { node, field, value } = property else { return String::new() };
     let Some(id) = find(world.names(), *node) else { return String::new() };
     match field_of(id, field, world) {
-        Some(text) => alloc::format!("it is {text}"),
+        Some(text) if matches(&text, value).is_none() => {
+            alloc::format!("it is {}, which cannot be compared by “{value}”", shorten(&text, 1_000))
+        }
+        Some(text) => alloc::format!("it is {}", shorten(&text, 1_000)),
         None if world.kernel.node(id).standing() == Status::Down => {
             alloc::format!("{node} is down")
         }

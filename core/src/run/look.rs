@@ -81,7 +81,7 @@ impl Run {
             groups: (1..=group_count).map(members_of).filter(|group| !group.is_empty()).collect(),
             cuts: kernel.links.cuts.to_vec(),
             clogs: kernel.links.clogs.iter().map(|clog| (clog.0, clog.1)).collect(),
-            laws: ails::own_laws(&kernel.links),
+            laws: ails::own_laws(&kernel.links, declaration),
             messages: self.messages(),
             ghosts: self.ghosts(),
             accused: self.accused(),
@@ -315,6 +315,10 @@ impl Run {
             if verdict.outcome == super::Outcome::Violated && verdict.line > 0 {
                 lines[verdict.line as usize - 1].violated = true;
             }
+        }
+        for (line, reason) in self.warnings() {
+            let view = &mut lines[line as usize - 1];
+            (view.state, view.reason) = (super::LineState::Skipped, reason);
         }
         lines
     }

@@ -220,15 +220,16 @@ impl Run {
         let is = self.state_of(id);
         self.offer(&mut menu, NODE, is, "", &words);
         if is & (UP | SERVER) == UP | SERVER {
-            self.orders(&mut menu, name, &others);
+            self.orders(&mut menu, id, &others);
         }
         menu
     }
 
     /// What an operator can tell a server: an order about another server stands there once for
-    /// each of them.
-    fn orders(&self, menu: &mut Vec<Choice>, name: &str, others: &[&str]) {
-        for order in self.declaration().orders {
+    /// each of them. Those that the server would ignore are left out.
+    fn orders(&self, menu: &mut Vec<Choice>, id: NodeId, others: &[&str]) {
+        let name = &self.names[id.index()];
+        for (place, order) in (0..).zip(self.declaration().orders) {
             let about: &[&str] = match order.arguments {
                 [] => &[""],
                 [OrderArgument::Node] => others,
@@ -236,6 +237,10 @@ impl Run {
                 _ => continue,
             };
             for other in about {
+                let argument = self.place_of(other).map(|other| u64::from(other.0));
+                if self.world.members.ignores_order(id, place, argument.as_slice()).is_some() {
+                    continue;
+                }
                 let label = order.label.replace("{n}", other);
                 let action = format!("tell {name} {} {other}", order.name);
                 self.choice(menu, "Tell it", label, action.trim_end().to_string());

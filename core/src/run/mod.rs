@@ -15,6 +15,7 @@ mod compare;
 mod cones;
 mod counts;
 mod cuts;
+mod feasible;
 mod ghosts;
 mod inspect;
 mod judge;
@@ -28,6 +29,7 @@ mod tell;
 #[cfg(test)]
 mod tests;
 mod unjudged;
+mod warnings;
 mod why_not;
 
 pub use account::{Account, Before, Fired, Handled};
@@ -56,7 +58,7 @@ use crate::stamps::Stamps;
 use crate::world::{Event, What, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-pub(crate) use build::{parameters_of, world_of};
+pub(crate) use build::{parameters_at, parameters_of, world_of};
 use checkpoints::{Checkpoint, Checkpoints, RECORDS_PER_STEP};
 use core::cell::RefCell;
 use ghosts::Ghosts;
@@ -81,7 +83,7 @@ pub enum Stop {
     Violated,
     /// The text's end is reached.
     Ended,
-    /// So many steps are enough for one call, or so many events for a run.
+    /// So many steps are enough for one call, or the run has reached its limit on events or data.
     Budget,
 }
 
@@ -257,7 +259,7 @@ impl Run {
         let until_us = until_us.min(self.end_us().unwrap_or(u64::MAX));
         let mut left = STEPS_PER_CALL;
         while let Some(next_us) = self.world.next_time().filter(|&next_us| next_us <= until_us) {
-            if left == 0 || self.world.kernel.events as usize >= EVENTS_MAX {
+            if left == 0 || self.is_full() {
                 return Stop::Budget;
             }
             left -= 1;
@@ -275,6 +277,11 @@ impl Run {
         }
         self.judge_the_end();
         if self.ended() { Stop::Ended } else { Stop::Reached }
+    }
+
+    /// Whether the run has reached the limit on events or on client data.
+    fn is_full(&self) -> bool {
+        self.world.kernel.events as usize >= EVENTS_MAX || self.world.is_overloaded()
     }
 
     /// Decides what is expected by the end, once the last step of that instant is made.
@@ -330,7 +337,7 @@ impl Run {
     /// On to the next event; false when nothing is left.
     pub fn step(&mut self) -> bool {
         let before = self.world.kernel.events;
-        if before as usize >= EVENTS_MAX {
+        if self.is_full() {
             return false;
         }
         let end_us = self.end_us().unwrap_or(u64::MAX);
@@ -418,9 +425,12 @@ impl Run {
     /// is gone; later lines stay.
     ///
     /// # Errors
-    /// What is wrong with the action, or with the text that it would make.
+    /// What is wrong with the action or with the text that it would make, or why it cannot be done
+    /// now: `crash leader` needs a leader. The run then stays as it is. Asking for what is already
+    /// so, such as `heal` with nothing cut, is not an error.
     pub fn act(&mut self, action: &str) -> Result<Edit, Vec<Diagnostic>> {
-        let (edit, _) = self.written(action)?;
+        let (edit, parsed) = self.written(action)?;
+        self.check_feasible(action, &parsed, &edit)?;
         self.edit(&edit.replaced)?;
         Ok(edit)
     }

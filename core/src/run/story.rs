@@ -4,8 +4,8 @@
 use crate::declare::{Declaration, Field};
 use crate::faults;
 use crate::process::NodeId;
-use crate::scenario::SPOKEN_MOST;
 use crate::scenario::ast::{Action, Caption, Kind, Scenario};
+use crate::scenario::{SPOKEN_MOST, shorten};
 use crate::world::{
     self, Event, LineClass, NO_NODE, NONE, Raised, Skip, What, World, find, raised_by,
 };
@@ -536,6 +536,9 @@ fn fill(text: &str, event: &Event, names: &[String], world: &World) -> String {
     out
 }
 
+/// The most characters of a request or an answer that a caption quotes.
+const VALUE_MOST: usize = 200;
+
 const FIELDS: [Field; 6] =
     [Field::Node, Field::Term, Field::Index, Field::From, Field::To, Field::Value];
 
@@ -553,8 +556,8 @@ pub(super) fn value_of(field: Field, event: &Event, names: &[String], world: &Wo
         Field::Value => {
             let operation = world.members.history().get(event.a as usize);
             operation.map_or(String::new(), |operation| match event.what {
-                What::Answer => operation.answer.clone(),
-                _ => operation.request.clone(),
+                What::Answer => shorten(&operation.answer, VALUE_MOST),
+                _ => shorten(&operation.request, VALUE_MOST),
             })
         }
     }

@@ -3,8 +3,9 @@
 use super::Run;
 use crate::declare::Declaration;
 use crate::process::NodeId;
-use crate::scenario::Shift;
-use crate::world::{Event, NO_NODE, What};
+use crate::scenario::ast::Action;
+use crate::scenario::{Shift, Span};
+use crate::world::{DISK_WORDS, Event, NO_NODE, What};
 use alloc::format;
 use alloc::string::String;
 
@@ -29,10 +30,32 @@ pub fn words(event: &Event, names: &[String], declaration: &Declaration) -> Stri
         (kind, epoch)
     };
     match event.what {
-        What::Send | What::Lost => {
+        What::Send => {
             let (kind, epoch) = message();
-            let verb = if event.what == What::Send { "sends" } else { "loses" };
-            format!("{node} {verb} {kind} #{} to {peer}{epoch}", event.c)
+            format!("{node} sends {kind} #{} to {peer}{epoch}", event.c)
+        }
+        What::Lost => format!("{node}: a message to {peer} is lost"),
+        What::Law => {
+            let setting = event.law().map(|law| format!("{}", Action::Network(None, law)));
+            let setting = setting.as_deref().unwrap_or("a link setting changes");
+            match event.peer {
+                NO_NODE => format!("{node}: {setting}"),
+                _ => format!("{node}: {setting} on the link to {peer}"),
+            }
+        }
+        What::Disk => match DISK_WORDS.get(usize::from(event.sub)) {
+            None => format!("{node}: a disk fault begins or ends"),
+            Some(word) if event.b == 0 => format!("{node}: “disk {word}” ends"),
+            Some(&"slow") => format!("{node}: disk slow by {}", Span(event.a.into())),
+            Some(word) => format!("{node}: disk {word}"),
+        },
+        What::Slow if event.a == 0 => format!("{node}: back at full speed"),
+        What::Slow => format!("{node}: slow by {}", Span(event.a.into())),
+        What::Drift => format!("{node}: drift {}ppm", event.a as i32),
+        What::Clog if event.a == 0 => format!("{node}: the clog to {peer} ends"),
+        What::Cut if event.c > 0 => {
+            let kind = declaration.messages.get(event.c as usize - 1).map_or("?", |kind| kind.name);
+            format!("{node}: cut {peer} for {kind} messages")
         }
         What::Receive => {
             let (kind, epoch) = message();

@@ -16,6 +16,9 @@ pub(super) const DRIFT_MOST_PPM: i32 = 500_000;
 /// How fast a wall clock is led to the right time unless said, parts per million.
 pub(super) const SLEW_PPM: u32 = 500;
 
+/// More names than any run has nodes.
+const NAMES_MOST: usize = 1_200;
+
 type Read<T> = Result<T, Diagnostic>;
 
 /// An action, up to the end of the line.
@@ -42,10 +45,7 @@ pub(super) fn action(cursor: &mut Cursor) -> Read<Action> {
         "slow" => slow(cursor),
         "wipe" => Ok(Action::Wipe(selector(cursor)?)),
         "disk" => disk(cursor),
-        "cut" => {
-            let (a, b, both) = cursor.ends()?;
-            Ok(Action::Cut { a, b, both })
-        }
+        "cut" => cut(cursor),
         "clog" => {
             let (a, b, both) = cursor.ends()?;
             Ok(Action::Clog { a, b, both, span_us: span_for(cursor)? })
@@ -81,6 +81,33 @@ pub(super) fn action(cursor: &mut Cursor) -> Read<Action> {
     }
 }
 
+/// `cut n1->n2`, `cut n1--n2`, or for one kind of message `cut n1->n2 append`.
+fn cut(cursor: &mut Cursor) -> Read<Action> {
+    let (a, b, both) = cursor.ends()?;
+    if cursor.done() {
+        return Ok(Action::Cut { a, b, both });
+    }
+    if cursor.word_ahead(0) == Some("for") {
+        let hint = format!("Add a later line: at TIME heal {a}--{b}");
+        return Err(cursor.wrong(cursor.place(), "a cut lasts until it is healed.", hint));
+    }
+    if !both {
+        cursor.offer(Offer::Message);
+    }
+    let (kind, place) = cursor.word("a kind of message", "For example: cut n1->n2 append")?;
+    if both {
+        let hint = format!("Use two lines: cut {a}->{b} {kind}, and cut {b}->{a} {kind}.");
+        return Err(cursor.wrong(
+            place,
+            "a kind of message is cut in one direction at a time.",
+            hint,
+        ));
+    }
+    cursor.mention(place, Mention::Message(kind.to_string()));
+    let link = Link { from: a, to: b };
+    Ok(Action::Fate(Fate::Drop, MessageName { link, kind: kind.to_string(), count: 0 }))
+}
+
 /// `leader`, `all`, ..., or names.
 fn selector(cursor: &mut Cursor) -> Read<Selector> {
     let mut seen = Vec::new();
@@ -110,6 +137,10 @@ fn selector_of(cursor: &mut Cursor, seen: &mut Vec<Name>) -> Read<Selector> {
         if seen.contains(&name) {
             let message = format!("{name} is named twice.");
             return Err(cursor.wrong(place, message, "Once is enough."));
+        }
+        if seen.len() == NAMES_MOST {
+            let message = format!("a line can name at most {NAMES_MOST} nodes.");
+            return Err(cursor.wrong(place, message, "Remove the rest."));
         }
         seen.push(name);
         names.push(name);
@@ -222,8 +253,7 @@ fn slew(cursor: &mut Cursor) -> Read<Action> {
         return Ok(Action::Slew(whom, by_us, SLEW_PPM));
     }
     let hint = format!("From 1ppm to {DRIFT_MOST_PPM}ppm.");
-    let place = cursor.place();
-    let (raw, _) = cursor.word("a rate", &hint)?;
+    let (raw, place) = cursor.with_unit("a rate", &hint, |unit| unit == "ppm")?;
     let ppm: Option<u32> = raw.strip_suffix("ppm").and_then(|number| number.parse().ok());
     match ppm {
         Some(ppm) if (1..=DRIFT_MOST_PPM.unsigned_abs()).contains(&ppm) => {
@@ -267,9 +297,8 @@ fn partition(cursor: &mut Cursor) -> Read<Action> {
 
 fn drift(cursor: &mut Cursor) -> Read<Action> {
     let whom = selector(cursor)?;
-    let place = cursor.place();
     let hint = format!("From -{DRIFT_MOST_PPM}ppm to {DRIFT_MOST_PPM}ppm.");
-    let (raw, _) = cursor.word("a drift", &hint)?;
+    let (raw, place) = cursor.with_unit("a drift", &hint, |unit| unit == "ppm")?;
     let ppm: Option<i32> = raw.strip_suffix("ppm").and_then(|number| number.parse().ok());
     match ppm {
         Some(ppm) if ppm.unsigned_abs() <= DRIFT_MOST_PPM.unsigned_abs() => {

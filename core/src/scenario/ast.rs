@@ -54,7 +54,8 @@ pub enum Kind {
     Failures(Failures),
     /// `set heartbeat 75ms`
     Set {
-        /// Name of the parameter.
+        /// Name of the parameter. For one node it follows that node's name, `n3 pre-vote`: see
+        /// [`split_parameter`](super::split_parameter).
         name: String,
         /// A number or a range; durations in µs.
         value: Value,
@@ -305,8 +306,15 @@ pub struct MessageName {
     pub link: Link,
     /// Kind, as the protocol declares it.
     pub kind: String,
-    /// 1 is the first of that kind on that link.
+    /// 1 is the first of that kind on that link; 0 stands for all of them.
     pub count: u32,
+}
+
+impl MessageName {
+    /// Whether it names every message of its kind on its link, as `cut n1->n2 append` does.
+    pub fn is_whole_kind(&self) -> bool {
+        self.count == 0
+    }
 }
 
 /// What befalls a named message.
@@ -388,7 +396,8 @@ pub enum Action {
     Adversary(Adversary),
     /// `c1 put x 100`
     Request(Name, OperationCall),
-    /// `drop n3->n1 append #4`: a message in flight (or one still to be sent).
+    /// `drop n3->n1 append #4`: a message in flight (or one still to be sent). Also
+    /// `cut n3->n1 append`, which drops the [whole kind](MessageName::is_whole_kind) until `heal`.
     Fate(Fate, MessageName),
     /// `deliver n3->n1 append #4`: a held message goes on.
     Deliver(MessageName),
@@ -493,7 +502,8 @@ pub enum Reached {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Property {
     /// `one leader per term`, `linearizable`: a check, by its plain name in lower case
-    /// (`linearizable` is the word for the check of clients' histories).
+    /// (`linearizable` is the word for the check of clients' histories). Also a comparison of
+    /// one of the run's totals, such as `answered < 3`.
     Check(String),
     /// `leader`, `leader n3`
     Leader(Option<Name>),
@@ -511,7 +521,7 @@ pub enum Property {
         node: Name,
         /// Field of its inspection.
         field: String,
-        /// Words of the value, joined by one blank.
+        /// Words of the value, joined by one blank; or a comparison, such as `>= 3`.
         value: String,
     },
 }

@@ -16,6 +16,9 @@ pub(super) const NODES: u16 = 3;
 /// Largest number of a client.
 pub(super) const CLIENTS_MOST: u16 = 100;
 
+/// Checking stops after this many mistakes.
+const MISTAKES_MOST: usize = 1_000;
+
 /// A line as it was read.
 pub(super) struct Line {
     pub statement: Statement,
@@ -92,6 +95,9 @@ pub(super) fn whole(lines: &[Line], protocols: &[&Declaration]) -> Vec<Diagnosti
                 mention => judge(mention, &context, number, *place),
             };
             wrong.extend(found);
+            if wrong.len() >= MISTAKES_MOST {
+                return wrong;
+            }
         }
     }
     wrong
@@ -157,11 +163,12 @@ fn questions(lines: &[Line], wrong: &mut Vec<Diagnostic>) {
             line.mentions.iter().map(move |(place, mention)| (number, *place, mention))
         })
     };
-    let borne_out = |answers: &[String]| {
-        mentions().any(|(_, _, mention)| {
-            matches!(mention, Mention::BearsOut(answer) if answers.contains(answer))
-        })
-    };
+    let outcomes = mentions().filter_map(|(_, _, mention)| match mention {
+        Mention::BearsOut(answer) => Some(answer),
+        _ => None,
+    });
+    let outcomes: Vec<&String> = outcomes.collect();
+    let borne_out = |answers: &[String]| answers.iter().any(|answer| outcomes.contains(&answer));
     let mut asked: Vec<&str> = Vec::new();
     for (number, place, mention) in mentions() {
         match mention {
@@ -176,8 +183,9 @@ fn questions(lines: &[Line], wrong: &mut Vec<Diagnostic>) {
                 }
             }
             Mention::BearsOut(answer) if !asked.contains(&answer.as_str()) => {
+                let latest = &asked[asked.len().saturating_sub(30)..];
                 let message = format!("no question above has the answer “{answer}”.");
-                wrong.push(Diagnostic::new(number, place, message, suggest(answer, &asked)));
+                wrong.push(Diagnostic::new(number, place, message, suggest(answer, latest)));
             }
             _ => {}
         }
@@ -195,6 +203,12 @@ pub(super) fn judge(
     match mention {
         Mention::Node(name) | Mention::Server(name) | Mention::Client(name) => {
             node(mention, *name, context, line, place)
+        }
+        Mention::Bug(bug) if declaration.bugs.iter().any(|it| it.name == bug && it.rule == 0) => {
+            let message =
+                format!("the bug “{bug}” is declared with rule 0, so it switches nothing off.");
+            let hint = "`Bug::rule` is a bit mask, not an index: use 1 << 0, 1 << 1, and so on.";
+            Some(Diagnostic::new(line, place, message, hint))
         }
         Mention::Bug(bug) => {
             let known = declaration.bugs.iter().map(|bug| bug.name);

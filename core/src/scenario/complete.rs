@@ -126,6 +126,12 @@ impl<'a> Around<'a> {
                     .iter()
                     .for_each(|name| add(&name.to_string(), "A client's operation."));
             }
+            Offer::Operator => {
+                ["<", "<=", ">", ">="]
+                    .iter()
+                    .for_each(|sign| add(sign, "Compares numbers or times."));
+                add("!=", "Any other value.");
+            }
             Offer::Word(word) => add(word, ""),
             Offer::Words(possible) => possible.iter().for_each(|word| add(word, "")),
             Offer::Protocol => self.protocols.iter().for_each(|known| add(known.name, known.title)),
@@ -263,6 +269,12 @@ mod tests {
         offers("client c2 ", &["at", "every"]);
         offers("client c2 at n1 every 5ms ", &["put"]);
         offers("set ", &["heartbeat", "election-timeout"]);
+        offers("set ", &["n1"]);
+        offers("set n2 ", &["heartbeat"]);
+        offers("set n2 pre-vote ", &["on"]);
+        offers("at 1s cut n1->n2 ", &["append"]);
+        offers("never n1 term ", &[">", "<="]);
+        offers("expect answered ", &["<"]);
         offers("when ", &["leader", "crash", "commit"]);
         offers("when leader ", &["of", "again", "by", "say"]);
         offers("when leader of n1: ", &["crash"]);

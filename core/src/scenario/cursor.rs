@@ -1,14 +1,13 @@
-//! Reading the tokens of one line from left to right: the small values (names, times,
+//! Reading the tokens of one line from left to right: the small values (names,
 //! numbers, texts) and what to say when something else stands there. Also collects what the
 //! line mentions, for `check` to judge against a declaration. Never looks at another line.
 
-use super::ast::{Link, Name, OperationCall, OrderCall, Range, Value};
+use super::ast::{Link, Name, OperationCall, OrderCall, Value};
 use super::diagnose::{Diagnostic, Place};
 use super::lex::{Lexed, Sort, Token};
-use super::print::Span;
 use super::words;
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The longest time a text can name: one hour.
@@ -56,6 +55,8 @@ pub(super) enum Offer {
     Protocol,
     Bug,
     Parameter,
+    /// Comparison operators.
+    Operator,
     /// A value of this parameter.
     Setting(String),
     Event,
@@ -229,7 +230,9 @@ impl<'a> Cursor<'a> {
 
     /// Whether `n1->` or `n1--` comes.
     pub(super) fn link_comes(&self) -> bool {
-        self.ahead(1).is_some_and(|token| matches!(token.sort, Sort::Arrow | Sort::Both))
+        // A dash after a number makes a range.
+        !self.word_ahead(0).is_some_and(|word| word.starts_with(|c: char| c.is_ascii_digit()))
+            && self.ahead(1).is_some_and(|token| matches!(token.sort, Sort::Arrow | Sort::Both))
     }
 
     /// `n1->n2`
@@ -276,58 +279,6 @@ impl<'a> Cursor<'a> {
         Err(self.wrong(place, message, format!("Possible: {least} to {most}.")))
     }
 
-    /// A time or a span of at least so much, µs.
-    pub(super) fn time(&mut self, what: &str, least_us: u64) -> Read<u64> {
-        let place = self.place();
-        let Some(raw) = self.word_ahead(0) else {
-            return Err(self.wanted(what, TIME_HINT));
-        };
-        let us = match span(raw) {
-            Ok(us) => us,
-            Err(Trouble::Other) => return Err(self.wanted(what, TIME_HINT)),
-            Err(Trouble::Said(message, hint)) => return Err(self.wrong(place, message, hint)),
-        };
-        self.skip();
-        if us < least_us {
-            let least = Span(least_us);
-            let message = format!("{raw} is too short here.");
-            return Err(self.wrong(place, message, format!("At least {least}.")));
-        }
-        Ok(us)
-    }
-
-    /// A span that may be negative: whether it is, and its length in µs.
-    pub(super) fn signed_time(&mut self, what: &str) -> Read<(bool, u64)> {
-        let place = self.place();
-        let Some(digits) = self.word_ahead(0).and_then(|raw| raw.strip_prefix('-')) else {
-            return Ok((false, self.time(what, 0)?));
-        };
-        match span(digits) {
-            Ok(us) => {
-                self.skip();
-                Ok((true, us))
-            }
-            Err(Trouble::Other) => Err(self.wanted(what, TIME_HINT)),
-            Err(Trouble::Said(message, hint)) => Err(self.wrong(place, message, hint)),
-        }
-    }
-
-    /// `20ms..40ms`, or one span as the range of one.
-    pub(super) fn range(&mut self, what: &str, least_us: u64) -> Read<Range> {
-        let first = self.place();
-        let low = self.time(what, least_us)?;
-        if !self.take(Sort::Dots) {
-            return Ok(Range { low, high: low });
-        }
-        let last = self.place();
-        let high = self.time(what, least_us)?;
-        if low > high {
-            let hint = format!("Did you mean {}?", Range { low: high, high: low });
-            return Err(self.wrong(first.to(last), "the range ends before it begins.", hint));
-        }
-        Ok(Range { low, high })
-    }
-
     /// A quoted text; its token too, for places inside it.
     pub(super) fn text(&mut self, what: &str) -> Read<Token<'a>> {
         match self.ahead(0) {
@@ -339,87 +290,14 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// `1%`, `0.5%` in parts per million.
-    pub(super) fn percent(&mut self) -> Read<u32> {
-        let hint = "For example 1% or 0.5%, at most 100%.";
-        let number = self.word_ahead(0).and_then(|word| word.strip_suffix('%'));
-        let place = self.place();
-        match number.map(|number| scaled(number, 4)) {
-            Some(Some(ppm)) if ppm <= 1_000_000 => {
-                self.skip();
-                Ok(ppm as u32)
-            }
-            Some(Some(_)) => Err(self.wrong(place, "a probability ends at 100%.", hint)),
-            _ => Err(self.wanted("a probability", hint)),
-        }
+    /// Replaces each of the remaining tokens with what `split` makes of it.
+    pub(super) fn split_rest(&mut self, split: impl Fn(Token<'a>) -> Vec<Token<'a>>) {
+        let before = self.tokens.len();
+        let rest = self.tokens.split_off(self.next.min(before));
+        self.tokens.extend(rest.into_iter().flat_map(split));
+        // The gap is the last token.
+        self.gap = self.gap.saturating_add(self.tokens.len() - before);
     }
-}
-
-const TIME_HINT: &str = "For example 250us, 20ms or 1.5s.";
-
-/// Why a word is no span of time.
-enum Trouble {
-    /// It does not look like one.
-    Other,
-    /// It nearly is: what is wrong, and what would be right.
-    Said(String, String),
-}
-
-/// `250us`, `20ms`, `1.5s` in µs.
-fn span(raw: &str) -> Result<u64, Trouble> {
-    let unit_at = raw.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(raw.len());
-    let (number, unit) = raw.split_at_checked(unit_at).unwrap_or((raw, ""));
-    if !number.starts_with(|c: char| c.is_ascii_digit()) || number.matches('.').count() > 1 {
-        return Err(Trouble::Other);
-    }
-    let digits = match unit {
-        "us" | "µs" | "μs" => 0,
-        "ms" => 3,
-        "s" => 6,
-        "" => {
-            let hint = format!("Did you mean {raw}ms? Units: us, ms, s.");
-            return Err(Trouble::Said(format!("{raw} has no unit."), hint));
-        }
-        _ => {
-            let message = format!("no unit of time is called “{unit}”.");
-            return Err(Trouble::Said(message, "Possible here: us, ms, s.".to_string()));
-        }
-    };
-    let Some(us) = scaled(number, digits) else {
-        let whole = number.bytes().all(|b| b.is_ascii_digit());
-        if whole {
-            return Err(too_long(raw));
-        }
-        let hint = "Virtual time counts whole microseconds.".to_string();
-        return Err(Trouble::Said(format!("{raw} is finer than 1us."), hint));
-    };
-    if us > LONGEST_US { Err(too_long(raw)) } else { Ok(us) }
-}
-
-/// A span of time as a text has it, `20ms`, in µs; none if the word is none.
-pub fn span_us(word: &str) -> Option<u64> {
-    span(word).ok()
-}
-
-fn too_long(raw: &str) -> Trouble {
-    Trouble::Said(format!("{raw} is too long."), "At most 3600s, one hour.".to_string())
-}
-
-/// A decimal number times a power of ten, if that is whole.
-fn scaled(number: &str, digits: usize) -> Option<u64> {
-    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
-    let fraction = fraction.trim_end_matches('0');
-    let well_formed = |part: &str| part.bytes().all(|b| b.is_ascii_digit());
-    if whole.is_empty() || !well_formed(whole) || !well_formed(fraction) {
-        return None;
-    }
-    let missing = digits.checked_sub(fraction.len())?;
-    let unit = 10u64.pow(digits as u32);
-    let part = match fraction {
-        "" => 0,
-        fraction => fraction.parse::<u64>().ok()? * 10u64.pow(missing as u32),
-    };
-    whole.parse::<u64>().ok()?.checked_mul(unit)?.checked_add(part)
 }
 
 /// A token as it stands in a message: not longer than a line's worth.

@@ -7,6 +7,30 @@ use alloc::vec;
 use alloc::vec::Vec;
 use core::fmt::Write;
 
+/// The most characters of a message, of a hint, and of the line that is shown with them.
+const MESSAGE_MOST: usize = 240;
+const HINT_MOST: usize = 800;
+const SHOWN_MOST: usize = 160;
+
+/// The text itself if it has at most `most` characters, otherwise its beginning and its end.
+pub(crate) fn shorten(text: &str, most: usize) -> String {
+    if text.chars().nth(most).is_none() {
+        return text.to_string();
+    }
+    let head = text.char_indices().nth(most / 2).map_or(0, |(at, _)| at);
+    let tail = text.char_indices().nth_back(most / 2 - 1).map_or(0, |(at, _)| at);
+    format!("{}…{}", text.get(..head).unwrap_or(""), text.get(tail..).unwrap_or(""))
+}
+
+/// Replaces what would move the cursor or control a terminal with one visible column.
+fn printable(c: char) -> char {
+    match c {
+        c if c.is_whitespace() => ' ',
+        c if c.is_control() => '\u{fffd}',
+        c => c,
+    }
+}
+
 /// Where on a line something stands. Counts characters (not bytes) from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Place {
@@ -45,7 +69,9 @@ impl Diagnostic {
         hint: impl Into<String>,
     ) -> Self {
         let Place { column, length } = place;
-        Diagnostic { line, column, length, message: message.into(), hint: hint.into() }
+        let clean = |text: String, most| shorten(&text, most).chars().map(printable).collect();
+        let (message, hint) = (clean(message.into(), MESSAGE_MOST), clean(hint.into(), HINT_MOST));
+        Diagnostic { line, column, length, message, hint }
     }
 
     /// As a compiler prints it: message, place, the line itself with what is wrong underlined.
@@ -57,12 +83,17 @@ impl Diagnostic {
         // Writing into a String cannot fail.
         let _ = writeln!(out, "{margin}--> {file_name}:{}:{}", self.line, self.column);
         let _ = writeln!(out, "{margin} |");
-        // A tab would shift the carets: one blank for each character.
-        let plain: String =
-            source.chars().map(|c| if c.is_whitespace() { ' ' } else { c }).collect();
-        let _ = writeln!(out, "{number} | {}", plain.trim_end());
-        let indent = " ".repeat(self.column.saturating_sub(1) as usize);
-        let _ = writeln!(out, "{margin} | {indent}{}", "^".repeat(self.length.max(1) as usize));
+        // Of a long line, only the part around the mistake is shown.
+        let before = self.column.saturating_sub(1) as usize;
+        let skipped = if before < SHOWN_MOST * 3 / 4 { 0 } else { before - SHOWN_MOST / 2 };
+        let mut rest = source.trim_end().chars().skip(skipped).map(printable);
+        let mut shown = String::from(if skipped > 0 { "…" } else { "" });
+        shown.extend(rest.by_ref().take(SHOWN_MOST));
+        shown.extend(rest.next().map(|_| '…'));
+        let _ = writeln!(out, "{number} | {shown}");
+        let indent = " ".repeat(before - skipped + usize::from(skipped > 0));
+        let carets = (self.length as usize).clamp(1, SHOWN_MOST + skipped - before);
+        let _ = writeln!(out, "{margin} | {indent}{}", "^".repeat(carets));
         if !self.hint.is_empty() {
             let _ = writeln!(out, "{margin} = {}", self.hint);
         }

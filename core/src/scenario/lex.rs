@@ -6,6 +6,9 @@ use super::diagnose::{Diagnostic, Place};
 use alloc::string::String;
 use alloc::vec::Vec;
 
+/// The most bytes that a line may have.
+pub const LINE_BYTES_MOST: usize = 65_536;
+
 /// What a token is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Sort {
@@ -74,7 +77,7 @@ impl Token<'_> {
     }
 }
 
-/// The tokens of a line and what stands behind `#`.
+/// The tokens of a line and what stands behind `#` or `//`.
 pub(super) struct Lexed<'a> {
     pub tokens: Vec<Token<'a>>,
     pub comment: Option<&'a str>,
@@ -87,8 +90,15 @@ pub(super) fn is_blank(c: char) -> bool {
     c.is_whitespace() || matches!(c, '\u{feff}' | '\u{200b}' | '\u{2060}')
 }
 
-/// Cuts a line into tokens. The one thing that can be wrong here is a text without its end.
+/// Cuts a line into tokens. It fails on a line that is too long and on a text without its end.
 pub(super) fn lex(number: u32, line: &str) -> Result<Lexed<'_>, Diagnostic> {
+    if line.len() > LINE_BYTES_MOST {
+        let bytes = line.len();
+        let message =
+            alloc::format!("this line has {bytes} bytes; the limit is {LINE_BYTES_MOST}.");
+        let hint = "Check that this file is a scenario, with one statement per line.";
+        return Err(Diagnostic::new(number, Place { column: 1, length: 1 }, message, hint));
+    }
     let chars: Vec<(usize, char)> = line.char_indices().collect();
     let mut lexed = Lexed { tokens: Vec::new(), comment: None, end: 1 };
     let mut k = 0;
@@ -98,8 +108,10 @@ pub(super) fn lex(number: u32, line: &str) -> Result<Lexed<'_>, Diagnostic> {
             k += 1;
             continue;
         }
-        if c == '#' && !begins_count(&chars[k..], &lexed.tokens) {
-            lexed.comment = line.get(chars[k].0 + 1..).map(|rest| rest.trim_matches(is_blank));
+        let slashes = c == '/' && chars.get(k + 1).is_some_and(|(_, next)| *next == '/');
+        if slashes || c == '#' && !begins_count(&chars[k..], &lexed.tokens) {
+            let rest = line.get(chars[k].0 + 1 + usize::from(slashes)..);
+            lexed.comment = rest.map(|rest| rest.trim_matches(is_blank));
             break;
         }
         let (sort, length) = token_at(&chars[k..]);
@@ -127,6 +139,7 @@ fn token_at(chars: &[(usize, char)]) -> (Sort, usize) {
         },
         ('-', Some('>')) => (Sort::Arrow, 2),
         ('→', _) => (Sort::Arrow, 1),
+        ('<', Some('-')) if at(2) == Some('>') => (Sort::Both, 3),
         ('-', Some('-')) => (Sort::Both, 2),
         ('–' | '—', _) => (Sort::Both, 1),
         ('.', Some('.')) => (Sort::Dots, 2),
@@ -142,6 +155,8 @@ fn token_at(chars: &[(usize, char)]) -> (Sort, usize) {
                 Some('|' | ':' | ',' | '=' | '#') => false,
                 Some('-') => !matches!(at(k + 1), Some('>' | '-')),
                 Some('.') => at(k + 1) != Some('.'),
+                Some('/') => at(k + 1) != Some('/'),
+                Some('<') => (at(k + 1), at(k + 2)) != (Some('-'), Some('>')),
                 Some(c) => !is_blank(c),
             };
             (Sort::Word, (1..).find(|k| !goes_on(*k)).unwrap_or(1))

@@ -19,7 +19,8 @@ type Read<T> = Result<T, Diagnostic>;
 /// Whether a law of duplication stands here and not the name of one message: what stands
 /// behind the link tells.
 pub(super) fn comes(cursor: &Cursor) -> bool {
-    !cursor.link_comes() || cursor.word_ahead(3).is_some_and(|word| word.ends_with('%'))
+    let is_percent = |k: usize| cursor.word_ahead(k).is_some_and(|word| word.ends_with('%'));
+    !cursor.link_comes() || is_percent(3) || is_percent(4)
 }
 
 /// What stands behind `latency`, `loss`, `duplicate`, `reorder`, `bandwidth` or `order`.
@@ -65,13 +66,12 @@ fn bandwidth(cursor: &mut Cursor) -> Read<u64> {
     if cursor.take_word("none") {
         return Ok(0);
     }
-    let place = cursor.place();
-    let (raw, _) = cursor.word("a bandwidth", HINT)?;
+    let (raw, place) = cursor.with_unit("a bandwidth", HINT, |unit| unit.ends_with("/s"))?;
     let digits = raw.bytes().take_while(u8::is_ascii_digit).count();
-    let (number, unit) = raw.split_at_checked(digits).unwrap_or((raw, ""));
+    let (number, unit) = raw.split_at_checked(digits).unwrap_or((&raw, ""));
     let unit = match unit {
         "B/s" => 1,
-        "KB/s" => 1_000,
+        "KB/s" | "kB/s" => 1_000,
         "MB/s" => 1_000_000,
         _ => return Err(cursor.wrong(place, format!("“{raw}” is not a bandwidth."), HINT)),
     };

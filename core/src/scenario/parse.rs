@@ -4,6 +4,7 @@
 use super::action::{action, fate_of, message_name};
 use super::ast::*;
 use super::check::{self, Line};
+use super::comparison;
 use super::cursor::{Cursor, LARGEST, Mention, Offer};
 use super::diagnose::{Diagnostic, Place, nearest, suggest};
 use super::lex::{Sort, lex};
@@ -17,6 +18,10 @@ use alloc::vec::Vec;
 
 /// Most lines a text may have.
 pub const LINES_MOST: usize = 10_000;
+/// Most bytes a text may have.
+pub const TEXT_BYTES_MOST: usize = 4_000_000;
+/// Most bugs that one line may name.
+const BUGS_MOST: usize = 64;
 /// So many captions are spoken on events in one run, at most: who looks at it reads them all, and
 /// `when append again say` would say more than a page can hold.
 pub const SPOKEN_MOST: usize = 500;
@@ -31,6 +36,12 @@ type Read<T> = Result<T, Diagnostic>;
 
 /// The scenario that a text says, or everything that is wrong with it, in order of lines.
 pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Diagnostic>> {
+    if text.len() > TEXT_BYTES_MOST {
+        let message =
+            format!("this scenario has {} bytes; the limit is {TEXT_BYTES_MOST}.", text.len());
+        let (place, hint) = (Place { column: 1, length: 1 }, "Check that this file is a scenario.");
+        return Err(alloc::vec![Diagnostic::new(1, place, message, hint)]);
+    }
     let mut lines = Vec::new();
     let mut wrong = Vec::new();
     for (k, source) in text.lines().enumerate() {
@@ -63,6 +74,17 @@ pub(super) fn kind_of(source: &str) -> Option<Kind> {
 /// One line by itself.
 fn line(number: u32, source: &str) -> Read<Line> {
     let lexed = lex(number, source)?;
+    // With old Mac line endings, one comment would swallow the rest of the file.
+    if let Some(before) = source.trim_end().chars().position(|c| c == '\r') {
+        let place = Place { column: before as u32 + 1, length: 1 };
+        let message = "there is a carriage return without a line feed here.";
+        return Err(Diagnostic::new(
+            number,
+            place,
+            message,
+            "Save the file with LF or CRLF line endings.",
+        ));
+    }
     let comment = lexed.comment.map(String::from);
     let mut cursor = Cursor::new(number, lexed);
     let head = cursor.place();
@@ -75,6 +97,11 @@ fn line(number: u32, source: &str) -> Read<Line> {
 pub(super) fn kind(cursor: &mut Cursor) -> Read<Kind> {
     let place = cursor.place();
     cursor.offer(Offer::Statement);
+    let first = cursor.ahead(0).map_or("", |token| token.raw);
+    if ["/*", "--", ";", "%", "<!"].iter().any(|sign| first.starts_with(sign)) {
+        let message = "a comment cannot begin like this.";
+        return Err(cursor.wrong(place, message, "Begin each line of a comment with #."));
+    }
     let (word, _) = cursor.word("the beginning of a line", "For example: at 900ms crash n1")?;
     match word {
         "scenario" => Ok(Kind::Title(cursor.text("a title")?.content())),
@@ -153,6 +180,10 @@ fn protocol(cursor: &mut Cursor) -> Read<Kind> {
                 let message = format!("“{bug}” is named twice.");
                 return Err(cursor.wrong(place, message, "Once is enough."));
             }
+            if bugs.len() == BUGS_MOST {
+                let message = format!("a line can name at most {BUGS_MOST} bugs.");
+                return Err(cursor.wrong(place, message, "Remove the rest."));
+            }
             cursor.mention(place, Mention::Bug(bug.to_string()));
             bugs.push(bug.to_string());
             if !cursor.take(Sort::Comma) {
@@ -163,10 +194,24 @@ fn protocol(cursor: &mut Cursor) -> Read<Kind> {
     Ok(Kind::Protocol { name: name.to_string(), bugs })
 }
 
+/// `heartbeat 75ms`, or for one node `n3 heartbeat 75ms`.
 fn set(cursor: &mut Cursor) -> Read<Kind> {
+    cursor.offer(Offer::Parameter);
+    cursor.offer(Offer::Node);
+    // A parameter may itself look like a node's name; then its value follows at once.
+    let has_parameter =
+        cursor.word_ahead(1).is_some_and(|word| !word.starts_with(|c: char| c.is_ascii_digit()))
+            && (cursor.ahead(2).is_some() || cursor.gap != usize::MAX);
+    let is_for_one = has_parameter && cursor.word_ahead(0).and_then(words::name).is_some();
+    let node = if is_for_one { Some(cursor.node()?) } else { None };
     cursor.offer(Offer::Parameter);
     let (name, place) = cursor.word("the name of a parameter", "For example: set NAME 75ms")?;
     cursor.mention(place, Mention::Parameter(name.to_string()));
+    if let Some(other) = (0..8).find_map(|k| cursor.word_ahead(k + 1).and_then(words::name)) {
+        let message = "the node comes before the parameter.";
+        return Err(cursor.wrong(place, message, format!("For example: set {other} {name} VALUE")));
+    }
+    cursor.take(Sort::Equals);
     if cursor.at_gap() {
         cursor.offer(Offer::Setting(name.to_string()));
     }
@@ -176,7 +221,7 @@ fn set(cursor: &mut Cursor) -> Read<Kind> {
     let begins = |word: &&str| word.starts_with(|c: char| c.is_ascii_lowercase());
     let word = cursor.word_ahead(0).filter(|word| alone && begins(word));
     // A plain number may be a count; whether its parameter is a time, the declaration knows.
-    let value = if plain {
+    let value = if plain && !cursor.time_goes_on() {
         Value::Count(cursor.number("a value", 0, u64::MAX)?)
     } else if let Some(word) = word {
         let word = word.to_string();
@@ -186,7 +231,8 @@ fn set(cursor: &mut Cursor) -> Read<Kind> {
         Value::Duration(cursor.range("a value", 0)?)
     };
     cursor.mention(first, Mention::Setting(name.to_string(), value.clone()));
-    Ok(Kind::Set { name: name.to_string(), value })
+    let name = node.map_or(name.to_string(), |node| format!("{node} {name}"));
+    Ok(Kind::Set { name, value })
 }
 
 fn client(cursor: &mut Cursor) -> Read<Kind> {
@@ -326,10 +372,18 @@ fn ends_property(cursor: &Cursor, k: usize) -> bool {
     }
 }
 
+/// How many tokens the rest of a property has, counting the next one in any case.
+fn property_length(cursor: &Cursor) -> usize {
+    (1..).find(|k| ends_property(cursor, *k)).unwrap_or(1)
+}
+
 fn property(cursor: &mut Cursor) -> Read<Property> {
     cursor.offer(Offer::Property);
     if cursor.word_ahead(0).and_then(words::name).is_some() {
         return field(cursor);
+    }
+    if let Some(comparison) = comparison::of_total(cursor, property_length(cursor))? {
+        return Ok(Property::Check(comparison));
     }
     let second = cursor.word_ahead(1);
     let counted = second.is_some_and(|w| w.bytes().all(|b| b.is_ascii_digit()));
@@ -367,7 +421,11 @@ fn property(cursor: &mut Cursor) -> Read<Property> {
 fn field(cursor: &mut Cursor) -> Read<Property> {
     let node = cursor.node()?;
     let hint = format!("For example: {node} term 2");
+    if let Some((field, value)) = comparison::of_field(cursor, property_length(cursor))? {
+        return Ok(Property::Field { node, field, value });
+    }
     let (field, _) = cursor.word("a field of the node", &hint)?;
+    cursor.offer(Offer::Operator);
     let mut value: Vec<&str> = Vec::new();
     while value.is_empty() || !ends_property(cursor, 0) {
         let beside = !value.is_empty() && cursor.take(Sort::Bar);
@@ -386,6 +444,9 @@ fn check_name(cursor: &mut Cursor) -> Read<String> {
             continue;
         }
         if cursor.at_gap() {
+            if matches!(name.trim_start(), "committed" | "answered") {
+                cursor.offer(Offer::Operator);
+            }
             cursor.offer(Offer::Check(words::check_words(&name)));
         }
         let (word, place) = cursor.word("a word of a check", "Only words name a check.")?;

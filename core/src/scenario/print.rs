@@ -263,6 +263,7 @@ fn when(
 
 fn befall(f: &mut Formatter, fate: Fate, message: &MessageName) -> Result {
     match fate {
+        Fate::Drop if message.is_whole_kind() => write!(f, "cut {} {}", message.link, message.kind),
         Fate::Drop => write!(f, "drop {message}"),
         Fate::Hold => write!(f, "hold {message}"),
         Fate::Duplicate => write!(f, "duplicate {message}"),

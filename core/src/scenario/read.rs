@@ -4,6 +4,15 @@
 use super::ast::*;
 use super::check::NODES;
 use alloc::string::String;
+use alloc::vec::Vec;
+
+/// Splits the name of a `set` line into the node that it is for, if any, and the parameter.
+pub fn split_parameter(name: &str) -> (Option<Name>, &str) {
+    match name.split_once(' ') {
+        Some((node, parameter)) => (super::name(node), parameter),
+        None => (None, name),
+    }
+}
 
 /// A client, as its line declares it.
 #[derive(Clone, Copy, Debug)]
@@ -141,6 +150,25 @@ impl Scenario {
         })
     }
 
+    /// The value of a parameter, if the text sets it for this node alone.
+    pub fn parameter_of(&self, node: Name, wanted: &str) -> Option<Value> {
+        self.parameter(&alloc::format!("{node} {wanted}"))
+    }
+
+    /// The nodes that have `set` lines of their own.
+    pub fn nodes_with_parameters(&self) -> Vec<Name> {
+        let mut nodes = Vec::new();
+        for (_, kind) in self.lines() {
+            if let Kind::Set { name, .. } = kind
+                && let (Some(node), _) = split_parameter(name)
+                && !nodes.contains(&node)
+            {
+                nodes.push(node);
+            }
+        }
+        nodes
+    }
+
     /// The clients in order of their lines.
     pub fn clients(&self) -> impl Iterator<Item = ClientLine<'_>> {
         self.lines().filter_map(|(line, kind)| match kind {
@@ -166,7 +194,6 @@ mod tests {
     use super::super::sample::{RAFT, TEXTS};
     use super::super::{name, parse};
     use super::*;
-    use alloc::vec::Vec;
 
     fn read(text: &str) -> Scenario {
         parse(text, &[&RAFT]).expect("parses")

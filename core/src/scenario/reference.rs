@@ -108,8 +108,14 @@ pub const STATEMENTS: &[Meaning] = &[
     ),
     means(
         "set",
-        &["set heartbeat 75ms", "set election-timeout 150ms..300ms", "set pre-vote on"],
-        "A parameter of the protocol. Without it, the default that the protocol declares.",
+        &[
+            "set heartbeat 75ms",
+            "set election-timeout 150ms..300ms",
+            "set pre-vote on",
+            "set n3 pre-vote off",
+        ],
+        "A parameter of the protocol. With a node's name it applies to that node alone. Without it, \
+         the default that the protocol declares.",
         "",
     ),
     means(
@@ -237,8 +243,9 @@ pub const ACTIONS: &[Meaning] = &[
     ),
     means(
         "cut",
-        &["cut n1->n2", "cut n1--n2"],
-        "A link carries nothing: one direction, or both.",
+        &["cut n1->n2", "cut n1--n2", "cut n1->n2 append"],
+        "A link carries nothing: one direction, or both. With a kind of message, one direction loses \
+         every message of that kind and still carries the others. `heal` ends it.",
         "",
     ),
     means(
@@ -354,6 +361,13 @@ pub const PROPERTIES: &[Meaning] = &[
          divided by `|`.",
         "",
     ),
+    means(
+        ">",
+        &["n1 term > 3", "n1 commit >= 5", "answered > 10"],
+        "Compares a field, `committed` or `answered` with a number or a time. The operators are `<`, \
+         `<=`, `>`, `>=`, `=` and `!=`.",
+        "",
+    ),
     means("linearizable", &["linearizable"], "What clients saw is that of one copy.", ""),
     means(
         "one leader per term",
@@ -407,6 +421,8 @@ pub fn limits() -> Vec<Limit> {
         limit("counts, terms, indexes", "`#4`, `committed 5`", &0, &LARGEST),
         limit("the intensity of chaos", "`intensity=5`", &1, &10),
         limit("lines of a text", "", &1, &LINES_MOST),
+        limit("bytes of a text", "", &1, &super::TEXT_BYTES_MOST),
+        limit("bytes of a line", "", &0, &super::LINE_BYTES_MOST),
         limit("captions spoken on events in one run", "", &0, &SPOKEN_MOST),
     ]
 }

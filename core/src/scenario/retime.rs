@@ -14,7 +14,10 @@ pub fn set_time(text: &str, scenario: &Scenario, line: u32, time_us: u64) -> Opt
     let place = (line as usize).checked_sub(1)?;
     time_of(scenario.statements.get(place)?)?;
     let retimed = replace(text, line, &Span(time_us).to_string(), |tokens| {
-        tokens.get(1).map(|time| (time.start, time.end()))
+        let time = tokens.get(1)?;
+        // In `at 2 s` the unit is a word of its own.
+        let unit = tokens.get(2).filter(|_| time.raw.ends_with(|c: char| c.is_ascii_digit()));
+        Some((time.start, unit.unwrap_or(time).end()))
     });
     let (above, below) = (&scenario.statements[..place], &scenario.statements[place + 1..]);
     let before = above.iter().rev().find_map(time_of);

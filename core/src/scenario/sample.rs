@@ -96,7 +96,7 @@ pub static RAFT: Declaration = Declaration {
         order("members", &[OrderArgument::Nodes]),
         order("snapshot", &[]),
     ],
-    bugs: &[bug("forget-vote", 0), bug("forget-term", 1), bug("commit-earlier-term", 2)],
+    bugs: &[bug("forget-vote", 1), bug("forget-term", 2), bug("commit-earlier-term", 4)],
     checks: &[
         check("One leader per term", "Election safety"),
         check("A leader never rewrites its log", "Leader append-only"),

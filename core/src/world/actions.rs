@@ -2,7 +2,7 @@
 //! Never draws from a stream, never looks ahead.
 
 use super::kernel::ANY_SETTING;
-use super::trace::{disk_code, law_code};
+use super::trace::{disk_code, with_law};
 use super::{
     CLOG, CRASH, CUT, DISK, DRIFT, EXIT, HEAL, Held, Input, KILL, LineClass, Loss, PARTITION,
     PAUSE, Pending, PlannedFate, RESTART, RESUME, Raised, SLEW, SLOW, STEP, SUSPEND, Skip, WIPE,
@@ -80,6 +80,7 @@ impl World {
                 }
                 Ok(())
             }
+            Action::Fate(_, message) if message.is_whole_kind() => self.cut_kind(message),
             Action::Fate(fate, message) => self.befall(*fate, message, place),
             Action::Deliver(message) => self.deliver(message),
             Action::Say(..) => Ok(()),
@@ -139,9 +140,19 @@ impl World {
             }
             let input = Input::Order { place: world.kernel.orders.len() as u32 };
             world.kernel.orders.push((order, arguments.clone()));
+            world.commands.push(super::Command { line: place, node: id, ignored: None });
             world.arrive(id, input);
             Ok(())
         })
+    }
+
+    /// A node is about to handle the command at this place: records if it will do nothing.
+    pub(super) fn note_if_ignored(&mut self, place: usize) {
+        if let Some((order, arguments)) = self.kernel.orders.get(place)
+            && let Some(command) = self.commands.get_mut(place)
+        {
+            command.ignored = self.members.ignores_order(command.node, *order, arguments);
+        }
     }
 
     /// A line's rank among those that act at its time: lines elsewhere do not move it.
@@ -417,10 +428,23 @@ impl World {
         Ok(())
     }
 
+    /// One direction of a link stops carrying one kind of message.
+    fn cut_kind(&mut self, name: &MessageName) -> Done {
+        let (from, to, kind, _) = self.message_key(name).ok_or((Skip::Nobody, None))?;
+        if self.kernel.links.kind_cuts.contains(&(from, to, kind)) {
+            return Err((Skip::IsCut, Some(NodeId(from))));
+        }
+        self.kernel.links.kind_cuts.push((from, to, kind));
+        self.kernel.digest(&kind);
+        let event = self.kernel.event(What::Cut, NodeId(from));
+        self.fault(super::Event { peer: NodeId(to), c: u32::from(kind) + 1, ..event }, Some(CUT));
+        self.lose_what_is_cut();
+        Ok(())
+    }
+
     /// Another law of the network, for what is sent from now on.
     fn set_law(&mut self, link: Option<Link>, law: Law) -> Done {
-        let (sub, a) = law_code(law);
-        let mut event = super::Event { sub, a, ..self.kernel.event(What::Law, super::NO_NODE) };
+        let mut event = with_law(self.kernel.event(What::Law, super::NO_NODE), law);
         let ends = match link {
             None => None,
             Some(link) => {
@@ -475,8 +499,9 @@ impl World {
         let links = &mut self.kernel.links;
         let healed = match link {
             None => {
-                let was_whole = links.cuts.is_empty() && links.groups.is_empty();
+                let was_whole = !links.has_cuts();
                 links.cuts.clear();
+                links.kind_cuts.clear();
                 links.groups.clear();
                 self.unclog(|_| true) || !was_whole
             }
@@ -484,9 +509,7 @@ impl World {
                 let (Some(a), Some(b)) = (find(&self.names, a), find(&self.names, b)) else {
                     return Err((Skip::Nobody, None));
                 };
-                let before = links.cuts.len();
-                links.cuts.retain(|&cut| cut != (a.0, b.0) && cut != (b.0, a.0));
-                let fewer = links.cuts.len() < before;
+                let fewer = links.uncut(|from, to| [(a.0, b.0), (b.0, a.0)].contains(&(from, to)));
                 let there = |clog: &(u16, u16, u32)| {
                     (clog.0, clog.1) == (a.0, b.0) || (clog.0, clog.1) == (b.0, a.0)
                 };
@@ -529,7 +552,9 @@ impl World {
     /// A cut kills what is in flight on the link.
     pub(super) fn lose_what_is_cut(&mut self) {
         let links = &self.kernel.links;
-        let severed = self.kernel.find_flights(|flight| !links.connected(flight.from, flight.to));
+        let severed = self
+            .kernel
+            .find_flights(|flight| !links.carries(flight.from, flight.to, flight.face.kind));
         for slot in severed {
             self.lose(slot, Loss::Cut);
         }

@@ -294,6 +294,8 @@ pub struct Kernel {
     pub raised: Vec<(Raised, NodeId)>,
     /// What checks have found in this step.
     pub(super) found: Vec<Violation>,
+    /// The clients' data has reached a memory limit.
+    pub(super) overloaded: bool,
     /// Orders that servers have been given or have waiting: which, and its arguments.
     pub orders: Vec<(u8, Rc<[u64]>)>,
     /// Spans of time that lines have begun: slowness, faults of disks, clogs. 0 has no end.
@@ -335,6 +337,7 @@ impl Kernel {
             out: Vec::new(),
             raised: Vec::new(),
             found: Vec::new(),
+            overloaded: false,
             lapses: 0,
             digest: StableHasher::default(),
             sequence: 0,

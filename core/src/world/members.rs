@@ -3,6 +3,7 @@
 //! Never decides anything: it translates.
 
 mod handler;
+mod history;
 mod slab;
 mod still;
 mod variant;
@@ -31,11 +32,15 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::any::Any;
 use handler::guarded;
+pub use history::ANSWER_BYTES_MAX;
+use history::Volume;
 use slab::Slab;
 
 /// What a node has of its own on the typed side.
 struct Member<P: Protocol> {
     process: Option<P::Process>,
+    /// Its own parameters, if they differ from everyone else's.
+    config: Option<Rc<<P::Process as Process>::Config>>,
     host: Host,
     records: Chunked<<P::Process as Process>::Record>,
     torn: bool,
@@ -56,6 +61,7 @@ impl<P: Protocol<Process: Clone>> Clone for Member<P> {
     fn clone(&self) -> Self {
         Member {
             process: self.process.clone(),
+            config: self.config.clone(),
             host: self.host.clone(),
             records: self.records.clone(),
             torn: self.torn,
@@ -77,6 +83,7 @@ pub struct Cast<P: Protocol> {
     commands: Chunked<<MachineOf<P> as Machine>::Command>,
     answers: Chunked<Option<<MachineOf<P> as Machine>::Answer>>,
     history: Chunked<Operation>,
+    volume: Volume,
     fresh_value: u64,
     check: P::Check,
     witness: Witness<MachineOf<P>>,
@@ -99,6 +106,7 @@ impl<P: Protocol<Process: Clone>> Clone for Cast<P> {
             commands: self.commands.clone(),
             answers: self.answers.clone(),
             history: self.history.clone(),
+            volume: self.volume,
             fresh_value: self.fresh_value,
             check: self.check.clone(),
             witness: self.witness.clone(),
@@ -119,9 +127,6 @@ type Sent<'a, P> = Effect<
     <<P as Protocol>::Process as Process>::Timer,
 >;
 
-/// Steps that one search for a linearization may take while a run is played.
-const SEARCH_BUDGET: u64 = 200_000;
-
 impl<P: Protocol> Cast<P> {
     /// Nothing has started yet; a run of it goes back by its checkpoints.
     pub fn new(setup: &Setup) -> Cast<P>
@@ -140,6 +145,7 @@ impl<P: Protocol> Cast<P> {
     fn unguarded(setup: &Setup) -> Cast<P> {
         let member = |place| Member {
             process: None,
+            config: None,
             host: Host::new(NodeId(place), setup.servers, 0),
             records: Chunked::default(),
             torn: false,
@@ -157,6 +163,7 @@ impl<P: Protocol> Cast<P> {
             commands: Chunked::default(),
             answers: Chunked::default(),
             history: Chunked::default(),
+            volume: Volume::default(),
             fresh_value: 0,
             check: P::Check::new(setup.servers),
             witness: Witness::default(),
@@ -188,7 +195,8 @@ impl<P: Protocol> Cast<P> {
             if rotten.contains(&place) { Stored::Corrupt } else { Stored::Record(record) }
         });
         let mut booted = Err(Refusal("the process panics on this disk"));
-        let mut call = || booted = P::Process::boot(&mut cx, &self.config, &mut disk);
+        let config = member.config.as_ref().unwrap_or(&self.config);
+        let mut call = || booted = P::Process::boot(&mut cx, config, &mut disk);
         match guarded(self.guard, &mut call) {
             Ok(()) => booted,
             Err(_) => Err(Refusal("the process panics on this disk")),
@@ -225,6 +233,7 @@ impl<P: Protocol> Cast<P> {
                 let disk = &mut kernel.node_mut(id).disk;
                 disk.compactions.push((at.0, upto.0));
                 disk.compact();
+                self.count_snapshot(kernel);
             }
             Effect::SetTimer(timer, deadline_us) => match self.slot(kernel, id, timer) {
                 Some(slot) => kernel.set_timer(id, slot, deadline_us),
@@ -378,7 +387,8 @@ impl<P: Protocol> Cast<P> {
             return;
         };
         operation.returned_us = Some(kernel.now_us);
-        operation.answer = answer.to_string();
+        let is_whole;
+        (operation.answer, is_whole) = self.volume.keep_answer(answer.to_string());
         kernel.raised.push((Raised::World(super::ANSWER), id));
         let event = Event { a: place as u32, ..kernel.event(What::Answer, id) };
         kernel.emit(event);
@@ -394,31 +404,8 @@ impl<P: Protocol> Cast<P> {
         if !explained && !self.judged.unknown && !self.judged.violated {
             self.judge(kernel, id, place);
         }
-    }
-
-    /// The protocol's own order does not explain an answer: search for any order that does.
-    /// Only what the operation touches has got a new answer to explain.
-    fn judge(&mut self, kernel: &mut Kernel, client: NodeId, place: usize) {
-        let (history, commands) = (&self.history, &self.commands);
-        let (answers, only) = (&self.answers, Some(place));
-        let search = crate::check::search::<MachineOf<P>>;
-        match search(history, commands, answers, only, SEARCH_BUDGET) {
-            crate::check::Verdict::Linearizable => {}
-            crate::check::Verdict::Unknown => self.judged.unknown = true,
-            crate::check::Verdict::Violated => {
-                self.judged.violated = true;
-                let Some(operation) = self.history.get(place) else { return };
-                let statement = alloc::format!(
-                    "No order explains that “{}” answered “{}”.",
-                    operation.request,
-                    operation.answer
-                );
-                if let Some(check) =
-                    P::DECLARATION.checks.iter().position(|check| check.formal == "Linearizable")
-                {
-                    kernel.found.push(Violation::at_node(check as u8, client, statement));
-                }
-            }
+        if !is_whole && let Some(known) = self.answers.get_mut(place) {
+            *known = None;
         }
     }
 }
@@ -485,7 +472,7 @@ impl<P: Protocol> Members for Cast<P> {
             let tail = torn.then_some(Stored::Torn);
             let mut disk = member.records.iter_from(first).map(Stored::Record).chain(tail);
             let cx = &mut kernel.context(&mut member.host, &mut member.fresh);
-            match P::Process::boot(cx, &self.config, &mut disk) {
+            match P::Process::boot(cx, member.config.as_ref().unwrap_or(&self.config), &mut disk) {
                 Ok(booted) => member.process = Some(booted),
                 Err(why) => refusal = Err(why),
             }
@@ -606,6 +593,7 @@ impl<P: Protocol> Members for Cast<P> {
             request: command.to_string(),
             answer: String::new(),
         });
+        self.count_request(kernel, &command);
         self.tags.invoked(id, &command);
         self.commands.push(command);
         self.answers.push(None);
@@ -701,5 +689,36 @@ impl<P: Protocol> Members for Cast<P> {
 
     fn waits(&self, kernel: &Kernel, trace: &[Event]) -> Vec<WhyNot> {
         P::waits(&Scene { cast: self, kernel, trace })
+    }
+
+    fn configure(&mut self, node: NodeId, setup: &Setup) {
+        self.members[node.index()].config = Some(Rc::new(P::config(setup)));
+    }
+
+    fn relies_on(&self, node: NodeId) -> Vec<NodeId> {
+        self.process(node).map_or(Vec::new(), P::relies_on)
+    }
+
+    fn ignores_order(&self, node: NodeId, order: u8, arguments: &[u64]) -> Option<&'static str> {
+        P::ignores_order(self.process(node)?, order, arguments)
+    }
+
+    fn overrules(
+        &self,
+        node: Option<NodeId>,
+        servers: u16,
+        parameter: &str,
+    ) -> Option<(u64, &'static str)> {
+        let own = node.and_then(|node| self.members[node.index()].config.as_ref());
+        P::overrules(own.unwrap_or(&self.config), servers, parameter)
+    }
+
+    fn understands(&self, call: &OperationCall) -> bool {
+        P::request(call, 1).is_some()
+    }
+
+    fn is_abridged(&self, place: usize) -> bool {
+        let returned = self.history.get(place).is_some_and(|it| it.returned_us.is_some());
+        returned && self.answers.get(place).is_some_and(Option::is_none)
     }
 }

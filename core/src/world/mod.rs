@@ -26,12 +26,13 @@ pub use clock::{Clock, WALL_START_US, Wall};
 pub use kernel::{
     DiskState, INBOX_MAX, Input, Kernel, Node, Operation, Pending, Raised, TimerSlot,
 };
-pub use members::Cast;
+pub use members::{ANSWER_BYTES_MAX, Cast};
 pub use model::Model;
 pub use network::{Flight, FlightFace, Held, Laws, Links, PlannedFate, Printed};
 pub use protocol::{Cause, Guard, Judged, MachineOf, Members, Protocol, Seen, Setup, role_at};
 pub use scene::{Because, Coming, Question, Scene, WhyNot};
 pub use script::{Script, WhenLine, Workload, find, raised_by};
+pub(crate) use trace::{DISK_WORDS, LAW_WORDS};
 pub use trace::{Event, EventId, LineClass, Loss, NO_NODE, NONE, Skip, What, law_code};
 pub use whereabouts::{Exchange, Place, Silence};
 
@@ -103,6 +104,18 @@ pub struct World {
     violations: Vec<Violation>,
     /// The instant of the last trigger, and how many have gone off at it.
     triggers: (u64, u32),
+    /// One for each of the kernel's orders.
+    commands: Vec<Command>,
+}
+
+/// What became of a command that a `tell` line gave to one node.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Command {
+    /// The line's class and rank.
+    pub line: (LineClass, u32),
+    pub node: NodeId,
+    /// Why the node did nothing about it.
+    pub ignored: Option<&'static str>,
 }
 
 impl World {
@@ -127,6 +140,7 @@ impl World {
             script: Rc::new(script),
             violations: Vec::new(),
             triggers: (0, 0),
+            commands: Vec::new(),
         };
         world.plan_fates();
         for (node, terms) in logs {
@@ -168,6 +182,7 @@ impl World {
             faces: self.faces.clone(),
             violations: self.violations.clone(),
             triggers: self.triggers,
+            commands: self.commands.clone(),
         })
     }
 
@@ -184,6 +199,7 @@ impl World {
             size_of_val(&*self.fired) + size_of_val(&*self.faces) + size_of_val(&*self.violations);
         size_of::<World>()
             + lists
+            + size_of_val(&*self.commands)
             + self.kernel.weight(&later.kernel)
             + self.members.weight(&*later.members)
     }
@@ -231,6 +247,16 @@ impl World {
     /// Violations so far, the first of each check.
     pub fn violations(&self) -> &[Violation] {
         &self.violations
+    }
+
+    /// Whether the clients' data has reached a memory limit, so that the run should stop.
+    pub fn is_overloaded(&self) -> bool {
+        self.kernel.overloaded
+    }
+
+    /// The commands that `tell` lines have given so far.
+    pub(crate) fn commands(&self) -> &[Command] {
+        &self.commands
     }
 
     /// When the next step is due.
@@ -454,6 +480,7 @@ impl World {
             Input::Order { place } => {
                 let order = self.kernel.orders.get(place as usize).map_or(0, |(order, _)| *order);
                 (event.what, event.sub) = (What::Told, order);
+                self.note_if_ignored(place as usize);
             }
             Input::Request { .. } => {}
         }

@@ -155,6 +155,15 @@ impl World {
         if !self.members.suffices(servers, &core) {
             return Err((Skip::NoCore, None));
         }
+        let needed: Vec<NodeId> = core.iter().flat_map(|id| self.members.relies_on(*id)).collect();
+        for &id in &needed {
+            if !core.contains(&id) && self.revive(id) {
+                core.push(id);
+            }
+        }
+        if !needed.is_empty() && !needed.iter().any(|id| core.contains(id)) {
+            return Err((Skip::NoCore, None));
+        }
         let member = |id: NodeId| id.0 >= servers || core.contains(&id);
         self.rejoin(member);
         for id in core.iter().copied() {
@@ -207,7 +216,7 @@ impl World {
         let between = |a: u16, b: u16| member(NodeId(a)) && member(NodeId(b));
         let whole = self.whole.clone();
         let links = &mut self.kernel.links;
-        links.cuts.retain(|&(a, b)| !between(a, b));
+        links.uncut(between);
         if !links.groups.is_empty() {
             for id in 0..links.groups.len() as u16 {
                 if member(NodeId(id)) {

@@ -113,6 +113,8 @@ pub struct Links {
     pub clogs: Vec<(u16, u16, u32)>,
     /// Directed links that are cut.
     pub cuts: Vec<(u16, u16)>,
+    /// Directed links that are cut for one kind of message: sender, receiver, kind.
+    pub(crate) kind_cuts: Vec<(u16, u16, u8)>,
     /// Group of each node, from 1; 0 reaches everyone. Empty: no partition.
     pub groups: Vec<u16>,
 }
@@ -128,7 +130,14 @@ impl Links {
             bandwidth: 0,
             fifo: false,
         };
-        Links { laws, own: LiteMap::new(), clogs: Vec::new(), cuts: Vec::new(), groups: Vec::new() }
+        Links {
+            laws,
+            own: LiteMap::new(),
+            clogs: Vec::new(),
+            cuts: Vec::new(),
+            kind_cuts: Vec::new(),
+            groups: Vec::new(),
+        }
     }
 
     /// About how many bytes they own on the heap.
@@ -138,6 +147,7 @@ impl Links {
             + own.sum::<usize>()
             + size_of_val(&*self.clogs)
             + size_of_val(&*self.cuts)
+            + size_of_val(&*self.kind_cuts)
             + size_of_val(&*self.groups)
     }
 
@@ -208,6 +218,24 @@ impl Links {
     #[inline]
     pub fn connected(&self, from: NodeId, to: NodeId) -> bool {
         !self.cuts.contains(&(from.0, to.0)) && !self.divided(from, to)
+    }
+
+    /// Whether a message of this kind can pass this instant.
+    pub(super) fn carries(&self, from: NodeId, to: NodeId, kind: u8) -> bool {
+        self.connected(from, to) && !self.kind_cuts.contains(&(from.0, to.0, kind))
+    }
+
+    /// Whether any link is cut, wholly or in part, or there is a partition.
+    pub(crate) fn has_cuts(&self) -> bool {
+        !self.cuts.is_empty() || !self.kind_cuts.is_empty() || !self.groups.is_empty()
+    }
+
+    /// Removes the cuts of the directed links that `which` accepts; whether there were any.
+    pub(super) fn uncut(&mut self, which: impl Fn(u16, u16) -> bool) -> bool {
+        let before = self.cuts.len() + self.kind_cuts.len();
+        self.cuts.retain(|&(from, to)| !which(from, to));
+        self.kind_cuts.retain(|&(from, to, _)| !which(from, to));
+        self.cuts.len() + self.kind_cuts.len() < before
     }
 
     /// Cuts one direction; false when it is cut already.
@@ -313,6 +341,7 @@ impl Kernel {
         let Laws { latency: _, fifo: _, loss_ppm, duplicate_ppm, reorder_ppm, bandwidth } =
             self.links.laws;
         self.links.own.is_empty()
+            && self.links.kind_cuts.is_empty()
             && bandwidth == 0
             && self.model.timing.is_none()
             && self.fates.is_empty()
@@ -339,7 +368,7 @@ impl Kernel {
             flight.lost = Some(Loss::Drawn);
             flight.until_us = self.now_us + plan.lost_after_us();
         }
-        if !self.links.connected(from, to) {
+        if !self.links.carries(from, to, kind) {
             flight.lost = Some(Loss::Cut);
             flight.until_us = self.now_us + plan.latency_us / 2;
         }

@@ -65,6 +65,32 @@ pub trait Protocol: 'static {
         let _ = config;
         up.len() >= usize::from(majority(servers))
     }
+    /// Servers that this process cannot make progress without, where that depends on its state.
+    /// `heal core` adds them to any core that has this process.
+    fn relies_on(process: &Self::Process) -> Vec<NodeId> {
+        let _ = process;
+        Vec::new()
+    }
+    /// Why a process would do nothing about this command now, in words that follow its name: "is
+    /// not the leader". The `tell` line is then reported as having no effect.
+    fn ignores_order(
+        process: &Self::Process,
+        order: u8,
+        arguments: &[u64],
+    ) -> Option<&'static str> {
+        let _ = (process, order, arguments);
+        None
+    }
+    /// The value really used for a parameter that the protocol may adjust, and the reason. A `set`
+    /// line with a different value is reported.
+    fn overrules(
+        config: &<Self::Process as Process>::Config,
+        servers: u16,
+        parameter: &str,
+    ) -> Option<(u64, &'static str)> {
+        let _ = (config, servers, parameter);
+        None
+    }
     /// The timer that `timeout` makes run out.
     fn patience() -> Option<<Self::Process as Process>::Timer> {
         None
@@ -201,6 +227,41 @@ pub trait Members {
     fn why_not(&self, kernel: &Kernel, trace: &[Event], question: Question) -> Vec<Because>;
     /// What else somebody waits for.
     fn waits(&self, kernel: &Kernel, trace: &[Event]) -> Vec<WhyNot>;
+    /// Gives one node its own parameters. Call this before the node boots.
+    fn configure(&mut self, node: NodeId, setup: &Setup) {
+        let _ = (node, setup);
+    }
+    /// See [`Protocol::relies_on`].
+    fn relies_on(&self, node: NodeId) -> Vec<NodeId> {
+        let _ = node;
+        Vec::new()
+    }
+    /// See [`Protocol::ignores_order`].
+    fn ignores_order(&self, node: NodeId, order: u8, arguments: &[u64]) -> Option<&'static str> {
+        let _ = (node, order, arguments);
+        None
+    }
+    /// See [`Protocol::overrules`]. Without a node it is about the parameters that all share.
+    fn overrules(
+        &self,
+        node: Option<NodeId>,
+        servers: u16,
+        parameter: &str,
+    ) -> Option<(u64, &'static str)> {
+        let _ = (node, servers, parameter);
+        None
+    }
+    /// Whether the protocol can turn this call into an operation.
+    fn understands(&self, call: &OperationCall) -> bool {
+        let _ = call;
+        true
+    }
+    /// Whether the history keeps only the beginning and end of this operation's answer, which
+    /// happens once long answers have filled [`ANSWER_BYTES_MAX`](super::ANSWER_BYTES_MAX).
+    fn is_abridged(&self, place: usize) -> bool {
+        let _ = place;
+        false
+    }
 }
 
 /// How the clients' history stands.

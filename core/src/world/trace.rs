@@ -3,7 +3,7 @@
 //! future.
 
 use crate::process::NodeId;
-use crate::scenario::ast::{DiskFault, Law};
+use crate::scenario::ast::{DiskFault, Law, Range, Spread};
 
 /// Number of an event: its place in the trace.
 pub type EventId = u32;
@@ -57,7 +57,7 @@ pub enum What {
     Resume,
     /// The network falls into groups.
     Partition,
-    /// A link is cut: node to peer.
+    /// A link is cut: node to peer; c = 1 + the kind of message, if it is cut only for that.
     Cut,
     /// Cuts and partition are undone.
     Heal,
@@ -82,7 +82,8 @@ pub enum What {
     /// Something is wrong with the disk; sub = `disk_code`, a = its parameter, b = 0 when that
     /// is over.
     Disk,
-    /// Another law of the network: node to peer, or of all; sub = `law_code`, a = its parameter.
+    /// Another law of the network: node to peer, or of all; sub = `law_code`, a = its parameter,
+    /// b and c = the rest of a latency or a bandwidth.
     Law,
     /// A sync fails; a = from which record on.
     Failed,
@@ -234,6 +235,43 @@ pub fn law_code(law: Law) -> (u8, u32) {
         Law::Reorder(ppm) => (3, ppm),
         Law::Bandwidth(bytes) => (4, bytes as u32),
         Law::Fifo(fifo) => (5, u32::from(fifo)),
+    }
+}
+
+/// The scenario's words for disk faults, indexed by [`disk_code`].
+pub(crate) const DISK_WORDS: [&str; 7] =
+    ["lies", "fails", "full", "tears", "slow", "corrupts", "sound"];
+
+/// The scenario's words for link settings, indexed by [`law_code`].
+pub(crate) const LAW_WORDS: [&str; 6] =
+    ["latency", "loss", "duplicate", "reorder", "bandwidth", "order"];
+
+const SPREADS: [Spread; 3] = [Spread::Uniform, Spread::Normal, Spread::Heavy];
+
+/// Stores a link setting in an event, so that [`Event::law`] can read it back.
+pub(super) fn with_law(event: Event, law: Law) -> Event {
+    let (sub, a) = law_code(law);
+    let (b, c) = match law {
+        Law::Latency(range, spread) => (range.low as u32, spread as u32),
+        Law::Bandwidth(bytes) => ((bytes >> 32) as u32, 0),
+        _ => (0, 0),
+    };
+    Event { sub, a, b, c, ..event }
+}
+
+impl Event {
+    /// The link setting of a `Law` event. Older recordings do not say which it was.
+    pub(crate) fn law(&self) -> Option<Law> {
+        let (a, b) = (u64::from(self.a), u64::from(self.b));
+        Some(match self.sub {
+            0 => Law::Latency(Range { low: b, high: a }, *SPREADS.get(self.c as usize)?),
+            1 => Law::Loss(self.a),
+            2 => Law::Duplicate(self.a),
+            3 => Law::Reorder(self.a),
+            4 => Law::Bandwidth(b << 32 | a),
+            5 => Law::Fifo(a == 1),
+            _ => return None,
+        })
     }
 }
 

@@ -39,6 +39,9 @@ pub(super) fn read<P: Explored>(world: &World, bounds: &Bounds) -> Result<Start<
     let Some(cast) = world.members.as_any().downcast_ref::<Cast<P>>() else {
         return Err(unfit("The run is of another protocol."));
     };
+    if cast.has_own_configs() {
+        return Err(unfit("Exhaustive search needs the same parameters on all nodes."));
+    }
     let kernel = &world.kernel;
     let servers = kernel.servers;
     let setting = Setting {

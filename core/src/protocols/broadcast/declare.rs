@@ -57,7 +57,7 @@ const BEYOND: &[Beyond] = &[
 pub const DECLARATION: Declaration = Declaration {
     name: "broadcast",
     title: "Broadcast",
-    version: 1,
+    version: 2,
     source: "Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, ACM \
          Transactions on Computer Systems 9(3), 1991; Lamport, Time, Clocks, and the Ordering of \
          Events in a Distributed System, Communications of the ACM 21(7), 1978",
@@ -80,6 +80,8 @@ pub const DECLARATION: Declaration = Declaration {
         message("received", Sign::Stored, "received"),
         message("ask", Sign::Request, "request"),
         message("answer", Sign::Reply, "answer"),
+        message("missing", Sign::Ask, "who has it?"),
+        message("relay", Sign::Carry, "relayed message"),
     ],
     events: &[
         event("post", &[Node, Index], "A process broadcasts a message.", ""),

@@ -74,6 +74,8 @@ pub struct Group {
     heard: Vec<u64>,
     /// Causal order: what has come, in that order. Total order: by stamp.
     waiting: Vec<Waiting>,
+    /// Causal order: the delivered messages of each process, kept so that they can be relayed.
+    posts: Vec<Chunked<Post>>,
     /// All that has been delivered, in that order.
     pub delivered: Chunked<Delivered>,
 }
@@ -93,6 +95,7 @@ impl Group {
             vector: alloc::vec![0; servers],
             heard: alloc::vec![0; servers],
             waiting: Vec::new(),
+            posts: alloc::vec![Chunked::default(); if order == Order::Causal { servers } else { 0 }],
             delivered: Chunked::default(),
         }
     }
@@ -243,9 +246,26 @@ impl Group {
 
     fn deliver(&mut self, origin: NodeId, number: u64, post: Post) {
         self.vector[origin.index()] += 1;
+        if let Some(posts) = self.posts.get_mut(origin.index())
+            && posts.len() as u64 + 1 == number
+        {
+            posts.push(post.clone());
+        }
         let own = if origin == self.id { self.requests.get(number as usize - 1) } else { None };
         let request = own.copied().flatten();
         self.delivered.push(Delivered { origin, number, text: post.text, request });
+    }
+
+    /// Causal order: whether a held-back message depends on a message of `origin` whose number
+    /// is above `received`.
+    pub(super) fn needs_more_of(&self, origin: NodeId, received: u64) -> bool {
+        let needs = |one: &Waiting| one.post.vector.get(origin.index()) > Some(&received);
+        self.waiting.iter().any(needs)
+    }
+
+    /// Causal order: the message of `origin` with this number, if it has been delivered here.
+    pub(super) fn delivered_post(&self, origin: NodeId, number: u64) -> Option<&Post> {
+        self.posts.get(origin.index())?.get(number.checked_sub(1)? as usize)
     }
 
     /// Messages that have come and wait for others.
@@ -307,12 +327,17 @@ impl Group {
         self.own.share(&earlier.own);
         self.requests.share(&earlier.requests);
         self.delivered.share(&earlier.delivered);
+        self.posts.iter_mut().zip(&earlier.posts).for_each(|(posts, before)| posts.share(before));
     }
 
     /// About how many bytes it owns on the heap that a later state does not share.
     pub fn weight(&self, later: Option<&Group>) -> usize {
         let streams = self.streams.iter().map(|stream| size_of_val(&*stream.early));
+        let posts = self.posts.iter().enumerate().map(|(place, posts)| {
+            posts.weight(later.and_then(|later| later.posts.get(place)), |_| 0)
+        });
         self.own.weight(later.map(|later| &later.own), |_| 32)
+            + posts.sum::<usize>()
             + self.requests.weight(later.map(|later| &later.requests), |_| 0)
             + self.delivered.weight(later.map(|later| &later.delivered), |_| 32)
             + size_of_val(&*self.waiting)

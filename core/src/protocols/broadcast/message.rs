@@ -40,6 +40,10 @@ pub enum Message {
     Ask(RequestId, Errand),
     /// A process answers.
     Answer(RequestId, Said<Done>),
+    /// Causal order: the sender needs this process's messages from this number on.
+    Missing(NodeId, u64),
+    /// Causal order: a message of another process, with its number there.
+    Relay(NodeId, u64, Post),
 }
 
 impl Wire for Message {
@@ -50,17 +54,20 @@ impl Wire for Message {
             Message::Received(_) => 2,
             Message::Ask(..) => 3,
             Message::Answer(..) => 4,
+            Message::Missing(..) => 5,
+            Message::Relay(..) => 6,
         }
     }
     fn number(&self) -> u64 {
         match self {
             Message::Item(number, _) | Message::Received(number) => *number,
+            Message::Missing(_, number) | Message::Relay(_, number, _) => *number,
             Message::Ask(id, _) | Message::Answer(id, _) => id.number,
         }
     }
     fn bytes(&self) -> u32 {
         match self {
-            Message::Item(_, Item::Post(post)) => {
+            Message::Item(_, Item::Post(post)) | Message::Relay(_, _, post) => {
                 64 + post.text.len() as u32 + 8 * post.vector.len() as u32
             }
             _ => 64,

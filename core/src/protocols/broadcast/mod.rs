@@ -116,7 +116,14 @@ impl Process for Node {
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Self>) {
         match (self, message) {
             (Node::Server(server), Message::Item(number, item)) => {
+                server.hear(from);
                 server.on_item(from, *number, item, cx);
+            }
+            (Node::Server(server), Message::Missing(origin, number)) => {
+                server.on_missing(from, *origin, *number, cx);
+            }
+            (Node::Server(server), Message::Relay(origin, number, post)) => {
+                server.on_item(*origin, *number, &Item::Post(post.clone()), cx);
             }
             (Node::Server(server), Message::Received(upto)) => server.on_received(from, *upto),
             (Node::Server(server), Message::Ask(id, errand)) => {
@@ -257,9 +264,14 @@ impl Protocol for Broadcast {
         Some(Errand::parse(call, fresh, true))
     }
 
-    /// With total order everybody must be heard; else a process needs nobody.
+    /// With total order everybody must be heard. Otherwise a process needs nobody, but a client
+    /// needs its own process, because it never turns to another.
     fn suffices(config: &Config, servers: u16, up: &[NodeId]) -> bool {
-        config.order != Order::Total && !up.is_empty() || up.len() == usize::from(servers)
+        let is_served = |(place, named): (u16, &Option<NodeId>)| {
+            up.contains(&named.unwrap_or(NodeId(place % servers)))
+        };
+        let serves_all = !up.is_empty() && (0..).zip(&config.first_servers).all(is_served);
+        config.order != Order::Total && serves_all || up.len() == usize::from(servers)
     }
 
     fn why_not(scene: &Scene<Broadcast>, question: Question) -> Vec<Because> {

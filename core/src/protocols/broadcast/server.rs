@@ -17,6 +17,10 @@ type Context<'a> = crate::process::Context<'a, Node>;
 /// At most so many items are sent again to a process at a time.
 const RESENT_MOST: u64 = 16;
 
+/// A sender may be dead once a needed message of it has been missing for this many resend
+/// intervals, with no other message from it either. The other processes are then asked for it.
+const RELAY_AFTER: u32 = 5;
+
 /// What is known of another process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Peer {
@@ -28,6 +32,8 @@ pub(super) struct Peer {
     got: u64,
     /// And these.
     early: Vec<u64>,
+    /// For how many resend intervals it has been silent while one of its messages was needed.
+    overdue: u32,
 }
 
 impl Peer {
@@ -223,7 +229,41 @@ impl Server {
                 cx.send(node, Message::Item(number, item.clone()), WriteId::NONE);
             }
         }
+        self.ask_for_missing(cx);
         cx.set_timer(Timer::Resend, self.config.resend_us);
+    }
+
+    // ---- relaying ----
+
+    /// A process has sent an item itself, so it is alive and will resend what is missing.
+    pub(super) fn hear(&mut self, from: NodeId) {
+        if let Some(peer) = self.peers.get_mut(from.index()) {
+            peer.overdue = 0;
+        }
+    }
+
+    /// Asks the rest of the group for messages that block delivery here and whose sender is silent.
+    /// Without this, a sender that dies halfway through a broadcast would block every message that
+    /// depends on it.
+    fn ask_for_missing(&mut self, cx: &mut Context) {
+        for origin in cx.peers() {
+            let peer = &mut self.peers[origin.index()];
+            let needed = self.group.needs_more_of(origin, peer.got);
+            peer.overdue = if needed { peer.overdue.saturating_add(1) } else { 0 };
+            if peer.overdue >= RELAY_AFTER {
+                for other in cx.peers().filter(|other| *other != origin) {
+                    cx.send(other, Message::Missing(origin, peer.got + 1), WriteId::NONE);
+                }
+            }
+        }
+    }
+
+    /// Relays the delivered messages of `origin`, from number `first` on.
+    pub(super) fn on_missing(&self, from: NodeId, origin: NodeId, first: u64, cx: &mut Context) {
+        for number in first..first + RESENT_MOST {
+            let Some(post) = self.group.delivered_post(origin, number) else { break };
+            cx.send(from, Message::Relay(origin, number, post.clone()), WriteId::NONE);
+        }
     }
 
     /// In which order messages are delivered.

@@ -74,7 +74,10 @@ fn undelivered(scene: &Sight, me: NodeId, of: &Server) -> Option<WhyNot> {
         let where_it_is = if let Some(place) = place {
             place.words().into()
         } else if let Some(hindrance) = scene.hindrance(me, other) {
-            hindrance
+            match of.config().order {
+                Order::Causal => format!("{hindrance}, so {name} will ask the others to relay it"),
+                _ => hindrance,
+            }
         } else {
             format!(
                 "{other_name} sends again what {name} lacks {}",

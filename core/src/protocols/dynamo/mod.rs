@@ -263,6 +263,22 @@ impl Protocol for Dynamo {
         }
     }
 
+    fn overrules(config: &Config, servers: u16, parameter: &str) -> Option<(u64, &'static str)> {
+        const AT_MOST_N: &str = "a quorum cannot be larger than N";
+        let (n, r, w) = config.replication;
+        let (used, why) = match parameter {
+            "n" if n > servers => (servers, "there are no more servers"),
+            "w" if w > config.w(servers) => (config.w(servers), AT_MOST_N),
+            "r" if r > config.r(servers) => (config.r(servers), AT_MOST_N),
+            "r" if r > 0 => (
+                config.r(servers),
+                "“quorum strict” requires R + W > N; add “set quorum as-set” to keep your value",
+            ),
+            _ => return None,
+        };
+        Some((used.into(), why))
+    }
+
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
         Command::parse(&call.name, &call.arguments, fresh)
     }

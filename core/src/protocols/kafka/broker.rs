@@ -152,6 +152,17 @@ impl Broker {
         if partition.version <= self.partition.version && self.partition.version > 0 {
             return;
         }
+        // A controller that has itself restarted does not know our previous session, so it may
+        // still count on records that we have lost. Version 1 is the start of the cluster.
+        let restarted = self.partition.version == 0 && partition.version > 1;
+        if restarted
+            && !self.config.flush
+            && self.config.leaves_isr_on_restart(cx.id(), partition.isr)
+        {
+            let wanted = Partition { isr: partition.isr.without(cx.id()), ..partition };
+            cx.send(CONTROLLER, Message::AlterIsr(wanted), WriteId::NONE);
+            return;
+        }
         let same_epoch = partition.epoch == self.partition.epoch;
         self.partition = partition;
         if same_epoch {

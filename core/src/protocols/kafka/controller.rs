@@ -90,14 +90,38 @@ impl Controller {
         let now_us = cx.now_us();
         let Some(session) = self.sessions.get_mut(from.index()) else { return };
         let restarted = session.id.is_some_and(|known| known != id);
+        let was_alive = session.alive;
         *session = Session { id: Some(id), heard_us: now_us, alive: true };
-        if restarted && self.partition.leader == Some(from) {
-            // Its memory is gone, and with it its leadership.
-            self.elect(Some(from), cx);
-        } else if self.partition.leader.is_none() {
+        if restarted {
+            self.on_restart(from, was_alive, cx);
+        }
+        if self.partition.leader.is_none() {
             self.elect(None, cx);
         }
         self.tell(from, cx);
+    }
+
+    /// A restarted broker is treated as one that failed and came back (KIP-380): it loses its
+    /// leadership and has to catch up before it is in sync again. `bounced` means that its session
+    /// had not timed out in between.
+    fn on_restart(&mut self, broker: NodeId, bounced: bool, cx: &mut Context) {
+        let leaves = self.config.leaves_isr_on_restart(broker, self.partition.isr);
+        if leaves {
+            self.partition.isr = self.partition.isr.without(broker);
+        }
+        // The leader may be about to readmit the broker for records that it has since lost.
+        let may_rejoin = bounced && !self.partition.isr.has(broker) && !self.config.flush;
+        if self.partition.leader == Some(broker) {
+            self.elect(Some(broker), cx);
+        } else if leaves || may_rejoin {
+            // A new epoch makes the leader forget, and from now on ignore, the old process's fetches.
+            self.decide(Partition { epoch: self.partition.epoch + 1, ..self.partition }, cx);
+        }
+    }
+
+    /// The in-sync replicas, from which the next leader is chosen.
+    pub(super) fn isr(&self) -> Vec<NodeId> {
+        self.partition.isr.iter().collect()
     }
 
     fn on_gone(&mut self, broker: NodeId, cx: &mut Context) {
@@ -142,12 +166,14 @@ impl Controller {
     }
 
     /// A leader wants to change the in-sync replicas; only the current one may, and only on
-    /// what it knows (KIP-497).
+    /// what it knows (KIP-497). A broker that asks for its own removal is reporting a restart.
     fn on_alter_isr(&mut self, from: NodeId, wanted: Partition, cx: &mut Context) {
         let known = &self.partition;
         let current = wanted.epoch == known.epoch && known.leader == Some(from);
         if current && wanted.version == known.version && wanted.isr.has(from) {
             self.decide(Partition { isr: wanted.isr, ..self.partition }, cx);
+        } else if wanted.version == known.version && !wanted.isr.has(from) {
+            self.on_restart(from, true, cx);
         }
         self.tell(from, cx);
     }

@@ -101,9 +101,9 @@ const STALE: &str =
 pub const DECLARATION: Declaration = Declaration {
     name: "kafka",
     title: "Kafka",
-    version: 2,
+    version: 3,
     source: "Apache Kafka's replication of a partition: Wang and others, Building a Replicated Logging \
-             System with Apache Kafka, 2015; KIP-101; KIP-279; KIP-497",
+             System with Apache Kafka, 2015; KIP-101; KIP-279; KIP-380; KIP-497",
     epoch: "epoch",
     counted: &[],
     service_epoch: "",

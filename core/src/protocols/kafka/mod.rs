@@ -26,6 +26,7 @@ use crate::process::{
 };
 use crate::protocols::client::{Client, Patience, Served, first_server};
 use crate::protocols::epoch_log::Entry;
+use crate::quorum::majority;
 use crate::scenario::ast::OperationCall;
 use crate::view::{Cell, Safety};
 use crate::world::{Because, Protocol, Question, Scene, Setup};
@@ -66,6 +67,17 @@ pub struct Config {
     pub patience: Patience,
     /// For each client the node it speaks to first.
     pub first_servers: Vec<Option<NodeId>>,
+}
+
+impl Config {
+    /// Whether a broker is removed from these in-sync replicas when it restarts.
+    fn leaves_isr_on_restart(&self, broker: NodeId, isr: Brokers) -> bool {
+        // The last replica always stays. With `flush sync` a restart loses nothing, so the
+        // last two stay, and the partition keeps a replica to fail over to.
+        let fewest = if self.flush { 2 } else { 1 };
+        // Kafka before leader epochs had no broker epochs either, and missed a quick restart.
+        self.rules.has(Rules::LEADER_EPOCH) && isr.has(broker) && isr.count() > fewest
+    }
 }
 
 /// The timers.
@@ -296,6 +308,18 @@ impl Protocol for Kafka {
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
         Command::parse(&call.name, &call.arguments, fresh)
+    }
+
+    fn suffices(config: &Config, servers: u16, up: &[NodeId]) -> bool {
+        let brokers = if config.acks_all { config.min_insync as usize } else { 1 };
+        up.contains(&NodeId(0)) && up.len() > brokers && up.len() >= usize::from(majority(servers))
+    }
+
+    fn relies_on(node: &Node) -> Vec<NodeId> {
+        match node {
+            Node::Controller(controller) => controller.isr(),
+            _ => Vec::new(),
+        }
     }
 
     fn why_not(scene: &Scene<Kafka>, question: Question) -> Vec<Because> {

@@ -302,6 +302,23 @@ impl Protocol for MultiPaxos {
         }
     }
 
+    fn overrules(config: &Config, servers: u16, parameter: &str) -> Option<(u64, &'static str)> {
+        use declare::parameter::{PHASE_1, PHASE_2};
+        let is = |place: usize| Self::DECLARATION.parameters[place].name == parameter;
+        let used = config.quorums(servers);
+        let (set, used) = match config.quorums {
+            (set @ 1.., _) if is(PHASE_1) => (set, used.0),
+            (_, set @ 1..) if is(PHASE_2) => (set, used.1),
+            _ => return None,
+        };
+        let why = if used < set {
+            "there are no more servers"
+        } else {
+            "the quorums of the two phases must intersect"
+        };
+        Some((used.into(), why))
+    }
+
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
         Command::parse(&call.name, &call.arguments, fresh)
     }

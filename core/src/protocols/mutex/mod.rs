@@ -232,6 +232,12 @@ impl Protocol for Mutex {
         }
     }
 
+    fn ignores_order(node: &Node, order: u8, _: &[u64]) -> Option<&'static str> {
+        let Node::Server(server) = node else { return None };
+        let is_outside = !matches!(server.want, Want::Inside(_));
+        (order == declare::order::LEAVE && is_outside).then_some("is not in the critical section")
+    }
+
     fn request(call: &OperationCall, fresh: u64) -> Option<Errand> {
         Some(Errand::parse(call, fresh, false))
     }

@@ -2,8 +2,8 @@
 //! never sees.
 
 use super::declare::{check, event};
-use super::filter::STAGES;
-use super::host::{Host, Taken};
+use super::filter::{STAGES, dispersion_us};
+use super::host::{Association, Host, Taken};
 use super::message::{Answer, Message, duration};
 use super::{Duty, Node};
 use crate::check::{Check, Violation};
@@ -51,6 +51,10 @@ impl Shown {
 /// What is really true of an answer that a host has taken.
 #[derive(Clone, Copy, Debug)]
 struct Truth {
+    /// The poll's number.
+    number: u64,
+    /// When it was taken, by the host's monotonic clock, µs.
+    taken_us: i64,
     /// Both ways together, by the host's monotonic clock and the source's wall clock, µs.
     delay_us: i64,
     /// How wrong the offset may be, µs: half the delay, and what the clocks drifted meanwhile.
@@ -136,6 +140,8 @@ impl Checks {
         let at_host = (host.drifted_us() - left.drifted_us()).abs();
         let delay_us = host.monotonic_us - left.monotonic_us - (t3 - t2);
         let truth = Truth {
+            number,
+            taken_us: host.monotonic_us,
             delay_us,
             bound_us: (delay_us + 1).div_euclid(2) + at_host + at_source / 2 + ROUNDING_US,
             ahead_us: source.wall_us - host.monotonic_us,
@@ -144,19 +150,30 @@ impl Checks {
         Some(truth)
     }
 
-    /// How far from a source's clock the best sample may lead a host, µs: of the last samples
-    /// that with the least delay, and what the clocks have drifted since. With `around`, anywhere
-    /// in that sample's span.
-    fn bound_us(&self, host: NodeId, source: NodeId, ahead_us: i64, around: bool) -> Option<i64> {
-        let taken = &self.pairs.get(&(host, source))?.taken;
-        let least_us = taken.iter().map(|truth| truth.delay_us).min()?;
-        let best = taken.iter().filter(|truth| truth.delay_us == least_us);
+    /// How far from a source's clock the best sample may lead a host, µs: of the unexpired samples
+    /// that with the least delay and dispersion, and what the clocks have drifted since. With
+    /// `around`, anywhere in that sample's span.
+    fn bound_us(
+        &self,
+        (host, now): (NodeId, Shown),
+        known: &Association,
+        ahead_us: i64,
+        around: bool,
+    ) -> Option<i64> {
+        let is_kept =
+            |truth: &&Truth| known.filter.samples().iter().any(|kept| kept.number == truth.number);
+        let taken = self.pairs.get(&(host, known.source))?.taken.iter().filter(is_kept);
+        let width_us = |truth: &Truth| {
+            truth.delay_us + 2 * dispersion_us((now.monotonic_us - truth.taken_us) as u64)
+        };
+        let least_us = taken.clone().map(width_us).min()?;
+        let best = taken.filter(|truth| width_us(truth) == least_us);
         let half_us = if around { (least_us + 1).div_euclid(2) } else { 0 };
         best.map(|truth| truth.bound_us + (ahead_us - truth.ahead_us).abs() + half_us).max()
     }
 
     /// The host has corrected its clock, or has seen no need to: where that leads is where more
-    /// than half of its sources are.
+    /// than half of its reachable sources are.
     fn agrees(
         &self,
         node: NodeId,
@@ -175,13 +192,13 @@ impl Checks {
             }
         }
         let aim_us = wall_us + left_us - now.monotonic_us;
-        let sources = host.associations.len();
+        let sources = host.reachable();
         let mut near = 0;
         let mut far = None;
         for known in &host.associations {
             let ahead_us = Shown::of(kernel, known.source).wall_us - now.monotonic_us;
             let apart_us = (ahead_us - aim_us).abs();
-            match self.bound_us(node, known.source, ahead_us, sources > 1) {
+            match self.bound_us((node, now), known, ahead_us, sources > 1) {
                 Some(bound_us) if apart_us <= bound_us => near += 1,
                 Some(bound_us) => far = Some((known.source, apart_us, bound_us)),
                 None => {}

@@ -98,7 +98,7 @@ const BEYOND: &[Beyond] = &[
 pub const DECLARATION: Declaration = Declaration {
     name: "ntp",
     title: "Network time",
-    version: 1,
+    version: 2,
     source: "Mills, Internet Time Synchronization: the Network Time Protocol, 1991; Mills and others, \
          RFC 5905, 2010; Marzullo and Owicki, Maintaining the Time in a Distributed System, 1983",
     epoch: "",

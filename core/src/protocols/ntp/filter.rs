@@ -1,10 +1,20 @@
 //! The clock filter (RFC 5905, section 10): of the last eight samples of a source the one with
-//! the least delay is the best, since an offset is wrong by half the delay at most.
+//! the least delay is the best, since an offset is wrong by half the delay at most. Samples age:
+//! clocks drift apart, so the possible error of a sample grows with time.
 
 use alloc::vec::Vec;
 
 /// So many samples are kept of each source.
 pub const STAGES: usize = 8;
+
+/// How fast two clocks are assumed to drift apart, in µs per second. RFC 5905 assumes 15 (PHI)
+/// for a clock whose frequency is disciplined. Ours is not, so this is a plain quartz's tolerance.
+const TOLERANCE_PPM: u64 = 100;
+
+/// The error that a sample of this age has gained, µs. As in RFC 5905 it grows once a second.
+pub(super) fn dispersion_us(age_us: u64) -> i64 {
+    (age_us / 1_000_000 * TOLERANCE_PPM) as i64
+}
 
 /// What one exchange has told of a source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -32,30 +42,67 @@ impl Sample {
 
 /// The last samples of a source, the oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Filter(Vec<Sample>);
+pub struct Filter {
+    samples: Vec<Sample>,
+    /// When each sample was taken, by the monotonic clock, µs.
+    taken_us: Vec<u64>,
+    /// The time up to which the samples have aged.
+    now_us: u64,
+}
 
 impl Filter {
     /// One more; the oldest goes.
     pub fn add(&mut self, sample: Sample) {
-        if self.0.len() == STAGES {
-            self.0.remove(0);
+        if self.samples.len() == STAGES {
+            self.remove_oldest();
         }
-        self.0.push(sample);
+        self.samples.push(sample);
+        self.taken_us.push(self.now_us);
     }
 
-    /// The sample with the least delay, of several the last. None before the first.
+    fn remove_oldest(&mut self) {
+        self.samples.remove(0);
+        self.taken_us.remove(0);
+    }
+
+    /// Ages the samples up to this reading of the monotonic clock.
+    pub(super) fn age(&mut self, now_us: u64) {
+        self.now_us = now_us;
+    }
+
+    /// Drops the samples that are more than eight polls older than poll `number`.
+    pub(super) fn expire(&mut self, number: u64) {
+        while self.samples.first().is_some_and(|oldest| oldest.number + (STAGES as u64) < number) {
+            self.remove_oldest();
+        }
+    }
+
+    /// Each sample with its dispersion in µs, the newest first.
+    pub(super) fn aged(&self) -> impl Iterator<Item = (Sample, i64)> {
+        let dispersions =
+            self.taken_us.iter().map(|taken_us| dispersion_us(self.now_us - taken_us));
+        self.samples.iter().copied().zip(dispersions).rev()
+    }
+
+    /// The same as [`best`](Self::best), with its dispersion in µs.
+    pub(super) fn best_aged(&self) -> Option<(Sample, i64)> {
+        self.aged().min_by_key(|(sample, dispersion_us)| sample.delay_us + 2 * dispersion_us)
+    }
+
+    /// The sample with the smallest possible error: half its delay, plus what it has gained with
+    /// age. The newest wins a tie.
     pub fn best(&self) -> Option<Sample> {
-        self.0.iter().rev().min_by_key(|sample| sample.delay_us).copied()
+        self.best_aged().map(|(sample, _)| sample)
     }
 
     /// The last one.
     pub fn newest(&self) -> Option<Sample> {
-        self.0.last().copied()
+        self.samples.last().copied()
     }
 
     /// All of them, the oldest first.
     pub fn samples(&self) -> &[Sample] {
-        &self.0
+        &self.samples
     }
 }
 
@@ -79,6 +126,22 @@ mod tests {
         assert_eq!((filter.samples().len(), filter.newest().map(|s| s.number)), (8, Some(10)));
         filter.add(Sample { number: 11, ahead_us: 0, delay_us: 46 });
         assert_eq!(filter.best().map(|sample| sample.number), Some(9), "3 is too old");
+    }
+
+    #[test]
+    fn samples_age_and_expire() {
+        let mut filter = Filter::default();
+        filter.add(Sample { number: 1, ahead_us: 0, delay_us: 2_000 });
+        filter.age(4_000_000);
+        filter.add(Sample { number: 2, ahead_us: 0, delay_us: 3_000 });
+        assert_eq!(filter.best_aged().map(|(best, us)| (best.number, us)), Some((1, 400)));
+        filter.age(64_000_000);
+        filter.add(Sample { number: 3, ahead_us: 0, delay_us: 9_000 });
+        assert_eq!(filter.best().map(|best| best.number), Some(3));
+        filter.expire(10);
+        assert_eq!(filter.samples().len(), 2);
+        filter.expire(12);
+        assert_eq!(filter.best(), None);
     }
 
     #[test]

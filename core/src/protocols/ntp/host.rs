@@ -2,7 +2,7 @@
 //! wall clock by the best of them (RFC 5905, sections 8 to 11, without the frequency loop).
 
 use super::declare::event;
-use super::filter::{Filter, Sample};
+use super::filter::{Filter, STAGES, Sample};
 use super::message::Message;
 use super::{Config, Node, Rules, Timer};
 use crate::clocks::{Exchange, marzullo};
@@ -28,8 +28,18 @@ pub struct Association {
     /// Which.
     pub source: NodeId,
     sent: Option<Sent>,
+    /// The number of the last poll that it answered.
+    answered: u64,
     /// Its last samples.
     pub filter: Filter,
+}
+
+impl Association {
+    /// A source is unreachable once eight polls in a row have gone unanswered (RFC 5905,
+    /// section 13: the reach register).
+    pub(super) fn is_reachable(&self) -> bool {
+        self.sent.is_none_or(|sent| sent.number - self.answered <= STAGES as u64)
+    }
 }
 
 /// An answer that has been taken.
@@ -81,8 +91,12 @@ impl core::hash::Hash for Host {
 impl Host {
     /// Polls first when one interval has passed.
     pub fn boot(config: &Rc<Config>, cx: &mut Cx<Node>) -> Host {
-        let association =
-            |node| Association { source: NodeId(node), sent: None, filter: Filter::default() };
+        let association = |node| Association {
+            source: NodeId(node),
+            sent: None,
+            answered: 0,
+            filter: Filter::default(),
+        };
         cx.set_timer(Timer::Poll, config.poll_us);
         Host {
             config: config.clone(),
@@ -100,9 +114,18 @@ impl Host {
             let number = association.sent.map_or(0, |sent| sent.number) + 1;
             let (origin, left_us) = (cx.wall_us(), cx.now_us());
             association.sent = Some(Sent { number, origin, left_us, open: true });
+            association.filter.expire(number);
             cx.send(association.source, Message::Poll { number, origin }, WriteId::NONE);
         }
+        if self.reachable() == 0 {
+            self.target_us = None;
+        }
         cx.set_timer(Timer::Poll, self.config.poll_us);
+    }
+
+    /// How many sources have a say in the selection.
+    pub(super) fn reachable(&self) -> usize {
+        self.associations.iter().filter(|known| known.is_reachable()).count()
     }
 
     /// An answer comes, with t1, t2 and t3; t4 is read.
@@ -114,6 +137,7 @@ impl Host {
         cx: &mut Cx<Node>,
     ) {
         let rules = self.config.rules;
+        self.associations.iter_mut().for_each(|known| known.filter.age(cx.now_us()));
         let Some(association) = self.associations.iter_mut().find(|known| known.source == from)
         else {
             return;
@@ -145,6 +169,7 @@ impl Host {
             Exchange { t2: exchange.t3, ..exchange }.offset()
         };
         let ahead_us = offset_us + t4 - cx.now_us() as i64;
+        association.answered = sent.number;
         association.filter.add(Sample { number, ahead_us, delay_us });
         let is_best = association.filter.best().is_some_and(|best| best.number == number);
         self.taken = Some(Taken { source: from, number, exchange, offset_us });
@@ -155,26 +180,31 @@ impl Host {
         self.correct(cx);
     }
 
-    /// The sample that counts of a source.
-    fn chosen(&self, association: &Association) -> Option<Sample> {
+    /// The sample that counts of a source, with its dispersion in µs.
+    fn chosen(&self, association: &Association) -> Option<(Sample, i64)> {
         if self.config.rules.has(Rules::CLOCK_FILTER) {
-            association.filter.best()
+            association.filter.best_aged()
         } else {
-            association.filter.newest()
+            association.filter.aged().next()
         }
     }
 
     /// Where the samples say that the clock should be: in the middle of what more than half of
-    /// all sources hold for possible (RFC 5905, section 11.2.1, where it goes on to choose among
-    /// those that agree).
+    /// the reachable sources hold for possible (RFC 5905, section 11.2.1, where it goes on to
+    /// choose among those that agree).
     fn target(&self) -> Option<i64> {
         let samples = self.associations.iter().filter_map(|known| self.chosen(known));
         if !self.config.rules.has(Rules::MAJORITY) {
-            return samples.min_by_key(|sample| sample.delay_us).map(|sample| sample.ahead_us);
+            let nearest = samples.min_by_key(|(sample, _)| sample.delay_us);
+            return nearest.map(|(sample, _)| sample.ahead_us);
         }
-        let spans: Vec<(i64, i64)> = samples.map(|sample| sample.span()).collect();
+        let widened = |(sample, dispersion_us): (Sample, i64)| {
+            let (low, high) = sample.span();
+            (low - dispersion_us, high + dispersion_us)
+        };
+        let spans: Vec<(i64, i64)> = samples.map(widened).collect();
         let (count, low, high) = marzullo(&spans)?;
-        let is_majority = 2 * count > self.associations.len();
+        let is_majority = 2 * count > self.reachable();
         is_majority.then_some(low + (high - low).div_euclid(2))
     }
 

@@ -257,6 +257,11 @@ impl Protocol for NetworkTime {
         }
     }
 
+    fn overrules(config: &Config, _: u16, parameter: &str) -> Option<(u64, &'static str)> {
+        (parameter == "sources")
+            .then_some((config.sources.into(), "one node must be left as a host"))
+    }
+
     fn request(call: &OperationCall, _fresh: u64) -> Option<Call> {
         match call.name.as_str() {
             "time" => Some(Call::Time),

@@ -28,7 +28,13 @@ pub(super) fn waits(scene: &Scene<NetworkTime>) -> Vec<WhyNot> {
             .map(|source| source.source)
             .collect();
         let (all, heard) = (host.associations.len(), host.associations.len() - silent.len());
-        let sentence = if 2 * heard > all {
+        let reachable = host.reachable();
+        let sentence = if reachable < all {
+            format!(
+                "{name} can reach {reachable} of {all} sources, and needs more than half of the \
+                 reachable ones to agree."
+            )
+        } else if 2 * heard > all {
             format!(
                 "{name} has heard {heard} of {all} sources, and no more than half of all agree."
             )

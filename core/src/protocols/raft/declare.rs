@@ -160,7 +160,7 @@ const PROMISES: &[Promise] = &[
 pub const DECLARATION: Declaration = Declaration {
     name: "raft",
     title: "Raft",
-    version: 1,
+    version: 2,
     source: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm \
              (extended version), 2014",
     epoch: "term",

@@ -367,6 +367,21 @@ impl Protocol for Raft {
         core::iter::once(Record::Term(last)).chain(entries).collect()
     }
 
+    fn ignores_order(node: &Node, order: u8, arguments: &[u64]) -> Option<&'static str> {
+        let Node::Server(server) = node else { return None };
+        server.ignores_order(order, arguments)
+    }
+
+    fn overrules(config: &Config, servers: u16, parameter: &str) -> Option<(u64, &'static str)> {
+        match parameter {
+            "members" if config.members > servers => {
+                Some((servers.into(), "there are no more servers"))
+            }
+            "check-quorum" if config.reads == ReadMode::Lease => Some((1, "lease reads need it")),
+            _ => None,
+        }
+    }
+
     fn patience() -> Option<Timer> {
         Some(Timer::Election)
     }

@@ -274,6 +274,24 @@ impl<M: Replicated> Server<M> {
         }
     }
 
+    /// Why [`on_order`](Self::on_order) would do nothing now, if that is so.
+    pub(super) fn ignores_order(&self, order: u8, arguments: &[u64]) -> Option<&'static str> {
+        match (order, arguments) {
+            (order::SNAPSHOT, _) => (self.last_applied <= self.snapshot_index())
+                .then_some("has applied no entry that is not in a snapshot"),
+            _ if !self.leads() => Some("is not the leader"),
+            (order::TRANSFER, &[target]) => match NodeId(target as u16) {
+                target if target == self.me => Some("is already the leader"),
+                target if self.configuration().votes(target) => None,
+                _ => Some("can only transfer leadership to a voting member"),
+            },
+            _ if self.configuration_after(order, arguments).is_none() => {
+                Some("ignores a membership change that changes nothing or leaves no voter")
+            }
+            _ => self.is_busy().then_some("is busy with another membership change or a transfer"),
+        }
+    }
+
     /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied]" (§5.3).
     fn apply_committed(&mut self, cx: &mut Context<M>) {
         while self.last_applied < self.commit_index {

@@ -165,7 +165,7 @@ pub const DECLARATION: Declaration = Declaration {
         choice(
             "clock",
             Unit::Choice(&["wall", "monotonic"]),
-            "By which clock instances count: the time of day, as Redis did, or one that is never set.",
+            "By which clock instances count: the time of day, as Redis does, or one that is never set.",
         ),
         choice(
             "store",

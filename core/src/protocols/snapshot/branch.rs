@@ -166,13 +166,21 @@ impl Branch {
 
     /// Sends money, at most what there is.
     pub fn transfer(&mut self, to: NodeId, amount: u64, cx: &mut Context) {
-        let amount = amount.min(self.balance);
-        if amount == 0 || to == self.id || to.0 >= self.servers {
+        if self.refusal(to, amount).is_some() {
             return;
         }
+        let amount = amount.min(self.balance);
         self.balance -= amount;
         let number = self.say(to, Body::Transfer(amount), cx);
         cx.mark(event::TRANSFER, Some(to), amount, number);
+    }
+
+    /// Why a transfer would move no money, if that is so.
+    pub(super) fn refusal(&self, to: NodeId, amount: u64) -> Option<&'static str> {
+        if to == self.id || to.0 >= self.servers {
+            return Some("can only transfer money to another branch");
+        }
+        (amount.min(self.balance) == 0).then_some("has nothing to transfer")
     }
 
     fn on_transfer(&mut self, from: NodeId, number: u64, amount: u64, cx: &mut Context) {

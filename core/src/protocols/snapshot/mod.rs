@@ -207,6 +207,15 @@ impl Protocol for Snapshot {
         }
     }
 
+    fn ignores_order(node: &Node, order: u8, arguments: &[u64]) -> Option<&'static str> {
+        match (node, order, arguments) {
+            (Node::Branch(branch), declare::order::TRANSFER, &[to, amount]) => {
+                branch.refusal(NodeId(to as u16), amount)
+            }
+            _ => None,
+        }
+    }
+
     fn request(call: &OperationCall, fresh: u64) -> Option<Errand> {
         Some(Errand::parse(call, fresh, false))
     }

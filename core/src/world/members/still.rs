@@ -39,6 +39,11 @@ impl<P: Protocol<Process: Clone>> Cast<P> {
         self.config.clone()
     }
 
+    /// Whether any node has parameters of its own.
+    pub(crate) fn has_own_configs(&self) -> bool {
+        self.members.iter().any(|member| member.config.is_some())
+    }
+
     /// What the checks remember.
     pub fn check(&self) -> &P::Check {
         &self.check

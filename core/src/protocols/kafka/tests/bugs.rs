@@ -61,7 +61,7 @@ at 300ms partition n2 c1 | n1 n3
 at 310ms c1 append log m",
     ),
     (
-        // n3 leads, but was started anew and does not know yet that m is committed.
+        // n3 leads, but never heard that m is committed.
         "read-before-mark",
         "Linearizable",
         &[],
@@ -69,8 +69,7 @@ at 310ms c1 append log m",
 client c1 at n2
 client c2 at n3
 at 300ms c1 append log m
-at 318ms kill n3
-at 319ms restart n3
+at 315ms cut n2->n3 nothing
 at 322ms crash n2
 when leader of n3: crash n4
 at 560ms c2 get log",

@@ -141,7 +141,9 @@ impl<M: Replicated> Server<M> {
     }
 
     pub(super) fn on_pre_voted(&mut self, from: NodeId, vote: &Vote, cx: &mut Context<M>) {
-        let asked = vote.term == self.current_term + 1 || !vote.granted;
+        // A grant carries the proposed term, a refusal the voter's own. Like any other response,
+        // one from an earlier term is stale (§5.1); etcd ignores it too.
+        let asked = vote.term == self.current_term + u64::from(vote.granted);
         let Role::PreCandidate { said } = &mut self.role else { return };
         if let Some(answer) = said.get_mut(from.index()).filter(|_| asked) {
             *answer = Some(vote.granted);

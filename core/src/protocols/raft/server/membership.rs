@@ -158,6 +158,14 @@ impl<M: Replicated> Server<M> {
     /// An order to change the members: one server (§4.1), or any number of them by joint
     /// consensus (§4.3).
     pub(super) fn on_members_order(&mut self, order: u8, servers: &[u64], cx: &mut Context<M>) {
+        if let Some(to) = self.configuration_after(order, servers).filter(|_| self.leads()) {
+            self.begin_change(to, cx);
+        }
+    }
+
+    /// The configuration that a membership command asks for; none if it would change nothing or
+    /// leave no voter.
+    pub(super) fn configuration_after(&self, order: u8, servers: &[u64]) -> Option<Configuration> {
         let now = self.configuration();
         let named = sorted(servers.iter().map(|&server| NodeId(server as u16)));
         let without = |of: &Servers| -> Vec<NodeId> {
@@ -174,22 +182,25 @@ impl<M: Replicated> Server<M> {
             }
         };
         let nothing = to == *now || to.joint.as_ref() == Some(&now.voters) || to.voters.is_empty();
-        if !nothing && matches!(self.role, Role::Leader(_)) {
-            self.begin_change(to, cx);
-        }
+        (!nothing).then_some(to)
     }
 
     // ---- The leader changes the configuration (§4.2, §4.3) ----
 
-    /// Catches up who is new, then appends the configuration.
-    fn begin_change(&mut self, to: Configuration, cx: &mut Context<M>) {
+    /// Whether the leader has to refuse a new membership change for now.
+    pub(super) fn is_busy(&self) -> bool {
         // One at a time: the next change begins when the one before is committed (§4.1).
         let busy = self.change.is_some()
             || self.configuration().joint.is_some()
             || self.configuration_index() > self.commit_index;
         // An entry that the target of a transfer lacks would take its votes from it.
         let hands_over = self.transfer_target().is_some();
-        if hands_over || (busy && self.config.rules.has(Rules::ONE_CHANGE)) {
+        hands_over || (busy && self.config.rules.has(Rules::ONE_CHANGE))
+    }
+
+    /// Catches up who is new, then appends the configuration.
+    fn begin_change(&mut self, to: Configuration, cx: &mut Context<M>) {
+        if self.is_busy() {
             cx.mark(event::BUSY, None, self.current_term, self.configuration_index());
             return;
         }
@@ -284,7 +295,16 @@ impl<M: Replicated> Server<M> {
         let (Some(change), Role::Leader(all)) = (&mut self.change, &self.role) else {
             return false;
         };
-        let has = |server: &NodeId| all[server.index()].matched >= change.round_end;
+        // Having the entries is not enough: a dead server has all of an empty log, and a learner
+        // may have died since it caught up. The server must also have answered recently.
+        let has = |server: &NodeId| {
+            let progress = &all[server.index()];
+            let answered = progress.matched > 0 || !progress.probing;
+            let silent_us = cx.now_us() - progress.heard_us;
+            progress.matched >= change.round_end
+                && answered
+                && silent_us < self.config.election_us.0
+        };
         if !change.joining.iter().all(has) {
             return false;
         }

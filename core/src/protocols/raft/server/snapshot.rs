@@ -42,7 +42,7 @@ impl<M: Replicated> Server<M> {
         every > 0 && self.last_applied >= self.snapshot_index() + every
     }
 
-    fn snapshot_index(&self) -> u64 {
+    pub(super) fn snapshot_index(&self) -> u64 {
         self.snapshot.as_ref().map_or(0, |snapshot| snapshot.last_index)
     }
 

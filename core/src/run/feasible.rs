@@ -1,0 +1,73 @@
+//! Whether an action can be done at the cursor. It is tried on a copy of the world, so the answer is
+//! exactly what would happen to its line.
+
+use super::{Edit, Run, STEPS_PER_CALL, story};
+use crate::scenario::ast::Action;
+use crate::scenario::{Diagnostic, shorten};
+use crate::world::{Event, LineClass, Script, Skip, What};
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::vec::Vec;
+
+/// Reasons for skipping a line which only mean that what it asks for is already so.
+const ALREADY_SO: [Skip; 8] = [
+    Skip::IsUp,
+    Skip::IsPaused,
+    Skip::NotPaused,
+    Skip::IsCut,
+    Skip::Whole,
+    Skip::NotDivided,
+    Skip::IsSound,
+    Skip::IsSo,
+];
+
+impl Run {
+    /// Fails if the line of `edit`, which the user wrote as `words`, could not do what it says.
+    pub(super) fn check_feasible(
+        &self,
+        words: &str,
+        action: &Action,
+        edit: &Edit,
+    ) -> Result<(), Vec<Diagnostic>> {
+        let Some(skipped) = self.try_line(edit)? else { return Ok(()) };
+        let is = |skip: Skip| skip as u32 == skipped.b;
+        let stops = matches!(action, Action::Crash(_) | Action::Kill(_));
+        if ALREADY_SO.into_iter().any(is) || stops && is(Skip::IsDown) {
+            return Ok(());
+        }
+        let (why, hint) = if is(Skip::Nobody) {
+            ("no node has that role".into(), "Name a node, such as n1, or try again later.")
+        } else {
+            (story::reason(skipped.b, skipped.node, &self.names), "")
+        };
+        Err(alloc::vec![Diagnostic {
+            line: 1,
+            column: 1,
+            length: words.chars().count() as u32,
+            message: format!("“{}” cannot be done now: {why}.", shorten(words, 80)),
+            hint: hint.into(),
+        }])
+    }
+
+    /// Plays a copy of the run up to the new line; the `Skipped` event, if the line causes one.
+    fn try_line(&self, edit: &Edit) -> Result<Option<Event>, Vec<Diagnostic>> {
+        let scenario = self.parsed(&edit.replaced)?;
+        let script = Script::new(&scenario, self.declaration(), self.world.names());
+        let Some(rank) = script.at.iter().position(|at| at.line == edit.line) else {
+            return Ok(None);
+        };
+        let mut world = self.world.copy().unwrap_or_else(|| self.copy_of(None));
+        world.set_script(Rc::new(script));
+        let is_of_line = |event: &&Event| {
+            matches!(event.what, What::Line | What::Skipped)
+                && (event.sub, event.a as usize) == (LineClass::At as u8, rank)
+        };
+        while world.kernel.steps < self.steps() + STEPS_PER_CALL && world.step() {
+            if let Some(last) = world.kernel.out.iter().rfind(is_of_line) {
+                return Ok((last.what == What::Skipped).then_some(*last));
+            }
+            world.kernel.out.clear();
+        }
+        Ok(None)
+    }
+}

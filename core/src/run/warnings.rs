@@ -1,0 +1,122 @@
+//! Lines that are valid but do not do what they say: commands that a node ignores, parameters that
+//! the protocol overrules, chaos that draws nothing, and incomplete operations.
+
+use super::Run;
+use crate::declare::Unit;
+use crate::faults::{self, FAULTS};
+use crate::scenario::ast::{Action, Chaos, ChaosKind, Kind, Name, OperationCall, Property, Value};
+use crate::scenario::{CHAOS, split_parameter};
+use crate::world::{Command, LineClass, find};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use litemap::LiteMap;
+
+impl Run {
+    /// Lines that do not do what they say, as (line, why), in order of lines and as far as is known
+    /// at the cursor. Unlike the lines of [`without_effect`](Run::without_effect), they never fail
+    /// a test.
+    pub fn warnings(&self) -> Vec<(u32, String)> {
+        let mut warnings = self.ignored_commands();
+        for (line, kind) in self.scenario.lines() {
+            let why = match kind {
+                Kind::Set { name, value } => self.unused_value(name, value),
+                Kind::Never(Property::Field { node, field, value }) => {
+                    self.comparison_in_words(*node, field, value)
+                }
+                Kind::Chaos(chaos) => self.idle_chaos(line, chaos),
+                Kind::Client { operations, .. } => {
+                    operations.iter().find_map(|call| self.incomplete(call))
+                }
+                Kind::At { action: Action::Request(_, call), .. }
+                | Kind::When { then: Action::Request(_, call), .. } => self.incomplete(call),
+                _ => None,
+            };
+            warnings.extend(why.map(|why| (line, why)));
+        }
+        warnings.sort_by_key(|(line, _)| *line);
+        warnings
+    }
+
+    /// `tell` lines that every node ignored, every time.
+    fn ignored_commands(&self) -> Vec<(u32, String)> {
+        let script = self.world.script();
+        let mut lines: LiteMap<u32, &Command> = LiteMap::new();
+        for command in self.world.commands() {
+            let line = match command.line {
+                (LineClass::At, rank) => script.at.get(rank as usize).map(|at| at.line),
+                (_, rank) => script.when.get(rank as usize).map(|when| when.line),
+            };
+            if let Some(line) = line
+                && (command.ignored.is_none() || !lines.contains_key(&line))
+            {
+                lines.insert(line, command);
+            }
+        }
+        let describe = |(line, command): (&u32, &&Command)| {
+            let (node, why) = (&self.names[command.node.index()], command.ignored?);
+            Some((*line, format!("the command is ignored, because {node} {why}")))
+        };
+        lines.iter().filter_map(describe).collect()
+    }
+
+    fn unused_value(&self, name: &str, value: &Value) -> Option<String> {
+        let (node, name) = split_parameter(name);
+        let id = node.and_then(|node| find(self.world.names(), node));
+        if let Some((node, id)) = node.zip(id)
+            && name.starts_with("client-")
+            && !self.world.kernel.is_client(id)
+        {
+            return Some(format!("only clients use {name}, and {node} is not a client"));
+        }
+        let (used, why) = self.world.members.overrules(id, self.scenario.nodes(), name)?;
+        let parameter = self.declaration().parameters.iter().find(|known| known.name == name)?;
+        let used = match parameter.unit {
+            Unit::Choice(words) => Value::Word(words.get(used as usize)?.to_string()),
+            Unit::Count => Value::Count(used),
+            _ => Value::Duration(crate::scenario::Range { low: used, high: used }),
+        };
+        (used != *value).then(|| format!("{name} is {used}, not {value}, because {why}"))
+    }
+
+    fn idle_chaos(&self, line: u32, chaos: &Chaos) -> Option<String> {
+        let is_excluded = |kind: &ChaosKind| {
+            let mut faults = FAULTS.iter().filter(|fault| fault.kind == *kind);
+            !chaos.beyond_model
+                && chaos.kinds.contains(kind)
+                && !faults.any(|fault| faults::tolerated(fault, self.declaration(), &self.scenario))
+        };
+        let excluded = CHAOS.iter().filter(|(_, kind)| is_excluded(kind));
+        let excluded: Vec<&str> = excluded.map(|(word, _)| *word).collect();
+        if !excluded.is_empty() {
+            return Some(format!(
+                "chaos draws no {} faults, because they are outside the fault model of {}; \
+                 add “beyond-model” to draw them anyway",
+                excluded.join(" or "),
+                self.declaration().title
+            ));
+        }
+        let mut drawn = self.world.script().at.iter().filter(|at| at.line == line);
+        (!drawn.any(|at| faults::of_action(&at.action).is_some())).then(|| {
+            "chaos draws no fault in this run; raise the intensity or give it more time".to_string()
+        })
+    }
+
+    /// `never n1 term above 3` can never fail, because the term is never the text "above 3".
+    fn comparison_in_words(&self, node: Name, field: &str, value: &str) -> Option<String> {
+        let (words, number) = value.rsplit_once(' ')?;
+        let is_number = |text: &str| text.parse::<i64>().is_ok();
+        if !words.starts_with(char::is_alphabetic) || !is_number(number) {
+            return None;
+        }
+        let fields = self.inspect(&node.to_string())?;
+        fields.iter().any(|(name, text)| name == field && is_number(text)).then(|| {
+            format!("{field} is a number, so it is never “{value}”; compare with <, <=, > or >=")
+        })
+    }
+
+    fn incomplete(&self, call: &OperationCall) -> Option<String> {
+        (!self.world.members.understands(call))
+            .then(|| format!("“{call}” is never sent, because an argument is missing or invalid"))
+    }
+}

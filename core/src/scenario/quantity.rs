@@ -1,0 +1,255 @@
+//! Numbers with units: times, ranges of times, percentages and rates. Accepts the ordinary ways to
+//! write them, such as `2 s`, `2 seconds` and `20-40ms`; `fmt` prints the canonical form.
+
+use super::ast::Range;
+use super::cursor::{Cursor, LONGEST_US};
+use super::diagnose::{Diagnostic, Place};
+use super::lex::{Sort, Token};
+use super::print::Span;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec;
+use alloc::vec::Vec;
+
+type Read<T> = Result<T, Diagnostic>;
+
+const TIME_HINT: &str = "For example 250us, 20ms or 1.5s.";
+
+/// The spellings of each unit of time, and its length in µs as a factor and a power of ten.
+const UNITS: &[(&[&str], u64, usize)] = &[
+    (&["us", "µs", "μs", "usec", "microsecond", "microseconds"], 1, 0),
+    (&["ms", "msec", "millisecond", "milliseconds"], 1, 3),
+    (&["s", "sec", "secs", "second", "seconds"], 1, 6),
+    (&["m", "min", "mins", "minute", "minutes"], 6, 7),
+    (&["h", "hour", "hours"], 36, 8),
+];
+
+fn unit_of_time(word: &str) -> Option<(u64, usize)> {
+    let is_it = |spelling: &&str| spelling.eq_ignore_ascii_case(word);
+    let unit = UNITS.iter().find(|(spellings, ..)| spellings.iter().any(is_it));
+    unit.map(|(_, factor, digits)| (*factor, *digits))
+}
+
+/// Whether a word after a number is meant as its unit of time, even one that is not supported.
+pub(super) fn is_time_unit(word: &str) -> bool {
+    unit_of_time(word).is_some() || ["ns", "nanoseconds", "d", "day", "days"].contains(&word)
+}
+
+/// A number with its unit, without any space between them.
+struct Quantity {
+    text: String,
+    place: Place,
+    /// Whether the unit is a token of its own.
+    spaced: bool,
+}
+
+impl Cursor<'_> {
+    /// The quantity that begins at the k-th token from here.
+    fn quantity(&self, k: usize, is_unit: impl Fn(&str) -> bool) -> Option<Quantity> {
+        let number = self.ahead(k).filter(|token| token.sort == Sort::Word)?;
+        let is_bare = number.raw.ends_with(|c: char| c.is_ascii_digit());
+        let unit = self.ahead(k + 1).filter(|unit| is_bare && is_unit(unit.raw));
+        Some(Quantity {
+            text: format!("{}{}", number.raw, unit.map_or("", |unit| unit.raw)),
+            place: number.place.to(unit.unwrap_or(number).place),
+            spaced: unit.is_some(),
+        })
+    }
+
+    fn skip_quantity(&mut self, quantity: &Quantity) {
+        self.skip();
+        if quantity.spaced {
+            self.skip();
+        }
+    }
+
+    /// Any word, joined with the next one if that is its unit.
+    pub(super) fn with_unit(
+        &mut self,
+        what: &str,
+        hint: &str,
+        is_unit: impl Fn(&str) -> bool,
+    ) -> Read<(String, Place)> {
+        let quantity = self.quantity(0, is_unit).ok_or_else(|| self.wanted(what, hint))?;
+        self.skip_quantity(&quantity);
+        Ok((quantity.text, quantity.place))
+    }
+
+    /// The next quantity as a time in µs, after taking off `sign`. A bare number gets `unit`.
+    fn span(&mut self, what: &str, sign: &str, unit: &str) -> Read<(u64, Quantity)> {
+        let quantity =
+            self.quantity(0, is_time_unit).ok_or_else(|| self.wanted(what, TIME_HINT))?;
+        let text = quantity.text.strip_prefix(sign).unwrap_or(&quantity.text);
+        let unit = if split_unit(text).1.is_empty() { unit } else { "" };
+        match span(&format!("{text}{unit}")) {
+            Ok(us) => {
+                self.skip_quantity(&quantity);
+                Ok((us, quantity))
+            }
+            Err(Trouble::Other) => Err(self.wanted(what, TIME_HINT)),
+            Err(Trouble::Said(message, hint)) => Err(self.wrong(quantity.place, message, hint)),
+        }
+    }
+
+    fn span_of_at_least(&mut self, what: &str, least_us: u64, unit: &str) -> Read<(u64, Place)> {
+        let (us, Quantity { text, place, .. }) = self.span(what, "", unit)?;
+        if us < least_us {
+            let hint = format!("At least {}.", Span(least_us));
+            return Err(self.wrong(place, format!("{text} is too short here."), hint));
+        }
+        Ok((us, place))
+    }
+
+    /// A time or a span of at least so much, µs.
+    pub(super) fn time(&mut self, what: &str, least_us: u64) -> Read<u64> {
+        Ok(self.span_of_at_least(what, least_us, "")?.0)
+    }
+
+    /// A span that may be negative: whether it is, and its length in µs.
+    pub(super) fn signed_time(&mut self, what: &str) -> Read<(bool, u64)> {
+        let negative = self.word_ahead(0).is_some_and(|word| word.starts_with('-'));
+        Ok((negative, self.span(what, if negative { "-" } else { "+" }, "")?.0))
+    }
+
+    /// Whether the number that comes next is followed by a unit of time or by the rest of a range.
+    pub(super) fn time_goes_on(&self) -> bool {
+        self.ahead(1).is_some_and(|next| {
+            let pieces = range_pieces(next);
+            pieces[0].sort == Sort::Dots || is_time_unit(pieces[0].raw)
+        })
+    }
+
+    /// `20ms..40ms`, or one span as the range of one. Also `20ms-40ms` and `20 to 40 ms`.
+    pub(super) fn range(&mut self, what: &str, least_us: u64) -> Read<Range> {
+        if !self.word_ahead(0).is_some_and(|word| word.starts_with('-')) {
+            self.split_rest(range_pieces);
+        }
+        let is_range = self.ahead(1).is_some_and(|token| token.sort == Sort::Dots);
+        let end = self.quantity(2, is_time_unit).filter(|_| is_range);
+        let unit = end.as_ref().map_or("", |end| split_unit(&end.text).1);
+        let (low, first) = self.span_of_at_least(what, least_us, unit)?;
+        if !self.take(Sort::Dots) {
+            return Ok(Range { low, high: low });
+        }
+        let (high, last) = self.span_of_at_least(what, least_us, "")?;
+        if low > high {
+            let hint = format!("Did you mean {}?", Range { low: high, high: low });
+            return Err(self.wrong(first.to(last), "the range ends before it begins.", hint));
+        }
+        Ok(Range { low, high })
+    }
+
+    /// `1%`, `0.5%` in parts per million.
+    pub(super) fn percent(&mut self) -> Read<u32> {
+        let hint = "For example 1% or 0.5%, at most 100%.";
+        let quantity = self.quantity(0, |unit| unit == "%");
+        let ppm = quantity.as_ref().and_then(|it| scaled(it.text.strip_suffix('%')?, 4));
+        match quantity.zip(ppm) {
+            Some((quantity, ppm)) if ppm <= 1_000_000 => {
+                self.skip_quantity(&quantity);
+                Ok(ppm as u32)
+            }
+            Some((quantity, _)) => {
+                Err(self.wrong(quantity.place, "a probability ends at 100%.", hint))
+            }
+            None => Err(self.wanted("a probability", hint)),
+        }
+    }
+}
+
+/// A token of a range, with a dash or the word `to` turned into `..`.
+fn range_pieces(token: Token<'_>) -> Vec<Token<'_>> {
+    if token.sort == Sort::Both || token.raw == "to" {
+        return vec![Token { sort: Sort::Dots, ..token }];
+    }
+    let halves = token.raw.split_once('-').filter(|(_, after)| {
+        token.sort == Sort::Word && after.chars().next().is_none_or(|c| c.is_ascii_digit())
+    });
+    let Some((before, after)) = halves else { return vec![token] };
+    let (mut start, mut column) = (token.start, token.place.column);
+    let mut pieces = Vec::new();
+    for (sort, raw) in [(Sort::Word, before), (Sort::Dots, "-"), (Sort::Word, after)] {
+        let length = raw.chars().count() as u32;
+        if length > 0 {
+            pieces.push(Token { sort, raw, start, place: Place { column, length } });
+        }
+        (start, column) = (start + raw.len(), column + length);
+    }
+    pieces
+}
+
+/// Why a word is no span of time.
+enum Trouble {
+    /// It does not look like one.
+    Other,
+    /// It nearly is: what is wrong, and what would be right.
+    Said(String, String),
+}
+
+/// The digits and points at the start of a word, and the rest.
+fn split_unit(raw: &str) -> (&str, &str) {
+    let unit_at = raw.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(raw.len());
+    raw.split_at_checked(unit_at).unwrap_or((raw, ""))
+}
+
+/// `250us`, `20ms`, `1.5s` in µs.
+fn span(raw: &str) -> Result<u64, Trouble> {
+    let (number, unit) = split_unit(raw);
+    if !number.starts_with(|c: char| c.is_ascii_digit()) || number.matches('.').count() > 1 {
+        return Err(Trouble::Other);
+    }
+    if unit.is_empty() {
+        let hint = format!("Did you mean {raw}ms or {raw}s? Units: us, ms, s.");
+        return Err(Trouble::Said(format!("{raw} has no unit."), hint));
+    }
+    let Some((factor, digits)) = unit_of_time(unit) else {
+        let message = format!("no unit of time is called “{unit}”.");
+        return Err(Trouble::Said(message, "Possible here: us, ms, s.".to_string()));
+    };
+    let Some(scaled) = scaled(number, digits) else {
+        let whole = number.bytes().all(|b| b.is_ascii_digit());
+        if whole {
+            return Err(too_long(raw));
+        }
+        let hint = "Virtual time counts whole microseconds.".to_string();
+        return Err(Trouble::Said(format!("{raw} is finer than 1us."), hint));
+    };
+    scaled.checked_mul(factor).filter(|us| *us <= LONGEST_US).ok_or_else(|| too_long(raw))
+}
+
+/// A span of time as a text has it, `20ms`, in µs; none if the word is none.
+pub fn span_us(word: &str) -> Option<u64> {
+    span(word).ok()
+}
+
+/// A number or time of any size in millionths (of a µs, for a time), and whether it is a time.
+pub(super) fn magnitude(word: &str) -> Option<(i128, bool)> {
+    let (number, unit) = split_unit(word.strip_prefix(['+', '-']).unwrap_or(word));
+    let (factor, digits) = if unit.is_empty() { (1, 0) } else { unit_of_time(unit)? };
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
+    let millionths = i128::from(whole.parse::<u64>().ok()?) * 1_000_000
+        + i128::from(scaled(&format!("0.{fraction}"), 6)?);
+    let size = millionths * i128::from(factor * 10u64.pow(digits as u32));
+    Some((if word.starts_with('-') { -size } else { size }, !unit.is_empty()))
+}
+
+fn too_long(raw: &str) -> Trouble {
+    Trouble::Said(format!("{raw} is too long."), "At most 3600s, one hour.".to_string())
+}
+
+/// A decimal number times a power of ten, if that is whole.
+fn scaled(number: &str, digits: usize) -> Option<u64> {
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+    let fraction = fraction.trim_end_matches('0');
+    let well_formed = |part: &str| part.bytes().all(|b| b.is_ascii_digit());
+    if whole.is_empty() || !well_formed(whole) || !well_formed(fraction) {
+        return None;
+    }
+    let missing = digits.checked_sub(fraction.len())?;
+    let unit = 10u64.pow(digits as u32);
+    let part = match fraction {
+        "" => 0,
+        fraction => fraction.parse::<u64>().ok()? * 10u64.pow(missing as u32),
+    };
+    whole.parse::<u64>().ok()?.checked_mul(unit)?.checked_add(part)
+}
