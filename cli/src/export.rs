@@ -4,7 +4,7 @@ use crate::input;
 use crate::output::out;
 use crate::render::time_of;
 use crate::status::Status;
-use happens_before::export::{jepsen, mermaid, shiviz};
+use happens_before::export::{SHIVIZ_BYTES_MAX, jepsen, mermaid, shiviz_within};
 use happens_before::recorded::record;
 use happens_before::run::{Run, Stop};
 use std::path::PathBuf;
@@ -43,7 +43,17 @@ pub fn run(arguments: &Arguments) -> Status {
         None => drop(run.finish()),
     }
     match arguments.form {
-        Form::Shiviz => out!("{}", shiviz(&run)),
+        Form::Shiviz => {
+            let (log, cut_us) = shiviz_within(&run, SHIVIZ_BYTES_MAX);
+            out!("{log}");
+            if let Some(at) = cut_us.map(happens_before::run::seconds) {
+                eprintln!(
+                    "warning: the log is cut at {at}, where it reached the limit of \
+                     {SHIVIZ_BYTES_MAX} bytes. Use fewer nodes, or --until."
+                );
+                return Status::Unknown;
+            }
+        }
         Form::Jepsen => out!("{}", jepsen(&run)),
         Form::Mermaid => out!("{}", mermaid(&run)),
         Form::Json => {

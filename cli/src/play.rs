@@ -56,6 +56,8 @@ pub struct Report {
     pub verdicts: Vec<Verdict>,
     pub goals: Vec<GoalView>,
     pub without_effect: Vec<IdleLine>,
+    /// Lines that do not do what they say. They fail nothing.
+    pub warnings: Vec<IdleLine>,
     pub unspoken: Vec<u32>,
 }
 
@@ -75,6 +77,7 @@ pub fn finish(run: &mut Run) -> Report {
         digest: run.digest(),
         story: story(run),
         without_effect: run.without_effect().into_iter().map(idle).collect(),
+        warnings: run.warnings().into_iter().map(idle).collect(),
         unspoken: run.unspoken(),
         goals: run.goals(),
         verdicts,

@@ -115,6 +115,9 @@ fn tell(report: &Report) -> String {
     for idle in &report.without_effect {
         out += &format!("note: line {} had no effect: {}\n", idle.line, idle.why);
     }
+    for warning in &report.warnings {
+        out += &format!("warning: line {}: {}\n", warning.line, warning.why);
+    }
     for line in &report.unspoken {
         out += &format!("note: the caption of line {line} was never spoken\n");
     }

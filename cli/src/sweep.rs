@@ -94,7 +94,9 @@ pub fn run(arguments: &Arguments) -> Status {
         shrink_some(&mut found, &source, threads(arguments.threads));
     }
     let planted = !arguments.wanted.bug.is_empty() || arguments.wanted.any_rules;
-    let missing = if planted { Vec::new() } else { found.tally.missing() };
+    // A handful of random runs need not reach everything.
+    let few = arguments.wanted.live && found.tally.runs < 100;
+    let missing = if planted || few { Vec::new() } else { found.tally.missing() };
     let status = match &found {
         found if !found.failures.is_empty() || !missing.is_empty() => Status::Violated,
         found if !found.unknown.is_empty() => Status::Unknown,

@@ -249,6 +249,10 @@ fn test(found: &Found) -> Result {
         Ok(mut run) => {
             let report = play::finish(&mut run);
             result.problems = problems(&report, found, &text);
+            result.notes.extend(report.warnings.iter().map(|warning| Problem {
+                line: line_in_file(found, &text)(warning.line),
+                what: warning.why.clone(),
+            }));
             pinned(&mut result, found, &report.digest, run.declaration());
             result.status = match report.status {
                 Status::Holds if !result.problems.is_empty() => Status::Violated,
@@ -284,17 +288,21 @@ fn unreadable(wrong: &Diagnostic, found: &Found) -> Problem {
     Problem { line: found.first + wrong.line - 1, what: what.trim_end().to_string() }
 }
 
-/// Everything that makes a scenario fail, in order of lines. `played` may have a line more than what
-/// stands in the file: the seed.
-fn problems(report: &Report, found: &Found, played: &str) -> Vec<Problem> {
+/// Maps a line of the played text to its line in the file. `played` may have one more line: the seed.
+fn line_in_file(found: &Found, played: &str) -> impl Fn(u32) -> u32 {
     let added = played.lines().count() > found.text.lines().count();
     let same = played.lines().zip(found.text.lines()).take_while(|(one, other)| one == other);
     let same = same.count() as u32;
-    let at = |line: u32| match line {
+    move |line| match line {
         0 => 0,
         _ if added && line > same => found.first + line - 2,
         _ => found.first + line - 1,
-    };
+    }
+}
+
+/// Everything that makes a scenario fail, in order of lines.
+fn problems(report: &Report, found: &Found, played: &str) -> Vec<Problem> {
+    let at = line_in_file(found, played);
     let open = |verdict: &&Verdict| verdict.outcome == Outcome::Pending && !report.cut_short;
     let open = report.verdicts.iter().filter(open).map(|verdict| Problem {
         line: at(verdict.line),

@@ -7,7 +7,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Scenarios whose digest changed because a wrong result was corrected, each with the reason.
-const CORRECTED: &[(&str, &str)] = &[];
+const CORRECTED: &[(&str, &str)] = &[(
+    "snapshot-without-members",
+    "Raft added n2 to an empty log without waiting for an answer from it; now it waits.",
+)];
 
 fn stored(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/compat").join(path)

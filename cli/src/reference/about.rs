@@ -45,7 +45,7 @@ const ABOUT: &[About] = &[
     ),
     about(
         "kafka",
-        NONE,
+        ("kafka", "Kafka"),
         "One partition of Kafka: in-sync replicas, a high-water mark, leader epochs.",
     ),
     about(
