@@ -26,6 +26,7 @@ const SUBJECTS = [
   item("Ordering", "/ordering"),
   item("Quorums", "/quorums"),
   item("Registers", "/registers"),
+  item("Kafka", "/kafka"),
   item("Fencing", "/fencing"),
   item("Locks", "/locks"),
   item("No answer", "/silence"),

@@ -137,3 +137,27 @@ fn a_mermaid_diagram_is_one_and_is_bounded() {
     }
     assert!(cut > 0);
 }
+
+#[test]
+fn exports_say_which_fault_it_was() {
+    let run = crate::language::play(
+        "protocol raft\nat 100ms loss 10%\nat 110ms latency n1->n2 5ms..9ms heavy\n\
+         at 120ms disk n1 lies for 10ms\nat 140ms slow n2 by 5ms\nat 150ms drift n3 -50ppm\n\
+         at 160ms cut n1->n3 append\nat 170ms bandwidth 5000MB/s\nend 200ms",
+    );
+    let (diagram, history) = (mermaid(&run), jepsen(&run));
+    for words in [
+        "loss 10%",
+        "n1: latency 5ms..9ms heavy on the link to n2",
+        "n1: disk lies",
+        "“disk lies” ends",
+        "slow by 5ms",
+        "drift -50ppm",
+        "cut n3 for append messages",
+        "bandwidth 5000MB/s",
+    ] {
+        assert!(diagram.contains(words), "{words} in\n{diagram}");
+    }
+    assert!(history.contains(":f :loss, :value \"loss 10%\"") && history.contains(":f :disk-lies"));
+    assert!(!diagram.contains("law") && !history.contains("law"));
+}

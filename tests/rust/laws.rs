@@ -126,7 +126,11 @@ fn clicks_equal_their_text() {
         for _ in 0..case.pick(1, 6) {
             run.seek(case.time());
             let action = case.action(&run);
-            run.act(&action).expect("a visitor's action parses");
+            let before = run.text().to_string();
+            if let Err(wrong) = run.act(&action) {
+                assert!(wrong[0].message.contains("cannot be done now"), "{wrong:?}");
+                assert_eq!(run.text(), before);
+            }
         }
         run.seek(case.end_us);
         let text = run.text().to_string();
@@ -230,7 +234,9 @@ fn two_runs_part_where_their_texts_do() {
         other.seek(case.time());
         let at_us = other.time_us() + 1;
         let action = case.action(&other);
-        other.act(&action).expect("a visitor's action parses");
+        if other.act(&action).is_err() {
+            continue;
+        }
         other.seek(case.end_us);
         let Some(parting) = compare(&one, &other) else { continue };
         parted += 1;

@@ -27,6 +27,19 @@ fn locks_registers_and_calls_are_served_by_a_core() {
     }
 }
 
+#[test]
+fn a_kafka_core_has_the_controller_and_the_in_sync_replicas() {
+    let runs = crate::share::share(RUNS / 10).end;
+    assert!(progress_of("kafka", runs) >= runs / 2);
+}
+
+#[test]
+fn protocols_without_clients_are_not_asked_for_answers() {
+    for protocol in ["clocks", "detector", "two-generals"] {
+        progress_of(protocol, 4);
+    }
+}
+
 /// Asks so many random runs of a protocol for progress; how many cores were healed.
 fn progress_of(protocol: &str, runs: u64) -> u64 {
     let text = |seed| demand_progress(random_scenario_of(protocol, seed, &[])).to_string();

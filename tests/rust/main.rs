@@ -5,7 +5,9 @@ mod bugs;
 mod causality;
 mod exports;
 mod faults;
+mod language;
 mod laws;
+mod limits;
 mod live;
 mod logs;
 mod models;
@@ -16,5 +18,6 @@ mod services;
 #[path = "../../core/src/share.rs"]
 mod share;
 mod shrink;
+mod sources;
 mod sweep;
 mod time;

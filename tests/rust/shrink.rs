@@ -59,6 +59,7 @@ fn shrinks(bug: &str, seed: u64) {
     let (small, progress) = (shrink.text(), shrink.progress());
     println!("{bug}: {progress:?}\n{small}");
     assert!(progress.now.faults <= FAULT_LINES_MOST, "{bug}: {small}");
+    assert_eq!(scenario_of(&small).seed(), scenario_of(&text).seed(), "{bug}: {small}");
     assert!(holds(&small), "{bug}: it expects what it violates\n{small}");
     let mended = remove_bug(&small, &scenario_of(&small), bug);
     let mut run = Run::new(&mended).expect("parses");

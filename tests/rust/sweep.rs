@@ -40,6 +40,16 @@ pub fn play_all(
 }
 
 #[test]
+fn a_sweep_does_not_miss_what_cannot_happen() {
+    for protocol in ["echo", "two-generals"] {
+        let text = |seed| happens_before::explore::random_text_of(protocol, seed, &[]);
+        let mut tally = Tally::default();
+        play_all(0..100, text).iter().for_each(|(_, report)| tally.merge(&report.tally));
+        assert_eq!(tally.missing(), [""; 0], "{protocol}");
+    }
+}
+
+#[test]
 fn random_runs_hold_and_reach_everything() {
     let mut tally = Tally::default();
     let seeds = crate::share::share(RUNS);
