@@ -5,7 +5,7 @@ use crate::output::out;
 use crate::play;
 use crate::render::time_of;
 use crate::status::Status;
-use happens_before::export::{jepsen, mermaid, shiviz};
+use happens_before::export::{SHIVIZ_BYTES_MAX, jepsen, mermaid, shiviz_within};
 use happens_before::recorded::record;
 use happens_before::run::{Run, seconds};
 use happens_before::stamps::Stamps;
@@ -50,10 +50,15 @@ pub fn run(arguments: &Arguments) -> Status {
     }
     match arguments.form {
         Form::Shiviz => {
-            let begins_step =
-                |stamps: &Stamps, id| stamps.step_of(id).is_some_and(|(first, _)| first == id);
-            status = status.max(limit_vectors(&mut run, begins_step));
-            out!("{}", shiviz(&run));
+            let (log, cut_us) = shiviz_within(&run, SHIVIZ_BYTES_MAX);
+            out!("{log}");
+            if let Some(at) = cut_us.map(seconds) {
+                eprintln!(
+                    "warning: the log is cut at {at}, where it reached the limit of \
+                     {SHIVIZ_BYTES_MAX} bytes. Use fewer nodes, or --until."
+                );
+                return Status::Unknown;
+            }
         }
         Form::Jepsen => out!("{}", jepsen(&run)),
         Form::Mermaid => out!("{}", mermaid(&run)),

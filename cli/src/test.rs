@@ -167,6 +167,8 @@ fn test(found: &Found) -> Result {
         Ok(mut run) => {
             let report = play::finish(&mut run);
             result.problems = problems(&report, scenario, &text);
+            let at = placer(scenario, &text);
+            result.notes.extend(report.warnings.iter().map(|it| at(it.line, it.why.clone())));
             if !found.is_named {
                 pinned(&mut result, scenario, &report.digest, run.declaration());
             }
@@ -215,13 +217,17 @@ fn unreadable(wrong: &Diagnostic, scenario: &Expanded) -> Problem {
     problem(scenario, wrong.line, what.trim_end().to_string())
 }
 
-/// Everything that makes a scenario fail, in order of lines. `played` may have a line more than what
-/// stands in the file: the seed.
-fn problems(report: &Report, scenario: &Expanded, played: &str) -> Vec<Problem> {
+/// Places a problem with a line of `played`, which may have one line more than the file: the seed.
+fn placer(scenario: &Expanded, played: &str) -> impl Fn(u32, String) -> Problem {
     let added = played.lines().count() > scenario.text.lines().count();
     let same = played.lines().zip(scenario.text.lines()).take_while(|(one, other)| one == other);
     let same = same.count() as u32;
-    let at = |line: u32, what| problem(scenario, line - u32::from(added && line > same), what);
+    move |line, what| problem(scenario, line - u32::from(added && line > same), what)
+}
+
+/// Everything that makes a scenario fail, in order of lines.
+fn problems(report: &Report, scenario: &Expanded, played: &str) -> Vec<Problem> {
+    let at = placer(scenario, played);
     let detailed = |it: &Verdict| at(it.line, format!("{}: {}", it.plain, it.detail));
     let open = |verdict: &&Verdict| verdict.outcome == Outcome::Pending && !report.cut_short;
     let open = report.verdicts.iter().filter(open);
