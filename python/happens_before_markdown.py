@@ -5,7 +5,7 @@ runs, with a picture where no script runs.
       - happens_before:
           lab: https://example.org/happens-before/
 
-The blocks are written by the command `happens-before`, which has to be installed: what a run looks
+The blocks are written by the command `happens-before`, which comes with this package: what a run looks
 like is decided in one place.
 """
 
@@ -13,6 +13,7 @@ import logging
 import re
 import subprocess
 
+from happens_before import COMMAND
 from markdown import Extension
 from markdown.preprocessors import Preprocessor
 
@@ -30,7 +31,7 @@ class HappensBefore(Extension):
 
     def __init__(self, **settings):
         self.config = {
-            "command": ["happens-before", "The command, if it is not found by its name"],
+            "command": [str(COMMAND), "Another command than the one in this package"],
             "lab": ["", "Address of a page of Happens-Before: every block gets a link to it"],
         }
         super().__init__(**settings)

@@ -18,8 +18,9 @@ const checker = compile(CHECKER)
 const waitForChecker = {
   name: "wait-for-checker",
   enforce: "pre",
-  async resolveId(source, _importer, { scan }) {
-    if (source.includes("generated/checker") && !scan) await checker;
+  // Not in `resolveId`: Vite's scan for dependencies would wait there, and the first screen with it.
+  async load(id) {
+    if (/histories\/(?:module|worker)\.ts/.test(id)) await checker;
     return undefined;
   },
 };

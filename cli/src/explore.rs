@@ -13,7 +13,7 @@ use crate::sweep::check_of;
 use happens_before::explore::{Extent, Hit, NoShrink, Proposal, Shrink, judge_run};
 use happens_before::run::{Run, Verdict, why_unjudged};
 use happens_before::scenario::check_called;
-use happens_before_test::link;
+use happens_before_test::{link, link_note};
 use std::num::NonZeroUsize;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -107,7 +107,7 @@ pub fn run(arguments: &Arguments) -> Status {
         Cause::Check(check) => check,
         Cause::Lines(lines) => {
             eprintln!("seed {seed} fails: {}", lines.join("; "));
-            eprintln!("watch it: {}", link(&text, 0));
+            print_link(&text, 0);
             out!("{text}");
             return Status::Violated;
         }
@@ -123,7 +123,7 @@ pub fn run(arguments: &Arguments) -> Status {
         "“{}” is violated; {before} lines became {after}, {faults} of them faults",
         small.check
     );
-    eprintln!("watch it: {}", link(&small.text, small.time_us));
+    print_link(&small.text, small.time_us);
     out!("{}", small.text);
     Status::Violated
 }
@@ -257,4 +257,11 @@ pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, 
         time_us: shrink.time_us(),
         lines: (progress.before.lines, progress.now.lines, progress.now.faults),
     })
+}
+
+fn print_link(text: &str, time_us: u64) {
+    eprintln!("watch it: {}", link(text, time_us));
+    if let Some(note) = link_note() {
+        eprintln!("{note}");
+    }
 }

@@ -53,8 +53,8 @@ pub fn load(path: &Path) -> Option<Run> {
 pub fn complain(wrong: &[Diagnostic], text: &str, file_name: &str) {
     if text.starts_with(&format!("{{\"format\":\"{FORMAT}\"")) {
         eprintln!(
-            "error: {file_name} is a recording, and this command plays scenarios. The page plays \
-             it: drop the file there."
+            "error: {file_name} is a recording, and this command plays scenarios. To watch it: \
+             happens-before open {file_name}"
         );
         return;
     }

@@ -18,6 +18,7 @@ mod input;
 mod markdown;
 mod mdbook;
 mod models;
+mod open;
 mod output;
 mod pin;
 mod play;
@@ -54,6 +55,8 @@ enum Command {
     /// Play a scenario to its end, or for 10 s; print its story and its verdicts.
     #[command(alias = "play")]
     Run(run::Arguments),
+    /// Show a scenario, a recording or a history in the browser.
+    Open(open::Arguments),
     /// Print the digest of a scenario: the same 16 hex digits wherever it is played.
     Digest(digest::Arguments),
     /// Play and judge every .hb file, fenced happens-before block and <happens-before> tag.
@@ -93,6 +96,7 @@ fn main() -> ExitCode {
     let status = match Cli::try_parse() {
         Ok(cli) => match cli.command {
             Command::Run(arguments) => run::run(&arguments),
+            Command::Open(arguments) => open::run(&arguments),
             Command::Digest(arguments) => digest::run(&arguments),
             Command::Test(arguments) => test::run(&arguments),
             Command::Sweep(arguments) => sweep::run(&arguments),

@@ -14,7 +14,7 @@ use happens_before::explore::{Extent, HEADINGS, Report, Tally, judge_run};
 use happens_before::protocols::find;
 use happens_before::run::Run;
 use happens_before::scenario::Span;
-use happens_before_test::link;
+use happens_before_test::{link, link_note};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -294,6 +294,9 @@ fn table(summary: &Summary, tally: &Tally) -> String {
                 let _ = writeln!(out, "    {line}");
             }
             let _ = writeln!(out, "\n  watch it: {link}");
+            if let Some(note) = link_note() {
+                let _ = writeln!(out, "  {note}");
+            }
         }
     }
     let more = summary.failures.len().saturating_sub(PRINTED);

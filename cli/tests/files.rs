@@ -173,7 +173,7 @@ fn a_command_that_reaches_a_limit_says_so() {
         ("embed @a.hb", "cut short"),
         ("compare @a.hb --protocols raft", "reached the limit"),
         ("explore @a.hb --seeds 0..1", "reached a limit"),
-        ("export @crowd.hb --as shiviz", "vector clocks of 1000 nodes"),
+        ("export @crowd.hb --as shiviz", "the log is cut at"),
     ] {
         assert_says(&call_in(&place, line), UNKNOWN, part);
     }

@@ -61,7 +61,7 @@ impl Host {
     }
 
     /// Runs one handler. What it wants done is added to `effects`, in order.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn run<P: Process, T>(
         &mut self,
         effects: &mut Vec<EffectOf<P>>,
@@ -73,7 +73,7 @@ impl Host {
     /// As `run`, for a caller that does not ask between which effects a record was written: records
     /// are appended to its write buffer, and no `Effect::Write` is told. After `Effect::Exit` the caller
     /// cuts the buffer back to its length before the call.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn run_writing<P: Process, T>(
         &mut self,
         records: &mut Vec<P::Record>,

@@ -1,5 +1,73 @@
-//! Happens-Before: distributed protocols as they are, and a deterministic world to run and
-//! break them in. See `ARCHITECTURE.md` for the map.
+//! Distributed protocols, and a deterministic simulator to run and break them in. The crate is
+//! `no_std` and does no I/O.
+//!
+//! # Layers
+//!
+//! From the bottom up; you can enter at any of them.
+//!
+//! | Layer | Modules | What it gives you |
+//! |---|---|---|
+//! | Data types | [`clocks`], [`quorum`], [`fencing`], [`detect`] | Plain values that need no simulator |
+//! | Processes | [`process`], [`host`], [`machine`], [`declare`] | The trait that a protocol implements: inputs in, effects out |
+//! | Simulator | [`world`], [`faults`] | Network, disks and clocks, driven by a seed |
+//! | Checks | [`check`] | Invariants during a run, and consistency checkers for any history |
+//! | Protocols | [`protocols`] | Raft, Paxos, Dynamo, gossip and others, each with bugs to switch on |
+//! | Runs | [`scenario`], [`run`], [`catalogue`], [`explore`] | A short text becomes a run that can be stepped, rewound, judged and searched |
+//! | Output | [`picture`], [`export`], [`recorded`] | SVG, other tools' formats, and recordings |
+//!
+//! To test a protocol of your own, use the crate `happens-before-test`.
+//!
+//! # Vector clocks tell cause from concurrency
+//!
+//! ```
+//! use happens_before::clocks::VectorClock;
+//!
+//! let (mut ann, mut bob) = (VectorClock::new(), VectorClock::new());
+//! ann.tick("ann");
+//! bob.tick("bob");
+//! assert!(ann.is_concurrent(&bob));
+//! bob.receive(&ann, "bob");
+//! assert!(ann < bob);
+//! ```
+//!
+//! # A quorum decides what is committed
+//!
+//! ```
+//! use happens_before::quorum::Quorums;
+//!
+//! let majority = Quorums::majority(5);
+//! assert_eq!(majority.tolerates(), Some(2));
+//! // Three of the five logs reach index 4.
+//! assert_eq!(majority.committed(&[9, 7, 4, 2, 0]), 4);
+//! ```
+//!
+//! # A fencing token stops a holder whose lease has expired
+//!
+//! ```
+//! use happens_before::fencing::{Lock, Store};
+//!
+//! let (mut lock, mut store) = (Lock::first_token(1), Store::new("empty"));
+//! let anns = lock.acquire("ann", 0, 1_000).expect("the lock is free");
+//! let bobs = lock.acquire("bob", 1_000, 1_000).expect("Ann's lease has expired");
+//! assert!(store.write(bobs, "from Bob").is_ok());
+//! assert!(store.write(anns, "from Ann").is_err());
+//! ```
+//!
+//! # A run of Raft
+//!
+//! ```
+//! use happens_before::run::Run;
+//!
+//! let scenario = "protocol raft
+//! nodes 3
+//! client c1 every 100ms put x
+//! at 900ms crash leader
+//! end 2s
+//! expect linearizable";
+//! let mut run = Run::new(scenario).expect("a valid scenario");
+//! assert!(run.finish().iter().all(|verdict| !verdict.fails));
+//! println!("{}", run.digest()); // the same on every machine
+//! ```
 #![no_std]
 #![forbid(unsafe_code)]
 extern crate alloc;

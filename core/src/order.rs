@@ -8,7 +8,7 @@ pub fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> (u64, u64)) {
 
 /// The first of `len` places at which `before` is false, when it is true up to there. Looks near
 /// the end first: what grows there is mostly asked for its last items.
-#[inline]
+#[cfg_attr(not(debug_assertions), inline(always))]
 pub fn border(len: usize, before: &dyn Fn(usize) -> bool) -> usize {
     let (mut low, mut high) = (0, len);
     let mut step = 1;

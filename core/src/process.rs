@@ -394,7 +394,7 @@ impl<'a, P: Process> Context<'a, P> {
         between(self.host.draws.of(self.host.drawn), low, high)
     }
     /// Appends to the record log; the id tells when it is on disk.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn write(&mut self, record: P::Record) -> WriteId {
         self.host.written.0 += 1;
         match &mut self.records {
@@ -404,7 +404,7 @@ impl<'a, P: Process> Context<'a, P> {
         self.host.written
     }
     /// Appends records as `write` would one by one; the id of the last.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn write_all(&mut self, records: impl ExactSizeIterator<Item = P::Record>) -> WriteId {
         self.host.written.0 += records.len() as u64;
         match &mut self.records {
@@ -427,7 +427,7 @@ impl<'a, P: Process> Context<'a, P> {
         self.host.written
     }
     /// Sends when all up to `after` is on disk.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn send(&mut self, to: NodeId, message: P::Message, after: WriteId) {
         self.effects.push(Effect::Send { to, message, after });
     }
@@ -440,7 +440,7 @@ impl<'a, P: Process> Context<'a, P> {
         self.effects.push(Effect::GiveUp(request));
     }
     /// Wakes after `delay_us` of the local monotonic clock; never, if that is `u64::MAX`.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn set_timer(&mut self, timer: P::Timer, delay_us: u64) {
         self.effects.push(Effect::SetTimer(timer, self.host.monotonic_us.saturating_add(delay_us)));
     }
@@ -449,7 +449,7 @@ impl<'a, P: Process> Context<'a, P> {
         self.effects.push(Effect::CancelTimer(timer));
     }
     /// Says that a command has been applied at this position of the protocol's own order.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn applied(&mut self, index: u64, request: Option<RequestId>) {
         if self.host.observed {
             self.effects.push(Effect::Applied { index, request });
@@ -495,7 +495,7 @@ impl<'a, P: Process> Context<'a, P> {
         self.host.written = written;
     }
     /// Names what happened.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn mark(&mut self, event: u8, peer: Option<NodeId>, epoch: u64, index: u64) {
         if self.host.observed {
             self.effects.push(Effect::Mark(Mark { event, peer, epoch, index }));

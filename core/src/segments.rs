@@ -33,7 +33,7 @@ impl<T> Stretch<T> {
     }
 
     /// The item at a place, from 0.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn get(&self, place: usize) -> Option<&T> {
         if place >= self.count() {
             return None;
@@ -42,7 +42,7 @@ impl<T> Stretch<T> {
     }
 
     /// All items in order.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn iter(&self) -> impl Iterator<Item = &T> {
         self.segment[self.start as usize..self.end as usize].iter().map_while(OnceCell::get)
     }
@@ -55,7 +55,7 @@ impl<T> Stretch<T> {
     }
 
     /// Each item, to be kept.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn shared(&self) -> impl ExactSizeIterator<Item = Shared<T>> {
         (self.start..self.end).map(|place| Shared::at(self.segment.clone(), place))
     }
@@ -91,7 +91,7 @@ impl<T> Shared<T> {
     }
 
     /// Puts an item behind a stretch, or into a new segment where somebody else was there first.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn behind(last: Option<&Stretch<T>>, item: T) -> Shared<T> {
         let (segment, start) = match last.map(|last| (last, last.segment.get(last.end as usize))) {
             Some((last, Some(next))) if next.get().is_none() => (last.segment.clone(), last.end),
@@ -201,7 +201,7 @@ impl<T> Batch<T> {
     }
 
     /// The items from a place on, as far as they are neighbours.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn stretch(&self, mut place: usize) -> Option<Stretch<T>> {
         let (mut stretch, mut more) = (self.first.as_ref()?, self.more().iter());
         while place >= stretch.count() {

@@ -8,8 +8,8 @@ use std::fmt::{self, Display};
 use std::hash::{Hash, Hasher};
 use std::path::{Path, PathBuf};
 
-/// Where the page is, unless `HAPPENS_BEFORE_PAGE` says otherwise.
-const PAGE: &str = "https://happens-before.github.io/happens-before/";
+/// Where `happens-before open` and `npm start` serve the playground.
+const LOCAL_PAGE: &str = "http://localhost:5173/";
 
 /// A seed that fails, and how to see it.
 #[derive(Clone, Debug)]
@@ -95,9 +95,12 @@ impl Display for Failure {
         writeln!(f)?;
         if let Some(link) = &self.link {
             writeln!(f, "Watch it:  {link}")?;
+            if let Some(note) = link_note() {
+                writeln!(f, "           {note}")?;
+            }
         }
         match &self.trace {
-            Ok(path) => writeln!(f, "Recorded:  {} (drop it on {})", path.display(), page())?,
+            Ok(path) => writeln!(f, "Recorded:  happens-before open {}", quoted(path))?,
             Err(why) => writeln!(f, "Recorded:  not, {why}")?,
         }
         writeln!(f, "Replay:    {}", self.replay)
@@ -115,8 +118,31 @@ fn replay(seed: u64) -> String {
     format!("HAPPENS_BEFORE_SEED={seed} cargo test{package}{test}")
 }
 
+/// A path as one word for a shell.
+fn quoted(path: &Path) -> String {
+    let path = path.display().to_string();
+    let is_plain = |c: char| c.is_alphanumeric() || "/._-".contains(c);
+    match path.chars().all(is_plain) {
+        true => path,
+        false if cfg!(windows) => format!("\"{path}\""),
+        false => format!("'{}'", path.replace('\'', r"'\''")),
+    }
+}
+
+/// The playground's address from `HAPPENS_BEFORE_PAGE`, or else the crate's `homepage`.
+fn configured_page() -> Option<String> {
+    let chosen = std::env::var("HAPPENS_BEFORE_PAGE").unwrap_or_default();
+    [chosen, env!("CARGO_PKG_HOMEPAGE").to_string()].into_iter().find(|page| !page.is_empty())
+}
+
 fn page() -> String {
-    std::env::var("HAPPENS_BEFORE_PAGE").unwrap_or_else(|_| PAGE.to_string())
+    configured_page().unwrap_or_else(|| LOCAL_PAGE.to_string())
+}
+
+/// What the reader must do before a [`link`] works; nothing if a playground is configured.
+pub fn link_note() -> Option<&'static str> {
+    let note = "Start the playground first: `happens-before open`, or `npm start` in a clone.";
+    configured_page().is_none().then_some(note)
 }
 
 /// The address of a run: the text, packed as the page packs it, and the moment.
@@ -183,6 +209,13 @@ mod tests {
             assert_eq!(base64_url(bytes.as_bytes()), letters);
         }
         assert_eq!(base64_url(&[0xfb, 0xff]), "-_8");
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn a_path_is_one_word_for_the_shell() {
+        assert_eq!(quoted(Path::new("target/a-1.jsonl")), "target/a-1.jsonl");
+        assert_eq!(quoted(Path::new("Ann's work/a")), r"'Ann'\''s work/a'");
     }
 
     #[test]

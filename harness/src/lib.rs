@@ -8,7 +8,7 @@
 //! only the [`Machine`](happens_before::machine::Machine) that the clients believe they talk to.
 //!
 //! A failure prints the seed, the violated check in words, the shortest scenario that still
-//! fails in that way, the path of a recording that the page plays (drop the file on it), a link
+//! fails in that way, the command that shows its recording in a browser, a link
 //! for protocols of the catalogue, and the command that plays just that seed again.
 //!
 //! # A whole protocol and its test
@@ -48,7 +48,7 @@
 //!     at 70.2ms restart n1
 //!     end 140ms
 //!
-//! Recorded:  target/happens-before/not-durable-18.jsonl (drop it on https://…)
+//! Recorded:  happens-before open target/happens-before/not-durable-18.jsonl
 //! Replay:    HAPPENS_BEFORE_SEED=18 cargo test -p mistaken chaos -- --exact --include-ignored
 //! ```
 //!
@@ -105,7 +105,7 @@ mod seeds;
 mod shrink;
 mod sweep;
 
-pub use failure::{Failure, link};
+pub use failure::{Failure, link, link_note};
 pub use happens_before;
 pub use happens_before::explore::Tally;
 

@@ -6,7 +6,7 @@ import { openPage, share, type Player } from "./player.js";
 
 /** What these tests ask of the engine itself. */
 interface Asked extends Player {
-  readonly session: { ask<T>(question: (engine: EngineAsked) => T): T | undefined };
+  readonly session: { read<T>(question: (engine: EngineAsked) => T): T | undefined };
   seek(timeUs: number): void;
 }
 interface EngineAsked {

@@ -7,7 +7,7 @@ import { LOOKS, openPage, share, type Player } from "./player.js";
 /** What these tests ask of the engine itself. */
 interface Asked extends Player {
   readonly session: {
-    ask<T>(question: (engine: EngineAsked) => T): T | undefined;
+    read<T>(question: (engine: EngineAsked) => T): T | undefined;
   };
   seek(timeUs: number): void;
   pause(): void;

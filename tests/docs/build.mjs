@@ -83,7 +83,16 @@ const TOOLS = {
       run(python, [...PIP, `mkdocs==${MKDOCS}`, `pymdown-extensions==${PYMDOWN}`]);
     },
     build(folder) {
-      run(python, [...PIP, "--force-reinstall", "--no-deps", join(ROOT, "python")]);
+      // From what is built already, with the command that the other tools use.
+      const prebuilt = join(TARGET, "prebuilt");
+      rmSync(prebuilt, { recursive: true, force: true });
+      cpSync(join(ROOT, "package/dist"), join(prebuilt, "dist"), { recursive: true });
+      cpSync(join(ROOT, "target/debug/happens-before"), join(prebuilt, "bin/here/happens-before"));
+      run(python, [...PIP, "--force-reinstall", "--no-deps", join(ROOT, "python")], {
+        HAPPENS_BEFORE_PREBUILT: prebuilt,
+        HAPPENS_BEFORE_PLATFORM: "here",
+        HAPPENS_BEFORE_WHEEL_TAG: "any",
+      });
       const config = join(folder, "mkdocs.yml");
       run(python, ["-m", "mkdocs", "build", "--strict", "--config-file", config], COMMAND);
       expectWidgets(join(folder, "site/containers/index.html"), 10);

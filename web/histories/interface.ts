@@ -174,6 +174,8 @@ export interface CheckerClass {
 export interface CheckerModule {
   /** The message of the last panic, once. */
   take_panic_message(): string | undefined;
+  /** The text of a file in UTF-8 or UTF-16. Throws `Unreadable`. */
+  decode(bytes: Uint8Array): string;
   readonly Checker: CheckerClass;
   choices(): Choices;
   is_log(text: string): boolean;

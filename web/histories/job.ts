@@ -66,7 +66,7 @@ export class Job {
 
   async #answer(request: Request): Promise<Answer> {
     if (request.kind === "open") return this.#open(request);
-    if (request.kind === "log") return this.#log(await request.file.text(), request.reading);
+    if (request.kind === "log") return this.#log(await bytesOf(request.file), request.reading);
     if (this.#checker === undefined) throw new Error("No history is open.");
     return answered(this.#checker, request);
   }
@@ -74,23 +74,26 @@ export class Job {
   async #open({ file, stepsMax, asking }: Extract<Request, { kind: "open" }>): Promise<Answer> {
     this.#checker?.free();
     this.#checker = undefined;
-    const text = await file.text();
+    const bytes = await bytesOf(file);
     const choices = this.#module.choices();
-    if (asking.format === undefined && this.#module.is_log(text)) return this.#log(text, {});
     return orUnreadable({ choices }, () => {
+      const text = this.#module.decode(bytes);
+      if (asking.format === undefined && this.#module.is_log(text)) return this.#log(bytes, {});
       this.#checker = new this.#module.Checker(text, stepsMax, JSON.stringify(asking));
       return { choices };
     });
   }
 
-  #log(text: string, { parser, delimiter, execution }: LogReading): Answer {
+  #log(bytes: Uint8Array, { parser, delimiter, execution }: LogReading): Answer {
     const isLog = true;
     return orUnreadable({ isLog }, () => ({
       isLog,
-      log: this.#module.read_log(text, parser, delimiter, execution),
+      log: this.#module.read_log(this.#module.decode(bytes), parser, delimiter, execution),
     }));
   }
 }
+
+const bytesOf = async (file: Blob): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer());
 
 /** What is wrong with a text is an answer, too. */
 function orUnreadable(otherwise: Answer, read: () => Answer): Answer {

@@ -23,7 +23,7 @@ impl Clock {
     }
 
     /// What it shows at virtual time `global_us`.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn local_us(&self, global_us: u64) -> u64 {
         if self.stopped {
             return self.local0_us;
@@ -118,7 +118,7 @@ impl Wall {
     }
 
     /// What it shows when the monotonic clock shows `local_us`; never below zero.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn show_us(&self, local_us: u64) -> u64 {
         if self.offset_us | self.slew_us == 0 {
             return local_us + WALL_START_US;

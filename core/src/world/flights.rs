@@ -35,7 +35,7 @@ impl Flights {
     }
 
     /// One more; its slot.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn put(&mut self, flight: Flight) -> u32 {
         self.count += 1;
         let slot = self.free.unwrap_or_else(|| self.grow());
@@ -58,7 +58,7 @@ impl Flights {
     }
 
     /// Takes one out.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn take(&mut self, slot: u32) -> Option<Flight> {
         if self.lanes.is_some() {
             self.leave_lane(slot);

@@ -396,7 +396,7 @@ impl Kernel {
     // ---- digest and trace ----
 
     /// Adds content to the digest.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn digest(&mut self, content: &impl Hash) {
         content.hash(&mut self.digest);
     }
@@ -407,7 +407,7 @@ impl Kernel {
     }
 
     /// Records a given event.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn emit(&mut self, event: Event) -> EventId {
         let id = self.events;
         self.events += 1;
@@ -434,7 +434,7 @@ impl Kernel {
     // ---- queue ----
 
     /// Puts something into the queue; what is put first at one time comes first.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn schedule(&mut self, time_us: u64, pending: Pending) {
         self.sequence += 1;
         self.queue.push((time_us, self.sequence), pending);
@@ -447,7 +447,7 @@ impl Kernel {
     }
 
     /// The next entry that still means something, and its time.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub(super) fn next(&mut self) -> Option<(u64, Pending)> {
         loop {
             let (turn, pending) = self.queue.peek()?;
@@ -459,7 +459,7 @@ impl Kernel {
     }
 
     /// Takes the entry that `next` has just told, and moves the time to it.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub(super) fn take_next(&mut self, time_us: u64, pending: Pending) {
         self.queue.take_first();
         self.now_us = time_us;
@@ -487,7 +487,7 @@ impl Kernel {
         false
     }
 
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn is_alive(&mut self, pending: &Pending, turn: Turn) -> bool {
         match *pending {
             Pending::Flight { slot, send } => self
@@ -629,7 +629,7 @@ impl Kernel {
     // ---- disk ----
 
     /// The disk starts a sync of all that is written, if it is idle.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn start_sync(&mut self, id: NodeId) {
         let disk = &self.node(id).disk;
         if disk.written != disk.durable && disk.syncing.is_none() && !disk.failed {

@@ -218,7 +218,7 @@ impl<P: Protocol> Cast<P> {
     }
 
     /// Any effect but a message.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn leave(&mut self, kernel: &mut Kernel, id: NodeId, effect: EffectOf<P::Process>) {
         kernel.digest(&effect);
         match effect {
@@ -272,7 +272,7 @@ impl<P: Protocol> Cast<P> {
         }
     }
 
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn send(
         &mut self,
         kernel: &mut Kernel,

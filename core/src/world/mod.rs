@@ -290,7 +290,7 @@ impl World {
         true
     }
 
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn end_step(&mut self) {
         self.fire_triggers();
         self.kernel.steps += 1;
@@ -314,7 +314,7 @@ impl World {
         }
     }
 
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn handle_pending(&mut self, pending: Pending) {
         match pending {
             Pending::Flight { slot, .. } => self.end_flight(slot),
@@ -332,7 +332,7 @@ impl World {
         }
     }
 
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn end_flight(&mut self, slot: u32) {
         let free = self.kernel.links.hold_nothing() && self.kernel.adversary == Adversary::Off;
         if !free && self.has_to_wait(slot) {
@@ -430,7 +430,7 @@ impl World {
     }
 
     /// A node gets something to handle: now, or when it can.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn arrive(&mut self, id: NodeId, input: Input) {
         let node = self.kernel.node_mut(id);
         if !node.ready() || node.effects_wait || !node.inbox.is_empty() {
@@ -442,7 +442,7 @@ impl World {
     }
 
     /// What came while the node was busy is next.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn wake_later(&mut self, id: NodeId) {
         let node = self.kernel.node(id);
         if !node.inbox.is_empty() && node.ready() && !node.effects_wait {
@@ -452,7 +452,7 @@ impl World {
     }
 
     /// A node handles one thing.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn process(&mut self, id: NodeId, input: &Input) {
         let mut event = self.kernel.event(What::Receive, id);
         match *input {
@@ -496,7 +496,7 @@ impl World {
     /// Triggers look at what a handler did; then its effects leave, unless a trigger stopped
     /// the node in between. What a trigger gives this node to handle waits for that: one
     /// handler's effects never mix with another's. On a slow node they leave later.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn settle(&mut self, id: NodeId) {
         let now_us = self.kernel.now_us;
         let node = self.kernel.node_mut(id);
@@ -573,7 +573,7 @@ impl World {
         self.wake_later(id);
     }
 
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn note_face(&mut self, id: NodeId) {
         let status = self.kernel.node(id).standing();
         let face = self.kernel.node(id).face.filter(|_| status != Status::Down);

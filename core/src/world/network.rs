@@ -215,7 +215,7 @@ impl Links {
     }
 
     /// Whether a message can pass this instant.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn connected(&self, from: NodeId, to: NodeId) -> bool {
         !self.cuts.contains(&(from.0, to.0)) && !self.divided(from, to)
     }
@@ -288,7 +288,7 @@ impl Kernel {
     /// Sends: draws the message's fate and puts it on its way. Returns how many copies of the
     /// payload travel: one that will be lost on the way counts, one that a full network does
     /// not take in does not.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn send(
         &mut self,
         from: NodeId,
@@ -336,7 +336,7 @@ impl Kernel {
 
     /// Whether all that `send_planned` would give a message is the latency of all links: so it is for
     /// most.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn only_takes_time(&self, from: NodeId, to: NodeId, draws: Draws) -> bool {
         let Laws { latency: _, fifo: _, loss_ppm, duplicate_ppm, reorder_ppm, bandwidth } =
             self.links.laws;
@@ -453,7 +453,7 @@ impl Kernel {
     }
 
     /// How often this link has been used in this µs, this time counted.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn rank_in_us(&mut self, from: NodeId, to: NodeId) -> u64 {
         let (time_us, links) = &mut self.burst;
         if *time_us != self.now_us {
@@ -534,7 +534,7 @@ impl Kernel {
     }
 
     /// Takes a flight that has ended; what waited behind it goes on.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn land(&mut self, slot: u32) -> Option<Flight> {
         if !self.links.hold_nothing() {
             self.let_follow(slot);
@@ -627,7 +627,7 @@ fn link_draws(seed: u64, nodes: &[Node], from: NodeId, to: NodeId) -> Draws {
 }
 
 /// Scales one draw to a latency, µs.
-#[inline]
+#[cfg_attr(not(debug_assertions), inline(always))]
 fn spread_over(drawn: u64, range: Range, spread: Spread) -> u64 {
     let span_us = range.high - range.low;
     match spread {

@@ -109,7 +109,7 @@ impl<T: Copy + Default> Queue<T> {
     }
 
     /// Adds an entry.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn push(&mut self, turn: Turn, item: T) {
         match self.link(turn) {
             Some(cell) => cell.item = item,
@@ -123,7 +123,7 @@ impl<T: Copy + Default> Queue<T> {
     }
 
     /// A cell of the wheel for this turn, if it takes it.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn link(&mut self, turn: Turn) -> Option<&mut Entry<T>> {
         let tick = turn.0 >> self.tick_bits;
         if tick.wrapping_sub(self.hand) >= BUCKETS as u64 || (self.free == END && !self.grow()) {
@@ -166,20 +166,20 @@ impl<T: Copy + Default> Queue<T> {
     }
 
     /// The wheel's first entry, unless the heap has an earlier one.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn near(&self) -> Option<&Entry<T>> {
         let near = self.cells.get(usize::from(self.first))?;
         self.heap.peek().is_none_or(|far| rank(near.turn) < rank(far.turn)).then_some(near)
     }
 
     /// The first entry.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn peek(&self) -> Option<(Turn, T)> {
         self.near().or_else(|| self.heap.peek()).map(|first| (first.turn, first.item))
     }
 
     /// Removes the first entry.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn take_first(&mut self) {
         let Some(&Entry { turn, next, .. }) = self.near() else { return self.take_far() };
         self.cells[usize::from(self.first)].next = self.free;

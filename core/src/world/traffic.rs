@@ -60,7 +60,7 @@ impl Traffic {
 
     /// One more message of this kind: how many there are now, and the `draws` that were given with
     /// the first.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn add(
         &mut self,
         (from, to): (NodeId, NodeId),

@@ -103,6 +103,16 @@ pub fn choices() -> JsValue {
     })
 }
 
+/// The text of a file in UTF-8 or UTF-16, with `\n` for every line ending.
+///
+/// # Errors
+/// The line that is not text, and why.
+#[wasm_bindgen]
+pub fn decode(bytes: Vec<u8>) -> Result<String, JsValue> {
+    let text = happens_before_histories::decode(bytes).map_err(|wrong| refusal("", wrong))?;
+    Ok(if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n") } else { text })
+}
+
 /// Whether a text is a log with vector clocks, or one that gives them.
 #[wasm_bindgen]
 #[must_use]

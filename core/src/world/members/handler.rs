@@ -22,7 +22,7 @@ impl Kernel {
     }
 
     /// What the process on that sees of the world now.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub(super) fn context<'a, P: Process>(
         &self,
         host: &'a mut Host,
@@ -38,7 +38,7 @@ impl Kernel {
 
 impl<P: Protocol> Cast<P> {
     /// Gives an input to its handler, which leaves its effects in `fresh`.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub(super) fn dispatch(&mut self, kernel: &mut Kernel, id: NodeId, input: &Input) {
         let member = &mut self.members[id.index()];
         let Some(process) = &mut member.process else { return };
@@ -82,7 +82,7 @@ impl<P: Protocol> Cast<P> {
 
     /// Notes what a handler has marked and how its process looks, and halts a node that has
     /// panicked, broken an assumption or done what its protocol does not declare.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub(super) fn review(&mut self, kernel: &mut Kernel, id: NodeId, outcome: Result<(), String>) {
         let nodes = self.members.len();
         let member = &mut self.members[id.index()];
@@ -112,7 +112,7 @@ impl<P: Protocol> Cast<P> {
     }
 
     /// The protocol's invariants look at the node.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub(super) fn checked(&mut self, kernel: &mut Kernel, id: NodeId) {
         let member = &self.members[id.index()];
         let Some(process) = &member.process else { return };
@@ -137,7 +137,7 @@ impl<P: Protocol> Cast<P> {
     }
 
     /// Hands the kernel what a check has found.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub(super) fn report(&mut self, kernel: &mut Kernel) {
         if !self.found.is_empty() {
             kernel.found.append(&mut self.found);
@@ -169,7 +169,7 @@ impl Flaw {
         Flaw::undeclared("state", face?.state, const { P::DECLARATION.states.len() })
     }
 
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     fn of_effect<P: Protocol>(effect: &EffectOf<P::Process>, nodes: usize) -> Option<Flaw> {
         let (kinds, events) =
             const { (P::DECLARATION.messages.len(), P::DECLARATION.events.len()) };

@@ -29,7 +29,7 @@ impl<T: Clone> Slab<T> {
     }
 
     /// One copy begins to travel; its handle.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn put(&mut self, item: T) -> u32 {
         while self.taken.get(self.lowest) == Some(&u64::MAX) {
             self.lowest += 1;
@@ -59,7 +59,7 @@ impl<T: Clone> Slab<T> {
     }
 
     /// One copy has arrived, or will not.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn free(&mut self, handle: u32) {
         let place = handle as usize;
         let Some(Some((_, copies))) = self.items.get_mut(place) else { return };

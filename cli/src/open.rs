@@ -1,0 +1,111 @@
+//! `open [FILE]`: serves the playground on a loopback port and shows a file in it.
+
+mod server;
+
+use crate::input;
+use crate::output::out_line;
+use crate::status::Status;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use server::{Opened, Server};
+use std::io::IsTerminal;
+use std::path::{Path, PathBuf};
+
+/// The port of `npm start` too, and the one that links use when no site is configured.
+const PORT: u16 = 5173;
+/// The launchers of the npm and Python packages set this.
+const PLAYGROUND: &str = "HAPPENS_BEFORE_PLAYGROUND";
+
+const NO_PLAYGROUND: &str = "\
+error: this command was installed without the playground, so it has no page to serve.
+To get one, do either of these:
+  - Install the npm or the Python package of Happens-Before. Both carry the page and this command.
+  - Run `npm run build` in a clone, then pass `--playground CLONE/dist` or set
+    HAPPENS_BEFORE_PLAYGROUND to that folder.
+You can also run `npm start` in a clone and drop the file on the page.";
+
+/// What to show, and where.
+#[derive(clap::Args)]
+pub struct Arguments {
+    /// A scenario, a recording, a history or a Jepsen run folder; - is standard input. Without
+    /// it, the playground opens with its first scenario.
+    file: Option<PathBuf>,
+    /// The port on 127.0.0.1; 0 picks a free one. The default is 5173, or a free one if that is
+    /// taken.
+    #[arg(long)]
+    port: Option<u16>,
+    /// Only print the address. This is also the behaviour when the output is not a terminal.
+    #[arg(long)]
+    no_browser: bool,
+    /// The folder of the built site, in place of HAPPENS_BEFORE_PLAYGROUND.
+    #[arg(long, value_name = "FOLDER")]
+    playground: Option<PathBuf>,
+}
+
+/// Serves until the process is stopped.
+pub fn run(arguments: &Arguments) -> Status {
+    let opened = match &arguments.file {
+        Some(path) => match read(path) {
+            Some(opened) => Some(opened),
+            None => return Status::Unreadable,
+        },
+        None => None,
+    };
+    let Some(site) = site(arguments) else { return Status::Unreadable };
+    let listening = match arguments.port {
+        Some(port) => Server::bind(port),
+        None => Server::bind(PORT).or_else(|_| Server::bind(0)),
+    };
+    let server = match listening {
+        Ok(server) => server,
+        Err(why) => {
+            eprintln!("error: {why}. Choose another port with --port.");
+            return Status::Unreadable;
+        }
+    };
+
+    let mut address = format!("http://localhost:{}/", server.port());
+    if let Some(Opened { name, .. }) = &opened {
+        address += &format!("#open={}", utf8_percent_encode(name, NON_ALPHANUMERIC));
+    }
+    out_line!("{address}");
+    eprintln!("Serving the playground. Press Ctrl+C to stop.");
+    let wants_browser = !arguments.no_browser && std::io::stdout().is_terminal();
+    if wants_browser && ::open::that_detached(&address).is_err() {
+        eprintln!("No browser could be started; open the address above yourself.");
+    }
+    server.serve(&site, opened.as_ref());
+    Status::Holds
+}
+
+/// The folder of the built site; a complaint on standard error if there is none.
+fn site(arguments: &Arguments) -> Option<PathBuf> {
+    let configured = std::env::var_os(PLAYGROUND).filter(|folder| !folder.is_empty());
+    let Some(folder) = arguments.playground.clone().or(configured.map(PathBuf::from)) else {
+        eprintln!("{NO_PLAYGROUND}");
+        return None;
+    };
+    if !folder.join("index.html").is_file() {
+        eprintln!(
+            "error: {} has no index.html, so it is not the built site. `npm run build` in a clone \
+             makes that, in dist/.",
+            folder.display()
+        );
+        return None;
+    }
+    Some(folder)
+}
+
+/// The file to show; a complaint on standard error if it cannot be read.
+fn read(path: &Path) -> Option<Opened> {
+    let path = if path.is_dir() { path.join("history.edn") } else { path.to_path_buf() };
+    let text = input::read(&path)?;
+    let name = path.file_name().filter(|_| !input::is_standard(&path));
+    let mut name = name.map_or("input".into(), |name| name.to_string_lossy().into_owned());
+    // The page knows a scenario by its ending.
+    let names_protocol = |line: &str| line.trim_start().starts_with("protocol ");
+    let is_page = name.ends_with(".html") || name.ends_with(".htm");
+    if !name.ends_with(".hb") && !is_page && text.lines().any(names_protocol) {
+        name += ".hb";
+    }
+    Some(Opened { name, text })
+}
