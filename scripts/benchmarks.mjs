@@ -1,6 +1,6 @@
 // Measures and writes BENCHMARKS.md with its pictures: `node scripts/benchmarks.mjs [NAME...]`.
 // With names only these workloads are measured, the other results stay; `--write` measures nothing.
-// Three names are not the binary's: `wasm`; `page`, which needs `npm run build` before; and
+// Three names are not the binary's: `wasm`; `page` (or one part, as `page/size`), which needs `npm run build` before; and
 // `porcupine`, which needs Go and is measured only when it is named.
 // Results are in bench/results.json, as the measuring programs say them.
 import { spawnSync } from "node:child_process";
@@ -18,7 +18,7 @@ const BENCH = "run --quiet --release --package happens-before-bench -- --json";
 /**
  * @typedef {{ workload: string, setting: string, subject: string, unit: string, median: number,
  *   min: number, max: number, ratio: Record<string, number>, did?: string, digest?: string }} Line
- * @typedef {{ machine: string, lines: Line[], page: Record<string, string> }} Results
+ * @typedef {{ machines: Record<string, string>, lines: Line[], page: Record<string, string> }} Results
  */
 
 /** The headline comparisons: workload, setting and peer. @type {[string, string, string][]} */
@@ -72,24 +72,28 @@ function measured(names, before) {
   const rustc = output("rustc", ["--version"])?.split(" ")[1] ?? "?";
   const memory = Math.round(totalmem() / 2 ** 30);
   const machine = `${cpus().length} cores of ${cpus()[0]?.model.trim()}, ${memory} GB, ${process.platform}, rustc ${rustc}, Node ${process.versions.node}`;
-  if (names.length > 0 && before && before.machine !== machine)
-    throw new Failure(`the other results are of ${before.machine}: measure all, without names`);
   // First what fails most easily, so that it takes no long measurement with it.
   const scripts = [
-    ...(wanted("page") ? PAGE_SCRIPTS : []),
+    ...PAGE_SCRIPTS.filter((name) => wanted("page") || wanted(`page/${name}`)),
     ...names.filter((name) => name === "porcupine"),
   ];
   const page = { ...before?.page, ...Object.fromEntries(scripts.map(printed)) };
-  // It is not measured with the rest, so it may be from another machine.
-  if (scripts.includes("porcupine")) page["porcupine"] += `\non ${machine}`;
-  const own = names.filter((name) => !["wasm", "page", "porcupine"].includes(name));
+  const own = names.filter((name) => !/^(?:wasm|porcupine|page(?:\/.+)?)$/.test(name));
   const native =
     names.length > 0 && own.length === 0 ? "" : output("cargo", [...BENCH.split(" "), ...own]);
   const wasm = wanted("wasm") ? output(process.execPath, ["scripts/wasm.mjs", "--json"]) : "";
   if (native === undefined || wasm === undefined) throw new Failure("the benchmark does not run");
   const lines = parsed(`${native}\n${wasm}`);
   const kept = (before?.lines ?? []).filter(({ workload }) => !wanted(workload));
-  return { machine, lines: [...kept, ...lines], page };
+  const remeasured = [
+    ...lines.map(({ workload }) => workload),
+    ...scripts.map((name) => (name === "porcupine" ? name : `page/${name}`)),
+  ];
+  const machines = {
+    ...before?.machines,
+    ...Object.fromEntries(remeasured.map((name) => [name, machine])),
+  };
+  return { machines, lines: [...kept, ...lines], page };
 }
 
 /** @param {number} value */
@@ -219,8 +223,17 @@ const growths = (lines) =>
     "docs/pictures/benchmarks-growth.svg",
   );
 
+/** Which results come from which machine. @param {Record<string, string>} machines */
+function machineTable(machines) {
+  const rows = [...new Set(Object.values(machines))].map((machine) => {
+    const names = Object.keys(machines).filter((name) => machines[name] === machine);
+    return `| ${machine} | ${names.map((name) => `\`${name}\``).join(", ")} |`;
+  });
+  return ["| Machine | Measured there |", "|---|---|", ...rows].join("\n");
+}
+
 /** @param {Results} results */
-function markdown({ machine, lines, page }) {
+function markdown({ machines, lines, page }) {
   const rows = bars(lines);
   const ratioRows = rows.map(
     ({ name, times }) => `| ${name} | ${times > 0 ? number(times) : "not measured"} |`,
@@ -230,7 +243,7 @@ function markdown({ machine, lines, page }) {
   const template = readFileSync("bench/page.md", "utf8");
   /** @type {Record<string, string>} */
   const parts = {
-    machine,
+    machines: machineTable(machines),
     bars: ["| | times as fast |", "|---|---|", ...ratioRows].join("\n"),
     closed: section("raft-closed", "commands/s"),
     window: section("raft-window", "commands/s"),
@@ -242,7 +255,7 @@ function markdown({ machine, lines, page }) {
     nodes: growth(of(lines, "nodes")),
     fifo: growth(of(lines, "fifo")),
     length: growth(of(lines, "length")),
-    wasm: section("wasm", "ms"),
+    ...(of(lines, "wasm").length > 0 ? { wasm: section("wasm", "ms") } : {}),
     histories: singles(
       lines,
       "register-log",
@@ -255,7 +268,10 @@ function markdown({ machine, lines, page }) {
   };
   for (const [name, text] of Object.entries(page))
     parts[name] = ["```", `$ node scripts/${name}.mjs`, text, "```"].join("\n");
-  return template.replace(/\{\{([\w-]+)\}\}/g, (_, name) => parts[name] ?? "");
+  return template.replace(
+    /\{\{([\w-]+)\}\}/g,
+    (_, name) => parts[name] ?? `Run \`node scripts/${name}.mjs\` to measure this.`,
+  );
 }
 
 const names = process.argv.slice(2).filter((word) => word !== "--write");

@@ -2,6 +2,7 @@
 
 mod server;
 
+use crate::file::is_standard;
 use crate::input;
 use crate::output::out_line;
 use crate::status::Status;
@@ -99,7 +100,7 @@ fn site(arguments: &Arguments) -> Option<PathBuf> {
 fn read(path: &Path) -> Option<Opened> {
     let path = if path.is_dir() { path.join("history.edn") } else { path.to_path_buf() };
     let text = input::read(&path)?;
-    let name = path.file_name().filter(|_| !input::is_standard(&path));
+    let name = path.file_name().filter(|_| !is_standard(&path));
     let mut name = name.map_or("input".into(), |name| name.to_string_lossy().into_owned());
     // The page knows a scenario by its ending.
     let names_protocol = |line: &str| line.trim_start().starts_with("protocol ");

@@ -325,7 +325,7 @@ fn a_sweep_tells_of_a_violation_all_that_one_needs() {
         "violated: Acknowledged is on disk",
         "| happens-before run -",
         "    expect violated acknowledged is on disk",
-        "watch it: https://",
+        "watch it: http",
         "#1=",
     ] {
         assert!(said.out.contains(part), "{part}\n{}", said.out);

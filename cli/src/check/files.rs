@@ -1,6 +1,6 @@
 //! Finds and reads the files of a history or log. A folder stands for the files in it that matter.
 
-use crate::input;
+use crate::file::is_standard;
 use happens_before_histories::{Files, Unreadable, one_line};
 use std::fs::File;
 use std::io::Read;
@@ -65,7 +65,7 @@ fn complain_of(path: &Path, reason: &str) {
 fn expand(paths: &[PathBuf], choose: Choose) -> Option<Vec<PathBuf>> {
     let mut all = Vec::new();
     for path in paths {
-        match !input::is_standard(path) && path.is_dir() {
+        match !is_standard(path) && path.is_dir() {
             true => all.extend(choose(path).map_err(|why| complain_of(path, &why)).ok()?),
             false => all.push(path.clone()),
         }
@@ -131,7 +131,7 @@ fn bytes(path: &Path) -> Option<Vec<u8>> {
     let most = Files::BYTES_MAX as u64;
     let too_large =
         || std::io::Error::other(format!("it is larger than the limit of {} MiB", most >> 20));
-    let bytes = match input::is_standard(path) {
+    let bytes = match is_standard(path) {
         true => read_at_most(std::io::stdin().lock(), most + 1),
         false => File::open(path).and_then(|file| match file.metadata()?.len() > most {
             true => Err(too_large()),
