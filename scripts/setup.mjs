@@ -166,12 +166,10 @@ export const GENERATE = [
   {
     name: "history checker and wasm-opt",
     run: async () => {
-      const checker = async () => {
-        await compile(CHECKER);
-        await bind(CHECKER);
-        await optimize(CHECKER);
-      };
-      await Promise.all([optimize(ENGINE), checker()]);
+      const checker = compile(CHECKER)
+        .then(() => bind(CHECKER))
+        .then(() => optimize(CHECKER));
+      await Promise.all([optimize(ENGINE), checker]);
     },
   },
 ];

@@ -66,7 +66,7 @@ async function served(cwd, [command, ...args], look) {
     await look(page);
   } finally {
     await browser.close();
-    if (child.exitCode === null) process.kill(-child.pid);
+    if (child.pid && child.exitCode === null) process.kill(-child.pid);
   }
 }
 

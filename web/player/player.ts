@@ -145,6 +145,7 @@ export class HappensBefore extends LitElement implements Host {
   #fromHere = false;
   #talk: Talk | undefined;
   #isLoading = false;
+  #hasEngine = false;
   /** The engine could not be downloaded; the still note offers to try again. */
   #mayRetry = false;
 
@@ -375,6 +376,7 @@ export class HappensBefore extends LitElement implements Host {
     }, SLOW_LOAD_MS);
     try {
       await loadEngine();
+      this.#hasEngine = true;
       this.#mayRetry = false;
       this.#stillReason = "";
     } catch (error: unknown) {
@@ -875,6 +877,11 @@ export class HappensBefore extends LitElement implements Host {
         </p>
         <slot></slot>`;
     }
+    // The page's poster stays until there is an engine to draw the run.
+    if (!this.#hasEngine && this.querySelector(":scope > .still")) {
+      const note = html`<div class="loading" role="status">${texts.loadingTheEngine}</div>`;
+      return html`<slot></slot>${this.#slow ? note : nothing}`;
+    }
     const stopped = this.session?.stopped ?? this.#failure;
     const asked = this.#questions.open;
     const { caption, under, violated } = this.#caption.now(
@@ -898,7 +905,6 @@ export class HappensBefore extends LitElement implements Host {
       help: this.#pointer.help || this.tools?.help || this.told,
       waits: this.tools?.waits,
       armed: this.#pointer.armed,
-      loading: this.#slow ? texts.loadingTheEngine : "",
       fromHere: this.#fromHere && !(this.clock?.playing ?? false),
       starts: empty ? this.#starts : [],
       bar: this.#bar.template(this),

@@ -20,8 +20,6 @@ export interface StageState {
   /** What has been waited for for long, with a way to the reasons. */
   readonly waits: TemplateResult | undefined;
   readonly armed: boolean;
-  /** The engine is loading for so long that it should be said; what to say. */
-  readonly loading: string;
   readonly fromHere: boolean;
   /** Runs to start from when there is none; empty when there is one. */
   readonly starts: readonly CatalogueEntry[];
@@ -32,7 +30,6 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
   const violated = host.view?.violation !== undefined;
   const help = helpText(host, state);
   return html`<section class=${violated ? "stage violated" : "stage"} aria-label=${texts.stage}>
-    ${state.loading === "" ? nothing : html`<div class="loading" role="status">${state.loading}</div>`}
     <div class="caption-box">
       ${keyed(
         state.caption,

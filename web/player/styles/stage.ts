@@ -98,11 +98,9 @@ export const stageStyles = css`
     font-weight: 560;
   }
   .loading {
-    position: absolute;
-    z-index: 2;
-    inset: 0 0 auto;
-    padding: 6px 28px;
-    border-top: 2px solid var(--hb-ink);
+    position: fixed;
+    inset: auto 0 0;
+    padding: 12px 28px;
     color: var(--hb-ink-3);
     font-size: 13px;
   }
