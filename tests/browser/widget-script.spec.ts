@@ -1,7 +1,7 @@
 // What a script of the page around does to a tag: commands in any order and at any time, and what it
 // hears of them.
 import { expect, type Page, type Route, test } from "@playwright/test";
-import { CATALOGUE, digest } from "../../scripts/engine.mjs";
+import { digest } from "../../scripts/engine.mjs";
 import { digestOf, openHost, RAFT, type Tag, tagOf, timeOf } from "./tag.js";
 
 const OTHER = RAFT.replace("A short run", "Another run").replace("seed 7", "seed 8");
@@ -179,19 +179,6 @@ for (const controls of ["minimal", "full"]) {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   });
 }
-
-test("a hand does not wait for what a script waits for", async ({ page }) => {
-  await page.route(/happens_before_bg.*\.wasm$/, () => undefined);
-  const text = CATALOGUE.find(({ hero }) => hero)?.text;
-  await openHost(page, `<happens-before at="425ms"><pre>${text}</pre></happens-before>`);
-  await expect.poll(() => timeOf(page)).toBe(425_000);
-  await tagOf(page).evaluate((tag: Tag) => {
-    tag.play();
-    tag.apply("crash n1");
-  });
-  await tagOf(page).getByRole("button", { name: "Pause" }).click();
-  expect(await plays(page)).toBe(false);
-});
 
 test("a run that opens far ahead is ready there", async ({ page }) => {
   const text = RAFT.replace("end 2s", "end 900s");

@@ -496,9 +496,6 @@ test("a tag that has gone before its engine came does not play", async ({ page }
   );
   await openHost(page, tags.join(""));
   await expect.poll(() => held.length).toBe(1);
-  // Each has its player, which waits.
-  for (const tag of await page.locator("happens-before").all())
-    await expect.poll(() => tag.locator(".frame").count()).toBeGreaterThan(0);
   const told = page.evaluate(async () => {
     const heard: number[] = [];
     const all = [...document.querySelectorAll("happens-before")];
@@ -510,6 +507,7 @@ test("a tag that has gone before its engine came does not play", async ({ page }
     await stays;
     return heard;
   });
+  await expect(page.locator("happens-before")).toHaveCount(1);
   for (const route of held) await route.continue();
   expect(await told).toEqual([1]);
 });

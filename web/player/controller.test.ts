@@ -59,6 +59,9 @@ test("an action waits for a seek in slices", async () => {
   controller.open(RAFT, { timeUs: 700_000 });
   controller.apply("crash n2");
   expect([controller.scenario, events]).toEqual([RAFT, []]);
+  // The user's own buttons do not wait.
+  controller.playNow();
+  expect(controller.playing).toBe(true);
   await expect.poll(() => controller.scenario).toContain("at 701ms crash n2\n");
   expect(events).toEqual([["ready", expect.objectContaining({ time: 700_000 })]]);
   slow.mockRestore();

@@ -873,7 +873,7 @@ export class HappensBefore extends LitElement implements Host {
     if (this.#stillReason !== "") {
       return html`<p class="still-note" role="status">
           ${this.#stillReason}
-          ${this.#mayRetry ? html`<button class="plain" @click=${() => this.#load()}>${texts.tryAgain}</button>` : nothing}
+          ${this.#mayRetry ? html`<button class="button" @click=${() => this.#load()}>${texts.tryAgain}</button>` : nothing}
         </p>
         <slot></slot>`;
     }
@@ -898,8 +898,8 @@ export class HappensBefore extends LitElement implements Host {
         ? texts.nothingToRunYet
         : stopped === ""
           ? caption
-          : texts.engineStoppedTextSafe(stopped),
-      under: stopped === "" ? (asked?.question ?? under) : "",
+          : texts.engineStoppedHeadline,
+      under: stopped === "" ? (asked?.question ?? under) : stopped,
       question: asked && questionTemplate(asked, (answer) => this.#guess(answer)),
       violated: violated && stopped === "",
       help: this.#pointer.help || this.tools?.help || this.told,

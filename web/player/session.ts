@@ -176,6 +176,7 @@ export class Session {
 
   #fail(error: unknown): void {
     this.stopped = error instanceof Error ? error.message : "unknown";
+    this.clock.pause();
     this.#listener.state();
   }
 }

@@ -694,6 +694,7 @@ export const playsDifferently = "it plays differently here.";
 export const differsFrom = (time: string) => `it differs from ${time} on.`;
 export const madeWith = (made: string, here: string, how: string) =>
   `Made with ${made}, this is ${here}: ${how}`;
+export const engineStoppedHeadline = "The engine stopped. Your scenario is safe.";
 export const engineStoppedTextSafe = (reason: string) =>
   `The engine stopped: ${reason}. Your scenario is safe.`;
 export const violatedStatement = (statement: string) => `Violated: ${statement}`;
