@@ -30,23 +30,22 @@
 //! “not durable” fails with seed 18, run 19.
 //!
 //! Clients see one copy: violated at 8.600 s.
-//! No order explains that “get x” answered “4143”.
+//! c1's “get x” gave “4143”, contradicting c1's “append x 47”.
 //!
-//! The shortest text that fails in this way, at 0.137 s:
-//! No order explains that “get x” answered “nothing”.
+//! The shortest text that fails in this way, at 1.035 s:
+//! c1's “get x” gave “3”, contradicting c1's “append x 1”.
 //!
 //!     scenario "not durable"
 //!     protocol mistaken
-//!     seed 126
 //!     nodes 1
-//!     client c1
+//!     seed 18
+//!     client c1 every 20ms put x or get x or append x
 //!     set mistake 1
-//!     at 0s bandwidth c1->n1 4KB/s
-//!     at 0s c1 append x 24
-//!     at 50ms crash n1
-//!     at 70.2ms c1 get x
-//!     at 70.2ms restart n1
-//!     end 140ms
+//!     at 0s disk n1 fails for 200ms
+//!     at 900ms restart n1
+//!     at 900ms kill c1
+//!     at 900ms restart c1
+//!     end 1100ms
 //!
 //! Recorded:  happens-before open target/happens-before/not-durable-18.jsonl
 //! Replay:    HAPPENS_BEFORE_SEED=18 cargo test -p mistaken chaos -- --exact --include-ignored

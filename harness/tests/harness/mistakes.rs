@@ -228,7 +228,6 @@ fn what_is_answered_before_it_is_on_disk_is_found_and_shrunk() {
     assert!(failure.shrunk.contains(&format!("seed {}\n", failure.seed)), "{}", failure.shrunk);
     assert!(failure.link.is_none(), "the page does not have this protocol");
     assert!(failure.to_string().contains("Recorded:  happens-before open "), "{failure}");
-    println!("{failure}");
     let earlier = test_of(NOT_DURABLE, "not durable").seeds(0..failure.seed).try_run();
     assert!(earlier.is_ok(), "of those that fail it is the first, on any number of cores");
     let said = failure.to_string();
