@@ -80,6 +80,14 @@ fn serves_the_site_and_the_file_and_nothing_else() {
 }
 
 #[test]
+fn idle_connections_keep_no_request_waiting() {
+    let server = Serving::start(&folder("idle"), "my run.txt");
+    let connect = |_| TcpStream::connect(("127.0.0.1", server.port)).unwrap();
+    let _idle: Vec<TcpStream> = (0..16).map(connect).collect();
+    assert!(server.get("localhost", "/").ends_with("the page"));
+}
+
+#[test]
 fn a_run_folder_stands_for_its_history() {
     let server = Serving::start(&folder("run"), "latest");
     assert!(server.get("127.0.0.1", "/opened/history.edn").ends_with("{:type :invoke}"));

@@ -1,13 +1,16 @@
 //! A file server for one person on this machine: the built site, and the one file that was opened.
 
 use percent_encoding::percent_decode_str;
-use std::fs::File;
-use std::net::Ipv4Addr;
+use std::io::{self, Read, Write};
+use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::{Component, Path};
-use tiny_http::{Header, Method, Request, Response, ResponseBox};
+use std::time::Duration;
 
-/// A browser downloads several files at once.
-const THREADS: usize = 4;
+/// The longest request that is read. Cookies of other servers on localhost can make one long.
+const REQUEST_BYTES: usize = 64 * 1024;
+/// How long a connection may stay silent.
+const TIMEOUT: Duration = Duration::from_secs(60);
+const TEXT: &str = "text/plain; charset=utf-8";
 
 /// The file that the page shows.
 pub struct Opened {
@@ -16,67 +19,96 @@ pub struct Opened {
 }
 
 /// A server that listens on a loopback port.
-pub struct Server(tiny_http::Server);
+pub struct Server(TcpListener);
+
+struct Response {
+    status: &'static str,
+    kind: &'static str,
+    /// Further header lines.
+    headers: &'static str,
+    body: Vec<u8>,
+}
 
 impl Server {
     /// Listens on 127.0.0.1; port 0 picks a free one.
     pub fn bind(port: u16) -> Result<Server, String> {
         // `npm start` may listen on IPv6 alone, and `localhost` would then lead to it.
-        if port != 0 && std::net::TcpStream::connect(("localhost", port)).is_ok() {
+        if port != 0 && TcpStream::connect(("localhost", port)).is_ok() {
             return Err(format!("cannot listen on port {port}: it is in use"));
         }
-        let server = tiny_http::Server::http((Ipv4Addr::LOCALHOST, port));
-        server.map(Server).map_err(|error| format!("cannot listen on port {port}: {error}"))
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port));
+        listener.map(Server).map_err(|error| format!("cannot listen on port {port}: {error}"))
     }
 
     pub fn port(&self) -> u16 {
-        self.0.server_addr().to_ip().map_or(0, |address| address.port())
+        self.0.local_addr().map_or(0, |address| address.port())
     }
 
-    /// Answers requests until the process ends.
+    /// Answers requests until the process ends. Each connection has its own thread, because a
+    /// browser opens some that stay idle.
     pub fn serve(&self, site: &Path, opened: Option<&Opened>) {
         std::thread::scope(|scope| {
-            for _ in 0..THREADS {
-                scope.spawn(|| {
-                    for request in self.0.incoming_requests() {
-                        let response = answer(&request, site, opened);
-                        // The browser may have stopped waiting.
-                        let _ = request.respond(response);
-                    }
-                });
+            for stream in self.0.incoming().flatten() {
+                // An error means that the browser has stopped waiting.
+                scope.spawn(move || exchange(stream, site, opened));
             }
         });
     }
 }
 
-fn answer(request: &Request, site: &Path, opened: Option<&Opened>) -> ResponseBox {
+/// Reads one request, answers it and closes the connection.
+fn exchange(mut stream: TcpStream, site: &Path, opened: Option<&Opened>) -> io::Result<()> {
+    stream.set_read_timeout(Some(TIMEOUT))?;
+    let (mut buffer, mut length) = (vec![0; REQUEST_BYTES], 0);
+    let Response { status, kind, headers, body } = loop {
+        match stream.read(&mut buffer[length..])? {
+            0 => return Ok(()),
+            more => length += more,
+        }
+        let mut headers = [httparse::EMPTY_HEADER; 100];
+        let mut request = httparse::Request::new(&mut headers);
+        match request.parse(&buffer[..length]) {
+            Ok(httparse::Status::Complete(_)) => break answer(&request, site, opened),
+            Ok(httparse::Status::Partial) => {}
+            Err(_) => break refusal("400 Bad Request", "This is not an HTTP request."),
+        }
+    };
+    let head = format!(
+        "HTTP/1.1 {status}\r\ncontent-type: {kind}\r\ncontent-length: {}\r\n{headers}\
+         x-content-type-options: nosniff\r\ncache-control: no-cache\r\nconnection: close\r\n\r\n",
+        body.len()
+    );
+    stream.write_all(head.as_bytes())?;
+    stream.write_all(&body)
+}
+
+fn answer(request: &httparse::Request, site: &Path, opened: Option<&Opened>) -> Response {
     if !is_for_loopback(request) {
-        return refusal(403, "This server answers only to localhost.");
+        return refusal("403 Forbidden", "This server answers only to localhost.");
     }
-    if !matches!(request.method(), Method::Get | Method::Head) {
-        return refusal(405, "This server only serves files.");
+    if request.method != Some("GET") {
+        return refusal("405 Method Not Allowed", "This server only serves files.");
     }
-    let path = request.url().split(['?', '#']).next().unwrap_or_default();
+    let path = request.path.and_then(|path| path.split(['?', '#']).next()).unwrap_or_default();
     let path = percent_decode_str(path).decode_utf8_lossy();
     let path = path.trim_start_matches('/');
     if let Some(Opened { name, text }) = opened
         && path.strip_prefix("opened/") == Some(name)
     {
-        let response =
-            Response::from_string(text).with_header(header("x-happens-before", "opened"));
-        return typed(response.boxed(), "text/plain; charset=utf-8");
+        let headers = "x-happens-before: opened\r\n";
+        return Response { status: "200 OK", kind: TEXT, headers, body: text.clone().into() };
     }
-    site_file(site, path).unwrap_or_else(|| refusal(404, "There is no such file."))
+    site_file(site, path).unwrap_or_else(|| refusal("404 Not Found", "There is no such file."))
 }
 
 /// A web page can point its own host name at 127.0.0.1. It must not get to read the user's file.
-fn is_for_loopback(request: &Request) -> bool {
-    let host = request.headers().iter().find(|header| header.field.equiv("host"));
-    let name = host.and_then(|host| host.value.as_str().split(':').next());
-    matches!(name, Some("localhost" | "127.0.0.1"))
+fn is_for_loopback(request: &httparse::Request) -> bool {
+    let host = request.headers.iter().find(|header| header.name.eq_ignore_ascii_case("host"));
+    let name = host.and_then(|host| host.value.split(|&byte| byte == b':').next());
+    matches!(name, Some(b"localhost" | b"127.0.0.1"))
 }
 
-fn site_file(site: &Path, path: &str) -> Option<ResponseBox> {
+fn site_file(site: &Path, path: &str) -> Option<Response> {
     let stays_inside = Path::new(path).components().all(|it| matches!(it, Component::Normal(_)));
     // The service worker would go on answering on this port after the command has ended.
     if !stays_inside || path == "sw.js" {
@@ -93,23 +125,12 @@ fn site_file(site: &Path, path: &str) -> Option<ResponseBox> {
         "png" => "image/png",
         "woff2" => "font/woff2",
         "json" | "webmanifest" => "application/json",
-        "txt" => "text/plain; charset=utf-8",
+        "txt" => TEXT,
         _ => "application/octet-stream",
     };
-    Some(typed(Response::from_file(File::open(path).ok()?).boxed(), kind))
+    Some(Response { status: "200 OK", kind, headers: "", body: std::fs::read(path).ok()? })
 }
 
-fn refusal(status: u16, why: &str) -> ResponseBox {
-    Response::from_string(why).with_status_code(status).boxed()
-}
-
-fn typed(response: ResponseBox, kind: &str) -> ResponseBox {
-    response
-        .with_header(header("content-type", kind))
-        .with_header(header("x-content-type-options", "nosniff"))
-        .with_header(header("cache-control", "no-cache"))
-}
-
-fn header(name: &str, value: &str) -> Header {
-    Header::from_bytes(name, value).expect("headers are written in ASCII")
+fn refusal(status: &'static str, why: &str) -> Response {
+    Response { status, kind: TEXT, headers: "", body: why.into() }
 }
