@@ -2,7 +2,7 @@
 
 import type { CheckView, Diagnostic } from "./interface.js";
 
-/** The run is there; sent again whenever it is opened anew. */
+/** The run is ready. Sent again whenever a scenario is opened. */
 export interface ReadyDetail {
   /** Virtual µs. */
   readonly time: number;
