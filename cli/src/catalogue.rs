@@ -2,7 +2,7 @@
 
 use crate::output::{out, out_line};
 use crate::status::Status;
-use happens_before::catalogue::{self, CATALOGUE, FOLDER};
+use happens_before::catalogue::{self, CATALOGUE};
 
 /// How to list.
 #[derive(clap::Args)]
@@ -25,7 +25,7 @@ pub fn run(arguments: &Arguments) -> Status {
         return Status::Holds;
     }
     for entry in CATALOGUE {
-        out_line!("{}\t{FOLDER}/{}.hb", entry.name, entry.name);
+        out_line!("{}\t{}", entry.name, catalogue::path(entry.name).unwrap_or_default());
     }
     Status::Holds
 }

@@ -73,31 +73,24 @@
 extern crate alloc;
 
 pub mod catalogue;
-pub mod check;
-pub mod chunks;
-pub mod clocks;
-pub mod declare;
-pub mod detect;
-mod dice;
-pub mod draw;
 pub mod explore;
 pub mod export;
-pub mod faults;
-pub mod fencing;
-pub mod host;
-pub mod machine;
-pub mod order;
-pub mod picture;
-pub mod process;
 pub mod protocols;
-pub mod quorum;
 pub mod recorded;
-pub mod renaming;
 pub mod run;
-pub mod scenario;
-pub mod segments;
 #[cfg(test)]
-mod share;
-pub mod stamps;
-pub mod view;
-pub mod world;
+#[path = "../../tests/rust/test_seeds.rs"]
+mod test_seeds;
+
+#[doc(inline)]
+pub use happens_before_primitives::{
+    chunks, clocks, detect, draw, fencing, machine, order, quorum, renaming, rng, segments,
+};
+#[doc(inline)]
+pub use happens_before_protocols::kit;
+#[doc(inline)]
+pub use happens_before_render as picture;
+#[doc(inline)]
+pub use happens_before_sim::{
+    check, declare, faults, host, process, scenario, stamps, view, world,
+};

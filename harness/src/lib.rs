@@ -109,6 +109,7 @@ pub use happens_before;
 pub use happens_before::explore::Tally;
 
 use guard::caught;
+use happens_before::declare::CheckKind;
 use happens_before::declare::{Argument, Check, Declaration, Operation};
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::process::NodeId;
@@ -348,7 +349,7 @@ impl<P: Protocol> Harness<P> {
     fn lives_by_answers(&self, text: &str) -> bool {
         let declared = P::DECLARATION;
         let clients = parse(text, &[declared]).is_ok_and(|scenario| scenario.clients().count() > 0);
-        let of_answers = |check: &Check| matches!(check.formal, "Linearizable" | "Assertions");
+        let of_answers = |check: &Check| check.kind() != CheckKind::Invariant;
         let judged = !self.invariants.is_empty() || !declared.checks.iter().all(of_answers);
         clients || !declared.operations.is_empty() && !judged
     }

@@ -4,6 +4,7 @@
 use crate::guard::{caught, place};
 use crate::{Harness, Invariant};
 use happens_before::check;
+use happens_before::declare::CheckKind;
 use happens_before::explore::{Counter, Tally};
 use happens_before::run::{EVENTS_MAX, Outcome, PLAY_US, Run, seconds, words_of};
 use happens_before::scenario::Diagnostic;
@@ -160,7 +161,7 @@ impl<P: Protocol> Harness<P> {
             };
             if let Some(violation) = run.violations().iter().find(fails) {
                 let check = checks[usize::from(violation.check)];
-                let assumes = check.formal == "Assertions";
+                let assumes = check.kind() == CheckKind::Assertions;
                 return Some(Found {
                     check: check.plain.to_string(),
                     statement: violation.statement.clone(),
@@ -223,7 +224,7 @@ fn panicked<P: Protocol>(time_us: u64, said: &str) -> Found {
 /// Searches the whole history, where clients are promised one copy.
 fn searched(run: &Run) -> Option<Found> {
     let checks = run.declaration().checks;
-    let promise = checks.iter().find(|check| check.formal == "Linearizable")?;
+    let promise = checks.iter().find(|check| check.kind() == CheckKind::Linearizability)?;
     let expected = run.verdicts().iter().any(|verdict| verdict.outcome == Outcome::Violated);
     if expected || run.world().members.search(SEARCH_BUDGET) != check::Verdict::Violated {
         return None;

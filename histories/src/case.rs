@@ -2,7 +2,7 @@
 //! what explains its verdict. Operations are given as their indexes among those that are judged.
 
 use crate::models::{Judgement, words};
-use happens_before::check::linear::{
+use happens_before_consistency::linear::{
     Budget, Decided, JustInTime, Outcomes, Progress, Search, Specification, Verdict, Violation,
 };
 

@@ -4,7 +4,7 @@
 use crate::causal::{self, causal};
 use crate::formats::{Format, Unreadable};
 use crate::{Options, check, quorum};
-use happens_before::draw::{Purpose, below, draw};
+use happens_before_primitives::draw::{Purpose, below, draw};
 use std::fmt::Write;
 
 /// Draws of one case.

@@ -7,7 +7,7 @@ use crate::formats::{Fault, Reading, Unreadable};
 use crate::models::{Judgement, Opened, Verdict, open};
 use crate::question::{Asked, Source};
 use crate::report::{Options, Report, report};
-use happens_before::check::linear::{Budget, Decided};
+use happens_before_consistency::linear::{Budget, Decided};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

@@ -10,7 +10,7 @@ use crate::models::{Call, Ending, Verdict};
 use crate::report::Report;
 use crate::value::Value;
 use faults::{Band, bands};
-use happens_before::check::linear::Decided;
+use happens_before_consistency::linear::Decided;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 

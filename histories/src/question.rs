@@ -5,7 +5,7 @@ use crate::formats::{self, Event, Format, Origin, Reading, Unit, Unreadable};
 use crate::models::{Consistency, Model, Question, Subject, Workload};
 use crate::report::Options;
 use crate::value::Value;
-use happens_before::check::linear::Budget;
+use happens_before_consistency::linear::Budget;
 
 /// A history before it is read.
 pub struct Source<'a> {

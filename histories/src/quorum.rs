@@ -4,7 +4,7 @@
 
 use crate::datadriven::{self, Case};
 use crate::formats::Unreadable;
-use happens_before::quorum::{Members, Outcome, Quorums};
+use happens_before_primitives::quorum::{Members, Outcome, Quorums};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

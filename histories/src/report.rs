@@ -6,7 +6,7 @@ use crate::inquiry::Inquiry;
 use crate::models::{Consistency, Cycle, Found, Judgement, Model, Verdict, Workload};
 use crate::question::{Asked, Source};
 use crate::text::one_line;
-use happens_before::check::linear::Budget;
+use happens_before_consistency::linear::Budget;
 use serde::Serialize;
 
 /// What is asked of a check; what is not said is guessed from the text.

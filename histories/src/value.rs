@@ -1,7 +1,7 @@
 //! The values in a history. Two are equal exactly if their format says so: in EDN a keyword is not
 //! a string and a set is not a vector, and in JSON `1.0` is `1`.
 
-use happens_before::check::linear;
+use happens_before_consistency::linear;
 use std::fmt::{self, Write};
 
 /// A printed value is cut off after this many bytes.

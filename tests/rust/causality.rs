@@ -200,7 +200,7 @@ fn assert_cone(trace: &[Event], meant: &Meant, stamps: &Stamps, a: usize, event:
 #[test]
 fn relations_are_what_vectors_say_and_what_happened_before_means() {
     let mut seen = Seen { before: 0, concurrent: 0, hops: 0, protocols: BTreeSet::new() };
-    for seed in crate::share::share(200) {
+    for seed in crate::test_seeds::test_seeds(200) {
         compare(&chaos_text(seed, &[]), seed, &mut seen);
     }
     for seed in 0..20 {
@@ -225,7 +225,7 @@ fn relations_are_what_vectors_say_and_what_happened_before_means() {
 #[test]
 fn wall_clocks_are_read_as_processes_read_them() {
     let (mut read, mut moved) = (0, 0);
-    for seed in crate::share::share(180) {
+    for seed in crate::test_seeds::test_seeds(180) {
         let mut run = Run::new(&chaos_text(seed, &[])).expect("a text");
         let mut from = run.events().len();
         while run.events().len() < EVENTS && run.step() {

@@ -161,7 +161,7 @@ fn judged(
 
 #[test]
 fn nodes_that_stand_do_nothing_and_slow_ones_take_their_time() {
-    let seeds = crate::share::share(3 * RUNS);
+    let seeds = crate::test_seeds::test_seeds(3 * RUNS);
     let runs = seeds.end;
     let seen = judged(seeds, str::to_string);
     // Few disks rot so that a node refuses to start.
@@ -184,7 +184,7 @@ fn where_order_is_promised_nothing_overtakes() {
 /// whole, or it is lost.
 #[test]
 fn nothing_crosses_a_cut() {
-    let (seeds, mut kept) = (crate::share::share(RUNS), 0);
+    let (seeds, mut kept) = (crate::test_seeds::test_seeds(RUNS), 0);
     for seed in seeds.clone() {
         let case = Case::new(seed);
         let scenario = parsed(&case.text);
@@ -238,7 +238,7 @@ fn timed(scenario: &Scenario) -> Vec<(u64, Action)> {
 
 #[test]
 fn a_frozen_chaos_run_is_the_same_run() {
-    let (seeds, mut actions) = (crate::share::share(RUNS), 0);
+    let (seeds, mut actions) = (crate::test_seeds::test_seeds(RUNS), 0);
     for seed in seeds.clone() {
         let case = Case::new(seed);
         let scenario = parsed(&case.text);
@@ -265,7 +265,7 @@ fn a_frozen_chaos_run_is_the_same_run() {
 /// What chaos draws before an instant does not depend on where it stops.
 #[test]
 fn chaos_has_the_prefix_law() {
-    for seed in crate::share::share(RUNS) {
+    for seed in crate::test_seeds::test_seeds(RUNS) {
         let case = Case::new(seed);
         let scenario = parsed(&case.text);
         let end_us = scenario.end_us().expect("has an end");

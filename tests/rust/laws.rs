@@ -2,7 +2,7 @@
 //! how it came about, and a run at an instant does not depend on the way there. A failure
 //! names its seed and a command that plays the run.
 
-use crate::share::share;
+use crate::test_seeds::test_seeds;
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::{Extent, judge_run, random_text};
 use happens_before::process::NodeId;
@@ -102,7 +102,7 @@ fn assert_same(a: &Run, b: &Run, what: &str) {
 
 #[test]
 fn prefix_law() {
-    for seed in share(180) {
+    for seed in test_seeds(180) {
         let mut case = Case::new(seed);
         let at_us = case.time();
         let before = fresh(&case.text, at_us - 1);
@@ -120,7 +120,7 @@ fn prefix_law() {
 
 #[test]
 fn clicks_equal_their_text() {
-    for seed in 100..100 + share(180).end {
+    for seed in 100..100 + test_seeds(180).end {
         let mut case = Case::new(seed);
         let mut run = case.run();
         for _ in 0..case.pick(1, 6) {
@@ -140,7 +140,7 @@ fn clicks_equal_their_text() {
 
 #[test]
 fn seek_equals_a_fresh_run() {
-    for seed in 200..200 + share(120).end {
+    for seed in 200..200 + test_seeds(120).end {
         let mut case = Case::new(seed);
         let mut run = case.run();
         for _ in 0..5 {
@@ -184,7 +184,7 @@ fn with_a_line(case: &mut Case, run: &Run) -> String {
 #[test]
 fn an_edit_of_the_past_is_a_fresh_run_of_the_text() {
     let (mut edits, mut quick) = (0, 0);
-    let seeds = share(80);
+    let seeds = test_seeds(80);
     for seed in seeds.clone() {
         let mut case = Case::new(250 + seed);
         let mut run = case.run();
@@ -225,7 +225,7 @@ fn an_edit_of_the_past_is_a_fresh_run_of_the_text() {
 
 #[test]
 fn two_runs_part_where_their_texts_do() {
-    let (seeds, mut parted) = (share(60), 0);
+    let (seeds, mut parted) = (test_seeds(60), 0);
     for seed in seeds.clone() {
         let mut case = Case::new(930 + seed);
         let one = fresh(&case.text, case.end_us);
@@ -291,7 +291,7 @@ fn a_checkpoint_weighs_what_it_allocates() {
 
 #[test]
 fn stepping_back_undoes_stepping() {
-    for seed in 300..300 + share(120).end {
+    for seed in 300..300 + test_seeds(120).end {
         let mut case = Case::new(seed);
         let mut run = case.run();
         run.seek(case.time());

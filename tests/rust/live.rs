@@ -10,7 +10,7 @@ const RUNS: u64 = 300;
 
 #[test]
 fn a_core_makes_progress_whatever_is_left_broken() {
-    let runs = crate::share::share(RUNS).end;
+    let runs = crate::test_seeds::test_seeds(RUNS).end;
     let cores = progress_of("raft", runs);
     // Where a rotten disk keeps a server down for good, too few may be left.
     assert!(cores >= runs * 9 / 10, "{cores} cores in {runs} runs");
@@ -21,7 +21,7 @@ fn a_core_makes_progress_whatever_is_left_broken() {
 #[test]
 fn locks_registers_and_calls_are_served_by_a_core() {
     for protocol in ["lock", "abd", "rpc"] {
-        let runs = crate::share::share(RUNS / 5).end;
+        let runs = crate::test_seeds::test_seeds(RUNS / 5).end;
         let cores = progress_of(protocol, runs);
         assert!(cores >= runs / 2, "{protocol}: {cores} cores in {runs} runs");
     }
@@ -29,7 +29,7 @@ fn locks_registers_and_calls_are_served_by_a_core() {
 
 #[test]
 fn a_kafka_core_has_the_controller_and_the_in_sync_replicas() {
-    let runs = crate::share::share(RUNS / 10).end;
+    let runs = crate::test_seeds::test_seeds(RUNS / 10).end;
     assert!(progress_of("kafka", runs) >= runs / 2);
 }
 

@@ -64,7 +64,7 @@ fn marks(recording: &Recorded) -> Vec<(String, u32)> {
 #[test]
 fn a_recorded_log_says_what_its_clocks_say() {
     let mut words = BTreeMap::new();
-    let seeds = crate::share::share(60);
+    let seeds = crate::test_seeds::test_seeds(60);
     for seed in seeds.clone() {
         let text = log(seed);
         let (file, report) = recorded(&text, &Options::default())

@@ -15,9 +15,9 @@ mod promises;
 mod recorded;
 mod reference;
 mod services;
-#[path = "../../core/src/share.rs"]
-mod share;
 mod shrink;
 mod sources;
 mod sweep;
+mod test_seeds;
 mod time;
+mod world;

@@ -28,7 +28,7 @@ fn row<'a>(rows: &'a [Row], promise: &str) -> &'a Row {
 #[test]
 fn consensus_is_safe_in_every_system_and_live_where_messages_arrive() {
     for (protocol, settings) in [("raft", ""), ("paxos", "")] {
-        let rows = kept(protocol, settings, crate::share::share(24).end);
+        let rows = kept(protocol, settings, crate::test_seeds::test_seeds(24).end);
         for row in rows.iter().filter(|row| row.promise != PROGRESS) {
             assert!(row.kept.iter().all(|kept| kept.promised), "{protocol}: {}", row.promise);
         }
@@ -40,7 +40,7 @@ fn consensus_is_safe_in_every_system_and_live_where_messages_arrive() {
 
 #[test]
 fn a_lease_is_promised_only_where_clocks_are() {
-    let rows = kept("raft", "set reads lease", crate::share::share(18).end);
+    let rows = kept("raft", "set reads lease", crate::test_seeds::test_seeds(18).end);
     let promised: Vec<bool> =
         row(&rows, "Clients see one copy").kept.iter().map(|kept| kept.promised).collect();
     assert_eq!(promised, [true, true, false, false, false, false]);

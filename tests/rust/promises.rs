@@ -59,7 +59,7 @@ fn all(trial: &Trial, seeds: u64) -> Vec<Given> {
 
 fn runs() -> u64 {
     let wanted = std::env::var("HAPPENS_BEFORE_TRIALS").ok().and_then(|n| n.parse().ok());
-    wanted.unwrap_or(crate::share::share(RUNS).end)
+    wanted.unwrap_or(crate::test_seeds::test_seeds(RUNS).end)
 }
 
 fn checks(protocol: &str) -> &'static [Check] {

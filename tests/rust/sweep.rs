@@ -52,7 +52,7 @@ fn a_sweep_does_not_miss_what_cannot_happen() {
 #[test]
 fn random_runs_hold_and_reach_everything() {
     let mut tally = Tally::default();
-    let seeds = crate::share::share(RUNS);
+    let seeds = crate::test_seeds::test_seeds(RUNS);
     let few = seeds.end < RUNS;
     for (seed, report) in reports(seeds, &[]) {
         let next = seed + 1;

@@ -114,7 +114,7 @@ fn random_runs_find_the_mistakes() {
 #[test]
 fn what_is_promised_is_kept() {
     for protocol in ["clocks", "lww", "ntp"] {
-        for seed in crate::share::share(120) {
+        for seed in crate::test_seeds::test_seeds(120) {
             let text = random_text_of(protocol, seed, &[]);
             let report = judge_run(&text, Extent::of_seed(seed, false)).expect("a text");
             assert!(report.holds() && !report.unknown, "seed {seed}: {report:?} in\n{text}");

@@ -4,7 +4,7 @@
 use super::about;
 use super::language::events;
 use super::table::{code, plain, table};
-use happens_before::catalogue::{CATALOGUE, Entry, FOLDER};
+use happens_before::catalogue::{CATALOGUE, Entry, path};
 use happens_before::declare::{
     Argument, Beyond, Bug, Conditional, Declaration, OrderArgument, Parameter, Promise, Sign, Unit,
 };
@@ -37,6 +37,7 @@ pub fn page(declaration: &Declaration, fenced: bool) -> String {
     let sections = [
         head(declaration),
         first(&runs, fenced),
+        about::of(declaration.name).map(|about| about.sections).unwrap_or_default(),
         parameters(declaration),
         requests(declaration),
         rules(declaration, &runs, fenced),
@@ -66,13 +67,8 @@ fn section(heading: &str, sentence: &str, table: &str) -> String {
 fn head(declaration: &Declaration) -> String {
     let Declaration { title, name, source, nodes: (least, most), epoch, .. } = declaration;
     let about = about::of(name);
-    let sentence = about.map_or("", |about| about.sentence);
-    let subject = match about.map(|about| about.subject) {
-        Some((page, title)) if !page.is_empty() => {
-            format!(" The subject: [{title}](../{page}.md).")
-        }
-        _ => String::new(),
-    };
+    let about = about.map(|about| format!("{}\n\n{}", about.summary, about.introduction));
+    let about = about.as_deref().unwrap_or_default().trim_end();
     let colour = if epoch.is_empty() { String::new() } else { format!(" Colour means {epoch}.") };
     let source = if source.is_empty() {
         String::new()
@@ -81,7 +77,7 @@ fn head(declaration: &Declaration) -> String {
     };
     let most = if least == most { String::new() } else { format!(" to {most}") };
     format!(
-        "# {title}\n\n{sentence}{subject}{source}\n\nA text chooses it by `protocol {name}`, with {least}{most} nodes.{colour}\n"
+        "# {title}\n\n{about}{source}\n\nA scenario selects it with `protocol {name}`, with {least}{most} nodes.{colour}\n"
     )
 }
 
@@ -94,7 +90,7 @@ fn run(shown: &Shown, fenced: bool) -> String {
         let at = Range { low: at_us, high: at_us };
         format!("{}\n\n```happens-before at={at}\n{}\n```\n", plain(about), text.trim_end())
     } else {
-        format!("- {title}: {FOLDER}/{name}.hb\n")
+        format!("- {title}: {}\n", path(name).unwrap_or_default())
     }
 }
 

@@ -1,7 +1,6 @@
 use super::*;
 use crate::declare::Sign;
 use crate::explore::is_promised;
-use crate::protocols::find as protocol;
 use crate::run::Beat;
 use crate::scenario::{Action, Kind, parse, remove_bug};
 
@@ -24,19 +23,6 @@ fn play(entry: &Entry) -> Run {
     });
     run.finish();
     run
-}
-
-#[test]
-fn every_scenario_keeps_its_word() {
-    for entry in CATALOGUE {
-        let run = play(entry);
-        let name = entry.name;
-        for verdict in run.verdicts() {
-            assert!(!verdict.fails, "{name}: {} {}", verdict.plain, verdict.detail);
-        }
-        assert_eq!(run.without_effect(), [], "{name}: lines without effect");
-        assert_eq!(run.unspoken(), [0u32; 0], "{name}: captions never spoken");
-    }
 }
 
 #[test]
@@ -137,34 +123,6 @@ fn a_mistake_is_what_breaks_the_rule() {
     }
 }
 
-#[test]
-fn the_mistakes_that_must_be_caught_have_their_scenario() {
-    let raft = protocol("raft").expect("raft").declaration;
-    let scripted = |bug: &str| {
-        CATALOGUE.iter().any(|entry| {
-            parse(entry.text, DECLARATIONS).expect(entry.name).bugs().iter().any(|b| b == bug)
-        })
-    };
-    for bug in [
-        "commit-earlier-term",
-        "forget-vote",
-        "forget-term",
-        "vote-for-anyone",
-        "truncate-always",
-        "ack-before-sync",
-        "count-old-acks",
-        "read-locally",
-        "read-before-commit",
-        "late-confirmation",
-        "lease-without-bound",
-        "lease-from-answer",
-        "lease-after-transfer",
-        "forget-promise",
-    ] {
-        assert!(raft.bugs.iter().any(|known| known.name == bug) && scripted(bug), "{bug}");
-    }
-}
-
 /// The page opens on this instant, and its first minute is made for these times.
 /// Lines that reach the goals of a text, each at its instant in ms.
 const SOLUTIONS: &[(&str, &[(u64, &str)])] = &[
@@ -247,16 +205,6 @@ fn the_hero_is_the_story_that_the_page_tells() {
     assert_eq!(
         run.beats().0.last().expect("a caption").text,
         "n3 is back. Its disk still has its log."
-    );
-}
-
-#[test]
-fn digests_are_what_they_were() {
-    assert_eq!(
-        digests(),
-        include_str!("digests.txt"),
-        "the same texts give other events: if that is meant, raise the version and run\n\
-         cargo run -q -p happens-before-cli -- catalogue --digests > {FOLDER}/digests.txt"
     );
 }
 

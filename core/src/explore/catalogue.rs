@@ -5,10 +5,10 @@
 use super::generate::CHAOS_KINDS;
 use crate::catalogue::CATALOGUE;
 use crate::declare::{Argument, Operation};
-use crate::dice::Dice;
 use crate::draw::Purpose;
 use crate::faults;
 use crate::protocols::DECLARATIONS;
+use crate::rng::Rng;
 use crate::scenario::ast::*;
 use crate::scenario::parse;
 use alloc::string::{String, ToString};
@@ -28,7 +28,7 @@ const NODES_MOST: u16 = 100;
 /// The chaotic run of this seed: every text of the catalogue in turn, every intensity in turn.
 pub fn chaos_scenario(seed: u64, bugs: &[String]) -> Scenario {
     let many = CATALOGUE.len() as u64;
-    let mut dice = Dice::new(seed, Purpose::Generate, 100);
+    let mut dice = Rng::new(seed, Purpose::Generate, 100);
     // A town of a thousand takes as long as all others together: the next one instead.
     let from = (seed % many) as usize;
     let texts = CATALOGUE.iter().cycle().skip(from).take(CATALOGUE.len());
@@ -89,14 +89,14 @@ pub fn some_bugs(seed: u64) -> Vec<String> {
 }
 
 fn some_bugs_of(protocol: &str, seed: u64) -> Vec<String> {
-    let mut dice = Dice::new(seed, Purpose::Generate, 101);
+    let mut dice = Rng::new(seed, Purpose::Generate, 101);
     let share = *dice.pick(&[5, 20, 50, 90]);
     let all = crate::protocols::find(protocol).map_or(&[][..], |found| found.declaration.bugs);
     all.iter().filter(|_| dice.percent(share)).map(|bug| bug.name.to_string()).collect()
 }
 
 /// One more client that keeps the cluster busy.
-fn client(dice: &mut Dice, number: u16, declared: &[Operation]) -> Kind {
+fn client(dice: &mut Rng, number: u16, declared: &[Operation]) -> Kind {
     // A value left out is a fresh number.
     let call = |operation: &Operation| {
         let keys = operation.arguments.iter().filter(|argument| **argument == Argument::Key);
@@ -110,7 +110,7 @@ fn client(dice: &mut Dice, number: u16, declared: &[Operation]) -> Kind {
     Kind::Client { name, at: None, every_us: Some(dice.between(20_000, 200_000)), operations }
 }
 
-fn chaos(dice: &mut Dice, round: u64) -> Chaos {
+fn chaos(dice: &mut Rng, round: u64) -> Chaos {
     // Half of the runs draw from everything, the others from a few kinds (swarm testing).
     let all = dice.percent(50);
     let kinds = CHAOS_KINDS.into_iter().filter(|_| dice.percent(40)).collect();

@@ -427,7 +427,7 @@ mod tests {
     #[test]
     #[ignore = "long"]
     fn random_runs_freeze_to_the_same_course() {
-        for seed in crate::share::share(60) {
+        for seed in crate::test_seeds::test_seeds(60) {
             let text = random_text(seed, &[]);
             let (scenario, exact) = frozen(&text);
             let again = scenario.to_string();

@@ -1,24 +1,53 @@
 //! Random scenarios of a protocol, one for each seed, as texts: every knob is drawn anew for every
 //! seed (swarm testing, Groce et al. 2012), because no single mix of faults finds every
 //! mistake. Stays inside the protocol's fault model: a violation found here is a real one. What
-//! differs between protocols stands in `dialect`.
+//! differs between protocols is in their `RandomRuns`.
 
-use super::dialect::{Dialect, Pace, dialect};
 use super::trials::{System, Trial};
-use crate::declare::{Parameter, Unit};
-use crate::dice::Dice;
+use crate::declare::CheckKind;
+use crate::declare::{Declaration, Parameter, Unit};
 use crate::draw::Purpose;
-use crate::protocols::DECLARATIONS;
+use crate::protocols::{DECLARATIONS, profile};
+use crate::rng::Rng;
 use crate::scenario::ast::*;
 use crate::scenario::parse;
+use crate::world::{Pace, RandomRuns};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec;
 use alloc::vec::Vec;
 
+/// A protocol that has hints for its random runs.
+#[derive(Clone, Copy)]
+struct Dialect {
+    declaration: &'static Declaration,
+    hints: &'static RandomRuns,
+}
+
+impl Dialect {
+    fn of(protocol: &str) -> Option<Dialect> {
+        let profile = profile(protocol)?;
+        Some(Dialect { declaration: profile.declaration, hints: profile.random_runs? })
+    }
+
+    /// Kinds of message from a client to a server: all that are in neither of the hints' lists.
+    fn requests(self) -> Vec<&'static str> {
+        let is_listed =
+            |name| self.hints.replies.contains(name) || self.hints.messages.contains(name);
+        let names = self.declaration.messages.iter().map(|message| &message.name);
+        let all: Vec<&str> = names.filter(|name| !is_listed(name)).copied().collect();
+        if all.contains(&"request") { vec!["request"] } else { all }
+    }
+
+    /// Whether clients can ask for this operation.
+    fn knows(self, operation: &str) -> bool {
+        self.declaration.operations.iter().any(|known| known.name == operation)
+    }
+}
+
 /// What of a run its other parts are measured by.
 struct Frame {
-    dialect: &'static Dialect,
+    dialect: Dialect,
     nodes: u16,
     clients: u16,
     /// Mean latency, µs.
@@ -46,10 +75,10 @@ pub fn random_text_of(protocol: &str, seed: u64, bugs: &[String]) -> String {
 /// The random run of this protocol and seed. One without a dialect has a trial in its declared
 /// fault model, its choices drawn.
 pub fn random_scenario_of(protocol: &str, seed: u64, bugs: &[String]) -> Scenario {
-    let Some(dialect) = dialect(protocol) else { return trial(protocol, seed, bugs) };
+    let Some(dialect) = Dialect::of(protocol) else { return trial(protocol, seed, bugs) };
     let mut kinds = vec![
         Kind::Title(format!("Random run {seed}")),
-        Kind::Protocol { name: dialect.protocol.to_string(), bugs: bugs.to_vec() },
+        Kind::Protocol { name: protocol.to_string(), bugs: bugs.to_vec() },
         Kind::Seed(seed),
     ];
     let frame = header(dialect, seed, &mut kinds);
@@ -74,9 +103,8 @@ pub fn random_scenario_of(protocol: &str, seed: u64, bugs: &[String]) -> Scenari
 }
 
 /// Whether a protocol tolerates no drift, whatever it is set to, and the text promises time.
-fn relies_on_clocks(dialect: &Dialect, kinds: &[Kind]) -> bool {
-    let declared = DECLARATIONS.iter().find(|known| known.name == dialect.protocol);
-    let beyond = declared.map_or(&[][..], |known| known.faults.beyond);
+fn relies_on_clocks(dialect: Dialect, kinds: &[Kind]) -> bool {
+    let beyond = dialect.declaration.faults.beyond;
     let is_timeless = kinds.contains(&Kind::Timing(Timing::Asynchronous));
     !is_timeless && beyond.iter().any(|fault| fault.fault == "drift" && fault.given.is_empty())
 }
@@ -86,7 +114,7 @@ fn is_tries(parameter: &Parameter) -> bool {
 }
 
 fn trial(protocol: &str, seed: u64, bugs: &[String]) -> Scenario {
-    let mut dice = Dice::new(seed, Purpose::Generate, 9);
+    let mut dice = Rng::new(seed, Purpose::Generate, 9);
     let mut lines = String::new();
     let declared = DECLARATIONS.iter().find(|known| known.name == protocol);
     for parameter in declared.map_or(&[][..], |known| known.parameters) {
@@ -95,7 +123,7 @@ fn trial(protocol: &str, seed: u64, bugs: &[String]) -> Scenario {
         }
     }
     // Numbers for which one value would show little.
-    let mut counts = Dice::new(seed, Purpose::Generate, 25);
+    let mut counts = Rng::new(seed, Purpose::Generate, 25);
     for (name, values) in [
         ("sources", [1, 1, 3, 3]),
         ("slew-rate", [500, 5_000, 83_333, 500_000]),
@@ -118,8 +146,8 @@ fn trial(protocol: &str, seed: u64, bugs: &[String]) -> Scenario {
     if timeless {
         lines.push_str("timing asynchronous\n");
     }
-    let one_copy =
-        declared.is_some_and(|known| known.checks.iter().any(|it| it.formal == "Linearizable"));
+    let one_copy = declared
+        .is_some_and(|known| known.checks.iter().any(|it| it.kind() == CheckKind::Linearizability));
     if (!says_when || !one_copy)
         && declared.is_some_and(|known| known.parameters.iter().any(is_tries))
     {
@@ -148,8 +176,8 @@ fn one(name: Name) -> Selector {
 // ---- what runs ----
 
 /// Nodes, network, disks, timeouts, clients; decides how long the run is.
-fn header(dialect: &'static Dialect, seed: u64, kinds: &mut Vec<Kind>) -> Frame {
-    let mut dice = Dice::new(seed, Purpose::Generate, 1);
+fn header(dialect: Dialect, seed: u64, kinds: &mut Vec<Kind>) -> Frame {
+    let mut dice = Rng::new(seed, Purpose::Generate, 1);
     let nodes = *dice.pick(&[1, 2, 3, 3, 3, 3, 3, 4, 4, 5, 5, 5, 5, 5, 6, 7]);
     let unit_us = *dice.pick(&[1_000, 2_000, 5_000, 10_000, 20_000]);
     kinds.push(Kind::Nodes(nodes as u16));
@@ -161,15 +189,15 @@ fn header(dialect: &'static Dialect, seed: u64, kinds: &mut Vec<Kind>) -> Frame 
     kinds.push(Kind::Disk(disk));
     link_rates(&mut dice, nodes, unit_us, kinds);
     let (heartbeat_us, election) = timeouts(&mut dice, latency, disk);
-    let pace = Pace { latency, disk, heartbeat_us, election, nodes };
-    (dialect.parameters)(&pace, seed, kinds);
-    let mut features = Dice::new(seed, Purpose::Generate, 9);
+    let pace = Pace::new(latency, disk, heartbeat_us, election, nodes);
+    (dialect.hints.parameters)(&pace, seed, kinds);
+    let mut features = Rng::new(seed, Purpose::Generate, 9);
     if features.percent(60) {
-        (dialect.features)(&pace, &mut features, kinds);
+        (dialect.hints.features)(&pace, &mut features, kinds);
     }
     let operation_us = 4 * mean_us + disk.low + disk.high;
     let clients = *dice.pick(&[1, 2, 2, 3, 3, 4]);
-    let mut dice = Dice::new(seed, Purpose::Generate, 2);
+    let mut dice = Rng::new(seed, Purpose::Generate, 2);
     let mut each_us = 0;
     for number in 1..=clients {
         let every_us = (mean_us * dice.between(50, 1_200) / 100).max(1_000);
@@ -183,8 +211,8 @@ fn header(dialect: &'static Dialect, seed: u64, kinds: &mut Vec<Kind>) -> Frame 
     // As long as this many steps take when nothing is wrong.
     let steps = dice.between(5_000, 12_000);
     let each_us = each_us / clients;
-    let beats = if dialect.heartbeats { 2 * nodes - 1 } else { 0 };
-    let per_second = clients * (dialect.operation_steps)(nodes) * 1_000_000 / each_us
+    let beats = if dialect.hints.heartbeats { 2 * nodes - 1 } else { 0 };
+    let per_second = clients * (dialect.hints.operation_steps)(nodes) * 1_000_000 / each_us
         + beats * 1_000_000 / heartbeat_us;
     let end_us = (steps * 1_000_000 / per_second.max(1)).max(200 * each_us / clients);
     Frame {
@@ -198,13 +226,13 @@ fn header(dialect: &'static Dialect, seed: u64, kinds: &mut Vec<Kind>) -> Frame 
 }
 
 /// Two different numbers from `1..=most`; `most` is at least 2.
-fn two_of(dice: &mut Dice, most: u64) -> (u64, u64) {
+fn two_of(dice: &mut Rng, most: u64) -> (u64, u64) {
     let a = dice.between(1, most);
     let b = dice.between(1, most - 1);
     (a, if b >= a { b + 1 } else { b })
 }
 
-fn latency(dice: &mut Dice, unit_us: u64) -> Range {
+fn latency(dice: &mut Rng, unit_us: u64) -> Range {
     // From a steady network to one where a message overtakes a dozen others.
     let (low, high) = *dice.pick(&[(80, 120), (50, 150), (30, 200), (10, 400), (5, 1_000)]);
     Range { low: unit_us * low / 100, high: unit_us * high / 100 }
@@ -214,7 +242,7 @@ fn network(link: Option<Link>, law: Law) -> Kind {
     Kind::Network { link, law }
 }
 
-fn link_rates(dice: &mut Dice, nodes: u64, unit_us: u64, kinds: &mut Vec<Kind>) {
+fn link_rates(dice: &mut Rng, nodes: u64, unit_us: u64, kinds: &mut Vec<Kind>) {
     if dice.percent(60) {
         let ppm = dice.small(150_000) as u32;
         kinds.push(network(None, Law::Loss(ppm)));
@@ -235,12 +263,12 @@ fn link_rates(dice: &mut Dice, nodes: u64, unit_us: u64, kinds: &mut Vec<Kind>) 
     kinds.push(network(link, Law::Duplicate(ppm)));
 }
 
-pub(super) fn set(name: &str, range: Range) -> Kind {
+fn set(name: &str, range: Range) -> Kind {
     Kind::Set { name: name.to_string(), value: Value::Duration(range) }
 }
 
 /// Heartbeat and election timeout, mostly in ratios under which a leader lasts.
-fn timeouts(dice: &mut Dice, latency: Range, disk: Range) -> (u64, Range) {
+fn timeouts(dice: &mut Rng, latency: Range, disk: Range) -> (u64, Range) {
     let mean_us = (latency.low + latency.high) / 2;
     let heartbeat_us = (mean_us * dice.between(100, 400) / 100).max(1_000);
     let round_us = 2 * latency.high + 2 * disk.high;
@@ -252,20 +280,14 @@ fn timeouts(dice: &mut Dice, latency: Range, disk: Range) -> (u64, Range) {
     (heartbeat_us, election)
 }
 
-fn clients_line(
-    dialect: &Dialect,
-    dice: &mut Dice,
-    number: u64,
-    nodes: u64,
-    every_us: u64,
-) -> Kind {
+fn clients_line(dialect: Dialect, dice: &mut Rng, number: u64, nodes: u64, every_us: u64) -> Kind {
     let keys = &["x", "y", "z"][..dice.between(1, 3) as usize];
     let operations = (0..dice.between(1, 5)).map(|_| call(dialect, dice, keys)).collect();
     let at = dice.percent(30).then(|| server(dice.between(1, nodes)));
     Kind::Client { name: client(number), at, every_us: Some(every_us), operations }
 }
 
-fn call(dialect: &Dialect, dice: &mut Dice, keys: &[&str]) -> OperationCall {
+fn call(dialect: Dialect, dice: &mut Rng, keys: &[&str]) -> OperationCall {
     // A value left out is a fresh number; a few small ones let `cas` succeed now and then.
     const FORMS: &[&[&str]] = &[
         &["put"],
@@ -279,8 +301,8 @@ fn call(dialect: &Dialect, dice: &mut Dice, keys: &[&str]) -> OperationCall {
     ];
     let words = *dice.pick(FORMS);
     let key = dice.pick(keys).to_string();
-    if !dialect.operation.is_empty() {
-        return OperationCall { name: dialect.operation.to_string(), arguments: Vec::new() };
+    if !dialect.hints.operation.is_empty() {
+        return OperationCall { name: dialect.hints.operation.to_string(), arguments: Vec::new() };
     }
     // A register knows neither `append` nor `cas`, and no value is written to it twice.
     let words: &[&str] = match words {
@@ -342,9 +364,9 @@ const FAULTS: &[Fault] = &[
 
 /// Faults, each with its end, some time apart; at last all is well again in half the runs.
 fn faults(seed: u64, frame: &Frame, timed: &mut Timed) {
-    let mut dice = Dice::new(seed, Purpose::Generate, 3);
+    let mut dice = Rng::new(seed, Purpose::Generate, 3);
     let mut enabled: Vec<Fault> = FAULTS.iter().copied().filter(|_| dice.percent(60)).collect();
-    let has_patience = !frame.dialect.messages.is_empty();
+    let has_patience = !frame.dialect.hints.messages.is_empty();
     enabled.retain(|fault| has_patience || !matches!(fault, Fault::Timeout));
     let (low, high) = *dice.pick(&[(1, 1), (1, 1), (1, 3), (2, 6), (2, 6), (5, 15), (20, 60)]);
     let mut time_us = 0;
@@ -373,7 +395,7 @@ fn faults(seed: u64, frame: &Frame, timed: &mut Timed) {
 }
 
 fn one_fault(
-    dice: &mut Dice,
+    dice: &mut Rng,
     frame: &Frame,
     fault: Fault,
     from_us: u64,
@@ -426,7 +448,7 @@ fn one_fault(
 }
 
 /// Whom a fault is for: mostly one server.
-fn whom(dice: &mut Dice, frame: &Frame) -> Selector {
+fn whom(dice: &mut Rng, frame: &Frame) -> Selector {
     match dice.between(0, 19) {
         0..=3 => Selector::Leader,
         4 => Selector::OldLeader,
@@ -438,7 +460,7 @@ fn whom(dice: &mut Dice, frame: &Frame) -> Selector {
     }
 }
 
-fn any_node(dice: &mut Dice, frame: &Frame) -> Name {
+fn any_node(dice: &mut Rng, frame: &Frame) -> Name {
     if dice.percent(15) {
         client(dice.between(1, u64::from(frame.clients)))
     } else {
@@ -446,7 +468,7 @@ fn any_node(dice: &mut Dice, frame: &Frame) -> Name {
     }
 }
 
-fn other_node(dice: &mut Dice, frame: &Frame, than: Name) -> Name {
+fn other_node(dice: &mut Rng, frame: &Frame, than: Name) -> Name {
     loop {
         let name = any_node(dice, frame);
         if name != than {
@@ -457,7 +479,7 @@ fn other_node(dice: &mut Dice, frame: &Frame, than: Name) -> Name {
 
 /// In some runs everything else of the vocabulary as well, a little or a lot of it.
 fn chaos(seed: u64, kinds: &mut Vec<Kind>) {
-    let mut dice = Dice::new(seed, Purpose::Generate, 7);
+    let mut dice = Rng::new(seed, Purpose::Generate, 7);
     if dice.percent(65) {
         return;
     }
@@ -485,7 +507,7 @@ fn chaos(seed: u64, kinds: &mut Vec<Kind>) {
 
 /// Links that are spread otherwise, reorder, are thin, or keep the order.
 fn more_network(seed: u64, frame: &Frame, kinds: &mut Vec<Kind>) {
-    let mut dice = Dice::new(seed, Purpose::Generate, 8);
+    let mut dice = Rng::new(seed, Purpose::Generate, 8);
     if dice.percent(60) {
         return;
     }
@@ -509,7 +531,7 @@ fn more_network(seed: u64, frame: &Frame, kinds: &mut Vec<Kind>) {
 }
 
 /// Two or three groups; a client is in one of them or reaches everyone.
-fn groups(dice: &mut Dice, frame: &Frame) -> Vec<Selector> {
+fn groups(dice: &mut Rng, frame: &Frame) -> Vec<Selector> {
     if frame.nodes > 1 && dice.percent(40) {
         // Clients still reach the lonely leader: its log grows and is overwritten later.
         return vec![Selector::Leader, Selector::All];
@@ -543,7 +565,7 @@ fn groups(dice: &mut Dice, frame: &Frame) -> Vec<Selector> {
 
 /// Fates of single named messages; what is held is delivered some time later.
 fn named_messages(seed: u64, frame: &Frame, kinds: &mut Vec<Kind>, timed: &mut Timed) {
-    let mut dice = Dice::new(seed, Purpose::Generate, 4);
+    let mut dice = Rng::new(seed, Purpose::Generate, 4);
     if frame.nodes < 2 || dice.percent(50) {
         return;
     }
@@ -567,15 +589,15 @@ fn named_messages(seed: u64, frame: &Frame, kinds: &mut Vec<Kind>, timed: &mut T
     }
 }
 
-fn message(dice: &mut Dice, frame: &Frame) -> MessageName {
+fn message(dice: &mut Rng, frame: &Frame) -> MessageName {
     let (a, b) = two_of(dice, u64::from(frame.nodes));
-    let with_client = dice.percent(20) || frame.dialect.messages.is_empty();
-    let asks = frame.dialect.asks();
+    let with_client = dice.percent(20) || frame.dialect.hints.messages.is_empty();
+    let asks = frame.dialect.requests();
     let who = client(dice.between(1, u64::from(frame.clients)));
     let (from, to, kinds): (Name, Name, &[&str]) = match with_client {
         true if dice.percent(50) => (who, server(a), &asks[..]),
-        true => (server(a), who, frame.dialect.answers),
-        false => (server(a), server(b), frame.dialect.messages),
+        true => (server(a), who, frame.dialect.hints.replies),
+        false => (server(a), server(b), frame.dialect.hints.messages),
     };
     let kind = dice.pick(kinds).to_string();
     let count = dice.small(200) as u32 + 1;
@@ -586,7 +608,7 @@ fn message(dice: &mut Dice, frame: &Frame) -> MessageName {
 
 /// Faults at the worst moments: between what a handler decides and what leaves.
 fn triggers(seed: u64, frame: &Frame, kinds: &mut Vec<Kind>, timed: &mut Timed) {
-    let mut dice = Dice::new(seed, Purpose::Generate, 5);
+    let mut dice = Rng::new(seed, Purpose::Generate, 5);
     if dice.percent(65) {
         return;
     }
@@ -614,13 +636,13 @@ fn triggers(seed: u64, frame: &Frame, kinds: &mut Vec<Kind>, timed: &mut Timed) 
     }
 }
 
-fn trigger(dice: &mut Dice, frame: &Frame, until_us: u64) -> Kind {
-    let name = *dice.pick(frame.dialect.events);
-    let rare = *dice.pick(frame.dialect.rare);
+fn trigger(dice: &mut Rng, frame: &Frame, until_us: u64) -> Kind {
+    let name = *dice.pick(frame.dialect.hints.events);
+    let rare = *dice.pick(frame.dialect.hints.rare);
     let name = if dice.percent(20) { rare } else { name };
     let at = server(dice.between(1, u64::from(frame.nodes)));
     let of = dice.percent(60).then_some(at);
-    let often = !frame.dialect.frequent.contains(&name);
+    let often = !frame.dialect.hints.frequent.contains(&name);
     let who = match dice.between(0, 5) {
         0 => Selector::Random,
         1 => Selector::Leader,
@@ -631,7 +653,7 @@ fn trigger(dice: &mut Dice, frame: &Frame, until_us: u64) -> Kind {
     let then = match dice.between(0, 9) {
         0..=4 => Action::Crash(who),
         5 | 6 => Action::Kill(who),
-        7 if !frame.dialect.messages.is_empty() => Action::Timeout(who),
+        7 if !frame.dialect.hints.messages.is_empty() => Action::Timeout(who),
         _ => Action::Pause(who, Some(span_us.max(1))),
     };
     Kind::When {
@@ -644,7 +666,7 @@ fn trigger(dice: &mut Dice, frame: &Frame, until_us: u64) -> Kind {
 
 /// A few operations that lines ask for, beside the clients' own.
 fn requests(seed: u64, frame: &Frame, timed: &mut Timed) {
-    let mut dice = Dice::new(seed, Purpose::Generate, 6);
+    let mut dice = Rng::new(seed, Purpose::Generate, 6);
     for _ in 0..dice.between(0, 3) {
         let who = client(dice.between(1, u64::from(frame.clients)));
         let operation = call(frame.dialect, &mut dice, &["x", "y"]);
@@ -654,12 +676,14 @@ fn requests(seed: u64, frame: &Frame, timed: &mut Timed) {
 
 /// What an operator tells the servers, in some runs again and again.
 fn orders(seed: u64, frame: &Frame, timed: &mut Timed) {
-    let mut dice = Dice::new(seed, Purpose::Generate, 10);
+    let mut dice = Rng::new(seed, Purpose::Generate, 10);
     if dice.percent(60) {
         return;
     }
     for _ in 0..*dice.pick(&[1, 3, 10, 30]) {
-        if let Some((whom, order)) = (frame.dialect.order)(&mut dice, u64::from(frame.nodes)) {
+        if let Some((whom, order)) =
+            (frame.dialect.hints.command)(&mut dice, u64::from(frame.nodes))
+        {
             timed.push((dice.between(1, frame.end_us), Action::Tell(whom, order)));
         }
     }
@@ -673,8 +697,9 @@ mod tests {
 
     #[test]
     fn every_random_run_is_a_text() {
-        for protocol in super::super::dialect::DIALECTS.iter().map(|known| known.protocol) {
-            for seed in crate::share::share(500) {
+        let names = DECLARATIONS.iter().map(|known| known.name);
+        for protocol in names.filter(|name| Dialect::of(name).is_some()) {
+            for seed in crate::test_seeds::test_seeds(500) {
                 let scenario = random_scenario_of(protocol, seed, &[]);
                 let text = scenario.to_string();
                 match parse(&text, DECLARATIONS) {

@@ -2,7 +2,6 @@
 //! starts a thread: that is for whoever calls.
 
 mod catalogue;
-mod dialect;
 pub mod exhaust;
 mod freeze;
 mod generate;

@@ -8,9 +8,9 @@ use super::live::ask_for_progress;
 use super::sweep::{Extent, judge_run};
 use super::trials::{System, Trial, promised_under};
 use crate::declare::Declaration;
-use crate::dice::Dice;
 use crate::draw::Purpose;
-use crate::protocols::DECLARATIONS;
+use crate::protocols::{DECLARATIONS, profile};
+use crate::rng::Rng;
 use crate::run::why_unjudged;
 use crate::scenario::ast::*;
 use crate::scenario::{Diagnostic, parse};
@@ -205,9 +205,9 @@ fn read_settings(protocol: &str, settings: &str) -> Result<Vec<Statement>, Vec<D
 
 fn base(protocol: &str, settings: &str, seed: u64) -> Result<Scenario, Vec<Diagnostic>> {
     let set = read_settings(protocol, settings)?;
-    let mut dice = Dice::new(seed, Purpose::Generate, 30);
+    let mut dice = Rng::new(seed, Purpose::Generate, 30);
     // Both kinds of random run where both are known: they are bad in different ways.
-    if dice.percent(50) || !super::dialect::speaks(protocol) {
+    if dice.percent(50) || profile(protocol).is_none_or(|it| it.random_runs.is_none()) {
         let system = System::Wild;
         let trial = Trial { protocol, lines: settings, bugs: &[], system, nodes: (2, 5) };
         if let Ok(scenario) = parse(&trial.text(seed), DECLARATIONS) {

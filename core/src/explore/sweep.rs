@@ -6,7 +6,8 @@ use super::tally::{Counter, Tally};
 use super::trials::is_promised;
 use super::twin::Twin;
 use crate::check::{Verdict, Violation};
-use crate::protocols::{DECLARATIONS, Registered, find};
+use crate::declare::CheckKind;
+use crate::protocols::{DECLARATIONS, Registered, find, profile};
 use crate::run::{Judge, PLAY_US, world_of};
 use crate::scenario::ast::{Expectation, Kind, Property, Scenario};
 use crate::scenario::{Diagnostic, parse};
@@ -97,15 +98,16 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent) -> Report {
     let mut judge = Judge::new(&standing(scenario), protocol.declaration, &world);
     let mut counter = Counter::new(protocol.declaration);
     // The twin knows Raft's promises: it has nothing to say where they are not made.
-    let complete = |check: &crate::declare::Check| check.formal == "Leader completeness";
-    let has_twin = extent.twin && protocol.declaration.checks.iter().any(complete);
+    let hints = profile(protocol.declaration.name).and_then(|profile| profile.random_runs);
+    let has_twin = extent.twin && hints.is_some_and(|hints| hints.reference_checker);
     let mut twin = has_twin.then(|| Twin::new(world.kernel.servers));
     let counts: Vec<bool> = (0..protocol.declaration.checks.len())
         .map(|check| is_promised(scenario, protocol.declaration, check))
         .collect();
     // Where one copy is not promised nobody needs to know whether the clients saw one.
     let one_copy = protocol.declaration.checks.iter().zip(&counts);
-    let one_copy = one_copy.filter(|(check, _)| check.formal == "Linearizable").any(|(_, &c)| c);
+    let one_copy =
+        one_copy.filter(|(check, _)| check.kind() == CheckKind::Linearizability).any(|(_, &c)| c);
     let counts = |violation: &&Violation| counts[usize::from(violation.check)];
     let mut disagreements = Vec::new();
     let mut events: Vec<Event> = Vec::new();

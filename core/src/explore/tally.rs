@@ -1,6 +1,7 @@
 //! What runs exercised, counted: a sweep that never crashed a node, or never saw a vote
 //! refused, has shown nothing about it, and must not pass. Reads events; decides nothing.
 
+use crate::declare::CheckKind;
 use crate::declare::Declaration;
 use crate::scenario::ast::{Action, DiskFault, Fate, Kind, Law, Scenario};
 use crate::world::{Event, Loss, What, World};
@@ -184,7 +185,8 @@ impl Counter {
         tally.add("also", "boots with a torn record", self.torn, may_tear && stores(world));
         tally.add("also", "lines without effect", self.skipped, false);
         // Where clients are not promised one copy, or nothing is stored, nothing is committed.
-        let commits = declared.checks.iter().any(|check| check.formal == "Linearizable");
+        let commits =
+            declared.checks.iter().any(|check| check.kind() == CheckKind::Linearizability);
         let commits = commits && stores(world);
         tally.add("also", "committed entries", world.members.committed(), random && commits);
         tally.add("also", "checks violated", self.violated, false);

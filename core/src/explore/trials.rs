@@ -6,10 +6,10 @@
 use crate::declare::{
     Argument, COMMON_BEYOND, Declaration, FaultModel, Operation, Parameter, Unit,
 };
-use crate::dice::Dice;
 use crate::draw::Purpose;
 use crate::faults::FAULTS;
 use crate::protocols::DECLARATIONS;
+use crate::rng::Rng;
 use crate::run::{parameters_at, parameters_of};
 use crate::scenario::ast::*;
 use crate::scenario::{expand, parse};
@@ -44,7 +44,7 @@ pub struct Trial<'a> {
 impl Trial<'_> {
     /// The text of the trial of this seed.
     pub fn text(&self, seed: u64) -> String {
-        let mut dice = Dice::new(seed, Purpose::Generate, 200);
+        let mut dice = Rng::new(seed, Purpose::Generate, 200);
         let unit_us = *dice.pick(&[5_000, 10_000, 20_000]);
         let latency_us = (unit_us, unit_us * dice.between(10, 20) / 10);
         // A synchronous system: whoever lives is heard of within one heartbeat and one flight.
@@ -127,7 +127,7 @@ impl Trial<'_> {
     }
 
     /// What a client does: the operations of the key-value machine, or else all that there are.
-    fn operations(&self, dice: &mut Dice) -> String {
+    fn operations(&self, dice: &mut Rng) -> String {
         let known = DECLARATIONS.iter().find(|known| known.name == self.protocol);
         let declared = known.map_or(&[][..], |known| known.operations);
         if declared.iter().any(|operation| operation.name == "put") {
@@ -182,7 +182,7 @@ impl Trial<'_> {
     }
 }
 
-fn key_value(dice: &mut Dice) -> String {
+fn key_value(dice: &mut Rng) -> String {
     const FORMS: &[&str] = &["put x", "get x", "get x", "append x", "append y", "get y"];
     let some: Vec<&str> = FORMS.iter().copied().filter(|_| dice.percent(50)).collect();
     if some.is_empty() { "append x or get x".to_string() } else { some.join(" or ") }

@@ -425,7 +425,7 @@ mod tests {
     #[ignore = "long"]
     fn any_text_can_be_switched_round_and_back() {
         let declared = || PROTOCOLS.iter().map(|known| known.declaration);
-        for seed in crate::share::share(200) {
+        for seed in crate::test_seeds::test_seeds(200) {
             let text = crate::explore::random_text(seed, &[]);
             let from = Run::new(&text).expect("a random text can be read").declaration();
             // Round: through all the others, one after the other.

@@ -3,6 +3,7 @@
 
 use super::inspect::status_word;
 use super::unjudged::{judged_with, unjudged};
+use crate::declare::CheckKind;
 use crate::declare::{Conditional, Declaration, Family};
 use crate::process::NodeId;
 use crate::scenario::ast::{Expectation, Kind, Name, Property, Reached, Scenario};
@@ -329,7 +330,9 @@ impl Judge {
             !is_out || verdict.line > 0 || verdict.outcome == Outcome::Violated
         });
         // The protocol's own assumptions are news only when one is broken.
-        let checks = checks.filter(|v| v.formal != "Assertions" || v.outcome == Outcome::Violated);
+        let checks = checks.filter(|v| {
+            CheckKind::of(&v.formal) != CheckKind::Assertions || v.outcome == Outcome::Violated
+        });
         let items = self.items.iter().filter(|item| !self.is_a_check(item) && !item.what.is_goal());
         checks.chain(items.map(|item| self.of_item(item, now_us, world))).collect()
     }
@@ -358,7 +361,7 @@ impl Judge {
         let declared = &self.declaration.checks[check];
         let violation = world.violations().iter().find(|v| usize::from(v.check) == check);
         let judged = world.members.judged();
-        let linearizable = declared.formal == "Linearizable";
+        let linearizable = declared.kind() == CheckKind::Linearizability;
         let line_of = |item: &&Item| {
             matches!(&item.what, What::Finally(Property::Check(name))
                 if check_index(self.declaration, name) == Some(check))

@@ -230,7 +230,7 @@ fn raft_reads_without_the_log() {
 fn without_a_leader_for_roughly_the_election_timeout() {
     for header in ["raft", "multipaxos"] {
         let mut spans: Vec<u64> = Vec::new();
-        for seed in crate::share::share(60) {
+        for seed in crate::test_seeds::test_seeds(60) {
             let mut run = played(&format!(
                 "protocol {header}\nnodes 5\nseed {seed}\nlatency 1ms..1ms\ndisk 200us\n\
                  set election-timeout 150ms..300ms\nset client-timeout 20ms\n\

@@ -80,7 +80,7 @@ fn ghosts_are(text: &str, at: &[(u64, &[Seen])]) {
 
 #[test]
 fn what_a_leader_overwrites_is_a_ghost_for_a_moment() {
-    let text = include_str!("../catalogue/old-leader-returns.hb");
+    let text = crate::catalogue::find("old-leader-returns").expect("in the catalogue").text;
     let mut run = Run::new(text).expect("parses");
     run.finish();
     let declared = run.declaration().events.iter().position(|e| e.name == crate::declare::TRUNCATE);
@@ -95,7 +95,7 @@ fn what_a_leader_overwrites_is_a_ghost_for_a_moment() {
 
 #[test]
 fn what_a_crash_loses_is_a_ghost_for_a_moment() {
-    let text = include_str!("../catalogue/not-yet-on-disk.hb");
+    let text = crate::catalogue::find("not-yet-on-disk").expect("in the catalogue").text;
     let lost = crate::view::Gone::Lost;
     let (both, entry) = ([(1, 1, 1, lost), (0, 1, 1, lost)], |run: &Run| {
         run.stage().nodes.iter().map(|node| node.cells.len()).collect::<Vec<_>>()
@@ -114,7 +114,7 @@ fn what_a_crash_loses_is_a_ghost_for_a_moment() {
 
 #[test]
 fn another_text_forgets_the_ghosts_of_the_old_one() {
-    let text = include_str!("../catalogue/not-yet-on-disk.hb");
+    let text = crate::catalogue::find("not-yet-on-disk").expect("in the catalogue").text;
     let mut run = Run::new(text).expect("parses");
     run.seek(410_000);
     assert!(!ghosts_of(&run).is_empty());
@@ -131,9 +131,9 @@ fn only_who_needs_others_cannot_commit_alone() {
         run.seek(at_us);
         run.stage().nodes[node].role.clone()
     };
-    let backup = include_str!("../catalogue/split-brain.hb");
+    let backup = crate::catalogue::find("split-brain").expect("in the catalogue").text;
     assert_eq!(role(backup, 750_000, 0), "primary", "it goes on alone");
-    let raft = include_str!("../catalogue/minority-leader.hb");
+    let raft = crate::catalogue::find("minority-leader").expect("in the catalogue").text;
     assert_eq!(role(raft, 1_200_000, 2), "leader, cannot commit");
 }
 

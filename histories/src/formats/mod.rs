@@ -23,7 +23,7 @@ pub use reading::{Event, Fault, Kind, Origin, Place, Reading, Unit, Unreadable};
 
 use crate::limits::{self, Meter};
 use crate::text::{plain, without_colours};
-use happens_before::check::linear;
+use happens_before_consistency::linear;
 use reading::Entry;
 
 /// How a history is written.

@@ -4,7 +4,7 @@ use crate::limits::Meter;
 use crate::models::{Consistency, Workload};
 use crate::text::one_line;
 use crate::value::Value;
-use happens_before::check::linear;
+use happens_before_consistency::linear;
 use std::collections::BTreeSet;
 use std::fmt;
 

@@ -1,7 +1,7 @@
 //! What each format may hold, read; which line is named when it cannot be.
 
 use super::{Event, Format, Kind, Place, Reading, Unit, Unreadable};
-use happens_before::check::linear::Value;
+use happens_before_consistency::linear::Value;
 
 /// Reads a text in the format that it is guessed to have.
 #[track_caller]

@@ -1,6 +1,6 @@
 //! The conditions under which a history can be asked to be possible, by name.
 
-use happens_before::check::{causal, transactions};
+use happens_before_consistency::{causal, transactions};
 use std::str::FromStr;
 
 /// What a history is asked to keep to.

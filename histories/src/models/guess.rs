@@ -5,8 +5,8 @@ use super::calls::only_ends;
 use super::{Consistency, Model, transactions};
 use crate::formats::{Event, Kind};
 use crate::value::Value;
-use happens_before::check::linear;
-use happens_before::check::transactions::Model as Isolation;
+use happens_before_consistency::linear;
+use happens_before_consistency::transactions::Model as Isolation;
 
 impl Model {
     /// The model that has the functions of these events; none if none has.

@@ -2,7 +2,7 @@
 
 use super::calls::{Call, Ending};
 use crate::value::Value;
-use happens_before::check::linear::{Effects, Outcomes, Specification};
+use happens_before_consistency::linear::{Effects, Outcomes, Specification};
 
 /// Takes the keys out of the values, if all of them are [key value]; whether they are.
 pub fn separate(calls: &mut [Call]) -> bool {

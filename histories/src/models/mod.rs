@@ -27,7 +27,7 @@ use crate::case::{Case, Settled};
 use crate::formats::{Event, Format, Origin, Unreadable};
 use crate::question::Asked;
 use crate::value::Value;
-use happens_before::check::linear::Budget;
+use happens_before_consistency::linear::Budget;
 
 /// What a history is judged against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

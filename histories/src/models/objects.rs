@@ -8,7 +8,7 @@ use super::{Found, Model, Opened, Question, Verdict};
 use crate::case::{Case, Judged};
 use crate::formats::{Place, Unreadable};
 use crate::value::{Key, Value};
-use happens_before::check::linear::{
+use happens_before_consistency::linear::{
     self, Access, History, Map, MapAction, MapInput, MapOutput, MultiRegister, Mutex, MutexInput,
     MutexOutput, Queue, QueueInput, QueueOutput, Register, RegisterInput, RegisterOutput, Search,
     Set, SetInput, SetOutput, Specification, Stack, StackInput, StackOutput,

@@ -11,7 +11,7 @@ use super::keyed::{assumed, separate};
 use super::{Found, Judgement, Model, Question, Verdict};
 use crate::formats::Unreadable;
 use crate::value::Value;
-use happens_before::check::tallies::{Add, Outcome};
+use happens_before_consistency::tallies::{Add, Outcome};
 use std::collections::BTreeMap;
 
 /// Elements that are shown of each kind.

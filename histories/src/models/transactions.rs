@@ -6,7 +6,7 @@ use super::names::Names;
 use super::{Consistency, Found, Judgement, Model, Question, Verdict};
 use crate::formats::{Event, Unreadable};
 use crate::value::Value;
-use happens_before::check::transactions::{
+use happens_before_consistency::transactions::{
     self as elle, Anomaly, Because, Broken, Finding, History, Op, Outcome, Report, Step,
     Transaction,
 };

@@ -7,7 +7,7 @@ use super::names::Names;
 use super::{Consistency, Found, Judgement, Model, Question, Verdict};
 use crate::formats::Unreadable;
 use crate::value::Value;
-use happens_before::check::causal::{self, Action, History, Op};
+use happens_before_consistency::causal::{self, Action, History, Op};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Judges reads and writes.

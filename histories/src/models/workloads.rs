@@ -7,7 +7,7 @@ mod kafka;
 use super::calls::Call;
 use super::{Consistency, Opened};
 use crate::formats::{Event, Unreadable};
-use happens_before::check::linear::Budget;
+use happens_before_consistency::linear::Budget;
 
 /// A workload with a checker of its own. A history's operations show which one it is of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,7 +5,7 @@ use crate::formats::Unreadable;
 use crate::models::calls::Call;
 use crate::models::{Found, Judgement, Model, Verdict};
 use crate::value::Value;
-use happens_before::check::tallies::{self, Imbalance};
+use happens_before_consistency::tallies::{self, Imbalance};
 
 /// Whether reads of all accounts always find the same sum, and no debts.
 pub fn bank(calls: &[&Call], init: &Value) -> Result<Judgement, Unreadable> {

@@ -5,7 +5,7 @@ use super::{Numbers, SHOWN, add};
 use crate::formats::{Format, Unreadable};
 use crate::models::calls::{Call, Ending};
 use crate::models::{Found, Judgement, Model, Question, Verdict};
-use happens_before::check::tallies::{self, Add, CounterOp, Outcome};
+use happens_before_consistency::tallies::{self, Add, CounterOp, Outcome};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The possible sums may fall into this many separate ranges.

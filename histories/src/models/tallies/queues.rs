@@ -5,7 +5,7 @@ use crate::formats::Unreadable;
 use crate::models::calls::Call;
 use crate::models::{Judgement, Model, Verdict};
 use crate::value::Value;
-use happens_before::check::tallies::{total_queue, unique_ids};
+use happens_before_consistency::tallies::{total_queue, unique_ids};
 
 /// Whether all that went in came out.
 pub fn total(calls: &[&Call]) -> Result<Judgement, Unreadable> {

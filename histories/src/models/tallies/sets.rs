@@ -4,7 +4,7 @@ use super::{Numbers, add, kinds};
 use crate::formats::Unreadable;
 use crate::models::calls::Call;
 use crate::models::{Consistency, Found, Judgement, Model, Question, Verdict};
-use happens_before::check::tallies::{self, Gap, Outcome, SetRead, set, set_full};
+use happens_before_consistency::tallies::{self, Gap, Outcome, SetRead, set, set_full};
 use std::collections::BTreeSet;
 
 /// Adds times reads: each element is looked for in each read.

@@ -8,7 +8,7 @@ use crate::models::Opened;
 use crate::models::calls::{Call, Ending};
 use crate::models::objects::history;
 use crate::value::Value;
-use happens_before::check::linear::{Budget, Search};
+use happens_before_consistency::linear::{Budget, Search};
 use store::{Condition, Entry, Outcome, Request, Response, Step, Store};
 
 const FUNCTIONS: &str = "range, txn, leaseGrant, leaseRevoke, compact and defragment, with the \

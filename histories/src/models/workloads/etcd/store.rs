@@ -2,7 +2,7 @@
 //! revision is shared by all keys, so the store is checked as a whole.
 
 use crate::value::Value;
-use happens_before::check::linear::{Outcomes, Specification};
+use happens_before_consistency::linear::{Outcomes, Specification};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Keys that are listed when a state or a response is described.

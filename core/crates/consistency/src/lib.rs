@@ -1,0 +1,17 @@
+//! Checkers for recorded histories. They need no simulator, so they judge real systems and
+//! simulated runs alike.
+#![no_std]
+#![forbid(unsafe_code)]
+extern crate alloc;
+
+pub mod causal;
+pub mod linear;
+pub mod tallies;
+#[cfg(test)]
+#[path = "../../../../tests/rust/test_seeds.rs"]
+mod test_seeds;
+pub mod transactions;
+
+#[cfg(test)]
+use happens_before_primitives::draw;
+use happens_before_primitives::machine;

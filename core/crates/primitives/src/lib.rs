@@ -1,0 +1,18 @@
+//! Plain data types that need no simulator: logical clocks, quorums, fencing tokens, failure
+//! detectors, state machines, keyed randomness and shared storage.
+#![no_std]
+#![forbid(unsafe_code)]
+extern crate alloc;
+
+pub mod chunks;
+pub mod clocks;
+pub mod detect;
+pub mod draw;
+pub mod fencing;
+pub mod machine;
+pub mod node;
+pub mod order;
+pub mod quorum;
+pub mod renaming;
+pub mod rng;
+pub mod segments;

@@ -1,0 +1,47 @@
+//! Why an operation has no answer: which replicas its phase still waits for, and why.
+
+use super::message::{Message, Phase};
+use super::{Abd, Node};
+use crate::common::waiting::Asked;
+use crate::process::NodeId;
+use crate::world::{Because, Exchange, Question, Scene};
+use alloc::format;
+use alloc::vec::Vec;
+
+pub(super) fn why_not(scene: &Scene<Abd>, question: Question) -> Vec<Because> {
+    let Question::Answer(id) = question else { return Vec::new() };
+    let client = match scene.process(id.client) {
+        Some(Node::Client(client)) if scene.attends(id) => client,
+        _ => return scene.unanswered(id),
+    };
+    let (Some(open), Some(votes)) = (&client.open, client.votes()) else {
+        return scene.unanswered(id);
+    };
+    let name = scene.name(id.client);
+    let what = match open.phase {
+        Phase::Query => format!("{name} asks the replicas what they have"),
+        Phase::Update => format!("{name} has the replicas store “{}”", super::said(&open.content)),
+    };
+    let silent: Vec<NodeId> =
+        scene.servers().filter(|server| open.from.get(server.index()) == Some(&false)).collect();
+    let (number, phase) = (open.id.number, open.phase);
+    let exchange = Exchange {
+        asks: id.client,
+        question: &|message| match message {
+            Message::Query(round, _) | Message::Update(round, ..) => {
+                (round.request, round.phase) == (number, phase)
+            }
+            _ => false,
+        },
+        answer: &|message| match message {
+            Message::Value(round, ..) | Message::Ack(round, ..) => {
+                (round.request, round.phase) == (number, phase)
+            }
+            _ => false,
+        },
+        word: "answer",
+    };
+    let (have, need) = (usize::from(votes.have), usize::from(votes.need));
+    let source = "Attiya, Bar-Noy and Dolev 1995";
+    Asked { what: &what, have, need, silent: &silent, source }.why(scene, &exchange, 0)
+}

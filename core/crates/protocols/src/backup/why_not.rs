@@ -1,0 +1,161 @@
+//! Why there is no primary, and why an operation has no answer, read from the state of all servers.
+
+use super::message::{Appended, Message, Outcome, kind};
+use super::server::{Progress, Role};
+use super::{Mode, Node, PrimaryBackup, Server, Timer};
+use crate::common::waiting::{self, Asking};
+use crate::process::{NodeId, RequestId, Wire};
+use crate::world::{Because, Question, Scene};
+use alloc::format;
+use alloc::vec::Vec;
+
+type Sight<'a> = Scene<'a, PrimaryBackup>;
+
+pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
+    match question {
+        Question::Leader => no_primary(scene),
+        Question::Answer(id) => no_answer(scene, id),
+    }
+}
+
+/// Servers that can act.
+fn running<'a>(scene: &'a Sight) -> impl Iterator<Item = (NodeId, &'a Server)> {
+    scene.servers().filter(|&id| scene.runs(id)).filter_map(|id| match scene.process(id) {
+        Some(Node::Server(server)) => Some((id, server)),
+        _ => None,
+    })
+}
+
+/// The primary of the highest epoch.
+fn primary<'a>(scene: &'a Sight) -> Option<(NodeId, &'a Server)> {
+    running(scene).filter(|(_, server)| server.leads()).max_by_key(|(_, server)| server.epoch)
+}
+
+fn no_primary(scene: &Sight) -> Vec<Because> {
+    if primary(scene).is_some() {
+        return Vec::new();
+    }
+    if running(scene).next().is_none() {
+        return alloc::vec![Because::new("No server runs.".into(), "")];
+    }
+    let mut because = Vec::new();
+    for (id, server) in running(scene) {
+        if let Role::Asking(answers) = &server.role {
+            let name = scene.name(id);
+            let due = scene.due_in(id, Timer::Answers);
+            let sentence =
+                format!("{name} hears no primary, asks what the others have, and decides {due}.");
+            because.push(Because::new(sentence, ""));
+            let silent = |other: &NodeId| answers.get(other.index()).is_some_and(Option::is_none);
+            because.extend(scene.servers().filter(silent).map(|other| {
+                let hindrance = scene.hindrance(id, other).unwrap_or_else(|| {
+                    let other_name = scene.name(other);
+                    if let Some(coming) = scene.coming(other, id, &[kind::STATUS]) {
+                        format!("{other_name}'s answer is {coming}")
+                    } else if let Some(coming) = scene.coming(id, other, &[kind::POLL]) {
+                        format!("The question to {other_name} is {coming}")
+                    } else {
+                        format!("{other_name} has not answered")
+                    }
+                });
+                Because::new(format!("{hindrance}."), "")
+            }));
+        }
+    }
+    if because.is_empty() {
+        let ids = running(scene).map(|(id, _)| id);
+        let what = "Nobody has given the primary up yet";
+        because = waiting::timers(scene, ids, Timer::Patience, what, "");
+    }
+    // Who was down knows nothing of what happened meanwhile.
+    if running(scene).all(|(_, server)| !server.in_sync) {
+        let down = scene.servers().filter(|&id| !scene.runs(id));
+        let down = scene.list(down);
+        let sentence = if down.is_empty() {
+            "Nobody that runs has had everything since it was started: all must answer first."
+                .into()
+        } else {
+            format!(
+                "Nobody that runs has had everything since it was started, so that all must \
+                 answer first, and {down} cannot."
+            )
+        };
+        because.push(Because::new(sentence, "Skeen 1985"));
+    }
+    because
+}
+
+fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
+    let client = match scene.process(id.client) {
+        Some(Node::Client(client)) if scene.attends(id) => client,
+        _ => return scene.unanswered(id),
+    };
+    let Some((leads, of)) = primary(scene) else {
+        let mut because = alloc::vec![Because::new("There is no primary.".into(), "")];
+        because.extend(no_primary(scene).into_iter().take(1));
+        return because;
+    };
+    if of.replica.answered(id).is_some() {
+        return waiting::answer_is_lost(scene, client, id, leads, kind::REPLY);
+    }
+    let holds = |index: &u64| {
+        let command = of.log.get(*index).and_then(|entry| entry.command.as_ref());
+        command.is_some_and(|(known, _)| *known == id)
+    };
+    if let Some(index) = (of.commit + 1..=of.log.last_index()).find(holds) {
+        return unacknowledged(scene, leads, of, index);
+    }
+    let asking = Asking {
+        id,
+        leads,
+        ask: kind::REQUEST,
+        reply: kind::REPLY,
+        elsewhere: Some(kind::REDIRECT),
+    };
+    asking.why(scene, client)
+}
+
+/// An entry of the primary's log that may not be acknowledged yet.
+fn unacknowledged(scene: &Sight, leads: NodeId, of: &Server, index: u64) -> Vec<Because> {
+    let Role::Primary(all) = &of.role else { return Vec::new() };
+    let name = scene.name(leads);
+    let waits_for = match of.config.mode {
+        Mode::Sync => "for every backup that it counts on".into(),
+        Mode::SemiSync => format!("for {} backups", of.config.acks),
+        Mode::Async => "for its own disk alone".into(),
+    };
+    let sentence = format!("Entry {index} is in {name}'s log, and it waits {waits_for}.");
+    let mut because = alloc::vec![Because::new(sentence, "")];
+    if of.log.durable_index(scene.durable(leads)) < index {
+        because.push(Because::new(format!("{name} has it not yet on its own disk."), ""));
+    }
+    let lacks = |other: &NodeId| {
+        let known: Option<&Progress> = all.get(other.index());
+        *other != leads
+            && of.config.mode != Mode::Async
+            && of.demands(other.index())
+            && known.is_some_and(|progress| progress.matched < index)
+    };
+    let carries = |message: &Message| match message {
+        Message::Append(append) => (append.prev_index + 1..=message.number()).contains(&index),
+        _ => false,
+    };
+    let acknowledges = |message: &Message| match message {
+        Message::Appended(Appended { outcome: Outcome::Stored(last), .. }) => *last >= index,
+        _ => false,
+    };
+    because.extend(scene.servers().filter(lacks).map(|other| {
+        let backup = scene.name(other);
+        let sentence = if let Some(coming) = scene.coming_if(other, leads, &acknowledges) {
+            format!("{backup}'s acknowledgement is {coming}.")
+        } else if let Some(hindrance) = scene.hindrance(leads, other) {
+            format!("{hindrance}, and is still counted on.")
+        } else if let Some(coming) = scene.coming_if(leads, other, &carries) {
+            format!("It is {coming} to {backup}.")
+        } else {
+            format!("{backup} has not acknowledged it.")
+        };
+        Because::new(sentence, "")
+    }));
+    because
+}

@@ -1,0 +1,30 @@
+//! Scenario lines for the protocols' random runs.
+
+pub(crate) use crate::draw::Purpose;
+pub(crate) use crate::rng::Rng;
+pub(crate) use crate::scenario::ast::{Kind, Name, Range};
+pub(crate) use crate::world::{Pace, RandomRuns};
+pub(crate) use alloc::vec::Vec;
+
+use crate::scenario::ast::Value;
+use alloc::string::ToString;
+
+pub(crate) fn exactly(us: u64) -> Range {
+    Range { low: us, high: us }
+}
+
+pub(crate) fn set(name: &str, range: Range) -> Kind {
+    Kind::Set { name: name.to_string(), value: Value::Duration(range) }
+}
+
+pub(crate) fn count(name: &str, value: u64) -> Kind {
+    Kind::Set { name: name.to_string(), value: Value::Count(value) }
+}
+
+pub(crate) fn word(name: &str, word: &str) -> Kind {
+    Kind::Set { name: name.to_string(), value: Value::Word(word.to_string()) }
+}
+
+pub(crate) fn server(number: u64) -> Name {
+    Name { prefix: 'n', number: number as u16 }
+}

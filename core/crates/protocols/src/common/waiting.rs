@@ -1,0 +1,161 @@
+//! Why a stock client has no answer, as far as it lies with the client and its links: shared by
+//! the protocols that say why not. What the servers do with the operation they say themselves.
+
+use crate::kit::client::{Client, Served};
+use crate::process::{NodeId, RequestId};
+use crate::world::{Because, Exchange, Protocol, Scene, Silence};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// No server speaks with as many as it needs: the largest group, and what keeps the others out.
+/// `what` says what is needed: "A leader needs promises of 3 servers".
+pub fn too_few<P: Protocol>(scene: &Scene<P>, what: &str, source: &'static str) -> Vec<Because> {
+    let group = |id: NodeId| scene.servers().filter(move |&other| scene.reaches(id, other));
+    let runs = scene.servers().filter(|&id| scene.runs(id));
+    // Of groups of one size that of the first server.
+    let Some(id) = runs.max_by_key(|&id| (group(id).count(), core::cmp::Reverse(id))) else {
+        return alloc::vec![Because::new("No server runs.".into(), "")];
+    };
+    let reached = scene.list(group(id));
+    let group = "the largest group of servers that run and reach each other";
+    let sentence = format!("{what}, but {group} is {reached}.");
+    let mut because = alloc::vec![Because::new(sentence, source)];
+    let hindered = scene.servers().filter_map(|other| scene.hindrance(id, other));
+    because.extend(hindered.map(|hindrance| Because::hindered(&hindrance)));
+    because
+}
+
+/// Nobody has begun to lead: whose timer runs out next.
+pub fn timers<P: Protocol>(
+    scene: &Scene<P>,
+    servers: impl Iterator<Item = NodeId>,
+    timer: <P::Process as crate::process::Process>::Timer,
+    what: &str,
+    source: &'static str,
+) -> Vec<Because> {
+    let due = servers.filter_map(|id| Some((scene.due_us(id, timer)?, id)));
+    let Some((_, id)) = due.min_by_key(|(due_us, id)| (*due_us, id.0)) else {
+        return alloc::vec![Because::new(format!("{what}, and no timer for it runs."), source)];
+    };
+    let (name, due) = (scene.name(id), scene.due_in(id, timer));
+    let sentence = format!("{what}: {name} is the next whose timer runs out, {due}.");
+    alloc::vec![Because::new(sentence, source)]
+}
+
+/// It is done, and the client has not heard of it.
+pub fn answer_is_lost<P: Protocol<Process: Served>>(
+    scene: &Scene<P>,
+    client: &Client<P::Process>,
+    id: RequestId,
+    done_by: NodeId,
+    reply: u8,
+) -> Vec<Because> {
+    let (name, server) = (scene.name(id.client), scene.name(done_by));
+    let answers = |s| Some((scene.name(s), scene.coming_about(id, s, id.client, &[reply])?));
+    let sentence = match scene.servers().find_map(answers) {
+        Some((from, coming)) => format!("It is done, and {from}'s answer is {coming}."),
+        None => {
+            let asks = again(scene, client, id);
+            format!("{server} has done it, and its answer did not reach {name}; {asks}.")
+        }
+    };
+    alloc::vec![Because::new(sentence, "")]
+}
+
+/// "c1 asks n2 again in 40 ms"
+fn again<P: Protocol<Process: Served>>(
+    scene: &Scene<P>,
+    client: &Client<P::Process>,
+    id: RequestId,
+) -> String {
+    let due = scene.due_in(id.client, <P::Process as Served>::RETRY);
+    let whom = if client.is_faithful() { scene.name(client.target()) } else { "the next".into() };
+    format!("{} asks {whom} {due}", scene.name(id.client))
+}
+
+/// A client asks, and the server that could do it has not heard of it.
+pub struct Asking {
+    /// The operation.
+    pub id: RequestId,
+    /// Who could do it.
+    pub leads: NodeId,
+    /// The kind of message that asks.
+    pub ask: u8,
+    /// The kind that answers.
+    pub reply: u8,
+    /// The kind that refers it to another server.
+    pub elsewhere: Option<u8>,
+}
+
+impl Asking {
+    /// Whom it asks, and why that is of no use.
+    pub fn why<P: Protocol<Process: Served>>(
+        &self,
+        scene: &Scene<P>,
+        client: &Client<P::Process>,
+    ) -> Vec<Because> {
+        let (me, asked) = (self.id.client, client.target());
+        let (name, target, leads) = (scene.name(me), scene.name(asked), scene.name(self.leads));
+        let about = |from, to, kinds: &[u8]| scene.coming_about(self.id, from, to, kinds);
+        let under_way = scene.servers().find_map(|s| Some((s, about(me, s, &[self.ask])?)));
+        let answering = |kind| scene.servers().find_map(|s| Some((s, about(s, me, &[kind])?)));
+        let elsewhere =
+            if asked == self.leads { String::new() } else { format!(", but {leads} leads") };
+        let sentence = if let Some((from, coming)) = answering(self.reply) {
+            format!("{}'s answer is {coming}.", scene.name(from))
+        } else if let Some(hindrance) = scene.hindrance(me, asked) {
+            format!("{name} asks {target}, and {hindrance}; {}.", again(scene, client, self.id))
+        } else if let Some((to, coming)) = under_way {
+            let to_name = scene.name(to);
+            let but = if to == self.leads { "" } else { &elsewhere };
+            format!("{name}'s request is {coming} to {to_name}{but}.")
+        } else if let Some((from, coming)) = self.elsewhere.and_then(answering) {
+            format!("{} refers {name} elsewhere: that is {coming}.", scene.name(from))
+        } else if asked == self.leads {
+            let asks = again(scene, client, self.id);
+            format!("{target} does not have {name}'s request, and none is on its way; {asks}.")
+        } else {
+            format!("{name} asks {target}{elsewhere}; {}.", again(scene, client, self.id))
+        };
+        alloc::vec![Because::new(sentence, "")]
+    }
+}
+
+/// Somebody asks others and needs the answers of some of them.
+pub struct Asked<'a> {
+    /// "c1 asks the replicas what they have": what is asked.
+    pub what: &'a str,
+    /// How many answers count.
+    pub have: usize,
+    /// How many are needed.
+    pub need: usize,
+    /// Who has not answered.
+    pub silent: &'a [NodeId],
+    /// The section of the rule.
+    pub source: &'static str,
+}
+
+impl Asked<'_> {
+    /// How many answers are missing, whether they can come at all, and why each has not.
+    /// `sure` more do not hang on those that are silent: they come from the asking node itself, came
+    /// and said no, or can come from others in their place.
+    pub fn why<P: Protocol>(
+        &self,
+        scene: &Scene<P>,
+        exchange: &Exchange<P>,
+        sure: usize,
+    ) -> Vec<Because> {
+        let Asked { what, have, need, silent, source } = *self;
+        let sentence = format!("{what}, and has {have} of the {need} answers that it needs.");
+        let mut because = alloc::vec![Because::new(sentence, source)];
+        let can_come =
+            |other: &&NodeId| !matches!(scene.silence(**other, exchange), Silence::Hindered(_));
+        if have + sure + silent.iter().filter(can_come).count() < need {
+            let sentence = "As the nodes and links are now, it cannot get that many.".into();
+            because.push(Because::new(sentence, source));
+        }
+        because.extend(scene.silences(silent, exchange));
+        because
+    }
+}

@@ -1,0 +1,203 @@
+//! What every protocol in the registry must pass. Each function is a test for each protocol.
+
+use crate::test_seeds::test_seeds;
+use crate::testing::{play, violated};
+use happens_before::catalogue::{CATALOGUE, Entry, FILES, File};
+use happens_before::declare::{CheckKind, Declaration, Given, Unit};
+use happens_before::draw::Purpose;
+use happens_before::explore::{Extent, System, Trial, judge_run, random_text_of};
+use happens_before::faults::FAULTS;
+use happens_before::protocols::{DECLARATIONS, FOLDERS, Folder, profile};
+use happens_before::rng::Rng;
+use happens_before::scenario::{parse, remove_bug};
+use std::path::Path;
+use std::string::{String, ToString};
+use std::vec::Vec;
+use std::{format, println};
+
+macro_rules! tests {
+    ($($folder:ident::$protocol:ident $($explored:ident)?,)*) => {
+        $(mod $folder {
+            tests!($folder: names_resolve is_documented scenarios_pass_with_their_digests
+                random_runs_hold every_bug_is_caught no_subset_of_bugs_panics);
+        })*
+    };
+    ($folder:ident: $($test:ident)*) => {
+        $(#[test]
+        fn $test() {
+            super::$test(super::folder(stringify!($folder)));
+        })*
+    };
+}
+with_protocols!(tests);
+
+fn folder(name: &str) -> &'static Folder {
+    FOLDERS.iter().find(|folder| folder.name == name).expect("registered")
+}
+
+fn scenarios(folder: &Folder) -> impl Iterator<Item = (&'static Entry, &'static File)> {
+    CATALOGUE.iter().zip(FILES).filter(|(_, file)| file.folder == folder.name)
+}
+
+fn unique<'a>(what: &str, names: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+    let names: Vec<&str> = names.collect();
+    for (place, name) in names.iter().enumerate() {
+        assert!(!names[..place].contains(name), "two {what} are called {name:?}");
+    }
+    names
+}
+
+fn assert_choice(declaration: &Declaration, name: &str, word: &str) {
+    let parameter = declaration.parameters.iter().find(|parameter| parameter.name == name);
+    let unit = parameter.map(|parameter| parameter.unit);
+    let is_choice = matches!(unit, Some(Unit::Choice(words)) if words.contains(&word));
+    assert!(is_choice, "`set {name} {word}` is not a declared choice");
+}
+
+fn names_resolve(folder: &Folder) {
+    let declaration = folder.declaration;
+    unique("states", declaration.states.iter().map(|it| it.name));
+    unique("parameters", declaration.parameters.iter().map(|it| it.name));
+    unique("commands", declaration.orders.iter().map(|it| it.name));
+    unique("checks", declaration.checks.iter().map(|it| it.plain));
+    let operations = unique("operations", declaration.operations.iter().map(|it| it.name));
+    let messages = unique("messages", declaration.messages.iter().map(|it| it.name));
+    let events = unique("events", declaration.events.iter().map(|it| it.name));
+    let bugs = unique("bugs", declaration.bugs.iter().map(|it| it.name));
+    let checks = unique("checks", declaration.checks.iter().map(|it| it.formal));
+    let among = |names: &[&str], name: &str| {
+        assert!(names.contains(&name), "{name:?} is not one of {names:?}");
+    };
+    let given = |given: Given| {
+        given.iter().for_each(|(name, word)| assert_choice(declaration, name, word));
+    };
+
+    assert!(declaration.checks.iter().any(|check| check.kind() == CheckKind::Assertions));
+    for parameter in declaration.parameters {
+        let (default, range) = (parameter.default, parameter.range);
+        assert!(range.0 <= default.0 && default.1 <= range.1, "the default of {}", parameter.name);
+    }
+    given(declaration.counted);
+    for promise in declaration.promises {
+        among(&checks, promise.check);
+        among(&["synchronous", "partial", "asynchronous"], promise.timing);
+        among(&["crash-stop", "crash-recovery"], promise.failures);
+        given(promise.given);
+    }
+    for conditional in declaration.conditional {
+        among(&checks, conditional.check);
+        for word in conditional.words {
+            assert_choice(declaration, conditional.parameter, word);
+        }
+    }
+    let faults: Vec<&str> = FAULTS.iter().map(|fault| fault.word).collect();
+    for untolerated in declaration.faults.beyond {
+        among(&faults, untolerated.fault);
+        given(untolerated.given);
+    }
+    for event in declaration.events.iter().filter(|event| !event.only_with.is_empty()) {
+        among(&bugs, event.only_with);
+    }
+    if let Some(hints) = profile(declaration.name).expect("registered").random_runs {
+        hints.messages.iter().chain(hints.replies).for_each(|name| among(&messages, name));
+        let named = hints.events.iter().chain(hints.rare).chain(hints.frequent);
+        named.for_each(|name| among(&events, name));
+        if !hints.operation.is_empty() {
+            among(&operations, hints.operation);
+        }
+    }
+}
+
+fn is_documented(folder: &Folder) {
+    let mut paragraphs = folder.readme.split("\n\n");
+    assert_eq!(paragraphs.next(), Some(&*format!("# {}", folder.declaration.title)));
+    assert!(paragraphs.next().is_some_and(|summary| summary.trim_end().ends_with('.')));
+    assert!(folder.readme.contains("\n## What it simplifies\n"), "README.md lacks that section");
+    assert!(scenarios(folder).next().is_some(), "the folder has no scenario");
+    for (entry, file) in scenarios(folder) {
+        assert!(!file.keywords.is_empty(), "{} has no keywords", entry.name);
+    }
+}
+
+fn scenarios_pass_with_their_digests(folder: &Folder) {
+    for (entry, file) in scenarios(folder) {
+        let (name, run) = (entry.name, play(entry.text));
+        assert_eq!(
+            run.declaration().name,
+            folder.declaration.name,
+            "{name} is in the wrong folder"
+        );
+        for verdict in run.verdicts() {
+            assert!(!verdict.fails, "{name}: {} {}", verdict.plain, verdict.detail);
+        }
+        assert_eq!(run.without_effect(), [], "{name}: lines without effect");
+        assert_eq!(run.unspoken(), [0u32; 0], "{name}: captions that are never shown");
+        assert_eq!(
+            run.digest().to_string(),
+            file.digest,
+            "{name} now gives other events. If that is intended, raise the protocol's version and \
+             run `cargo run -- test --update core/crates/protocols/src/{}`",
+            folder.name
+        );
+    }
+}
+
+fn random_runs_hold(folder: &Folder) {
+    for seed in test_seeds(180) {
+        let text = random_text_of(folder.declaration.name, seed, &[]);
+        let report = judge_run(&text, Extent::of_seed(seed, true));
+        let report = report.unwrap_or_else(|errors| panic!("seed {seed}: {errors:?}"));
+        assert!(report.tally.steps > 0, "seed {seed}: nothing ran in\n{text}");
+        assert!(report.holds(), "seed {seed}: {:?} in\n{text}", report.violations);
+    }
+}
+
+/// Whether a check fails in this scenario because of the bug: it holds once the bug is removed.
+fn exposes(text: &str, bug: &str) -> bool {
+    let scenario = parse(text, DECLARATIONS).unwrap_or_else(|errors| panic!("{bug}: {errors:?}"));
+    if !scenario.bugs().iter().any(|name| name == bug) {
+        return false;
+    }
+    let anyway = violated(&play(&remove_bug(text, &scenario, bug)));
+    violated(&play(text)).iter().any(|check| !anyway.contains(check))
+}
+
+/// Each bug needs a scenario that exposes it: one of the catalogue, or `tests/bugs/BUG.hb`.
+fn every_bug_is_caught(folder: &Folder) {
+    let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(folder.name).join("tests");
+    let is_caught = |bug: &&str| match std::fs::read_to_string(tests.join(format!("bugs/{bug}.hb")))
+    {
+        Ok(text) => exposes(&text, bug),
+        Err(_) => scenarios(folder).any(|(entry, _)| exposes(entry.text, bug)),
+    };
+    let bugs = folder.declaration.bugs.iter().map(|bug| bug.name);
+    let missed: Vec<&str> = bugs.filter(|bug| !is_caught(bug)).collect();
+    assert_eq!(missed, [""; 0], "no scenario shows a check catching these bugs");
+}
+
+/// A broken protocol may violate checks, but it must not panic, even outside its fault model.
+fn no_subset_of_bugs_panics(folder: &Folder) {
+    let declaration = folder.declaration;
+    for seed in test_seeds(108) {
+        println!("seed {seed}");
+        let mut rng = Rng::new(seed, Purpose::Generate, 301);
+        let percent = if seed == 0 { 100 } else { *rng.pick(&[15, 30, 60]) };
+        let all = declaration.bugs.iter().map(|bug| bug.name);
+        let bugs: Vec<&str> = all.filter(|_| rng.percent(percent)).collect();
+        let text = if seed % 2 == 0 {
+            let bugs: Vec<String> = bugs.iter().map(ToString::to_string).collect();
+            random_text_of(declaration.name, seed, &bugs)
+        } else {
+            let mut lines = String::new();
+            for parameter in declaration.parameters {
+                if let Unit::Choice(words) = parameter.unit {
+                    lines += &format!("set {} {}\n", parameter.name, rng.pick(words));
+                }
+            }
+            let nodes = (declaration.nodes.0.into(), declaration.nodes.1.min(5).into());
+            let (protocol, system) = (declaration.name, System::Wild);
+            Trial { protocol, lines: &lines, bugs: &bugs, system, nodes }.text(seed)
+        };
+        assert!(!play(&text).events().is_empty(), "seed {seed}: nothing ran");
+    }
+}

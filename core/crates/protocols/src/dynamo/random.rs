@@ -1,0 +1,44 @@
+//! Hints for random scenarios.
+
+use crate::common::random::*;
+
+pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
+    operation_steps: |nodes| 3 * nodes.min(4) + 3,
+    parameters,
+    messages: &["store", "store", "taken", "fetch", "have", "compare", "differ"],
+    replies: &["written", "found"],
+    events: &["put", "put", "written", "read", "siblings", "hint"],
+    rare: &["repair", "delivered", "too-few", "compared"],
+    frequent: &["compared", "read", "siblings"],
+    ..RandomRuns::DEFAULT
+};
+
+/// N, R and W of any size, in every mode.
+fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
+    let mut rng = Rng::new(seed, Purpose::Generate, 24);
+    kinds.push(count("n", rng.between(1, pace.nodes.min(5))));
+    if rng.percent(50) {
+        kinds.push(count("r", rng.between(0, pace.nodes.min(5))));
+        kinds.push(count("w", rng.between(0, pace.nodes.min(5))));
+    }
+    let sometimes = |rng: &mut Rng, percent, name: &str, other: &str, kinds: &mut Vec<Kind>| {
+        if rng.percent(percent) {
+            kinds.push(word(name, other));
+        }
+    };
+    let quorum = *rng.pick(&["strict", "strict", "as-set", "sloppy", "sloppy"]);
+    kinds.push(word("quorum", quorum));
+    if rng.percent(35) {
+        kinds.push(word("conflicts", "last-write-wins"));
+        // From clocks as fine as this world's to those of a file system: times may be equal.
+        let step_us = *rng.pick(&[1, 1, 1_000, 100_000, 2_000_000]);
+        kinds.push(set("resolution", exactly(step_us)));
+    }
+    sometimes(&mut rng, 30, "read-repair", "off", kinds);
+    sometimes(&mut rng, 30, "anti-entropy", "off", kinds);
+    let round_us = 2 * pace.latency.high + 2 * pace.disk.high;
+    let silence_us = (round_us * rng.between(50, 300) / 100).max(1_000);
+    kinds.push(set("silence", exactly(silence_us)));
+    kinds.push(set("hand-off", exactly((round_us * rng.between(100, 800) / 100).max(1_000))));
+    kinds.push(set("compare", exactly((round_us * rng.between(200, 1_500) / 100).max(1_000))));
+}

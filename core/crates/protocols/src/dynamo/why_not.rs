@@ -1,0 +1,86 @@
+//! Why an operation has no answer: which replicas its coordinator still waits for, and who stands in.
+
+use super::message::{Message, kind};
+use super::server::{Kind, Pending, Server};
+use super::{Dynamo, Node, Quorum};
+use crate::common::waiting::Asked;
+use crate::process::{NodeId, RequestId};
+use crate::world::{Because, Exchange, Question, Scene};
+use alloc::format;
+use alloc::vec::Vec;
+
+pub(super) fn why_not(scene: &Scene<Dynamo>, question: Question) -> Vec<Because> {
+    let Question::Answer(id) = question else { return Vec::new() };
+    if !scene.attends(id) || scene.servers().any(|server| answers(scene, server, id)) {
+        return scene.unanswered(id);
+    }
+    // The one that it asked last, if several coordinate it.
+    let target = match scene.process(id.client) {
+        Some(Node::Client(client)) => client.target,
+        _ => return scene.unanswered(id),
+    };
+    let coordinates = |node: NodeId| match scene.process(node) {
+        Some(Node::Server(server)) if scene.runs(node) => {
+            Some((node, server, server.coordinates(id)?))
+        }
+        _ => None,
+    };
+    let found = coordinates(target).or_else(|| scene.servers().find_map(coordinates));
+    match found {
+        Some((me, server, pending)) => coordinated(scene, me, server, pending),
+        None => scene.unanswered(id),
+    }
+}
+
+/// Whether the answer will arrive.
+fn answers(scene: &Scene<Dynamo>, server: NodeId, id: RequestId) -> bool {
+    scene.coming(server, id.client, &[kind::WRITTEN, kind::FOUND]).is_some()
+}
+
+fn coordinated(scene: &Scene<Dynamo>, me: NodeId, of: &Server, pending: &Pending) -> Vec<Because> {
+    let (name, servers) = (scene.name(me), scene.servers().count() as u16);
+    let writes = matches!(pending.kind, Kind::Put(..));
+    let need = if writes { of.config.w(servers) } else { of.config.r(servers) };
+    let n = usize::from(of.config.n(servers));
+    let homes = of.config.ring(&pending.key, servers).take(n);
+    let asked: Vec<NodeId> = homes.chain(pending.asked.iter().map(|(_, other)| *other)).collect();
+    let is_silent = |node: &NodeId| *node != me && !pending.from.contains(node);
+    let silent: Vec<NodeId> = asked.iter().copied().filter(is_silent).collect();
+    let is_sloppy = of.config.quorum == Quorum::Sloppy;
+    // Who can still answer in the place of the silent ones, itself among them.
+    let spare = scene.servers().filter(|other| {
+        is_sloppy && !asked.contains(other) && scene.hindrance(me, *other).is_none()
+    });
+    let op = pending.op;
+    let exchange = Exchange {
+        asks: me,
+        question: &|message| match message {
+            Message::Store(known, ..) | Message::Fetch(known, _) => *known == op,
+            _ => false,
+        },
+        answer: &|message| match message {
+            Message::Taken(known) | Message::Have(known, _) => *known == op,
+            _ => false,
+        },
+        word: "answer",
+    };
+    let what = if writes {
+        format!("{name} has the replicas of “{}” store it", pending.key)
+    } else {
+        format!("{name} asks the replicas of “{}” what they have", pending.key)
+    };
+    let own = usize::from(pending.own.is_some());
+    let (have, need) = (usize::from(pending.count), usize::from(need));
+    let question = Asked { what: &what, have, need, silent: &silent, source: "§4.5" };
+    let mut because = question.why(scene, &exchange, own + spare.count());
+    if own > 0 {
+        because.push(Because::new(format!("{name}'s own answer waits for its disk."), "§4.5"));
+    }
+    if is_sloppy && !pending.asked.is_empty() {
+        let (homes, others): (Vec<NodeId>, Vec<NodeId>) = pending.asked.iter().copied().unzip();
+        let verb = if others.len() == 1 { "stands" } else { "stand" };
+        let sentence = format!("{} {verb} in for {}.", scene.list(others), scene.list(homes));
+        because.push(Because::new(sentence, "§4.6"));
+    }
+    because
+}

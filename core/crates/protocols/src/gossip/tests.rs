@@ -1,0 +1,298 @@
+//! Rounds, messages and residues against the papers' figures; rumours that nothing stops; each
+//! mistake caught. Round r begins at r times 100 ms; a rumour is told at 50 ms.
+
+extern crate std;
+
+use crate::draw::Purpose;
+use crate::gossip::Gossip;
+use crate::gossip::Rule;
+use crate::process::NodeId;
+use crate::rng::Rng;
+use crate::testing::{self, Witness, play, violated};
+use crate::world::What;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use happens_before::catalogue::{CATALOGUE, find};
+use happens_before::explore::{Extent, System, Trial, judge_run};
+use happens_before::run::Run;
+
+/// One rumour: when each node learned it, in rounds, and how many messages carried it.
+struct Spread {
+    learned: Vec<u64>,
+    carried: u64,
+}
+
+impl Spread {
+    fn of(nodes: u64, lines: &str, seed: u64, rounds: u64) -> Spread {
+        let text = format!(
+            "protocol gossip\nnodes {nodes}\nseed {seed}\nlatency 10ms\ndisk 1us\n{lines}\n\
+             client c1\nat 30ms c1 tell x 1\nend {}ms\n",
+            rounds * 100 + 99
+        );
+        let run = play(&text);
+        let declared = run.declaration();
+        let learns = |event: &&crate::world::Event| {
+            let name = || declared.events[usize::from(event.sub)].name;
+            event.what == What::Mark && ["tell", "learn", "repair"].contains(&name())
+        };
+        let carries = |event: &&crate::world::Event| {
+            let name = || declared.messages[usize::from(event.sub)].name;
+            event.what == What::Send && ["push", "tell"].contains(&name()) && event.a > 0
+        };
+        let learned = run.events().iter().filter(learns).map(|event| event.time_us / 100_000);
+        Spread {
+            learned: learned.collect(),
+            carried: run.events().iter().filter(carries).count() as u64,
+        }
+    }
+
+    fn last(&self) -> u64 {
+        self.learned.iter().copied().max().unwrap_or(0)
+    }
+}
+
+fn mean(values: &[u64]) -> f64 {
+    values.iter().sum::<u64>() as f64 / values.len() as f64
+}
+
+/// Rounds until all know, and messages a node, means over some seeds.
+fn rounds(nodes: u64, lines: &str, seeds: u64) -> (f64, f64) {
+    let spreads: Vec<Spread> = (0..seeds).map(|seed| Spread::of(nodes, lines, seed, 45)).collect();
+    for spread in &spreads {
+        assert_eq!(spread.learned.len() as u64, nodes, "everybody knows, {lines}");
+    }
+    let last: Vec<u64> = spreads.iter().map(Spread::last).collect();
+    let carried: Vec<u64> = spreads.iter().map(|spread| spread.carried).collect();
+    (mean(&last), mean(&carried) / nodes as f64)
+}
+
+fn log(value: f64) -> f64 {
+    libm::log(value)
+}
+
+#[test]
+#[ignore = "long"]
+fn push_takes_the_rounds_that_pittel_proved() {
+    for (nodes, seeds) in [(10, 60), (30, 40), (100, 20), (300, 8), (1_000, 4)] {
+        let (rounds, _) = rounds(nodes, "set exchange push", seeds);
+        let n = nodes as f64;
+        let pittel = libm::log2(n) + log(n);
+        std::println!("push {nodes}: {rounds:.2} rounds, log2 n + ln n = {pittel:.2}");
+        assert!((rounds - pittel).abs() < 2.0, "{nodes}: {rounds}, {pittel}");
+    }
+}
+
+#[test]
+#[ignore = "long"]
+fn both_ways_take_fewer_rounds_and_pull_ends_quickly() {
+    for (nodes, seeds) in [(10, 60), (100, 20), (1_000, 4)] {
+        let n = nodes as f64;
+        let (push, _) = rounds(nodes, "set exchange push", seeds);
+        let (pull, _) = rounds(nodes, "set exchange pull", seeds);
+        let (both, _) = rounds(nodes, "set exchange push-pull", seeds);
+        // Karp et al. 2000: log3 n + O(log log n) for both.
+        let karp = log(n) / log(3.0);
+        std::println!("{nodes}: push {push:.2}, pull {pull:.2}, both {both:.2}; log3 n {karp:.2}");
+        assert!(both < pull && pull < push + 1.0, "{nodes}: {push} {pull} {both}");
+        assert!(both > karp && both < karp + libm::log2(log(n)) + 2.0, "{nodes}: {both} {karp}");
+    }
+}
+
+#[test]
+#[ignore = "long"]
+fn losing_a_third_hardly_matters() {
+    let (calm, _) = rounds(300, "set exchange push-pull", 6);
+    // From when the rumour has been told: a client that hears nothing would tell it again.
+    let (lossy, _) = rounds(300, "set exchange push-pull\nat 80ms loss 33%", 6);
+    std::println!("push-pull, 300: {calm:.2} rounds; a third lost: {lossy:.2}");
+    // With a share p of the messages lost a round misses one who does not know with at most
+    // 1 - (1-p)^2, asking and being answered, where without loss pull leaves hardly anyone: so
+    // many rounds more at most, still in proportion to log n.
+    let missed: f64 = 1.0 - (2.0 / 3.0) * (2.0 / 3.0);
+    let more = log(300.0) / -log(missed);
+    assert!(lossy > calm && lossy < calm + more, "{calm} {lossy} {more}");
+}
+
+/// Residue, traffic, and when the last learned, means over some seeds.
+fn mongering(lines: &str, seeds: u64) -> (f64, f64, f64, f64) {
+    let nodes = 1_000;
+    let spreads: Vec<Spread> = (0..seeds).map(|seed| Spread::of(nodes, lines, seed, 60)).collect();
+    // A rumour that dies at once is no epidemic.
+    let of = |value: &dyn Fn(&Spread) -> f64| {
+        spreads.iter().map(value).sum::<f64>() / spreads.len() as f64
+    };
+    let residue = of(&|s| 1.0 - s.learned.len() as f64 / nodes as f64);
+    let traffic = of(&|s| s.carried as f64 / nodes as f64);
+    let average = of(&|s| mean(&s.learned));
+    (residue, traffic, average, of(&|s| s.last() as f64))
+}
+
+#[test]
+#[ignore = "long"]
+fn rumours_die_with_the_residue_of_demers_table_1() {
+    let table = [(1, 0.18, 1.7), (2, 0.037, 3.3), (3, 0.011, 4.5)];
+    for (k, residue, traffic) in table {
+        let lines =
+            format!("set exchange push\nset stop counter\nset feedback on\nset stop-after {k}");
+        let (s, m, average, last) = mongering(&lines, 5);
+        std::println!("table 1, k={k}: s={s:.4} m={m:.2} t_ave={average:.1} t_last={last:.1}");
+        assert!((m - traffic).abs() < 0.25 * traffic, "k={k}: traffic {m}, the paper's {traffic}");
+        // A server that is told twice in one round says so to the second: rumours die a little
+        // sooner than where both count. What the paper derives for every variant holds, s = e^-m.
+        let derived = libm::exp(-m);
+        assert!((s - derived).abs() < 0.25 * derived, "k={k}: residue {s}, e^-m {derived}");
+        assert!(s > residue && s < residue * 2.5, "k={k}: residue {s}, the paper's {residue}");
+    }
+}
+
+#[test]
+#[ignore = "long"]
+fn blind_coins_leave_the_residue_of_demers_table_2() {
+    let table = [(2, 0.20, 1.6), (3, 0.060, 2.8), (4, 0.021, 3.9)];
+    for (k, residue, traffic) in table {
+        let lines = format!("set exchange push\nset stop coin\nset stop-after {k}");
+        // Some of these die in their first rounds; the paper's are those that spread.
+        let spreads: Vec<Spread> = (0..8).map(|seed| Spread::of(1_000, &lines, seed, 60)).collect();
+        let alive: Vec<&Spread> = spreads.iter().filter(|s| s.learned.len() > 500).collect();
+        let of = |value: &dyn Fn(&Spread) -> f64| {
+            alive.iter().map(|spread| value(spread)).sum::<f64>() / alive.len() as f64
+        };
+        let s = of(&|spread| 1.0 - spread.learned.len() as f64 / 1_000.0);
+        let m = of(&|spread| spread.carried as f64 / 1_000.0);
+        std::println!("table 2, k={k}: s={s:.4} m={m:.2}, {} of 8 spread", alive.len());
+        assert!(alive.len() >= 3);
+        assert!((m - traffic).abs() < 0.25 * traffic, "k={k}: traffic {m}, the paper's {traffic}");
+        assert!(
+            s > residue * 0.6 && s < residue * 1.5,
+            "k={k}: residue {s}, the paper's {residue}"
+        );
+    }
+}
+
+#[test]
+fn anti_entropy_reaches_those_whom_a_dead_rumour_left_out() {
+    let lines = "set exchange push\nset stop counter\nset feedback on\nset stop-after 1";
+    let alone = Spread::of(200, lines, 1, 60);
+    let backed = Spread::of(200, &format!("{lines}\nset anti-entropy 5"), 1, 60);
+    assert!(alone.learned.len() < 200 && backed.learned.len() == 200);
+}
+
+#[test]
+#[ignore = "long"]
+fn what_is_promised_holds_under_random_faults() {
+    for seed in 0..80 {
+        let mut dice = Rng::new(seed, Purpose::Generate, 303);
+        let wild = seed % 2 == 1;
+        let lines = format!(
+            "{}set exchange {}\nset stop {}\nset rounds {}\nset anti-entropy {}",
+            if wild { "timing asynchronous\n" } else { "" },
+            dice.pick(&["push", "pull", "push-pull"]),
+            dice.pick(&["never", "counter", "coin"]),
+            dice.pick(&["together", "apart"]),
+            dice.pick(&[0, 3, 10]),
+        );
+        let system = if wild { System::Wild } else { System::Calm };
+        let trial = Trial { protocol: "gossip", lines: &lines, bugs: &[], system, nodes: (2, 6) };
+        let text = trial.text(seed);
+        let report = judge_run(&text, Extent::of_seed(seed, true)).expect("parses");
+        assert!(report.holds(), "seed {seed}: {report:?} in\n{text}");
+    }
+}
+
+#[test]
+fn each_mistake_is_caught_and_its_mending_is_clean() {
+    for bug in Rule::TABLE {
+        let header = format!("protocol gossip with bug {}\n", bug.name);
+        let entry = CATALOGUE.iter().find(|entry| entry.text.contains(&header));
+        let text = entry.unwrap_or_else(|| panic!("{} has no scenario", bug.name)).text;
+        assert!(!violated(&play(text)).is_empty(), "{}", bug.name);
+        let mended = text.replace(&header, "protocol gossip\n");
+        assert_eq!(violated(&play(&mended)), [""; 0], "{}", bug.name);
+    }
+}
+
+/// How many know at these times, ms.
+fn known(run: &Run, at_ms: &[u64]) -> Vec<u64> {
+    let learns = |event: &&crate::world::Event| {
+        let name = || run.declaration().events[usize::from(event.sub)].name;
+        event.what == What::Mark && ["tell", "learn", "repair"].contains(&name())
+    };
+    let times: Vec<u64> = run.events().iter().filter(learns).map(|event| event.time_us).collect();
+    let count = |ms: &u64| times.iter().filter(|time_us| **time_us <= ms * 1_000).count() as u64;
+    at_ms.iter().map(count).collect()
+}
+
+/// n2 forgets what it has heard and hears it again, and n3 never does.
+#[test]
+fn who_hears_twice_counts_once() {
+    let run = play(
+        "protocol gossip\nnodes 3\nlatency 5ms\ndisk 60ms\nclient c1 at n1\n\
+         at 1ms partition n1 n2 c1 | n3\nat 30ms c1 tell x 1\nwhen learn of n2: crash n2\n\
+         at 600ms restart n2\nend 2s\n",
+    );
+    assert_eq!(known(&run, &[1_999]), [3], "n1 once, n2 twice");
+    assert_eq!(run.world().members.committed(), 0);
+}
+
+#[test]
+fn why_not_everybody_has_heard() {
+    let says = |lines: &str, time_us: u64| -> String {
+        let text = format!(
+            "protocol gossip\nnodes 3\nlatency 5ms\nclient c1 at n1\n{lines}\n\
+             at 1ms partition n1 n2 c1 | n3\nat 30ms c1 tell x 1\nend 4s\n"
+        );
+        let mut run = Run::new(&text).expect("parses");
+        run.seek(time_us);
+        run.why_not().swap_remove(0).because.swap_remove(1).sentence
+    };
+    let tired = "set stop counter\nset stop-after 1";
+    assert_eq!(
+        says(tired, 3_000_000),
+        "Nobody tells it any more, and no node compares what it has."
+    );
+    assert_eq!(
+        says(&format!("{tired}\nset anti-entropy 5"), 3_000_000),
+        "Nobody tells it any more: only anti-entropy brings it to the others."
+    );
+    let pull = says("set exchange pull", 3_050_000);
+    assert!(pull.starts_with("2 still tell it to whoever asks; n3 asks one next, in "), "{pull}");
+}
+
+#[test]
+fn the_captions_of_the_town_say_what_happens() {
+    let text = find("town").expect("in the catalogue").text;
+    let run = play(text);
+    // “fewer than 256 know”, “most know”, the last few, all.
+    let known = known(&run, &[450, 850, 1_150, 1_450, 1_999]);
+    std::println!("{known:?}");
+    assert!(known[0] <= 16 && known[1] < 256 && known[2] > 500 && known[3] > 900, "{known:?}");
+    assert_eq!(known[4], 1_000);
+    let both = play(find("town-both-ways").expect("in the catalogue").text);
+    let known = self::known(&both, &[450, 850, 1_100]);
+    std::println!("{known:?}");
+    assert!(known[0] > 16 && known[1] > 500 && known[2] == 1_000, "{known:?}");
+}
+
+#[test]
+fn a_picture_of_a_thousand_nodes_is_of_bounded_size() {
+    let mut run = Run::new(find("town").expect("in the catalogue").text).expect("parses");
+    run.seek(900_000);
+    let view = run.stage();
+    assert!(view.nodes.len() >= 1_000);
+    let told = view.nodes.iter().filter(|node| node.epoch > 0).count();
+    assert!(told > 100, "colour says who knows: {told}");
+}
+
+#[test]
+fn what_nobody_told_is_seen() {
+    let text = "protocol gossip\nnodes 3\nclient c1 at n1\nat 10ms c1 tell x 1\nend 2s";
+    let mut world = testing::world::<crate::gossip::Gossip>(text);
+    while world.next_time().is_some_and(|time_us| time_us < 2_000_000) {
+        world.step();
+    }
+    // The witness has not seen n1 tell it.
+    let mut witness = Witness::<Gossip>::new(&world);
+    witness.sees(&world, NodeId(1), NodeId(1), &[]);
+    assert!(witness.objects("No creation"));
+}

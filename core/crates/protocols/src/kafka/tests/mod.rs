@@ -1,0 +1,97 @@
+//! Kafka's replication as its clients and its checks see it.
+
+mod bugs;
+mod promises;
+
+use crate::testing::{play, violated};
+use alloc::vec::Vec;
+use happens_before::run::Run;
+
+/// Plays a text whose expectations must all be met.
+fn holds(text: &str) -> Run {
+    let run = play(text);
+    let failed: Vec<_> = run.verdicts().into_iter().filter(|verdict| verdict.fails).collect();
+    assert!(failed.is_empty(), "{failed:#?} in\n{text}");
+    assert!(run.without_effect().is_empty(), "{:?} in\n{text}", run.without_effect());
+    run
+}
+
+#[test]
+fn a_partition_takes_records_and_survives_its_leader() {
+    holds(
+        "protocol kafka
+nodes 4
+latency 20ms..40ms
+client c1 every 100ms append x or get x
+at 2s crash n2
+at 4s restart n2
+end 6s
+expect leader n2 at 1s
+expect leader n3 at 3s
+expect n2 state following
+expect n3 isr n2 n3 n4
+expect linearizable
+expect answered 20",
+    );
+}
+
+#[test]
+fn with_too_few_in_sync_nothing_is_taken() {
+    holds(
+        "protocol kafka
+nodes 3
+latency 20ms..40ms
+set min-insync 2
+client c1 at n2
+at 500ms crash n3
+at 1500ms c1 put x 1
+at 2500ms restart n3
+end 6s
+expect answered 0 at 2400ms
+expect n2 isr n2 n3
+expect answered 1
+expect linearizable",
+    );
+}
+
+/// n3 is in sync when the record is taken, and no longer when the high-water mark passes it.
+#[test]
+fn what_too_few_have_in_the_end_is_not_confirmed() {
+    const ALONE: &str = "protocol kafka
+nodes 3
+latency 20ms
+set min-insync 2
+client c1 at n2
+at 1s crash n3
+at 1001ms c1 put x 1
+expect n2 isr n2 at 2500ms
+expect n2 x 1 at 2500ms
+";
+    let run = holds(&alloc::format!("{ALONE}never answered 1\nend 2500ms"));
+    let because = run.why_not().swap_remove(0).because.swap_remove(0);
+    assert_eq!(
+        because.sentence,
+        "n2 has the record, and does not confirm it: 1 of the 2 replicas that it needs are in sync."
+    );
+    holds(&alloc::format!(
+        "{ALONE}at 2500ms restart n3\nend 5s\nexpect answered 1\nexpect linearizable"
+    ));
+}
+
+#[test]
+fn while_the_controller_is_down_nobody_is_elected_and_nothing_is_lost() {
+    holds(
+        "protocol kafka
+nodes 3
+latency 20ms..40ms
+client c1 every 200ms put x or get x
+at 1s crash n1
+at 1500ms crash n2
+at 3s restart n1
+end 6s
+expect no leader at 2900ms
+expect leader n3
+expect linearizable
+expect answered 8",
+    );
+}

@@ -1,0 +1,258 @@
+//! Kinds of node. The simulator runs one process type for a whole protocol; [`nodes!`] builds that
+//! type from one [`Actor`] for each kind, such as a server and a client.
+//!
+//! [`nodes!`]: crate::nodes
+
+use super::{
+    BootError, Box, Cells, Context, Inspection, NodeId, NodeStatus, Process, Rc, RequestId, Role,
+    Stored, WriteId,
+};
+
+/// The records on a node's disk at boot, oldest first. See [`replay`](super::replay).
+pub type Disk<'a, 'b, R> = &'a mut dyn Iterator<Item = Stored<'b, R>>;
+
+/// One kind of node in the protocol whose node type is `N`. It does no I/O itself: it asks the
+/// context to send, write and set timers.
+#[allow(unused_variables)]
+pub trait Actor<N: Process>: Sized {
+    /// The nodes that run this actor.
+    const ROLE: Role = Role::Server;
+
+    /// Whether this node runs this actor. The first actor in `nodes!` that says yes is booted.
+    fn runs_on(cx: &Context<N>) -> bool {
+        cx.role() == Self::ROLE
+    }
+
+    /// Starts or restarts the node. Only what is on `disk` survives a crash.
+    ///
+    /// # Errors
+    /// The node refuses to start, for example from a corrupt disk.
+    fn boot(
+        config: &Rc<N::Config>,
+        disk: Disk<N::Record>,
+        cx: &mut Context<N>,
+    ) -> Result<Self, BootError>;
+
+    /// A message arrives.
+    fn on_message(&mut self, from: NodeId, message: &N::Message, cx: &mut Context<N>);
+
+    /// A timer fires.
+    fn on_timer(&mut self, timer: N::Timer, cx: &mut Context<N>) {}
+
+    /// The workload gives a client an operation.
+    fn on_request(&mut self, id: RequestId, request: &N::Request, cx: &mut Context<N>) {}
+
+    /// An operator gives a command, which `at` of the [`commands!`](crate::commands) enum decodes.
+    /// The arguments are node indexes and numbers.
+    fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context<N>) {}
+
+    /// All records up to `upto` are on disk.
+    fn on_synced(&mut self, upto: WriteId, cx: &mut Context<N>) {}
+
+    /// A sync has failed, so the records from `from` on may be lost. A later sync cannot be trusted
+    /// (Rebello et al., 2020), so by default the process exits and recovers from its disk.
+    fn on_sync_failed(&mut self, from: WriteId, cx: &mut Context<N>) {
+        cx.exit("a sync failed");
+    }
+
+    /// The node's state and epoch, which decide its shape and colour. It is read after every step.
+    fn status(&self) -> NodeStatus {
+        NodeStatus { state: 0, epoch: 0 }
+    }
+
+    /// What a user sees on inspecting the node, and what `expect` lines can test.
+    fn inspect(&self) -> Inspection<N::Timer> {
+        Inspection::default()
+    }
+
+    /// `inspect` without the fields. It is read in every frame; override it if they are expensive.
+    fn summary(&self) -> Inspection<N::Timer> {
+        self.inspect()
+    }
+
+    /// The last `most` entries of the node's log, for the log table.
+    fn cells(&self, most: usize) -> Cells {
+        Cells::default()
+    }
+
+    /// Shares storage with an earlier copy of the same node, which makes checkpoints smaller.
+    fn share_with(&mut self, earlier: &Self) {}
+
+    /// Roughly how many heap bytes the node owns and does not share with a `later` copy. It bounds
+    /// the memory for rewinding, and matters only if the state grows large.
+    fn heap_size(&self, later: Option<&Self>) -> usize {
+        0
+    }
+}
+
+impl<N: Process, A: Actor<N>> Actor<N> for Box<A> {
+    fn runs_on(cx: &Context<N>) -> bool {
+        A::runs_on(cx)
+    }
+    fn boot(
+        config: &Rc<N::Config>,
+        disk: Disk<N::Record>,
+        cx: &mut Context<N>,
+    ) -> Result<Self, BootError> {
+        A::boot(config, disk, cx).map(Box::new)
+    }
+    fn on_message(&mut self, from: NodeId, message: &N::Message, cx: &mut Context<N>) {
+        A::on_message(self, from, message, cx);
+    }
+    fn on_timer(&mut self, timer: N::Timer, cx: &mut Context<N>) {
+        A::on_timer(self, timer, cx);
+    }
+    fn on_request(&mut self, id: RequestId, request: &N::Request, cx: &mut Context<N>) {
+        A::on_request(self, id, request, cx);
+    }
+    fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context<N>) {
+        A::on_command(self, command, arguments, cx);
+    }
+    fn on_synced(&mut self, upto: WriteId, cx: &mut Context<N>) {
+        A::on_synced(self, upto, cx);
+    }
+    fn on_sync_failed(&mut self, from: WriteId, cx: &mut Context<N>) {
+        A::on_sync_failed(self, from, cx);
+    }
+    fn status(&self) -> NodeStatus {
+        A::status(self)
+    }
+    fn inspect(&self) -> Inspection<N::Timer> {
+        A::inspect(self)
+    }
+    fn summary(&self) -> Inspection<N::Timer> {
+        A::summary(self)
+    }
+    fn cells(&self, most: usize) -> Cells {
+        A::cells(self, most)
+    }
+    fn share_with(&mut self, earlier: &Self) {
+        A::share_with(self, earlier);
+    }
+    fn heap_size(&self, later: Option<&Self>) -> usize {
+        A::heap_size(self, later.map(|later| &**later))
+    }
+}
+
+/// Declares a protocol's node type: an enum with one [`Actor`](crate::kit::Actor) in each variant,
+/// followed by an `impl Process` with only the associated types. The macro writes the methods.
+#[macro_export]
+macro_rules! nodes {
+    (
+        $(#[$meta:meta])*
+        $vis:vis enum $name:ident $(<$parameter:ident: $bound:ident $(= $default:ty)?>)? {
+            $($(#[$variant_meta:meta])* $variant:ident($actor:ty)),+ $(,)?
+        }
+        impl $(<$impl_parameter:ident: $impl_bound:ident>)? Process for $node:ty { $($types:tt)* }
+    ) => {
+        $(#[$meta])*
+        #[allow(missing_docs, reason = "the actor describes the variant")]
+        $vis enum $name $(<$parameter: $bound $(= $default)?>)? {
+            $($(#[$variant_meta])* $variant($actor)),+
+        }
+
+        #[allow(irrefutable_let_patterns, unreachable_patterns, reason = "one variant is allowed")]
+        impl $(<$impl_parameter: $impl_bound>)? $crate::kit::Process for $node {
+            $($types)*
+
+            fn boot(
+                cx: &mut $crate::kit::Context<Self>,
+                config: &$crate::kit::Rc<Self::Config>,
+                disk: $crate::kit::Disk<Self::Record>,
+            ) -> Result<Self, $crate::kit::BootError> {
+                $(if <$actor as $crate::kit::Actor<Self>>::runs_on(cx) {
+                    return $crate::kit::Actor::<Self>::boot(config, disk, cx).map(Self::$variant);
+                })+
+                Err($crate::kit::BootError("the protocol has no actor for this kind of node"))
+            }
+
+            fn on_message(
+                &mut self,
+                from: $crate::kit::NodeId,
+                message: &Self::Message,
+                cx: &mut $crate::kit::Context<Self>,
+            ) {
+                $crate::dispatch!(self, [$($variant)+], on_message(from, message, cx))
+            }
+
+            fn on_timer(&mut self, timer: Self::Timer, cx: &mut $crate::kit::Context<Self>) {
+                $crate::dispatch!(self, [$($variant)+], on_timer(timer, cx))
+            }
+
+            fn on_request(
+                &mut self,
+                id: $crate::kit::RequestId,
+                request: &Self::Request,
+                cx: &mut $crate::kit::Context<Self>,
+            ) {
+                $crate::dispatch!(self, [$($variant)+], on_request(id, request, cx))
+            }
+
+            fn on_order(&mut self, command: u8, arguments: &[u64], cx: &mut $crate::kit::Context<Self>) {
+                $crate::dispatch!(self, [$($variant)+], on_command(command, arguments, cx))
+            }
+
+            fn on_disk(&mut self, event: $crate::kit::DiskEvent, cx: &mut $crate::kit::Context<Self>) {
+                match event {
+                    $crate::kit::DiskEvent::Durable(upto) => {
+                        $crate::dispatch!(self, [$($variant)+], on_synced(upto, cx))
+                    }
+                    $crate::kit::DiskEvent::Failed(from) => {
+                        $crate::dispatch!(self, [$($variant)+], on_sync_failed(from, cx))
+                    }
+                }
+            }
+
+            fn face(&self) -> $crate::kit::NodeStatus {
+                $crate::dispatch!(self, [$($variant)+], status())
+            }
+
+            fn inspect(&self) -> $crate::kit::Inspection<Self::Timer> {
+                $crate::dispatch!(self, [$($variant)+], inspect())
+            }
+
+            fn glance(&self) -> $crate::kit::Inspection<Self::Timer> {
+                $crate::dispatch!(self, [$($variant)+], summary())
+            }
+
+            fn cells(&self, most: usize) -> $crate::kit::Cells {
+                $crate::dispatch!(self, [$($variant)+], cells(most))
+            }
+
+            fn share(&mut self, earlier: &Self) {
+                match (self, earlier) {
+                    $((Self::$variant(actor), Self::$variant(earlier)) => {
+                        $crate::kit::Actor::<Self>::share_with(actor, earlier)
+                    })+
+                    _ => {}
+                }
+            }
+
+            fn weight(&self, later: Option<&Self>) -> usize {
+                match self {
+                    $(Self::$variant(actor) => {
+                        let later = match later {
+                            Some(Self::$variant(later)) => Some(later),
+                            _ => None,
+                        };
+                        $crate::kit::Actor::<Self>::heap_size(actor, later)
+                    })+
+                }
+            }
+        }
+    };
+}
+
+/// Calls a method of the actor in whichever variant a node is.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! dispatch {
+    ($node:ident, [$($variant:ident)+], $method:ident $arguments:tt) => {
+        match $node {
+            $(Self::$variant(actor) => $crate::dispatch!(@call actor, $method $arguments),)+
+        }
+    };
+    (@call $actor:ident, $method:ident($($argument:expr),*)) => {
+        $crate::kit::Actor::<Self>::$method($actor $(, $argument)*)
+    };
+}

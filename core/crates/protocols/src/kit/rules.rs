@@ -1,0 +1,60 @@
+//! Safety rules that a scenario can switch off. A bug is a run without one of them.
+
+use super::{Bug, Declared};
+use core::marker::PhantomData;
+
+/// The rules of `R` that are on in a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Rules<R>(u32, PhantomData<R>);
+
+impl<R> Rules<R> {
+    /// All rules except those in the mask `off`.
+    pub const fn without(off: u32) -> Self {
+        Rules(!off, PhantomData)
+    }
+
+    /// Whether any rule in this mask is on.
+    pub const fn has(self, mask: u32) -> bool {
+        self.0 & mask != 0
+    }
+}
+
+impl<R: Declared<Row = Bug>> Rules<R> {
+    /// Whether the protocol follows this rule.
+    #[inline]
+    pub fn is_on(self, rule: R) -> bool {
+        self.has(1 << rule.position())
+    }
+}
+
+/// A row of [`rules!`](crate::rules): the bug that a run without the rule has.
+///
+/// `name` follows `with bug` in a scenario, `repair` labels the button that switches the rule on
+/// again, `about` says what goes wrong, and `source` cites a paper or a real incident.
+pub const fn bug(
+    name: &'static str,
+    repair: &'static str,
+    about: &'static str,
+    source: &'static str,
+) -> Bug {
+    Bug { name, rule: 0, repair, about, source }
+}
+
+/// Gives each bug the bit of its position.
+pub const fn with_masks<const N: usize>(mut bugs: [Bug; N]) -> [Bug; N] {
+    assert!(N <= 32, "a protocol can have at most 32 rules");
+    let mut position = 0;
+    while position < N {
+        bugs[position].rule = 1 << position;
+        position += 1;
+    }
+    bugs
+}
+
+/// Declares a protocol's switchable rules, with [`bug`](crate::kit::bug) rows.
+#[macro_export]
+macro_rules! rules {
+    ($($item:tt)*) => {
+        $crate::table!($crate::kit::Bug, [$crate::kit::with_masks], $($item)*);
+    };
+}

@@ -1,0 +1,270 @@
+//! Enums whose variants are the rows of a declaration's table. A variant's position is its index,
+//! so nobody numbers anything by hand. Digests depend on the positions: add new variants last.
+
+use super::{AdminCommand, Argument, CheckInfo, CommandArgument, Family, Operation, StateKind};
+
+/// An enum made by one of the kit's macros.
+pub trait Declared: Copy + 'static {
+    /// What the declaration says about each variant.
+    type Row: 'static;
+    /// One row for each variant, in order.
+    const ROWS: &'static [Self::Row];
+    /// The variant's position.
+    fn position(self) -> u8;
+}
+
+/// The weakest timing model in which a check is promised.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Synchrony {
+    /// Delays and clock errors are bounded.
+    Synchronous,
+    /// They are bounded from some unknown time on.
+    Partial,
+    /// Nothing is assumed about time.
+    Asynchronous,
+}
+
+impl Synchrony {
+    /// Its word in a scenario's `timing` line.
+    pub const fn word(self) -> &'static str {
+        match self {
+            Synchrony::Synchronous => "synchronous",
+            Synchrony::Partial => "partial",
+            Synchrony::Asynchronous => "asynchronous",
+        }
+    }
+}
+
+/// A row of [`states!`](crate::states). Call `.labelled()` on it to show the name beside the node.
+pub const fn state(name: &'static str, family: Family) -> StateKind {
+    StateKind { name, family, shown: false }
+}
+
+/// A row of [`checks!`](crate::checks): the name that users see, and the name in the literature.
+pub const fn invariant(plain: &'static str, formal: &'static str) -> CheckInfo {
+    CheckInfo { plain, formal }
+}
+
+/// A row of [`operations!`](crate::operations).
+pub const fn operation(
+    name: &'static str,
+    arguments: &'static [Argument],
+    about: &'static str,
+) -> Operation {
+    Operation { name, arguments, about }
+}
+
+/// A row of [`commands!`](crate::commands). In the menu label, `{n}` stands for the other server.
+pub const fn command(
+    name: &'static str,
+    arguments: &'static [CommandArgument],
+    label: &'static str,
+    about: &'static str,
+) -> AdminCommand {
+    AdminCommand { name, arguments, label, about }
+}
+
+#[doc(hidden)]
+#[macro_export]
+macro_rules! table {
+    (
+        $row_type:ty, [$($adjust:tt)*],
+        $(#[$meta:meta])* $vis:vis enum $name:ident {
+            $($(#[$variant_meta:meta])* $variant:ident = $row:expr),* $(,)?
+        }
+    ) => {
+        $(#[$meta])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+        #[allow(missing_docs, reason = "the row describes the variant")]
+        $vis enum $name {
+            $($(#[$variant_meta])* $variant),*
+        }
+
+        #[allow(dead_code)]
+        impl $name {
+            /// All variants, in order.
+            pub const ALL: &'static [Self] = &[$(Self::$variant),*];
+            /// The table for the protocol's declaration.
+            pub const TABLE: &'static [$row_type] = &$($adjust)*([$($row),*]);
+
+            /// The variant's position in the table.
+            pub const fn index(self) -> u8 {
+                self as u8
+            }
+
+            /// The variant at this position of the table.
+            pub fn at(index: u8) -> Option<Self> {
+                Self::ALL.get(usize::from(index)).copied()
+            }
+
+            /// The variant's row.
+            pub const fn row(self) -> &'static $row_type {
+                &Self::TABLE[self as usize]
+            }
+        }
+
+        impl $crate::kit::Declared for $name {
+            type Row = $row_type;
+            const ROWS: &'static [$row_type] = Self::TABLE;
+            #[inline]
+            fn position(self) -> u8 {
+                self as u8
+            }
+        }
+    };
+}
+
+/// Declares the events that a protocol emits, with [`event`](crate::kit::event) rows. Scenarios
+/// name them in `when` lines.
+#[macro_export]
+macro_rules! events {
+    ($(#[$meta:meta])* $vis:vis enum $name:ident $variants:tt) => {
+        $crate::table!($crate::kit::EventKind, [], $(#[$meta])* $vis enum $name $variants);
+
+        #[allow(dead_code)]
+        impl $name {
+            /// The protocol event that an event of the trace records, if it records one.
+            pub fn of(event: &$crate::kit::TraceEvent) -> Option<Self> {
+                Self::at(event.sub).filter(|_| event.what == $crate::kit::TraceEventKind::Mark)
+            }
+        }
+    };
+}
+
+/// Declares the states that a node can be in, with [`state`](crate::kit::state) rows.
+#[macro_export]
+macro_rules! states {
+    ($(#[$meta:meta])* $vis:vis enum $name:ident $variants:tt) => {
+        $crate::table!($crate::kit::StateKind, [], $(#[$meta])* $vis enum $name $variants);
+
+        #[allow(dead_code)]
+        impl $name {
+            /// The status of a node in this state that has no term, ballot or other epoch.
+            pub const fn status(self) -> $crate::kit::NodeStatus {
+                self.in_epoch(0)
+            }
+
+            /// The status of a node in this state and epoch.
+            pub const fn in_epoch(self, epoch: u64) -> $crate::kit::NodeStatus {
+                $crate::kit::NodeStatus { state: self as u8, epoch }
+            }
+        }
+    };
+}
+
+/// Declares a protocol's checks, with [`invariant`](crate::kit::invariant) rows. The simulator
+/// itself judges a row made by `CheckInfo::linearizable`. The macro adds a last variant,
+/// `Assertions`, for failures of `cx.ensure`.
+#[macro_export]
+macro_rules! checks {
+    (
+        $(#[$meta:meta])* $vis:vis enum $name:ident {
+            $($(#[$variant_meta:meta])* $variant:ident = $row:expr),* $(,)?
+        }
+    ) => {
+        $crate::table!($crate::kit::CheckInfo, [], $(#[$meta])* $vis enum $name {
+            $($(#[$variant_meta])* $variant = $row,)*
+            Assertions = $crate::kit::CheckInfo::ASSERTIONS,
+        });
+
+        #[allow(dead_code)]
+        impl $name {
+            /// A violation of this check at one node. The simulator adds the time.
+            pub fn violated_at(
+                self,
+                node: $crate::kit::NodeId,
+                statement: $crate::kit::String,
+            ) -> $crate::kit::Violation {
+                $crate::kit::Violation::at_node(self as u8, node, statement)
+            }
+
+            /// Promises that this check holds in this timing model, given these settings.
+            pub const fn promised(
+                self,
+                given: $crate::kit::Given,
+                timing: $crate::kit::Synchrony,
+            ) -> $crate::kit::Promise {
+                let (check, timing) = (self.row().formal, timing.word());
+                $crate::kit::Promise { check, given, timing, failures: "crash-recovery" }
+            }
+
+            /// Limits this check to runs in which a parameter has one of these values.
+            pub const fn only_if(
+                self,
+                parameter: &'static str,
+                words: &'static [&'static str],
+            ) -> $crate::kit::Conditional {
+                $crate::kit::Conditional { check: self.row().formal, parameter, words }
+            }
+        }
+    };
+}
+
+/// Declares what clients can ask for, with [`operation`](crate::kit::operation) rows.
+#[macro_export]
+macro_rules! operations {
+    ($(#[$meta:meta])* $vis:vis enum $name:ident $variants:tt) => {
+        $crate::table!($crate::kit::Operation, [], $(#[$meta])* $vis enum $name $variants);
+
+        #[allow(dead_code)]
+        impl $name {
+            /// The operation that a scenario calls.
+            pub fn of(call: &$crate::kit::OperationCall) -> Option<Self> {
+                Self::ALL.iter().copied().find(|operation| operation.row().name == call.name)
+            }
+        }
+    };
+}
+
+/// Declares what an operator can `tell` a server, with [`command`](crate::kit::command) rows.
+#[macro_export]
+macro_rules! commands {
+    ($($item:tt)*) => {
+        $crate::table!($crate::kit::AdminCommand, [], $($item)*);
+    };
+}
+
+/// Declares the kinds of message apart from the message type, with
+/// [`message`](crate::kit::message) rows. Use it when one variant has several kinds, as Raft's
+/// AppendEntries does; otherwise use [`messages!`](crate::messages).
+#[macro_export]
+macro_rules! message_kinds {
+    ($($item:tt)*) => {
+        $crate::table!($crate::kit::MessageKind, [], $($item)*);
+    };
+}
+
+/// Declares a message type whose variants each have a [`message`](crate::kit::message) row. It
+/// also defines `Kind`, an enum of the same variants without their fields.
+#[macro_export]
+macro_rules! messages {
+    (
+        $(#[$meta:meta])* $vis:vis enum $name:ident {
+            $(
+                $(#[$variant_meta:meta])*
+                $variant:ident $({ $($named:tt)* })? $(( $($unnamed:tt)* ))? = $row:expr
+            ),* $(,)?
+        }
+    ) => {
+        $(#[$meta])*
+        #[allow(missing_docs, reason = "the row describes the variant")]
+        $vis enum $name {
+            $($(#[$variant_meta])* $variant $({ $($named)* })? $(( $($unnamed)* ))?),*
+        }
+
+        $crate::message_kinds! {
+            /// The kinds of message.
+            $vis enum Kind { $($variant = $row),* }
+        }
+
+        impl Kind {
+            /// The kind of a message.
+            pub const fn of(message: &$name) -> Kind {
+                match message {
+                    $($name::$variant { .. } => Kind::$variant),*
+                }
+            }
+        }
+    };
+}

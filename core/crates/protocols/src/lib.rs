@@ -1,0 +1,88 @@
+//! The built-in protocols, and the [`kit`] that they are written with.
+//!
+//! Each protocol is one folder with its code, scenarios, tests and documentation, and one line in
+//! `registry.rs`.
+#![no_std]
+#![forbid(unsafe_code)]
+extern crate alloc;
+#[cfg(test)]
+extern crate std;
+
+#[macro_use]
+mod registry;
+
+pub mod catalogue;
+pub mod common;
+#[cfg(test)]
+mod conformance;
+pub mod kit;
+mod released;
+#[cfg(test)]
+#[path = "../../../../tests/rust/test_seeds.rs"]
+mod test_seeds;
+#[cfg(test)]
+mod testing;
+
+use happens_before_primitives::{
+    chunks, detect, draw, fencing, machine, order, quorum, renaming, rng, segments,
+};
+use happens_before_sim::world::{Protocol, Registered};
+use happens_before_sim::{check, declare, process, scenario, stamps, view, world};
+
+/// What the generator of random scenarios knows about a protocol.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct Profile {
+    /// The protocol.
+    pub declaration: &'static declare::Declaration,
+    /// Its hints, if it has any.
+    pub random_runs: Option<&'static world::RandomRuns>,
+}
+
+/// A protocol's folder.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct Folder {
+    /// The protocol.
+    pub declaration: &'static declare::Declaration,
+    /// The folder's name, which is also the module's.
+    pub name: &'static str,
+    /// Its documentation, in Markdown: a title, a one-paragraph summary, and then anything else.
+    pub readme: &'static str,
+}
+
+macro_rules! register {
+    ($($folder:ident::$protocol:ident $($explored:ident)?,)*) => {
+        $(pub mod $folder;)*
+
+        /// All built-in protocols.
+        pub const PROTOCOLS: &[Registered] = &[$(Registered::of::<$folder::$protocol>()),*];
+
+        /// Their declarations, in the same order.
+        pub const DECLARATIONS: &[&declare::Declaration] = &[$($folder::$protocol::DECLARATION),*];
+
+        /// How to generate their random runs.
+        pub const PROFILES: &[Profile] = &[$(Profile {
+            declaration: $folder::$protocol::DECLARATION,
+            random_runs: $folder::$protocol::RANDOM_RUNS,
+        }),*];
+
+        /// Their folders.
+        pub const FOLDERS: &[Folder] = &[$(Folder {
+            declaration: $folder::$protocol::DECLARATION,
+            name: stringify!($folder),
+            readme: include_str!(concat!(stringify!($folder), "/README.md")),
+        }),*];
+    };
+}
+with_protocols!(register);
+
+/// The protocol of this name.
+pub fn find(name: &str) -> Option<&'static Registered> {
+    PROTOCOLS.iter().find(|protocol| protocol.declaration.name == name)
+}
+
+/// The profile of the protocol of this name.
+pub fn profile(name: &str) -> Option<&'static Profile> {
+    PROFILES.iter().find(|profile| profile.declaration.name == name)
+}

@@ -1,0 +1,217 @@
+//! Why an operation has no answer: who holds the lock that it waits for and until when, who stands
+//! before it, or what its client does meanwhile. And why no server of the lock service leads.
+
+use super::client::Phase;
+use super::message::{Message, Turn, kind};
+use super::{Client, LockService, Node, Server, Timer};
+use crate::common::waiting;
+use crate::declare::Family;
+use crate::machine::Text;
+use crate::process::{NodeId, Process, RequestId};
+use crate::quorum::majority;
+use crate::raft;
+use crate::world::{Because, Exchange, Protocol, Question, Scene};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+type Sight<'a> = Scene<'a, LockService>;
+
+pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
+    match question {
+        Question::Leader => no_leader(scene),
+        Question::Answer(id) => no_answer(scene, id),
+    }
+}
+
+fn running<'a>(scene: &'a Sight) -> impl Iterator<Item = (NodeId, &'a Server)> {
+    scene.servers().filter(|&id| scene.runs(id)).filter_map(|id| match scene.process(id) {
+        Some(Node::Server(server)) => Some((id, &**server)),
+        _ => None,
+    })
+}
+
+/// The leader of the highest term that reaches a majority.
+fn leader<'a>(scene: &'a Sight) -> Option<(NodeId, &'a Server)> {
+    let need = usize::from(majority(scene.servers().count() as u16));
+    let reached = |id: NodeId| scene.servers().filter(|&other| scene.reaches(id, other)).count();
+    let leads = running(scene).filter(|(id, server)| server.term() > 0 && reached(*id) >= need);
+    leads.max_by_key(|(_, server)| server.term())
+}
+
+fn no_leader(scene: &Sight) -> Vec<Because> {
+    if leader(scene).is_some() {
+        return Vec::new();
+    }
+    let need = usize::from(majority(scene.servers().count() as u16));
+    let reached = |id: NodeId| scene.servers().filter(|&other| scene.reaches(id, other)).count();
+    let able: Vec<NodeId> =
+        running(scene).map(|(id, _)| id).filter(|&id| reached(id) >= need).collect();
+    if able.is_empty() {
+        let what = format!("A leader needs the votes of {need} servers");
+        return waiting::too_few(scene, &what, "Raft §5.2");
+    }
+    let seeks = |id: &NodeId| {
+        let state = scene.process(*id).map(|process| usize::from(process.face().state));
+        let state = state.and_then(|state| LockService::DECLARATION.states.get(state));
+        state.is_some_and(|state| state.family == Family::Seeks)
+    };
+    let candidates: Vec<NodeId> = able.iter().copied().filter(seeks).collect();
+    if candidates.is_empty() {
+        let timer = Timer::Raft(raft::Timer::Election);
+        return waiting::timers(
+            scene,
+            able.into_iter(),
+            timer,
+            "Nobody asks for votes",
+            "Raft §5.2",
+        );
+    }
+    let ask = if candidates.len() == 1 { "asks" } else { "ask" };
+    let sentence = format!("{} {ask} for votes, and has not won yet.", scene.list(candidates));
+    alloc::vec![Because::new(sentence, "Raft §5.2")]
+}
+
+fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
+    let client = match scene.process(id.client) {
+        Some(Node::Client(client)) if scene.attends(id) => client,
+        _ => return scene.unanswered(id),
+    };
+    let (me, name) = (id.client, scene.name(id.client));
+    if client.operation() != Some(id) {
+        let sentence = format!("{name} gives back the locks of the operation before, first.");
+        let mut because = alloc::vec![Because::new(sentence, "")];
+        because.extend(service(scene, me, client));
+        return because;
+    }
+    let Some(phase) = client.phase() else { return scene.unanswered(id) };
+    let due = |timer| scene.due_in(me, timer);
+    let (sentence, more) = match phase {
+        Phase::Acquiring => return acquiring(scene, me, client),
+        Phase::Resting => {
+            (format!("{name} has to start over, and does so {}.", due(Timer::Retry)), Vec::new())
+        }
+        Phase::Working => {
+            (format!("{name} works on the files, and writes {}.", due(Timer::Work)), Vec::new())
+        }
+        Phase::Fetching | Phase::Reading => {
+            (format!("{name} waits for what the store has."), store(scene, me))
+        }
+        Phase::Writing => (format!("{name} waits until the store has written."), store(scene, me)),
+        Phase::Done | Phase::Again => (
+            format!("{name} gives its locks back before it starts over."),
+            service(scene, me, client),
+        ),
+        Phase::Claiming | Phase::Looking | Phase::Putting => (
+            format!("{name} waits for the lock service to register a name."),
+            service(scene, me, client),
+        ),
+    };
+    let mut because = alloc::vec![Because::new(sentence, "")];
+    because.extend(more);
+    because
+}
+
+/// What has become of its question to the store.
+fn store(scene: &Sight, me: NodeId) -> Vec<Because> {
+    let exchange = Exchange {
+        asks: me,
+        question: &|message| matches!(message, Message::ToStore(_)),
+        answer: &|message| matches!(message, Message::Stored(_)),
+        word: "answer",
+    };
+    scene.silences(&scene.services().collect::<Vec<_>>(), &exchange)
+}
+
+/// What has become of its question to the lock service, or why nobody there can do it.
+fn service(scene: &Sight, me: NodeId, client: &Client) -> Vec<Because> {
+    let exchange = Exchange {
+        asks: me,
+        question: &|message| matches!(message, Message::Ask(_)),
+        answer: &|message| matches!(message, Message::Told(_)),
+        word: "answer",
+    };
+    let mut because = scene.silences(&[client.target()], &exchange);
+    match leader(scene) {
+        None => {
+            because.push(Because::new("No server of the lock service leads.".into(), "Raft §5.2"));
+            because.extend(no_leader(scene).into_iter().take(1));
+        }
+        Some((leads, _)) if leads != client.target() => {
+            let (target, leads) = (scene.name(client.target()), scene.name(leads));
+            because.push(Because::new(format!("{target} does not lead, {leads} does."), ""));
+        }
+        Some(_) => {}
+    }
+    because
+}
+
+/// Who holds the lock, and who stands before it.
+fn acquiring(scene: &Sight, me: NodeId, client: &Client) -> Vec<Because> {
+    let Some((lock, turn)) = client.asks_for() else { return Vec::new() };
+    let name = scene.name(me);
+    let Some((leads, server)) = leader(scene) else { return service(scene, me, client) };
+    let keeper = scene.name(leads);
+    let holder = server.holding(lock).owner;
+    let granted = scene.coming(leads, me, &[kind::GRANT]);
+    let sentence = match holder {
+        Some(owner) if owner == (me, turn) => match granted {
+            Some(coming) => {
+                format!("{name} has the lock “{lock}”: {keeper}'s word of it is {coming}.")
+            }
+            None => format!("{name} has the lock “{lock}”, and has not heard of it yet."),
+        },
+        Some((holder, _)) => {
+            let holder = scene.name(holder);
+            format!("{holder} holds the lock “{lock}”{}.", lease(scene, leads, server, lock))
+        }
+        None => format!("Nobody holds the lock “{lock}”, as far as {keeper} has committed."),
+    };
+    let mut because = alloc::vec![Because::new(sentence, "")];
+    if let Some((holder, turn)) = holder.filter(|(holder, _)| *holder != me) {
+        because.extend(gone(scene, holder, turn));
+    }
+    let waiting = server.waiting(lock);
+    match waiting.iter().position(|&client| client == me) {
+        Some(0) if holder.is_none() => {
+            let sentence =
+                format!("{name} is next: {keeper} waits until a majority has stored that.");
+            because.push(Because::new(sentence, "Raft §5.3"));
+        }
+        Some(0) => because.push(Because::new(format!("{name} is next."), "")),
+        Some(place) => {
+            let before = scene.list(waiting[..place].iter().copied());
+            because.push(Because::new(format!("Before {name} it is the turn of {before}."), ""));
+        }
+        None if holder.is_some_and(|(holder, _)| holder == me) => {}
+        None => because.extend(service(scene, me, client)),
+    }
+    because
+}
+
+/// ", for 300 ms more unless it renews its lease".
+fn lease(scene: &Sight, leads: NodeId, server: &Server, lock: &Text) -> String {
+    let Some((until_us, monotonic)) = server.lease_until(lock) else { return String::new() };
+    let (monotonic_us, wall_us) = scene.clocks_us(leads);
+    let now_us = if monotonic { monotonic_us } else { wall_us };
+    let left_ms = until_us.saturating_sub(now_us) / 1_000;
+    format!(", for {left_ms} ms more unless it renews its lease")
+}
+
+/// Whether a holder cannot give its lock back by itself any more.
+fn gone(scene: &Sight, holder: NodeId, turn: Turn) -> Option<Because> {
+    let name = scene.name(holder);
+    let sentence = match scene.process(holder) {
+        None => format!("{name} is down, and will not give it back."),
+        Some(_) if !scene.runs(holder) => format!("{name} is paused."),
+        Some(Node::Client(client)) => {
+            let operation = client.operation().map(|id| id.number);
+            if operation == Some(turn.operation) {
+                return None;
+            }
+            format!("{name} does not know of it any more.")
+        }
+        Some(_) => return None,
+    };
+    Some(Because::new(sentence, ""))
+}

@@ -1,0 +1,148 @@
+//! Why a proposal has no answer: how far its proposer is, who has not answered it, and which ballot
+//! outbid it.
+
+use super::message::{Ballot, Message, kind};
+use super::server::Attempt;
+use super::{Node, Paxos, Server, Timer};
+use crate::common::waiting::{self, Asked, Asking};
+use crate::process::{NodeId, RequestId};
+use crate::world::{Because, Exchange, Question, Scene};
+use alloc::format;
+use alloc::vec::Vec;
+
+type Sight<'a> = Scene<'a, Paxos>;
+
+pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
+    match question {
+        // Every server may propose: nobody is missed while none does.
+        Question::Leader => Vec::new(),
+        Question::Answer(id) => no_answer(scene, id),
+    }
+}
+
+/// Servers that can act.
+fn running<'a>(scene: &'a Sight) -> impl Iterator<Item = (NodeId, &'a Server)> {
+    scene.servers().filter(|&id| scene.runs(id)).filter_map(|id| match scene.process(id) {
+        Some(Node::Server(server)) => Some((id, server)),
+        _ => None,
+    })
+}
+
+fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
+    let client = match scene.process(id.client) {
+        Some(Node::Client(client)) if scene.attends(id) => client,
+        _ => return scene.unanswered(id),
+    };
+    let proposers: Vec<(NodeId, &Server)> = running(scene)
+        .filter(|(_, server)| server.waiting.iter().any(|value| value.request == id))
+        .collect();
+    // The one that it asked last, or else one that it asked before.
+    let asked = proposers.iter().find(|(server, _)| *server == client.target());
+    if let Some(&(proposer, server)) = asked.or(proposers.first()) {
+        return proposes(scene, proposer, server, id);
+    }
+    let target = client.target();
+    let knows = |server: &NodeId| matches!(scene.process(*server), Some(Node::Server(s)) if s.chosen.is_some());
+    if knows(&target) && scene.whereabouts(id.client, target, &|m| asks(m, id)).is_none() {
+        return waiting::answer_is_lost(scene, client, id, target, kind::REPLY);
+    }
+    Asking { id, leads: target, ask: kind::REQUEST, reply: kind::REPLY, elsewhere: None }
+        .why(scene, client)
+}
+
+fn asks(message: &Message, id: RequestId) -> bool {
+    matches!(message, Message::Request(known, _) if *known == id)
+}
+
+/// How far a proposer is with a client's value.
+fn proposes(scene: &Sight, me: NodeId, of: &Server, id: RequestId) -> Vec<Because> {
+    let name = scene.name(me);
+    let (ballot, mut because) = match &of.attempt {
+        Attempt::None => {
+            let (tried, due) = (of.tried, scene.due_in(me, Timer::Round));
+            let sentence = format!(
+                "{name} gave up ballot {}, outbid by ballot {}, and tries a higher one {due}.",
+                tried.0, of.heard.0
+            );
+            return alloc::vec![Because::new(sentence, "§2.5")];
+        }
+        Attempt::Preparing(ballot, said, count) => {
+            let what = format!("{name} asks for promises of ballot {}", ballot.0);
+            let silent: Vec<NodeId> = scene
+                .servers()
+                .filter(|server| said.get(server.index()).is_some_and(Option::is_none))
+                .collect();
+            (*ballot, phase(scene, (me, of), *ballot, &what, *count, &silent))
+        }
+        Attempt::Proposing(ballot, value) => {
+            let what = format!(
+                "{name} asks the acceptors to accept “{}” in ballot {}",
+                value.text, ballot.0
+            );
+            let vote = of.votes.iter().find(|vote| vote.ballot == *ballot && vote.value == *value);
+            let accepted = |server: &NodeId| {
+                vote.is_some_and(|vote| vote.from.get(server.index()) == Some(&true))
+            };
+            let silent: Vec<NodeId> = scene.servers().filter(|server| !accepted(server)).collect();
+            let count = vote.map_or(0, |vote| vote.count);
+            let mut because = phase(scene, (me, of), *ballot, &what, count, &silent);
+            if value.request != id {
+                let sentence =
+                    format!("An acceptor had accepted “{}” before: that goes first.", value.text);
+                because.push(Because::new(sentence, "§2.2"));
+            }
+            (*ballot, because)
+        }
+    };
+    because.extend(outbid(scene, ballot));
+    because
+}
+
+/// How a phase of a ballot stands.
+fn phase(
+    scene: &Sight,
+    (me, of): (NodeId, &Server),
+    ballot: Ballot,
+    what: &str,
+    have: u16,
+    silent: &[NodeId],
+) -> Vec<Because> {
+    let others: Vec<NodeId> = silent.iter().copied().filter(|&other| other != me).collect();
+    let first = matches!(of.attempt, Attempt::Preparing(..));
+    let exchange = Exchange {
+        asks: me,
+        question: &|message| match message {
+            Message::Prepare(known) => first && *known == ballot,
+            Message::Accept(known, _) => !first && *known == ballot,
+            _ => false,
+        },
+        answer: &|message| match message {
+            Message::Promise(known, _) => first && *known == ballot,
+            Message::Accepted(known, _) => !first && *known == ballot,
+            Message::Nack(known, _) => *known == ballot,
+            _ => false,
+        },
+        word: "answer",
+    };
+    let need = usize::from(of.config.quorum(scene.servers().count() as u16));
+    // Its own answer is certain, and only late.
+    let own = usize::from(others.len() < silent.len());
+    let asked = Asked { what, have: usize::from(have), need, silent: &others, source: "§2.2" };
+    let mut because = asked.why(scene, &exchange, own);
+    if own > 0 {
+        let sentence = format!("{}'s own answer waits for its disk.", scene.name(me));
+        because.push(Because::new(sentence, "§2.5"));
+    }
+    because
+}
+
+/// Acceptors that have promised a higher ballot take no part in this one.
+fn outbid(scene: &Sight, ballot: Ballot) -> Option<Because> {
+    let higher = running(scene).filter(|(_, server)| server.promised > ballot);
+    let (others, promised): (Vec<NodeId>, Vec<Ballot>) =
+        higher.map(|(id, server)| (id, server.promised)).unzip();
+    let highest = promised.iter().max()?;
+    let who = scene.list(others);
+    let sentence = format!("{who} promised a higher ballot since, up to {}.", highest.0);
+    Some(Because::new(sentence, "§2.2"))
+}

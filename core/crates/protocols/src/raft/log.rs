@@ -1,0 +1,318 @@
+//! The log of one server in memory: entries from index 1, each with the write that puts it
+//! on disk; those up to a snapshot's last are gone (dissertation §5.1). Knows nothing of
+//! leaders or terms' meaning.
+
+use super::message::{Entries, Entry};
+use crate::machine::{KeyValue, Replicated};
+use crate::order::border;
+use crate::process::WriteId;
+use crate::segments::{Shared, Stretch};
+use alloc::vec::Vec;
+use core::fmt::{self, Debug};
+use core::hash::{Hash, Hasher};
+
+/// Entries of one term that are neighbours in memory and on disk.
+#[derive(Clone)]
+struct Extent<M: Replicated> {
+    /// Index and write of the first.
+    index: u64,
+    write: WriteId,
+    term: u64,
+    entries: Stretch<Entry<M>>,
+}
+
+/// Entries by index: from 1, or from the first behind a snapshot.
+#[derive(Clone)]
+pub struct Log<M: Replicated = KeyValue> {
+    /// Index, term and write of the last entry that a snapshot has replaced, 0 if none has.
+    base: (u64, u64, WriteId),
+    last_index: u64,
+    extents: Vec<Extent<M>>,
+}
+
+impl<M: Replicated> Default for Log<M> {
+    fn default() -> Self {
+        Log { base: (0, 0, WriteId::NONE), last_index: 0, extents: Vec::new() }
+    }
+}
+
+impl<M: Replicated> Log<M> {
+    /// Index of the last entry that a snapshot has replaced, 0 if none has.
+    pub fn base(&self) -> u64 {
+        self.base.0
+    }
+
+    /// The extent of an entry that is there, and its place in that.
+    fn find(&self, index: u64) -> Option<(&Extent<M>, usize)> {
+        if index > self.last_index {
+            return None;
+        }
+        let last = self.extents.last()?;
+        let extent = if last.index <= index { last } else { self.find_earlier(index)? };
+        Some((extent, (index - extent.index) as usize))
+    }
+
+    fn find_earlier(&self, index: u64) -> Option<&Extent<M>> {
+        let behind = border(self.extents.len(), &|place| self.extents[place].index <= index);
+        self.extents.get(behind.checked_sub(1)?)
+    }
+
+    /// Index of the last entry, 0 when there was none yet.
+    pub fn last_index(&self) -> u64 {
+        self.last_index
+    }
+
+    /// Term of the last entry, 0 when there was none yet.
+    pub fn last_term(&self) -> u64 {
+        self.term_at(self.last_index).unwrap_or(0)
+    }
+
+    /// Term of an entry, if it is known; index 0 has term 0.
+    pub fn term_at(&self, index: u64) -> Option<u64> {
+        match self.find(index) {
+            Some((extent, _)) => Some(extent.term),
+            None if index == 0 => Some(0),
+            None => (index == self.base.0).then_some(self.base.1),
+        }
+    }
+
+    /// An entry.
+    pub fn get(&self, index: u64) -> Option<&Entry<M>> {
+        let (extent, place) = self.find(index)?;
+        extent.entries.get(place)
+    }
+
+    /// An entry, to be kept.
+    pub fn shared(&self, index: u64) -> Option<Shared<Entry<M>>> {
+        self.stretch(index, 1)?.shared().next()
+    }
+
+    /// The write that puts an entry on disk; for those that a snapshot has replaced, the one
+    /// that makes sure of them all.
+    pub fn write_of(&self, index: u64) -> WriteId {
+        match self.find(index) {
+            Some((extent, place)) => WriteId(extent.write.0 + place as u64),
+            None if 0 < index && index <= self.base.0 => self.base.2,
+            None => WriteId::NONE,
+        }
+    }
+
+    /// Gives a new entry the place in memory from which it is cheapest to `push`.
+    pub fn allot(&self, entry: Entry<M>) -> Shared<Entry<M>> {
+        Shared::behind(self.extents.last().map(|last| &last.entries), entry)
+    }
+
+    /// Adds an entry at the end.
+    pub fn push(&mut self, entry: &Shared<Entry<M>>, write: WriteId) {
+        self.extend(&entry.stretch(), entry.term, write);
+    }
+
+    /// Adds entries of one term at the end; their writes follow each other from this one on.
+    pub fn extend(&mut self, entries: &Stretch<Entry<M>>, term: u64, write: WriteId) {
+        let index = self.last_index + 1;
+        self.last_index += entries.count() as u64;
+        let joined = self.extents.last_mut().is_some_and(|last| {
+            last.write.0 + (index - last.index) == write.0
+                && last.term == term
+                && last.entries.join(entries)
+        });
+        if !joined {
+            self.extents.push(Extent { index, write, term, entries: entries.clone() });
+        }
+    }
+
+    /// Removes all from `index` on.
+    pub fn truncate_from(&mut self, index: u64) {
+        self.last_index = self.last_index.min(index.saturating_sub(1)).max(self.base.0);
+        while let Some(mut last) = self.extents.pop() {
+            if last.index < index {
+                last.entries = last.entries.part(0, (index - last.index) as usize);
+                self.extents.push(last);
+                return;
+            }
+        }
+    }
+
+    /// A snapshot replaces all up to this index; what is behind it stays.
+    pub fn compact(&mut self, index: u64, term: u64, write: WriteId) {
+        let whole = core::mem::take(self);
+        self.reset(index, term, write);
+        for entry in whole.slice(index + 1, usize::MAX).shared() {
+            self.push(&entry, whole.write_of(self.last_index + 1));
+        }
+    }
+
+    /// A snapshot up to this index replaces everything.
+    pub fn reset(&mut self, index: u64, term: u64, write: WriteId) {
+        *self = Log { base: (index, term, write), last_index: index, extents: Vec::new() };
+    }
+
+    /// At most `most` entries from `index` on.
+    pub fn slice(&self, index: u64, most: usize) -> Entries<M> {
+        let most = (self.last_index + 1).saturating_sub(index).min(most as u64) as usize;
+        let Some(first) = self.stretch(index, most) else { return Entries::default() };
+        if first.count() == most {
+            return Entries::new(first, Vec::new());
+        }
+        self.slice_behind(first, index, most)
+    }
+
+    fn slice_behind(&self, first: Stretch<Entry<M>>, index: u64, most: usize) -> Entries<M> {
+        let (mut taken, mut more) = (first.count(), Vec::new());
+        while let Some(next) = self.stretch(index + taken as u64, most - taken) {
+            taken += next.count();
+            more.push(next);
+        }
+        Entries::new(first, more)
+    }
+
+    /// As `slice`, as far as they are neighbours.
+    pub fn stretch(&self, index: u64, most: usize) -> Option<Stretch<Entry<M>>> {
+        if most == 0 {
+            return None;
+        }
+        self.find(index).map(|(extent, place)| extent.entries.part(place, most))
+    }
+
+    /// The last index of which this holds, when it holds of all entries before.
+    fn last_where(&self, holds: impl Fn(u64) -> bool) -> u64 {
+        let len = (self.last_index - self.base.0) as usize;
+        self.base.0 + border(len, &|place| holds(self.base.0 + 1 + place as u64)) as u64
+    }
+
+    /// The last index whose write, and all before it, are on disk.
+    pub fn durable_index(&self, durable: WriteId) -> u64 {
+        if self.base.2 > durable {
+            return 0;
+        }
+        if self.write_of(self.last_index) <= durable {
+            return self.last_index;
+        }
+        self.last_where(|index| self.write_of(index) <= durable)
+    }
+
+    /// First and last index of the entries of a term, of those that are there.
+    pub fn range_of(&self, term: u64) -> Option<(u64, u64)> {
+        let last_before = |term| self.last_where(|index| self.term_at(index) < Some(term));
+        let (first, last) = (last_before(term) + 1, last_before(term + 1));
+        (first <= last).then_some((first, last))
+    }
+
+    /// Index of the first of the last `most` entries.
+    pub fn first_of_last(&self, most: usize) -> u64 {
+        self.last_index.saturating_sub(most as u64).max(self.base.0) + 1
+    }
+
+    /// The entries from `index` on.
+    pub fn iter_from(&self, index: u64) -> impl Iterator<Item = &Entry<M>> {
+        (index.max(self.base.0 + 1)..).map_while(|index| self.get(index))
+    }
+
+    /// About how many bytes it owns: not its entries, which the disk has as well.
+    pub fn weight(&self) -> usize {
+        size_of_val(&*self.extents)
+    }
+
+    /// All entries that are there.
+    pub fn iter(&self) -> impl Iterator<Item = &Entry<M>> {
+        self.iter_from(0)
+    }
+}
+
+/// By content: how it falls into extents depends on what other copies of the world have done.
+impl<M: Replicated> Hash for Log<M> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.base, self.last_index - self.base.0).hash(state);
+        for (index, entry) in (self.base.0 + 1..).zip(self.iter()) {
+            (entry, self.write_of(index)).hash(state);
+        }
+    }
+}
+
+impl<M: Replicated> Debug for Log<M> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entry(&self.base).entries(self.iter()).finish()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::draw::{HashedOnce, Purpose, below, draw};
+    use crate::machine::Command;
+    use crate::process::NodeId;
+    use crate::raft::Content;
+
+    fn entry(number: u64) -> Entry {
+        let command = HashedOnce::from(Command::Get("x".into()));
+        Entry { term: number / 50, content: Content::Command(NodeId(9), number, command) }
+    }
+
+    /// A log, and beside it each entry with its write from index 1.
+    #[derive(Clone, Default)]
+    struct Twin(Log, Vec<(Entry, WriteId)>);
+
+    impl Twin {
+        fn push(&mut self, entry: &Shared<Entry>, gap: u64) {
+            let write = WriteId(self.1.last().map_or(0, |(_, write)| write.0) + gap);
+            self.0.push(entry, write);
+            self.1.push(((**entry).clone(), write));
+        }
+
+        fn agrees(&self) -> bool {
+            let Twin(log, plain) = self;
+            let there = (log.base() + 1..).zip(log.iter());
+            let there = there.map(|(index, entry)| (entry.clone(), log.write_of(index)));
+            log.last_index() == plain.len() as u64
+                && there.eq(plain[log.base() as usize..].iter().cloned())
+                && (log.base() + 1..)
+                    .zip(log.iter())
+                    .all(|(index, it)| log.term_at(index) == Some(it.term))
+        }
+    }
+
+    #[test]
+    fn logs_that_share_segments_do_not_see_each_other() {
+        for seed in 0..100 {
+            let mut twins = alloc::vec![Twin::default(); 3];
+            for step in 0..300 {
+                let pick = |k, bound| below(draw(seed, Purpose::Generate, &[step, k]), bound);
+                let within = |log: &Log| log.base() + pick(3, log.last_index() - log.base() + 1);
+                let other = twins[pick(0, 3) as usize].clone();
+                let twin = &mut twins[pick(1, 3) as usize];
+                let index = within(&twin.0);
+                match pick(2, 20) {
+                    0 | 1 => *twin = other,
+                    2 => {
+                        twin.0.truncate_from(index + 1);
+                        twin.1.truncate(index as usize);
+                    }
+                    3 => twin.0.compact(index, 0, twin.0.write_of(index)),
+                    4..8 => {
+                        let (before, most) = (within(&other.0), pick(4, 12) as usize);
+                        let batch = other.0.slice(before + 1, most);
+                        let plain = other.1[before as usize..].iter().take(most);
+                        assert_eq!(batch.len(), plain.len(), "seed {seed}, step {step}");
+                        let plain: Entries = plain.map(|(entry, _)| entry.clone()).collect();
+                        assert_eq!(batch, plain, "seed {seed}, step {step}");
+                        batch.shared().for_each(|entry| twin.push(&entry, 1));
+                    }
+                    8 => twin.push(&twin.0.allot(entry(step)), pick(4, 3)),
+                    _ => twin.push(&twin.0.allot(entry(step)), 1),
+                }
+                assert!(twins.iter().all(Twin::agrees), "seed {seed}, step {step}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_long_log_is_few_extents_at_leader_and_follower() {
+        let (mut leader, mut follower) = (Twin::default(), Twin::default());
+        for index in 1..=10_000 {
+            leader.push(&leader.0.allot(Entry::empty(1)), 1);
+            leader.0.slice(index, 1).shared().for_each(|entry| follower.push(&entry, 1));
+        }
+        assert!(leader.agrees() && follower.agrees());
+        assert_eq!((leader.0.extents.len(), follower.0.extents.len()), (28, 28));
+    }
+}

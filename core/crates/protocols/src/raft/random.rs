@@ -1,0 +1,92 @@
+//! Hints for random scenarios.
+
+use crate::common::random::*;
+use crate::scenario::ast::{OrderCall, OrderWord, Selector, Timing};
+use alloc::string::ToString;
+
+pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
+    heartbeats: true,
+    parameters,
+    features,
+    command,
+    messages: &[
+        "vote-request",
+        "vote-granted",
+        "append",
+        "append",
+        "stored",
+        "stored",
+        "heartbeat",
+    ],
+    replies: &["reply", "redirect"],
+    events: &["election", "vote", "vote", "leader", "leader", "append", "commit"],
+    rare: &["truncate", "refuse", "step-down"],
+    frequent: &["append", "commit", "refuse"],
+    reference_checker: true,
+    ..RandomRuns::DEFAULT
+};
+
+fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
+    kinds.push(set("heartbeat", exactly(pace.heartbeat_us)));
+    kinds.push(set("election-timeout", pace.election));
+    // A third of the runs compact their logs: now after every other entry, now rarely.
+    let mut rng = Rng::new(seed, Purpose::Generate, 21);
+    if rng.percent(35) {
+        let every = *rng.pick(&[1, 2, 5, 10, 20, 60]);
+        kinds.push(count("snapshot-every", every));
+        kinds.push(count("snapshot-chunk", rng.between(1, 4)));
+    }
+    // In some runs not all servers are members from the start.
+    if rng.percent(15) {
+        kinds.push(count("members", rng.between(1, 3)));
+    }
+}
+
+/// The dissertation's features, each on in about half of the runs that have any.
+fn features(pace: &Pace, rng: &mut Rng, kinds: &mut Vec<Kind>) {
+    for name in ["no-op", "pre-vote", "check-quorum"] {
+        if rng.percent(50) {
+            kinds.push(word(name, "on"));
+        }
+    }
+    match rng.between(0, 9) {
+        0..=3 => kinds.push(word("reads", "index")),
+        4 | 5 => {
+            // A lease relies on the clocks: nobody is suspended, none drifts.
+            kinds.push(word("reads", "lease"));
+            let bound_us = 2 * pace.latency.high;
+            kinds.push(Kind::Timing(Timing::Synchronous { bound_us }));
+        }
+        _ => {}
+    }
+    if rng.percent(40) {
+        kinds.push(count("batch", rng.between(1, 8)));
+        kinds.push(count("in-flight", rng.between(1, 12)));
+        if rng.percent(50) {
+            kinds.push(count("gather", rng.between(2, 8)));
+        }
+    }
+}
+
+/// What an operator tells Raft's leader, or whoever is asked by mistake.
+fn command(rng: &mut Rng, nodes: u64) -> Option<(Selector, OrderCall)> {
+    let whom = if rng.percent(80) {
+        Selector::Leader
+    } else {
+        Selector::Names(alloc::vec![server(rng.between(1, nodes))])
+    };
+    let one = |rng: &mut Rng| OrderWord::Node(server(rng.between(1, nodes)));
+    let (name, arguments) = match rng.between(0, 9) {
+        0 | 1 => ("snapshot", Vec::new()),
+        2 | 3 => ("transfer", alloc::vec![one(rng)]),
+        4 | 5 => ("add", alloc::vec![one(rng)]),
+        6 => ("remove", alloc::vec![one(rng)]),
+        7 => ("learner", alloc::vec![one(rng)]),
+        _ => {
+            let members = (1..=nodes).filter(|_| rng.percent(60)).map(server);
+            let members: Vec<OrderWord> = members.map(OrderWord::Node).collect();
+            ("members", if members.is_empty() { alloc::vec![one(rng)] } else { members })
+        }
+    };
+    Some((whom, OrderCall { name: name.to_string(), arguments }))
+}

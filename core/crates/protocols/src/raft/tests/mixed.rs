@@ -1,0 +1,158 @@
+//! Random runs with every feature mixed: how reads are answered, pre-vote, check-quorum,
+//! windows, leadership handed over, clocks that drift within the declared bound, and chaos.
+//! Nothing may be violated, and the protocol's own order must explain what clients saw.
+
+use crate::draw::Purpose;
+use crate::rng::Rng;
+use alloc::format;
+use alloc::string::String;
+use happens_before::explore::{Extent, judge_run};
+
+/// The text of the random run of this seed, perhaps with a mistake about reads, which are then
+/// answered in one of these ways.
+fn mixed_text(seed: u64, bug: Option<(&str, &str)>) -> String {
+    let mut dice = Rng::new(seed, Purpose::Generate, 91);
+    let nodes = *dice.pick(&[1, 2, 3, 3, 3, 3, 4, 5, 5, 5]);
+    let low_ms = *dice.pick(&[2, 5, 10]);
+    let wide = *dice.pick(&[1, 2, 4, 10]);
+    let heartbeat_ms = low_ms * dice.between(3, 10);
+    let election_ms = heartbeat_ms * dice.between(2, 5);
+    let wrong = bug.map_or(String::new(), |(bug, _)| format!(" with bug {bug}"));
+    let mut text = format!(
+        "protocol raft{wrong}\nnodes {nodes}\nseed {seed}\nlatency {low_ms}ms..{}ms\n\
+         set heartbeat {heartbeat_ms}ms\nset election-timeout {election_ms}ms..{}ms\n\
+         set client-timeout {}ms\nset client-tries {}\n",
+        low_ms * wide,
+        election_ms * dice.between(11, 25) / 10,
+        low_ms * wide * dice.between(4, 30),
+        dice.between(2, 12),
+    );
+    text += &format!("loss {}%\nduplicate {}%\n", dice.between(0, 6), dice.between(0, 6));
+    let reads = *dice.pick(&["log", "index", "index", "lease", "lease", "lease"]);
+    let reads = bug.map_or(reads, |(_, reads)| reads);
+    let switch = |on: bool| if on { "on" } else { "off" };
+    text += &format!("set reads {reads}\nset pre-vote {}\n", switch(dice.percent(50)));
+    text += &format!("set check-quorum {}\n", switch(dice.percent(50)));
+    text += &format!("set batch {}\nset in-flight {}\n", dice.between(1, 5), dice.between(1, 8));
+    if dice.percent(40) {
+        text += &format!("set snapshot-every {}\n", dice.between(2, 30));
+    }
+    // No clock is faster than another by more than the bound, whichever two of these they have.
+    let (slow_ppm, fast_ppm): (u64, u64) =
+        *dice.pick(&[(0, 1_000), (100_000, 100_000), (300_000, 300_000), (490_000, 10_000)]);
+    let bound_ppm = (1_000_000 + fast_ppm) * 1_000_000 / (1_000_000 - slow_ppm) - 1_000_000 + 1;
+    for node in 1..=nodes {
+        text += &match dice.between(0, 2) {
+            0 => format!("at 1ms drift n{node} -{slow_ppm}ppm\n"),
+            1 => format!("at 1ms drift n{node} {fast_ppm}ppm\n"),
+            _ => String::new(),
+        };
+    }
+    text += &format!("set clock-drift-bound {bound_ppm}\n");
+    for client in 1..=dice.between(2, 4) {
+        let every_ms = low_ms * dice.between(2, 12);
+        // One that only reads stays with its leader for as long as that answers.
+        let does = match client {
+            1 => "get x",
+            2 => *dice.pick(&["put x", "append x 1", "put x or cas x 1 2"]),
+            _ => *dice.pick(&["get x", "put x or get x", "append x 1 or get x or get x"]),
+        };
+        text += &format!("client c{client} every {every_ms}ms {does}\n");
+    }
+    let kinds = *dice.pick(&["crash", "crash partition", "partition link", "crash partition link"]);
+    let more = *dice.pick(&["", " disk"]);
+    text += &format!("chaos intensity={} {kinds}{more}\n", dice.between(1, 9));
+    let end_ms = election_ms * dice.between(20, 60);
+    let mut at_ms = 2 * election_ms;
+    while dice.percent(90) && at_ms < end_ms {
+        strike(&mut dice, nodes, at_ms, (low_ms, election_ms), &mut text);
+        at_ms += election_ms * dice.between(2, 8);
+    }
+    text + &format!("end {end_ms}ms\n")
+}
+
+/// What tempts a leader to read by a lease or a confirmation that is worth nothing: it is cut
+/// off, while it hands over, while a voter restarts, while answers are under way to it.
+fn strike(
+    dice: &mut Rng,
+    nodes: u64,
+    at_ms: u64,
+    (flight_ms, election_ms): (u64, u64),
+    text: &mut String,
+) {
+    let node = dice.between(1, nodes);
+    let other = node % nodes + 1;
+    let third = other % nodes + 1;
+    let soon_ms = at_ms + dice.between(1, 4 * flight_ms);
+    let healed_ms = soon_ms + election_ms * dice.between(1, 4);
+    let alone = format!("at {soon_ms}ms partition leader | all\nat {healed_ms}ms heal\n");
+    *text += &match dice.between(0, 7) {
+        0 => format!("at {at_ms}ms tell leader transfer n{node}\n"),
+        1 => format!("at {at_ms}ms timeout n{node}\n"),
+        2 => format!("at {at_ms}ms pause leader for {}ms\n", dice.between(1, 2 * election_ms)),
+        3 => alone,
+        4 => format!("at {at_ms}ms tell leader transfer n{node}\n{alone}"),
+        5 if nodes > 2 => format!(
+            "at {at_ms}ms cut n{node}--n{other}\nat {}ms kill n{third}\n\
+             at {}ms partition n{node} | all\nat {}ms restart n{third}\nat {}ms heal\n",
+            at_ms + election_ms,
+            at_ms + election_ms,
+            at_ms + election_ms + flight_ms,
+            at_ms + 4 * election_ms,
+        ),
+        6 if nodes > 2 => format!(
+            "at {at_ms}ms latency n{other}->n{node} {}ms\nat {at_ms}ms cut n{third}->n{node}\n\
+             at {}ms cut n{node}->n{other}\nat {}ms cut n{node}->n{third}\nat {}ms heal\n\
+             at {}ms latency n{other}->n{node} {flight_ms}ms\n",
+            election_ms * dice.between(1, 9) / 10 + 1,
+            at_ms + election_ms,
+            at_ms + election_ms,
+            at_ms + 4 * election_ms,
+            at_ms + 4 * election_ms,
+        ),
+        _ => format!("at {at_ms}ms tell leader transfer n{node}\nat {at_ms}ms timeout n{other}\n"),
+    };
+}
+
+fn judge(seeds: core::ops::Range<u64>) {
+    let mut steps = 0;
+    let mut reads = 0;
+    for seed in seeds {
+        let text = mixed_text(seed, None);
+        let extent = Extent { search: seed.is_multiple_of(8), ..Extent::default() };
+        let report = judge_run(&text, extent)
+            .unwrap_or_else(|wrong| panic!("seed {seed}: {wrong:#?} in\n{text}"));
+        assert!(report.holds(), "seed {seed}: {report:#?} in\n{text}");
+        steps += report.tally.steps;
+        reads += report.tally.times("events", "read");
+    }
+    assert!(steps > 0 && reads > 0, "{steps} steps, {reads} reads");
+}
+
+#[test]
+fn every_feature_at_once_breaks_nothing() {
+    judge(crate::test_seeds::test_seeds(300));
+}
+
+/// Run by hand: `cargo test -p happens-before --lib mixed -- --ignored`.
+#[test]
+#[ignore = "takes minutes"]
+fn every_feature_at_once_breaks_nothing_for_long() {
+    judge(1_000..21_000);
+}
+
+/// Mistakes about reads that chance finds soon. Of the first 600 seeds it finds `read-locally` in
+/// 111, `read-before-commit` in 31, `lease-after-transfer` in 2, `forget-promise` in 1, the other
+/// three in none: those have their scenario in the catalogue.
+const MISTAKES: &[(&str, &str)] = &[("read-locally", "index"), ("read-before-commit", "index")];
+
+#[test]
+fn chance_finds_the_coarse_mistakes_about_reads() {
+    for &mistake in MISTAKES {
+        let caught = |seed: u64| {
+            let text = mixed_text(seed, Some(mistake));
+            judge_run(&text, Extent::default()).is_ok_and(|report| !report.violations.is_empty())
+        };
+        assert!((0..60).any(caught), "{mistake:?}");
+    }
+}

@@ -1,0 +1,395 @@
+//! Why an operation has no answer: who has it, on how many disks, and what the leader waits for
+//! before it commits and answers it.
+
+use super::{Sight, leader, of_each, running, server};
+use crate::common::waiting::{self, Asking};
+use crate::process::{NodeId, RequestId};
+use crate::raft::message::{Message, Outcome, kind};
+use crate::raft::server::Role;
+use crate::raft::{Node, Rule, Server, Timer};
+use crate::world::{Because, Coming, Place};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// Nothing if it has its answer.
+pub fn why_none(scene: &Sight, id: RequestId) -> Vec<Because> {
+    let client = match scene.process(id.client) {
+        Some(Node::Client(client)) if scene.attends(id) => client,
+        _ => return scene.unanswered(id),
+    };
+    let Some((leads, of)) = leader(scene) else {
+        let sentence = "Nobody leads who could commit it.".into();
+        let mut because = alloc::vec![Because::new(sentence, "§5.3")];
+        because.extend(kept_by(scene, id, None));
+        because.extend(super::leader::why_none(scene).into_iter().take(1));
+        return because;
+    };
+    if let Some(index) = index_of(of, id) {
+        if index > of.commit_index {
+            return Entry { scene, leads, of, index }.why_uncommitted();
+        }
+        return waiting::answer_is_lost(scene, client, id, leads, kind::REPLY);
+    }
+    if of.sessions.get(&id.client).is_some_and(|(last, _)| *last >= id.number) {
+        return waiting::answer_is_lost(scene, client, id, leads, kind::REPLY);
+    }
+    if let Some(because) = reading(scene, leads, of, id) {
+        return because;
+    }
+    let mut because = Vec::new();
+    if let Some(target) = of.transfer_target() {
+        let (leads, target) = (scene.name(leads), scene.name(target));
+        let sentence = format!("{leads} hands leadership over to {target} and takes no commands.");
+        because.push(Because::new(sentence, "dissertation §3.10"));
+    }
+    because.extend(kept_by(scene, id, Some((leads, of))));
+    let asking = Asking {
+        id,
+        leads,
+        ask: kind::REQUEST,
+        reply: kind::REPLY,
+        elsewhere: Some(kind::REDIRECT),
+    };
+    because.extend(asking.why(scene, client));
+    because
+}
+
+/// Where a server's log has the command, the last place if there are several.
+fn index_of(server: &Server, id: RequestId) -> Option<u64> {
+    let holds = |index: &u64| {
+        let entry = server.log.get(*index);
+        entry.and_then(|entry| entry.command()).is_some_and(|(known, _)| known == id)
+    };
+    (server.log.base() + 1..=server.log.last_index()).rev().find(holds)
+}
+
+/// Servers that have it in their logs, though the one that leads does not.
+fn kept_by(scene: &Sight, id: RequestId, leader: Option<(NodeId, &Server)>) -> Option<Because> {
+    let has = |(_, server): &(NodeId, &Server)| index_of(server, id).is_some();
+    let holders: Vec<NodeId> = running(scene).filter(has).map(|(id, _)| id).collect();
+    if holders.is_empty() {
+        return None;
+    }
+    let whose = scene.list(holders.iter().copied());
+    let logs = if holders.len() == 1 { "the log" } else { "the logs" };
+    Some(match leader {
+        None => Because::new(format!("It stands in {logs} of {whose}, not committed."), "§5.3"),
+        Some((leads, of)) => {
+            let (leads, term) = (scene.name(leads), of.current_term);
+            let sentence = format!(
+                "It stands in {logs} of {whose}, but not in that of {leads}, which leads term \
+                 {term}: there it is overwritten."
+            );
+            Because::new(sentence, "§5.3")
+        }
+    })
+}
+
+/// A read that its leader has taken, without a place in the log.
+fn reading(scene: &Sight, leads: NodeId, of: &Server, id: RequestId) -> Option<Vec<Because>> {
+    let (index, confirmed) = of.reads.waits_for(id)?;
+    let name = scene.name(leads);
+    Some(alloc::vec![if confirmed {
+        let sentence = format!(
+            "{name} has the read and may answer it as soon as it has applied entry {index}; it \
+             has applied {}.",
+            of.last_applied
+        );
+        Because::new(sentence, "dissertation §6.4")
+    } else {
+        let sentence = format!(
+            "{name} has the read and waits until a majority has answered heartbeats sent since."
+        );
+        Because::new(sentence, "dissertation §6.4")
+    }])
+}
+
+/// An entry of the leader's log that is not committed.
+struct Entry<'a> {
+    scene: &'a Sight<'a>,
+    leads: NodeId,
+    of: &'a Server,
+    index: u64,
+}
+
+impl Entry<'_> {
+    fn term(&self) -> u64 {
+        self.of.log.term_at(self.index).unwrap_or(0)
+    }
+
+    /// Whether a server has it.
+    fn is_in_log(&self, server: &Server) -> bool {
+        server.log.term_at(self.index) == Some(self.term())
+    }
+
+    /// Whether a server has it on its disk, as the disk says.
+    fn is_stored(&self, id: NodeId) -> bool {
+        let Some(server) = server(self.scene, id) else { return false };
+        self.is_in_log(server) && server.log.durable_index(self.scene.durable(id)) >= self.index
+    }
+
+    /// Whether the leader knows that a server has it on its disk.
+    fn is_acknowledged(&self, id: NodeId) -> bool {
+        let Role::Leader(all) = &self.of.role else { return false };
+        all.get(id.index()).is_some_and(|progress| progress.matched >= self.index)
+            && !self.is_forgotten(id)
+    }
+
+    /// Whether a server has lost what it had acknowledged.
+    fn is_forgotten(&self, id: NodeId) -> bool {
+        server(self.scene, id).is_some_and(|server| self.of.is_forgotten_by(id, server))
+    }
+
+    fn why_uncommitted(&self) -> Vec<Because> {
+        let Entry { scene, leads, of, index } = self;
+        let (name, term) = (scene.name(*leads), self.term());
+        let configuration = of.configuration();
+        let everyone = configuration.everyone();
+        let voters = || everyone.iter().copied().filter(|&voter| configuration.votes(voter));
+        let stored: Vec<NodeId> = voters().filter(|&voter| self.is_stored(voter)).collect();
+        let need = of.quorum(configuration.voting());
+        let place = format!("Entry {index} of {name}'s log, of term {term}");
+        if of.has_quorum(|voter| self.is_acknowledged(voter)) {
+            let sentence = format!(
+                "{place}, is on a majority of the disks, but of an earlier term than {name}'s: it \
+                 is committed with the next entry of term {}.",
+                of.current_term
+            );
+            let mut because = alloc::vec![Because::new(sentence, "§5.4.2")];
+            because.push(self.own_entry());
+            return because;
+        }
+        let on = match stored.len() {
+            0 => "is on no disk yet".into(),
+            1 => format!("is on the disk of {} alone", scene.list(stored.iter().copied())),
+            _ => format!("is on the disks of {}", scene.list(stored.iter().copied())),
+        };
+        let sentence = match (of_each(of), stored.len()) {
+            (Some(each), _) => format!("{place}, {on}. It needs {each}."),
+            (None, few) if few < need => {
+                format!("{place}, {on}: {few} of the {need} that it needs.")
+            }
+            _ => format!("{place}, {on}. {name} has to hear that of {need}."),
+        };
+        let mut because = alloc::vec![Because::new(sentence, "§5.3")];
+        let lacks: Vec<(NodeId, Lack)> =
+            voters().filter_map(|voter| Some((voter, self.lack(voter)?))).collect();
+        because.extend(Because::grouped(&lacks, |lack, voters| self.of_lack(lack, &voters)));
+        because
+    }
+
+    /// The entry of its own term that a leader waits for.
+    fn own_entry(&self) -> Because {
+        let Entry { scene, leads, of, .. } = self;
+        let (name, term) = (scene.name(*leads), of.current_term);
+        let own = of.log.range_of(term).map(|(first, _)| first);
+        match own {
+            None if !of.config.rules.is_on(Rule::CommitOwnTerm) => {
+                Because::new(format!("{name} has not counted it yet."), "§5.3")
+            }
+            None => {
+                let sentence = format!("{name} has no entry of term {term} yet.");
+                Because::new(sentence, "§8")
+            }
+            Some(first) => {
+                let on: Vec<NodeId> = running(scene)
+                    .filter(|(id, server)| {
+                        server.log.term_at(first) == Some(term)
+                            && server.log.durable_index(scene.durable(*id)) >= first
+                    })
+                    .map(|(id, _)| id)
+                    .collect();
+                let disks = match on.len() {
+                    0 => "no disk yet".into(),
+                    _ => format!("the disks of {}", scene.list(on)),
+                };
+                let sentence = format!("Its first entry of term {term}, {first}, is on {disks}.");
+                Because::new(sentence, "§5.4.2")
+            }
+        }
+    }
+
+    /// Whether the leader does not know yet how far a voter's log agrees with its own.
+    fn is_probing(&self, id: NodeId) -> bool {
+        let Role::Leader(all) = &self.of.role else { return false };
+        all.get(id.index()).is_some_and(|progress| progress.probing)
+    }
+
+    /// How far the entry itself is, if it will come to a voter.
+    fn coming(&self, id: NodeId) -> Option<Coming> {
+        let carries = |message: &Message| match message {
+            Message::AppendEntries(append) => {
+                let last = append.prev_index + append.entries.len() as u64;
+                (append.prev_index + 1..=last).contains(&self.index)
+            }
+            _ => false,
+        };
+        match self.scene.whereabouts(self.leads, id, &carries)? {
+            Place::Inbox | Place::Link | Place::Held => Some(Coming::Sent),
+            Place::Sender | Place::Disk => Some(Coming::Unsent),
+            Place::Lost | Place::Gone => None,
+        }
+    }
+
+    /// Why the leader does not count a voter; nothing if it does.
+    fn lack(&self, id: NodeId) -> Option<Lack> {
+        let Entry { scene, leads, of, index } = self;
+        if self.is_acknowledged(id) || id == *leads && self.is_stored(id) {
+            return None;
+        }
+        let hindrance = scene.hindrance(*leads, id);
+        if self.is_stored(id) {
+            let is = |message: &Message| match message {
+                Message::Appended(it) => {
+                    matches!(it.outcome, Outcome::Stored(last) if last >= *index)
+                }
+                Message::Installed(it) => it.done && it.last_index >= *index,
+                _ => false,
+            };
+            if let Some(coming) = scene.coming_if(id, *leads, &is) {
+                return Some(Lack::Answers(coming));
+            }
+            return Some(match hindrance {
+                Some(hindrance) => Lack::StoredBut(hindrance),
+                // A busy voter has still to hear that its disk is done.
+                None if scene.whereabouts(id, *leads, &is) == Some(Place::Disk) => {
+                    Lack::Answers(Coming::Unsent)
+                }
+                None if self.is_probing(id) => Lack::Probing,
+                None => Lack::NoWord,
+            });
+        }
+        if let Some(hindrance) = hindrance {
+            return Some(Lack::Hindered(hindrance));
+        }
+        if self.is_forgotten(id) {
+            return Some(Lack::Forgotten);
+        }
+        if self.is_in_log(server(scene, id)?) {
+            return Some(Lack::Disk);
+        }
+        let Role::Leader(all) = &of.role else { return None };
+        let progress = all.get(id.index())?;
+        Some(if progress.snapshot.is_some() {
+            Lack::Snapshot
+        } else if self.is_probing(id) {
+            Lack::Probing
+        } else if progress.next <= *index {
+            let under_way = progress.next - 1 - progress.matched;
+            let is_full = under_way >= of.config.in_flight;
+            if is_full { Lack::Window(progress.matched) } else { Lack::Gathers }
+        } else if let Some(coming) = self.coming(id) {
+            Lack::Comes(coming)
+        } else if scene.coming(id, *leads, &[kind::REFUSED]).is_some() {
+            Lack::Refused
+        } else {
+            Lack::Lost
+        })
+    }
+
+    fn of_lack(&self, lack: &Lack, voters: &[NodeId]) -> Because {
+        let Entry { scene, leads, .. } = self;
+        let (names, leads_name) = (scene.list(voters.iter().copied()), scene.name(*leads));
+        let many = voters.len() > 1;
+        let (sentence, source) = match lack {
+            Lack::Answers(Coming::Unsent) if many => {
+                (format!("{names} are busy with their acknowledgements."), "§5.3")
+            }
+            Lack::Answers(Coming::Sent) if many => {
+                (format!("The acknowledgements of {names} are on their way."), "§5.3")
+            }
+            Lack::Answers(coming) => {
+                (format!("The acknowledgement of {names} is {coming}."), "§5.3")
+            }
+            Lack::StoredBut(hindrance) => (format!("{names} has it, and {hindrance}."), ""),
+            Lack::NoWord => {
+                let sentence = format!(
+                    "{leads_name} has not heard that {names} stored it, and no word of that is on \
+                     its way."
+                );
+                (sentence, "§5.3")
+            }
+            Lack::Hindered(hindrance) => return Because::hindered(hindrance),
+            Lack::Forgotten => {
+                let have = if many { "have" } else { "has" };
+                let sentence = format!(
+                    "{names} {have} lost what was acknowledged: {leads_name} sends that again only \
+                     in another term."
+                );
+                (sentence, "")
+            }
+            Lack::Disk if many => {
+                (format!("{names} have it, but not yet on their disks."), "figure 2")
+            }
+            Lack::Disk => (format!("{names} has it, but not yet on its disk."), "figure 2"),
+            Lack::Snapshot => (format!("A snapshot has to reach {names} first."), "§7"),
+            Lack::Probing => {
+                let sentence = format!(
+                    "{leads_name} asks first how far the log of {names} agrees with its own."
+                );
+                (sentence, "§5.3")
+            }
+            Lack::Window(matched) => {
+                let sentence = format!(
+                    "{names} acknowledged up to entry {matched}, and no more may be on its way."
+                );
+                (sentence, "dissertation §10.2.2")
+            }
+            Lack::Gathers => {
+                let gather = self.of.config.gather;
+                let sentence = format!(
+                    "It waits for {names} to acknowledge what was sent before, or until {gather} \
+                     entries have gathered."
+                );
+                (sentence, "")
+            }
+            Lack::Comes(coming) => (format!("It is {coming} to {names}."), ""),
+            Lack::Refused => {
+                let lack = if many { "lack" } else { "lacks" };
+                let sentence = format!(
+                    "{names} {lack} an entry before it; {leads_name} is about to hear that."
+                );
+                (sentence, "§5.3")
+            }
+            Lack::Lost => {
+                let again = scene.due_in(*leads, Timer::Heartbeat);
+                let sentence =
+                    format!("On its way to {names} it was lost; {leads_name} looks again {again}.");
+                (sentence, "§5.3")
+            }
+        };
+        Because::new(sentence, source)
+    }
+}
+
+/// Why a leader does not count a voter for an entry.
+#[derive(PartialEq)]
+enum Lack {
+    /// It is stored, and the acknowledgement will arrive.
+    Answers(Coming),
+    /// It is stored, but the two cannot speak to each other.
+    StoredBut(String),
+    /// It is stored, and no acknowledgement is on its way.
+    NoWord,
+    /// The two cannot speak to each other.
+    Hindered(String),
+    /// The voter has lost what it had acknowledged.
+    Forgotten,
+    /// The voter's disk is not done.
+    Disk,
+    /// A snapshot comes first.
+    Snapshot,
+    /// Where the logs agree is not known yet.
+    Probing,
+    /// Enough is on its way to it.
+    Window(u64),
+    /// Too few have gathered behind what is on its way to it.
+    Gathers,
+    /// It will arrive.
+    Comes(Coming),
+    /// It came before an entry that belongs before it, and was refused.
+    Refused,
+    /// It was lost on its way.
+    Lost,
+}

@@ -1,0 +1,403 @@
+//! Why there is no leader: no majority is in reach, an election is under way or was lost, or all
+//! still wait for their election timers.
+
+use super::{Sight, has_majority, leader, of_each, running, server};
+use crate::process::{NodeId, Wire};
+use crate::raft::message::{Message, kind};
+use crate::raft::server::Role;
+use crate::raft::{ReadMode, Rule, Server, Timer, event};
+use crate::world::{Because, Coming, Place};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// "Updated on stable storage before responding to RPCs".
+const DISK: &str = "figure 2";
+const PRE_VOTE: &str = "dissertation §9.6";
+const VOTES: [u8; 2] = [kind::VOTE_GRANTED, kind::VOTE_REFUSED];
+const PRE_VOTES: [u8; 2] = [kind::PRE_VOTE_GRANTED, kind::PRE_VOTE_REFUSED];
+
+/// Nothing if somebody leads and can commit.
+pub fn why_none(scene: &Sight) -> Vec<Because> {
+    if leader(scene).is_some() {
+        return Vec::new();
+    }
+    let able = running(scene).filter(|(id, server)| {
+        server.configuration().votes(*id) && has_majority(scene, *id, server)
+    });
+    let able: Vec<(NodeId, &Server)> = able.collect();
+    let mut because = if able.is_empty() { no_majority(scene) } else { elections(scene, &able) };
+    because.extend(helpless(scene));
+    because
+}
+
+/// Leaders that can commit nothing.
+fn helpless(scene: &Sight) -> Vec<Because> {
+    let leads = |id: &NodeId| server(scene, *id).is_some_and(Server::leads);
+    let stands = scene.servers().filter(leads).filter_map(|id| {
+        let (name, term) = (scene.name(id), server(scene, id)?.current_term);
+        let why = if scene.runs(id) { "reaches no majority" } else { "is paused" };
+        let sentence = format!("{name} still leads term {term}, but {why}.");
+        Some(Because::new(sentence, ""))
+    });
+    stands.collect()
+}
+
+/// No server that runs reaches a majority: the largest group, and what keeps the others out.
+fn no_majority(scene: &Sight) -> Vec<Because> {
+    let group = |id: NodeId| scene.servers().filter(move |&other| scene.reaches(id, other));
+    let size = |(id, server): &(NodeId, &Server)| {
+        group(*id).filter(|&other| server.configuration().votes(other)).count()
+    };
+    // Around a server that votes, if one runs: others may reach servers that do not reach each
+    // other. Of groups of one size that of the first server.
+    let votes = |(id, server): &(NodeId, &Server)| server.configuration().votes(*id);
+    let largest =
+        running(scene).max_by_key(|one| (votes(one), size(one), core::cmp::Reverse(one.0)));
+    let Some((id, of)) = largest else {
+        let sentence = "No server runs.".into();
+        return alloc::vec![Because::new(sentence, "")];
+    };
+    let configuration = of.configuration();
+    let need = of_each(of).unwrap_or_else(|| {
+        let voters = configuration.voting();
+        format!("{} of {voters} servers", of.quorum(voters))
+    });
+    let reached = scene.list(group(id).filter(|&other| configuration.votes(other)));
+    let but = if reached.is_empty() {
+        "and no server that votes runs".into()
+    } else {
+        format!("but the largest group of servers that run and reach each other is {reached}")
+    };
+    let sentence = format!("A leader needs the votes of {need}, {but}.");
+    let mut because = alloc::vec![Because::new(sentence, "§5.2")];
+    let everyone = configuration.everyone();
+    let lacking = everyone.iter().filter(|&&other| configuration.votes(other));
+    because.extend(lacking.filter_map(|&other| {
+        let hindrance = scene.hindrance(id, other)?;
+        Some(Because::hindered(&hindrance))
+    }));
+    because
+}
+
+/// A majority is in reach: how the elections stand.
+fn elections(scene: &Sight, able: &[(NodeId, &Server)]) -> Vec<Because> {
+    let term = able.iter().map(|(_, server)| server.current_term).max().unwrap_or(0);
+    let mut because = Vec::new();
+    let mut open = false;
+    for &(id, server) in able.iter().filter(|(_, server)| server.current_term == term) {
+        match &server.role {
+            Role::Candidate { said, .. } => {
+                let asked = Asked { scene, id, server, said, pre: false };
+                open |= asked.can_win();
+                because.extend(asked.stands());
+            }
+            Role::PreCandidate { said } => {
+                let asked = Asked { scene, id, server, said, pre: true };
+                open |= asked.can_win();
+                because.extend(asked.stands());
+            }
+            Role::Follower | Role::Leader(_) => {}
+        }
+    }
+    if !open {
+        let lost = if because.is_empty() { lost_election(scene, able, term) } else { Vec::new() };
+        because.extend(lost);
+        because.extend(waits(scene, able, term, because.is_empty()));
+    }
+    because
+}
+
+/// A candidate of this term that is none any more: who voted for whom.
+fn lost_election(scene: &Sight, able: &[(NodeId, &Server)], term: u64) -> Vec<Because> {
+    // A term that had a leader was won.
+    if able.iter().any(|(_, server)| server.current_term == term && server.leader.is_some()) {
+        return Vec::new();
+    }
+    let of_term = || running(scene).filter(|(_, server)| server.current_term == term);
+    let candidates: Vec<NodeId> =
+        of_term().filter(|(id, server)| server.voted_for == Some(*id)).map(|(id, _)| id).collect();
+    let Some((&first, _)) = candidates.split_first() else { return Vec::new() };
+    let shares: Vec<String> = candidates
+        .iter()
+        .map(|&candidate| {
+            let votes = of_term().filter(|(_, server)| server.voted_for == Some(candidate));
+            format!("{} voted for {}", scene.list(votes.map(|(id, _)| id)), scene.name(candidate))
+        })
+        .collect();
+    let sentence = format!("Nobody won term {term}: {}.", shares.join("; "));
+    let mut because = alloc::vec![Because::new(sentence, "§5.2")];
+    if let Some(first) = server(scene, first) {
+        let none = of_term().filter(|(_, server)| server.voted_for.is_none());
+        because.extend(none.filter_map(|(id, voter)| shorter(scene, (id, voter), first)));
+    }
+    because
+}
+
+/// Nobody asks any more, or yet: whose timer runs out next.
+fn waits(scene: &Sight, able: &[(NodeId, &Server)], term: u64, first: bool) -> Vec<Because> {
+    let mut because = Vec::new();
+    // Heartbeats wind up the timer of who still hears a leader.
+    let hears = |id: NodeId, server: &Server| {
+        server.leader.is_some_and(|leader| scene.hindrance(id, leader).is_none())
+    };
+    let next = able
+        .iter()
+        .filter_map(|(id, server)| {
+            Some((hears(*id, server), scene.due_us(*id, Timer::Election)?, *id))
+        })
+        .min_by_key(|(hears, due_us, id)| (*hears, *due_us, id.0));
+    if first {
+        let sentence = match next {
+            Some(_) => "Nobody asks for votes: all wait for their election timers.",
+            None => "Nobody asks for votes, and no election timer runs.",
+        };
+        because.push(Because::new(sentence.into(), "§5.2"));
+    }
+    if let Some((_, _, id)) = next {
+        let due = scene.due_in(id, Timer::Election);
+        let sentence = format!("{} is the next whose timer runs out: {due}.", scene.name(id));
+        because.push(Because::new(sentence, "§5.2"));
+    }
+    let follows = able.iter().filter(|(_, server)| server.current_term == term);
+    let cut_off: Vec<(NodeId, (NodeId, String))> = follows
+        .filter_map(|(id, server)| Some((*id, server.leader?)))
+        .filter_map(|(id, leader)| Some((id, (leader, scene.hindrance(id, leader)?))))
+        .collect();
+    because.extend(Because::grouped(&cut_off, |(leader, hindrance), who| {
+        let follow = if who.len() == 1 { "follows" } else { "follow" };
+        let (who, leader) = (scene.list(who), scene.name(*leader));
+        Because::new(format!("{who} still {follow} {leader}, and {hindrance}."), "")
+    }));
+    because
+}
+
+/// The voter's log is more up to date than the candidate's.
+fn shorter(scene: &Sight, voter: (NodeId, &Server), candidate: &Server) -> Option<Because> {
+    let (id, voter) = voter;
+    let end = |server: &Server| (server.log.last_term(), server.log.last_index());
+    let ((own_term, own_index), (term, index)) = (end(voter), end(candidate));
+    let behind = if voter.config.rules.is_on(Rule::LastTermFirst) {
+        (term, index) < (own_term, own_index)
+    } else {
+        index < own_index
+    };
+    if !voter.config.rules.is_on(Rule::UpToDate) || !behind {
+        return None;
+    }
+    let sentence = format!(
+        "{} gives no vote: its log ends with entry {own_index} of term {own_term}, the \
+         candidate's with entry {index} of term {term}.",
+        scene.name(id)
+    );
+    Some(Because::new(sentence, "§5.4.1"))
+}
+
+/// A server that asks for votes, or whether it would get them.
+struct Asked<'a> {
+    scene: &'a Sight<'a>,
+    id: NodeId,
+    server: &'a Server,
+    said: &'a [Option<bool>],
+    pre: bool,
+}
+
+impl Asked<'_> {
+    fn said(&self, voter: NodeId) -> Option<bool> {
+        self.said.get(voter.index()).copied().flatten()
+    }
+
+    /// Whether those that have not refused and whose answers can come are a majority.
+    fn can_win(&self) -> bool {
+        self.server.has_quorum(|voter| match self.said(voter) {
+            Some(answer) => answer,
+            None => self.silence(voter).is_some_and(|silence| silence.ends()),
+        })
+    }
+
+    /// How it stands, then those that have not said yes, those together that do not for one
+    /// reason.
+    fn stands(&self) -> Vec<Because> {
+        let Asked { scene, id, server, .. } = self;
+        let configuration = server.configuration();
+        let everyone = configuration.everyone();
+        let voters = || everyone.iter().copied().filter(|&voter| configuration.votes(voter));
+        let have = voters().filter(|&voter| self.said(voter) == Some(true)).count();
+        let need = server.quorum(configuration.voting());
+        let (name, term) = (scene.name(*id), server.current_term);
+        let (have, each) = match of_each(server) {
+            None => (format!("{have} of the {need} that it needs"), String::new()),
+            Some(each) => (format!("{have}"), format!("; it needs {each}")),
+        };
+        let (sentence, source) = if self.pre {
+            let term = term + 1;
+            let asks = format!("{name} asks whether it could win term {term}");
+            (format!("{asks}, and {have} say yes{each}."), PRE_VOTE)
+        } else {
+            let asks = format!("{name} asks for votes in term {term}");
+            (format!("{asks} and has {have}{each}."), "§5.2")
+        };
+        let mut because = alloc::vec![Because::new(sentence, source)];
+        let refused = voters().filter(|&voter| self.said(voter) == Some(false));
+        because.extend(refused.map(|voter| self.refusal(voter)));
+        let silent: Vec<(NodeId, Silence)> = voters()
+            .filter(|&voter| self.said(voter).is_none())
+            .filter_map(|voter| Some((voter, self.silence(voter)?)))
+            .collect();
+        because
+            .extend(Because::grouped(&silent, |silence, voters| self.of_silence(silence, voters)));
+        because
+    }
+
+    fn of_silence(&self, silence: &Silence, voters: Vec<NodeId>) -> Because {
+        let Asked { scene, id, .. } = self;
+        let (me, many) = (scene.name(*id), voters.len() > 1);
+        let names = scene.list(voters);
+        let (sentence, source) = match silence {
+            Silence::OwnDisk => (format!("{me}'s vote for itself is not on its disk yet."), DISK),
+            Silence::NotSent => {
+                (format!("{names} will be asked when {me}'s own vote is on its disk."), DISK)
+            }
+            Silence::Asking => (format!("{me} is busy with its question to {names}."), ""),
+            Silence::Answering if many => (format!("{names} are busy with their answers."), ""),
+            Silence::Answering => (format!("{names} is busy with its answer."), ""),
+            Silence::Asked if many => (format!("The questions to {names} are on their way."), ""),
+            Silence::Asked => (format!("The question to {names} is on its way."), ""),
+            Silence::Answers if many => (format!("The answers of {names} are on their way."), ""),
+            Silence::Answers => (format!("The answer of {names} is on its way."), ""),
+            Silence::Disk if many => {
+                (format!("The answers of {names} wait for their disks."), DISK)
+            }
+            Silence::Disk => (format!("The answer of {names} waits for its disk."), DISK),
+            Silence::Ignored => {
+                let lease = self.server.config.reads == ReadMode::Lease;
+                let since = if lease { "heard a leader or started" } else { "heard a leader" };
+                let sentence = format!(
+                    "{names} ignored the question: an election timeout had not passed since {} \
+                     {since}.",
+                    if many { "they" } else { "it" }
+                );
+                (sentence, "dissertation §4.2.3")
+            }
+            Silence::Hindered(hindrance) => return Because::hindered(hindrance),
+            Silence::Lost((_, what)) if many => {
+                (format!("The {what} {names} were lost on their way."), "")
+            }
+            Silence::Lost((what, _)) => (format!("The {what} {names} was lost on its way."), ""),
+        };
+        Because::new(sentence, source)
+    }
+
+    /// Why a voter has said no: what it rests on lasts as long as the term.
+    fn refusal(&self, id: NodeId) -> Because {
+        let Asked { scene, server: candidate, .. } = self;
+        let name = scene.name(id);
+        let refused = |why: String, source| Because::new(format!("{name} refused: {why}."), source);
+        let Some(voter) = server(scene, id) else {
+            return Because::new(format!("{name} refused, and is down now."), "");
+        };
+        let term = candidate.current_term + u64::from(self.pre);
+        if voter.current_term > term {
+            return refused(format!("it is in term {}", voter.current_term), "§5.1");
+        }
+        let other = voter.voted_for.filter(|&other| other != self.id);
+        if voter.current_term == term
+            && let Some(other) = other
+        {
+            let other = scene.name(other);
+            return refused(format!("it has voted for {other} in term {term}"), "§5.2");
+        }
+        if let Some(behind) = shorter(scene, (id, voter), candidate) {
+            return behind;
+        }
+        if self.pre && voter.leads() {
+            return refused(format!("it leads term {}", voter.current_term), PRE_VOTE);
+        }
+        if self.pre {
+            return refused("it had heard a leader within an election timeout".into(), PRE_VOTE);
+        }
+        Because::new(format!("{name} refused."), "§5.2")
+    }
+
+    /// Why a voter has not answered.
+    fn silence(&self, id: NodeId) -> Option<Silence> {
+        let Asked { scene, server: candidate, .. } = self;
+        let sent = self.pre || candidate.state_write <= scene.durable(self.id);
+        if id == self.id {
+            return Some(Silence::OwnDisk);
+        }
+        let (ask, answers) = match self.pre {
+            true => (kind::PRE_VOTE_REQUEST, PRE_VOTES),
+            false => (kind::VOTE_REQUEST, VOTES),
+        };
+        let is_at = |place, from, to, kinds: &[u8]| {
+            let is = |message: &Message| kinds.contains(&message.kind());
+            scene.whereabouts(from, to, &is) == Some(place)
+        };
+        if let Some(coming) = scene.coming(id, self.id, &answers) {
+            let busy = coming == Coming::Unsent;
+            return Some(if busy { Silence::Answering } else { Silence::Answers });
+        }
+        if let Some(hindrance) = scene.hindrance(self.id, id) {
+            return Some(Silence::Hindered(hindrance));
+        }
+        // What waited for a disk leaves when a busy node comes to hear that it is done.
+        let waits = |from, to, kinds: &[u8]| is_at(Place::Disk, from, to, kinds);
+        if !sent || waits(self.id, id, &[ask]) {
+            return Some(Silence::NotSent);
+        }
+        if let Some(coming) = scene.coming(self.id, id, &[ask]) {
+            let busy = coming == Coming::Unsent;
+            return Some(if busy { Silence::Asking } else { Silence::Asked });
+        }
+        let voter = server(scene, id)?;
+        if waits(id, self.id, &answers) {
+            return Some(Silence::Disk);
+        }
+        if self.pre {
+            return Some(Silence::Lost(("question to or answer of", "questions to or answers of")));
+        }
+        if scene.has_marked((id, event::IGNORE), (self.id, event::ELECTION)) {
+            return Some(Silence::Ignored);
+        }
+        if voter.current_term < candidate.current_term {
+            return Some(Silence::Lost(("question to", "questions to")));
+        }
+        let granted =
+            voter.current_term == candidate.current_term && voter.voted_for == Some(self.id);
+        let answer = if granted { ("vote of", "votes of") } else { ("refusal of", "refusals of") };
+        Some(Silence::Lost(answer))
+    }
+}
+
+/// Why a voter has not answered.
+#[derive(PartialEq)]
+enum Silence {
+    /// The candidate's own vote is not on its disk.
+    OwnDisk,
+    /// Nor is what the question says, so that it has not left.
+    NotSent,
+    /// The candidate is slow, and the question has not left.
+    Asking,
+    /// The voter is slow, and the answer has not left.
+    Answering,
+    /// The question is on its way.
+    Asked,
+    /// The answer is.
+    Answers,
+    /// The voter's term or vote is not on its disk.
+    Disk,
+    /// The voter keeps its vote for its leader's sake, and does not answer.
+    Ignored,
+    /// The two cannot speak to each other.
+    Hindered(String),
+    /// One of the two messages was lost: which, of one voter and of several.
+    Lost((&'static str, &'static str)),
+}
+
+impl Silence {
+    /// Whether an answer comes if nothing else happens.
+    fn ends(&self) -> bool {
+        !matches!(self, Silence::Ignored | Silence::Hindered(_) | Silence::Lost(_))
+    }
+}

@@ -1,0 +1,44 @@
+//! Redlock by the cases of the argument about it.
+
+use alloc::vec::Vec;
+use happens_before::catalogue::CATALOGUE;
+use happens_before::run::Run;
+
+fn violated(text: &str) -> Vec<&'static str> {
+    let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:#?}"));
+    run.finish();
+    let checks = run.declaration().checks;
+    run.violations().iter().map(|v| checks[usize::from(v.check)].formal).collect()
+}
+
+fn text(name: &str) -> &'static str {
+    CATALOGUE.iter().find(|entry| entry.name == name).expect("in the catalogue").text
+}
+
+/// Cases F3: the clock of one of five, and a majority for each of two clients. By a clock that
+/// is not set there is one holder.
+#[test]
+fn a_clock_that_is_set_makes_two_holders() {
+    assert!(violated(text("redlock-clock")).contains(&"One holder"));
+    let steady = text("redlock-clock").replace("set ttl 2s", "set ttl 2s\nset clock monotonic");
+    assert!(!violated(&steady).contains(&"One holder"));
+}
+
+/// c1's write is lost. When it asks again its time is over, and c2 has written.
+#[test]
+fn who_writes_again_looks_at_the_time_again() {
+    let text = "protocol redlock\nnodes 5\nlatency 5ms\nclient c1\nclient c2\n\
+                at 100ms c1 edit x a\nat 150ms cut c1->s1\nat 1400ms c2 edit x b\nat 1600ms heal\n\
+                end 4s\nexpect answered 2";
+    assert_eq!(violated(text), [""; 0]);
+    let mut run = Run::new(text).expect("parses");
+    run.finish();
+    assert!(run.verdicts().iter().all(|verdict| !verdict.fails), "{:?}", run.verdicts());
+}
+
+/// A pause needs no second holder to corrupt the file; a store that compares is not impressed.
+#[test]
+fn a_pause_passes_every_check_but_the_stores() {
+    assert_eq!(violated(text("redlock-pause")), ["No lost update", "Linearizable"]);
+    assert!(violated(text("redlock-compared")).is_empty());
+}

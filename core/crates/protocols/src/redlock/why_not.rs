@@ -1,0 +1,87 @@
+//! Why an operation has no answer: how far its client is, and which instances refuse it the lock,
+//! for whose sake and for how long.
+
+use super::client::Phase;
+use super::message::{Message, Mine};
+use super::{Node, Redlock, Timer};
+use crate::common::waiting::Asked;
+use crate::process::NodeId;
+use crate::world::{Because, Exchange, Question, Scene};
+use alloc::format;
+use alloc::vec::Vec;
+
+const SOURCE: &str = "Redis, Distributed locks";
+
+pub(super) fn why_not(scene: &Scene<Redlock>, question: Question) -> Vec<Because> {
+    let Question::Answer(id) = question else { return Vec::new() };
+    let client = match scene.process(id.client) {
+        Some(Node::Client(client)) if scene.attends(id) => client,
+        _ => return scene.unanswered(id),
+    };
+    let (me, name) = (id.client, scene.name(id.client));
+    let Some(phase) = client.phase() else { return scene.unanswered(id) };
+    let sentence = match phase {
+        Phase::Locking => return locking(scene, me, client),
+        Phase::Resting => {
+            let due = scene.due_in(me, Timer::Retry);
+            format!("{name} did not get the lock, and tries again {due}.")
+        }
+        Phase::Working => {
+            let due = scene.due_in(me, Timer::Work);
+            format!("{name} works on the file, and writes it {due}.")
+        }
+        Phase::Fetching | Phase::Reading => format!("{name} waits for the file."),
+        Phase::Writing => format!("{name} waits until the file is written."),
+    };
+    let mut because = alloc::vec![Because::new(sentence, SOURCE)];
+    if matches!(phase, Phase::Fetching | Phase::Reading | Phase::Writing) {
+        let exchange = Exchange {
+            asks: me,
+            question: &|message| matches!(message, Message::ToStore(_)),
+            answer: &|message| matches!(message, Message::Stored(_)),
+            word: "answer",
+        };
+        because.extend(scene.silences(&scene.services().collect::<Vec<_>>(), &exchange));
+    }
+    because
+}
+
+/// Which instances have not given it the lock.
+fn locking(scene: &Scene<Redlock>, me: NodeId, client: &super::Client) -> Vec<Because> {
+    let Some((lock, mine, said, need)) = client.asks_for() else { return Vec::new() };
+    let with = |wanted: Option<bool>| {
+        let is = |server: &NodeId| said.get(server.index()) == Some(&wanted);
+        scene.servers().filter(is).collect::<Vec<NodeId>>()
+    };
+    let of_this = |known: &Mine| *known == mine;
+    let exchange = Exchange {
+        asks: me,
+        question: &|message| matches!(message, Message::Set(_, known) if of_this(known)),
+        answer: &|message| matches!(message, Message::Yes(known) | Message::No(known) if of_this(known)),
+        word: "answer",
+    };
+    let what = format!("{} asks the instances for the lock “{lock}”", scene.name(me));
+    let (have, silent) = (with(Some(true)).len(), with(None));
+    let asked = Asked { what: &what, have, need, silent: &silent, source: SOURCE };
+    let refusals = with(Some(false));
+    let mut because = asked.why(scene, &exchange, refusals.len());
+    for refuses in refusals {
+        let name = scene.name(refuses);
+        let held = match scene.process(refuses) {
+            Some(Node::Instance(instance)) => instance.held(&lock),
+            _ => None,
+        };
+        let clocks = scene.clocks_us(refuses);
+        let sentence = match held {
+            Some((holder, until_us, monotonic)) if holder != me => {
+                let now_us = if monotonic { clocks.0 } else { clocks.1 };
+                let left_ms = until_us.saturating_sub(now_us) / 1_000;
+                let holder = scene.name(holder);
+                format!("{name} refused: {holder} has it there, for {left_ms} ms more.")
+            }
+            _ => format!("{name} refused: somebody else had it there."),
+        };
+        because.push(Because::new(sentence, SOURCE));
+    }
+    because
+}

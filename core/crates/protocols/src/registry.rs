@@ -1,0 +1,33 @@
+//! The list of built-in protocols. Everything else that needs the list is derived from it.
+
+/// Calls a macro with every built-in protocol, as `folder::Type`. A protocol that implements
+/// `Explored` is marked `explored`.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! with_protocols {
+    ($callback:ident) => {
+        $callback! {
+            raft::Raft explored,
+            paxos::Paxos explored,
+            multipaxos::MultiPaxos explored,
+            echo::Echo explored,
+            backup::PrimaryBackup explored,
+            kafka::Kafka,
+            generals::TwoGenerals,
+            abd::Abd,
+            lock::LockService,
+            redlock::Redlock,
+            rpc::Rpc,
+            gossip::Gossip,
+            detector::Detector,
+            broadcast::Broadcast,
+            mutex::Mutex,
+            snapshot::Snapshot,
+            clocks::Clocks,
+            commitwait::CommitWait,
+            lww::LastWriteWins,
+            ntp::NetworkTime,
+            dynamo::Dynamo,
+        }
+    };
+}

@@ -1,0 +1,113 @@
+//! The client. All that it can ever see is its own clock, its own wish, and an answer or none.
+
+use super::declare::{Event, State};
+use super::{Call, Config, Key, Message, Node, Record, Rule, Timer, Total};
+use crate::kit::*;
+use alloc::format;
+
+/// A client's state: all of it is lost in a crash.
+#[derive(Clone, Debug, Hash)]
+pub struct Client {
+    config: Rc<Config>,
+    /// The server whose counter it uses; it never asks another one.
+    pub server: NodeId,
+    /// The operation that it waits for, and how often it has asked.
+    pub open: Option<(RequestId, Call, u32)>,
+    /// The last operation that it was answered, and what.
+    pub last: Option<(Call, Total)>,
+    queue: Vec<(RequestId, Call)>,
+}
+
+/// Tries that share a number under the bug `key-per-try`.
+const TRIES_MOST: u64 = 1_000_000;
+
+impl Actor<Node> for Client {
+    const ROLE: Role = Role::Client;
+
+    fn boot(
+        config: &Rc<Config>,
+        _: Disk<Record>,
+        cx: &mut Context<Node>,
+    ) -> Result<Self, BootError> {
+        let server = first_server(cx, &config.first_servers, 0);
+        Ok(Client { config: config.clone(), server, open: None, last: None, queue: Vec::new() })
+    }
+
+    fn on_request(&mut self, id: RequestId, call: &Call, cx: &mut Context<Node>) {
+        if self.open.is_some() {
+            self.queue.push((id, *call));
+            return;
+        }
+        self.open = Some((id, *call, 0));
+        self.ask(cx);
+    }
+
+    fn on_message(&mut self, _from: NodeId, message: &Message, cx: &mut Context<Node>) {
+        let Message::Reply { id, total } = *message else { return };
+        let Some((_, call, _)) = self.open.filter(|(open, ..)| *open == id) else {
+            return; // a duplicate, or a reply that came too late
+        };
+        self.last = Some((call, total));
+        cx.reply(id, total, WriteId::NONE);
+        self.next(cx);
+    }
+
+    /// No reply came in time. The client cannot tell why.
+    fn on_timer(&mut self, _timer: Timer, cx: &mut Context<Node>) {
+        let Some((id, _, attempt)) = self.open else { return };
+        cx.emit(Event::Timeout, Some(self.server), 0, id.number);
+        if self.config.retries && attempt < self.config.tries {
+            self.ask(cx);
+            return;
+        }
+        cx.give_up(id);
+        self.next(cx);
+    }
+
+    fn status(&self) -> NodeStatus {
+        State::Client.status()
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let open = self.open.map(|(_, call, attempt)| format!("{call}, try {attempt}"));
+        let answer = self.last.map(|(_, total)| total.to_string());
+        Inspection { arc: self.open.map(|_| Timer::Patience), ..Inspection::default() }
+            .field("waits for", open.as_deref().unwrap_or("nothing"))
+            .field("answered", answer.as_deref().unwrap_or("nothing"))
+    }
+}
+
+impl Client {
+    fn ask(&mut self, cx: &mut Context<Node>) {
+        let Some((id, call, attempt)) = &mut self.open else { return };
+        *attempt += 1;
+        let (id, call, attempt) = (*id, *call, *attempt);
+        if attempt > 1 {
+            cx.emit(Event::Retry, Some(self.server), 0, u64::from(attempt));
+        }
+        let key = self.config.keys.then(|| self.key(id, attempt));
+        cx.send(self.server, Message::Request { id, attempt, key, call }, WriteId::NONE);
+        cx.set_timer(Timer::Patience, self.config.timeout_us);
+    }
+
+    /// The same for every try, and nobody else's.
+    fn key(&self, id: RequestId, attempt: u32) -> Key {
+        let rules = self.config.rules;
+        let of_try = id.number * TRIES_MOST + u64::from(attempt);
+        let per_operation = rules.is_on(Rule::KeyPerOperation);
+        Key {
+            client: if rules.is_on(Rule::KeyNamesClient) { id.client.0 } else { 0 },
+            number: if per_operation { id.number } else { of_try },
+        }
+    }
+
+    fn next(&mut self, cx: &mut Context<Node>) {
+        cx.cancel_timer(Timer::Patience);
+        self.open = None;
+        if !self.queue.is_empty() {
+            let (id, call) = self.queue.remove(0);
+            self.open = Some((id, call, 0));
+            self.ask(cx);
+        }
+    }
+}

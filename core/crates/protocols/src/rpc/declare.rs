@@ -1,0 +1,98 @@
+//! What the protocol declares: parameters, states, events, checks and promises.
+
+use super::message::Kind;
+use super::{Rule, Rules};
+use crate::kit::Field::{From, Index, Node, To};
+use crate::kit::Synchrony::{Asynchronous, Synchronous};
+use crate::kit::*;
+
+config! {
+    /// The parameters and rules of a run.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub struct Config {
+        pub(super) rules: Rules,
+        pub(super) first_servers: FirstServers,
+        pub(super) retries: bool = choice(
+            "retry", &["never", "until-answered"], "What a client does when it gets no reply."),
+        pub(super) keys: bool = switch("keys", "Whether a request carries an idempotency key."),
+        pub(super) timeout_us: u64 = client_timeout(ms(150)),
+        pub(super) tries: u32 = client_tries(100).at_most(100_000),
+        pub(super) table_size: usize = count(
+            "table-size", 1, 1..=1_000, "How many keys a server keeps with the bug evict-early."),
+    }
+}
+
+states! {
+    pub enum State {
+        Server = state("server", Family::Store),
+        Client = state("client", Family::Client),
+    }
+}
+
+operations! {
+    pub enum Op {
+        Add = operation(
+            "add", &[Argument::Value], "Adds a number to the server's counter; 1 if it is left out."),
+        Read = operation("read", &[], "Reads the server's counter."),
+    }
+}
+
+const CLIENT_TABLE: &str = "Viewstamped Replication Revisited §4.1";
+
+events! {
+    pub enum Event {
+        Execute = event("execute", &[Node, From, Index],
+            "The server executes the request.", "Birrell and Nelson §3"),
+        Repeat = event("repeat", &[Node, From, Index],
+            "The server knows the key, so it repeats its first reply.", CLIENT_TABLE),
+        Stale = event("stale", &[Node, From, Index],
+            "The key is older than this client's latest, so the server ignores it.", CLIENT_TABLE),
+        Timeout = event("timeout", &[Node, To, Index],
+            "The client got no reply in time. It cannot tell why.", ""),
+        Retry = event("retry", &[Node, To, Index], "The client sends the request again.", ""),
+    }
+}
+
+checks! {
+    pub enum Invariant {
+        AtMostOnce = invariant("No operation takes effect twice", "At most once"),
+        AtLeastOnce = invariant("What is answered has taken effect", "At least once"),
+        OwnAnswer = invariant("An answer is one's own", "Own answer"),
+    }
+}
+
+pub(super) const DECLARATION: Declaration = Declaration {
+    title: "Remote procedure call",
+    source: "Birrell and Nelson, Implementing Remote Procedure Calls, 1984; Kleppmann, Designing \
+         Data-Intensive Applications, 2017, chapter 8",
+    rack: "Effects",
+    cells: REGISTER_CELLS,
+    nodes: (1, 9),
+    states: State::TABLE,
+    events: Event::TABLE,
+    parameters: Config::TABLE,
+    operations: Op::TABLE,
+    bugs: Rule::TABLE,
+    checks: Invariant::TABLE,
+    promises: &[
+        // Without keys this also needs a network that never duplicates a request.
+        Invariant::AtMostOnce.promised(&[("retry", "never"), ("keys", "off")], Synchronous),
+        Invariant::AtMostOnce.promised(&[("keys", "on")], Asynchronous),
+        Invariant::AtLeastOnce.promised(&[], Asynchronous),
+        Invariant::OwnAnswer.promised(&[], Asynchronous),
+        Invariant::Assertions.promised(&[], Asynchronous),
+    ],
+    faults: FaultModel {
+        beyond: &[
+            LOST_DISKS[0],
+            LOST_DISKS[1],
+            UntoleratedFault {
+                fault: "duplicate",
+                because: "Without a key, a request that arrives twice is executed twice.",
+                given: &[("keys", "off")],
+            },
+        ],
+        live_while: "The server that a client asks is up and connected.",
+    },
+    ..Declaration::minimal("rpc", Kind::TABLE)
+};

@@ -1,0 +1,114 @@
+//! What travels and what is stored.
+
+use crate::kit::*;
+use core::fmt::{self, Display};
+
+/// What a client wants of a server's counter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Call {
+    /// Adds this much: to do it twice is another effect than once.
+    Add(u64),
+    /// Reads it.
+    Read,
+}
+
+impl Call {
+    /// How much it adds.
+    pub fn amount(self) -> u64 {
+        match self {
+            Call::Add(amount) => amount,
+            Call::Read => 0,
+        }
+    }
+}
+
+impl Display for Call {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Call::Add(amount) => write!(f, "add {amount}"),
+            Call::Read => f.write_str("read"),
+        }
+    }
+}
+
+/// The counter's value after an operation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Total(pub u64);
+
+impl Display for Total {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}", self.0)
+    }
+}
+
+/// What each server has: a counter.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Counter(u64);
+
+impl Machine for Counter {
+    type Command = Call;
+    type Answer = Total;
+    fn apply(&mut self, call: &Call) -> Total {
+        self.0 = self.0.saturating_add(call.amount());
+        Total(self.0)
+    }
+    fn only_reads(&self, call: &Call) -> bool {
+        *call == Call::Read
+    }
+    fn part<'a>(&self, _call: &'a Call) -> &'a str {
+        ""
+    }
+}
+
+/// An idempotency key: by it a server knows a retry when it sees one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Key {
+    /// Whose it is.
+    pub client: u16,
+    /// Which operation of that client; it goes up.
+    pub number: u64,
+}
+
+messages! {
+    /// Between a client and its server.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Message {
+        /// `attempt` counts from 1 and is only for display. The key identifies a retry.
+        Request { id: RequestId, attempt: u32, key: Option<Key>, call: Call } =
+            message("request", Sign::Request, "request"),
+        Reply { id: RequestId, total: Total } = message("reply", Sign::Reply, "reply"),
+    }
+}
+
+impl Wire for Message {
+    fn kind(&self) -> u8 {
+        Kind::of(self).index()
+    }
+    fn number(&self) -> u64 {
+        let (Message::Request { id, .. } | Message::Reply { id, .. }) = self;
+        id.number
+    }
+}
+
+/// On a server's disk.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Record {
+    /// An operation has taken effect; with its key, so that both are stored or neither is.
+    Effect {
+        /// Whose; only the checks read it.
+        id: RequestId,
+        /// Added to the counter.
+        amount: u64,
+        /// The counter after it.
+        total: Total,
+        /// The key, if it is stored with the effect.
+        key: Option<Key>,
+    },
+    /// A key by itself: only where the rule `OneRecord` is off.
+    Entry {
+        /// The key.
+        key: Key,
+        /// What its operation was answered.
+        total: Total,
+    },
+}

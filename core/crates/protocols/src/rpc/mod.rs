@@ -1,0 +1,75 @@
+//! A remote procedure call and its retries: a client asks one server to add to a counter, and
+//! hears an answer or nothing. What it may do then, and what the effect can be: at most once, at
+//! least once, exactly once (Birrell and Nelson, "Implementing Remote Procedure Calls", 1984,
+//! §3; Spector, "Performing Remote Operations Efficiently", 1982). Why no answer says nothing:
+//! Kleppmann, "Designing Data-Intensive Applications" (2017), chapter 8, "Unreliable Networks".
+//!
+//! - `retry never`, `keys off`: the client asks once. The effect is had once or not at all.
+//! - `retry until-answered`, `keys off`: it asks again. The effect is had once or more often.
+//! - `keys on`: the server knows a retry by its key. With retries the effect is had exactly once.
+
+mod check;
+mod client;
+mod declare;
+mod message;
+mod rules;
+mod server;
+#[cfg(test)]
+mod tests;
+
+pub use declare::{Config, Config as Configs};
+pub use message::{Call, Counter, Key, Message, Record, Total};
+pub use rules::{Rule, Rules};
+
+use crate::kit::*;
+use declare::Op;
+
+/// The protocol.
+pub struct Rpc;
+
+/// The client's only timer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Timer {
+    /// The timeout of a request.
+    Patience,
+}
+
+nodes! {
+    /// A server or a client.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Node {
+        Server(server::Server),
+        Client(client::Client),
+    }
+    impl Process for Node {
+        type Message = Message;
+        type Record = Record;
+        type Request = Call;
+        type Response = Total;
+        type Timer = Timer;
+        type Config = Config;
+    }
+}
+
+impl Protocol for Rpc {
+    type Process = Node;
+    type Machine = Counter;
+    type Check = check::Effects;
+    const DECLARATION: &'static Declaration = &declare::DECLARATION;
+
+    fn config(setup: &Setup) -> Config {
+        Config::new(setup)
+    }
+
+    fn request(call: &OperationCall, _fresh: u64) -> Option<Call> {
+        match Op::of(call)? {
+            Op::Add => call.arguments.first().map_or(Ok(1), |it| it.parse()).ok().map(Call::Add),
+            Op::Read => Some(Call::Read),
+        }
+    }
+
+    /// No server can replace another, so all of them must be up.
+    fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
+        up.len() >= usize::from(servers)
+    }
+}

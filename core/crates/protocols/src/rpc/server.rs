@@ -1,0 +1,157 @@
+//! The server: a counter on disk, and beside it the table of keys. Of each client it holds the
+//! last operation and its answer, as the client-table of Viewstamped Replication does (Liskov
+//! and Cowling 2012, §4.1): a client begins its next operation when it has done with this one.
+
+use super::declare::{Event, State};
+use super::{Call, Config, Key, Message, Node, Record, Rule, Timer, Total};
+use crate::kit::*;
+
+/// What was last done for a client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Entry {
+    /// Whose, and which of its operations.
+    pub key: Key,
+    /// What it was answered.
+    pub total: Total,
+}
+
+/// What a request is, seen from the table.
+enum Known {
+    /// Not there: to be done.
+    New,
+    /// Done: this was the answer.
+    Done(Total),
+    /// From before the last one: its client has gone on and waits no longer.
+    Stale,
+}
+
+/// A server's state. The table is a copy of what its disk holds.
+#[derive(Clone, Debug, Hash)]
+pub struct Server {
+    config: Rc<Config>,
+    /// The counter.
+    pub total: Total,
+    /// At most one entry a client, the last used at the end.
+    pub table: Vec<Entry>,
+    /// Operations that have taken effect: their amount, the counter then, and where on disk.
+    pub effects: Vec<(u64, Total, WriteId)>,
+    /// The disk has said that it holds all up to here.
+    pub durable: WriteId,
+}
+
+impl Actor<Node> for Server {
+    fn boot(
+        config: &Rc<Config>,
+        disk: Disk<Record>,
+        _: &mut Context<Node>,
+    ) -> Result<Self, BootError> {
+        let (config, table, effects) = (config.clone(), Vec::new(), Vec::new());
+        let mut server = Server { config, total: Total(0), table, effects, durable: WriteId::NONE };
+        server.durable = replay(disk, |record, write| match *record {
+            Record::Effect { amount, total, key, .. } => {
+                server.total = total;
+                server.effects.push((amount, total, write));
+                if let Some(key) = key {
+                    server.remember(Entry { key, total });
+                }
+            }
+            Record::Entry { key, total } => server.remember(Entry { key, total }),
+        })?;
+        Ok(server)
+    }
+
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
+        let Message::Request { id, key, call, .. } = *message else { return };
+        let total = match self.known(key) {
+            Known::New => self.execute(from, id, key, call, cx),
+            Known::Done(total) => {
+                cx.emit(Event::Repeat, Some(from), 0, id.number);
+                total
+            }
+            Known::Stale => {
+                cx.emit(Event::Stale, Some(from), 0, id.number);
+                return;
+            }
+        };
+        let synced = self.config.rules.is_on(Rule::SyncBeforeAnswer);
+        let after = if synced { cx.written() } else { WriteId::NONE };
+        cx.send(from, Message::Reply { id, total }, after);
+    }
+
+    fn on_synced(&mut self, upto: WriteId, _: &mut Context<Node>) {
+        self.durable = upto;
+    }
+
+    fn status(&self) -> NodeStatus {
+        State::Server.status()
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        Inspection::showing(self.total)
+            .field("counter", self.total)
+            .field("effects", self.effects.len())
+            .field("keys", self.table.len())
+    }
+
+    /// One cell for each time that an operation took effect.
+    fn cells(&self, most: usize) -> Cells {
+        let from = self.effects.len().saturating_sub(most);
+        let cell = |(amount, _, write): &(u64, Total, WriteId)| Cell {
+            epoch: 0,
+            safety: if *write <= self.durable { Safety::OnDisk } else { Safety::Written },
+            label: alloc::format!("+{amount}"),
+        };
+        Cells { first: from as u64 + 1, cells: self.effects[from..].iter().map(cell).collect() }
+    }
+
+    fn heap_size(&self, _later: Option<&Self>) -> usize {
+        size_of_val(&*self.effects) + size_of_val(&*self.table)
+    }
+}
+
+impl Server {
+    fn known(&self, key: Option<Key>) -> Known {
+        let Some(key) = key else { return Known::New };
+        match self.table.iter().find(|entry| entry.key.client == key.client) {
+            Some(entry) if entry.key.number == key.number => Known::Done(entry.total),
+            Some(entry) if entry.key.number > key.number => Known::Stale,
+            _ => Known::New,
+        }
+    }
+
+    /// A read is done again each time: it has no effect that could be had twice.
+    fn execute(
+        &mut self,
+        from: NodeId,
+        id: RequestId,
+        key: Option<Key>,
+        call: Call,
+        cx: &mut Context<Node>,
+    ) -> Total {
+        cx.emit(Event::Execute, Some(from), 0, id.number);
+        let Call::Add(amount) = call else { return self.total };
+        self.total = Total(self.total.0.saturating_add(amount));
+        let total = self.total;
+        let rules = self.config.rules;
+        let stored = key.filter(|_| rules.is_on(Rule::TableOnDisk));
+        let with = stored.filter(|_| rules.is_on(Rule::OneRecord));
+        let write = cx.write(Record::Effect { id, amount, total, key: with });
+        if let (Some(key), None) = (stored, with) {
+            cx.write(Record::Entry { key, total });
+        }
+        self.effects.push((amount, total, write));
+        if let Some(key) = key {
+            self.remember(Entry { key, total });
+        }
+        total
+    }
+
+    fn remember(&mut self, entry: Entry) {
+        self.table.retain(|known| known.key.client != entry.key.client);
+        self.table.push(entry);
+        let most = self.config.table_size;
+        if !self.config.rules.is_on(Rule::KeepUntilNext) && self.table.len() > most {
+            self.table.remove(0);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! Six different failures look the same to a client.
+
+use crate::testing::play;
+use crate::world::What;
+use alloc::string::String;
+use alloc::vec::Vec;
+use happens_before::catalogue::find;
+use happens_before::run::Run;
+
+/// All that a client can know: what it handled, what it sent, and its clock at that. The place
+/// of an operation in the history is ours, not the client's.
+fn seen_by(run: &Run, client: &str) -> Vec<(u64, What, u32, u32)> {
+    let place = run.names().iter().position(|name| name == client).expect("a client");
+    let own = run.events().iter().filter(|event| event.node.index() == place);
+    own.filter(|event| {
+        let own = [
+            What::Boot,
+            What::Send,
+            What::Receive,
+            What::Timer,
+            What::Mark,
+            What::Request,
+            What::Answer,
+            What::GiveUp,
+        ];
+        own.contains(&event.what)
+    })
+    .map(|event| {
+        let ours = [What::Request, What::Answer, What::GiveUp].contains(&event.what);
+        (event.time_us, event.what, if ours { 0 } else { event.a }, event.b)
+    })
+    .collect()
+}
+
+const CLIENTS: [&str; 6] = ["c1", "c2", "c3", "c4", "c5", "c6"];
+
+#[test]
+fn the_six_silences_are_the_same_to_the_client() {
+    let run = play(find("six-silences").expect("in the catalogue").text);
+    let until_gave_up = |client| -> Vec<_> {
+        let seen = seen_by(&run, client);
+        let end = seen.iter().position(|(_, what, ..)| *what == What::GiveUp);
+        seen[..=end.expect("it gives up")].to_vec()
+    };
+    let first = until_gave_up("c1");
+    let kinds: Vec<What> = first.iter().map(|(_, what, ..)| *what).collect();
+    let expected = [What::Boot, What::Request, What::Send, What::Timer, What::Mark, What::GiveUp];
+    assert_eq!(kinds, expected);
+    for client in CLIENTS {
+        assert_eq!(until_gave_up(client), first, "{client}");
+    }
+    // And yet six different things have happened: n1 and n3 have done nothing, n5 and n6 have
+    // added 1 before that, n2 and n4 after it.
+    let executed = |server: usize| {
+        let marks = run.events().iter().filter(|event| event.what == What::Mark);
+        marks.filter(|event| event.node.index() == server).map(|event| event.time_us).next()
+    };
+    let gave_up_us = first.last().map_or(0, |(time_us, ..)| *time_us);
+    assert_eq!([executed(0), executed(2)], [None, None]);
+    assert!(executed(4).is_some_and(|at| at < gave_up_us));
+    assert!(executed(5).is_some_and(|at| at < gave_up_us));
+    assert!(executed(1).is_some_and(|at| at > gave_up_us));
+    assert!(executed(3).is_some_and(|at| at > gave_up_us));
+}
+
+#[test]
+fn only_the_choice_of_the_client_decides_what_the_silences_cost() {
+    let counters = |name: &str| -> Vec<String> {
+        let run = play(find(name).expect("in the catalogue").text);
+        let counter = |server: &str| {
+            let fields = run.inspect(server).into_iter().flatten();
+            fields.filter(|(name, _)| name == "counter").map(|(_, value)| value).collect()
+        };
+        ["n1", "n2", "n3", "n4", "n5", "n6"].map(counter).to_vec()
+    };
+    // n3 stays down in the first.
+    assert_eq!(counters("six-silences"), ["0", "1", "", "1", "1", "1"]);
+    assert_eq!(counters("asking-again"), ["1", "2", "1", "2", "2", "2"]);
+    assert_eq!(counters("with-a-key"), ["1"; 6]);
+}
+
+#[test]
+fn who_was_answered_in_vain_is_named_as_people_do() {
+    let run = play(
+        "protocol rpc with bug answer-before-sync\nnodes 2\nlatency 5ms\ndisk 100ms\n\
+         client c1 at n2\nat 100ms c1 add 1\nat 130ms crash n2\nat 200ms restart n2\nend 1s\n",
+    );
+    let said: Vec<&str> = run.violations().iter().map(|one| one.statement.as_str()).collect();
+    assert_eq!(said, ["Operation 1 of c1 was answered, but n2 has no trace of it."]);
+}

@@ -1,0 +1,104 @@
+//! Words beside events, where there is room: what the protocol marks, the new number where a lane
+//! changes its epoch, what a client asked. A label that would lie on another is left out.
+
+use super::draw::{ink_or_epoch, words};
+use super::scene::Scene;
+use super::{Shape, number_of};
+use crate::pen::Pen;
+use crate::place::width;
+use crate::world::Event;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+/// Px over and under a lane.
+const OVER: f64 = 22.0;
+const UNDER: f64 = 16.0;
+const HEIGHT: f64 = 15.0;
+
+/// A label that wants a place; the lowest rank gets it first.
+struct Label {
+    text: String,
+    x: f64,
+    y: f64,
+    wide: f64,
+    rank: u64,
+    /// Of the epoch whose number it is; 0 for words.
+    epoch: u64,
+}
+
+/// Writes those that have room.
+pub(super) fn write(pen: &mut Pen, scene: &Scene) {
+    let mut wanted = Vec::new();
+    let (first, beyond) = scene.between(scene.window.from_us, scene.to_us());
+    let lanes = scene.lanes().count();
+    for event in &scene.events[first..beyond] {
+        let Some((rank, text)) = said(scene, event) else { continue };
+        let lane = scene.lane_of(event.node.index());
+        if text.is_empty() || lane >= lanes {
+            continue;
+        }
+        let wide = width(&text, 12.0) * 1.06;
+        let middle = scene.along(event.time_us) - wide / 2.0;
+        let x = middle.min(scene.end() - wide).max(scene.begin());
+        wanted.push(Label { text, x, y: scene.across(lane) - OVER, wide, rank, epoch: 0 });
+    }
+    epochs(scene, &mut wanted);
+    wanted.sort_by_key(|label| label.rank);
+    let mut taken: Vec<Label> = Vec::new();
+    for label in wanted {
+        let clash = taken.iter().any(|other| {
+            (other.y - label.y).abs() < HEIGHT
+                && label.x < other.x + other.wide + 6.0
+                && other.x < label.x + label.wide + 6.0
+        });
+        if clash {
+            continue;
+        }
+        let at = (label.x, label.y);
+        if label.epoch == 0 {
+            words(pen, "hb-note hb-small hb-fi", at, 12.0, &label.text);
+        } else {
+            let class = format!("hb-no {} hb-fl", ink_or_epoch(label.epoch));
+            words(pen, &class, at, 12.0, &label.text);
+        }
+        taken.push(label);
+    }
+}
+
+/// What an event says, and how much it matters.
+fn said(scene: &Scene, event: &Event) -> Option<(u64, String)> {
+    match scene.shape(event) {
+        Shape::Violated => Some((0, "violated".into())),
+        Shape::Mark | Shape::Commit => {
+            let mark = scene.declaration.events.get(usize::from(event.sub))?;
+            let word = mark.name.replace('-', " ");
+            let number = number_of(event, scene.declaration);
+            Some((1, if number > 0 { format!("{word} {number}") } else { word }))
+        }
+        Shape::GiveUp => Some((2, "gives up".into())),
+        Shape::Request => {
+            let node = event.node.index();
+            let asked = |bar: &&super::Bar| bar.node == node && bar.invoked_us == event.time_us;
+            Some((2, scene.operations.iter().find(asked)?.request.clone()))
+        }
+        _ => None,
+    }
+}
+
+/// The new number where a lane changes its epoch.
+fn epochs(scene: &Scene, wanted: &mut Vec<Label>) {
+    for (lane, node) in scene.lanes() {
+        let spans = &scene.spans[node];
+        for (before, span) in spans.iter().zip(spans.iter().skip(1)) {
+            let seen = span.time_us as f64 >= scene.window.from_us && span.time_us <= scene.now_us;
+            if !seen || span.epoch == before.epoch || span.epoch == 0 {
+                continue;
+            }
+            let text = span.epoch.to_string();
+            let wide = width(&text, 12.0) * 1.2;
+            let (x, y) = (scene.along(span.time_us) + 3.0, scene.across(lane) + UNDER);
+            wanted.push(Label { text, x, y, wide, rank: 3, epoch: span.epoch });
+        }
+    }
+}

@@ -1,0 +1,48 @@
+//! The scenario language: text to data and back, and what is wrong with a text.
+
+mod action;
+pub mod ast;
+mod chaos;
+mod check;
+mod comparison;
+mod complete;
+mod cursor;
+mod diagnose;
+mod edit;
+mod lex;
+mod model;
+mod network;
+mod parse;
+mod print;
+mod quantity;
+#[cfg(test)]
+mod random;
+mod read;
+pub mod reference;
+mod retime;
+#[cfg(test)]
+mod sample;
+mod switch;
+#[cfg(test)]
+mod tests;
+mod words;
+
+pub use ast::*;
+pub use chaos::{NEVER_DRAWN, expand};
+#[doc(hidden)]
+pub use comparison::{Comparison, Total, is_same_time};
+pub use complete::{Completion, Completions, completions};
+#[doc(hidden)]
+pub use diagnose::shorten;
+pub use diagnose::{Diagnostic, suggest};
+pub use edit::{
+    comment_out, freeze_chaos, insert_action, parse_action, remove_bug, set_chaos, set_seed,
+};
+pub use lex::LINE_BYTES_MOST;
+pub use parse::{LINES_MOST, SPOKEN_MOST, TEXT_BYTES_MOST, parse};
+pub use print::{Shift, Span};
+pub use quantity::span_us;
+pub use read::{ClientLine, split_parameter};
+pub use retime::{remove_line, set_time};
+pub use switch::{Aside, Switched, switch};
+pub use words::{CHAOS, LINEARIZABLE, check_called, check_index, check_words, event, name};

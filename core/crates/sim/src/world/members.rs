@@ -1,0 +1,724 @@
+//! The thin typed shim between the kernel and one protocol: it holds what has the
+//! protocol's types (processes, messages, records, effects) behind one object-safe trait.
+//! Never decides anything: it translates.
+
+mod handler;
+mod history;
+mod slab;
+mod still;
+mod variant;
+mod weight;
+
+use super::kernel::{Input, Kernel, Operation, Raised};
+use super::network::Printed;
+use super::protocol::{Cause, Guard, Judged, MachineOf, Members, Protocol, Seen, Setup};
+use super::scene::{Because, Question, Scene, WhyNot};
+use super::trace::{Event, NO_NODE, What};
+use super::whereabouts::Place;
+use crate::check::{Check, Tags, Violation, Witness};
+use crate::chunks::Chunked;
+use crate::declare::Declaration;
+use crate::draw::Apart;
+use crate::host::Host;
+use crate::machine::Machine;
+use crate::process::{
+    Cells, Context, Effect, EffectOf, Face, Inspection, Mark, NodeId, Process, Refusal, RequestId,
+    Stored, Wire, WriteId,
+};
+use crate::scenario::ast::{DiskFault, OperationCall};
+use alloc::boxed::Box;
+use alloc::rc::Rc;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use core::any::Any;
+use handler::guarded;
+pub use history::ANSWER_BYTES_MAX;
+use history::Volume;
+use slab::Slab;
+
+/// What a node has of its own on the typed side.
+struct Member<P: Protocol> {
+    process: Option<P::Process>,
+    /// Its own parameters, if they differ from everyone else's.
+    config: Option<Rc<<P::Process as Process>::Config>>,
+    host: Host,
+    records: Chunked<<P::Process as Process>::Record>,
+    torn: bool,
+    /// Timers by slot.
+    timers: Vec<<P::Process as Process>::Timer>,
+    /// Effects of a handler that have not left.
+    fresh: Vec<EffectOf<P::Process>>,
+    /// What it has marked among them is in the trace.
+    told: bool,
+    /// Effects that wait for the disk.
+    held: Vec<EffectOf<P::Process>>,
+    /// Places in the history of the requests given to this client, by their number.
+    requests: Chunked<u32>,
+    outstanding: u32,
+}
+
+impl<P: Protocol<Process: Clone>> Clone for Member<P> {
+    fn clone(&self) -> Self {
+        Member {
+            process: self.process.clone(),
+            config: self.config.clone(),
+            host: self.host.clone(),
+            records: self.records.clone(),
+            torn: self.torn,
+            timers: self.timers.clone(),
+            fresh: self.fresh.clone(),
+            told: self.told,
+            held: self.held.clone(),
+            requests: self.requests.clone(),
+            outstanding: self.outstanding,
+        }
+    }
+}
+
+/// The typed side of a world.
+pub struct Cast<P: Protocol> {
+    config: Rc<<P::Process as Process>::Config>,
+    members: Vec<Member<P>>,
+    payloads: Slab<<P::Process as Process>::Message>,
+    commands: Chunked<<MachineOf<P> as Machine>::Command>,
+    answers: Chunked<Option<<MachineOf<P> as Machine>::Answer>>,
+    history: Chunked<Operation>,
+    volume: Volume,
+    fresh_value: u64,
+    check: P::Check,
+    witness: Witness<MachineOf<P>>,
+    tags: Tags<MachineOf<P>>,
+    /// What a check finds while it looks at the kernel; empty between steps.
+    found: Vec<Violation>,
+    judged: Judged,
+    /// How to clone it, if that can be done.
+    copy: fn(&Cast<P>) -> Option<Box<dyn Members>>,
+    /// None where a protocol is trusted: what panics, panics.
+    guard: Option<Guard>,
+}
+
+impl<P: Protocol<Process: Clone>> Clone for Cast<P> {
+    fn clone(&self) -> Self {
+        Cast {
+            config: self.config.clone(),
+            members: self.members.clone(),
+            payloads: self.payloads.clone(),
+            commands: self.commands.clone(),
+            answers: self.answers.clone(),
+            history: self.history.clone(),
+            volume: self.volume,
+            fresh_value: self.fresh_value,
+            check: self.check.clone(),
+            witness: self.witness.clone(),
+            tags: self.tags.clone(),
+            found: Vec::new(),
+            judged: self.judged,
+            copy: self.copy,
+            guard: self.guard,
+        }
+    }
+}
+
+/// An effect whose message is hashed apart.
+type Sent<'a, P> = Effect<
+    &'a Apart<'a, <<P as Protocol>::Process as Process>::Message>,
+    <<P as Protocol>::Process as Process>::Record,
+    <<P as Protocol>::Process as Process>::Response,
+    <<P as Protocol>::Process as Process>::Timer,
+>;
+
+impl<P: Protocol> Cast<P> {
+    /// Nothing has started yet; a run of it goes back by its checkpoints.
+    pub fn new(setup: &Setup) -> Cast<P>
+    where
+        P::Process: Clone,
+    {
+        Cast { copy: |cast| Some(Box::new(cast.clone())), ..Cast::unguarded(setup) }
+    }
+
+    /// The same for processes that cannot be cloned, or are not trusted: a run of it goes back
+    /// by starting over.
+    pub fn guest(setup: &Setup, guard: Guard) -> Cast<P> {
+        Cast { guard: Some(guard), ..Cast::unguarded(setup) }
+    }
+
+    fn unguarded(setup: &Setup) -> Cast<P> {
+        let member = |place| Member {
+            process: None,
+            config: None,
+            host: Host::new(NodeId(place), setup.servers, 0),
+            records: Chunked::default(),
+            torn: false,
+            timers: Vec::new(),
+            fresh: Vec::new(),
+            told: false,
+            held: Vec::new(),
+            requests: Chunked::default(),
+            outstanding: 0,
+        };
+        Cast {
+            config: Rc::new(P::config(setup)),
+            members: (0..setup.servers + setup.services + setup.clients).map(member).collect(),
+            payloads: Slab::new(),
+            commands: Chunked::default(),
+            answers: Chunked::default(),
+            history: Chunked::default(),
+            volume: Volume::default(),
+            fresh_value: 0,
+            check: P::Check::new(setup.servers),
+            witness: Witness::default(),
+            tags: Tags::default(),
+            found: Vec::new(),
+            judged: Judged::default(),
+            copy: |_| None,
+            guard: None,
+        }
+    }
+
+    /// A node's process; none while it is down.
+    pub fn process(&self, node: NodeId) -> Option<&P::Process> {
+        self.members.get(node.index())?.process.as_ref()
+    }
+
+    /// A boot that nobody sees: what it would do is thrown away.
+    fn rehearse(&self, kernel: &Kernel, id: NodeId) -> Result<P::Process, Refusal> {
+        let member = &self.members[id.index()];
+        let node = kernel.node(id);
+        let mut effects = Vec::new();
+        let mut host = kernel.host(id);
+        host.written = WriteId(member.records.len() as u64);
+        host.compacted = WriteId(node.disk.compacted);
+        let mut cx = Context::new(&mut host, &mut effects);
+        let (rotten, first) = (&node.disk.rotten, node.disk.compacted as usize);
+        let kept = (first as u64 + 1..).zip(member.records.iter_from(first));
+        let mut disk = kept.map(|(place, record)| {
+            if rotten.contains(&place) { Stored::Corrupt } else { Stored::Record(record) }
+        });
+        let mut booted = Err(Refusal("the process panics on this disk"));
+        let config = member.config.as_ref().unwrap_or(&self.config);
+        let mut call = || booted = P::Process::boot(&mut cx, config, &mut disk);
+        match guarded(self.guard, &mut call) {
+            Ok(()) => booted,
+            Err(_) => Err(Refusal("the process panics on this disk")),
+        }
+    }
+
+    /// Makes the disk ready to be booted from; whether its last record is torn. A process that
+    /// starts in spite of a corrupt record cuts its log there.
+    fn read_disk(&mut self, kernel: &mut Kernel, id: NodeId) -> Result<bool, Refusal> {
+        let torn = core::mem::take(&mut self.members[id.index()].torn);
+        let Some(&first) = kernel.node(id).disk.rotten.iter().min() else { return Ok(torn) };
+        self.rehearse(kernel, id)?;
+        let disk = &mut kernel.node_mut(id).disk;
+        disk.rotten.clear();
+        disk.written = first - 1;
+        disk.safe = disk.safe.min(disk.written);
+        self.members[id.index()].records.truncate(disk.written as usize);
+        Ok(false)
+    }
+
+    /// Any effect but a message.
+    #[cfg_attr(not(debug_assertions), inline(always))]
+    fn leave(&mut self, kernel: &mut Kernel, id: NodeId, effect: EffectOf<P::Process>) {
+        kernel.digest(&effect);
+        match effect {
+            Effect::Write(record) => {
+                self.members[id.index()].records.push(record);
+                let writer = Some(kernel.cause);
+                let disk = &mut kernel.node_mut(id).disk;
+                disk.written += 1;
+                disk.writers.0 = writer;
+            }
+            Effect::Compact { upto, at } => {
+                let disk = &mut kernel.node_mut(id).disk;
+                disk.compactions.push((at.0, upto.0));
+                disk.compact();
+                self.count_snapshot(kernel);
+            }
+            Effect::SetTimer(timer, deadline_us) => match self.slot(kernel, id, timer) {
+                Some(slot) => kernel.set_timer(id, slot, deadline_us),
+                None => self.halt(kernel, id, "more than 256 timers are set at once"),
+            },
+            Effect::CancelTimer(timer) => {
+                if let Some(slot) = self.slot_of(id, timer) {
+                    kernel.cancel_timer(id, slot);
+                }
+            }
+            Effect::Reply { request, response, .. } => {
+                self.returned(kernel, id, request, Some(response));
+            }
+            Effect::GiveUp(request) => self.returned(kernel, id, request, None),
+            Effect::Applied { index, request } => {
+                // All servers apply it, and only the first one says something new.
+                let request = request.filter(|_| self.witness.awaits(index));
+                let command = request.and_then(|id| self.place_of(id).map(|place| (id, place)));
+                self.witness.applied(index, command, &self.commands);
+            }
+            Effect::Recovered(positions) => self.witness.recovered(positions),
+            Effect::Mark(mark) if !self.members[id.index()].told => emit_mark(kernel, id, mark),
+            Effect::Read { index, request } => {
+                if let Some(command) = self.place_of(request).and_then(|at| self.commands.get(at)) {
+                    self.witness.read(index, request, command);
+                }
+            }
+            Effect::Placed { number, writer, request } => {
+                if let Some(place) = self.place_of(request) {
+                    self.tags.placed(request, (number, writer), place, &self.commands);
+                }
+            }
+            Effect::StepClock(by_us) => kernel.set_wall(id, by_us, None),
+            Effect::SlewClock { by_us, ppm } => kernel.set_wall(id, by_us, Some(ppm)),
+            Effect::Send { .. } | Effect::Mark(_) | Effect::Exit(_) | Effect::Broken(_) => {}
+        }
+    }
+
+    #[cfg_attr(not(debug_assertions), inline(always))]
+    fn send(
+        &mut self,
+        kernel: &mut Kernel,
+        from: NodeId,
+        to: NodeId,
+        message: <P::Process as Process>::Message,
+        after: WriteId,
+    ) {
+        let content = Apart::new(&message);
+        kernel.digest(&Sent::<P>::Send { to, message: &content, after });
+        let hash = content.hash_value();
+        let face = Printed {
+            kind: message.kind(),
+            epoch: message.epoch(),
+            number: message.number(),
+            bytes: message.bytes(),
+        };
+        let handle = self.payloads.put(message);
+        match kernel.send(from, to, handle, hash, face) {
+            0 => self.free(handle),
+            1 => {}
+            _ => self.share(handle),
+        }
+    }
+
+    /// The slot of a timer that the node has set since it started.
+    pub(super) fn slot_of(&self, id: NodeId, timer: <P::Process as Process>::Timer) -> Option<u8> {
+        let timers = &self.members.get(id.index())?.timers;
+        timers.iter().position(|&known| known == timer).map(|place| place as u8)
+    }
+
+    /// The slot for a timer that is being set: its own, a new one, or, when there are as many as a
+    /// slot's number can tell apart, that of a timer that is not set. None if all are.
+    fn slot(
+        &mut self,
+        kernel: &Kernel,
+        id: NodeId,
+        timer: <P::Process as Process>::Timer,
+    ) -> Option<u8> {
+        if let Some(slot) = self.slot_of(id, timer) {
+            return Some(slot);
+        }
+        let timers = &mut self.members[id.index()].timers;
+        if let Ok(slot) = u8::try_from(timers.len()) {
+            timers.push(timer);
+            return Some(slot);
+        }
+        let free = kernel.node(id).timers.iter().position(|timer| !timer.armed)?;
+        timers[free] = timer;
+        u8::try_from(free).ok()
+    }
+
+    /// What is seen of a process, its arc as a timer's slot.
+    fn with_slot(&self, id: NodeId, seen: Inspection<<P::Process as Process>::Timer>) -> Seen {
+        let arc = seen.arc.and_then(|timer| self.slot_of(id, timer));
+        let Inspection { votes, note, state, fields, .. } = seen;
+        Inspection { arc, votes, note, state, fields }
+    }
+
+    /// What a message in flight carries.
+    pub fn message(&self, payload: u32) -> Option<&<P::Process as Process>::Message> {
+        self.payloads.get(payload)
+    }
+
+    /// Messages from one node to another that have not left, and what they wait for.
+    pub(super) fn unsent(
+        &self,
+        from: NodeId,
+        to: NodeId,
+    ) -> impl Iterator<Item = (Place, &<P::Process as Process>::Message)> {
+        let member = &self.members[from.index()];
+        let held = member.held.iter().map(|effect| (Place::Disk, effect));
+        let fresh = member.fresh.iter().map(|effect| (Place::Sender, effect));
+        held.chain(fresh).filter_map(move |(place, effect)| match effect {
+            Effect::Send { to: receiver, message, .. } if *receiver == to => Some((place, message)),
+            _ => None,
+        })
+    }
+
+    /// The place of an operation in the history.
+    pub(super) fn place_of(&self, id: RequestId) -> Option<usize> {
+        let number = usize::try_from(id.number.checked_sub(1)?).ok()?;
+        let requests = &self.members.get(id.client.index())?.requests;
+        requests.get(number).map(|&place| place as usize)
+    }
+
+    #[inline(never)]
+    fn returned(
+        &mut self,
+        kernel: &mut Kernel,
+        id: NodeId,
+        request: RequestId,
+        response: Option<<MachineOf<P> as Machine>::Answer>,
+    ) {
+        let Some(place) = self.place_of(request) else { return };
+        let Some(operation) = self.history.get_mut(place) else { return };
+        if operation.returned_us.is_some() || operation.given_up {
+            return;
+        }
+        // Mostly the client says so itself.
+        let client = &mut self.members[request.client.index()];
+        client.outstanding = client.outstanding.saturating_sub(1);
+        let Some(answer) = response else {
+            operation.given_up = true;
+            self.witness.given_up(request);
+            if let Some(command) = self.commands.get(place) {
+                self.tags.given_up(request, command);
+            }
+            kernel.raised.push((Raised::World(super::GIVE_UP), id));
+            let event = Event { a: place as u32, ..kernel.event(What::GiveUp, id) };
+            kernel.emit(event);
+            return;
+        };
+        operation.returned_us = Some(kernel.now_us);
+        let is_whole;
+        (operation.answer, is_whole) = self.volume.keep_answer(answer.to_string());
+        kernel.raised.push((Raised::World(super::ANSWER), id));
+        let event = Event { a: place as u32, ..kernel.event(What::Answer, id) };
+        kernel.emit(event);
+        self.judged.answers += 1;
+        let machine = MachineOf::<P>::default();
+        let part = self.commands.get(place).map_or("", |command| machine.part(command));
+        let by_order = self.witness.returned_in(part, request, &answer);
+        let by_tags = self.tags.returned(request, &answer, place, &self.commands);
+        let explained = by_order || by_tags;
+        if let Some(known) = self.answers.get_mut(place) {
+            *known = Some(answer);
+        }
+        if !explained && !self.judged.unknown && !self.judged.violated {
+            self.judge(kernel, id, place);
+        }
+        if !is_whole && let Some(known) = self.answers.get_mut(place) {
+            *known = None;
+        }
+    }
+}
+
+fn emit_mark(kernel: &mut Kernel, id: NodeId, mark: Mark) {
+    let (a, b) = (mark.epoch as u32, mark.index as u32);
+    let peer = mark.peer.unwrap_or(NO_NODE);
+    kernel.emit(Event { a, b, peer, sub: mark.event, ..kernel.event(What::Mark, id) });
+}
+
+impl<P: Protocol> Members for Cast<P> {
+    fn copy(&self) -> Option<Box<dyn Members>> {
+        (self.copy)(self)
+    }
+
+    fn as_any(&self) -> &dyn Any {
+        self
+    }
+
+    fn lean_on(&mut self, earlier: &dyn Members) {
+        if let Some(earlier) = earlier.as_any().downcast_ref() {
+            self.share_with(earlier);
+        }
+    }
+
+    fn weight(&self, later: &dyn Members) -> usize {
+        self.weight_beyond(later.as_any().downcast_ref())
+    }
+
+    fn declaration(&self) -> &'static Declaration {
+        P::DECLARATION
+    }
+
+    fn prepare(&mut self, kernel: &mut Kernel, node: NodeId, terms: &[u64]) {
+        let records = P::starting_log(terms);
+        let disk = &mut kernel.node_mut(node).disk;
+        disk.written = records.len() as u64;
+        (disk.durable, disk.safe) = (disk.written, disk.written);
+        self.members[node.index()].records = records.into_iter().collect();
+    }
+
+    fn boot(&mut self, kernel: &mut Kernel, id: NodeId) -> Result<(), Refusal> {
+        let node = kernel.node_mut(id);
+        node.incarnation += 1;
+        node.timers.clear();
+        node.parting = "";
+        node.disk.syncing = None;
+        node.disk.session += 1;
+        node.disk.failed = false;
+        let incarnation = node.incarnation;
+        kernel.digest(&(id, incarnation));
+        let torn = self.read_disk(kernel, id)?;
+        let disk = &mut kernel.node_mut(id).disk;
+        disk.durable = disk.written;
+        if !disk.has(DiskFault::Lies) {
+            disk.safe = disk.written;
+            disk.compact();
+        }
+        let first = disk.compacted as usize;
+        let member = &mut self.members[id.index()];
+        member.host = kernel.host(id);
+        let mut refusal = Ok(());
+        let outcome = guarded(self.guard, &mut || {
+            let tail = torn.then_some(Stored::Torn);
+            let mut disk = member.records.iter_from(first).map(Stored::Record).chain(tail);
+            let cx = &mut kernel.context(&mut member.host, &mut member.fresh);
+            match P::Process::boot(cx, member.config.as_ref().unwrap_or(&self.config), &mut disk) {
+                Ok(booted) => member.process = Some(booted),
+                Err(why) => refusal = Err(why),
+            }
+        });
+        self.review(kernel, id, outcome);
+        let (a, b) = (incarnation, u32::from(torn));
+        let event = Event { a, b, ..kernel.event(What::Boot, id) };
+        kernel.cause = kernel.emit(event);
+        let member = &self.members[id.index()];
+        if let Some(process) = &member.process {
+            self.check.booted(id, process, &member.records);
+        }
+        self.checked_guarded(kernel, id);
+        refusal
+    }
+
+    fn handle(&mut self, kernel: &mut Kernel, id: NodeId, input: &Input) {
+        if self.guard.is_some() {
+            self.handle_guarded(kernel, id, input);
+        } else {
+            self.dispatch(kernel, id, input);
+            self.review(kernel, id, Ok(()));
+            self.checked(kernel, id);
+        }
+        if let Input::Message { payload, .. } = *input {
+            self.payloads.free(payload);
+        }
+    }
+
+    fn tell(&mut self, kernel: &mut Kernel, id: NodeId) {
+        let member = &mut self.members[id.index()];
+        if core::mem::replace(&mut member.told, true) {
+            return;
+        }
+        for effect in &member.fresh {
+            if let Effect::Mark(mark) = effect {
+                emit_mark(kernel, id, *mark);
+            }
+        }
+    }
+
+    fn release(&mut self, kernel: &mut Kernel, id: NodeId) {
+        let mut effects = core::mem::take(&mut self.members[id.index()].fresh);
+        let durable = kernel.node(id).disk.durable;
+        for effect in effects.drain(..) {
+            match effect {
+                _ if effect.after().0 > durable => self.members[id.index()].held.push(effect),
+                Effect::Send { to, message, after } => self.send(kernel, id, to, message, after),
+                _ => self.leave(kernel, id, effect),
+            }
+        }
+        let member = &mut self.members[id.index()];
+        // What stood in for it has never had an item: to drop it would only cost a call.
+        core::mem::forget(core::mem::replace(&mut member.fresh, effects));
+        self.check.released(id, &member.records, kernel, &mut self.found);
+        self.report(kernel);
+        kernel.start_sync(id);
+    }
+
+    fn end(&mut self, kernel: &mut Kernel, id: NodeId, keep: u64, torn: bool) {
+        let member = &mut self.members[id.index()];
+        member.process = None;
+        kernel.node_mut(id).face = None;
+        member.fresh.clear();
+        member.held.clear();
+        member.timers.clear();
+        member.outstanding = 0;
+        let disk = &mut kernel.node_mut(id).disk;
+        disk.written = disk.safe + keep;
+        // What a failed sync should have stored was never there; behind it something may be.
+        while disk.written > disk.safe && disk.holes.contains(&disk.written) {
+            disk.written -= 1;
+        }
+        let written = disk.written;
+        disk.compactions.retain(|(at, _)| *at <= written);
+        disk.durable = disk.durable.min(written);
+        disk.rotten.append(&mut disk.holes);
+        disk.rotten.retain(|&record| record <= written);
+        member.records.truncate(written as usize);
+        member.torn = torn;
+        self.check.ended(id, &member.records);
+        while let Some(input) = kernel.node_mut(id).inbox.pop_front() {
+            if let Input::Message { payload, .. } = input {
+                self.payloads.free(payload);
+            }
+        }
+    }
+
+    fn wipe(&mut self, id: NodeId) {
+        let member = &mut self.members[id.index()];
+        member.records.truncate(0);
+        member.torn = false;
+        self.check.ended(id, &member.records);
+    }
+
+    fn free(&mut self, payload: u32) {
+        self.payloads.free(payload);
+    }
+
+    fn request(
+        &mut self,
+        kernel: &mut Kernel,
+        client: NodeId,
+        call: &OperationCall,
+    ) -> Option<Input> {
+        self.fresh_value += 1;
+        let command = P::request(call, self.fresh_value)?;
+        let member = &mut self.members[client.index()];
+        let place = self.history.len() as u32;
+        member.requests.push(place);
+        member.outstanding += 1;
+        let id = RequestId { client, number: member.requests.len() as u64 };
+        self.history.push(Operation {
+            id,
+            invoked_us: kernel.now_us,
+            returned_us: None,
+            given_up: false,
+            request: command.to_string(),
+            answer: String::new(),
+        });
+        self.count_request(kernel, &command);
+        self.tags.invoked(id, &command);
+        self.commands.push(command);
+        self.answers.push(None);
+        self.witness.invoked(id);
+        kernel.raised.push((Raised::World(super::REQUEST), client));
+        let event = Event { a: place, ..kernel.event(What::Request, client) };
+        let event = kernel.emit(event);
+        Some(Input::Request { place, event })
+    }
+
+    fn spelled(&self, place: u32) -> Option<OperationCall> {
+        let place = place as usize;
+        let mut words = self.history.get(place)?.request.split(' ').map(ToString::to_string);
+        let call = OperationCall { name: words.next()?, arguments: words.collect() };
+        // No value is drawn as 0.
+        (P::request(&call, 0).as_ref() == self.commands.get(place)).then_some(call)
+    }
+
+    fn patience(&self, node: NodeId) -> Option<u8> {
+        self.slot_of(node, P::patience()?)
+    }
+
+    fn timer(&self, node: NodeId, slot: u8) -> Option<u64> {
+        let timers = &self.members[node.index()].timers;
+        timers.get(usize::from(slot)).map(variant::variant_of)
+    }
+
+    fn face(&self, node: NodeId) -> Option<Face> {
+        self.members[node.index()].process.as_ref().map(Process::face)
+    }
+
+    fn inspect(&self, node: NodeId) -> Option<Seen> {
+        let process = self.members[node.index()].process.as_ref()?;
+        Some(self.with_slot(node, process.inspect()))
+    }
+
+    fn glance(&self, node: NodeId) -> Option<Seen> {
+        let process = self.members[node.index()].process.as_ref()?;
+        Some(self.with_slot(node, process.glance()))
+    }
+
+    fn cells(&self, node: NodeId, most: usize) -> Option<Cells> {
+        Some(self.members[node.index()].process.as_ref()?.cells(most))
+    }
+
+    fn remains(&self, kernel: &Kernel, id: NodeId, most: usize) -> Cells {
+        let process = self.rehearse(kernel, id);
+        process.map_or(Cells::default(), |process| process.cells(most))
+    }
+
+    fn suffices(&self, servers: u16, up: &[NodeId]) -> bool {
+        P::suffices(&self.config, servers, up)
+    }
+
+    fn history(&self) -> &Chunked<Operation> {
+        &self.history
+    }
+
+    fn outstanding(&self, client: NodeId) -> u32 {
+        self.members[client.index()].outstanding
+    }
+
+    fn share(&mut self, payload: u32) {
+        self.payloads.share(payload);
+    }
+
+    fn can_commit(&self, leader: NodeId, servers: u16, reached: &[NodeId]) -> bool {
+        let reached = reached.iter().filter_map(|&id| Some((id, self.process(id)?)));
+        let reached: Vec<(NodeId, &P::Process)> = reached.collect();
+        self.process(leader).is_none_or(|process| P::can_commit(process, servers, &reached))
+    }
+
+    fn committed(&self) -> u64 {
+        self.check.committed()
+    }
+
+    fn judged(&self) -> Judged {
+        self.judged
+    }
+
+    fn search(&self, budget: u64) -> crate::check::Verdict {
+        let (history, commands) = (&self.history, &self.commands);
+        crate::check::search::<MachineOf<P>>(history, commands, &self.answers, None, budget)
+    }
+
+    fn explain(&self, violation: &Violation, trace: &[Event], names: &[String]) -> Cause {
+        P::explain(violation, trace, names)
+    }
+
+    fn why_not(&self, kernel: &Kernel, trace: &[Event], question: Question) -> Vec<Because> {
+        P::why_not(&Scene { cast: self, kernel, trace }, question)
+    }
+
+    fn waits(&self, kernel: &Kernel, trace: &[Event]) -> Vec<WhyNot> {
+        P::waits(&Scene { cast: self, kernel, trace })
+    }
+
+    fn configure(&mut self, node: NodeId, setup: &Setup) {
+        self.members[node.index()].config = Some(Rc::new(P::config(setup)));
+    }
+
+    fn relies_on(&self, node: NodeId) -> Vec<NodeId> {
+        self.process(node).map_or(Vec::new(), P::relies_on)
+    }
+
+    fn ignores_order(&self, node: NodeId, order: u8, arguments: &[u64]) -> Option<&'static str> {
+        P::ignores_command(self.process(node)?, order, arguments)
+    }
+
+    fn overrules(
+        &self,
+        node: Option<NodeId>,
+        servers: u16,
+        parameter: &str,
+    ) -> Option<(u64, &'static str)> {
+        let own = node.and_then(|node| self.members[node.index()].config.as_ref());
+        P::overrules(own.unwrap_or(&self.config), servers, parameter)
+    }
+
+    fn understands(&self, call: &OperationCall) -> bool {
+        P::request(call, 1).is_some()
+    }
+
+    fn is_abridged(&self, place: usize) -> bool {
+        let returned = self.history.get(place).is_some_and(|it| it.returned_us.is_some());
+        returned && self.answers.get(place).is_some_and(Option::is_none)
+    }
+}

@@ -1,0 +1,81 @@
+//! Hints for a protocol that wants more thorough random scenarios than the generic ones: faults
+//! aimed at single messages, and crashes triggered by its events.
+
+use crate::rng::Rng;
+use crate::scenario::ast::{Kind, OrderCall, Range, Selector};
+use alloc::vec::Vec;
+
+/// How to generate random scenarios for one protocol. Build it with `..RandomRuns::DEFAULT`,
+/// because fields may be added. A name that is listed twice is picked twice as often.
+pub struct RandomRuns {
+    /// How many steps an operation takes with so many servers. It decides the length of a run.
+    pub operation_steps: fn(u64) -> u64,
+    /// Whether a leader sends heartbeats.
+    pub heartbeats: bool,
+    /// Adds the lines that set the parameters for a seed.
+    pub parameters: fn(&Pace, u64, &mut Vec<Kind>),
+    /// Adds lines that switch on optional features. Most runs call it.
+    pub features: fn(&Pace, &mut Rng, &mut Vec<Kind>),
+    /// Draws an operator's command for a cluster of so many servers, and its recipient.
+    pub command: fn(&mut Rng, u64) -> Option<(Selector, OrderCall)>,
+    /// The only client operation. If it is empty, clients use the key-value operations.
+    pub operation: &'static str,
+    /// Kinds of message between servers. Without any, servers have no election timer either.
+    pub messages: &'static [&'static str],
+    /// Kinds of message from a server to a client.
+    pub replies: &'static [&'static str],
+    /// Events that can trigger a fault.
+    pub events: &'static [&'static str],
+    /// More of them, too rare to be picked as often.
+    pub rare: &'static [&'static str],
+    /// Those of both lists that happen so often that they trigger a fault only once.
+    pub frequent: &'static [&'static str],
+    /// Whether sweeps compare the protocol's checks with a brute-force check of Raft's properties.
+    pub reference_checker: bool,
+}
+
+impl RandomRuns {
+    /// No parameters, features, commands, messages or events.
+    pub const DEFAULT: RandomRuns = RandomRuns {
+        operation_steps: |servers| 3 * servers + 2,
+        heartbeats: false,
+        parameters: |_, _, _| {},
+        features: |_, _, _| {},
+        command: |_, _| None,
+        operation: "",
+        messages: &[],
+        replies: &[],
+        events: &[],
+        rare: &[],
+        frequent: &[],
+        reference_checker: false,
+    };
+}
+
+/// What a random scenario has drawn before the protocol's parameters. Times are in microseconds.
+#[non_exhaustive]
+pub struct Pace {
+    /// The network's latency.
+    pub latency: Range,
+    /// How long a sync takes.
+    pub disk: Range,
+    /// A suitable interval between heartbeats.
+    pub heartbeat_us: u64,
+    /// A suitable election timeout.
+    pub election: Range,
+    /// The number of servers.
+    pub nodes: u64,
+}
+
+impl Pace {
+    /// From its fields, in their order.
+    pub fn new(
+        latency: Range,
+        disk: Range,
+        heartbeat_us: u64,
+        election: Range,
+        nodes: u64,
+    ) -> Pace {
+        Pace { latency, disk, heartbeat_us, election, nodes }
+    }
+}

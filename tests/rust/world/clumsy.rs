@@ -1,0 +1,109 @@
+//! A protocol as somebody's first one may be: more timers than fit, timers that never run out,
+//! messages to nobody, servers that answer the workload themselves.
+
+use happens_before::declare::{Declaration, MessageKind, Sign};
+use happens_before::machine::{Answer, Command, KeyValue};
+use happens_before::process::{
+    Context, NodeId, Process, Refusal, RequestId, Role, Stored, Wire, WriteId,
+};
+use happens_before::protocols::Registered;
+use happens_before::run::Run;
+use happens_before::scenario::ast::OperationCall;
+use happens_before::world::{Protocol, Setup, What};
+use std::rc::Rc;
+use std::string::String;
+
+#[derive(Clone, Debug, Hash)]
+struct Ask(RequestId);
+
+impl Wire for Ask {
+    fn kind(&self) -> u8 {
+        0
+    }
+}
+
+#[derive(Clone, Debug)]
+struct Clumsy;
+
+impl Process for Clumsy {
+    type Message = Ask;
+    type Record = ();
+    type Request = Command;
+    type Response = Answer;
+    type Timer = u64;
+    type Config = ();
+
+    fn boot(
+        cx: &mut Context<Self>,
+        _: &Rc<()>,
+        _: &mut dyn Iterator<Item = Stored<'_, ()>>,
+    ) -> Result<Self, Refusal> {
+        if cx.role() == Role::Server {
+            cx.set_timer(u64::MAX, u64::MAX);
+            cx.set_timer(1, 1_000);
+        }
+        Ok(Clumsy)
+    }
+    fn on_message(&mut self, _: NodeId, &Ask(id): &Ask, cx: &mut Context<Self>) {
+        cx.reply(id, Answer::Done, WriteId::NONE);
+    }
+    /// One timer after the other, each with a name of its own; at the 400th all at once.
+    fn on_timer(&mut self, timer: u64, cx: &mut Context<Self>) {
+        let many = if timer == 400 { 300 } else { 1 };
+        (1..=many).for_each(|next| cx.set_timer(timer + next, 1_000));
+    }
+    fn on_request(&mut self, id: RequestId, request: &Command, cx: &mut Context<Self>) {
+        let to = if **request.key() == *"nobody" { NodeId(77) } else { NodeId(0) };
+        cx.send(to, Ask(id), WriteId::NONE);
+    }
+}
+
+struct Clumsies;
+
+impl Protocol for Clumsies {
+    type Process = Clumsy;
+    type Machine = KeyValue;
+    type Check = ();
+    const DECLARATION: &'static Declaration = &Declaration::minimal(
+        "clumsy",
+        &[MessageKind { name: "ask", sign: Sign::Carry, label: "ask" }],
+    );
+    fn config(_: &Setup) {}
+    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
+        Command::parse(&call.name, &call.arguments, fresh)
+    }
+}
+
+const KNOWN: &[Registered] = &[Registered::of::<Clumsies>()];
+
+/// The run and what is wrong with it.
+fn play(lines: &str) -> (Run, String) {
+    let text = std::format!("protocol clumsy\nnodes 1\n{lines}");
+    let mut run = Run::among(&text, KNOWN).unwrap_or_else(|wrong| panic!("{wrong:#?}"));
+    run.finish();
+    let wrong = run.violations().first().map(|violation| violation.statement.clone());
+    (run, wrong.unwrap_or_default())
+}
+
+#[test]
+fn timers_may_have_any_number_of_names_but_not_all_at_once() {
+    let (run, wrong) = play("end 390ms\n");
+    assert_eq!(wrong, "");
+    let timers = run.events().iter().filter(|event| event.what == What::Timer);
+    assert_eq!(timers.count(), 390, "each has run out, and the one that never does has not");
+    let (_, wrong) = play("end 1s\n");
+    assert!(wrong.contains("more than 256 timers are set at once"), "{wrong}");
+}
+
+#[test]
+fn a_message_to_nobody_is_a_broken_assumption() {
+    let (_, wrong) = play("client c1 every 10ms put nobody\nend 100ms\n");
+    assert!(wrong.contains("it sends to node 77, which is not there"), "{wrong}");
+}
+
+#[test]
+fn a_client_goes_on_whoever_answers() {
+    let (run, _) = play("client c1 every 10ms put x\nend 300ms\n");
+    let answers = run.events().iter().filter(|event| event.what == What::Answer).count();
+    assert!(answers > 5, "{answers} answers");
+}
