@@ -17,7 +17,7 @@ export function addresses(manifest = readFileSync(MANIFEST, "utf8")) {
   };
 }
 
-/** The addresses as constants for Vite; `web/player/addresses.ts` reads them. */
+/** The addresses as constants for Vite; `web/shared/addresses.ts` reads them. */
 export function addressConstants() {
   const { repository, site } = addresses();
   return { REPOSITORY_URL: JSON.stringify(repository), SITE_URL: JSON.stringify(site) };

@@ -7,7 +7,7 @@ import { build } from "vite";
 import { ROOT } from "./stages.mjs";
 
 const DIST = join(ROOT, "dist");
-const WORKER = join(ROOT, "web/lab/service-worker.ts");
+const WORKER = join(ROOT, "web/site/service-worker.ts");
 /** Files with a hash of their content in their name. */
 const HASHED = /^assets\//;
 const NAME = "sw.js";

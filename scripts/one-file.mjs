@@ -1,5 +1,5 @@
 // The page that is one file, but for the run and the engine: the player as one script, with its
-// style and fonts. `web/player/take/one-file.ts` puts the rest in when somebody saves it.
+// style and fonts. `web/player/export/one-file.ts` puts the rest in when somebody saves it.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";

@@ -1,11 +1,11 @@
 // The player of a page that is one file: all that it needs is in the page itself, put there by
-// `player/take/one-file.ts`. It opens the run at the moment at which it was saved.
+// `player/export/one-file.ts`. It opens the run at the moment at which it was saved.
 
 import * as texts from "#texts";
-import "./lab/page.css";
+import "./site/page.css";
 import { HappensBefore } from "./player/player.js";
-import type { Opening } from "./player/opening.js";
-import { unpackPlaces } from "./player/places.js";
+import type { Opening } from "./engine/opening.js";
+import { unpackPlaces } from "./engine/places.js";
 
 customElements.define("happens-before", HappensBefore);
 

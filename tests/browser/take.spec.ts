@@ -195,7 +195,7 @@ test("a caption that could not be gone to says so, and the next press goes there
 
 test("what cannot be fetched leaves no empty dialog", async ({ page }) => {
   await openPage(page);
-  await page.route(/\/take-.*\.js$/, (route) => route.abort());
+  await page.route(/\/export-dialog-.*\.js$/, (route) => route.abort());
   await page.getByRole("button", { name: "Share this run" }).click();
   await expect(page.locator(".toast")).toContainText("That could not be fetched.");
   await expect(dialog(page)).toHaveCount(0);

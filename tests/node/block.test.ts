@@ -8,7 +8,7 @@ import { optionsOf } from "../../web/package/block.js";
 import { elementsOf } from "../../web/package/hast.js";
 import { happensBefore } from "../../web/package/markdown-it.js";
 import { remarkHappensBefore } from "../../web/package/remark.js";
-import { guarded } from "../../web/player/guard.js";
+import { guarded } from "../../web/engine/guard.js";
 
 // The packaged plug-ins find the engine by a file URL; the development server gives a path instead.
 vi.mock("../../web/generated/happens_before_bg.wasm?url", () => ({

@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { CATALOGUE, digest, HORIZON_US, loadEngine } from "../../scripts/engine.mjs";
-import type { CheckView } from "../../web/player/interface.js";
+import type { CheckView } from "../../web/engine/interface.js";
 
 const lines = readFileSync("core/src/catalogue/digests.txt", "utf8").split("\n");
 const native = new Map(

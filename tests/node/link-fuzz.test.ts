@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { BadLink, packFragment, unpackFragment } from "../../web/player/share.js";
+import { BadLink, packFragment, unpackFragment } from "../../web/player/export/share.js";
 
 const SEED = Number(process.env["FUZZ_SEED"] ?? 1);
 const SECONDS = Number(process.env["FUZZ_SECONDS"] ?? 0);

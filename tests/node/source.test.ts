@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { loadEngine } from "../../scripts/engine.mjs";
 import { handlersOf, marksOf, timerName } from "../../web/player/explain/source.js";
 import type { Source } from "../../web/player/explain/source.js";
-import type { Handled } from "../../web/player/interface.js";
+import type { Handled } from "../../web/engine/interface.js";
 
 const Engine = await loadEngine();
 const known: string[] = Engine.protocols();

@@ -9,9 +9,9 @@ const state = vi.hoisted(() => ({
 }));
 
 vi.mock("./module.js", () => ({ checker: {}, init: () => Promise.resolve(), wasmUrl: "" }));
-vi.mock("../player/wasm-module.js", () => ({ compileModule: () => Promise.resolve() }));
+vi.mock("../engine/wasm-module.js", () => ({ compileModule: () => Promise.resolve() }));
 vi.mock("./worker.ts?worker&url", () => ({ default: "" }));
-vi.mock("../player/worker-hand.js", () => ({
+vi.mock("../engine/worker-client.js", () => ({
   paced: (count: number) => count,
   firstWorker: async () => {
     state.started += 1;

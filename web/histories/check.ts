@@ -2,7 +2,7 @@
 // slice by slice, so that it can be stopped and allowed more. Decides nothing.
 
 import * as texts from "#texts";
-import { firstWorker, paced } from "../player/worker-hand.js";
+import { firstWorker, paced } from "../engine/worker-client.js";
 import type {
   Asking,
   Choices,
@@ -13,7 +13,7 @@ import type {
   Progress,
   Unreadable,
 } from "./interface.js";
-import { compileModule } from "../player/wasm-module.js";
+import { compileModule } from "../engine/wasm-module.js";
 import { Job } from "./job.js";
 import type { Answer, Request } from "./job.js";
 import { Rows } from "./rows.js";

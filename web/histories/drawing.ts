@@ -1,6 +1,6 @@
 // What the painters of a history share: what is to be drawn, and where a lane's bars are.
 
-import type { Palette } from "../player/palette.js";
+import type { Palette } from "../shared/palette.js";
 import type { Camera } from "./camera.js";
 import type { Picture } from "./interface.js";
 import type { Rows } from "./rows.js";

@@ -2,7 +2,7 @@
 // under them, faults as hatched bands behind them, and how far all orders agree.
 
 import * as texts from "#texts";
-import { tickStep, tickText } from "../player/ticks.js";
+import { tickStep, tickText } from "../shared/ticks.js";
 import { AXIS, BEFORE } from "./camera.js";
 import { barY } from "./drawing.js";
 import type { Context, Drawing } from "./drawing.js";

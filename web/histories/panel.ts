@@ -4,8 +4,8 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import * as icons from "../player/icons.js";
-import { countText } from "../player/quantities.js";
+import * as icons from "../shared/icons.js";
+import { countText } from "../shared/quantities.js";
 import { cycleTemplate } from "./cycle.js";
 import type { CycleHost } from "./cycle.js";
 import type { Look, Order, Picture } from "./interface.js";

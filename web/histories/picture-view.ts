@@ -1,11 +1,11 @@
 // The canvas of a history: what is laid out, which stretch of it is seen, and the hand on it.
 // Draws when it is told to and when a hand moves it; no frames at rest.
 
-import { readPalette } from "../player/palette.js";
-import type { Palette } from "../player/palette.js";
+import { readPalette } from "../shared/palette.js";
+import type { Palette } from "../shared/palette.js";
 import { BEFORE, Camera } from "./camera.js";
 import type { Picture } from "./interface.js";
-import { Hand } from "./hand.js";
+import { Pointer } from "./pointer.js";
 import { paint } from "./paint.js";
 import { NONE } from "./rows.js";
 import type { Rows } from "./rows.js";
@@ -51,7 +51,7 @@ export class PictureView {
     this.#palette = readPalette(probe);
     this.#size = new ResizeObserver(() => this.#resize());
     this.#size.observe(canvas.parentElement ?? canvas);
-    new Hand(this).attach(canvas);
+    new Pointer(this).attach(canvas);
   }
 
   get scene(): Scene | undefined {

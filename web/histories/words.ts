@@ -1,7 +1,7 @@
 // What the page says of a check, in sentences. Never touches the page.
 
 import * as texts from "#texts";
-import { clockText } from "../player/format.js";
+import { clockText } from "../shared/format.js";
 import type { Bad, Look, Picture, Progress, Report, Unreadable } from "./interface.js";
 import { Fate } from "./rows.js";
 import type { Rows } from "./rows.js";

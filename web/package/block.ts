@@ -3,7 +3,7 @@
 // Node, while a site is built.
 
 import * as texts from "#texts";
-import { Engine, guarded, loadEngineSync, Refused } from "../player/engine.js";
+import { Engine, guarded, loadEngineSync, Refused } from "../engine/engine.js";
 
 /** The name of a block of ours. */
 const NAME = "happens-before";

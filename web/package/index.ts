@@ -9,7 +9,7 @@ export type {
   EventDetail,
   ReadyDetail,
   VerdictDetail,
-} from "../player/events.js";
+} from "../engine/events.js";
 export { Run, ScenarioError } from "./run.js";
 export type { EventKind, RunEvent, Stop } from "./run.js";
-export type { CheckView, Diagnostic, Edit, OperationView, Violation } from "../player/interface.js";
+export type { CheckView, Diagnostic, Edit, OperationView, Violation } from "../engine/interface.js";

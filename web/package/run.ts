@@ -2,7 +2,7 @@
 // what to do step by step. Times are virtual µs. Needs no page.
 
 import * as texts from "#texts";
-import { guarded, Refused } from "../player/guard.js";
+import { guarded, Refused } from "../engine/guard.js";
 import type {
   CheckView,
   Diagnostic,
@@ -10,7 +10,7 @@ import type {
   Engine,
   OperationView,
   Violation,
-} from "../player/interface.js";
+} from "../engine/interface.js";
 
 /** How far a text without an `end` is played when nobody says how far, virtual µs. */
 const HORIZON_US = 10_000_000;
@@ -132,7 +132,7 @@ export class Run {
    * `ScenarioError` when the text cannot be read. */
   static async from(text: string): Promise<Run> {
     checkText("text", text);
-    const engine = await import("../player/engine.js");
+    const engine = await import("../engine/engine.js");
     await engine.loadEngine();
     return new Run(asked(() => new engine.Engine(text)));
   }

@@ -1,7 +1,7 @@
 // The controller with the real engine, and a view that only takes notes.
 import { expect, test, vi } from "vitest";
 import { Controller, type PlayerView } from "./controller.js";
-import { Engine, loadEngine } from "./engine.js";
+import { Engine, loadEngine } from "../engine/engine.js";
 
 vi.mock("../generated/happens_before_bg.wasm?url", () => ({
   default: new URL("../generated/happens_before_bg.wasm", import.meta.url).href,

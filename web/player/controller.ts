@@ -2,16 +2,16 @@
 // order they were given, and the events that a page listens to. It draws nothing.
 
 import * as texts from "#texts";
-import { Announcer } from "./announce.js";
-import type { Clock, Screen } from "./clock.js";
-import type { Tell } from "./events.js";
-import { clockText } from "./format.js";
-import { Refused } from "./guard.js";
-import type { Beats, CheckView, Engine } from "./interface.js";
-import { LiveSession } from "./live-session.js";
-import type { Opening } from "./opening.js";
-import { reach } from "./reach.js";
-import type { SessionListener } from "./session.js";
+import { Announcer } from "./panels/announce.js";
+import type { Clock, Screen } from "../engine/clock.js";
+import type { Tell } from "../engine/events.js";
+import { clockText } from "../shared/format.js";
+import { Refused } from "../engine/guard.js";
+import type { Beats, CheckView, Engine } from "../engine/interface.js";
+import { LiveSession } from "../engine/live-session.js";
+import type { Opening } from "../engine/opening.js";
+import { seekInSlices } from "../engine/sliced-seek.js";
+import type { SessionListener } from "../engine/session.js";
 
 /** How long a looping run rests at its end and at a violation. */
 const LOOP_PAUSE_MS = 2000;
@@ -268,7 +268,7 @@ export class Controller {
     const seeking = {};
     this.#seeking = seeking;
     const isWanted = (): boolean => this.#seeking === seeking;
-    reach(session, timeUs, isWanted, () => {
+    seekInSlices(session, timeUs, isWanted, () => {
       if (!isWanted()) return;
       this.#seeking = undefined;
       // Not in the middle of the command that asked for the seek.

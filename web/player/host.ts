@@ -1,11 +1,11 @@
 // What the parts of the player may ask of it. The element implements it; parts know only this.
 
-import type { Clock } from "./clock.js";
-import type { Point } from "./geometry.js";
-import type { Moved } from "./places.js";
-import type { LiveSession } from "./live-session.js";
-import type { LiveStage } from "./live-stage.js";
-import type { View } from "./view.js";
+import type { Clock } from "../engine/clock.js";
+import type { Point } from "../shared/geometry.js";
+import type { Moved } from "../engine/places.js";
+import type { LiveSession } from "../engine/live-session.js";
+import type { LiveStage } from "./stage/live-stage.js";
+import type { View } from "../engine/view.js";
 
 /** Which dialog is open. */
 export type DialogKind =

@@ -4,55 +4,61 @@
 import * as texts from "#texts";
 import { html, LitElement, nothing } from "lit";
 import type { PropertyValues, TemplateResult } from "lit";
-import type { CatalogueEntry, CheckView, Engine as Simulation } from "./interface.js";
+import type { CatalogueEntry, CheckView, Engine as Simulation } from "../engine/interface.js";
 import PICTURE_STYLE from "../generated/picture.css?inline";
-import { ActionBar } from "./actions.js";
-import { CaptionKeeper } from "./caption.js";
-import { checksTemplate } from "./checks.js";
-import type { Clock } from "./clock.js";
-import { dockTemplate, peekTemplate } from "./dock.js";
-import { loadCatalogue } from "./catalogue.js";
-import { Engine, guarded, loadEngine, Refused } from "./engine.js";
-import { whenFetched } from "./fetched.js";
-import { clockText } from "./format.js";
-import { headerTemplate } from "./header.js";
+import { ActionBar } from "./input/actions.js";
+import { CaptionKeeper } from "./panels/caption.js";
+import { checksTemplate } from "./panels/checks.js";
+import type { Clock } from "../engine/clock.js";
+import { dockTemplate, peekTemplate } from "./timeline/dock.js";
+import { loadCatalogue } from "../engine/catalogue.js";
+import { Engine, guarded, loadEngine, Refused } from "../engine/engine.js";
+import { whenFetched } from "./lazy.js";
+import { clockText } from "../shared/format.js";
+import { headerTemplate } from "./dialogs/header.js";
 import type { Host, Mode } from "./host.js";
-import * as icons from "./icons.js";
+import * as icons from "../shared/icons.js";
 import { Controller } from "./controller.js";
-import { Counters } from "./counters.js";
-import { Fork } from "./fork.js";
-import { handleKey } from "./keys.js";
-import { textOfChild } from "./opening.js";
-import type { Opening } from "./opening.js";
-import { aboutAction } from "./notes.js";
-import { Overlays } from "./overlays.js";
-import { pageAction } from "./page-actions.js";
-import type { Moved } from "./places.js";
-import type { Point } from "./geometry.js";
-import { Pointer } from "./pointer.js";
-import { firstDifference } from "./replay.js";
-import { screen } from "./screen.js";
-import { ScriptPane } from "./script.js";
-import type { LiveSession } from "./live-session.js";
-import { Sparing } from "./sparing.js";
-import type { LiveStage } from "./live-stage.js";
-import { stageTemplate } from "./stage-template.js";
-import type { StageState } from "./stage-template.js";
+import { Counters } from "./panels/counters.js";
+import { Fork } from "./compare/fork.js";
+import { handleKey } from "./input/keys.js";
+import { textOfChild } from "../engine/opening.js";
+import type { Opening } from "../engine/opening.js";
+import { aboutAction } from "./panels/fault-notes.js";
+import { Overlays } from "./dialogs/overlays.js";
+import { pageAction } from "./input/page-actions.js";
+import type { Moved } from "../engine/places.js";
+import type { Point } from "../shared/geometry.js";
+import { Pointer } from "./input/pointer.js";
+import { firstDifference } from "../engine/replay.js";
+import { screen } from "../engine/screen.js";
+import { ScriptPane } from "./panels/script.js";
+import type { LiveSession } from "../engine/live-session.js";
+import { Throttle } from "../shared/throttle.js";
+import type { LiveStage } from "./stage/live-stage.js";
+import { stageTemplate } from "./stage/stage-template.js";
+import type { StageState } from "./stage/stage-template.js";
 import { speakAs } from "../texts/speech.js";
 import { styles } from "./styles.js";
-import { Surface } from "./surface.js";
-import { Surroundings } from "./surroundings.js";
-import { acceptDrops, chooseFile, isRecording, readRecording, textIn } from "./recording.js";
-import { goalsTemplate, keepReached } from "./goals.js";
-import { Questions, questionTemplate } from "./question.js";
+import { Surface } from "./stage/surface.js";
+import { Surroundings } from "../shared/surroundings.js";
+import {
+  acceptDrops,
+  chooseFile,
+  isRecording,
+  readRecording,
+  textIn,
+} from "../engine/recording.js";
+import { goalsTemplate, keepReached } from "./panels/goals.js";
+import { Questions, questionTemplate } from "./panels/question.js";
 import { Talk } from "./talk.js";
-import { recall, remember, ThemeChoice } from "./theme-choice.js";
-import type { Timeline } from "./timeline.js";
-import { Tools } from "./tools.js";
-import { Toast } from "./toast.js";
-import { Transcript } from "./transcript.js";
-import { readView } from "./view.js";
-import type { View } from "./view.js";
+import { recall, remember, ThemeChoice } from "../shared/theme-choice.js";
+import type { Timeline } from "./timeline/timeline.js";
+import { Tools } from "./input/tools.js";
+import { Toast } from "./dialogs/toast.js";
+import { Transcript } from "./panels/transcript.js";
+import { readView } from "../engine/view.js";
+import type { View } from "../engine/view.js";
 import { Views } from "./views.js";
 import {
   anotherSeed,
@@ -63,9 +69,9 @@ import {
   showRetimed,
   undo,
   writeAction,
-} from "./writing.js";
-import { NotFetched } from "./wasm-module.js";
-import { playheadLine } from "./words.js";
+} from "./input/edits.js";
+import { NotFetched } from "../engine/wasm-module.js";
+import { playheadLine } from "./panels/script-lines.js";
 
 const LOOK_EVERY_MS = 100;
 /** After that in one frame what can wait does: the next one is near. */
@@ -481,7 +487,7 @@ export class HappensBefore extends LitElement implements Host {
   /** Text and picture are older than the run. */
   #dirty = false;
   #stale = false;
-  readonly #refreshing = new Sparing(0.15);
+  readonly #refreshing = new Throttle(0.15);
   /** Runs to start from when there is none. */
   #starts: readonly CatalogueEntry[] = [];
 
@@ -804,9 +810,13 @@ export class HappensBefore extends LitElement implements Host {
     this.#turn((story, session) => story.stepToFlag(session, direction));
   }
 
-  #turn(step: (story: typeof import("./story.js"), session: LiveSession) => void): void {
+  #turn(step: (story: typeof import("./panels/story.js"), session: LiveSession) => void): void {
     this.whenOpen(() => {
-      whenFetched(this, import("./story.js"), (story) => this.session && step(story, this.session));
+      whenFetched(
+        this,
+        import("./panels/story.js"),
+        (story) => this.session && step(story, this.session),
+      );
     });
   }
 

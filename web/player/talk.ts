@@ -6,12 +6,12 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import PICTURE_STYLE from "../generated/picture.css?inline";
-import { verdictText } from "./checks.js";
-import { FAR } from "./distance.js";
+import { verdictText } from "./panels/checks.js";
+import { FAR } from "./stage/distance.js";
 import type { Host } from "./host.js";
-import * as icons from "./icons.js";
+import * as icons from "../shared/icons.js";
 import { talkStyles } from "./styles/talk.js";
-import { TALK } from "./surface.js";
+import { TALK } from "./stage/surface.js";
 
 const HOW = "PageDown and PageUp tell the story, B blanks the screen, Escape leaves.";
 /** So long after the pointer has moved the dock is there, and how to go on without it. */

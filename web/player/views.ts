@@ -6,7 +6,7 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Host, Mode } from "./host.js";
 import type { SpaceTimeView } from "./spacetime/view.js";
-import type { Timeline } from "./timeline.js";
+import type { Timeline } from "./timeline/timeline.js";
 
 /** What the views need of the element. */
 export interface ViewsHost extends Host {

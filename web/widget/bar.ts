@@ -2,9 +2,9 @@
 // the door to the page where everything can be done to it.
 
 import * as texts from "#texts";
-import { playground, PLAYGROUND_IS_LOCAL } from "../player/addresses.js";
-import type { Clock } from "../player/clock.js";
-import { clockText } from "../player/format.js";
+import { playground, PLAYGROUND_IS_LOCAL } from "../shared/addresses.js";
+import type { Clock } from "../engine/clock.js";
+import { clockText } from "../shared/format.js";
 import { find } from "./find.js";
 
 /** What the bar does. */

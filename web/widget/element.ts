@@ -4,9 +4,9 @@
 // no page.
 
 import * as texts from "#texts";
-import type { CheckView } from "../player/interface.js";
+import type { CheckView } from "../engine/interface.js";
 import type { Controller } from "../player/controller.js";
-import type { Told } from "../player/events.js";
+import type { Told } from "../engine/events.js";
 import type { Player, Tag } from "./player.js";
 import { BadTag, readSettings, withSeed } from "./settings.js";
 import type { Controls, Settings } from "./settings.js";
@@ -443,7 +443,7 @@ async function playerFor(controls: Controls): Promise<(tag: Tag) => Player> {
 }
 
 async function loadEngine(): Promise<void> {
-  await (await import("../player/engine.js")).loadEngine();
+  await (await import("../engine/engine.js")).loadEngine();
 }
 
 declare global {

@@ -4,10 +4,10 @@
 import * as texts from "#texts";
 import PICTURE_STYLE from "../generated/picture.css?inline";
 import type { Controller } from "../player/controller.js";
-import type { ErrorDetail } from "../player/events.js";
-import type { Opening } from "../player/opening.js";
+import type { ErrorDetail } from "../engine/events.js";
+import type { Opening } from "../engine/opening.js";
 import { HappensBefore } from "../player/player.js";
-import { HostTheme } from "../player/theme.js";
+import { HostTheme } from "../shared/theme.js";
 import type { Player, Tag } from "./player.js";
 import type { Settings, View } from "./settings.js";
 import { adopt } from "./sheets.js";

@@ -4,8 +4,8 @@
 import { html, render, svg } from "lit/html.js";
 import type { TemplateResult } from "lit/html.js";
 import * as texts from "#texts";
-import type { OperationView } from "../player/interface.js";
-import { clockText } from "../player/format.js";
+import type { OperationView } from "../engine/interface.js";
+import { clockText } from "../shared/format.js";
 import STYLE from "./history-pane.css?inline";
 import { wordsWidth, wordsX } from "./bar-words.js";
 import type { Pane, PaneHost } from "./pane.js";

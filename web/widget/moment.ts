@@ -1,8 +1,8 @@
 // What the small player says of an instant: read from the engine in one go, at most ten times a
 // second, and no more than the tag shows. Plain data, no page.
 
-import type { Beats, CheckView, Description, LineView, Violation } from "../player/interface.js";
-import type { Session } from "../player/session.js";
+import type { Beats, CheckView, Description, LineView, Violation } from "../engine/interface.js";
+import type { Session } from "../engine/session.js";
 import type { View } from "./settings.js";
 
 /** An instant in words. */

@@ -1,7 +1,7 @@
 // The views of a run that are fetched when a tag asks for one.
 
-import type { Session } from "../player/session.js";
-import type { Stage } from "../player/stage.js";
+import type { Session } from "../engine/session.js";
+import type { Stage } from "../player/stage/stage.js";
 
 /** What such a view sees of its player. */
 export interface PaneHost {

@@ -2,8 +2,8 @@
 // page. Commands and events go through the `Controller` that each of them has.
 
 import type { Controller } from "../player/controller.js";
-import type { Tell } from "../player/events.js";
-import type { Opening } from "../player/opening.js";
+import type { Tell } from "../engine/events.js";
+import type { Opening } from "../engine/opening.js";
 import type { Settings } from "./settings.js";
 
 /** The tag, as its player sees it. */

@@ -2,19 +2,19 @@
 
 import * as texts from "#texts";
 import PICTURE_STYLE from "../generated/picture.css?inline";
-import { playground } from "../player/addresses.js";
-import { CaptionKeeper } from "../player/caption.js";
-import type { Clock } from "../player/clock.js";
+import { playground } from "../shared/addresses.js";
+import { CaptionKeeper } from "../player/panels/caption.js";
+import type { Clock } from "../engine/clock.js";
 import { Controller } from "../player/controller.js";
-import { Refused } from "../player/guard.js";
-import type { Opening } from "../player/opening.js";
-import { screen } from "../player/screen.js";
-import type { Session } from "../player/session.js";
-import type { Stage } from "../player/stage.js";
-import { Surroundings } from "../player/surroundings.js";
+import { Refused } from "../engine/guard.js";
+import type { Opening } from "../engine/opening.js";
+import { screen } from "../engine/screen.js";
+import type { Session } from "../engine/session.js";
+import type { Stage } from "../player/stage/stage.js";
+import { Surroundings } from "../shared/surroundings.js";
 import { Bar, barMarkup } from "./bar.js";
 import type { BarHost } from "./bar.js";
-import { HostTheme } from "../player/theme.js";
+import { HostTheme } from "../shared/theme.js";
 import { find } from "./find.js";
 import { readMoment } from "./moment.js";
 import type { Moment } from "./moment.js";
@@ -343,7 +343,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
 
   /** Gives the link to the lab this run at this instant. */
   async wantLink(link: HTMLAnchorElement): Promise<void> {
-    const { packFragment } = await import("../player/share.js");
+    const { packFragment } = await import("../player/export/share.js");
     const { digest, scenario: text, time: timeUs } = this.controller;
     link.href = `${playground()}#${await packFragment({ text, timeUs, digest })}`;
   }

@@ -1,7 +1,7 @@
 // The space-time diagram of a tag: that of the page, without its menus and dialogs.
 
 import { SpaceTimeView } from "../player/spacetime/view.js";
-import { Timeline } from "../player/timeline.js";
+import { Timeline } from "../player/timeline/timeline.js";
 import type { Pane, PaneHost } from "./pane.js";
 
 const NARROW_PX = 700;

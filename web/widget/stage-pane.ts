@@ -3,9 +3,9 @@
 
 import * as texts from "#texts";
 import SIGNS from "../generated/signs.json";
-import { NEAR } from "../player/distance.js";
-import type { Session } from "../player/session.js";
-import { Stage } from "../player/stage.js";
+import { NEAR } from "../player/stage/distance.js";
+import type { Session } from "../engine/session.js";
+import { Stage } from "../player/stage/stage.js";
 import { find } from "./find.js";
 
 /** From this width on there is room for ring and logs. */

@@ -4,9 +4,9 @@
 import { html, nothing, render } from "lit/html.js";
 import type { TemplateResult } from "lit/html.js";
 import * as texts from "#texts";
-import { clockText } from "../player/format.js";
-import type { Diagnostic } from "../player/interface.js";
-import { keywordOf, playheadLine } from "../player/words.js";
+import { clockText } from "../shared/format.js";
+import type { Diagnostic } from "../engine/interface.js";
+import { keywordOf, playheadLine } from "../player/panels/script-lines.js";
 import type { Moment } from "./moment.js";
 import STYLE from "./words.css?inline";
 

@@ -1,7 +1,7 @@
 import { CompletionContext } from "@codemirror/autocomplete";
 import { EditorState } from "@codemirror/state";
 import { expect, test } from "vitest";
-import type { Completions } from "../interface.js";
+import type { Completions } from "../../engine/interface.js";
 import { completionSource } from "./completion.js";
 
 const WORDS = {

@@ -1,7 +1,7 @@
 // What could be typed at the cursor, as the engine's parser says.
 
 import type { Completion, CompletionContext, CompletionSource } from "@codemirror/autocomplete";
-import type { Completions } from "../interface.js";
+import type { Completions } from "../../engine/interface.js";
 
 /** Asks what could stand at the end of `prefix`, the beginning of a line of a text. */
 type Ask = (text: string, prefix: string) => Completions | undefined;

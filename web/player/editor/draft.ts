@@ -4,10 +4,10 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import { Engine, guarded, isEngineLoaded, Refused } from "../engine.js";
+import { Engine, guarded, isEngineLoaded, Refused } from "../../engine/engine.js";
 import type { Host } from "../host.js";
-import type { Completions, Diagnostic } from "../interface.js";
-import { playheadLine } from "../words.js";
+import type { Completions, Diagnostic } from "../../engine/interface.js";
+import { playheadLine } from "../panels/script-lines.js";
 import { Editor } from "./editor.js";
 
 const TYPING_PAUSE_MS = 300;

@@ -10,7 +10,7 @@ import type { Diagnostic as Mark } from "@codemirror/lint";
 import { EditorState } from "@codemirror/state";
 import type { Text } from "@codemirror/state";
 import { drawSelection, EditorView, keymap, lineNumbers } from "@codemirror/view";
-import type { Completions, Diagnostic } from "../interface.js";
+import type { Completions, Diagnostic } from "../../engine/interface.js";
 import { completionSource } from "./completion.js";
 import { keywords, movePlayhead, playhead } from "./marks.js";
 import { theme } from "./theme.js";

@@ -4,7 +4,7 @@ import { RangeSetBuilder, StateEffect, StateField } from "@codemirror/state";
 import type { EditorState } from "@codemirror/state";
 import { Decoration, EditorView, ViewPlugin, WidgetType } from "@codemirror/view";
 import type { DecorationSet, ViewUpdate } from "@codemirror/view";
-import { keywordOf } from "../words.js";
+import { keywordOf } from "../panels/script-lines.js";
 
 const KEYWORD = Decoration.mark({ class: "keyword" });
 const AHEAD = Decoration.line({ class: "ahead" });

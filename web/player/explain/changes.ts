@@ -4,7 +4,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { FieldChange, StateChange } from "../interface.js";
+import type { FieldChange, StateChange } from "../../engine/interface.js";
 
 /** What became of a field. */
 export function verdictOf({ before, after }: FieldChange): "new" | "gone" | "changed" | "same" {

@@ -4,9 +4,9 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import { clockText } from "../format.js";
+import { clockText } from "../../shared/format.js";
 import type { Host } from "../host.js";
-import type { Account, Fired, Handled } from "../interface.js";
+import type { Account, Fired, Handled } from "../../engine/interface.js";
 import { changesTemplate } from "./changes.js";
 import { codeTemplate } from "./code.js";
 import { handlersOf, marksOf, timerName } from "./source.js";

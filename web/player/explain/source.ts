@@ -1,7 +1,7 @@
 // What the page knows of a protocol's source: which function handles what, and where each rule is
 // marked. Written by the build, from the same commit as the engine; fetched by `source-files.ts`.
 
-import type { Handled } from "../interface.js";
+import type { Handled } from "../../engine/interface.js";
 
 /** A function as it stands in its file. */
 export interface SourceFunction {

@@ -4,9 +4,9 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import { clockText } from "../format.js";
+import { clockText } from "../../shared/format.js";
 import type { Host } from "../host.js";
-import type { Because, WhyNot } from "../interface.js";
+import type { Because, WhyNot } from "../../engine/interface.js";
 
 /** All that can be asked now, each with its answer. */
 export function whyNotTemplate(host: Host): TemplateResult {

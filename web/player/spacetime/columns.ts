@@ -2,7 +2,7 @@
 // which messages go from which event to which, and what lies in a stretch of time. Plain data; the
 // engine says what an event is.
 
-import type { Engine } from "../interface.js";
+import type { Engine } from "../../engine/interface.js";
 
 // The layout of `picture::spacetime::record` in core.
 const RECORD = 8;

@@ -2,7 +2,7 @@
 // changes its epoch, what a client asked, stamps. A label that would lie on another is left out.
 
 import * as texts from "#texts";
-import { epochColours } from "../palette.js";
+import { epochColours } from "../../shared/palette.js";
 import { Shape } from "./columns.js";
 import { spansIn } from "./scene.js";
 import type { Scene } from "./scene.js";

@@ -3,13 +3,13 @@
 
 import * as texts from "#texts";
 import MEASURES from "../../generated/spacetime.json";
-import { LOST_SIGN, paintSign } from "../canvas.js";
-import { drawLane, drawOperation, hatch } from "../lanes.js";
-import { epochColours } from "../palette.js";
-import { drawTrouble } from "../troubles.js";
+import { LOST_SIGN, paintSign } from "../stage/canvas.js";
+import { drawLane, drawOperation, hatch } from "../timeline/lanes.js";
+import { epochColours } from "../../shared/palette.js";
+import { drawFaultSpan } from "../timeline/fault-spans.js";
 import { paintBands } from "./bands.js";
 import { LONGEST_NAME, NAMES_AT } from "./camera.js";
-import { tickStep, tickText } from "../ticks.js";
+import { tickStep, tickText } from "../../shared/ticks.js";
 import { Line, NONE, Shape } from "./columns.js";
 import type { Arrow } from "./columns.js";
 import { Labels } from "./labels.js";
@@ -184,7 +184,7 @@ function paintLanes(cx: Context, scene: Scene, window: Window): void {
       if (trouble.from > window.toUs || trouble.to < window.fromUs) continue;
       const y = camera.across(scene.laneOf[trouble.lane] ?? 0);
       const [from, to] = [x(trouble.from), x(Math.min(trouble.to, window.toUs))];
-      drawTrouble(cx, palette, trouble, { from, to, y, pitch: MEASURES.bar * 1.6 });
+      drawFaultSpan(cx, palette, trouble, { from, to, y, pitch: MEASURES.bar * 1.6 });
     }
   });
 }

@@ -1,12 +1,12 @@
 // Everything that one drawing of the space-time diagram needs to know, gathered in one place for
 // those who paint and for those who look what is under a pointer. Plain data.
 
-import type { Sign } from "../canvas.js";
-import type { CutView } from "../interface.js";
-import type { LaneSpan } from "../lanes.js";
-import type { Palette } from "../palette.js";
-import type { Operation } from "../timeline.js";
-import type { Trouble } from "../troubles.js";
+import type { Sign } from "../stage/canvas.js";
+import type { CutView } from "../../engine/interface.js";
+import type { LaneSpan } from "../timeline/lanes.js";
+import type { Palette } from "../../shared/palette.js";
+import type { Operation } from "../timeline/timeline.js";
+import type { FaultSpan } from "../timeline/fault-spans.js";
 import type { Camera } from "./camera.js";
 import type { Arrow, Columns, Flying } from "./columns.js";
 import { NONE } from "./columns.js";
@@ -40,7 +40,7 @@ export interface Scene {
   readonly said: ReadonlyMap<string, string>;
   /** What a mark says beyond its name. */
   readonly markSaid: (event: number) => string;
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly FaultSpan[];
   readonly partitions: readonly (readonly [number, number])[];
   readonly cuts: readonly CutView[];
   readonly flying: readonly Flying[];

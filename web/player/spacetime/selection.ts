@@ -1,7 +1,7 @@
 // What is chosen in the space-time diagram: one event with its causal past or future, or two and
 // how they stand to each other. The engine knows what happened before what; this only keeps it.
 
-import type { Engine, Relation } from "../interface.js";
+import type { Engine, Relation } from "../../engine/interface.js";
 import { NONE } from "./columns.js";
 import type { Columns } from "./columns.js";
 import type { Emphasis } from "./scene.js";

@@ -1,0 +1,26 @@
+// A protocol's known mistakes, switched on and off in a text.
+
+import * as texts from "#texts";
+import type { Host, Other } from "../host.js";
+
+const PROTOCOL = /^(\s*protocol\s+[\w-]+)(\s+with\s+bug\s+[\w-]+(?:\s*,\s*[\w-]+)*)?/m;
+
+/** The text with a mistake more; the same text where no line says the protocol. */
+export function withBug(text: string, bug: string): string {
+  return text.replace(PROTOCOL, (_all, protocol: string, bugs?: string) =>
+    bugs === undefined ? `${protocol} with bug ${bug}` : `${protocol}${bugs}, ${bug}`,
+  );
+}
+
+/** This run with a mistake that it does not make, or without one that it makes. */
+export function otherRule(host: Host, name: string): Other {
+  const text = host.session?.text ?? "";
+  if (!(host.view?.description.bugs ?? []).includes(name))
+    return {
+      title: texts.withMistake(name),
+      text: withBug(text, name),
+      within: texts.withThatMistake,
+    };
+  const without = host.session?.read((engine) => engine.without_bug(name)) ?? text;
+  return { title: texts.withoutMistake(name), text: without, within: texts.withoutThatMistake };
+}

@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import type { OperationView } from "../../engine/interface.js";
+import { divergenceForClients } from "./divergence.js";
+
+const put = (invoked: number, returned?: number): OperationView => ({
+  client: "c1",
+  request: `put x ${invoked}`,
+  answer: returned === undefined ? "" : "ok",
+  invoked,
+  returned,
+  state: returned === undefined ? "open" : "ok",
+});
+
+test("two protocols part where a client is answered at another time, once that is known", () => {
+  const beside = [put(100, 150), put(200, 290)];
+  const stage = [put(100, 150), put(200, 270)];
+  expect(divergenceForClients(beside, stage, 260)).toBeUndefined();
+  expect(divergenceForClients(beside, stage, 300)).toEqual({
+    time: 270,
+    here: "c1 still waits",
+    there: "c1 has its answer to put x 200",
+    same: 1,
+  });
+  expect(divergenceForClients(stage, stage, 300)).toBeUndefined();
+});
+
+test("or where one asks what the other does not", () => {
+  const parting = divergenceForClients([put(100, 150), put(160)], [put(100, 150)], 300);
+  expect(parting).toMatchObject({ time: 160, here: "c1 asks put x 160", there: "" });
+});

@@ -1,0 +1,218 @@
+// The same faults under other protocols and rules: what each costs, and the presses that let one
+// play beside this run, or give this run another protocol. Fetched when it is first opened; knows
+// no protocol by name.
+
+import * as texts from "#texts";
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import { Engine as Simulator, guarded, Refused } from "../../engine/engine.js";
+import { clockText } from "../../shared/format.js";
+import type { Host, Other } from "../host.js";
+import type { CheckView, Counts, Engine, Switched } from "../../engine/interface.js";
+import { otherRule } from "./bugs.js";
+import { bytesText, countText, millisecondsText } from "../../shared/quantities.js";
+
+/** How far a text without an end is played at least, and any text at most: virtual µs. */
+const LEAST_US = 2_000_000;
+const MOST_US = 30_000_000;
+
+/** One protocol's run of the same faults. */
+interface Column {
+  readonly name: string;
+  readonly title: string;
+  /** The text under it; nothing when it is the one that runs. */
+  readonly switched: Switched | undefined;
+  readonly counts: Counts;
+  readonly checks: readonly CheckView[];
+}
+
+interface Row {
+  readonly label: string;
+  readonly value: (column: Column) => string;
+}
+
+const tableRows = (): readonly Row[] => [
+  { label: texts.answersToClients, value: ({ counts }) => countText(counts.answered) },
+  { label: texts.givenUp, value: ({ counts }) => countText(counts.given_up) },
+  { label: texts.messagesBetweenServers, value: ({ counts }) => countText(counts.messages) },
+  { label: texts.perAnswer, value: ({ counts }) => perAnswer(counts.messages, counts) },
+  { label: texts.bytesBetweenServers, value: ({ counts }) => bytesText(counts.bytes) },
+  { label: texts.delaysToAnAnswer, value: ({ counts }) => String(counts.rounds) },
+  { label: texts.syncsOfDisks, value: ({ counts }) => countText(counts.syncs) },
+  { label: texts.syncsBeforeAnAnswer, value: ({ counts }) => String(counts.syncs_waited) },
+  { label: texts.waitForAnAnswer, value: ({ counts }) => millisecondsText(counts.wait) },
+  { label: texts.waitAtWorst, value: ({ counts }) => millisecondsText(counts.wait_longest) },
+  { label: texts.nobodyWasAnswered, value: ({ counts }) => millisecondsText(counts.unavailable) },
+  { label: texts.leaders, value: ({ counts }) => countText(counts.leaders) },
+  { label: texts.checks, value: ({ checks }) => verdict(checks) },
+];
+
+/** The comparison of one run, made when its dialog opens. */
+export class Protocols {
+  #columns: Column[] = [];
+  #untilUs = 0;
+  #over = false;
+  #stopped = false;
+
+  /** Nobody waits for it any more. */
+  stop(): void {
+    this.#stopped = true;
+  }
+
+  /** Plays the run under each protocol that serves the same clients. */
+  async play(host: Host): Promise<void> {
+    const { session } = host;
+    if (session === undefined) return;
+    const end = session.read((engine) => engine.end());
+    const head = session.read((engine) => engine.head()) ?? 0;
+    this.#untilUs = Math.min(MOST_US, end ?? Math.max(LEAST_US, head));
+    const own = host.view?.description.protocol.name ?? "";
+    const operations = session.read(operationsOf) ?? "";
+    for (const name of [own, ...Simulator.protocols().filter((known) => known !== own)]) {
+      // One at a time, and a frame between them: the page stays awake.
+      await new Promise((resolve) => window.setTimeout(resolve));
+      if (this.#stopped) return;
+      const switched =
+        name === own ? undefined : trySwitch(() => session.read((e) => e.switched(name)));
+      if (name !== own && switched === undefined) continue;
+      const column = guarded(() => {
+        const engine = new Simulator(switched?.text ?? session.text);
+        if (operationsOf(engine) !== operations) return undefined;
+        engine.seek(this.#untilUs);
+        const title = engine.describe().protocol.title;
+        const [counts, checks] = [engine.counts(), engine.checks()];
+        engine.free();
+        return { name, title, switched, counts, checks };
+      });
+      if (column) this.#columns.push(column);
+      host.requestUpdate();
+    }
+    this.#over = true;
+    host.requestUpdate();
+  }
+
+  template(host: Host): TemplateResult {
+    const asides = this.#columns.some(({ switched }) => (switched?.aside.length ?? 0) > 0);
+    return html`<p>${texts.protocolsHelp(clockText(this.#untilUs))}</p>
+      <div class="costs-box">
+        <table class="costs">
+          <thead>
+            <tr>
+              <td></td>
+              ${this.#columns.map(({ title }) => html`<th scope="col">${title}</th>`)}
+            </tr>
+            <tr class="costs-doors">
+              <td></td>
+              ${this.#columns.map((column) => html`<td>${columnButtons(host, column)}</td>`)}
+            </tr>
+          </thead>
+          <tbody>
+            ${tableRows().map(
+              ({ label, value }) =>
+                html`<tr>
+                  <th scope="row">${label}</th>
+                  ${this.#columns.map((column) => html`<td>${value(column)}</td>`)}
+                </tr>`,
+            )}
+          </tbody>
+        </table>
+      </div>
+      <p class="dim" role="status">
+        ${this.#over ? (asides ? texts.linesBecomeComments : nothing) : texts.playingTheOthers}
+      </p>
+      ${mistakesTemplate(host)}`;
+  }
+}
+
+/** Opens another run beside this one. */
+function sideBySide(host: Host, other: Other): void {
+  host.overlays.closeDialog();
+  host.fork.beside(other);
+}
+
+/** The protocol's known mistakes: with one that is off, without one that is on. */
+function mistakesTemplate(host: Host): TemplateResult | typeof nothing {
+  const declaration = host.session?.read((engine) => engine.declaration());
+  if (declaration === undefined || declaration.bugs.length === 0) return nothing;
+  const on = host.view?.description.bugs ?? [];
+  const bugs = declaration.bugs.toSorted(
+    (a, b) => Number(on.includes(b.name)) - Number(on.includes(a.name)),
+  );
+  const open = (event: Event): void => {
+    event.preventDefault();
+    const form = event.currentTarget;
+    const chosen = form instanceof HTMLFormElement ? new FormData(form).get("mistake") : null;
+    const bug = bugs.find(({ name }) => name === chosen);
+    if (bug) sideBySide(host, otherRule(host, bug.name));
+  };
+  return html`<h3 class="costs-more">${texts.mistakesHelp}</h3>
+    <form class="dialog-tools" @submit=${open}>
+      <select class="mistake" name="mistake" aria-label=${texts.mistake}>
+        ${bugs.map(
+          ({ name, about }) =>
+            html`<option value=${name}>
+              ${on.includes(name) ? texts.withoutIt : texts.withIt} ${name}: ${about}
+            </option>`,
+        )}
+      </select>
+      <button class="button">${texts.sideBySide}</button>
+    </form>`;
+}
+
+function columnButtons(host: Host, column: Column): TemplateResult {
+  const { title, switched } = column;
+  if (switched === undefined) return html`<span class="dim">${texts.shareWhat}</span>`;
+  const other = { title, text: switched.text, within: texts.underProtocol(title) };
+  return html`<div class="costs-buttons">
+    <button
+      class="button"
+      aria-label=${texts.sideBySideWith(title)}
+      @click=${() => sideBySide(host, other)}
+    >
+      ${texts.sideBySide}
+    </button>
+    ${switchButton(host, column)}
+  </div>`;
+}
+
+function switchButton(host: Host, { title, switched }: Column): TemplateResult {
+  if (switched === undefined) return html`<span class="dim">${texts.shareWhat}</span>`;
+  const choose = (): void => {
+    host.overlays.closeDialog();
+    host.editText(switched.text);
+    const aside = switched.aside.length;
+    host.say(aside === 0 ? texts.nowProtocol(title) : texts.nowProtocolAside(title, aside), true);
+  };
+  return html`<button class="button" aria-label=${texts.switchTo(title)} @click=${choose}>
+    ${texts.switchProtocol}
+  </button>`;
+}
+
+/** Names of the operations that its clients can ask for. */
+function operationsOf(engine: Engine): string {
+  return engine
+    .declaration()
+    .operations.map(({ name }) => name)
+    .join(" ");
+}
+
+function trySwitch<T>(call: () => T): T | undefined {
+  try {
+    return call();
+  } catch (error: unknown) {
+    if (error instanceof Refused) return undefined;
+    throw error;
+  }
+}
+
+function perAnswer(count: number, { answered }: Counts): string {
+  return answered === 0 ? "–" : (count / answered).toFixed(1);
+}
+
+function verdict(checks: readonly CheckView[]): string {
+  // What the text expects it expects of its own protocol: only checks are compared.
+  const violated = checks.filter(
+    ({ state, formal }) => state === "violated" && formal !== "",
+  ).length;
+  return violated === 0 ? texts.allHoldTick : texts.violatedCross(violated);
+}

@@ -1,0 +1,326 @@
+// The menu or dialog that lies over the player: opening, closing, where the focus returns,
+// and the clock that holds meanwhile. One of each at most.
+
+import * as texts from "#texts";
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import { Palette } from "./commands.js";
+import { dialogTemplate, serversOf } from "./dialogs.js";
+import type { DialogState } from "./dialogs.js";
+import { loadCatalogue } from "../../engine/catalogue.js";
+import type { ChaosForm } from "./chaos.js";
+import type { Explanation } from "../explain/explanation.js";
+import type { Exploration } from "../search/explore.js";
+import type { DialogKind, Entry, Host, MenuState, OverlayDoor, Place } from "../host.js";
+import {
+  choiceEntries,
+  explainingEntries,
+  menuTemplate,
+  placeMenu,
+  putBackEntry,
+} from "./menus.js";
+import { aboutNode } from "../panels/fault-notes.js";
+import { SideList, sidesOf } from "../input/partition.js";
+import { messageName } from "../../shared/quantities.js";
+import { SelfTest } from "./self-test.js";
+import type { Protocols } from "../compare/protocols.js";
+import type { ExportDialog } from "../export/export-dialog.js";
+
+/** Dialogs that would change a run, or give it away as a link. */
+const CHANGING: readonly DialogKind[] = [
+  "partition",
+  "chaos",
+  "explore",
+  "share",
+  "self-test",
+  "protocols",
+];
+/** Dialogs that explain a run. */
+const EXPLAINING: readonly DialogKind[] = ["event", "why-not", "inspect"];
+const NOWHERE = { x: 80, y: 120 };
+
+/** Menus and dialogs of one player. */
+export class Overlays implements OverlayDoor {
+  readonly #host: Host;
+  readonly #sides = new SideList();
+  readonly #palette = new Palette();
+  #chaos: ChaosForm | undefined;
+  #exploration: Exploration | undefined;
+  #explanation: Explanation | undefined;
+  #protocols: Protocols | undefined;
+  #exportDialog: ExportDialog | undefined;
+  readonly #selfTest = new SelfTest();
+  #menu: MenuState | undefined;
+  #placed: MenuState | undefined;
+  #dialog: DialogState | undefined;
+  #returnFocus: Element | null = null;
+
+  constructor(host: Host) {
+    this.#host = host;
+  }
+
+  /** Whether something lies over the player. */
+  get open(): boolean {
+    return this.#menu !== undefined || this.#dialog !== undefined;
+  }
+
+  /** After the page has been rendered: places the menu, shows the dialog as modal. */
+  rendered(root: ShadowRoot): void {
+    if (this.#menu !== this.#placed) {
+      this.#placed = this.#menu;
+      if (this.#menu) placeMenu(root, this.#menu, this.#host.phone);
+    }
+    const dialog = root.querySelector("dialog");
+    if (!dialog || dialog.open) return;
+    dialog.showModal();
+    dialog.querySelector<HTMLElement>(".palette-field")?.focus();
+  }
+
+  openMenu(menu: MenuState): void {
+    this.#returnFocus ??= this.#host.root.activeElement;
+    this.#host.clock?.hold("menu");
+    this.#menu = menu;
+    this.#host.requestUpdate();
+  }
+
+  openStep(entry: Entry): void {
+    if (this.#menu === undefined || entry.steps === undefined) return;
+    const back = { ...this.#menu, focus: entry.label };
+    const before = {
+      label: texts.stepBackInMenu,
+      note: "",
+      ghost: "",
+      run: () => this.openMenu(back),
+    };
+    this.openMenu({
+      ...this.#menu,
+      title: `${this.#menu.title} · ${entry.label}`,
+      entries: [before, ...entry.steps],
+      back,
+      focus: entry.steps[0]?.label ?? "",
+    });
+  }
+
+  closeMenu(): void {
+    this.#menu = undefined;
+    this.#host.hideGhost();
+    this.#host.clock?.release("menu");
+    this.#giveFocusBack();
+  }
+
+  openDialog(kind: DialogKind, subject = ""): void {
+    this.#host.whenOpen(() => this.#openDialog(kind, subject));
+  }
+
+  #openDialog(kind: DialogKind, subject: string): void {
+    if (this.#host.session?.recorded && CHANGING.includes(kind)) {
+      this.#host.say(texts.recordedRunWatched);
+      return;
+    }
+    this.#returnFocus ??= this.#host.root.activeElement;
+    this.#host.clock?.hold("dialog");
+    this.#dialog = { kind, subject };
+    if (kind === "palette") this.#palette.reset();
+    if (kind === "partition") {
+      this.#sides.preset(serversOf(this.#host), this.#leader(), this.#parted());
+    }
+    if (EXPLAINING.includes(kind)) this.#fill(this.#explain());
+    if (kind === "chaos") this.#fill(this.#letChaosIn());
+    if (kind === "explore") this.#fill(this.#explore());
+    if (kind === "protocols") this.#fill(this.#playOthers());
+    if (kind === "share") this.#fill(this.#take());
+    if (kind === "self-test") void this.#selfTest.run(this.#host);
+    this.#host.requestUpdate();
+  }
+
+  /** What the dialog that has just been opened shows has to be fetched; without it none stays. */
+  #fill(fetched: Promise<void>): void {
+    const dialog = this.#dialog;
+    fetched.catch((error: unknown) => {
+      console.error("happens-before: nothing to show", error);
+      if (this.#dialog !== dialog) return;
+      this.closeDialog();
+      this.#host.say(texts.dialogNotFetched);
+    });
+  }
+
+  async #explain(): Promise<void> {
+    const { Explanation } = await import("../explain/explanation.js");
+    this.#explanation = new Explanation(this.#host);
+    this.#host.requestUpdate();
+    await this.#explanation.fetchSource();
+  }
+
+  async #letChaosIn(): Promise<void> {
+    this.#host.clock?.settle();
+    const { ChaosForm } = await import("./chaos.js");
+    this.#chaos = new ChaosForm(this.#host.view?.text ?? "", this.#host.session?.time ?? 0);
+    this.#host.requestUpdate();
+  }
+
+  async #explore(): Promise<void> {
+    const { Exploration } = await import("../search/explore.js");
+    this.#exploration = new Exploration();
+    this.#host.requestUpdate();
+  }
+
+  async #playOthers(): Promise<void> {
+    const { Protocols } = await import("../compare/protocols.js");
+    const protocols = new Protocols();
+    this.#protocols = protocols;
+    await protocols.play(this.#host);
+  }
+
+  async #take(): Promise<void> {
+    const { session } = this.#host;
+    if (session === undefined) return;
+    session.clock.settle();
+    const { ExportDialog } = await import("../export/export-dialog.js");
+    this.#exportDialog = new ExportDialog(this.#host, session);
+    this.#host.requestUpdate();
+    await this.#exportDialog.open();
+  }
+
+  closeDialog(): void {
+    this.#protocols?.stop();
+    this.#protocols = undefined;
+    this.#chaos = undefined;
+    this.#exploration?.stop();
+    this.#exploration = undefined;
+    this.#explanation = undefined;
+    this.#exportDialog?.stop();
+    this.#exportDialog = undefined;
+    this.#host.root.querySelector("dialog")?.close();
+    this.#dialog = undefined;
+    this.#host.clock?.release("dialog");
+    this.#giveFocusBack();
+  }
+
+  openNodeMenu(name: string, at?: Place): void {
+    this.#host.whenOpen(() => this.#openNodeMenu(name, at));
+  }
+
+  #openNodeMenu(name: string, at?: Place): void {
+    const { stage, session } = this.#host;
+    const place = stage?.picture?.nodes.find((node) => node.name === name);
+    const beside = place && stage?.toPage({ x: place.x + place.r + 12, y: place.y - place.r });
+    const entries = choiceEntries(this.#host, session?.menu(name) ?? []);
+    if (place?.server === false) {
+      const run = (): void => this.openDialog("clients", name);
+      entries.unshift({ label: texts.sendACommand, note: "", ghost: "", run });
+    }
+    const move = (): void => this.#host.moveNode(name);
+    entries.push({ label: texts.move, note: "", ghost: "", about: texts.moveNodeHelp, run: move });
+    entries.push(...explainingEntries(this.#host, name));
+    if (place?.server === true) {
+      const run = (): void => this.openDialog("inspect", name);
+      entries.push({ label: texts.whatItKnowsMenu, note: "", ghost: "", run });
+    }
+    const [, role = ""] = (stage?.label(name) ?? "").split(", ");
+    const title = role === "" ? name : `${name} · ${role}`;
+    const about = aboutNode(this.#host, name);
+    this.openMenu({ title, about, kind: "actions", entries, ...(at ?? beside ?? NOWHERE) });
+  }
+
+  openLinkMenu(a: string, b: string, at?: Place): void {
+    this.#host.whenOpen(() => this.#openLinkMenu(a, b, at));
+  }
+
+  #openLinkMenu(a: string, b: string, at?: Place): void {
+    const { stage, session } = this.#host;
+    const actions = session?.read((engine) => engine.link_menu(a, b)) ?? [];
+    const entries = choiceEntries(this.#host, actions);
+    const place = at ?? stage?.middleOf(a, b) ?? NOWHERE;
+    this.openMenu({ title: texts.linkBetween(a, b), kind: "actions", entries, ...place });
+  }
+
+  openNetworkMenu(at?: Place): void {
+    this.#host.whenOpen(() => {
+      const choices = this.#host.session?.read((engine) => engine.network_menu()) ?? [];
+      const entries = choiceEntries(this.#host, choices);
+      if (this.#parted().length > 0) {
+        // What dragging the wall's end does, for those who cannot drag.
+        const run = (): void => this.openDialog("partition");
+        const after = entries.findIndex(({ steps }) => steps !== undefined);
+        const moves = { label: texts.moveTheWall, note: "", ghost: "", run };
+        entries.splice(after < 0 ? entries.length : after, 0, moves);
+      }
+      if (this.#host.places.size > 0) entries.push(putBackEntry(this.#host));
+      this.openMenu({ title: texts.theNetwork, kind: "actions", entries, ...(at ?? NOWHERE) });
+    });
+  }
+
+  openMessageMenu(id: number, at?: Place): void {
+    this.#host.whenOpen(() => this.#openMessageMenu(id, at));
+  }
+
+  #openMessageMenu(id: number, at?: Place): void {
+    const actions = this.#host.session?.read((engine) => engine.message_menu(id)) ?? [];
+    const [first] = actions;
+    if (first === undefined) return;
+    const entries = choiceEntries(this.#host, actions);
+    if (!this.#host.session?.recorded) {
+      const run = (): void => this.openDialog("event", `${id}`);
+      entries.push({ label: texts.whyWasItSent, note: "", ghost: "", run });
+    }
+    this.openMenu({
+      title: messageName(first.action),
+      kind: "actions",
+      entries,
+      ...(at ?? NOWHERE),
+    });
+  }
+
+  async openCatalogue(choose: (name: string, text: string) => void): Promise<void> {
+    const catalogue = await loadCatalogue();
+    const box = this.#host.root.querySelector(".title")?.getBoundingClientRect();
+    this.openMenu({
+      title: texts.chooseARun,
+      kind: "catalogue",
+      about: this.#host.phone ? "" : texts.typeAWordToGoThere,
+      x: box?.left ?? 16,
+      y: (box?.bottom ?? 48) + 4,
+      entries: catalogue.map((entry, k, all) => ({
+        label: entry.title,
+        note: entry.about,
+        ghost: "",
+        ...(entry.tab === all[k - 1]?.tab ? {} : { heading: entry.tab }),
+        run: () => choose(entry.name, entry.text),
+      })),
+    });
+  }
+
+  template(): TemplateResult {
+    const parts = {
+      sides: this.#sides,
+      palette: this.#palette,
+      chaos: this.#chaos,
+      exploration: this.#exploration,
+      explanation: this.#explanation,
+      protocols: this.#protocols,
+      exportDialog: this.#exportDialog,
+      selfTest: this.#selfTest,
+    };
+    return html`${this.#menu ? menuTemplate(this.#host, this.#menu) : nothing}
+    ${this.#dialog ? dialogTemplate(this.#host, this.#dialog, parts) : nothing}`;
+  }
+
+  #giveFocusBack(): void {
+    const to = this.#returnFocus;
+    this.#returnFocus = null;
+    if (to instanceof HTMLElement || to instanceof SVGElement) to.focus({ preventScroll: true });
+    this.#host.requestUpdate();
+  }
+
+  /** Who stands behind the wall. */
+  #parted(): readonly string[] {
+    const { picture, wall } = this.#host.stage ?? {};
+    return picture && wall ? sidesOf(picture, wall)[0] : [];
+  }
+
+  /** Whom "leader" means now, as the bar of actions says. */
+  #leader(): string {
+    const actions = this.#host.view?.actions ?? [];
+    return actions.find(({ action }) => action.endsWith(" leader"))?.resolved ?? "";
+  }
+}

@@ -1,0 +1,298 @@
+// "Take it with you": everything that a run can be taken away as, in one place. Fetched when it is
+// first opened.
+
+import * as texts from "#texts";
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import { PLAYGROUND_IS_LOCAL, siteFile } from "../../shared/addresses.js";
+import { Engine } from "../../engine/engine.js";
+import { clockText } from "../../shared/format.js";
+import type { Host } from "../host.js";
+import { exportForms, saveExport, saveRun } from "./save.js";
+import type { Session } from "../../engine/session.js";
+import { appearanceOf, withoutFonts } from "./appearance.js";
+import { Film } from "./film.js";
+import { FilmForm } from "./film-form.js";
+import { linkOf } from "./link.js";
+import { oneFile } from "./one-file.js";
+import { cargoTest, embedTags } from "./snippets.js";
+import { Camera, pngFile, svgFile } from "./image.js";
+import { exportStyles } from "./styles.js";
+
+/** A page of one file has no others beside it: nothing that needs them is offered there. */
+const ALONE = import.meta.env.MODE === "one-file";
+/** Around the tags: a page that has the theme of this one, and margins as most have. */
+const PREVIEW =
+  '<!doctype html><meta name="color-scheme" content="light dark"><body style="margin:0;padding:16px">';
+
+/** What one opening of the dialog offers: the run and the moment that were shown then. */
+export class ExportDialog {
+  readonly #host: Host;
+  readonly #session: Session;
+  readonly #film: FilmForm;
+  #link: string | undefined = "";
+  #told = "";
+  /** The page of the preview, once it is asked for. */
+  #preview = "";
+
+  constructor(host: Host, session: Session) {
+    this.#host = host;
+    this.#session = session;
+    this.#film = new FilmForm(host);
+    const sheet = exportStyles.styleSheet;
+    const { root } = host;
+    if (sheet && !root.adoptedStyleSheets.includes(sheet))
+      root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
+  }
+
+  /** Makes the link. */
+  async open(): Promise<void> {
+    if (ALONE) return;
+    this.#link = await linkOf(this.#session, this.#host.places, this.#host.lab);
+    this.#host.requestUpdate();
+  }
+
+  /** The dialog is closed: whatever is being made is dropped. */
+  stop(): void {
+    this.#film.film?.stop();
+  }
+
+  template(): TemplateResult {
+    return html`${ALONE ? this.#textTemplate() : this.#linkTemplate()} ${this.#stillTemplate()}
+      ${ALONE ? nothing : html`${this.#oneFileTemplate()} ${this.#embedTemplate()}`}
+      ${this.#testTemplate()} ${this.#toolsTemplate()}
+      <p class="told" role="status">${this.#told}</p>`;
+  }
+
+  #linkTemplate(): TemplateResult {
+    if (this.#link === undefined) {
+      return html`<section class="take" aria-label=${texts.linkHeading}>
+        <p role="alert">${texts.linkTooLong}</p>
+        <div class="dialog-tools">${this.#saveText(true)}</div>
+      </section>`;
+    }
+    const link = this.#link;
+    return html`<section class="take" aria-label=${texts.linkHeading}>
+      <h3>${texts.aLink}</h3>
+      <p>${texts.linkExplained} ${PLAYGROUND_IS_LOCAL ? texts.startThePlayground : nothing}</p>
+      <input
+        class="link-field mono"
+        aria-label=${texts.linkOfThisRun}
+        readonly
+        .value=${link}
+        @focus=${(event: Event) => {
+          if (event.target instanceof HTMLInputElement) event.target.select();
+        }}
+      />
+      <div class="dialog-tools">
+        <button
+          class="button filled"
+          ?disabled=${link === ""}
+          @click=${() => void this.#copy(link, texts.linkCopied)}
+        >
+          ${texts.copyTheLink}
+        </button>
+        ${this.#saveText(false)}
+      </div>
+    </section>`;
+  }
+
+  #textTemplate(): TemplateResult {
+    return html`<section class="take" aria-label=${texts.textHeading}>
+      <h3>${texts.theText}</h3>
+      <div class="dialog-tools">${this.#saveText(true)}</div>
+    </section>`;
+  }
+
+  #saveText(filled: boolean): TemplateResult {
+    const save = (): void => {
+      this.#tell(saveRun(this.#host, this.#session.text, "hb"));
+    };
+    return html`<button class="button ${filled ? "filled" : ""}" @click=${save}>
+      ${texts.saveTheText}
+    </button>`;
+  }
+
+  #stillTemplate(): TemplateResult {
+    return html`<section class="take" aria-label=${texts.pictureAndFilm}>
+      <h3>${texts.pictureOfThisMoment(clockText(this.#session.time))}</h3>
+      <div class="dialog-tools">
+        <button class="button" @click=${() => void this.#savePicture("svg")}>
+          ${texts.saveAsSvg}
+        </button>
+        <button class="button" @click=${() => void this.#savePicture("png")}>
+          ${texts.saveAsPng}
+        </button>
+      </div>
+      <h3>${texts.aFilm}</h3>
+      ${this.#film.template((frames) => void this.#saveFilm(frames))}
+    </section>`;
+  }
+
+  #oneFileTemplate(): TemplateResult {
+    return html`<section class="take" aria-label=${texts.oneFile}>
+      <h3>${texts.oneFileThatPlays}</h3>
+      <p>${texts.oneFileExplained}</p>
+      <div class="dialog-tools">
+        <button class="button" @click=${() => void this.#saveOneFile()}>${texts.saveAsHtml}</button>
+      </div>
+    </section>`;
+  }
+
+  #embedTemplate(): TemplateResult {
+    const tags = embedTags(this.#session.text, siteFile("embed.js"));
+    const show = (): void => {
+      this.#preview = this.#preview === "" ? PREVIEW + tags : "";
+      this.#host.requestUpdate();
+    };
+    return html`<section class="take" aria-label=${texts.inAPageOfYours}>
+      <h3>${texts.inAPageOfYours}</h3>
+      ${snippet(tags, texts.tagsForAPage)}
+      <div class="dialog-tools">
+        <button class="button" @click=${() => void this.#copy(tags, texts.tagsCopied)}>
+          ${texts.copyTheTags}
+        </button>
+        <button class="button" aria-expanded=${this.#preview !== ""} @click=${show}>
+          ${this.#preview === "" ? texts.showHowItLooks : texts.hideIt}
+        </button>
+      </div>
+      ${
+        this.#preview === ""
+          ? nothing
+          : html`<iframe
+              title=${texts.previewOfTheTags}
+              .srcdoc=${this.#preview}
+              @load=${fitHeight}
+            ></iframe>`
+      }
+    </section>`;
+  }
+
+  #testTemplate(): TemplateResult {
+    const { text, time: timeUs } = this.#session;
+    const digest = this.#session.read((engine) => engine.digest()) ?? "";
+    const code = cargoTest({ title: this.#title, text, timeUs, digest });
+    return html`<section class="take" aria-label=${texts.inARustTest}>
+      <h3>${texts.inARustTest}</h3>
+      <p>${texts.rustTestExplained}</p>
+      ${snippet(code, texts.aTestInRust)}
+      <div class="dialog-tools">
+        <button class="button" @click=${() => void this.#copy(code, texts.testCopied)}>
+          ${texts.copyTheTest}
+        </button>
+      </div>
+    </section>`;
+  }
+
+  #toolsTemplate(): TemplateResult {
+    return html`<section class="take" aria-label=${texts.forOtherTools}>
+      <h3>${texts.forOtherTools}</h3>
+      <p>${texts.otherToolsExplained}</p>
+      <div class="dialog-tools">
+        ${exportForms().map(
+          ({ form, name, extension }) =>
+            html`<button
+              class="button"
+              @click=${() => this.#tell(saveExport(this.#host, form, extension))}
+            >
+              ${name}
+            </button>`,
+        )}
+      </div>
+    </section>`;
+  }
+
+  get #title(): string {
+    return this.#host.view?.description.title ?? "";
+  }
+
+  #tell(words: string): void {
+    this.#told = words;
+    this.#host.requestUpdate();
+  }
+
+  async #copy(text: string, copied: string): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(text);
+      this.#tell(copied);
+    } catch {
+      this.#tell(texts.notCopiedSelectIt);
+    }
+  }
+
+  /** Makes a file and saves it; says so, or what went wrong. */
+  async #save(extension: string, make: () => Promise<Blob | undefined>): Promise<void> {
+    try {
+      this.#tell("");
+      const file = await make();
+      this.#tell(file ? saveRun(this.#host, file, extension) : texts.nothingWasSaved);
+    } catch (error: unknown) {
+      console.error("happens-before: no file", error);
+      this.#tell(error instanceof Error ? error.message : texts.couldNotBeMade);
+    }
+  }
+
+  #savePicture(form: "svg" | "png"): Promise<void> {
+    return this.#save(form, async () => {
+      const appearance = await this.#appearance();
+      const { time } = this.#session;
+      const drawn = this.#host.mode === "stage" ? "stage" : "spacetime";
+      return await this.#withCamera(async (camera) =>
+        // Whoever opens an SVG has fonts; an image that is painted may fetch none.
+        form === "svg"
+          ? svgFile(camera.still(time, withoutFonts(appearance), drawn))
+          : await pngFile(camera.still(time, appearance, drawn)),
+      );
+    });
+  }
+
+  #saveFilm(frames: readonly number[]): Promise<void> {
+    return this.#save("gif", async () => {
+      const film = new Film(frames);
+      this.#film.film = film;
+      try {
+        const appearance = await this.#appearance();
+        const progress = (): void => this.#host.requestUpdate();
+        return await this.#withCamera((camera) => film.make(camera, appearance, progress));
+      } finally {
+        this.#film.film = undefined;
+      }
+    });
+  }
+
+  async #withCamera<T>(use: (camera: Camera) => Promise<T>): Promise<T> {
+    const camera = new Camera(Engine, this.#session.text, this.#host.places);
+    try {
+      return await use(camera);
+    } finally {
+      camera.dispose();
+    }
+  }
+
+  #saveOneFile(): Promise<void> {
+    const { text, time: timeUs, clock } = this.#session;
+    const { places } = this.#host;
+    const run = { title: this.#title, text, timeUs, paceUs: clock.paceUs, places };
+    return this.#save("html", () => oneFile(run));
+  }
+
+  #appearance(): ReturnType<typeof appearanceOf> {
+    const { host } = this.#host.root;
+    if (!(host instanceof HTMLElement)) throw new Error("The player is in no page.");
+    return appearanceOf(host);
+  }
+}
+
+/** The preview is as high as what is in it, which grows when the player is there. */
+function fitHeight(event: Event): void {
+  const frame = event.currentTarget;
+  const body = frame instanceof HTMLIFrameElement ? frame.contentDocument?.body : undefined;
+  if (!(frame instanceof HTMLIFrameElement) || !body) return;
+  new ResizeObserver(() => {
+    frame.style.height = `${body.offsetHeight + 2}px`;
+  }).observe(body);
+}
+
+function snippet(code: string, label: string): TemplateResult {
+  return html`<pre class="snippet" tabindex="0" role="region" aria-label=${label}>${code}</pre>`;
+}

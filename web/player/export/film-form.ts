@@ -1,0 +1,110 @@
+// The form for a film: which span, and how far its making is.
+
+import * as texts from "#texts";
+import { html } from "lit";
+import type { TemplateResult } from "lit";
+import { clockText, spanText } from "../../shared/format.js";
+import type { Host } from "../host.js";
+import { framesOf, lengthOf, MOST_FRAMES } from "./film.js";
+import type { Film } from "./film.js";
+
+/** On screen, s: what is offered at first. */
+const OFFERED_S = 4;
+
+/** What has been typed, and the film that is being made. */
+export class FilmForm {
+  film: Film | undefined;
+  readonly #host: Host;
+  #from: string;
+  #to: string;
+
+  constructor(host: Host) {
+    this.#host = host;
+    const { session, clock } = host;
+    const end = session?.read((engine) => engine.end()) ?? Infinity;
+    const spanUs = OFFERED_S * (clock?.paceUs ?? 0);
+    // At the end of a run: what led there.
+    const fromUs = Math.max(0, Math.min(session?.time ?? 0, end - spanUs));
+    this.#from = secondsText(fromUs);
+    this.#to = secondsText(Math.min(end, fromUs + spanUs));
+  }
+
+  /** Instants of the span, virtual µs; or what is wrong with it, in words. */
+  frames(): number[] | string {
+    const paceUs = this.#host.clock?.paceUs ?? 0;
+    const [fromUs, toUs] = [microseconds(this.#from), microseconds(this.#to)];
+    if (fromUs === undefined || toUs === undefined || toUs <= fromUs) return texts.giveTwoTimes;
+    // Before the list of frames is made: it could be of any length.
+    const mostUs = lengthOf(MOST_FRAMES) * paceUs;
+    if (toUs - fromUs > mostUs)
+      return texts.filmAtMost(lengthOf(MOST_FRAMES), secondsText(fromUs + mostUs));
+    return framesOf(fromUs, toUs, paceUs);
+  }
+
+  template(make: (frames: readonly number[]) => void): TemplateResult {
+    const { film } = this;
+    if (film !== undefined) return progressTemplate(film);
+    const frames = this.frames();
+    const paceUs = this.#host.clock?.paceUs ?? 0;
+    const wrong = typeof frames === "string";
+    return html`<div class="span">
+        ${this.#field(texts.filmFrom, this.#from, (typed) => (this.#from = typed))}
+        ${this.#field(texts.filmTo, this.#to, (typed) => (this.#to = typed))}
+        <button
+          class="button"
+          ?disabled=${wrong}
+          @click=${() => {
+            if (!wrong) make(frames);
+          }}
+        >
+          ${texts.saveAsGif}
+        </button>
+      </div>
+      <p class="dim" role=${wrong ? "alert" : "note"}>
+        ${
+          wrong
+            ? frames
+            : texts.filmLength(lengthOf(frames.length).toFixed(1), frames.length, spanText(paceUs))
+        }
+      </p>`;
+  }
+
+  #field(label: string, value: string, typed: (value: string) => void): TemplateResult {
+    return html`<label
+      >${label}
+      <input
+        type="number"
+        min="0"
+        step="0.001"
+        .value=${value}
+        @input=${(event: Event) => {
+          if (!(event.target instanceof HTMLInputElement)) return;
+          typed(event.target.value);
+          this.#host.requestUpdate();
+        }}
+    /></label>`;
+  }
+}
+
+function progressTemplate(film: Film): TemplateResult {
+  const words = texts.frameOf(film.done, film.frames.length);
+  return html`<div class="span">
+    <progress
+      aria-label=${texts.makingTheFilm}
+      max=${film.frames.length}
+      .value=${film.done}
+    ></progress>
+    <span class="dim">${words}</span>
+    <button class="button" @click=${() => film.stop()}>${texts.stop}</button>
+  </div>`;
+}
+
+/** As the clock says it, without its unit. */
+function secondsText(timeUs: number): string {
+  return clockText(timeUs).replace(" s", "");
+}
+
+function microseconds(typed: string): number | undefined {
+  const seconds = typed.trim() === "" ? Number.NaN : Number(typed);
+  return Number.isFinite(seconds) && seconds >= 0 ? Math.round(seconds * 1e6) : undefined;
+}

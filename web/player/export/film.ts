@@ -1,0 +1,77 @@
+// A span of the run as a GIF. Each frame is the picture of an instant, at a fixed pace: what is
+// shown does not hang on how fast this machine draws.
+
+import * as texts from "#texts";
+import { applyPalette, GIFEncoder, quantize } from "gifenc";
+import type { Camera, Appearance } from "./image.js";
+import { painted } from "./image.js";
+
+/** On screen, ms; a GIF counts in hundredths of a second. */
+const FRAME_MS = 80;
+/** The last frame stands a while before it begins anew. */
+const LAST_MS = 1500;
+/** The page's own time between two frames, ms. */
+const REST_MS = 8;
+const COLOURS = 256;
+/** More would be a file that nobody sends. */
+export const MOST_FRAMES = 250;
+
+/** Instants of a film, virtual µs: from the first to the last, at this pace. */
+export function framesOf(fromUs: number, toUs: number, paceUs: number): number[] {
+  const stepUs = (paceUs * FRAME_MS) / 1000;
+  const count = Math.floor((toUs - fromUs) / stepUs + 1e-9) + 1;
+  return Array.from({ length: Math.max(1, count) }, (_, k) => Math.round(fromUs + k * stepUs));
+}
+
+/** How long so many frames are on screen, s. */
+export function lengthOf(frames: number): number {
+  return (frames * FRAME_MS) / 1000;
+}
+
+/** A film, as it is made. */
+export class Film {
+  /** Frames that are done. */
+  done = 0;
+  #stopped = false;
+
+  constructor(readonly frames: readonly number[]) {}
+
+  /** Ends it before its end. */
+  stop(): void {
+    this.#stopped = true;
+  }
+
+  /** Makes it; nothing when it was stopped. `progress` is told after each frame. */
+  async make(
+    camera: Camera,
+    appearance: Appearance,
+    progress: () => void,
+  ): Promise<Blob | undefined> {
+    const canvas = document.createElement("canvas");
+    const gif = GIFEncoder();
+    for (const timeUs of this.frames) {
+      await painted(camera.still(timeUs, appearance, "stage", 2), 1, canvas);
+      if (this.#stopped) return undefined;
+      this.#write(gif, canvas, timeUs === this.frames.at(-1));
+      this.done += 1;
+      progress();
+      // The page draws and listens between two frames: "Stop" is heard.
+      await new Promise((resolve) => {
+        setTimeout(resolve, REST_MS);
+      });
+    }
+    gif.finish();
+    return new Blob([gif.bytes()], { type: "image/gif" });
+  }
+
+  #write(gif: ReturnType<typeof GIFEncoder>, canvas: HTMLCanvasElement, last: boolean): void {
+    const { width, height } = canvas;
+    const pixels = canvas.getContext("2d")?.getImageData(0, 0, width, height).data;
+    if (pixels === undefined) throw new Error(texts.noCanvas);
+    const palette = quantize(pixels, COLOURS);
+    gif.writeFrame(applyPalette(pixels, palette), width, height, {
+      palette,
+      delay: last ? LAST_MS : FRAME_MS,
+    });
+  }
+}

@@ -1,0 +1,53 @@
+// The run as one HTML file that plays from a disk: the player, its engine and the text, nothing
+// to be fetched. The build makes the page with the player in it; here the rest is put in.
+
+import * as texts from "#texts";
+import { siteFile } from "../../shared/addresses.js";
+import { wasmUrl } from "../../engine/engine.js";
+import { packPlaces } from "../../engine/places.js";
+import type { Moved } from "../../engine/places.js";
+import { escaped } from "./snippets.js";
+import { dataUrl } from "./appearance.js";
+
+/** What the file opens with. */
+export interface Enclosed {
+  readonly title: string;
+  readonly text: string;
+  readonly timeUs: number;
+  readonly paceUs: number;
+  /** Nodes that a hand has moved on the picture. */
+  readonly places: Moved;
+}
+
+/** The file. Fetches what it is made of. */
+export async function oneFile(run: Enclosed): Promise<Blob> {
+  const [page, engine] = await Promise.all([
+    fetched(siteFile("one-file.html")).then((response) => response.text()),
+    fetched(new URL(wasmUrl, import.meta.url).href).then(packed),
+  ]);
+  return new Blob([enclosed(page, run, await dataUrl(engine))], { type: "text/html" });
+}
+
+/** The page with a run in its places. */
+export function enclosed(page: string, run: Enclosed, engine: string): string {
+  const { timeUs, paceUs } = run;
+  const places = packPlaces(run.places);
+  const fillings: Record<string, string> = {
+    title: escaped(run.title),
+    text: `\n${escaped(run.text)}`,
+    opening: JSON.stringify({ timeUs, paceUs, places }),
+    engine: engine.slice(engine.indexOf(",") + 1),
+  };
+  return page.replaceAll(/<!--put (\w+)-->/g, (_, name: string) => fillings[name] ?? "");
+}
+
+/** A third of it: the file is sent around. */
+async function packed({ body }: Response): Promise<Blob> {
+  return new Response(body?.pipeThrough(new CompressionStream("gzip")) ?? null).blob();
+}
+
+async function fetched(address: string): Promise<Response> {
+  const response = await fetch(address, { credentials: "same-origin" });
+  if (!response.ok) throw new Error(texts.fileNotFetched(address, response.status));
+  return response;
+}

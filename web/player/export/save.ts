@@ -1,0 +1,58 @@
+// A run as a file on the visitor's disk: its text, or what other tools read.
+
+import * as texts from "#texts";
+import type { Host } from "../host.js";
+import type { ExportForm } from "../../engine/interface.js";
+
+/** What other tools call a run, in a list and by the palette's words, and how such a file's name ends. */
+export const exportForms = (): readonly {
+  form: ExportForm;
+  name: string;
+  label: string;
+  extension: string;
+}[] => [
+  {
+    form: "mermaid",
+    name: texts.mermaidDiagram,
+    label: texts.saveAsMermaid,
+    extension: "mmd",
+  },
+  { form: "shiviz", name: texts.shivizLog, label: texts.saveAsShiViz, extension: "log" },
+  {
+    form: "jepsen",
+    name: texts.jepsenHistory,
+    label: texts.saveAsJepsen,
+    extension: "edn",
+  },
+  {
+    form: "recording",
+    name: texts.recordingInJson,
+    label: texts.saveAsRecording,
+    extension: "jsonl",
+  },
+];
+
+/** Safari reads a file only after the press that saves it, and a slow disk takes its time. */
+const READ_WITHIN_MS = 60_000;
+
+/** Saves a file under the run's title; says under which name. */
+export function saveRun(host: Host, content: BlobPart, extension: string): string {
+  const title = host.view?.description.title ?? "";
+  const name = title
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9]+/g, "-")
+    .replaceAll(/^-|-$/g, "");
+  const file = content instanceof Blob ? content : new Blob([content], { type: "text/plain" });
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(file);
+  link.download = `${name === "" ? "run" : name}.${extension}`;
+  link.click();
+  window.setTimeout(() => URL.revokeObjectURL(link.href), READ_WITHIN_MS);
+  return texts.savedAs(link.download);
+}
+
+/** Saves the run up to the instant shown in another tool's form; says under which name. */
+export function saveExport(host: Host, form: ExportForm, extension: string): string {
+  const text = host.session?.read((engine) => engine.exported(form));
+  return text === undefined ? texts.notMade : saveRun(host, text, extension);
+}

@@ -1,0 +1,77 @@
+// The hand that holds a message: keeps what it holds, draws it, shows the line that letting go
+// would write. What a drag means stands in `grab.ts`.
+
+import * as texts from "#texts";
+import { place } from "../stage/flight.js";
+import type { Message } from "../stage/flight.js";
+import type { Point } from "../../shared/geometry.js";
+import { clearGrab, drawGrab, grabTo, overZone } from "./grab.js";
+import type { Grab, Held } from "./grab.js";
+import type { Host } from "../host.js";
+
+/** One message at a time. */
+export class Grabber {
+  readonly #host: Host;
+  #id = 0;
+  #held: Held | undefined;
+  #grab: Grab | undefined;
+
+  constructor(host: Host) {
+    this.#host = host;
+  }
+
+  /** The message that is held and where it is drawn. */
+  get held(): { id: number; at: Point } | undefined {
+    return this.#grab && { id: this.#id, at: this.#grab.at };
+  }
+
+  /** What letting go would do; empty for nothing. */
+  get action(): string {
+    return this.#grab?.action ?? "";
+  }
+
+  /** What the help line says meanwhile. */
+  get help(): string {
+    if (this.#held === undefined) return "";
+    if (this.action !== "") return this.action;
+    return this.#host.session?.recorded ? texts.recordedRunWatched : texts.messageMoves;
+  }
+
+  /** Takes hold of a message where it is. */
+  begin(message: Message): void {
+    const { session, clock } = this.#host;
+    this.#id = message.id;
+    this.#held = {
+      way: message,
+      at: place(message, clock?.now ?? 0),
+      flightUs: message.planned - message.sent,
+      choices: session?.read((engine) => engine.message_menu(message.id)) ?? [],
+    };
+  }
+
+  /** It follows to a point of the ring; with a modifier key held there will be two of it. */
+  to(point: Point, key: boolean): void {
+    const { stage } = this.#host;
+    const ring = this.#ring();
+    if (this.#held === undefined || !stage?.picture || ring === null) return;
+    const twice = key || overZone(point);
+    this.#grab = grabTo(this.#held, point, twice, stage.scale);
+    drawGrab(ring, stage.picture, this.#held, this.#grab);
+    if (this.action === "") this.#host.hideGhost();
+    else this.#host.showGhost(this.action, texts.letGo);
+  }
+
+  /** Lets go without doing anything. */
+  cancel(): void {
+    if (this.#held === undefined) return;
+    const ring = this.#ring();
+    if (ring) clearGrab(ring);
+    this.#held = undefined;
+    this.#grab = undefined;
+    this.#host.hideGhost();
+  }
+
+  #ring(): SVGSVGElement | null {
+    return this.#host.root.querySelector<SVGSVGElement>(".ring");
+  }
+}

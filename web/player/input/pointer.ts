@@ -1,0 +1,284 @@
+// The hand on the stage: pressing a node, a message or a link opens its menu. Dragging a node
+// moves it on the picture, dragging a message delays, drops or duplicates it, dragging from
+// anywhere else draws a partition. The clock holds while it acts.
+
+import * as texts from "#texts";
+import { cutBetween, clearCut, drawCut, isDrag, sidesOf } from "./partition.js";
+import type { Cut } from "./partition.js";
+import { distance } from "./proximity.js";
+import type { Point } from "../../shared/geometry.js";
+import type { Picture } from "../../engine/interface.js";
+import type { Host } from "../host.js";
+import { aboutNode } from "../panels/fault-notes.js";
+import { messageName } from "../../shared/quantities.js";
+import type { Hit, LiveStage } from "../stage/live-stage.js";
+import type { Tools } from "./tools.js";
+
+/** A node or a message that is dragged less far, CSS px, is pressed. */
+const SHORTEST_GRAB_PX = 6;
+
+/** What the hand has taken hold of. */
+interface Begun {
+  readonly id: number;
+  readonly ring: Point;
+  readonly hit: Hit;
+  readonly touch: boolean;
+}
+
+/** What the element does for the hand. */
+export interface PointerHost extends Host {
+  /** Fetched after the first frames. */
+  readonly tools: Tools | undefined;
+  /** Something about the hand has changed: message under it, line being drawn. */
+  handChanged(): void;
+}
+
+/** The pointer on one stage. */
+export class Pointer {
+  readonly #host: PointerHost;
+  /** Number of the message under the pointer, or 0. */
+  hovered = 0;
+  /** What the help line says instead of its usual words. */
+  help = "";
+  /** Whether a touch draws a line instead of scrolling the page. */
+  armed = false;
+  #from: Begun | undefined;
+  #cut: Cut | undefined;
+  #dragging = false;
+  #pointed = "";
+  /** A menu stands under the finger that has opened it. */
+  #openedByTouch = false;
+
+  constructor(host: PointerHost) {
+    this.#host = host;
+  }
+
+  /** Listens on the box of the ring. */
+  attach(box: HTMLElement): void {
+    box.addEventListener("pointerdown", (event) => this.down(event));
+    box.addEventListener("pointermove", (event) => this.move(event));
+    box.addEventListener("pointerup", (event) => this.up(event));
+    box.addEventListener("pointercancel", () => this.cancel());
+    box.addEventListener("pointerleave", () => this.leave());
+    // Parts of an SVG cannot say by themselves that the page must not scroll under a finger.
+    box.addEventListener("touchmove", (event) => this.#keepPage(event), { passive: false });
+    box.addEventListener("touchend", (event) => this.#keepClick(event), { passive: false });
+    box.addEventListener("contextmenu", (event) => this.contextMenu(event));
+  }
+
+  /** The browser makes a click of a tap, which would choose what has just appeared there. */
+  #keepClick(event: TouchEvent): void {
+    if (this.#openedByTouch) event.preventDefault();
+    this.#openedByTouch = false;
+  }
+
+  #keepPage(event: TouchEvent): void {
+    if (this.#from && this.#takesHold(this.#from.hit)) event.preventDefault();
+  }
+
+  /** What follows a finger at once; from elsewhere a finger may scroll the page. */
+  #takesHold({ kind }: Hit): boolean {
+    return this.armed || kind === "wall-end" || kind === "node" || kind === "message";
+  }
+
+  get dragging(): boolean {
+    return this.#dragging;
+  }
+
+  /** Makes the next drag a line, also under a finger. */
+  arm(): void {
+    this.armed = true;
+    this.help = texts.escapeCancels(texts.drawBetweenTheNodes);
+    this.#host.handChanged();
+  }
+
+  down(event: PointerEvent): void {
+    const stage = this.#host.stage;
+    if (stage === undefined || event.button !== 0 || this.#from) return;
+    this.#openedByTouch = false;
+    const ring = stage.toRing(event);
+    const touch = event.pointerType === "touch";
+    this.#host.clock?.hold("hand");
+    const hit = stage.hit(ring, this.#host.clock?.now ?? 0, event.target);
+    this.#from = { id: event.pointerId, ring, hit, touch };
+    if ((!touch || this.#takesHold(hit)) && event.currentTarget instanceof Element) {
+      event.currentTarget.setPointerCapture(event.pointerId);
+    }
+  }
+
+  move(event: PointerEvent): void {
+    if (this.#from) this.#drag(event);
+    else this.#hover(event);
+  }
+
+  up(event: PointerEvent): void {
+    const from = this.#from;
+    if (from === undefined || from.id !== event.pointerId) return;
+    // A key may have been pressed or let go since the last move.
+    if (this.#dragging) this.#drag(event);
+    const { tools } = this.#host;
+    const [cut, dragged, grabbed] = [this.#cut, this.#dragging, tools?.grabber.action ?? ""];
+    if (dragged && from.hit.kind === "node") tools?.mover.end();
+    this.cancel();
+    if (!dragged) {
+      // A tap beside everything may be the beginning of a scroll; a long one is meant.
+      if (from.touch && from.hit.kind === "empty") return;
+      this.#openedByTouch = from.touch;
+      this.#press(from.hit, { x: event.clientX, y: event.clientY });
+    } else if (grabbed !== "") {
+      this.#host.perform(grabbed);
+    } else if (cut && cut.action !== "") {
+      this.#host.perform(cut.action);
+    } else if (cut?.smaller.length === 0) {
+      this.#host.say(texts.drawBetweenTheNodes);
+    }
+  }
+
+  /** Takes back what the hand has begun; true when there was something. */
+  cancel(): boolean {
+    const began = this.#from !== undefined || this.armed;
+    const ring = this.#ring();
+    if (ring) {
+      clearCut(ring);
+      ring.classList.remove("moving-wall");
+    }
+    const { tools } = this.#host;
+    tools?.grabber.cancel();
+    if (tools?.mover.byKeys === false) tools.mover.cancel();
+    if (this.#cut) this.#host.hideGhost();
+    this.#from = undefined;
+    this.#cut = undefined;
+    this.#dragging = false;
+    this.armed = false;
+    this.help = "";
+    this.#host.clock?.release("hand");
+    this.#host.handChanged();
+    return began;
+  }
+
+  leave(): void {
+    this.#pointAt("");
+    if (this.#from || this.hovered === 0) return;
+    this.hovered = 0;
+    this.help = "";
+    this.#host.handChanged();
+  }
+
+  contextMenu(event: MouseEvent): void {
+    const stage = this.#host.stage;
+    if (stage === undefined) return;
+    const hit = stage.hit(stage.toRing(event), this.#host.clock?.now ?? 0, event.target);
+    event.preventDefault();
+    this.#openedByTouch = this.#from?.touch ?? false;
+    this.cancel();
+    this.#press(hit, { x: event.clientX, y: event.clientY });
+  }
+
+  #press(hit: Hit, at: Point): void {
+    switch (hit.kind) {
+      case "node":
+        this.#host.stage?.focusNode(hit.name);
+        this.#host.overlays.openNodeMenu(hit.name, at);
+        break;
+      case "message":
+        this.#host.overlays.openMessageMenu(hit.message.id, at);
+        break;
+      case "link":
+        this.#host.overlays.openLinkMenu(hit.a, hit.b, at);
+        break;
+      case "wall-end":
+      case "wall":
+      case "empty":
+        this.#host.overlays.openNetworkMenu(at);
+        break;
+    }
+  }
+
+  #drag(event: PointerEvent): void {
+    const { stage, tools } = this.#host;
+    const from = this.#from;
+    if (!from || !stage || from.id !== event.pointerId) return;
+    const to = stage.toRing(event);
+    const { hit } = from;
+    if (hit.kind !== "node" && hit.kind !== "message") {
+      this.#dragLine(stage, from, to);
+      return;
+    }
+    if (tools === undefined) return;
+    if (!this.#dragging) {
+      if (distance(from.ring, to) * stage.scale < SHORTEST_GRAB_PX) return;
+      if (hit.kind === "node") tools.mover.begin(hit.name, from.ring);
+      else tools.grabber.begin(hit.message);
+      this.#dragging = true;
+    }
+    if (hit.kind === "node") tools.mover.to(to);
+    else tools.grabber.to(to, event.shiftKey || event.altKey || event.ctrlKey || event.metaKey);
+    this.help = tools.help;
+    this.#host.handChanged();
+  }
+
+  #dragLine(stage: LiveStage, from: Begun, to: Point): void {
+    const ring = this.#ring();
+    const end = from.hit.kind === "wall-end" ? from.hit : undefined;
+    if (!ring || !stage.picture || (from.touch && !this.armed && !end)) return;
+    const scaled = (point: Point): Point => ({
+      x: point.x * stage.scale,
+      y: point.y * stage.scale,
+    });
+    if (!this.#dragging && !isDrag(scaled(from.ring), scaled(to))) return;
+    this.#dragging = true;
+    this.#cut = end
+      ? this.#turned(stage.picture, cutBetween(stage.picture, end.other, to))
+      : cutBetween(stage.picture, from.ring, to);
+    ring.classList.toggle("moving-wall", end !== undefined);
+    drawCut(ring, stage.picture, this.#cut);
+    const { action, smaller } = this.#cut;
+    this.help =
+      action === ""
+        ? smaller.length === 0
+          ? texts.drawBetweenTheNodes
+          : texts.sameSidesDragOn
+        : action;
+    if (action === "") this.#host.hideGhost();
+    else this.#host.showGhost(action, texts.letGo);
+    this.#host.handChanged();
+  }
+
+  /** The wall turned about its other end: where it parts the same nodes, nothing is to be done. */
+  #turned(picture: Picture, cut: Cut): Cut {
+    const wall = this.#host.stage?.wall;
+    const [now] = wall ? sidesOf(picture, wall) : [[]];
+    const same = now.join() === cut.smaller.join() || now.join() === cut.larger.join();
+    return same ? { ...cut, action: "" } : cut;
+  }
+
+  #hover(event: PointerEvent): void {
+    const stage = this.#host.stage;
+    if (stage === undefined || this.armed || event.pointerType === "touch") return;
+    const hit = stage.hit(stage.toRing(event), this.#host.clock?.now ?? 0, event.target);
+    const id = hit.kind === "message" ? hit.message.id : 0;
+    if (event.currentTarget instanceof HTMLElement) {
+      event.currentTarget.dataset["under"] = hit.kind;
+    }
+    this.#pointAt(hit.kind === "node" ? hit.name : "");
+    if (id === this.hovered) return;
+    this.hovered = id;
+    const first =
+      id === 0 ? undefined : this.#host.session?.read((engine) => engine.message_menu(id))?.[0];
+    this.help = first ? `${messageName(first.action)} · ${texts.messageDragHint}` : "";
+    this.#host.handChanged();
+  }
+
+  /** Marks a node's name in the text, and tells what is wrong with it. */
+  #pointAt(node: string): void {
+    if (node === this.#pointed) return;
+    this.#pointed = node;
+    this.#host.pointAt(node);
+    this.#host.tell(node === "" ? "" : aboutNode(this.#host, node));
+  }
+
+  #ring(): SVGSVGElement | null {
+    const root = this.#host.root;
+    return root.querySelector<SVGSVGElement>(".ring");
+  }
+}

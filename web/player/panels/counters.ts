@@ -1,0 +1,243 @@
+// Counters over time, in the panel: messages, bytes, answers, time without service. Small charts
+// with the playhead in them, and the same as a table. Where another run stands beside, its lines
+// stand beside, too. Plays on engines of its own.
+
+import * as texts from "#texts";
+import { html, nothing, svg } from "lit";
+import type { TemplateResult } from "lit";
+import { Engine, guarded } from "../../engine/engine.js";
+import { clockText, spanText } from "../../shared/format.js";
+import type { Host } from "../host.js";
+import type { Counts } from "../../engine/interface.js";
+import { bytesText, countText, millisecondsText } from "../../shared/quantities.js";
+import { Samples } from "../../engine/samples.js";
+
+/** Work in one go, ms. */
+const SLICE_MS = 6;
+/** While it plays the numbers of the instant are read so often. */
+const READ_EVERY_MS = 400;
+const WIDTH = 340;
+const HEIGHT = 44;
+const TABLE_ROWS = 12;
+
+interface Counter {
+  readonly name: string;
+  readonly of: (counts: Counts) => number;
+  readonly text: (value: number) => string;
+}
+
+const counters = (): readonly Counter[] => [
+  { name: texts.messagesBetweenServers, of: ({ messages }) => messages, text: countText },
+  { name: texts.bytesBetweenServers, of: ({ bytes }) => bytes, text: bytesText },
+  { name: texts.answersToClients, of: ({ answered }) => answered, text: countText },
+  { name: texts.nobodyWasAnswered, of: ({ unavailable }) => unavailable, text: millisecondsText },
+];
+
+/** A run whose costs are drawn. */
+interface Line {
+  readonly text: string;
+  readonly samples: Samples;
+}
+
+/** The charts of one player. */
+export class Counters {
+  readonly #host: Host;
+  #open = false;
+  #lines: Line[] = [];
+  #problem = "";
+  #working: number | undefined;
+  #now: Counts | undefined;
+  #nowUs = -1;
+  #readMs = -READ_EVERY_MS;
+
+  constructor(host: Host) {
+    this.#host = host;
+  }
+
+  /** Unfolds the charts and gives them the focus. */
+  show(): void {
+    this.#host.togglePanel(true);
+    const details = this.#host.root.querySelector<HTMLDetailsElement>(".counters");
+    if (details === null) return;
+    details.open = true;
+    details.querySelector("summary")?.focus();
+  }
+
+  template(): TemplateResult | typeof nothing {
+    if (this.#host.session?.recorded) return nothing;
+    return html`<details class="counters" @toggle=${(event: Event) => this.#toggled(event)}>
+      <summary>${texts.whatItCosts}</summary>
+      ${this.#open ? this.#charts() : nothing}
+    </details>`;
+  }
+
+  #toggled({ target, currentTarget }: Event): void {
+    // The table inside folds, too.
+    if (target !== currentTarget) return;
+    this.#open = target instanceof HTMLDetailsElement && target.open;
+    if (!this.#open) this.#close();
+    this.#host.requestUpdate();
+  }
+
+  /** Nobody looks any more. */
+  #close(): void {
+    window.clearTimeout(this.#working);
+    this.#working = undefined;
+    for (const { samples } of this.#lines) samples.free();
+    this.#lines = [];
+  }
+
+  #charts(): TemplateResult {
+    this.#keepUp();
+    const [own] = this.#lines;
+    if (this.#problem !== "") return html`<p role="alert">${this.#problem}</p>`;
+    if (own === undefined || this.#now === undefined) return html`<p>${texts.counting}</p>`;
+    const other = this.#host.fork.other;
+    return html`<p>
+        ${texts.eachAndUpTo(spanText(own.samples.stepUs), clockText(this.#nowUs))}${other === undefined ? nothing : html` ${texts.dashedLine(other.title)}`}
+      </p>
+      ${counters().map((counter) => this.#chart(counter, this.#now))} ${this.#table(own.samples)}`;
+  }
+
+  // ---- What is known ------------------------------------------------------------------------
+
+  /** The runs on stage are those that are counted, as far as they are known. */
+  #keepUp(): void {
+    const { session, fork } = this.#host;
+    if (session === undefined || session.stopped !== "") return;
+    const runs = [session.text, ...(fork.other ? [fork.other.text] : [])];
+    if (runs.join("\n") !== this.#lines.map(({ text }) => text).join("\n")) this.#count(runs);
+    this.#readNow();
+    this.#working ??= window.setTimeout(() => this.#work());
+  }
+
+  #count(runs: readonly string[]): void {
+    this.#close();
+    this.#nowUs = -1;
+    try {
+      this.#problem = "";
+      this.#lines = runs.map((text) => ({
+        text,
+        samples: guarded(() => new Samples(new Engine(text))),
+      }));
+    } catch (error: unknown) {
+      this.#problem = texts.cannotBeCounted(error instanceof Error ? error.message : "");
+    }
+  }
+
+  #readNow(): void {
+    const { session, clock } = this.#host;
+    const nowUs = Math.floor(clock?.now ?? 0);
+    const early = performance.now() - this.#readMs < READ_EVERY_MS;
+    if (nowUs === this.#nowUs || (early && clock?.playing)) return;
+    this.#now = session?.read((engine) => engine.counts()) ?? this.#now;
+    this.#nowUs = nowUs;
+    this.#readMs = performance.now();
+  }
+
+  /** In slices: the page stays awake. */
+  #work(): void {
+    this.#working = undefined;
+    const until = this.#knownUs();
+    const begun = performance.now();
+    let more = false;
+    try {
+      for (const { samples } of this.#lines) {
+        do more = guarded(() => samples.extend(until));
+        while (more && performance.now() - begun < SLICE_MS);
+        if (more) break;
+      }
+    } catch (error: unknown) {
+      this.#problem = texts.cannotBeCounted(error instanceof Error ? error.message : "");
+      return;
+    }
+    if (more) this.#working = window.setTimeout(() => this.#work());
+    if (performance.now() > begun + 1 || more) this.#host.requestUpdate();
+  }
+
+  /** How far the run is known: beyond that nothing is told of it. */
+  #knownUs(): number {
+    const head = this.#host.session?.read((engine) => engine.head()) ?? 0;
+    return Math.max(head, this.#host.clock?.now ?? 0);
+  }
+
+  // ---- Drawing ------------------------------------------------------------------------------
+
+  #chart(counter: Counter, now: Counts | undefined): TemplateResult {
+    const all = this.#lines.map(({ samples }) => ({
+      stepUs: samples.stepUs,
+      values: samples.growth(counter.of),
+    }));
+    const [own] = all;
+    if (own === undefined || now === undefined) return html``;
+    const spanUs = Math.max(1, this.#knownUs());
+    // Two runs may have been sampled at different steps: what is drawn is a rate.
+    const rate = (line: typeof own, value: number): number => (value / line.stepUs) * own.stepUs;
+    const most = Math.max(1, ...all.flatMap((line) => line.values.map((v) => rate(line, v))));
+    const peak = own.values.indexOf(Math.max(...own.values));
+    const total = counter.text(counter.of(now));
+    const words =
+      peak < 0
+        ? ""
+        : texts.mostFrom(
+            clockText(peak * own.stepUs),
+            counter.text(own.values[peak] ?? 0),
+            spanText(own.stepUs),
+          );
+    const x = (us: number): number => Math.min(WIDTH, (us / spanUs) * WIDTH);
+    const steps = (line: typeof own): string =>
+      line.values
+        .map((value, k) => {
+          const y = HEIGHT - 1 - (rate(line, value) / most) * (HEIGHT - 4);
+          return `${k === 0 ? "M" : "L"}${x(k * line.stepUs).toFixed(1)} ${y.toFixed(1)}H${x((k + 1) * line.stepUs).toFixed(1)}`;
+        })
+        .join("");
+    return html`<figure class="counter">
+      <figcaption>${counter.name}<span class="mono">${total}</span></figcaption>
+      <svg
+        role="img"
+        aria-label=${texts.counterUpTo(counter.name, total, clockText(this.#nowUs)) + words}
+        viewBox="0 0 ${WIDTH} ${HEIGHT}"
+        preserveAspectRatio="none"
+      >
+        <path class="ground" d="M0 ${HEIGHT - 0.5}H${WIDTH}" />
+        ${all.map((line, k) => svg`<path class=${k === 0 ? "own" : "other"} d=${steps(line)} />`)}
+        <path class="head" d="M${x(this.#host.clock?.now ?? 0).toFixed(1)} 0V${HEIGHT}" />
+      </svg>
+      <div class="counter-most" aria-hidden="true">${counter.text(Math.round(most))}</div>
+    </figure>`;
+  }
+
+  /** The same in numbers, at most a dozen instants. */
+  #table({ at, stepUs }: Samples): TemplateResult {
+    const every = Math.max(1, Math.ceil((at.length - 1) / TABLE_ROWS));
+    const rows = at.map((counts, k) => ({ counts, us: k * stepUs }));
+    return html`<details>
+      <summary>${texts.asATable}</summary>
+      <div class="costs-box">
+        <table class="costs">
+          <caption class="unseen">
+            ${texts.spentAtEachInstant}
+          </caption>
+          <thead>
+            <tr>
+              <th scope="col">${texts.atTime}</th>
+              ${counters().map(({ name }) => html`<th scope="col">${name}</th>`)}
+            </tr>
+          </thead>
+          <tbody>
+            ${rows
+              .filter((_, k) => k > 0 && k % every === 0)
+              .map(
+                ({ counts, us }) =>
+                  html`<tr>
+                    <th scope="row">${clockText(us)}</th>
+                    ${counters().map(({ of, text }) => html`<td>${text(of(counts))}</td>`)}
+                  </tr>`,
+              )}
+          </tbody>
+        </table>
+      </div>
+    </details>`;
+  }
+}

@@ -1,0 +1,202 @@
+// The stage's frame: caption, story position, the drawings, one line of help, the actions.
+
+import * as texts from "#texts";
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import { keyed } from "lit/directives/keyed.js";
+import type { Host } from "../host.js";
+import type { CatalogueEntry } from "../../engine/interface.js";
+import * as icons from "../../shared/icons.js";
+
+/** What the frame shows besides the view. */
+export interface StageState {
+  readonly caption: string;
+  readonly under: string;
+  /** What can be guessed, in the place of the actions. */
+  readonly question: TemplateResult | undefined;
+  /** The caption states the violation. */
+  readonly violated: boolean;
+  readonly help: string;
+  /** What has been waited for for long, with a way to the reasons. */
+  readonly waits: TemplateResult | undefined;
+  readonly armed: boolean;
+  readonly fromHere: boolean;
+  /** Runs to start from when there is none; empty when there is one. */
+  readonly starts: readonly CatalogueEntry[];
+  readonly bar: TemplateResult;
+}
+
+export function stageTemplate(host: Host, state: StageState): TemplateResult {
+  const violated = host.view?.violation !== undefined;
+  const help = helpText(host, state);
+  return html`<section class=${violated ? "stage violated" : "stage"} aria-label=${texts.stage}>
+    <div class="caption-box">
+      ${keyed(
+        state.caption,
+        html`<p class="caption">
+            ${state.violated ? html`<span class="violated-word">${texts.violatedWord}</span> ` : nothing}${state.caption}
+          </p>
+          <p class="under">${host.phone && help === state.waits ? help : state.under}</p>`,
+      )}
+      ${storyTemplate(host)}
+    </div>
+    <div
+      class="picture"
+      ?inert=${state.starts.length > 0 || host.mode !== "stage"}
+      data-armed=${state.armed}
+      @scroll=${markPage}
+    >
+      <div class="ring-box">
+        <svg class="ring hb-picture" role="group" aria-label=${texts.cluster}></svg>
+        <canvas class="moving" aria-hidden="true"></canvas>
+        <p class="touch-hint">${texts.tapANode}<br />${texts.tapANodeWhy}</p>
+      </div>
+      <div class="rack-box">
+        <svg
+          class="rack hb-picture"
+          role="img"
+          aria-label=${texts.sideOfAllNodes(rackName(host))}
+        ></svg>
+      </div>
+    </div>
+    <div class="space-time" ?hidden=${host.mode !== "space-time"}></div>
+    <div class="touch-hints" ?hidden=${host.mode !== "stage"}>
+      <button class="plain" @click=${() => host.overlays.openDialog("signs")}>
+        ${texts.signs}
+      </button>
+      <button class="plain" @click=${() => host.show("space-time")}>${texts.spaceTime}</button>
+    </div>
+    <div
+      class="pages"
+      role="group"
+      aria-label=${texts.pagesOfTheStage}
+      ?hidden=${host.mode !== "stage"}
+    >
+      ${[texts.cluster, rackName(host)].map(
+        (name, page) =>
+          html`<button
+            aria-label=${name}
+            aria-current=${page === 0}
+            @click=${(event: Event) => turnPage(event, page)}
+          ></button>`,
+      )}
+    </div>
+    ${state.starts.length === 0 ? nothing : emptyTemplate(host, state.starts)}
+    <div class="stage-foot">
+      ${
+        host.phone && host.mode !== "stage"
+          ? html`<button class="button to-stage" @click=${() => host.show("stage")}>
+              ${texts.stage}
+            </button>`
+          : nothing
+      }
+      <p class="help-line" ?hidden=${host.mode !== "stage"}>${help}</p>
+      ${footTemplate(host, state)}
+    </div>
+  </section>`;
+}
+
+/** No run: four cards to start from. */
+function emptyTemplate(host: Host, starts: readonly CatalogueEntry[]): TemplateResult {
+  return html`<div class="starts">
+    ${starts.map(
+      (entry) =>
+        html`<button @click=${() => host.loadText(entry.text, entry.name)}>
+          <strong>${entry.title}</strong><span>${entry.about}</span>
+        </button>`,
+    )}
+  </div>`;
+}
+
+/** On a short phone ring and rack are two pages: the dots say which one is seen. */
+function markPage(event: Event): void {
+  const box = event.currentTarget;
+  if (!(box instanceof HTMLElement)) return;
+  const seen = box.scrollLeft > box.clientWidth / 2 ? 1 : 0;
+  const dots = box.parentElement?.querySelectorAll(".pages button") ?? [];
+  for (const [page, dot] of dots.entries()) dot.setAttribute("aria-current", String(page === seen));
+}
+
+/** What a swipe does, by a press on a dot. */
+function turnPage(event: Event, page: number): void {
+  const dot = event.currentTarget;
+  if (!(dot instanceof HTMLElement)) return;
+  const box = dot.closest(".stage")?.querySelector(".picture");
+  box?.scrollTo({ left: page * box.clientWidth });
+}
+
+function helpText(host: Host, state: StageState): string | TemplateResult {
+  if (state.help !== "" || state.starts.length > 0) return state.help;
+  if (host.view?.ended && !host.clock?.playing)
+    return texts.runEndsAt(`${((host.clock?.now ?? 0) / 1_000_000).toFixed(3)} s`);
+  if (state.question) return texts.guessFirst;
+  if (host.session?.recorded && !state.violated) return texts.watchedHelp(texts.recordedRunWatched);
+  if (host.clock?.quiet && !state.waits) return texts.quietHelpStage;
+  const broke = host.view?.violation?.time ?? NaN;
+  if (state.violated && Math.abs((host.clock?.now ?? 0) - broke) < 1)
+    return texts.stoppedAtTheEvent;
+  return state.waits ?? texts.stageHelp;
+}
+
+function footTemplate(host: Host, state: StageState): TemplateResult {
+  if (host.session && host.session.stopped !== "") {
+    return html`<div class="actions">
+      <button class="button filled" @click=${() => host.perform("!revive")}>
+        ${texts.playAgainFromTheText}
+      </button>
+      <button class="button" @click=${() => host.perform("!report")}>${texts.copyAReport}</button>
+    </div>`;
+  }
+  if (state.question) return state.question;
+  if (host.view?.ended && host.view.violation === undefined && !host.clock?.playing) {
+    return html`<div class="actions">
+      ${
+        host.session?.recorded
+          ? nothing
+          : html`<button class="button filled" @click=${() => host.perform("!beyond-end")}>
+              ${texts.playOn}
+            </button>`
+      }
+      <button class="button" @click=${() => host.perform("!from-start")}>
+        ${texts.fromTheStart}
+      </button>
+    </div>`;
+  }
+  if (state.fromHere) {
+    return html`<div class="actions from-here">
+      <button class="button filled" @click=${() => host.togglePlay()}>${texts.playFromHere}</button>
+      <button class="button" @click=${() => host.perform("!from-start")}>
+        ${texts.fromTheStart}
+      </button>
+    </div>`;
+  }
+  return state.starts.length > 0 ? html`<div class="actions"></div>` : state.bar;
+}
+
+function storyTemplate(host: Host): TemplateResult | typeof nothing {
+  const beats = host.view?.beats;
+  if (beats === undefined || beats.total === 0) return nothing;
+  return html`<div class="story" role="group" aria-label=${texts.story}>
+    <button
+      class="icon-button tiny"
+      aria-label=${texts.previousCaption}
+      ?disabled=${beats.position < 1}
+      @click=${() => host.story(-1)}
+    >
+      ${icons.left}
+    </button>
+    <span>${texts.countOf(Math.max(1, beats.position), beats.total)}</span>
+    <button
+      class="icon-button tiny"
+      aria-label=${texts.nextCaption}
+      ?disabled=${beats.position >= beats.total}
+      @click=${() => host.story(1)}
+    >
+      ${icons.right}
+    </button>
+  </div>`;
+}
+
+function rackName(host: Host): string {
+  return host.view?.description.protocol.rack ?? texts.logs;
+}

@@ -1,0 +1,167 @@
+// The stage's drawings: keeps one <g> for each group that the core draws, makes it equal to
+// new markup. Never draws a sign of its own. `live-stage.ts` is one that a hand can act on.
+
+import type { Group, Picture, SignDrawing } from "../../engine/interface.js";
+import { MovingCanvas } from "./canvas.js";
+import type { Moment } from "./canvas.js";
+import type { Message } from "./flight.js";
+import { NEAR } from "./distance.js";
+import type { Distance } from "./distance.js";
+import { morphMarkup } from "./morph.js";
+import { readPalette } from "../../shared/palette.js";
+import type { Palette } from "../../shared/palette.js";
+
+/** The namespace of what is drawn. */
+export const SVG = "http://www.w3.org/2000/svg";
+/** Servers smaller than this are dots. */
+const TOWN_RADIUS = 5;
+/** Below this scale the key's words would not fit beside each other. */
+const KEY_NEEDS_SCALE = 0.86;
+
+/** The elements that a stage lives in. */
+export interface StageElements {
+  readonly box: HTMLElement;
+  readonly ring: SVGSVGElement;
+  readonly rack: SVGSVGElement;
+  readonly canvas: HTMLCanvasElement;
+  readonly probe: HTMLElement;
+}
+
+/** Ring, rack and canvas of one player. */
+export class Stage {
+  /** What was drawn last. */
+  picture: Picture | undefined;
+  protected readonly elements: StageElements;
+  /** By drawing and key. */
+  protected readonly groups = new Map<string, SVGGElement>();
+  protected readonly canvas: MovingCanvas;
+  #late: Group[] = [];
+  #palette: Palette;
+  #scale = 1;
+  #distance = NEAR;
+
+  constructor(elements: StageElements, signs: readonly SignDrawing[]) {
+    this.elements = elements;
+    this.canvas = new MovingCanvas(elements.canvas, signs);
+    this.#palette = readPalette(elements.probe);
+  }
+
+  get palette(): Palette {
+    return this.#palette;
+  }
+
+  /** CSS px for one unit of the drawings. */
+  get scale(): number {
+    return this.#scale;
+  }
+
+  /** Colours or fonts have changed. */
+  readTheme(): void {
+    this.#palette = readPalette(this.elements.probe);
+  }
+
+  /** Another run or another shape: everything anew. */
+  setPicture(picture: Picture): void {
+    this.picture = picture;
+    this.groups.clear();
+    this.#late = [];
+    for (const [svg, size] of [
+      [this.elements.ring, picture.ring],
+      [this.elements.rack, picture.rack],
+    ] as const) {
+      svg.replaceChildren();
+      svg.setAttribute("viewBox", `0 0 ${size.width} ${size.height}`);
+    }
+    this.update(picture.groups);
+  }
+
+  /** Fits the drawings to `scale` CSS px for each unit, seen from so far. */
+  resize(scale: number, from: Distance): void {
+    this.#scale = scale;
+    this.#distance = from;
+    const picture = this.picture;
+    if (picture === undefined) return;
+    for (const [svg, size] of [
+      [this.elements.ring, picture.ring],
+      [this.elements.rack, picture.rack],
+    ] as const) {
+      svg.style.width = `${size.width * scale}px`;
+      svg.style.height = `${size.height * scale}px`;
+    }
+    const canvas = this.elements.canvas;
+    canvas.style.width = `${picture.ring.width * scale}px`;
+    canvas.style.height = `${picture.ring.height * scale}px`;
+    this.elements.box.style.setProperty("--hb-scale", String(scale));
+    this.elements.box.classList.toggle("small", scale < KEY_NEEDS_SCALE);
+    for (const g of this.groups.values()) this.#keepReadable(g);
+    const town = picture.nodes.some(({ server, r }) => server && r < TOWN_RADIUS);
+    this.canvas.resize(picture.ring.width, picture.ring.height, scale, town, from);
+  }
+
+  /** Takes groups that have changed. In a crowd they may wait for `catchUp`. */
+  update(groups: readonly Group[], mayWait = false): void {
+    this.#late.push(...groups);
+    if (!mayWait || !this.canvas.crowded) this.catchUp();
+  }
+
+  /** Draws the groups that wait; whether there were any. */
+  catchUp(): boolean {
+    const groups = this.#late;
+    this.#late = [];
+    for (const group of groups) {
+      const g = this.#group(group);
+      morphMarkup(g.querySelector<SVGGElement>(":scope > .body") ?? g, group.svg);
+      this.#keepReadable(g);
+      if (group.label !== "") g.setAttribute("aria-label", group.label);
+    }
+    return groups.length > 0;
+  }
+
+  /** Where the drawing shrinks, its words shrink no further than can be read. */
+  #keepReadable(g: SVGGElement): void {
+    const least = this.#distance.textPx / this.#scale;
+    for (const text of g.querySelectorAll<SVGTextContentElement>("text, tspan[font-size]")) {
+      const size = Number(text.getAttribute("font-size") ?? NEAR.textPx);
+      text.style.fontSize = size < least ? `${least}px` : "";
+    }
+  }
+
+  take(frame: Float64Array): void {
+    this.canvas.take(frame);
+  }
+
+  forget(): void {
+    this.canvas.forget();
+  }
+
+  draw(moment: Moment): void {
+    this.canvas.draw(this.#palette, moment);
+  }
+
+  /** Whether so much moves that painting it takes a good part of a frame. */
+  get crowded(): boolean {
+    return this.canvas.crowded;
+  }
+
+  messagesInFlight(now: number): Message[] {
+    return this.canvas.inFlight(now);
+  }
+
+  /** What the group of a node is besides a drawing. */
+  protected makeNode(g: SVGGElement, _name: string): void {
+    g.setAttribute("role", "img");
+  }
+
+  #group(group: Group): SVGGElement {
+    const key = `${group.drawing} ${group.key}`;
+    const there = this.groups.get(key);
+    if (there) return there;
+    const g = document.createElementNS(SVG, "g");
+    g.dataset["key"] = group.key;
+    const node = /^node:(.+)$/.exec(group.key)?.[1];
+    if (node !== undefined && group.drawing === "ring") this.makeNode(g, node);
+    this.groups.set(key, g);
+    this.elements[group.drawing].append(g);
+    return g;
+  }
+}

@@ -1,0 +1,210 @@
+// What is drawn: stage and timeline of one player, how large they are, and what of the run
+// they have taken in. Redraws when told to; never asks for a frame by itself.
+
+import SIGNS from "../../generated/signs.json";
+import type { FlagView } from "../../engine/interface.js";
+import { FAR, NEAR } from "./distance.js";
+import type { Point } from "../../shared/geometry.js";
+import { applyPlaces, shareOf } from "../../engine/places.js";
+import type { Moved } from "../../engine/places.js";
+import type { Session } from "../../engine/session.js";
+import { LiveStage } from "./live-stage.js";
+import { Timeline } from "../timeline/timeline.js";
+
+const WIDE_STAGE_PX = 700;
+const WIDE_PICTURE_PX = 884;
+const LARGEST_SCALE = 1.6;
+const SMALLEST_SCALE = 0.5;
+
+/** The attribute of a player in talk mode. */
+export const TALK = "data-talk";
+
+/** How the moment is drawn, besides what the session says. */
+export interface Drawing {
+  readonly reduced: boolean;
+  /** Where a run and the one that it was forked from part, virtual µs. */
+  readonly partingUs: number | undefined;
+  /** Message under the pointer, or 0. */
+  readonly hovered: number;
+  /** The message that a hand holds, and where. */
+  readonly held: { readonly id: number; readonly at: Point } | undefined;
+  /** Whether the stage is to be seen. */
+  readonly stage: boolean;
+  /** Whether what can wait for the next frame should. */
+  readonly busy: boolean;
+}
+
+/** Stage and timeline of one player. */
+export class Surface {
+  readonly stage: LiveStage;
+  readonly timeline: Timeline;
+  readonly ringBox: HTMLElement;
+  readonly #root: ShadowRoot;
+  readonly #host: HTMLElement;
+  readonly #box: HTMLElement;
+  readonly #line: HTMLElement;
+  #drawn = { scale: 0, shape: "", distance: NEAR };
+  #moved = new Map<string, Point>();
+
+  constructor(root: ShadowRoot, host: HTMLElement) {
+    this.#root = root;
+    this.#host = host;
+    this.#box = this.#find(".picture", HTMLElement);
+    this.#line = this.#find(".timeline", HTMLElement);
+    this.ringBox = this.#find(".ring-box", HTMLElement);
+    this.stage = new LiveStage(
+      {
+        box: this.#box,
+        ring: this.#find(".ring", SVGSVGElement),
+        rack: this.#find(".rack", SVGSVGElement),
+        canvas: this.#find(".moving", HTMLCanvasElement),
+        probe: this.#find(".probe", HTMLElement),
+      },
+      SIGNS,
+    );
+    this.timeline = new Timeline(this.#find(".timeline canvas", HTMLCanvasElement));
+  }
+
+  /** Elements whose size decides the layout. */
+  get sized(): readonly HTMLElement[] {
+    return [this.#box, this.#line];
+  }
+
+  /** Nodes that a hand has put somewhere else. */
+  get moved(): Moved {
+    return this.#moved;
+  }
+
+  /** Puts nodes where they are wanted, or all of them back; links, messages and walls follow. */
+  place(session: Session, moved: Moved): void {
+    this.#moved = new Map(moved);
+    session.read((engine) => applyPlaces(engine, moved));
+    const picture = session.read((engine) => engine.picture(this.#drawn.shape));
+    if (picture) this.stage.movePicture(picture);
+    this.#takeFrame(session);
+  }
+
+  /** Puts one node at a point of the ring. */
+  placeNode(session: Session, name: string, to: Point): void {
+    const ring = this.stage.picture?.ring;
+    if (ring) this.place(session, new Map(this.#moved).set(name, shareOf(to, ring)));
+  }
+
+  /** Another run: everything anew. */
+  reset(session: Session, moved: Moved): void {
+    this.#moved = new Map(moved);
+    this.#drawn = { scale: 0, shape: "", distance: NEAR };
+    this.timeline.reset(session.read((engine) => engine.describe().nodes) ?? []);
+    this.layout(session);
+  }
+
+  /** Fits both to the room there is. */
+  layout(session: Session | undefined): void {
+    this.timeline.resize(this.#line.clientWidth, this.#line.clientHeight);
+    if (session === undefined) return;
+    const { clientWidth: width, clientHeight: height } = this.#box;
+    const shape = width >= WIDE_STAGE_PX ? "wide" : "phone";
+    if (shape !== this.#drawn.shape) this.#shape(session, shape);
+    const picture = this.stage.picture;
+    if (picture === undefined) return;
+    const { ring, rack } = picture;
+    const wanted =
+      shape === "wide"
+        ? { width: WIDE_PICTURE_PX, height: Math.max(ring.height, rack.height) }
+        : { width: ring.width, height: ring.height + (this.#rackBelow ? rack.height : 0) };
+    const distance = this.#host.hasAttribute(TALK) ? FAR : NEAR;
+    const largest = distance === FAR ? Infinity : LARGEST_SCALE;
+    const fits = Math.min(width / wanted.width, height / wanted.height, largest);
+    const scale = Math.max(SMALLEST_SCALE, fits);
+    if (Math.abs(scale - this.#drawn.scale) < 0.001 && distance === this.#drawn.distance) return;
+    this.#drawn = { ...this.#drawn, scale, distance };
+    this.stage.resize(scale, distance);
+  }
+
+  /** Whether the rack stands under the ring; on a short phone it is a page of its own, and a run
+   * beside the run has one where there is room. */
+  get #rackBelow(): boolean {
+    return !this.#paged && this.#host.getAttribute("twin") !== "";
+  }
+
+  /** Takes from the engine what has changed, `mayWait` for the next frame; returns what is new to say of nodes. */
+  refresh(session: Session, mayWait = false): string[] {
+    if (this.#drawn.shape === "") this.layout(session);
+    const groups = session.read((engine) => engine.changed_groups()) ?? [];
+    this.stage.update(groups, mayWait);
+    this.#takeFrame(session);
+    session.read((engine) => this.timeline.take(engine, session.revision));
+    // What stands in the logs is nothing that a node becomes.
+    return groups.filter(({ drawing }) => drawing === "ring").flatMap(({ label }) => label || []);
+  }
+
+  /** Takes what need not be new in every frame. */
+  look(session: Session): void {
+    session.read((engine) => this.timeline.takeRest(engine));
+    const troubles = session.read((engine) => engine.troubles());
+    if (troubles) this.timeline.takeTroubles(troubles);
+  }
+
+  /** Draws the instant of the session's clock. */
+  draw(session: Session, drawing: Drawing): void {
+    const { now, paceUs, moves } = session.clock;
+    if (drawing.stage) this.stage.draw({ now, paceUs, moves, ...drawing });
+    const known = session.read((engine) => ({
+      head: engine.head(),
+      end: engine.end(),
+      violation: engine.violation(),
+    }));
+    this.timeline.draw(this.stage.palette, {
+      now,
+      head: Math.max(now, known?.head ?? 0),
+      end: known?.end,
+      violation: known?.violation,
+      partingUs: drawing.partingUs,
+      moves,
+      busy: drawing.busy,
+    });
+  }
+
+  /** The flag under the pointer, if there is one. */
+  flagAt(event: PointerEvent): FlagView | undefined {
+    const box = this.#line.getBoundingClientRect();
+    return this.timeline.flagAt(event.clientX - box.left, event.clientY - box.top);
+  }
+
+  /** The hand on the timeline: to the flag or the instant under it. */
+  scrub(event: PointerEvent, session: Session): void {
+    const pressed = event.type === "pointerdown";
+    if (pressed) this.#line.setPointerCapture(event.pointerId);
+    const box = this.#line.getBoundingClientRect();
+    const x = event.clientX - box.left;
+    const flag = pressed ? this.timeline.flagAt(x, event.clientY - box.top) : undefined;
+    if (flag) session.seek(flag.time);
+    else session.scrub(this.timeline.timeAt(x));
+  }
+
+  #takeFrame(session: Session): void {
+    const frame = session.read((engine) => engine.frame());
+    if (frame) this.stage.take(frame);
+  }
+
+  #shape(session: Session, shape: string): void {
+    session.read((engine) => applyPlaces(engine, this.#moved));
+    const picture = session.read((engine) => engine.picture(shape));
+    if (picture === undefined) return;
+    this.stage.setPicture(picture);
+    this.#takeFrame(session);
+    this.#drawn = { ...this.#drawn, scale: 0, shape };
+    this.#host.dataset["shape"] = shape;
+  }
+
+  /** On a short phone the rack is a page of its own. */
+  get #paged(): boolean {
+    return getComputedStyle(this.#box).overflowX === "auto";
+  }
+
+  #find<E extends Element>(selector: string, kind: abstract new () => E): E {
+    const element = this.#root.querySelector(selector);
+    if (!(element instanceof kind)) throw new Error(`The page lacks its ${selector}.`);
+    return element;
+  }
+}

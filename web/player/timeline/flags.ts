@@ -1,0 +1,298 @@
+// The flags over the timeline: each line with a time of its own can be dragged to another time,
+// by pointer or by arrow keys; letting go rewrites the line. Flags that chaos or an event has set
+// stand on the canvas alone. Never writes by itself.
+
+import * as texts from "#texts";
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import { clockText, spanText } from "../../shared/format.js";
+import type { Entry, Host } from "../host.js";
+import type { FlagView } from "../../engine/interface.js";
+import { aboutAction } from "../panels/fault-notes.js";
+import type { Timeline } from "./timeline.js";
+
+/** What the flags need of the element. */
+export interface FlagHost extends Host {
+  readonly timeline: Timeline | undefined;
+  /** Shows what another time for a line would write. */
+  showRetimed(line: number, timeUs: number, how: string): void;
+  /** Gives a line another time. */
+  retime(line: number, timeUs: number): void;
+  removeLine(line: number): void;
+}
+
+/** A drag shorter than this is a press. */
+const SHORTEST_DRAG_PX = 4;
+/** Width of a target, for a pointer and for a finger; a flag is half as wide as the first. */
+const TARGET_PX = 24;
+const TOUCH_PX = 36;
+const FLAG_PX = 12;
+/** Of more flags than that, those that stand closer than that are not all to be had. */
+const CROWD = 100;
+const APART_PX = 8;
+/** So many steps are one with Shift. */
+const LONG_STEP = 10;
+
+/** A flag on the move. */
+interface Moving {
+  readonly flag: FlagView;
+  timeUs: number;
+  /** Where a pointer took hold of it, from the flag's time on, µs; nothing: by arrow keys. */
+  readonly grip: { id: number; x: number; us: number; touch: boolean } | undefined;
+  /** The pointer has gone far enough. */
+  dragged: boolean;
+}
+
+/** The flags of one player. */
+export class Flags {
+  readonly #host: FlagHost;
+  #moving: Moving | undefined;
+  /** What a pointer has let go of last. */
+  #released: Moving | undefined;
+  /** Line of the flag that has the tab stop. */
+  #current = 0;
+
+  constructor(host: FlagHost) {
+    this.#host = host;
+  }
+
+  /** What the help line says meanwhile. */
+  get help(): string {
+    const moving = this.#moving;
+    if (moving === undefined || (moving.grip && !moving.dragged)) return "";
+    const to = texts.labelAtTime(moving.flag.label, clockText(moving.timeUs));
+    return moving.grip ? texts.escapeTakesBack(to) : texts.enterWritesEscapeTakesBack(to);
+  }
+
+  /** Takes back what has begun; true when there was something. */
+  cancel(): boolean {
+    if (this.#moving === undefined) return false;
+    this.#moving = undefined;
+    this.#host.hideGhost();
+    this.#host.clock?.release("flag");
+    this.#host.requestUpdate();
+    return true;
+  }
+
+  template(): TemplateResult | typeof nothing {
+    const timeline = this.#host.timeline;
+    const flags = timeline?.hasFlags ? this.#own(timeline) : [];
+    if (timeline === undefined || flags.length === 0) return nothing;
+    const current = flags.some(({ line }) => line === this.#current)
+      ? this.#current
+      : flags[0]?.line;
+    return html`<div class="flags" role="group" aria-label=${texts.flagsOfTheText}>
+      ${flags.map((flag) => this.#button(timeline, flag, flag.line === current))}
+      ${this.#ghost(timeline)}
+    </div>`;
+  }
+
+  /** Flags of lines that say a time, as far as they are to be seen. */
+  #own(timeline: Timeline): FlagView[] {
+    const lines = this.#host.view?.text.split("\n") ?? [];
+    const own = timeline.flags.filter(
+      ({ line, time }) => /^\s*at\s/.test(lines[line - 1] ?? "") && time <= timeline.spanUs,
+    );
+    if (own.length <= CROWD) return own;
+    // Of those that a hand could not tell apart the first is enough.
+    let lastX = -Infinity;
+    return own.filter(({ time }) => {
+      const x = timeline.placeOf(time);
+      if (x - lastX < APART_PX) return false;
+      lastX = x;
+      return true;
+    });
+  }
+
+  #button(timeline: Timeline, flag: FlagView, current: boolean): TemplateResult {
+    const width = this.#host.phone ? TOUCH_PX : TARGET_PX;
+    const left = timeline.placeOf(flag.time) + (FLAG_PX - width) / 2;
+    // Set as a property: a strict page forbids styles as attributes.
+    return html`<button
+      class="flag"
+      data-line=${flag.line}
+      tabindex=${current ? "0" : "-1"}
+      .style="left: ${left}px; width: ${width}px"
+      aria-label=${texts.labelAtTime(flag.label, clockText(flag.time))}
+      aria-description=${texts.flagMoves}
+      @pointerdown=${(event: PointerEvent) => this.#down(event, flag)}
+      @pointermove=${(event: PointerEvent) => this.#move(event)}
+      @pointerup=${(event: PointerEvent) => this.#up(event)}
+      @pointercancel=${() => this.cancel()}
+      @click=${(event: MouseEvent) => this.#press(event, flag)}
+      @pointerenter=${() => this.#host.tell(aboutAction(this.#host, flag.label))}
+      @pointerleave=${() => this.#host.tell("")}
+      @contextmenu=${(event: MouseEvent) => this.#menu(event, flag)}
+      @keydown=${(event: KeyboardEvent) => this.#key(event, flag)}
+      @focus=${() => this.#focused(flag)}
+      @blur=${() => this.#blurred()}
+    ></button>`;
+  }
+
+  /** The flag where it would stand. */
+  #ghost(timeline: Timeline): TemplateResult | typeof nothing {
+    const moving = this.#moving;
+    if (moving === undefined || this.help === "") return nothing;
+    const x = timeline.placeOf(moving.timeUs);
+    const words = clockText(moving.timeUs);
+    return html`<div
+      class="flag-ghost ${timeline.isRight(moving.timeUs) ? "right" : ""}"
+      .style="left: ${x}px"
+      aria-hidden="true"
+    >
+      <span>${words}</span>
+    </div>`;
+  }
+
+  #focused(flag: FlagView): void {
+    this.#current = flag.line;
+    this.#host.tell(aboutAction(this.#host, flag.label));
+  }
+
+  #blurred(): void {
+    this.#host.tell("");
+    if (this.#moving?.grip === undefined) this.cancel();
+  }
+
+  #down(event: PointerEvent, flag: FlagView): void {
+    if (event.button !== 0 || !(event.currentTarget instanceof HTMLElement)) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    this.#host.clock?.hold("flag");
+    const us = this.#timeAt(event) - flag.time;
+    const touch = event.pointerType === "touch";
+    const grip = { id: event.pointerId, x: event.clientX, us, touch };
+    this.#released = undefined;
+    this.#moving = { flag, timeUs: flag.time, grip, dragged: false };
+  }
+
+  #move(event: PointerEvent): void {
+    const moving = this.#moving;
+    if (moving?.grip?.id !== event.pointerId) return;
+    moving.dragged ||= Math.abs(event.clientX - moving.grip.x) >= SHORTEST_DRAG_PX;
+    if (moving.dragged) this.#to(this.#timeAt(event) - moving.grip.us);
+  }
+
+  #up(event: PointerEvent): void {
+    const moving = this.#moving;
+    if (moving?.grip?.id !== event.pointerId) return;
+    this.cancel();
+    this.#released = moving;
+    if (moving.dragged) this.#write(moving);
+  }
+
+  /** A finger cannot point at a flag to learn what it is: it gets the menu. */
+  #press(event: MouseEvent, flag: FlagView): void {
+    if (this.#released?.dragged) return;
+    if (this.#released?.grip?.touch) this.#menu(event, flag);
+    else this.#host.seek(flag.time);
+  }
+
+  #key(event: KeyboardEvent, flag: FlagView): void {
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+    const sideways = event.key === "ArrowLeft" ? -1 : event.key === "ArrowRight" ? 1 : 0;
+    const moving = this.#moving;
+    if (sideways !== 0) {
+      const from = moving?.timeUs ?? flag.time;
+      this.#moving ??= { flag, timeUs: flag.time, grip: undefined, dragged: true };
+      this.#to(from + sideways * this.#stepUs * (event.shiftKey ? LONG_STEP : 1));
+    } else if (event.key === "ArrowUp" || event.key === "ArrowDown") {
+      this.#next(event.currentTarget, event.key === "ArrowUp" ? -1 : 1);
+    } else if (event.key === "Enter" || event.key === " ") {
+      this.cancel();
+      if (moving) this.#write(moving);
+      else this.#host.seek(flag.time);
+    } else if (event.key === "ContextMenu" || event.key === "Delete") {
+      this.#menu(event, flag);
+    } else if (event.key !== "Escape" || !this.cancel()) {
+      return;
+    }
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  #next(from: EventTarget | null, direction: 1 | -1): void {
+    if (!(from instanceof HTMLElement)) return;
+    const all = [...(from.parentElement?.querySelectorAll<HTMLElement>(".flag") ?? [])];
+    all.at((all.indexOf(from) + direction) % all.length)?.focus();
+  }
+
+  #to(timeUs: number): void {
+    const moving = this.#moving;
+    const timeline = this.#host.timeline;
+    if (moving === undefined || timeline === undefined) return;
+    if (this.#host.session?.recorded) {
+      this.cancel();
+      this.#host.say(texts.recordedRunWatched);
+      return;
+    }
+    const inside = Math.min(timeline.spanUs, Math.max(0, timeUs));
+    moving.timeUs = Math.round(inside / this.#stepUs) * this.#stepUs;
+    const how = moving.grip ? texts.letGo : texts.pressEnter;
+    this.#host.showRetimed(moving.flag.line, moving.timeUs, how);
+    this.#host.requestUpdate();
+  }
+
+  #write({ flag, timeUs, grip }: Moving): void {
+    if (timeUs === flag.time) return;
+    this.#host.retime(flag.line, timeUs);
+    // A line that overtakes another has another number then, and its flag another place.
+    const line = this.#host.session?.lastWritten ?? 0;
+    this.#current = line;
+    if (grip === undefined) requestAnimationFrame(() => this.#focus(line));
+  }
+
+  #focus(line: number): void {
+    const place = `.flag[data-line="${line}"]`;
+    this.#host.root.querySelector<HTMLElement>(place)?.focus({ preventScroll: true });
+  }
+
+  #menu(event: Event, flag: FlagView): void {
+    event.preventDefault();
+    event.stopPropagation();
+    this.cancel();
+    const box = event.currentTarget instanceof HTMLElement ? event.currentTarget : undefined;
+    const { left = 80, top = 120 } = box?.getBoundingClientRect() ?? {};
+    this.#host.overlays.openMenu({
+      title: texts.labelAtTime(flag.label, clockText(flag.time)),
+      about: aboutAction(this.#host, flag.label),
+      kind: "actions",
+      x: left,
+      y: top,
+      entries: [
+        entry(texts.goToThisMoment, "Enter", () => this.#host.seek(flag.time)),
+        { ...entry(texts.moveItInTime, "", () => undefined), steps: this.#moves(flag) },
+        entry(texts.takeLineOut, "", () => this.#host.removeLine(flag.line)),
+      ],
+    });
+  }
+
+  /** What dragging does, for those who cannot drag. */
+  #moves({ line, time }: FlagView): Entry[] {
+    const step = this.#stepUs;
+    return [-LONG_STEP, -1, 1, LONG_STEP]
+      .map((steps) => steps * step)
+      .filter((us) => time + us >= 0)
+      .map((us) => {
+        const span = spanText(Math.abs(us));
+        const label = us < 0 ? texts.earlierBy(span) : texts.laterBy(span);
+        return entry(label, clockText(time + us), () => this.#host.retime(line, time + us));
+      });
+  }
+
+  #timeAt(event: PointerEvent): number {
+    const box = this.#host.root.querySelector(".timeline")?.getBoundingClientRect();
+    return this.#host.timeline?.timeAt(event.clientX - (box?.left ?? 0)) ?? 0;
+  }
+
+  /** A round time, at least that of a px: a line is read, too. */
+  get #stepUs(): number {
+    const pxUs = this.#host.timeline?.pxUs ?? 1000;
+    let step = 1000;
+    for (let k = 0; step < pxUs; k += 1) step *= k % 3 === 1 ? 2.5 : 2;
+    return step;
+  }
+}
+
+function entry(label: string, note: string, run: () => void): Entry {
+  return { label, note, ghost: "", run };
+}
