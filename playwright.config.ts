@@ -1,8 +1,8 @@
 // Browser tests, against the built site as a stranger would host it: a plain file server, some
 // way below its root.
 import { defineConfig } from "@playwright/test";
-import { SITE } from "./scripts/address.mjs";
-import { findChromium } from "./scripts/chromium.mjs";
+import { SITE } from "./scripts/lib/site-url.mjs";
+import { findChromium } from "./scripts/lib/chromium.mjs";
 
 const chromium = await findChromium();
 
@@ -39,5 +39,5 @@ export default defineConfig({
       ],
     },
   },
-  webServer: { command: "node scripts/serve.mjs", url: SITE },
+  webServer: { command: "node scripts/test/serve.mjs", url: SITE },
 });

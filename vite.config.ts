@@ -4,13 +4,13 @@ import { existsSync, readFileSync } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
-import { addressConstants } from "./scripts/addresses.mjs";
-import { buildServiceWorker } from "./scripts/offline.mjs";
-import { litWithoutGlobals } from "./scripts/lit.mjs";
-import { oneFilePage } from "./scripts/one-file.mjs";
-import { poster } from "./scripts/poster.mjs";
-import { stills } from "./scripts/stills.mjs";
-import { texts } from "./scripts/texts.mjs";
+import { addressConstants } from "./scripts/lib/addresses.mjs";
+import { buildServiceWorker } from "./scripts/build/offline.mjs";
+import { litWithoutGlobals } from "./scripts/build/lit.mjs";
+import { oneFilePage } from "./scripts/build/one-file.mjs";
+import { poster } from "./scripts/build/poster.mjs";
+import { thumbnails } from "./scripts/build/thumbnails.mjs";
+import { texts } from "./scripts/build/texts.mjs";
 
 const PAGE = fileURLToPath(new URL("web/index.html", import.meta.url));
 /** The page for an `<iframe>`. */
@@ -38,11 +38,11 @@ function posterPlugin(): Plugin {
 }
 
 /** The gallery's pictures, as `stills/NAME.svg` beside the page. */
-function stillsPlugin(): Plugin {
+function thumbnailsPlugin(): Plugin {
   return {
-    name: "stills",
+    name: "thumbnails",
     configureServer(server) {
-      const made = stills();
+      const made = thumbnails();
       const answer = async (address: string, response: ServerResponse): Promise<void> => {
         const still = (await made).find(({ name }) => `/${name}.svg` === address);
         response.statusCode = still ? 200 : 404;
@@ -53,7 +53,7 @@ function stillsPlugin(): Plugin {
       });
     },
     async generateBundle() {
-      for (const { name, svg } of await stills())
+      for (const { name, svg } of await thumbnails())
         this.emitFile({ type: "asset", fileName: `stills/${name}.svg`, source: svg });
     },
   };
@@ -151,7 +151,7 @@ export default defineConfig({
     texts(),
     litWithoutGlobals(),
     posterPlugin(),
-    stillsPlugin(),
+    thumbnailsPlugin(),
     loaderPlugin(),
     oneFilePlugin(),
     licencesPlugin(),

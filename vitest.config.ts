@@ -1,7 +1,7 @@
 // Unit tests under Node: beside the page's code, and what crosses into the wasm module.
 import { defineConfig } from "vitest/config";
-import { addressConstants } from "./scripts/addresses.mjs";
-import { texts } from "./scripts/texts.mjs";
+import { addressConstants } from "./scripts/lib/addresses.mjs";
+import { texts } from "./scripts/build/texts.mjs";
 
 export default defineConfig({
   define: addressConstants(),

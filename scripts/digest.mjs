@@ -32,7 +32,7 @@ if (built.status !== 0) {
   process.exit(1);
 }
 
-const { digest } = await import("./engine.mjs");
+const { digest } = await import("./lib/engine.mjs");
 try {
   console.log(await digest(text));
 } catch (error) {

@@ -3,13 +3,13 @@
 // `npm run build`, which empties dist/, it has to run again.
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { checkLinks } from "./links.mjs";
-import { readme } from "./manifest.mjs";
-import { GENERATE, LIBRARY, SETUP, SITE } from "./setup.mjs";
-import { fresh, stamp } from "./stamp.mjs";
-import { run, runNode, runStages } from "./stages.mjs";
+import { checkLinks } from "./test/links.mjs";
+import { readme } from "./build/manifest.mjs";
+import { GENERATE, LIBRARY, SETUP, SITE } from "./lib/setup.mjs";
+import { fresh, stamp } from "./lib/stamp.mjs";
+import { run, runNode, runStages } from "./lib/stages.mjs";
 
-/** @typedef {import("./stages.mjs").Stage} Stage */
+/** @typedef {import("./lib/stages.mjs").Stage} Stage */
 
 const TOOLS = "docs/.vitepress";
 const OUT = "dist/docs";

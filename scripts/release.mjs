@@ -1,11 +1,11 @@
 // `node scripts/release.mjs vX.Y.Z`: builds the files of a release into target/release-files/, with
-// the commands that are already in bin/ (see `command.mjs`).
+// the commands that are already in bin/ (see `build/command.mjs`).
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { writeReleaseFiles } from "./release-files.mjs";
-import { GENERATE, LIBRARY, SETUP, SITE } from "./setup.mjs";
-import { Failure, runStages } from "./stages.mjs";
-import { TARGET_DIR } from "./wasm-build.mjs";
+import { writeReleaseFiles } from "./build/release-files.mjs";
+import { GENERATE, LIBRARY, SETUP, SITE } from "./lib/setup.mjs";
+import { Failure, runStages } from "./lib/stages.mjs";
+import { TARGET_DIR } from "./build/wasm-build.mjs";
 
 const version = (process.argv[2] ?? "").replace(/^v/, "");
 

@@ -1,9 +1,9 @@
 // `npm start`: sets up what is missing, builds the engine and serves the page, printing its
 // address. `npm start -- --port 8000` chooses the port. The history checker is built while the page
 // is already served, and wasm-opt is left out: neither is needed for the first screen.
-import { ENGINE_STAGES, SETUP } from "./setup.mjs";
-import { runStages } from "./stages.mjs";
-import { bind, CHECKER, compile } from "./wasm-build.mjs";
+import { ENGINE_STAGES, SETUP } from "./lib/setup.mjs";
+import { runStages } from "./lib/stages.mjs";
+import { bind, CHECKER, compile } from "./build/wasm-build.mjs";
 
 await runStages([...SETUP, ...ENGINE_STAGES]);
 

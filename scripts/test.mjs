@@ -2,12 +2,20 @@
 // `npm run test:all` adds what is long. `npm test -- WORD...` runs only the checks whose name
 // contains one of the words (and the set-up).
 import { readFileSync } from "node:fs";
-import { BROWSER_SETUP, FIREFOX_SETUP, GENERATE, LIBRARY, SETUP, SITE, SIZE } from "./setup.mjs";
-import { browserTests } from "./browser-tests.mjs";
-import { pythonChecks } from "./python-checks.mjs";
-import { beside, run, runNode, runStages } from "./stages.mjs";
+import {
+  BROWSER_SETUP,
+  FIREFOX_SETUP,
+  GENERATE,
+  LIBRARY,
+  SETUP,
+  SITE,
+  SIZE,
+} from "./lib/setup.mjs";
+import { browserTests } from "./test/browser-tests.mjs";
+import { pythonChecks } from "./test/python-checks.mjs";
+import { beside, run, runNode, runStages } from "./lib/stages.mjs";
 
-/** @typedef {import("./stages.mjs").Stage} Stage */
+/** @typedef {import("./lib/stages.mjs").Stage} Stage */
 
 /** @param {string} name @param {string[]} args @param {Record<string, string>} [env] @returns {Stage} */
 const cargo = (name, args, env) => ({ name, run: () => run("cargo", args, env), check: true });

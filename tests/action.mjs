@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ROOT } from "../scripts/stages.mjs";
+import { ROOT } from "../scripts/lib/stages.mjs";
 
 /** @typedef {{ run?: string, uses?: string, env?: Record<string, string>, "working-directory"?: string }} Step */
 

@@ -29,7 +29,7 @@ jobs:
         with:
           node-version: 20
       - uses: ./.github/actions/addresses
-      - run: node scripts/command.mjs ${{ matrix.target }}
+      - run: node scripts/build/command.mjs ${{ matrix.target }}
       - run: node bin/happens-before.js test docs README.md
       - uses: actions/upload-artifact@v4
         with:

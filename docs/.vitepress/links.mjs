@@ -2,7 +2,7 @@
 // files on the code host. And code that names a protocol or a run of the catalogue: to its page, and to
 // the run itself.
 import { readdirSync } from "node:fs";
-import { addresses } from "../../scripts/addresses.mjs";
+import { addresses } from "../../scripts/lib/addresses.mjs";
 import { BASE } from "./relative.mjs";
 
 /** @param {string} path */

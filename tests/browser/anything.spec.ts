@@ -1,7 +1,7 @@
 // Whoever presses anything, in any order, finds a page that stands, and on its stage the run that its
 // text says. A failure names the seed and all that was done.
 import { expect, test, type Page } from "@playwright/test";
-import { CATALOGUE, loadEngine } from "../../scripts/engine.mjs";
+import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 import { openPage, PHONE, type Player, WIDE } from "./player.js";
 
 /** So many hands, and what each does. */

@@ -2,7 +2,7 @@
 // in place, the state before and after, and the answers that the protocol reads off all nodes.
 import { AxeBuilder } from "@axe-core/playwright";
 import { expect, test, type Page } from "@playwright/test";
-import { loadEngine } from "../../scripts/engine.mjs";
+import { loadEngine } from "../../scripts/lib/engine.mjs";
 import { openPage, PHONE, type Player } from "./player.js";
 
 const Engine = await loadEngine();

@@ -1,7 +1,7 @@
 // The page before its engine has loaded, when it cannot be loaded, and when it panics.
 import { deflateRawSync } from "node:zlib";
 import { expect, type Page, type Route, test } from "@playwright/test";
-import { CATALOGUE } from "../../scripts/engine.mjs";
+import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import { idle, openPage, type Player } from "./player.js";
 
 interface Inside extends Player {

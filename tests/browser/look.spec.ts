@@ -2,7 +2,7 @@
 // that scrolls sideways, nothing that moves when nothing should.
 import { readFileSync, readdirSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
-import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/engine.mjs";
+import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
 import { idle, openPage, PHONE, share, WIDE, type Player } from "./player.js";
 
 const SMALLEST_TEXT_PX = 12;

@@ -2,7 +2,7 @@
 // anything, and replays every scenario of the catalogue to the digest that the engine has outside
 // the browser.
 import { expect, test } from "@playwright/test";
-import { CATALOGUE, digest, loadEngine } from "../../scripts/engine.mjs";
+import { CATALOGUE, digest, loadEngine } from "../../scripts/lib/engine.mjs";
 import { openPage, type Player } from "./player.js";
 
 const Engine = await loadEngine();

@@ -1,7 +1,7 @@
 // A violation: the run stops at the event that broke the rule and says so in words; why, the
 // first cause, the repair and playing on are one press away.
 import { expect, test, type Page } from "@playwright/test";
-import { CATALOGUE, loadEngine } from "../../scripts/engine.mjs";
+import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 import { openPage, type Player } from "./player.js";
 
 const Engine = await loadEngine();

@@ -1,6 +1,6 @@
 // `<happens-before>` on other people's pages, loaded by embed.js.
 import { expect, type Page, type Route, test } from "@playwright/test";
-import { CATALOGUE, digest } from "../../scripts/engine.mjs";
+import { CATALOGUE, digest } from "../../scripts/lib/engine.mjs";
 import { digestOf, FALLBACK, openHost, RAFT, type Tag, tagOf, timeOf } from "./tag.js";
 
 declare global {

@@ -2,7 +2,7 @@
 // target/docs, where the tools stay installed for the next time.
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { Failure, ROOT, run } from "../../scripts/stages.mjs";
+import { Failure, ROOT, run } from "../../scripts/lib/stages.mjs";
 
 const SOURCES = join(ROOT, "tests/docs");
 const TARGET = join(ROOT, "target/docs");

@@ -5,9 +5,9 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join, sep } from "node:path";
 import { chromium } from "@playwright/test";
-import { findChromium } from "../../scripts/chromium.mjs";
-import { digest } from "../../scripts/engine.mjs";
-import { ROOT } from "../../scripts/stages.mjs";
+import { findChromium } from "../../scripts/lib/chromium.mjs";
+import { digest } from "../../scripts/lib/engine.mjs";
+import { ROOT } from "../../scripts/lib/stages.mjs";
 import { buildSites } from "./build.mjs";
 
 /** @type {Record<string, string>} */

@@ -1,7 +1,7 @@
 // The page in Firefox replays every scenario of the catalogue to the digest of the golden file.
 // `npm run test:all` runs it; by hand `node tests/firefox/digests.mjs` after `npm run build`.
 import { readFileSync } from "node:fs";
-import { CATALOGUE } from "../../scripts/engine.mjs";
+import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import { inFirefox, PLAYER, SITE } from "./open.mjs";
 
 /** How far a text without an end is played: virtual µs. */

@@ -2,9 +2,9 @@
 // can load: this drives the one that is there by WebDriver BiDi.
 import { spawn } from "node:child_process";
 import { launch } from "puppeteer-core";
-import { findFirefox } from "../../scripts/firefox.mjs";
+import { findFirefox } from "../../scripts/lib/firefox.mjs";
 
-export { SITE } from "../../scripts/address.mjs";
+export { SITE } from "../../scripts/lib/site-url.mjs";
 /** The element, as an expression of the page's. */
 export const PLAYER = 'document.querySelector("happens-before")';
 
@@ -16,7 +16,7 @@ export async function inFirefox(drive) {
     console.error("no Firefox here; your system's package will do, or FIREFOX=/path/to/it");
     return 1;
   }
-  const server = spawn(process.execPath, ["scripts/serve.mjs"], {
+  const server = spawn(process.execPath, ["scripts/test/serve.mjs"], {
     cwd: new URL("../../", import.meta.url),
   });
   const browser = await launch({ browser: "firefox", executablePath, headless: true });

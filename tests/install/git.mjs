@@ -1,7 +1,7 @@
 // Installs the last commit from its git URL with npm, pip and cargo; each builds what it needs.
 // `node tests/install/git.mjs [npm] [pip] [cargo]` runs only some of them.
 import { pathToFileURL } from "node:url";
-import { ROOT, runStages } from "../../scripts/stages.mjs";
+import { ROOT, runStages } from "../../scripts/lib/stages.mjs";
 import { checkCargo, checkNpm, checkPip } from "./jobs.mjs";
 
 const url = pathToFileURL(ROOT).href.replace(/\/$/, "");

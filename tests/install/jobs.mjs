@@ -6,9 +6,9 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { launchChromium } from "../../scripts/chromium.mjs";
-import { ROOT } from "../../scripts/stages.mjs";
-import { TARGET_DIR } from "../../scripts/wasm-build.mjs";
+import { launchChromium } from "../../scripts/lib/chromium.mjs";
+import { ROOT } from "../../scripts/lib/stages.mjs";
+import { TARGET_DIR } from "../../scripts/build/wasm-build.mjs";
 
 const SCENARIO = join(ROOT, "tests/compat/stored/stored.hb");
 const RECORDING = join(ROOT, "tests/compat/stored/stored.jsonl");

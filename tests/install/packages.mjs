@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { buildCommand } from "../../scripts/command.mjs";
-import { CRATES, writeReleaseFiles } from "../../scripts/release-files.mjs";
-import { LIBRARY } from "../../scripts/setup.mjs";
-import { ROOT, run, runStages } from "../../scripts/stages.mjs";
+import { buildCommand } from "../../scripts/build/command.mjs";
+import { CRATES, writeReleaseFiles } from "../../scripts/build/release-files.mjs";
+import { LIBRARY } from "../../scripts/lib/setup.mjs";
+import { ROOT, run, runStages } from "../../scripts/lib/stages.mjs";
 import { checkCargo, checkNpm, checkPip, scratch } from "./jobs.mjs";
 
 const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { addresses, withAddresses } from "../../scripts/addresses.mjs";
+import { addresses, withAddresses } from "../../scripts/lib/addresses.mjs";
 
 const MANIFEST = readFileSync("Cargo.toml", "utf8");
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { loadEngine } from "../../scripts/engine.mjs";
+import { loadEngine } from "../../scripts/lib/engine.mjs";
 import { optionsOf } from "../../web/package/block.js";
 import { elementsOf } from "../../web/package/hast.js";
 import { happensBefore } from "../../web/package/markdown-it.js";

@@ -3,7 +3,7 @@
 // are all seen, and what it expects is met.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { CATALOGUE, digest, HORIZON_US, loadEngine } from "../../scripts/engine.mjs";
+import { CATALOGUE, digest, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
 import type { CheckView } from "../../web/engine/interface.js";
 
 const lines = readFileSync("core/src/catalogue/digests.txt", "utf8").split("\n");

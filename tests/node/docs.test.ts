@@ -1,7 +1,7 @@
 // The documentation as a code host shows it: no relative link leads nowhere.
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { deadInMarkdown } from "../../scripts/links.mjs";
+import { deadInMarkdown } from "../../scripts/test/links.mjs";
 
 test("no link of the documentation leads nowhere", () => {
   const docs = readdirSync("docs").filter((name) => name.endsWith(".md"));

@@ -2,7 +2,7 @@
 // they are those of now, and that the code does what they say.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { declared, README, readme } from "../../scripts/manifest.mjs";
+import { declared, README, readme } from "../../scripts/build/manifest.mjs";
 import { HappensBefore } from "../../web/embed.js";
 import { readSettings } from "../../web/widget/settings.js";
 

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { CATALOGUE, loadEngine } from "../../scripts/engine.mjs";
+import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 
 const Engine = await loadEngine();
 const FOLDER = mkdtempSync(join(tmpdir(), "happens-before-"));

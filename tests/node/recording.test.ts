@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/engine.mjs";
+import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
 
 const BUILD_MS = 600_000;
 const folder = mkdtempSync(join(tmpdir(), "recording-"));

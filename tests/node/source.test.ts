@@ -2,7 +2,7 @@
 // they show is what stands in the files.
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { loadEngine } from "../../scripts/engine.mjs";
+import { loadEngine } from "../../scripts/lib/engine.mjs";
 import { handlersOf, marksOf, timerName } from "../../web/player/explain/source.js";
 import type { Source } from "../../web/player/explain/source.js";
 import type { Handled } from "../../web/engine/interface.js";

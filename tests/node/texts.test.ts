@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, parseSync, Visitor } from "vite";
 import { expect, onTestFinished, test } from "vitest";
-import { texts } from "../../scripts/texts.mjs";
+import { texts } from "../../scripts/build/texts.mjs";
 
 const WEB = fileURLToPath(new URL("../../web", import.meta.url));
 const TEXTS = `${WEB}/texts`;

@@ -1,7 +1,7 @@
 // Everything that the page reads of a run can cross into JavaScript, for every scenario. A whole
 // number that JavaScript cannot hold exactly would throw.
 import { expect, test } from "vitest";
-import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/engine.mjs";
+import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
 
 const Engine = await loadEngine();
 const VIEWS = [

@@ -9,8 +9,8 @@ import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { chromium } from "@playwright/test";
 import { build } from "vite";
-import { findChromium } from "../../scripts/chromium.mjs";
-import { Failure, output, ROOT, run, runNode } from "../../scripts/stages.mjs";
+import { findChromium } from "../../scripts/lib/chromium.mjs";
+import { Failure, output, ROOT, run, runNode } from "../../scripts/lib/stages.mjs";
 
 const PROJECT = fileURLToPath(new URL("project", import.meta.url));
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".wasm": "application/wasm" };

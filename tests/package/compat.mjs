@@ -1,7 +1,7 @@
 // Runs the program that was written against release 0.1.0 with the package as it is built now.
 import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT, runNode } from "../../scripts/stages.mjs";
+import { ROOT, runNode } from "../../scripts/lib/stages.mjs";
 
 // Inside the repository, where Node also finds markdown-it and remark.
 const project = join(ROOT, "target/compat-js");

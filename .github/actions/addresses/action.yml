@@ -8,4 +8,4 @@ runs:
         GH_TOKEN: ${{ github.token }}
       run: |
         site="$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)" || site=""
-        node scripts/addresses.mjs "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "$site"
+        node scripts/lib/addresses.mjs "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "$site"

@@ -1,0 +1,96 @@
+// Our checker beside Porcupine, on the histories that come with Porcupine and by its own
+// benchmarks, in turn and each on one core: `node scripts/bench/porcupine.mjs [FOLDER]`. Needs Go,
+// which fetches Porcupine unless a folder with a clone is named, here or in PORCUPINE. Its time is
+// that of judging what was read; ours is given for that, and for all: reading, judging and
+// explaining.
+import { readFileSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
+import { output } from "../lib/stages.mjs";
+import { quantile } from "./tracing.mjs";
+
+const MODULE = "github.com/anishathalye/porcupine@v1.1.0";
+const ROUNDS = 3;
+const OURS = "run --quiet --release --package happens-before-bench -- files --json --files";
+const THEIRS = "test -run ^$ -cpu 1 -benchtime 3x -bench ^Benchmark(EtcdJepsen|Kv[0-9])";
+const RESULT = /^Benchmark(?:EtcdJepsen(\d+)|Kv(\d+)Clients?(Ok|Bad))\s+\d+\s+([\d.]+) ns\/op/gm;
+
+/** @param {string} why @returns {never} */
+function fail(why) {
+  console.error(why);
+  process.exit(1);
+}
+
+/** What a command prints. @param {string} command @param {string[]} words */
+const said = (command, words) =>
+  output(command, words) ?? fail(`this fails: ${command} ${words.join(" ")}`);
+
+if (output("go", ["version"]) === undefined) fail("Go 1.20 or later is needed: https://go.dev/dl");
+const folder = resolve(
+  process.argv[2] ??
+    process.env["PORCUPINE"] ??
+    JSON.parse(said("go", ["mod", "download", "-json", MODULE])).Dir,
+);
+
+/** Porcupine's benchmarks fail unless it comes to the verdict that they name. */
+const source = readFileSync(join(folder, "porcupine_test.go"), "utf8");
+
+/** Milliseconds. @typedef {{ theirs: number[], judged: number[], whole: number[] }} Times */
+/** By file. @type {Map<string, Times & { holds: boolean }>} */
+const times = new Map();
+for (let round = 1; round <= ROUNDS; round += 1) {
+  console.error(`round ${round} of ${ROUNDS}`);
+  const results = [...said("go", ["-C", folder, ...THEIRS.split(" ")]).matchAll(RESULT)];
+  if (results.length === 0) fail(`${folder} has none of Porcupine's benchmarks`);
+  const files = results.map(([, etcd, clients = "", kind = "", ns]) => {
+    const kv = `kv/c${clients.padStart(2, "0")}-${kind.toLowerCase()}.txt`;
+    const file = join(folder, "test_data", etcd ? `jepsen/etcd_${etcd}.log` : kv);
+    const holds = etcd ? source.includes(`benchJepsen(b, ${Number(etcd)}, true)`) : kind === "Ok";
+    const known = times.get(basename(file)) ?? { theirs: [], judged: [], whole: [], holds };
+    known.theirs.push(Number(ns) / 1e6);
+    times.set(basename(file), known);
+    return file;
+  });
+  for (const line of said("cargo", [...OURS.split(" "), ...files]).match(/^\{.*/gm) ?? []) {
+    const { setting, median, did } = JSON.parse(line);
+    const [file, part] = setting.split(", ");
+    const known = times.get(file) ?? fail(`${file} was not asked for`);
+    if (did !== (known.holds ? "ok" : "violated")) fail(`${file}: we say ${did}, Porcupine not`);
+    known[part === "judged" ? "judged" : "whole"].push(median);
+  }
+}
+
+/** @param {number[]} values */
+const middle = (values) =>
+  quantile(
+    values.toSorted((a, b) => a - b),
+    0.5,
+  );
+const rows = [...times].map(([file, { theirs, judged, whole, holds }]) => {
+  if (judged.length === 0) fail(`we cannot read ${file}`);
+  return { file, holds, theirs: middle(theirs), judged: middle(judged), whole: middle(whole) };
+});
+
+/** @param {string} name @param {string[]} cells */
+const print = (name, cells) =>
+  console.log(name.padEnd(32) + cells.map((cell) => cell.padStart(12)).join(""));
+/** One line for these files. @param {string} name @param {typeof rows} own @param {(values: number[]) => number} of */
+function row(name, own, of = middle) {
+  const parts = /** @type {const} */ (["theirs", "judged", "whole"]);
+  const cells = parts.map((part) => of(own.map((it) => it[part])).toFixed(3));
+  print(name, cells);
+}
+
+print("ms", ["Porcupine", "we judge", "all we do"]);
+const etcd = rows.filter(({ file }) => file.startsWith("etcd"));
+for (const holds of [true, false]) {
+  const own = etcd.filter((it) => it.holds === holds);
+  const name = `${own.length} etcd logs, ${holds ? "ok" : "violated"}`;
+  row(`${name}: median`, own);
+  row(`${name}: sum`, own, (values) => values.reduce((sum, ms) => sum + ms, 0));
+}
+for (const it of rows) if (!etcd.includes(it)) row(it.file, [it]);
+/** @param {"judged" | "whole"} part */
+const sooner = (part) => rows.filter((it) => it[part] < it.theirs).length;
+console.log(
+  `the same verdict on all ${rows.length}; we judge ${sooner("judged")} sooner, and do all in less time for ${sooner("whole")}`,
+);

@@ -1,0 +1,64 @@
+// The page that is one file, but for the run and the engine: the player as one script, with its
+// style and fonts. `web/player/export/one-file.ts` puts the rest in when somebody saves it.
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { build } from "vite";
+import { addressConstants } from "../lib/addresses.mjs";
+import { texts } from "./texts.mjs";
+
+const WEB = fileURLToPath(new URL("../../web", import.meta.url));
+const ENGINE = "\0engine-of-the-page";
+
+/**
+ * The engine's address is the page's own content.
+ * @returns {import("vite").Plugin}
+ */
+function engineInThePage() {
+  return {
+    name: "engine-in-the-page",
+    enforce: "pre",
+    resolveId: (source) => (source.endsWith(".wasm?url") ? ENGINE : undefined),
+    load(id) {
+      if (id !== ENGINE) return undefined;
+      const content = 'document.querySelector("#engine").textContent.trim()';
+      return `export default "data:application/gzip;base64," + ${content};`;
+    },
+  };
+}
+
+/** The page, with places for what is put in.
+ * @returns {Promise<string>} */
+export async function oneFilePage() {
+  const built = await build({
+    configFile: false,
+    root: WEB,
+    base: "./",
+    mode: "one-file",
+    define: addressConstants(),
+    logLevel: "error",
+    plugins: [engineInThePage(), texts()],
+    worker: { format: "es", plugins: () => [texts()] },
+    build: {
+      write: false,
+      target: "es2022",
+      assetsInlineLimit: Number.MAX_SAFE_INTEGER,
+      modulePreload: false,
+      cssCodeSplit: false,
+      rolldownOptions: { input: `${WEB}/one-file.ts`, output: { codeSplitting: false } },
+    },
+  });
+  const output = [built].flat().flatMap((result) => ("output" in result ? result.output : []));
+  const player = output.find((part) => part.type === "chunk");
+  const style = output.find((part) => part.type === "asset" && part.fileName.endsWith(".css"));
+  if (player?.type !== "chunk" || style?.type !== "asset")
+    throw new Error("the page that is one file has no player or no style");
+  return readFileSync(`${WEB}/one-file.html`, "utf8")
+    .replace("<!--build style-->", () => String(style.source))
+    .replace("<!--build player-->", () => asInline(player.code));
+}
+
+/** A script as it may stand in HTML: nothing in it ends it, or begins a comment.
+ * @param {string} code */
+function asInline(code) {
+  return code.replaceAll(/<(?=\/script|!--)/gi, "\\x3c");
+}

@@ -1,0 +1,14 @@
+// The part of subset-font that scripts/build/fonts.mjs uses; the package has no types of its own.
+declare module "subset-font" {
+  interface Options {
+    targetFormat: "woff2";
+    variationAxes: Record<string, { min: number; max: number }>;
+    keepFeatures: string[];
+    noHinting: boolean;
+  }
+  export default function subsetFont(
+    font: Buffer,
+    characters: string,
+    options: Options,
+  ): Promise<Buffer>;
+}

@@ -1,0 +1,92 @@
+// Builds the two WebAssembly modules into web/generated/: cargo, wasm-bindgen and one pass of
+// wasm-opt. A step is skipped when its input has not changed.
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { homedir } from "node:os";
+import { join, resolve } from "node:path";
+import { ROOT, runAsync } from "../lib/stages.mjs";
+import { stamp } from "../lib/stamp.mjs";
+
+/** @typedef {{ crate: string, name: string }} Module */
+
+/** Every protocol and the simulator. @type {Module} */
+export const ENGINE = { crate: "happens-before-wasm", name: "happens_before" };
+/** The history checker. @type {Module} */
+export const CHECKER = { crate: "happens-before-checker", name: "checker" };
+
+export const TARGET_DIR = resolve(ROOT, process.env["CARGO_TARGET_DIR"] ?? "target");
+export const WASM_TARGET = "wasm32-unknown-unknown";
+const OUT = "web/generated";
+const XTASK = join(TARGET_DIR, "debug/xtask");
+const WASM_OPT = "node_modules/binaryen/bin/wasm-opt";
+/** The pass of wasm-opt. rustc has optimised already, and higher levels take minutes. */
+const PASS = "-O1";
+
+/** Compiles the tool that runs wasm-bindgen. */
+export const buildTool = () => runAsync("cargo", ["build", "--quiet", "--package", "xtask"]);
+
+/** @param {Module} module */
+export function compile({ crate }) {
+  // Panic messages name source files; they should not name the builder's home folder.
+  const home = process.env["CARGO_HOME"] ?? join(homedir(), ".cargo");
+  const flags = JSON.stringify([`--remap-path-prefix=${home}=cargo`]);
+  const config = `target.${WASM_TARGET}.rustflags=${flags}`;
+  const how = ["--target", WASM_TARGET, "--profile", "wasm", "--config", config];
+  return runAsync("cargo", ["build", "--package", crate, ...how]);
+}
+
+/**
+ * Runs a step unless it has been run for the same compiled module and the same recipe.
+ * @param {Module} module @param {string} step @param {() => Promise<void>} body
+ */
+async function once({ crate, name }, step, body) {
+  const file = `${OUT}/.${name}.${step}.stamp`;
+  const mark = stamp([compiled(crate), "scripts/build/wasm-build.mjs", "xtask/src/main.rs"]);
+  const isDone = existsSync(file) && readFileSync(file, "utf8") === mark;
+  if (isDone && existsSync(`${OUT}/${name}_bg.wasm`)) return;
+  rmSync(file, { force: true });
+  await body();
+  writeFileSync(file, mark);
+}
+
+/** @param {string} crate */
+const compiled = (crate) =>
+  join(TARGET_DIR, WASM_TARGET, "wasm", `${crate.replaceAll("-", "_")}.wasm`);
+
+/** Writes the module and its JavaScript and TypeScript bindings. @param {Module} module */
+export function bind(module) {
+  mkdirSync(OUT, { recursive: true });
+  return once(module, "bindgen", async () => {
+    rmSync(`${OUT}/.${module.name}.opt.stamp`, { force: true });
+    await runAsync(XTASK, ["bindgen", compiled(module.crate), module.name, OUT]);
+  });
+}
+
+/** @param {Module} module */
+export function optimize(module) {
+  return once(module, "opt", () => wasmOpt(`${OUT}/${module.name}_bg.wasm`));
+}
+
+/** Optimises a file in place. @param {string} file */
+export const wasmOpt = (file) =>
+  runAsync(process.execPath, [WASM_OPT, PASS, "--strip-debug", file, "--output", file]);
+
+/** Writes what the page needs of the core without the engine: the catalogue, the drawings' symbols
+ * and style, and the source of each protocol's handlers. */
+export async function writeAssets() {
+  /** @type {typeof import("../../web/generated/happens_before.js")} */
+  const engine = await import(new URL(`../../${OUT}/${ENGINE.name}.js`, import.meta.url).href);
+  engine.initSync({ module: readFileSync(`${OUT}/${ENGINE.name}_bg.wasm`) });
+  /** @type {{ hero: boolean }[]} */
+  const catalogue = engine.catalogue();
+  const files = {
+    catalogue,
+    hero: catalogue.find(({ hero }) => hero),
+    signs: engine.symbols(),
+    spacetime: engine.spacetime_measures(),
+    declarations: engine.declarations(),
+  };
+  for (const [name, value] of Object.entries(files))
+    writeFileSync(`${OUT}/${name}.json`, JSON.stringify(value));
+  writeFileSync(`${OUT}/picture.css`, engine.picture_style());
+  await runAsync(XTASK, ["sources", `${OUT}/declarations.json`, `${OUT}/source`]);
+}

@@ -1,0 +1,201 @@
+// What a fresh machine with Node and rustup still lacks: the toolchain and targets of
+// rust-toolchain.toml, the npm packages, a Chromium for the tests. Each stage looks first and
+// does nothing when all is there. Imports nothing but Node itself, for it runs before `npm ci`.
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { fresh, stamp } from "./stamp.mjs";
+import { Failure, output, run, runNode } from "./stages.mjs";
+import {
+  bind,
+  buildTool,
+  CHECKER,
+  compile,
+  ENGINE,
+  optimize,
+  writeAssets,
+} from "../build/wasm-build.mjs";
+
+/** @typedef {import("./stages.mjs").Stage} Stage */
+
+function rust() {
+  if (output("rustup", ["--version"]) === undefined) {
+    throw new Failure(
+      "Rust is missing. Install rustup from https://rustup.rs, then run this again.",
+    );
+  }
+  const toml = readFileSync("rust-toolchain.toml", "utf8");
+  /** @param {string} key */
+  const list = (key) =>
+    [
+      ...(toml.match(new RegExp(`^${key} = \\[(.*)\\]`, "m"))?.[1] ?? "").matchAll(/"([^"]+)"/g),
+    ].map((match) => match[1] ?? "");
+  const channel = toml.match(/^channel = "(.+)"/m)?.[1];
+  if (!channel) throw new Failure("rust-toolchain.toml names no channel");
+  const has = (output("rustup", ["toolchain", "list"]) ?? "")
+    .split("\n")
+    .some((line) => line.startsWith(`${channel}-`));
+  const targets = has
+    ? (output("rustup", ["target", "list", "--installed", "--toolchain", channel]) ?? "").split(
+        /\s+/,
+      )
+    : [];
+  const components = has
+    ? (output("rustup", ["component", "list", "--installed", "--toolchain", channel]) ?? "").split(
+        /\s+/,
+      )
+    : [];
+  const missing = [
+    ...list("targets").filter((target) => !targets.includes(target)),
+    ...list("components").filter(
+      (name) => !components.some((component) => component.startsWith(name)),
+    ),
+  ];
+  if (has && missing.length === 0) {
+    console.log(`Rust ${channel} with ${list("targets").join(" and ")} is here`);
+    return;
+  }
+  console.log(`installing Rust ${channel}: ${missing.join(", ")}`);
+  if (has) {
+    // Installing the toolchain again would replace all of it.
+    run("rustup", ["target", "add", "--toolchain", channel, ...list("targets")]);
+    run("rustup", ["component", "add", "--toolchain", channel, ...list("components")]);
+    return;
+  }
+  const options = [
+    ...list("targets").flatMap((target) => ["--target", target]),
+    ...list("components").flatMap((name) => ["--component", name]),
+  ];
+  run("rustup", [
+    "toolchain",
+    "install",
+    channel,
+    "--profile",
+    "minimal",
+    "--no-self-update",
+    ...options,
+  ]);
+}
+
+function packages() {
+  const mark = stamp(["package-lock.json"]);
+  if (fresh("node_modules", mark, ["node_modules/vite/package.json"])) {
+    console.log("npm packages are those of package-lock.json");
+    return;
+  }
+  const npm = process.env["npm_execpath"];
+  // During an install from git, the environment holds the options of the user's own `npm install`.
+  const ci = ["ci", "--include=dev", "--no-global", "--ignore-scripts", "--prefix", "."];
+  if (npm) run(process.execPath, [npm, ...ci]);
+  else run("npm", ci);
+  mkdirSync("node_modules", { recursive: true });
+  writeFileSync("node_modules/.stamp", mark);
+}
+
+/** Installs packages of Debian's. @param {string} what @param {string} name */
+function debian(what, name) {
+  console.log(`${what}; installing Debian's`);
+  run("apt-get", ["update"]);
+  run("apt-get", ["install", "--yes", "--no-install-recommends", name], {
+    DEBIAN_FRONTEND: "noninteractive",
+  });
+}
+
+const canInstall = () => process.getuid?.() === 0 && existsSync("/usr/bin/apt-get");
+
+async function chromium() {
+  const { findChromium, HEADLESS } = await import("./chromium.mjs");
+  let found = await findChromium();
+  // Where nobody else uses the machine it is worth having the faster one beside another.
+  const slow =
+    process.env["CI"] !== undefined && !process.env["CHROMIUM"] && !found?.endsWith(HEADLESS);
+  if ((!found || slow) && canInstall()) {
+    try {
+      debian("no headless Chromium here", HEADLESS);
+    } catch (error) {
+      console.warn(`${String(error)}: an ordinary Chromium does, too`);
+      if (!found) debian("no Chromium here", "chromium");
+    }
+    found = await findChromium();
+  }
+  if (!found) {
+    throw new Failure(
+      "The browser tests need a Chromium. Either of these will do, then run this again:\n" +
+        "  npx playwright install --with-deps chromium\n" +
+        "  your system's package (Debian, Ubuntu: sudo apt-get install chromium)\n" +
+        "A Chromium somewhere else: CHROMIUM=/path/to/it npm test",
+    );
+  }
+  console.log(`Chromium: ${found}`);
+}
+
+async function firefox() {
+  const { findFirefox } = await import("./firefox.mjs");
+  let found = findFirefox();
+  if (!found && canInstall()) {
+    debian("no Firefox here", "firefox-esr");
+    found = findFirefox();
+  }
+  if (!found) {
+    throw new Failure(
+      "The long tests need a Firefox: your system's package will do (Debian, Ubuntu: sudo apt-get\n" +
+        "install firefox-esr), or FIREFOX=/path/to/it npm run test:all",
+    );
+  }
+  console.log(`Firefox: ${found}`);
+}
+
+/** @type {[Stage, Stage]} */
+export const SETUP = [
+  { name: "Rust toolchain", run: rust },
+  { name: "npm packages", run: packages },
+];
+
+/** @type {Stage} */
+export const BROWSER_SETUP = { name: "Chromium", run: chromium };
+
+/** @type {Stage} */
+export const FIREFOX_SETUP = { name: "Firefox", run: firefox };
+
+/** What the first screen needs in web/generated/. @type {Stage[]} */
+export const ENGINE_STAGES = [
+  {
+    name: "engine",
+    run: async () => {
+      await Promise.all([compile(ENGINE), buildTool()]);
+      await bind(ENGINE);
+      await writeAssets();
+    },
+  },
+  { name: "fonts", run: () => runNode("scripts/build/fonts.mjs", []) },
+];
+
+/** All of web/generated/, as it is shipped. @type {Stage[]} */
+export const GENERATE = [
+  ...ENGINE_STAGES,
+  {
+    name: "history checker and wasm-opt",
+    run: async () => {
+      const checker = compile(CHECKER)
+        .then(() => bind(CHECKER))
+        .then(() => optimize(CHECKER));
+      await Promise.all([optimize(ENGINE), checker]);
+    },
+  },
+];
+
+/** The static site in dist/. @type {Stage} */
+export const SITE = {
+  name: "site",
+  run: () => runNode("node_modules/vite/bin/vite.js", ["build"]),
+};
+
+/** @type {Stage} */
+export const SIZE = { name: "size", run: () => runNode("scripts/build/size.mjs", []), check: true };
+
+/** The npm package in package/, from the site and whatever commands are in bin/. @type {Stage} */
+export const LIBRARY = {
+  name: "npm package",
+  run: () => {
+    runNode("scripts/build/library.mjs", []);
+    runNode("scripts/build/assemble.mjs", []);
+  },
+};

@@ -1,0 +1,28 @@
+// Lints and type-checks the Python package, with pinned tools in a virtual environment of its own.
+import { existsSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Failure, output, run } from "../lib/stages.mjs";
+import { fresh, stamp } from "../lib/stamp.mjs";
+import { TARGET_DIR } from "../build/wasm-build.mjs";
+
+const VENV = join(TARGET_DIR, "python-tools");
+const PYTHON = join(VENV, process.platform === "win32" ? "Scripts/python.exe" : "bin/python");
+const TOOLS = "python/requirements-dev.txt";
+
+export function pythonChecks() {
+  if (!existsSync(PYTHON) && output("python3", ["-m", "venv", VENV]) === undefined) {
+    const missing = "Python 3 with its venv module is missing, so python/ is not checked";
+    if (process.env["CI"]) throw new Failure(missing);
+    console.warn(missing);
+    return;
+  }
+  const mark = stamp([TOOLS]);
+  if (!fresh(VENV, mark, [])) {
+    run(PYTHON, ["-m", "pip", "install", "--quiet", "--requirement", TOOLS]);
+    writeFileSync(join(VENV, ".stamp"), mark);
+  }
+  run(PYTHON, ["-m", "ruff", "check", "--no-cache", "python"]);
+  run(PYTHON, ["-m", "ruff", "format", "--no-cache", "--check", "python"]);
+  const config = ["--config-file", "python/pyproject.toml", "--cache-dir", join(VENV, "cache")];
+  run(PYTHON, ["-m", "mypy", ...config, "python/happens_before", "python/hatch_build.py"]);
+}

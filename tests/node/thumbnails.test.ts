@@ -1,0 +1,34 @@
+// The gallery's thumbnails: one for each run, at an instant that a rule chose.
+import { expect, test } from "vitest";
+import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
+import { thumbnails, tellingInstant } from "../../scripts/build/thumbnails.mjs";
+
+const Engine = await loadEngine();
+
+const textOf = (name: string): string => CATALOGUE.find((entry) => entry.name === name)?.text ?? "";
+
+test("a run that is violated is told by its violation", async () => {
+  const engine = new Engine(textOf("forgotten-vote"));
+  const instant = tellingInstant(engine);
+  expect(engine.violation()).toMatchObject({ time: instant });
+  const still = (await thumbnails()).find(({ name }) => name === "forgotten-vote");
+  expect(still?.svg).toContain("hb-accused");
+});
+
+test("any other run by the caption in the middle of its story", () => {
+  const engine = new Engine(textOf("leader-dies"));
+  const instant = tellingInstant(engine);
+  const spoken: { time: number }[] = engine.beats().spoken;
+  const before = spoken.filter(({ time }) => time < instant).length;
+  const after = spoken.filter(({ time }) => time > instant).length;
+  expect(Math.abs(before - after)).toBeLessThanOrEqual(1);
+});
+
+test("every run has a still, and no still a theme of its own", async () => {
+  const all = await thumbnails();
+  expect(all.map(({ name }) => name)).toEqual(CATALOGUE.map(({ name }) => name));
+  for (const { svg } of all) {
+    expect(svg).toMatch(/^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg" [^>]*><style>/);
+    expect(svg).not.toContain("data-theme");
+  }
+});
