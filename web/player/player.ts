@@ -1,83 +1,49 @@
-// The custom element `<happens-before>`: one run, on a stage, with everything around it that
-// the attribute `lab` asks for. It joins the parts; what each part does stands in its file.
+// The element of the full player. It connects the parts and passes their requests on; the work is
+// done in `engine-loader.ts`, `opener.ts`, `render-loop.ts`, `template.ts` and the folders below.
 
 import * as texts from "#texts";
-import { html, LitElement, nothing } from "lit";
+import { LitElement } from "lit";
 import type { PropertyValues, TemplateResult } from "lit";
-import type { CatalogueEntry, CheckView, Engine as Simulation } from "../engine/interface.js";
-import PICTURE_STYLE from "../generated/picture.css?inline";
-import { ActionBar } from "./input/actions.js";
-import { CaptionKeeper } from "./panels/caption.js";
-import { checksTemplate } from "./panels/checks.js";
 import type { Clock } from "../engine/clock.js";
-import { dockTemplate, peekTemplate } from "./timeline/dock.js";
-import { loadCatalogue } from "../engine/catalogue.js";
-import { Engine, guarded, loadEngine, Refused } from "../engine/engine.js";
-import { whenFetched } from "./lazy.js";
-import { clockText } from "../shared/format.js";
-import { headerTemplate } from "./dialogs/header.js";
-import type { Host, Mode } from "./host.js";
-import * as icons from "../shared/icons.js";
-import { Controller } from "./controller.js";
-import { Counters } from "./panels/counters.js";
-import { Fork } from "./compare/fork.js";
-import { handleKey } from "./input/keys.js";
+import type { CheckView, Engine } from "../engine/interface.js";
+import type { LiveSession } from "../engine/live-session.js";
 import { textOfChild } from "../engine/opening.js";
 import type { Opening } from "../engine/opening.js";
-import { aboutAction } from "./panels/fault-notes.js";
-import { Overlays } from "./dialogs/overlays.js";
-import { pageAction } from "./input/page-actions.js";
 import type { Moved } from "../engine/places.js";
-import type { Point } from "../shared/geometry.js";
-import { Pointer } from "./input/pointer.js";
-import { firstDifference } from "../engine/replay.js";
+import { acceptDrops, chooseFile } from "../engine/recording.js";
 import { screen } from "../engine/screen.js";
-import { ScriptPane } from "./panels/script.js";
-import type { LiveSession } from "../engine/live-session.js";
-import { Throttle } from "../shared/throttle.js";
-import type { LiveStage } from "./stage/live-stage.js";
-import { stageTemplate } from "./stage/stage-template.js";
-import type { StageState } from "./stage/stage-template.js";
-import { speakAs } from "../texts/speech.js";
-import { styles } from "./styles.js";
-import { Surface } from "./stage/surface.js";
-import { Surroundings } from "../shared/surroundings.js";
-import {
-  acceptDrops,
-  chooseFile,
-  isRecording,
-  readRecording,
-  textIn,
-} from "../engine/recording.js";
-import { goalsTemplate, keepReached } from "./panels/goals.js";
-import { Questions, questionTemplate } from "./panels/question.js";
-import { Talk } from "./talk.js";
-import { recall, remember, ThemeChoice } from "../shared/theme-choice.js";
-import type { Timeline } from "./timeline/timeline.js";
-import { Tools } from "./input/tools.js";
-import { Toast } from "./dialogs/toast.js";
-import { Transcript } from "./panels/transcript.js";
-import { readView } from "../engine/view.js";
 import type { View } from "../engine/view.js";
-import { Views } from "./views.js";
-import {
-  anotherSeed,
-  redo,
-  removeLine,
-  retime,
-  showGhost,
-  showRetimed,
-  undo,
-  writeAction,
-} from "./input/edits.js";
-import { NotFetched } from "../engine/wasm-module.js";
+import PICTURE_STYLE from "../generated/picture.css?inline";
+import { clockText } from "../shared/format.js";
+import type { Point } from "../shared/geometry.js";
+import { Surroundings } from "../shared/surroundings.js";
+import { recall, remember, ThemeChoice } from "../shared/theme-choice.js";
+import { speakAs } from "../texts/speech.js";
+import { Fork } from "./compare/fork.js";
+import { Controller } from "./controller.js";
+import { Overlays } from "./dialogs/overlays.js";
+import { EngineLoader } from "./engine-loader.js";
+import type { Host, Mode } from "./host.js";
+import * as edits from "./input/edits.js";
+import { handleKey } from "./input/keys.js";
+import { pageAction } from "./input/page-actions.js";
+import { Tools } from "./input/tools.js";
+import { whenFetched } from "./lazy.js";
+import { Opener } from "./opener.js";
+import { aboutAction } from "./panels/fault-notes.js";
 import { playheadLine } from "./panels/script-lines.js";
+import { createParts } from "./parts.js";
+import type { Parts } from "./parts.js";
+import { RenderLoop } from "./render-loop.js";
+import type { LiveStage } from "./stage/live-stage.js";
+import { Surface } from "./stage/surface.js";
+import { styles } from "./styles.js";
+import { Talk } from "./talk.js";
+import { playerTemplate } from "./template.js";
+import type { Timeline } from "./timeline/timeline.js";
 
-const LOOK_EVERY_MS = 100;
-/** After that in one frame what can wait does: the next one is near. */
-const BUSY_MS = 3;
-/** After this long the player says that the engine is still loading. */
-const SLOW_LOAD_MS = 1500;
+/** A narrower player has the layout for phones. */
+const WIDE_PX = 700;
 const NOT_MOVED: Moved = new Map();
 
 export class HappensBefore extends LitElement implements Host {
@@ -92,68 +58,52 @@ export class HappensBefore extends LitElement implements Host {
   /** Text, goals and checks stand beside the run; in the lab they always do. */
   declare panel: boolean;
 
-  view: View | undefined;
   /** Dragging of messages, nodes and flags; a player beside another has none. */
   tools: Tools | undefined;
-  /** The file of the recorded run on stage; nothing for a run of a text. */
-  recording: File | undefined;
   phone = false;
   panelOpen = false;
   keysOn = recall("keys") !== "off";
 
-  readonly #script = new ScriptPane(this);
-  readonly #bar = new ActionBar();
-  readonly #toast = new Toast(() => this.requestUpdate());
-  readonly #pointer = new Pointer(this);
-  readonly #caption = new CaptionKeeper();
   readonly overlays = new Overlays(this);
   readonly fork = new Fork(this);
-  readonly #views = new Views(this);
-  readonly #questions = new Questions();
-  readonly #counters = new Counters(this);
-  readonly #transcript = new Transcript(this);
+  readonly #parts: Parts = createParts(this);
   readonly #theme = new ThemeChoice();
   readonly #surroundings = new Surroundings(this, {
     themeChanged: () => this.readTheme(),
     sightChanged: () => this.clock?.setVisible(this.#surroundings.visible),
     sizeChanged: () => this.#layout(),
   });
+  readonly #loader = new EngineLoader(this, () => this.#engineLoaded());
+  readonly #loop: RenderLoop = new RenderLoop(this, this.#parts, this.#surroundings);
+  readonly #opener: Opener = new Opener(this, this.#parts, {
+    emit: (name, detail) => this.#emit(name, detail),
+    replaceRun: (text, opening, recording) => this.#replaceRun(text, opening, recording),
+  });
 
-  readonly controller = new Controller(
+  readonly controller: Controller = new Controller(
     {
       seeksInSlices: false,
       surroundings: this.#surroundings,
       tell: (name, detail) => this.#emit(name, detail),
       opened: (session, opening) => this.#opened(session, opening),
-      failed: (error) => this.#failed(error),
+      failed: (error) => this.#opener.failed(error),
       act: (session, action) => {
         // Throws if the action cannot be done, so that a script hears of it.
         session.ghost(action);
         this.#write(action);
       },
-      frame: (happened) => this.#frame(happened),
-      jumped: () => this.#jumped(),
-      state: () => this.#settled(),
+      frame: (happened) => this.#loop.frame(happened),
+      jumped: () => this.#loop.jumped(),
+      state: () => {
+        if (this.controller.playing) this.#fromHere = false;
+        this.#loop.flush();
+      },
     },
     screen,
   );
 
-  #surface: Surface | undefined;
-  #lookedMs = 0;
-  /** Where the clock is shown, as last rendered. */
-  #clocks: Iterable<HTMLElement> = [];
-  #stillReason = "";
-  /** Why the engine failed before there was a session. */
-  #failure = "";
-  /** Grows with each run that is asked for: of two that are on their way the last one counts. */
-  #asked = 0;
-  #slow = false;
+  /** The run was opened at a shared instant, and has not been played or changed since. */
   #fromHere = false;
-  #talk: Talk | undefined;
-  #isLoading = false;
-  #hasEngine = false;
-  /** The engine could not be downloaded; the still note offers to try again. */
-  #mayRetry = false;
 
   constructor() {
     super();
@@ -165,6 +115,15 @@ export class HappensBefore extends LitElement implements Host {
 
   get session(): LiveSession | undefined {
     return this.controller.session;
+  }
+
+  get view(): View | undefined {
+    return this.#loop.view;
+  }
+
+  /** The file of the run, if it is a recording. */
+  get recording(): File | undefined {
+    return this.#opener.recording;
   }
 
   /** The scenario's text. */
@@ -205,20 +164,20 @@ export class HappensBefore extends LitElement implements Host {
   }
 
   get stage(): LiveStage | undefined {
-    return this.#surface?.stage;
+    return this.#parts.surface?.stage;
   }
 
   get timeline(): Timeline | undefined {
-    return this.#surface?.timeline;
+    return this.#parts.surface?.timeline;
   }
 
   /** Whether the stage or the space-time diagram is shown. */
   get mode(): Mode {
-    return this.#views.mode;
+    return this.#parts.views.mode;
   }
 
   show(mode: Mode): void {
-    this.#views.show(mode);
+    this.#parts.views.show(mode);
   }
 
   play(): void {
@@ -237,7 +196,7 @@ export class HappensBefore extends LitElement implements Host {
     if (target < clock.now) session.seek(target);
     else if (!this.ended) {
       clock.advanceTo(target);
-      this.#frame(true);
+      this.#loop.frame(true);
     }
   }
 
@@ -247,12 +206,12 @@ export class HappensBefore extends LitElement implements Host {
 
   /** Shows in the space-time diagram what a client's operation came to. */
   showOperation(operation: number): void {
-    this.#views.showOperation(operation);
+    this.#parts.views.showOperation(operation);
   }
 
   showEvent(event: number): void {
     this.overlays.closeDialog();
-    this.#views.showEvent(event);
+    this.#parts.views.showEvent(event);
   }
 
   step(): void {
@@ -270,52 +229,26 @@ export class HappensBefore extends LitElement implements Host {
 
   /** Opens a text. Throws nothing: a text that cannot be played is shown with its errors. */
   open(text: string, opening: Opening = {}): void {
-    this.#asked += 1;
-    this.recording = undefined;
-    this.#open(text, opening);
+    this.#opener.open(text, opening);
   }
 
-  #open(text: string, opening: Opening, recording?: Simulation): void {
+  #replaceRun(text: string, opening: Opening, recording?: Engine): void {
+    const { toast, questions, script } = this.#parts;
     // Its Undo would be for another run.
-    this.#toast.hide();
-    this.#failure = "";
-    this.#questions.forget(undefined);
-    this.view = undefined;
-    this.#script.drop();
-    this.#script.ghost = undefined;
+    toast.hide();
+    questions.forget(undefined);
+    this.#loop.view = undefined;
+    script.drop();
+    script.ghost = undefined;
     this.fork.close();
     this.controller.open(text, opening, recording);
-    if (this.#mayRetry) void this.#load();
+    this.#loader.retry();
   }
 
   /** Plays the recorded run in a file, or opens the text in it; says what is wrong with it. What
    * holds no run is for the page around the player. */
-  async openFile(file: File, opening: Opening = { playing: true }): Promise<void> {
-    this.#asked += 1;
-    const asked = this.#asked;
-    try {
-      const text = await textIn(file);
-      if (asked !== this.#asked) return;
-      if (text !== undefined) {
-        this.loadText(text);
-        return;
-      }
-      if (this.lab && !(await isRecording(file))) {
-        this.#emit("history", { file });
-        return;
-      }
-      const recording = await readRecording(file);
-      if (asked !== this.#asked) {
-        recording.free();
-        return;
-      }
-      // As for any other run: first, so that a page can keep what is on stage.
-      if (opening.playing) this.#emit("choose", { name: "" });
-      this.recording = file;
-      this.#open(recording.text(), opening, recording);
-    } catch (error: unknown) {
-      this.say(error instanceof Error ? error.message : texts.fileCannotBeRead(file.name));
-    }
+  openFile(file: File, opening: Opening = { playing: true }): Promise<void> {
+    return this.#opener.openFile(file, opening);
   }
 
   chooseRecording(): void {
@@ -341,7 +274,7 @@ export class HappensBefore extends LitElement implements Host {
     void speakAs(this).then((changed) => changed && this.requestUpdate());
     this.#theme.apply(this.#themed);
     this.#surroundings.connect();
-    this.#surroundings.observe(this.#surface?.sized ?? []);
+    this.#surroundings.observe(this.#parts.surface?.sized ?? []);
   }
 
   override disconnectedCallback(): void {
@@ -354,7 +287,7 @@ export class HappensBefore extends LitElement implements Host {
   protected override firstUpdated(): void {
     this.addEventListener("keydown", (event) => this.#onKey(event));
     acceptDrops(this, (file) => void this.openFile(file));
-    void this.#load();
+    void this.#loader.load();
   }
 
   /** A button may go with its press: the focus stays in the player, where the keys are heard. */
@@ -367,48 +300,37 @@ export class HappensBefore extends LitElement implements Host {
 
   protected override updated(): void {
     this.overlays.rendered(this.root);
-    this.#script.follow(this.root);
-    this.#clocks = this.root.querySelectorAll<HTMLElement>(".clock-value");
-    this.#tellTime();
+    this.#parts.script.follow(this.root);
+    this.#loop.rendered();
     this.dispatchEvent(new Event("update"));
   }
 
-  async #load(): Promise<void> {
-    if (this.#isLoading) return;
-    this.#isLoading = true;
-    const slow = window.setTimeout(() => {
-      this.#slow = true;
-      this.requestUpdate();
-    }, SLOW_LOAD_MS);
-    try {
-      await loadEngine();
-      this.#hasEngine = true;
-      this.#mayRetry = false;
-      this.#stillReason = "";
-    } catch (error: unknown) {
-      console.error("happens-before: the engine cannot run here", error);
-      this.#mayRetry = error instanceof NotFetched;
-      this.#stillReason = this.#mayRetry ? texts.engineUnavailable : texts.stillOnly;
-    }
-    window.clearTimeout(slow);
-    this.#slow = false;
-    this.#isLoading = false;
-    this.requestUpdate();
-    if (this.#stillReason !== "") return;
-    await this.updateComplete;
+  protected override render(): TemplateResult {
+    return (
+      this.#loader.placeholder() ??
+      playerTemplate(this, this.#parts, {
+        failure: this.#opener.failure,
+        suggestions: this.#opener.suggestions,
+        fromHere: this.#fromHere,
+        guess: (answer) => this.#guess(answer),
+      })
+    );
+  }
+
+  #engineLoaded(): void {
     this.#adoptPictureStyle();
-    this.#makeParts();
+    this.#makeSurface();
     this.controller.enable();
-    if (this.scenario === "") this.#offerStarts();
+    if (this.scenario === "") this.#opener.suggest();
   }
 
   #opened(session: LiveSession, { places = NOT_MOVED, fromHere = false }: Opening): void {
     this.#fromHere = fromHere;
-    this.#surface?.reset(session, places);
-    this.phone = this.clientWidth < 700;
-    this.#jumped();
+    this.#parts.surface?.reset(session, places);
+    this.phone = this.clientWidth < WIDE_PX;
+    this.#loop.jumped();
     if (this.lab && document.activeElement === document.body) this.#focusFrame();
-    this.#compare();
+    this.#opener.checkDigest();
   }
 
   whenOpen(command: () => void): void {
@@ -418,38 +340,6 @@ export class HappensBefore extends LitElement implements Host {
   /** In the lab the player is the page: its keys work from the start. */
   #focusFrame(): void {
     this.root.querySelector<HTMLElement>(".frame")?.focus({ preventScroll: true });
-  }
-
-  /** A link says which digest its run had: when this engine plays it differently, say so. */
-  #compare(): void {
-    const { made } = this.controller.opening;
-    if (made === undefined || made.digest === "" || made.digest === this.digest) return;
-    const version = made.version === "" ? texts.anOlderVersion : made.version;
-    const found = firstDifference(Engine, this.scenario, this.time, made.way);
-    const how =
-      found === undefined ? texts.playsDifferently : texts.differsFrom(clockText(found.differsUs));
-    const words = texts.madeWith(version, Engine.version(), how);
-    this.overlays.openDialog("differs", `${words}|${found?.sameUs ?? ""}`);
-  }
-
-  /** Nothing runs: four runs to start from. */
-  #offerStarts(): void {
-    whenFetched(this, loadCatalogue(), (entries) => {
-      this.#starts = entries.slice(0, 4);
-      this.requestUpdate();
-    });
-  }
-
-  /** Shows the scenario in the editor, so that the user can correct or copy it. */
-  #failed(error: unknown): void {
-    const text = this.scenario;
-    // An empty scenario is no mistake yet.
-    const isRefused = error instanceof Refused;
-    this.#script.refuse(text, isRefused && text.trim() !== "" ? error.diagnostics : []);
-    if (isRefused) this.#offerStarts();
-    else this.#failure = error instanceof Error ? error.message : String(error);
-    this.panelOpen = true;
-    this.requestUpdate();
   }
 
   #emit(name: string, detail: unknown): void {
@@ -467,12 +357,12 @@ export class HappensBefore extends LitElement implements Host {
     this.root.adoptedStyleSheets = [sheet, ...this.root.adoptedStyleSheets];
   }
 
-  #makeParts(): void {
+  #makeSurface(): void {
     const surface = new Surface(this.root, this);
-    this.#surface = surface;
+    this.#parts.surface = surface;
     if (!this.hasAttribute("twin")) this.tools = new Tools(this);
     this.controller.announcer.attach(this.root.querySelector<HTMLElement>(".announcer"));
-    this.#pointer.attach(surface.ringBox);
+    this.#parts.pointer.attach(surface.ringBox);
     this.#surroundings.observe(surface.sized);
     void this.#awaitFonts();
   }
@@ -482,145 +372,12 @@ export class HappensBefore extends LitElement implements Host {
     this.readTheme();
   }
 
-  // ---- What the run tells ----------------------------------------------------------------
-
-  /** Text and picture are older than the run. */
-  #dirty = false;
-  #stale = false;
-  readonly #refreshing = new Throttle(0.15);
-  /** Runs to start from when there is none. */
-  #starts: readonly CatalogueEntry[] = [];
-
-  #frame(happened: boolean): void {
-    const begun = performance.now();
-    if (happened) {
-      this.#dirty = true;
-      this.#stale = true;
-    }
-    // To see a crowd and to draw what has changed of it is work for two frames.
-    const late = this.stage?.catchUp() ?? false;
-    if (!late && this.#stale && this.#refreshing.due) {
-      this.#refreshing.do(() => this.#refresh(true));
-    }
-    const busy = late || performance.now() - begun > BUSY_MS;
-    if (!busy && begun - this.#lookedMs >= LOOK_EVERY_MS) {
-      this.#lookedMs = begun;
-      if (this.#dirty) {
-        this.#look();
-        return;
-      }
-      this.requestUpdate();
-    }
-    this.#draw(busy);
-  }
-
-  /** The clock goes or stands: nothing more may come that would show the rest. */
-  #settled(): void {
-    if (this.controller.playing) this.#fromHere = false;
-    this.stage?.catchUp();
-    if (this.#stale) this.#refresh();
-    this.#look();
-  }
-
-  /** Time was moved by hand: nothing may glide. */
-  #jumped(): void {
-    this.dataset["still"] = "";
-    this.stage?.forget();
-    this.#refresh();
-    this.#look();
-    this.#draw();
-    window.requestAnimationFrame(() => {
-      window.requestAnimationFrame(() => delete this.dataset["still"]);
-    });
-  }
-
-  /** Takes from the engine what is drawn. */
-  #refresh(mayWait = false): void {
-    if (this.session === undefined || this.#surface === undefined) return;
-    this.#stale = false;
-    const labels = this.#surface.refresh(this.session, mayWait);
-    this.#views.take();
-    this.controller.reportNodes(labels);
-  }
-
-  /** Reads what is text, at most ten times a second while playing. */
-  #look(): void {
-    if (this.session === undefined) return;
-    if (this.session.empty) {
-      this.view = undefined;
-      this.requestUpdate();
-      return;
-    }
-    const before = this.view;
-    this.view = readView(this.session, before) ?? this.view;
-    const nodes = this.view?.description.nodes;
-    if (before && nodes?.join() !== before.description.nodes.join()) {
-      this.#surface?.reset(this.session, this.places);
-      this.#refresh();
-    }
-    this.#surface?.look(this.session);
-    this.#views.look();
-    this.fork.compare();
-    this.#dirty = false;
-    this.#lookedMs = performance.now();
-    if (this.view) {
-      this.#tell(this.view);
-      const asked = this.lab && this.#talk === undefined;
-      this.#questions.see(this.view.beats, this.session.clock, asked);
-    }
-    this.requestUpdate();
-    // A crowd takes long to paint, and nobody sees when it stands for one frame.
-    if (!this.clock?.moves || !this.stage?.crowded) this.#draw(true);
-  }
-
-  #guess(answer: string | undefined): void {
-    this.#questions.answer(answer, this.clock);
-    this.play();
-    this.requestUpdate();
-  }
-
-  #tell(view: View): void {
-    for (const { text } of keepReached(view.description.title, view.goals)) {
-      this.controller.announcer.announce(texts.goalReached(text));
-      this.say(texts.goalReachedSentence(text));
-    }
-    this.controller.report(view);
-  }
-
-  /** `busy`: this frame has done enough besides. */
-  #draw(busy = false): void {
-    if (this.session === undefined || this.#surface === undefined) return;
-    this.fork.follow();
-    this.#surface.draw(this.session, {
-      partingUs: this.fork.partingUs,
-      reduced: this.#surroundings.reducedMotion,
-      hovered: this.#pointer.hovered,
-      held: this.tools?.grabber.held,
-      stage: this.mode === "stage",
-      busy,
-    });
-    this.#views.draw();
-    // Digits that run are told with the other texts: each change of one lays the page out anew.
-    if (!this.clock?.moves) this.#tellTime();
-  }
-
-  /** Dock and playhead show one clock. */
-  #tellTime(): void {
-    if (this.session === undefined) return;
-    const now = clockText(this.session.clock.now).replace(" s", "");
-    for (const clock of this.#clocks) {
-      if (clock.textContent === now) continue;
-      clock.textContent = now;
-      clock.style.width = `${now.length}ch`;
-    }
-  }
-
   // ---- Layout, theme, sight --------------------------------------------------------------
 
   #layout(): void {
-    this.phone = this.clientWidth < 700;
-    this.#surface?.layout(this.session);
-    this.#draw();
+    this.phone = this.clientWidth < WIDE_PX;
+    this.#parts.surface?.layout(this.session);
+    this.#loop.draw();
     this.requestUpdate();
   }
 
@@ -628,7 +385,7 @@ export class HappensBefore extends LitElement implements Host {
   readTheme(): void {
     this.clock?.setReduced(this.#surroundings.reducedMotion);
     this.stage?.readTheme();
-    this.#draw();
+    this.#loop.draw();
     this.requestUpdate();
   }
 
@@ -647,9 +404,15 @@ export class HappensBefore extends LitElement implements Host {
   // ---- What parts ask for ----------------------------------------------------------------
 
   togglePlay(): void {
-    if (this.#questions.open) this.#guess(undefined);
+    if (this.#parts.questions.open) this.#guess(undefined);
     else if (this.clock?.playing) this.pause();
     else this.play();
+  }
+
+  #guess(answer: string | undefined): void {
+    this.#parts.questions.answer(answer, this.clock);
+    this.play();
+    this.requestUpdate();
   }
 
   perform(action: string): void {
@@ -667,30 +430,30 @@ export class HappensBefore extends LitElement implements Host {
       this.say(texts.recordedRunWatched);
       return;
     }
-    if (writeAction(this, this.#script, action)) this.#fromHere = false;
+    if (edits.writeAction(this, this.#parts.script, action)) this.#fromHere = false;
   }
 
   showGhost(action: string, how: string): void {
-    showGhost(this, this.#script, action, how);
+    edits.showGhost(this, this.#parts.script, action, how);
   }
 
   showRetimed(line: number, timeUs: number, how: string): void {
-    showRetimed(this, this.#script, line, timeUs, how);
+    edits.showRetimed(this, this.#parts.script, line, timeUs, how);
   }
 
   retime(line: number, timeUs: number): void {
     if (this.session?.recorded) this.say(texts.recordedRunWatched);
-    else this.whenOpen(() => retime(this, this.#script, line, timeUs));
+    else this.whenOpen(() => edits.retime(this, this.#parts.script, line, timeUs));
   }
 
   removeLine(line: number): void {
     if (this.session?.recorded) this.say(texts.recordedRunWatched);
-    else this.whenOpen(() => removeLine(this, this.#script, line));
+    else this.whenOpen(() => edits.removeLine(this, this.#parts.script, line));
   }
 
   hideGhost(): void {
-    if (this.#script.ghost === undefined) return;
-    this.#script.ghost = undefined;
+    if (this.#parts.script.ghost === undefined) return;
+    this.#parts.script.ghost = undefined;
     this.requestUpdate();
   }
 
@@ -703,11 +466,11 @@ export class HappensBefore extends LitElement implements Host {
   }
 
   undo(): void {
-    undo(this, this.#script);
+    edits.undo(this, this.#parts.script);
   }
 
   redo(): void {
-    redo(this, this.#script);
+    edits.redo(this, this.#parts.script);
   }
 
   openCatalogue(): void {
@@ -715,65 +478,46 @@ export class HappensBefore extends LitElement implements Host {
   }
 
   loadText(text: string, name = ""): void {
-    // First, so that a page can keep what is on stage.
-    this.#emit("choose", { name });
-    this.open(text, { playing: true });
+    this.#opener.choose(text, name);
   }
 
   editText(text: string): void {
-    if (this.session?.recorded) {
-      this.say(texts.recordedRunWatched);
-      return;
-    }
-    if (this.session?.stopped === "") {
-      this.session.edit(text);
-      // What is being typed is not it, unless it comes from there.
-      this.#script.drop();
-      if (this.session.empty) this.#offerStarts();
-    } else {
-      try {
-        guarded(() => new Engine(text).free());
-      } catch (error: unknown) {
-        // `open` reports a failure of the engine, and keeps the scenario.
-        if (error instanceof Refused) throw error;
-      }
-      this.open(text);
-    }
+    this.#opener.editText(text);
   }
 
   editScript(): void {
     this.panelOpen = true;
     const head = this.view ? playheadLine(this.view.lines, this.time) : 0;
-    this.#script.open(Math.max(0, head - 1));
+    this.#parts.script.open(Math.max(0, head - 1));
   }
 
   toggleTalk(): void {
-    if (this.#talk) {
-      this.#talk.leave();
+    if (this.#parts.talk) {
+      this.#parts.talk.leave();
       return;
     }
-    this.#talk = new Talk(this, () => {
-      this.#talk = undefined;
+    this.#parts.talk = new Talk(this, () => {
+      this.#parts.talk = undefined;
       this.requestUpdate();
     });
     this.requestUpdate();
   }
 
   showCounters(): void {
-    this.#counters.show();
+    this.#parts.counters.show();
   }
 
   showTranscript(): void {
-    this.#transcript.show();
+    this.#parts.transcript.show();
   }
 
   anotherSeed(): void {
-    this.whenOpen(() => anotherSeed(this));
+    this.whenOpen(() => edits.anotherSeed(this));
   }
 
   setPace(paceUs: number): void {
     if (this.clock) this.clock.paceUs = paceUs;
-    this.#look();
+    this.#loop.read();
   }
 
   setKeys(on: boolean): void {
@@ -791,12 +535,12 @@ export class HappensBefore extends LitElement implements Host {
   }
 
   say(message: string, undoable = false): void {
-    this.#toast.show(message, undoable);
+    this.#parts.toast.show(message, undoable);
   }
 
   pointAt(node: string): void {
     this.stage?.highlight(node);
-    this.#script.highlight(this.root, node);
+    this.#parts.script.highlight(this.root, node);
   }
 
   story(direction: 1 | -1): void {
@@ -821,16 +565,16 @@ export class HappensBefore extends LitElement implements Host {
   }
 
   get places(): Moved {
-    return this.#surface?.moved ?? NOT_MOVED;
+    return this.#parts.surface?.moved ?? NOT_MOVED;
   }
 
   placeNode(name: string, to: Point): void {
-    if (this.session) this.#surface?.placeNode(this.session, name, to);
+    if (this.session) this.#parts.surface?.placeNode(this.session, name, to);
     this.handChanged();
   }
 
   placeNodes(moved: Moved): void {
-    if (this.session) this.#surface?.place(this.session, moved);
+    if (this.session) this.#parts.surface?.place(this.session, moved);
     this.handChanged();
   }
 
@@ -840,23 +584,23 @@ export class HappensBefore extends LitElement implements Host {
 
   handChanged(): void {
     this.requestUpdate();
-    this.#draw();
+    this.#loop.draw();
   }
 
   armCut(): void {
     this.overlays.closeDialog();
-    this.#pointer.arm();
+    this.#parts.pointer.arm();
   }
 
   /** Tells what the flag under the pointer models. */
   pointTime(event?: PointerEvent): void {
-    const flag = event && this.#surface?.flagAt(event);
+    const flag = event && this.#parts.surface?.flagAt(event);
     this.tell(flag ? aboutAction(this, flag.label) : "");
   }
 
   scrub(event: PointerEvent): void {
     if (event.type === "pointerdown") this.clock?.hold("scrub");
-    if (this.session) this.#surface?.scrub(event, this.session);
+    if (this.session) this.#parts.surface?.scrub(event, this.session);
   }
 
   scrubEnd(): void {
@@ -864,7 +608,7 @@ export class HappensBefore extends LitElement implements Host {
   }
 
   #onKey(event: KeyboardEvent): void {
-    if (event.key === "Escape" && this.#pointer.cancel()) return;
+    if (event.key === "Escape" && this.#parts.pointer.cancel()) return;
     if (this.overlays.open || event.defaultPrevented) return;
     if (event.key === "Escape" && this.panelOpen) {
       this.togglePanel(false);
@@ -874,79 +618,6 @@ export class HappensBefore extends LitElement implements Host {
       event.preventDefault();
       return;
     }
-    if (handleKey(this, event, this.#bar.actions(this))) event.preventDefault();
-  }
-
-  // ---- Rendering -------------------------------------------------------------------------
-
-  protected override render(): TemplateResult {
-    if (this.#stillReason !== "") {
-      return html`<p class="still-note" role="status">
-          ${this.#stillReason}
-          ${this.#mayRetry ? html`<button class="button" @click=${() => this.#load()}>${texts.tryAgain}</button>` : nothing}
-        </p>
-        <slot></slot>`;
-    }
-    // The page's poster stays until there is an engine to draw the run.
-    if (!this.#hasEngine && this.querySelector(":scope > .still")) {
-      const note = html`<div class="loading" role="status">${texts.loadingTheEngine}</div>`;
-      return html`<slot></slot>${this.#slow ? note : nothing}`;
-    }
-    const stopped = this.session?.stopped ?? this.#failure;
-    const asked = this.#questions.open;
-    const { caption, under, violated } = this.#caption.now(
-      this.view,
-      this.clock?.now ?? 0,
-      (this.clock?.playing ?? false) && asked === undefined,
-      performance.now(),
-      this.view ? this.#questions.verdict(this.view.beats) : "",
-    );
-    const none = this.session?.empty ?? true;
-    const empty = this.#starts.length > 0 && none && stopped === "";
-    const state: StageState = {
-      caption: empty
-        ? texts.nothingToRunYet
-        : stopped === ""
-          ? caption
-          : texts.engineStoppedHeadline,
-      under: stopped === "" ? (asked?.question ?? under) : stopped,
-      question: asked && questionTemplate(asked, (answer) => this.#guess(answer)),
-      violated: violated && stopped === "",
-      help: this.#pointer.help || this.tools?.help || this.told,
-      waits: this.tools?.waits,
-      armed: this.#pointer.armed,
-      fromHere: this.#fromHere && !(this.clock?.playing ?? false),
-      starts: empty ? this.#starts : [],
-      bar: this.#bar.template(this),
-    };
-    return html`<div class=${this.#frameClass()} tabindex="-1" lang=${texts.language}>
-      ${this.lab ? headerTemplate(this) : nothing} ${stageTemplate(this, state)}
-      ${
-        this.lab || this.panel
-          ? html`${peekTemplate(this)}
-              <aside class="panel" aria-label=${texts.textAndChecks}>
-                <button
-                  class="icon-button quiet panel-close"
-                  aria-label=${texts.close}
-                  @click=${() => this.togglePanel(false)}
-                >
-                  ${icons.close}
-                </button>
-                ${this.fork.template()}${this.#script.template()}${goalsTemplate(this)}${checksTemplate(this, [this.#counters.template(), this.#transcript.template()])}
-              </aside>`
-          : nothing
-      }
-      ${dockTemplate(this, this.#surface?.timeline.spanUs ?? 0, this.tools?.flags.template() ?? nothing)}
-      ${this.#toast.template(this)}
-      <div class="announcer unseen" aria-live="polite"></div>
-      <div class="probe" aria-hidden="true"></div>
-      ${this.#talk?.template() ?? nothing} ${this.overlays.template()}
-    </div>`;
-  }
-
-  #frameClass(): string {
-    return ["frame", this.phone ? "phone" : "", this.panelOpen ? "panel-open" : ""]
-      .join(" ")
-      .trim();
+    if (handleKey(this, event, this.#parts.bar.actions(this))) event.preventDefault();
   }
 }

@@ -1,0 +1,47 @@
+// The parts of one player that its element, its render loop and its template share.
+
+import { Toast } from "./dialogs/toast.js";
+import { ActionBar } from "./input/actions.js";
+import { Pointer } from "./input/pointer.js";
+import type { PointerHost } from "./input/pointer.js";
+import { CaptionKeeper } from "./panels/caption.js";
+import { Counters } from "./panels/counters.js";
+import { Questions } from "./panels/question.js";
+import { ScriptPane } from "./panels/script.js";
+import { Transcript } from "./panels/transcript.js";
+import type { Surface } from "./stage/surface.js";
+import type { Talk } from "./talk.js";
+import { Views } from "./views.js";
+import type { ViewsHost } from "./views.js";
+
+export interface Parts {
+  readonly script: ScriptPane;
+  readonly bar: ActionBar;
+  readonly toast: Toast;
+  readonly pointer: Pointer;
+  readonly caption: CaptionKeeper;
+  readonly views: Views;
+  readonly questions: Questions;
+  readonly counters: Counters;
+  readonly transcript: Transcript;
+  /** The stage and the timeline. They exist once the engine has loaded. */
+  surface: Surface | undefined;
+  /** Talk mode, while it is on. */
+  talk: Talk | undefined;
+}
+
+export function createParts(host: PointerHost & ViewsHost): Parts {
+  return {
+    script: new ScriptPane(host),
+    bar: new ActionBar(),
+    toast: new Toast(() => host.requestUpdate()),
+    pointer: new Pointer(host),
+    caption: new CaptionKeeper(),
+    views: new Views(host),
+    questions: new Questions(),
+    counters: new Counters(host),
+    transcript: new Transcript(host),
+    surface: undefined,
+    talk: undefined,
+  };
+}

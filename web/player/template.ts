@@ -1,0 +1,101 @@
+// The markup of a player: header, stage, side panel, dock, and what lies over them.
+
+import * as texts from "#texts";
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import type { CatalogueEntry } from "../engine/interface.js";
+import * as icons from "../shared/icons.js";
+import type { Fork } from "./compare/fork.js";
+import { headerTemplate } from "./dialogs/header.js";
+import type { Overlays } from "./dialogs/overlays.js";
+import type { Tools } from "./input/tools.js";
+import { checksTemplate } from "./panels/checks.js";
+import { goalsTemplate } from "./panels/goals.js";
+import { questionTemplate } from "./panels/question.js";
+import type { Parts } from "./parts.js";
+import { stageTemplate } from "./stage/stage-template.js";
+import type { StageState } from "./stage/stage-template.js";
+import { dockTemplate, peekTemplate } from "./timeline/dock.js";
+import type { DockHost } from "./timeline/dock.js";
+
+/** What the template needs of the element. */
+export interface TemplateHost extends DockHost {
+  readonly panel: boolean;
+  readonly fork: Fork;
+  readonly overlays: Overlays;
+  readonly tools: Tools | undefined;
+}
+
+/** The state that the element keeps to itself. */
+export interface TemplateState {
+  /** Why the engine failed before there was a session; empty if it did not. */
+  readonly failure: string;
+  /** Scenarios to start from when there is no run. */
+  readonly suggestions: readonly CatalogueEntry[];
+  /** The run was opened at a shared instant, and has not been played or changed since. */
+  readonly fromHere: boolean;
+  /** Answers the open question, or skips it. */
+  readonly guess: (answer: string | undefined) => void;
+}
+
+export function playerTemplate(
+  host: TemplateHost,
+  parts: Parts,
+  state: TemplateState,
+): TemplateResult {
+  const classes = ["frame", host.phone ? "phone" : "", host.panelOpen ? "panel-open" : ""];
+  const stage = stageState(host, parts, state);
+  return html`<div class=${classes.join(" ").trim()} tabindex="-1" lang=${texts.language}>
+    ${host.lab ? headerTemplate(host) : nothing} ${stageTemplate(host, stage)}
+    ${host.lab || host.panel ? panelTemplate(host, parts) : nothing}
+    ${dockTemplate(host, parts.surface?.timeline.spanUs ?? 0, host.tools?.flags.template() ?? nothing)}
+    ${parts.toast.template(host)}
+    <div class="announcer unseen" aria-live="polite"></div>
+    <div class="probe" aria-hidden="true"></div>
+    ${parts.talk?.template() ?? nothing} ${host.overlays.template()}
+  </div>`;
+}
+
+function stageState(host: TemplateHost, parts: Parts, state: TemplateState): StageState {
+  const { session, view, clock, tools } = host;
+  const { questions, pointer } = parts;
+  const stopped = session?.stopped ?? state.failure;
+  const playing = clock?.playing ?? false;
+  const asked = questions.open;
+  const { caption, under, violated } = parts.caption.now(
+    view,
+    clock?.now ?? 0,
+    playing && asked === undefined,
+    performance.now(),
+    view ? questions.verdict(view.beats) : "",
+  );
+  const empty = state.suggestions.length > 0 && (session?.empty ?? true) && stopped === "";
+  const headline = stopped === "" ? caption : texts.engineStoppedHeadline;
+  return {
+    caption: empty ? texts.nothingToRunYet : headline,
+    under: stopped === "" ? (asked?.question ?? under) : stopped,
+    question: asked && questionTemplate(asked, state.guess),
+    violated: violated && stopped === "",
+    help: pointer.help || tools?.help || host.told,
+    waits: tools?.waits,
+    armed: pointer.armed,
+    fromHere: state.fromHere && !playing,
+    starts: empty ? state.suggestions : [],
+    bar: parts.bar.template(host),
+  };
+}
+
+function panelTemplate(host: TemplateHost, parts: Parts): TemplateResult {
+  const { script, counters, transcript } = parts;
+  return html`${peekTemplate(host)}
+    <aside class="panel" aria-label=${texts.textAndChecks}>
+      <button
+        class="icon-button quiet panel-close"
+        aria-label=${texts.close}
+        @click=${() => host.togglePanel(false)}
+      >
+        ${icons.close}
+      </button>
+      ${host.fork.template()}${script.template()}${goalsTemplate(host)}${checksTemplate(host, [counters.template(), transcript.template()])}
+    </aside>`;
+}
