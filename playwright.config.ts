@@ -18,8 +18,6 @@ export default defineConfig({
   // Only a test that hangs should meet these, however busy the machine is.
   timeout: 90_000,
   expect: { timeout: 20_000 },
-  // The list names what needed it as flaky.
-  retries: process.env["CI"] ? 1 : 0,
   use: {
     baseURL: SITE,
     viewport: { width: 1280, height: 800 },
