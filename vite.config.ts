@@ -1,6 +1,6 @@
 // How the site is built: the page and the player as two entries of one build, every address
 // relative, so that dist/ works below any path of any static file server.
-import { existsSync, readFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
@@ -103,37 +103,23 @@ function oneFilePlugin(): Plugin {
   };
 }
 
-function licence(name: string): string {
-  const file = `node_modules/${name}/LICENSE`;
-  return readFileSync(existsSync(file) ? file : `${file}.md`, "utf8");
-}
+const LICENCES = "licences.txt";
+/** Shipped packages that Vite does not see: the fonts, and the library of the service worker. */
+const UNBUNDLED = [
+  "@fontsource-variable/inter",
+  "@fontsource-variable/jetbrains-mono",
+  "workbox-precaching",
+];
 
-/** The licences of what is shipped in the site. */
+/** Adds the unbundled packages to the list of licences that Vite writes. */
 function licencesPlugin(): Plugin {
-  const shipped = [
-    "@fontsource-variable/inter",
-    "@fontsource-variable/jetbrains-mono",
-    "gifenc",
-    "lit",
-    // The editor, and what it is made of.
-    ...["autocomplete", "commands", "language", "lint", "state", "view"].map(
-      (part) => `@codemirror/${part}`,
-    ),
-    "@lezer/common",
-    "@lezer/highlight",
-    "@marijn/find-cluster-break",
-    "crelt",
-    "style-mod",
-    "w3c-keyname",
-    "workbox-precaching",
-    "workbox-window",
-  ];
   return {
     name: "licences",
-    apply: "build",
-    generateBundle() {
-      const licences = shipped.map((name) => `${name}\n\n${licence(name)}`);
-      this.emitFile({ type: "asset", fileName: "licences.txt", source: licences.join("\n\n") });
+    writeBundle({ dir }) {
+      for (const name of UNBUNDLED) {
+        const licence = readFileSync(`node_modules/${name}/LICENSE`, "utf8");
+        appendFileSync(`${dir}/${LICENCES}`, `\n## ${name}\n\n${licence}`);
+      }
     },
   };
 }
@@ -163,6 +149,7 @@ export default defineConfig({
     emptyOutDir: true,
     target: "es2022",
     assetsInlineLimit: 0,
+    license: { fileName: LICENCES },
     rolldownOptions: {
       input: { index: PAGE, frame: FRAME, ...(existsSync(PLAYER) ? { player: PLAYER } : {}) },
       preserveEntrySignatures: "exports-only",
