@@ -3,8 +3,6 @@
 // `npm run build`, which empties dist/, it has to run again.
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { checkLinks } from "./test/links.mjs";
-import { readme } from "./build/manifest.mjs";
 import { GENERATE, LIBRARY, SETUP, SITE } from "./lib/setup.mjs";
 import { fresh, stamp } from "./lib/stamp.mjs";
 import { run, runNode, runStages } from "./lib/stages.mjs";
@@ -35,7 +33,9 @@ function protocols() {
 }
 
 /** What the package can be told in JavaScript, as its README says it. */
-function javascript() {
+async function javascript() {
+  // Modules that need npm packages are imported after the set-up has installed those.
+  const { readme } = await import("./build/manifest.mjs");
   const [, text = ""] = readme().split(/^# .*\n/m);
   writeFileSync("docs/javascript.md", `# The package for JavaScript\n${text}`);
 }
@@ -55,6 +55,11 @@ function rust() {
     cpSync(join("target/doc/src", name), join(out, "src", name), { recursive: true });
 }
 
+async function links() {
+  const { checkLinks } = await import("./test/links.mjs");
+  await checkLinks(OUT);
+}
+
 /** @type {Stage[]} */
 export const DOCS = [
   { name: "packages of the documentation", run: packages },
@@ -66,7 +71,7 @@ export const DOCS = [
     run: () => runNode(join(TOOLS, "node_modules/vitepress/bin/vitepress.js"), ["build", "docs"]),
   },
   { name: "documentation of the crates", run: rust },
-  { name: "links of the documentation", run: () => checkLinks(OUT), check: true },
+  { name: "links of the documentation", run: links, check: true },
 ];
 
 if (process.argv[1]?.endsWith("docs.mjs")) {

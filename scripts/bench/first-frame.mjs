@@ -1,12 +1,26 @@
 // Time from the page's address to the first frame of its run, with nothing in any cache: Chromium
 // without a GPU, 1280x800. `node scripts/bench/first-frame.mjs` after `npm run build`; judges
 // nothing.
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { SITE } from "../lib/site-url.mjs";
 import { launchChromium } from "../lib/chromium.mjs";
+import { ROOT } from "../lib/stages.mjs";
 import { quantile } from "./tracing.mjs";
 
 const ROUNDS = 7;
-process.env["SITE_GZIP"] = "1";
+
+// Hosts compress what they serve, so this measures a compressed copy of the site.
+const folder = mkdtempSync(join(tmpdir(), "happens-before-"));
+process.once("exit", () => rmSync(folder, { recursive: true }));
+cpSync(join(ROOT, "dist"), folder, { recursive: true });
+for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
+  const file = join(entry.parentPath, entry.name);
+  if (entry.isFile()) writeFileSync(`${file}.gz`, gzipSync(readFileSync(file)));
+}
+process.env["SITE_FOLDER"] = folder;
 await import("../test/serve.mjs");
 
 /** Round trip in ms, bytes a second. @type {[string, number, number][]} */

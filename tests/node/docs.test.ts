@@ -1,11 +1,66 @@
-// The documentation as a code host shows it: no relative link leads nowhere.
-import { readdirSync } from "node:fs";
-import { expect, test } from "vitest";
-import { deadInMarkdown } from "../../scripts/test/links.mjs";
+// The links of the documentation, as a code host shows it, and the checker that finds broken ones.
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { ROOT } from "../../scripts/lib/stages.mjs";
+import { brokenLinks, checkLinks } from "../../scripts/test/links.mjs";
 
-test("no link of the documentation leads nowhere", () => {
+/** A temporary folder with these files. */
+function folderWith(files: Record<string, string>): string {
+  const folder = mkdtempSync(join(tmpdir(), "links-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
+  return folder;
+}
+
+/** A second server, which records what it is asked for. */
+async function otherServer() {
+  const requests: unknown[] = [];
+  const server = createServer((request, response) => {
+    requests.push(request.url);
+    response.writeHead(404).end();
+  });
+  await new Promise<void>((resolve) => server.listen(0, "localhost", resolve));
+  onTestFinished(() => void server.close());
+  const address = server.address();
+  return { url: `http://localhost:${typeof address === "object" ? address?.port : ""}/`, requests };
+}
+
+test("the documentation has no broken link", async () => {
   const docs = readdirSync("docs").filter((name) => name.endsWith(".md"));
   const files = ["README.md", "ARCHITECTURE.md", ...docs.map((name) => `docs/${name}`)];
   expect(files.length).toBeGreaterThan(15);
-  expect(deadInMarkdown(files)).toEqual([]);
+  expect(await brokenLinks(ROOT, files)).toEqual([]);
+});
+
+test("missing files and anchors are found, and no other server is asked", async () => {
+  const other = await otherServer();
+  const folder = folderWith({
+    "a.md": `# First\n[ok](#first) [bad](#gone) [bad](c.md) [other](${other.url})`,
+    "b.md": "[ok](a.md#first) [bad](a.md#second)",
+  });
+  expect((await brokenLinks(folder, ["a.md", "b.md"])).toSorted()).toEqual([
+    "a.md: a.md#gone",
+    "a.md: c.md",
+    "b.md: a.md#second",
+  ]);
+  expect(other.requests).toEqual([]);
+});
+
+test("a built page may link to a run, but may load nothing from another host", async () => {
+  const other = await otherServer();
+  const folder = folderWith({
+    "index.html": "<p>playground",
+    "docs/a.html": `<a href="../#run"></a><a href="./#gone"></a><img src="${other.url}">`,
+    "docs/index.html": "<p>documentation",
+  });
+  await expect(checkLinks(join(folder, "docs"))).rejects.toThrow(
+    new RegExp(`links:\ndocs/a.html: docs/#gone\ndocs/a.html: ${other.url}$`),
+  );
+  expect(other.requests).toEqual([]);
 });
