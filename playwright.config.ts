@@ -1,8 +1,8 @@
 // Browser tests, against the built site as a stranger would host it: a plain file server, some
 // way below its root.
 import { defineConfig } from "@playwright/test";
-import { SITE } from "./scripts/address.mjs";
-import { findChromium } from "./scripts/chromium.mjs";
+import { SITE } from "./scripts/lib/site-url.mjs";
+import { findChromium } from "./scripts/lib/chromium.mjs";
 
 const chromium = await findChromium();
 
@@ -18,8 +18,6 @@ export default defineConfig({
   // Only a test that hangs should meet these, however busy the machine is.
   timeout: 90_000,
   expect: { timeout: 20_000 },
-  // The list names what needed it as flaky.
-  retries: process.env["CI"] ? 1 : 0,
   use: {
     baseURL: SITE,
     viewport: { width: 1280, height: 800 },
@@ -39,5 +37,5 @@ export default defineConfig({
       ],
     },
   },
-  webServer: { command: "node scripts/serve.mjs", url: SITE },
+  webServer: { command: "node scripts/test/serve.mjs", url: SITE },
 });
