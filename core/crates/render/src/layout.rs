@@ -2,7 +2,7 @@
 //! A pure function of who is there and of where a hand has put them, never of what happens, so
 //! nothing moves by itself during a run.
 
-use super::place::client_area;
+use super::place::{Area, client_area};
 use super::plane::{Point, around, direction, distance, moved as moved_by, within};
 use crate::declare::Family;
 use crate::view::{MovedNode, NodeView, StageView};
@@ -91,6 +91,8 @@ pub(super) struct Layout {
     pub center: Point,
     /// Lowest y of what is at rest; a message may pass a little below.
     pub floor: f64,
+    /// The part of the ring's drawing that belongs to the nodes.
+    pub area: Area,
     pub spots: Vec<Spot>,
     /// Servers and services.
     pub servers: usize,
@@ -148,6 +150,7 @@ impl Layout {
             rack: Size { width: rack.0, height: rack.1 },
             center,
             floor,
+            area: [0.0, 0.0, ring.0, floor],
             spots: Vec::with_capacity(view.nodes.len()),
             servers,
             voters: if voters == 0 { servers } else { voters },
@@ -178,10 +181,15 @@ impl Layout {
             };
             layout.spots.push(spot);
         }
-        if !view.moved.is_empty() {
-            layout.put(&view.moved);
-        }
+        layout.settle(view);
         layout
+    }
+
+    /// Adjusts the usual places to this instant.
+    pub fn settle(&mut self, view: &StageView) {
+        if !view.moved.is_empty() {
+            self.put(&view.moved);
+        }
     }
 
     /// Puts nodes where a hand wants them, as far as they stay inside with all that belongs to
@@ -217,8 +225,8 @@ impl Layout {
             let [x0, y0, x1, y1] = client_area(self, i);
             [at.0 - x0, at.1 - y0, (x1 - at.0).min(r + 36.0), y1 - at.1]
         };
-        let (width, height) = (self.ring.width, self.floor);
-        [left + 2.0, top + 2.0, width - right - 2.0, height - bottom - 2.0]
+        let [x0, y0, x1, y1] = self.area;
+        [x0 + left + 2.0, y0 + top + 2.0, x1 - right - 2.0, y1 - bottom - 2.0]
     }
 
     /// The place, or the nearest one beside the node that stands there.
