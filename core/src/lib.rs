@@ -92,5 +92,5 @@ pub use happens_before_protocols::kit;
 pub use happens_before_render as picture;
 #[doc(inline)]
 pub use happens_before_sim::{
-    check, declare, faults, host, process, scenario, stamps, view, world,
+    check, declare, diagram, faults, host, process, scenario, stamps, view, world,
 };

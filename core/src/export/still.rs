@@ -55,7 +55,7 @@ pub struct Still {
 
 /// The picture of a run at its cursor, as an SVG file.
 pub fn still(run: &Run, still: &Still) -> String {
-    let words = Words {
+    let mut words = Words {
         title: format!("{} at {}", name(run), seconds(run.time_us())),
         description: telling(run).join(" "),
         caption: caption(run),
@@ -66,7 +66,12 @@ pub fn still(run: &Run, still: &Still) -> String {
     match still.view {
         View::Stage => {
             let shape = if still.narrow { Shape::Phone } else { Shape::Wide };
-            picture::document(&stage, run.declaration(), shape, &words, still.theme)
+            let diagram = run.diagram();
+            let drawn = picture::Stage::new(&stage, run.declaration(), Some(&diagram), shape);
+            for panel in drawn.describe() {
+                words.description += &format!(" {panel}");
+            }
+            drawn.document(&words, still.theme)
         }
         View::Spacetime => spacetime::document(&scene(run, &stage, still), &words, still.theme),
     }

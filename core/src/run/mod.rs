@@ -15,6 +15,7 @@ mod compare;
 mod cones;
 mod counts;
 mod cuts;
+mod diagram;
 mod feasible;
 mod ghosts;
 mod inspect;
@@ -119,6 +120,7 @@ pub struct Run {
     ghosts: Ghosts,
     /// Stamps of the trace's events, as far as somebody has asked.
     stamps: RefCell<Stamps>,
+    drawn: RefCell<diagram::Drawn>,
 }
 
 impl Run {
@@ -158,6 +160,7 @@ impl Run {
             judge,
             ghosts: Ghosts::default(),
             stamps: RefCell::default(),
+            drawn: RefCell::default(),
         };
         // The start is no checkpoint: it is made of the text again.
         run.collect();
@@ -319,6 +322,9 @@ impl Run {
             // Somebody's process may do another thing when it is played again: then that is what
             // happened. Ours never do, as the laws show.
             if self.trace.get(first + k) != Some(&event) {
+                if first + k < self.trace.len() {
+                    self.drawn.take();
+                }
                 self.trace.truncate(first + k);
                 self.stamps.take();
                 self.trace.push(event);

@@ -19,7 +19,17 @@ pub const TIMER_STRIDE: usize = 6;
 
 /// Messages and timers, packed: header, messages, timers. Times are virtual µs.
 pub fn frame(view: &StageView, shape: Shape) -> Vec<f64> {
-    let layout = Layout::new(view, shape);
+    packed(view, &Layout::new(view, shape))
+}
+
+impl crate::Stage<'_> {
+    /// Its messages and timers, packed as by [`frame`].
+    pub fn frame(&self) -> Vec<f64> {
+        packed(self.view, &self.layout)
+    }
+}
+
+fn packed(view: &StageView, layout: &Layout) -> Vec<f64> {
     let timers = timers(view);
     let length = view.messages.len() * MESSAGE_STRIDE + timers.len() * TIMER_STRIDE;
     let mut out = Vec::with_capacity(FRAME_HEADER + length);
@@ -30,7 +40,7 @@ pub fn frame(view: &StageView, shape: Shape) -> Vec<f64> {
         if from.max(to) >= layout.spots.len() {
             continue;
         }
-        let [(x0, y0), (cx, cy), (x1, y1)] = route::message(&layout, from, to);
+        let [(x0, y0), (cx, cy), (x1, y1)] = route::flight(layout, m);
         let flight = match m.flight {
             Flight::Arrives => 0.0,
             Flight::Lost => 1.0,

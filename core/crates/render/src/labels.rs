@@ -157,7 +157,7 @@ pub(super) fn write(
 }
 
 /// Width of the row of votes.
-fn votes_width(votes: Votes) -> f64 {
+pub(super) fn votes_width(votes: Votes) -> f64 {
     f64::from(votes.of.min(15)) * VOTE + if votes.need < votes.of { 5.0 } else { 0.0 }
 }
 

@@ -101,6 +101,8 @@ pub(super) struct Layout {
     pub detail: Detail,
     /// Servers stand in a grid, not in a ring.
     pub grid: bool,
+    /// The time axis, if the nodes head the lanes of a space-time view.
+    pub axis: Option<crate::diagram::Axis>,
 }
 
 /// A moved node keeps so far from another.
@@ -156,6 +158,7 @@ impl Layout {
             voters: if voters == 0 { servers } else { voters },
             detail,
             grid: servers > 30,
+            axis: None,
         };
         let (mut server, mut client) = (0, 0);
         for node in &view.nodes {

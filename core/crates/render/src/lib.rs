@@ -1,11 +1,13 @@
 //! The drawing of the stage at an instant, as SVG: layout, links, walls, nodes, rack, key,
 //! and the numbers from which the page paints what moves. One drawing in one place: the
 //! page, the poster in the HTML and a picture in a file are all made here.
-//! Never measures text, never decides anything about a run.
+//!
+//! [`Stage`] draws a protocol's diagram. The free functions draw the ring and log table.
 #![no_std]
 #![forbid(unsafe_code)]
 extern crate alloc;
 
+mod diagram;
 mod frame;
 mod labels;
 mod layout;
@@ -22,6 +24,7 @@ mod stage;
 mod style;
 mod svg;
 mod walls;
+mod whole;
 mod words;
 
 pub use frame::{FRAME_HEADER, MESSAGE_STRIDE, TIMER_STRIDE, frame};
@@ -31,6 +34,7 @@ pub use sheet::{Theme, Words};
 pub use signs::{DOWN, HELD, LOST, Layer, PAUSED, Paint, SignDrawing, signs};
 pub use style::style;
 pub use svg::{document, poster};
+pub use whole::Stage;
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -38,7 +42,6 @@ use declare::{Declaration, Family};
 #[cfg(test)]
 use happens_before::{catalogue, explore, run};
 use happens_before_sim::{declare, process, view, world};
-use layout::Layout;
 use pen::Pen;
 use view::StageView;
 
@@ -121,39 +124,12 @@ pub struct Picture {
 
 /// Layout and all groups.
 pub fn picture(view: &StageView, declaration: &Declaration, shape: Shape) -> Picture {
-    let layout = Layout::new(view, shape);
-    let nodes = view
-        .nodes
-        .iter()
-        .zip(&layout.spots)
-        .map(|(node, spot)| NodePlace {
-            name: node.name.clone(),
-            x: spot.at.0,
-            y: spot.at.1,
-            r: spot.r,
-            server: spot.server,
-        })
-        .collect();
-    let links = stage::pairs(view, &layout)
-        .into_iter()
-        .map(|(a, b)| {
-            let [(x0, y0), (cx, cy), (x1, y1)] = route::link(&layout, a, b);
-            let (a, b) = (view.nodes[a].name.clone(), view.nodes[b].name.clone());
-            LinkPlace { a, b, x0, y0, cx, cy, x1, y1 }
-        })
-        .collect();
-    Picture {
-        ring: layout.ring,
-        rack: layout.rack,
-        nodes,
-        links,
-        groups: all(view, declaration, &layout, None),
-    }
+    Stage::new(view, declaration, None, shape).picture()
 }
 
 /// All groups, from below to above.
 pub fn groups(view: &StageView, declaration: &Declaration, shape: Shape) -> Vec<Group> {
-    all(view, declaration, &Layout::new(view, shape), None)
+    Stage::new(view, declaration, None, shape).groups()
 }
 
 /// Those groups that may look otherwise than they did at another instant of the same run, drawn in
@@ -164,23 +140,8 @@ pub fn changes(
     declaration: &Declaration,
     shape: Shape,
 ) -> Vec<Group> {
-    let layout = Layout::new(view, shape);
-    let same = layout == Layout::new(before, shape)
-        && (&before.accused, &before.ghosts) == (&view.accused, &view.ghosts)
-        && (before.groups.is_empty() && view.groups.is_empty() || before.groups == view.groups);
-    all(view, declaration, &layout, Some(before).filter(|_| same))
-}
-
-/// All groups, or but for those of servers that look as they did `before`.
-fn all(
-    view: &StageView,
-    declaration: &Declaration,
-    layout: &Layout,
-    before: Option<&StageView>,
-) -> Vec<Group> {
-    let mut groups = stage::groups(view, layout, before);
-    groups.extend(rack::groups(view, declaration, layout, before));
-    groups
+    let stage = |view| Stage::new(view, declaration, None, shape);
+    stage(view).changes(&stage(before))
 }
 
 /// Whether a server looks as it did before. What is beside a client says how long it waits.

@@ -64,7 +64,7 @@ pub(super) fn messages(pen: &mut Pen, view: &StageView, layout: &Layout) {
         if from.max(to) >= layout.spots.len() || !seen(m, view.time_us) {
             continue;
         }
-        let way = route::message(layout, from, to);
+        let way = route::flight(layout, m);
         let u = progress(m, view.time_us).min(farthest(view, m, &way));
         let at = route::point_at(&way, u);
         // Without an epoch a message is ink, as the canvas paints it.
@@ -87,6 +87,11 @@ pub(super) fn messages(pen: &mut Pen, view: &StageView, layout: &Layout) {
         }
         pen.raw("</g>");
     }
+}
+
+/// Where a message is on its way.
+pub(super) fn position(view: &StageView, m: &MessageView, way: &route::Curve) -> Point {
+    route::point_at(way, progress(m, view.time_us).min(farthest(view, m, way)))
 }
 
 /// How far along its way a message is. A held one waits half way, a lost one where it was

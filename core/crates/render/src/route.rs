@@ -112,6 +112,15 @@ pub(super) fn link(layout: &Layout, a: usize, b: usize) -> Curve {
     trimmed(layout, &ordered(layout, a, b), a, b)
 }
 
+/// The path of a message in flight. In a space-time view it runs from lane to lane.
+pub(super) fn flight(layout: &Layout, flight: &crate::view::MessageView) -> Curve {
+    let (from, to) = (usize::from(flight.from), usize::from(flight.to));
+    let Some(axis) = layout.axis else { return message(layout, from, to) };
+    let start = (axis.clamped(flight.sent_us), layout.spots[from].at.1);
+    let end = (axis.x(flight.planned_us), layout.spots[to].at.1);
+    [start, middle(start, end), end]
+}
+
 /// The path of a message: edge to edge, right of the line (traffic keeps right), stopping
 /// before the ring.
 pub(super) fn message(layout: &Layout, from: usize, to: usize) -> Curve {

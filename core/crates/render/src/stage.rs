@@ -19,7 +19,7 @@ const LINKS_UP_TO: usize = 15;
 pub(super) fn groups(view: &StageView, layout: &Layout, before: Option<&StageView>) -> Vec<Group> {
     let mut groups = Vec::with_capacity(view.nodes.len() + 3);
     let mut pen = Pen::default();
-    links(&mut pen, view, layout);
+    links(&mut pen, view, layout, &pairs(view, layout));
     link_troubles(&mut pen, view, layout);
     groups.push(Group::of("ring", "links", "", &mut pen, String::new()));
     let barriers = walls::barriers(view, layout);
@@ -68,7 +68,7 @@ fn ailing(view: &StageView) -> impl Iterator<Item = (usize, usize)> {
 }
 
 /// Those and the ones that are cut.
-fn marked(view: &StageView) -> impl Iterator<Item = (usize, usize)> {
+pub(super) fn marked(view: &StageView) -> impl Iterator<Item = (usize, usize)> {
     let cuts = view.cuts.iter().map(|&(from, to)| (usize::from(from), usize::from(to)));
     ailing(view).chain(cuts)
 }
@@ -128,10 +128,10 @@ fn curve(pen: &mut Pen, [a, c, b]: &route::Curve) {
     pen.raw("M").point(*a).raw("Q").point(*c).raw(" ").point(*b);
 }
 
-fn links(pen: &mut Pen, view: &StageView, layout: &Layout) {
+pub(super) fn links(pen: &mut Pen, view: &StageView, layout: &Layout, pairs: &[(usize, usize)]) {
     let (mut whole, mut cut, mut bars, mut arrows) =
         (Pen::default(), Pen::default(), Pen::default(), Pen::default());
-    for (a, b) in pairs(view, layout) {
+    for &(a, b) in pairs {
         let way = route::link(layout, a, b);
         let (to, back) = works(view, a, b);
         curve(if to && back { &mut whole } else { &mut cut }, &way);
@@ -157,7 +157,7 @@ fn links(pen: &mut Pen, view: &StageView, layout: &Layout) {
 
 /// Clogged links and those with laws of their own: a heavier line, words nearer to the sender,
 /// a funnel at the receiver's end.
-fn link_troubles(pen: &mut Pen, view: &StageView, layout: &Layout) {
+pub(super) fn link_troubles(pen: &mut Pen, view: &StageView, layout: &Layout) {
     let way = |from: u16, to: u16| -> Option<route::Curve> {
         let (from, to) = (usize::from(from), usize::from(to));
         (from.max(to) < layout.spots.len()).then(|| route::link(layout, from, to))
@@ -225,27 +225,15 @@ fn body(pen: &mut Pen, view: &StageView, layout: &Layout, i: usize) {
     let (class, ground, on_fill) = classes(node);
     let (at, r) = (spot.at, spot.r);
     let small = r < 16.0 && spot.server;
-    match spot.outline {
-        Outline::Circle => {
-            if node.status != Status::Down && node.timer.is_some() && node.family != Family::Leads {
-                pen.circle(if small { "hb-track hb-thin" } else { "hb-track" }, at, r + spot.gap);
-            }
-            if on_fill {
-                pen.circle("hb-crown", at, r + (spot.gap - 2.0).max(2.5));
-            }
-            pen.circle(class, at, r);
+    if spot.outline == Outline::Circle {
+        if node.status != Status::Down && node.timer.is_some() && node.family != Family::Leads {
+            pen.circle(if small { "hb-track hb-thin" } else { "hb-track" }, at, r + spot.gap);
         }
-        Outline::Square => {
-            pen.rect(class, at, square(r), (r * 0.35).min(7.0));
-        }
-        Outline::Store => {
-            let (left, right, low) = (at.0 - r, at.0 + r, at.1 + r * 0.8);
-            pen.rect(class, at, (2.0 * r, 1.6 * r), 2.0);
-            let mut line = Pen::default();
-            line.stroke((left, low + 5.0), (right, low + 5.0));
-            pen.path("hb-base", &line.out);
+        if on_fill {
+            pen.circle("hb-crown", at, r + (spot.gap - 2.0).max(2.5));
         }
     }
+    outline(pen, class, spot);
     if node.status == Status::Paused {
         hatching(pen, spot.outline, at, r, on_fill, false);
         if node.suspended() {
@@ -260,8 +248,21 @@ fn body(pen: &mut Pen, view: &StageView, layout: &Layout, i: usize) {
     }
 }
 
+/// A node's circle, square or box.
+pub(super) fn outline(pen: &mut Pen, class: &str, &Spot { at, r, outline, .. }: &Spot) {
+    match outline {
+        Outline::Circle => pen.circle(class, at, r),
+        Outline::Square => pen.rect(class, at, square(r), (r * 0.35).min(7.0)),
+        Outline::Store => {
+            let low = at.1 + r * 0.8 + 5.0;
+            let line = Pen::default().stroke((at.0 - r, low), (at.0 + r, low)).take();
+            pen.rect(class, at, (2.0 * r, 1.6 * r), 2.0).path("hb-base", &line)
+        }
+    };
+}
+
 /// Paused or down at the upper right; what is slow, a clock, a disk at the other corners.
-fn badges(pen: &mut Pen, node: &NodeView, spot: &Spot) {
+pub(super) fn badges(pen: &mut Pen, node: &NodeView, spot: &Spot) {
     let (at, r) = (spot.at, spot.r);
     // Not quite at a square's corners, for above or below a client stands what it has asked.
     let out = if spot.outline == Outline::Circle { (r * 0.74, r * 0.74) } else { (r, r * 0.7) };
@@ -285,7 +286,7 @@ fn badges(pen: &mut Pen, node: &NodeView, spot: &Spot) {
 }
 
 /// Lines at 45 degrees within the outline, or across those.
-fn hatching(pen: &mut Pen, outline: Outline, at: Point, r: f64, on_fill: bool, across: bool) {
+pub(super) fn hatching(pen: &mut Pen, outline: Outline, at: Point, r: f64, on_fill: bool, across: bool) {
     let mut lines = Pen::default();
     let inner = r - 1.0;
     let step = if r < 16.0 { 4.0 } else { 6.0 };
@@ -399,7 +400,7 @@ fn inner_text(
 }
 
 /// Red arrows of the messages that did it.
-fn accused(pen: &mut Pen, view: &StageView, layout: &Layout) {
+pub(super) fn accused(pen: &mut Pen, view: &StageView, layout: &Layout) {
     let Some(accused) = &view.accused else { return };
     let mut d = Pen::default();
     for &(from, to) in &accused.arrows {

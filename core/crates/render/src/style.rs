@@ -98,6 +98,9 @@ const CLASSES: &str = r#"
 .hb-snapshot{fill:var(--hb-sunken);stroke:var(--hb-edge);stroke-width:1.5px}
 .hb-mark{stroke:var(--hb-ink);stroke-width:1.5px}
 .hb-rule{stroke:var(--hb-line);stroke-width:1px}
+.hb-chip{stroke:var(--hb-l);stroke-width:1.3px}.hb-dashed{stroke-dasharray:4 3}.hb-hair{stroke-width:1px}
+.hb-edge{fill:none;stroke:var(--hb-l);stroke-width:1.4px}.hb-marked{stroke-width:2.4px}
+.hb-shade{fill:var(--hb-line);opacity:.45}.hb-wrong{fill:var(--hb-bad-tint)}.hb-plate{fill:var(--hb-stage);opacity:.85}
 "#;
 
 /// What only a picture that plays needs. Print must not catch a colour on its way; and Chromium prints

@@ -1,56 +1,23 @@
 //! Whole SVG pictures: the poster in the HTML, which the page takes over group by group,
 //! and a file that stands alone.
 
-use super::layout::{Layout, Shape, Size};
+use super::layout::{Shape, Size};
 use super::pen::Pen;
 use super::sheet::{Theme, Words, sheet};
-use super::{all, moving, words};
+use super::{Group, Stage, moving, words};
 use crate::declare::Declaration;
 use crate::view::StageView;
 use alloc::string::String;
 
-/// Both drawings as inline `<svg>` elements with the page's own groups, and what moves in
-/// the groups "timers" and "messages", so that a script can take over with no jump.
+/// Free space below the drawing, px.
+const BELOW: f64 = 12.0;
+
+/// [`Stage::poster`] of the ring and log table.
 pub fn poster(view: &StageView, declaration: &Declaration, shape: Shape) -> String {
-    let layout = Layout::new(view, shape);
-    let mut pen = Pen::default();
-    for (drawing, size) in [("ring", layout.ring), ("rack", layout.rack)] {
-        pen.open("svg", "hb-picture").raw(" data-drawing=\"").raw(drawing).raw("\" viewBox=\"0 0 ");
-        pen.num(size.width).raw(" ").num(size.height).raw("\"").attribute("width", size.width);
-        pen.attribute("height", size.height).raw(" role=\"img\" aria-label=\"");
-        if drawing == "ring" {
-            pen.text(&words::stage(view));
-        } else {
-            pen.text(&view.rack);
-        }
-        pen.raw("\">");
-        contents(&mut pen, view, declaration, &layout, drawing);
-        pen.raw("</svg>");
-    }
-    pen.take()
+    Stage::new(view, declaration, None, shape).poster()
 }
 
-/// The groups of one drawing.
-fn contents(
-    pen: &mut Pen,
-    view: &StageView,
-    declaration: &Declaration,
-    layout: &Layout,
-    drawing: &str,
-) {
-    for group in all(view, declaration, layout, None).iter().filter(|g| g.drawing == drawing) {
-        pen.raw("<g data-key=\"").text(&group.key).raw("\">").raw(&group.svg).raw("</g>");
-    }
-    if drawing == "ring" {
-        pen.raw("<g data-key=\"timers\">");
-        moving::timers(pen, view, layout);
-        pen.raw("</g><g data-key=\"messages\">");
-        moving::messages(pen, view, layout);
-        pen.raw("</g>");
-    }
-}
-
-/// A picture that stands alone: ring and rack under some words.
+/// [`Stage::document`] of the ring and log table.
 pub fn document(
     view: &StageView,
     declaration: &Declaration,
@@ -58,26 +25,72 @@ pub fn document(
     words: &Words,
     theme: Theme,
 ) -> String {
-    let layout = Layout::new(view, shape);
-    let (ring, rack) = (layout.ring, layout.rack);
-    let rows = if view.rack.is_empty() { 0.0 } else { rack.height };
-    let (body, rack) = match shape {
-        Shape::Wide => (Size { width: 904.0, height: ring.height + BELOW }, (588.0, 0.0)),
-        Shape::Phone => {
-            (Size { width: ring.width, height: ring.height + rows + BELOW }, (0.0, ring.height))
-        }
-    };
-    sheet(words, theme, body, |pen, top| {
-        for (drawing, (x, y)) in [("ring", (0.0, 0.0)), ("rack", rack)] {
-            if drawing == "rack" && view.rack.is_empty() && shape == Shape::Phone {
-                continue;
-            }
-            pen.raw("<g transform=\"translate(").point((x, top + y)).raw(")\">");
-            contents(pen, view, declaration, &layout, drawing);
-            pen.raw("</g>");
-        }
-    })
+    Stage::new(view, declaration, None, shape).document(words, theme)
 }
 
-/// Free space below the drawing, px.
-const BELOW: f64 = 12.0;
+impl Stage<'_> {
+    /// Both drawings as inline `<svg>` elements with the page's own groups, and what moves in
+    /// the groups "timers" and "messages", so that a script can take over with no jump.
+    pub fn poster(&self) -> String {
+        let (mut pen, groups) = (Pen::default(), self.groups());
+        for (drawing, size) in [("ring", self.layout.ring), ("rack", self.layout.rack)] {
+            pen.open("svg", "hb-picture").raw(" data-drawing=\"").raw(drawing).raw("\" viewBox=\"0 0 ");
+            pen.num(size.width).raw(" ").num(size.height).raw("\"").attribute("width", size.width);
+            pen.attribute("height", size.height).raw(" role=\"img\" aria-label=\"");
+            match drawing {
+                "ring" => pen.text(&words::stage(self.view)),
+                _ if self.placed.is_some() => pen.text(&self.describe().join(" ")),
+                _ => pen.text(&self.view.rack),
+            };
+            pen.raw("\">");
+            self.contents(&mut pen, &groups, drawing);
+            pen.raw("</svg>");
+        }
+        pen.take()
+    }
+
+    /// The groups of one drawing.
+    fn contents(&self, pen: &mut Pen, groups: &[Group], drawing: &str) {
+        for group in groups.iter().filter(|group| group.drawing == drawing) {
+            pen.raw("<g data-key=\"").text(&group.key).raw("\">").raw(&group.svg).raw("</g>");
+        }
+        if drawing == "ring" {
+            pen.raw("<g data-key=\"timers\">");
+            moving::timers(pen, self.view, &self.layout);
+            pen.raw("</g><g data-key=\"messages\">");
+            moving::messages(pen, self.view, &self.layout);
+            pen.raw("</g>");
+        }
+    }
+
+    /// A picture that stands alone: both drawings under some words.
+    pub fn document(&self, words: &Words, theme: Theme) -> String {
+        let (ring, rack, shape) = (self.layout.ring, self.layout.rack, self.layout.shape);
+        let has_rack = self.placed.is_some() || !self.view.rack.is_empty();
+        let below = ring.height + if has_rack { rack.height } else { 0.0 };
+        // A narrow diagram has no legend of its own; the page has it in a dialog.
+        let legend = (shape == Shape::Phone && self.placed.is_some()).then(|| self.legend());
+        let (body, rack) = match shape {
+            Shape::Wide => (Size { width: 904.0, height: ring.height + BELOW }, (588.0, 0.0)),
+            Shape::Phone => {
+                let legend = legend.as_ref().map_or(0.0, |(_, size)| size.height + BELOW);
+                (Size { width: ring.width, height: below + legend + BELOW }, (0.0, ring.height))
+            }
+        };
+        let groups = self.groups();
+        sheet(words, theme, body, |pen, top| {
+            for (drawing, (x, y)) in [("ring", (0.0, 0.0)), ("rack", rack)] {
+                if drawing == "rack" && !has_rack && shape == Shape::Phone {
+                    continue;
+                }
+                pen.raw("<g transform=\"translate(").point((x, top + y)).raw(")\">");
+                self.contents(pen, &groups, drawing);
+                pen.raw("</g>");
+            }
+            if let Some((svg, _)) = &legend {
+                pen.raw("<g transform=\"translate(").point((14.0, top + below + BELOW));
+                pen.raw(")\">").raw(svg).raw("</g>");
+            }
+        })
+    }
+}

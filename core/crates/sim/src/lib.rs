@@ -8,6 +8,7 @@ extern crate alloc;
 
 pub mod check;
 pub mod declare;
+pub mod diagram;
 pub mod faults;
 pub mod host;
 pub mod process;

@@ -54,7 +54,7 @@ pub struct TimerView {
 
 /// Votes or promises that a seeking node has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Votes {
     /// So many.
     pub have: u16,

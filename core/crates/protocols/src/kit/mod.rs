@@ -56,6 +56,9 @@ pub use crate::declare::{
     Parameter, Promise, REGISTER_CELLS, REGISTER_OPERATIONS, Role as NodeKind, Sign,
     State as StateKind, beyond as untolerated, event, message,
 };
+pub use happens_before_sim::diagram::{
+    Arrangement, Chip, Diagram, Fill, Gauge, Graph, History, Lane, Lanes, Look, Past, Plot, Point, Row, Span, Table, duration_text, offset_text,
+};
 pub use crate::machine::{Machine, Text};
 pub use crate::process::{
     Cells, Context, DiskEvent, Effect, EffectOf, Face as NodeStatus, Inspection, NodeId, Process,

@@ -18,6 +18,8 @@ use super::whereabouts::Place;
 use crate::check::{Check, Tags, Violation, Witness};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
+use super::World;
+use crate::diagram::{Chip, Diagram, History, Past};
 use crate::draw::Apart;
 use crate::host::Host;
 use crate::machine::Machine;
@@ -77,15 +79,15 @@ impl<P: Protocol<Process: Clone>> Clone for Member<P> {
 
 /// The typed side of a world.
 pub struct Cast<P: Protocol> {
-    config: Rc<<P::Process as Process>::Config>,
+    pub(super) config: Rc<<P::Process as Process>::Config>,
     members: Vec<Member<P>>,
     payloads: Slab<<P::Process as Process>::Message>,
     commands: Chunked<<MachineOf<P> as Machine>::Command>,
     answers: Chunked<Option<<MachineOf<P> as Machine>::Answer>>,
-    history: Chunked<Operation>,
+    pub(super) history: Chunked<Operation>,
     volume: Volume,
     fresh_value: u64,
-    check: P::Check,
+    pub(super) check: P::Check,
     witness: Witness<MachineOf<P>>,
     tags: Tags<MachineOf<P>>,
     /// What a check finds while it looks at the kernel; empty between steps.
@@ -684,11 +686,25 @@ impl<P: Protocol> Members for Cast<P> {
     }
 
     fn why_not(&self, kernel: &Kernel, trace: &[Event], question: Question) -> Vec<Because> {
-        P::why_not(&Scene { cast: self, kernel, trace }, question)
+        P::why_not(&Scene::new(self, kernel, trace), question)
     }
 
     fn waits(&self, kernel: &Kernel, trace: &[Event]) -> Vec<WhyNot> {
-        P::waits(&Scene { cast: self, kernel, trace })
+        P::waits(&Scene::new(self, kernel, trace))
+    }
+
+    fn diagram(&self, world: &World, trace: &[Event], now_us: u64, past: &Past) -> Diagram {
+        let (view, violations) = (Scene::new(self, &world.kernel, trace), world.violations());
+        P::diagram(&Scene { now_us, violations, ..view }, past)
+    }
+
+    fn observe(&self, world: &World, trace: &[Event], node: NodeId, events: &[Event], history: &mut History) {
+        let (view, violations) = (Scene::new(self, &world.kernel, trace), world.violations());
+        P::observe(&Scene { violations, ..view }, node, events, history);
+    }
+
+    fn label(&self, payload: u32) -> Option<Chip> {
+        P::label(self.payloads.get(payload)?)
     }
 
     fn configure(&mut self, node: NodeId, setup: &Setup) {

@@ -9,6 +9,8 @@ use super::trace::Event;
 use crate::check::{Check, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
+use super::World;
+use crate::diagram::{Chip, Diagram, History, Past};
 use crate::machine::Machine;
 use crate::process::{Cells, Face, Inspection, NodeId, Process, Refusal, Role};
 use crate::quorum::majority;
@@ -138,6 +140,28 @@ pub trait Protocol: 'static {
         let _ = scene;
         Vec::new()
     }
+    /// The protocol's picture at one instant. By default it is a ring beside the nodes' logs.
+    fn diagram(view: &Scene<'_, Self>, past: &Past) -> Diagram
+    where
+        Self: Sized,
+    {
+        let _ = (view, past);
+        Diagram::default()
+    }
+    /// Takes notes for [`diagram`](Protocol::diagram) after a step that concerned this node.
+    /// `events` are the node's events in that step. It is also called once for every node, at the
+    /// start and now and then in a long run.
+    fn observe(view: &Scene<'_, Self>, node: NodeId, events: &[Event], history: &mut History)
+    where
+        Self: Sized,
+    {
+        let _ = (view, node, events, history);
+    }
+    /// A message's name and arguments in a diagram, such as `Accept(4, Y)`.
+    fn label(message: &<Self::Process as Process>::Message) -> Option<Chip> {
+        let _ = message;
+        None
+    }
 }
 
 /// A protocol with its types erased.
@@ -251,6 +275,20 @@ pub trait Members {
     fn why_not(&self, kernel: &Kernel, trace: &[Event], question: Question) -> Vec<Because>;
     /// What else somebody waits for.
     fn waits(&self, kernel: &Kernel, trace: &[Event]) -> Vec<WhyNot>;
+    /// See [`Protocol::diagram`]. `now_us` may be later than the world's last step.
+    fn diagram(&self, world: &World, trace: &[Event], now_us: u64, past: &Past) -> Diagram {
+        let _ = (world, trace, now_us, past);
+        Diagram::default()
+    }
+    /// See [`Protocol::observe`].
+    fn observe(&self, world: &World, trace: &[Event], node: NodeId, events: &[Event], history: &mut History) {
+        let _ = (world, trace, node, events, history);
+    }
+    /// See [`Protocol::label`].
+    fn label(&self, payload: u32) -> Option<Chip> {
+        let _ = payload;
+        None
+    }
     /// Gives one node its own parameters. Call this before the node boots.
     fn configure(&mut self, node: NodeId, setup: &Setup) {
         let _ = (node, setup);

@@ -1,7 +1,10 @@
-//! The true world as a protocol may look at it when it says why something has not happened: all
+//! The true world as a protocol sees it when it draws a diagram or explains a delay: all
 //! processes, who reaches whom, what is under way. Only looks.
 
-use super::kernel::{Kernel, Node};
+use super::kernel::{Kernel, Node, Operation};
+use super::network::Flight;
+use crate::check::Violation;
+use crate::chunks::Chunked;
 use super::members::Cast;
 use super::protocol::Protocol;
 use super::trace::{Event, What};
@@ -93,10 +96,64 @@ pub struct Scene<'a, P: Protocol> {
     pub(super) kernel: &'a Kernel,
     /// All that has happened so far.
     pub(super) trace: &'a [Event],
+    pub(super) now_us: u64,
+    pub(super) violations: &'a [Violation],
 }
 
 type MessageOf<P> = <<P as Protocol>::Process as Process>::Message;
 type TimerOf<P> = <<P as Protocol>::Process as Process>::Timer;
+
+impl<'a, P: Protocol> Scene<'a, P> {
+    pub(super) fn new(cast: &'a Cast<P>, kernel: &'a Kernel, trace: &'a [Event]) -> Self {
+        Scene { cast, kernel, trace, now_us: kernel.now_us, violations: &[] }
+    }
+
+    /// The virtual time.
+    pub fn now_us(&self) -> u64 {
+        self.now_us
+    }
+
+    /// The parameters and rules that the nodes share.
+    pub fn config(&self) -> &'a <P::Process as Process>::Config {
+        &self.cast.config
+    }
+
+    /// The protocol's checker, which may know things that no node does.
+    pub fn checker(&self) -> &'a P::Check {
+        &self.cast.check
+    }
+
+    /// The simulator's own state: links, disks and clocks.
+    pub fn kernel(&self) -> &'a Kernel {
+        self.kernel
+    }
+
+    /// Every event so far. Search only its end: it can be very long.
+    pub fn events(&self) -> &'a [Event] {
+        self.trace
+    }
+
+    /// The clients' operations so far.
+    pub fn operations(&self) -> &'a Chunked<Operation> {
+        &self.cast.history
+    }
+
+    /// The first violation of each check so far. Only a diagram's view has them.
+    pub fn violations(&self) -> &'a [Violation] {
+        self.violations
+    }
+
+    /// The messages in flight.
+    pub fn flights(&self) -> impl Iterator<Item = (&'a Flight, &'a MessageOf<P>)> + use<'a, P> {
+        let cast = self.cast;
+        self.kernel.flights().filter_map(move |it| Some((it, cast.message(it.payload)?)))
+    }
+
+    /// All clients.
+    pub fn clients(&self) -> impl Iterator<Item = NodeId> + use<P> {
+        (self.kernel.servers + self.kernel.services..self.kernel.nodes.len() as u16).map(NodeId)
+    }
+}
 
 impl<P: Protocol> Scene<'_, P> {
     fn node(&self, id: NodeId) -> &Node {
@@ -122,7 +179,7 @@ impl<P: Protocol> Scene<'_, P> {
     /// What a node's monotonic clock and its wall clock show, µs.
     pub fn clocks_us(&self, id: NodeId) -> (u64, u64) {
         let node = self.node(id);
-        let local_us = node.clock.local_us(self.kernel.now_us);
+        let local_us = node.clock.local_us(self.now_us);
         (local_us, node.wall.show_us(local_us))
     }
 

@@ -1,0 +1,177 @@
+//! Places the nodes of a diagram in their area.
+
+use super::lanes::Grid;
+use super::plan::Plan;
+use crate::declare::Family;
+use crate::layout::{Detail, Layout, Outline, Shape, Spot};
+use crate::place::Area;
+use crate::plane::Point;
+use crate::view::StageView;
+use alloc::vec::Vec;
+use happens_before_sim::diagram::{Arrangement, Diagram, Lanes, Look};
+
+/// Above this many servers they form a grid.
+const RING_MAX: usize = 30;
+/// Above this many they no longer fit in a row.
+const ROW_MAX: usize = 9;
+/// The width at the left of a ring or grid that belongs to the clients.
+const CLIENT_COLUMN: f64 = 84.0;
+
+/// Centres and a common radius.
+type Places = (Vec<Point>, f64);
+
+pub(super) fn layout(
+    view: &StageView,
+    diagram: &Diagram,
+    looks: &[Option<&Look>],
+    shape: Shape,
+    plan: &Plan,
+    main: Option<(&Lanes, &Grid)>,
+) -> Layout {
+    let is_server = |node: usize| view.nodes[node].family != Family::Client;
+    let servers = (0..view.nodes.len()).filter(|&node| is_server(node)).count();
+    let clients = view.nodes.len() - servers;
+    let area = plan.nodes;
+    let in_rows = matches!(diagram.arrangement, Arrangement::Tiers | Arrangement::Pairs);
+    let (of_servers, of_clients) = if let Some((lanes, grid)) = main {
+        let place = |node: usize| {
+            let lane = lanes.lanes.iter().position(|lane| lane.nodes == [node as u16]);
+            (area[0] + 28.0, grid.y(lane.unwrap_or(0)))
+        };
+        let radius = (grid.pitch / 2.0 - 4.0).clamp(10.0, 18.0);
+        let of = |wanted| (0..view.nodes.len()).filter(move |&node| is_server(node) == wanted);
+        ((of(true).map(place).collect(), radius), (of(false).map(place).collect(), radius.min(15.0)))
+    } else if in_rows && servers <= ROW_MAX && clients <= ROW_MAX {
+        tiers(diagram, area, servers, clients)
+    } else {
+        let left = area[0] + if clients > 0 { CLIENT_COLUMN } else { 0.0 };
+        let rest = [left, area[1], area[2], area[3]];
+        let places = if servers > RING_MAX { grid(rest, servers) } else { ring(rest, servers) };
+        (places, column(area, clients))
+    };
+
+    let radius = of_servers.1;
+    let (mut server_places, mut client_places) = (of_servers.0.into_iter(), of_clients.0.into_iter());
+    let spot = |node: usize| {
+        if !is_server(node) {
+            let at = client_places.next().unwrap_or_default();
+            return Spot { at, r: of_clients.1, gap: 0.0, server: false, outline: Outline::Square };
+        }
+        let is_store = looks[node].map_or(view.nodes[node].family == Family::Store, |it| it.is_store);
+        let (outline, gap) = match is_store {
+            true if radius >= 12.0 => (Outline::Store, radius * 0.36),
+            _ => (Outline::Circle, (radius * 0.2).min(6.0)),
+        };
+        Spot { at: server_places.next().unwrap_or_default(), r: radius, gap, server: true, outline }
+    };
+    let spots: Vec<Spot> = (0..view.nodes.len()).map(spot).collect();
+    let voters = spots.iter().filter(|it| it.server && it.outline == Outline::Circle).count();
+    let mut layout = Layout {
+        shape,
+        ring: plan.ring,
+        rack: plan.rack,
+        center: super::ink::centre(area),
+        floor: area[3],
+        area,
+        spots,
+        servers,
+        voters: if voters == 0 { servers } else { voters },
+        detail: match radius {
+            20.0.. => Detail::Full,
+            10.0.. => Detail::Short,
+            6.0.. => Detail::Number,
+            _ => Detail::Dot,
+        },
+        grid: servers > RING_MAX,
+        axis: main.map(|(_, grid)| grid.axis),
+    };
+    if main.is_none() {
+        layout.settle(view);
+    }
+    layout
+}
+
+/// The middle of one of so many equal columns, none wider than `widest`, centred in an area.
+fn column_x([left, _, right, _]: Area, column: usize, columns: usize, widest: f64) -> f64 {
+    let pitch = ((right - left) / columns as f64).min(widest);
+    (left + right) / 2.0 + (column as f64 - (columns - 1) as f64 / 2.0) * pitch
+}
+
+fn tiers(diagram: &Diagram, area: Area, servers: usize, clients: usize) -> (Places, Places) {
+    let (width, height) = (area[2] - area[0], area[3] - area[1]);
+    let radius = (width / servers.max(1) as f64 / 2.0 - 9.0).min(height * 0.15).clamp(10.0, 32.0);
+    let half = (width / clients.max(1) as f64 / 2.0 - 4.0).min(height * 0.09).clamp(10.0, 18.0);
+    // Two lines of text fit above the servers and below the clients.
+    let inset = ((height - 260.0) / 2.0).max(0.0) + 32.0;
+    let top = if clients == 0 { area[1] + height / 2.0 } else { area[1] + inset + radius * 1.2 };
+    let bottom = area[3] - inset - half;
+    let x = |server: usize| column_x(area, server, servers, 190.0);
+    let partner = |client: usize| {
+        let link = diagram.links.iter().find(|link| usize::from(link.1) == servers + client)?;
+        Some(usize::from(link.0)).filter(|&server| server < servers)
+    };
+    let is_paired = diagram.arrangement == Arrangement::Pairs
+        && (0..clients).all(|it| partner(it).is_some() && (0..it).all(|other| partner(other) != partner(it)));
+    let client_x = |client: usize| match partner(client) {
+        Some(server) if is_paired => x(server),
+        _ => column_x(area, client, clients, 220.0),
+    };
+    (
+        ((0..servers).map(|server| (x(server), top)).collect(), radius),
+        ((0..clients).map(|client| (client_x(client), bottom)).collect(), half),
+    )
+}
+
+/// An ellipse, from twelve o'clock clockwise; two servers face each other across it.
+fn ring(area: Area, servers: usize) -> Places {
+    let (width, height) = (area[2] - area[0], area[3] - area[1]);
+    let radius = match servers {
+        ..=3 => height * 0.14,
+        4..=6 => height * 0.115,
+        _ => (width + height) * 0.36 / servers as f64,
+    };
+    let radius = radius.min(height * 0.14).clamp(6.0, 34.0);
+    let turn = if servers == 2 { -0.25 } else { 0.0 };
+    let unit = |server: usize| {
+        let (sin, cos) = libm::sincos(core::f64::consts::TAU * (server as f64 / servers as f64 + turn));
+        if servers == 1 { (0.0, 0.0) } else { (sin, -cos) }
+    };
+    let units: Vec<Point> = (0..servers).map(unit).collect();
+    let reach = |of: fn(&Point) -> f64| units.iter().map(of).fold(0.0, f64::max);
+    let (up, down, side) = (reach(|it| -it.1), reach(|it| it.1), reach(|it| it.0));
+    // Text fits beside the servers, and below the lowest ones.
+    let (top, bottom) = (area[1] + radius * 1.25 + 4.0, area[3] - radius * 1.25 - 18.0);
+    let vertical = (bottom - top) / (up + down).max(1.0);
+    let margin = radius * 1.25 + if width > 400.0 { 64.0 } else { 24.0 };
+    let horizontal = ((width / 2.0 - margin) / side.max(0.5)).min(vertical * 1.5);
+    let (x, y) = (area[0] + width / 2.0, (top + bottom + (up - down) * vertical) / 2.0);
+    (units.iter().map(|(dx, dy)| (x + dx * horizontal, y + dy * vertical)).collect(), radius)
+}
+
+fn grid([left, top, right, bottom]: Area, servers: usize) -> Places {
+    let (width, height) = (right - left - 8.0, (bottom - top - 8.0).max(8.0));
+    let mut columns = 1;
+    while servers.div_ceil(columns) as f64 * width / columns as f64 > height {
+        columns += 1;
+    }
+    let pitch = width / columns as f64;
+    let place = |server: usize| {
+        let (column, row) = ((server % columns) as f64, (server / columns) as f64);
+        (left + 4.0 + (column + 0.5) * pitch, top + 4.0 + (row + 0.5) * pitch)
+    };
+    ((0..servers).map(place).collect(), (pitch * 0.32).clamp(1.5, 9.5))
+}
+
+/// Clients at the left, from the top, with room for two lines of text under each if they are few.
+fn column([left, top, _, bottom]: Area, clients: usize) -> Places {
+    let height = bottom - top;
+    let rows = clients.clamp(1, (height / 14.0).max(1.0) as usize);
+    let (pitch, columns) = (height / rows as f64, clients.div_ceil(rows).max(1));
+    let half = (pitch / 2.0 - 2.0).min(CLIENT_COLUMN / columns as f64 / 2.0 - 1.0).clamp(2.0, 16.0);
+    let lift = if pitch >= 66.0 { 15.0 } else { 0.0 };
+    let place = |client: usize| {
+        let x = left + CLIENT_COLUMN * ((client / rows) as f64 + 0.5) / columns as f64;
+        (x, top + ((client % rows) as f64 + 0.5) * pitch - lift)
+    };
+    ((0..clients).map(place).collect(), half)
+}

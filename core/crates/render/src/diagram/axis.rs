@@ -1,0 +1,94 @@
+//! The time axis that lanes and plots share. It grows in steps, so that it is still most of the time.
+
+use super::ink::{Ink, around};
+use super::text::Style;
+use crate::pen::Anchor;
+use crate::place::Area;
+use alloc::format;
+use alloc::string::String;
+use happens_before_sim::diagram::{Diagram, Panel};
+
+/// The height of the labels below an axis.
+pub(super) const HEIGHT: f64 = 20.0;
+/// The longest window, in typical message delays, unless the diagram sets one.
+const DELAYS: u64 = 200;
+
+/// A stretch of virtual time between two horizontal positions.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Axis {
+    pub from_us: u64,
+    pub to_us: u64,
+    pub left: f64,
+    pub right: f64,
+}
+
+impl Axis {
+    pub(super) fn new(diagram: &Diagram, now_us: u64, left: f64, right: f64) -> Axis {
+        let delay_us = diagram.delay_us.max(1);
+        let delays = if diagram.window == 0 { DELAYS } else { diagram.window };
+        let longest_us = delay_us.saturating_mul(delays).max(4);
+        let lanes = diagram.panels.iter().flat_map(|panel| match panel {
+            Panel::Lanes(lanes) => &lanes.lanes[..],
+            _ => &[],
+        });
+        // Intervals that reach into the future get room, unless that would push the present out.
+        let ends = lanes.flat_map(|lane| &lane.spans).filter_map(|span| span.to_us);
+        let reach_us = ends.fold(now_us, u64::max).min(now_us.saturating_add(longest_us / 2));
+        let mut to_us = delay_us.saturating_mul(4);
+        while to_us < reach_us {
+            to_us = to_us.saturating_add((to_us / 3).min(longest_us / 4).max(1));
+            if to_us > longest_us && to_us < reach_us {
+                to_us = reach_us.div_ceil(longest_us / 4).saturating_mul(longest_us / 4);
+            }
+        }
+        let to_us = diagram.end_us.map_or(to_us, |end_us| to_us.min(end_us.max(reach_us).max(1)));
+        Axis { from_us: to_us.saturating_sub(longest_us), to_us, left, right }
+    }
+
+    /// Where a time is, which may be beyond either end.
+    pub fn x(&self, time_us: u64) -> f64 {
+        let share = (time_us as f64 - self.from_us as f64) / (self.to_us - self.from_us) as f64;
+        self.left + share * (self.right - self.left)
+    }
+
+    /// The same, kept between the ends.
+    pub fn clamped(&self, time_us: u64) -> f64 {
+        self.x(time_us.clamp(self.from_us, self.to_us))
+    }
+
+    /// A time in the unit that suits the axis.
+    fn label(&self, time_us: u64, decimals: Option<usize>) -> String {
+        let (unit_us, unit) = if self.to_us < 100_000 { (1e3, "ms") } else { (1e6, "s") };
+        let number = time_us as f64 / unit_us;
+        match decimals {
+            Some(decimals) if unit == "s" => format!("{number:.decimals$} s"),
+            Some(_) => format!("{number:.1} ms"),
+            None if time_us == 0 => format!("0 {unit}"),
+            None => format!("{number}"),
+        }
+    }
+
+    /// Draws grid lines through an area, their labels below it, and the playhead.
+    pub(super) fn draw(&self, ink: &mut Ink, [_, top, _, bottom]: Area, now_us: u64) {
+        let (x, y) = (self.clamped(now_us), bottom + HEIGHT / 2.0 + 1.0);
+        let now = self.label(now_us, Some(3));
+        let half = Style::MONO.width(&now) / 2.0 + 5.0;
+        let flag = around((x.min(ink.bounds[2] - half), y), 2.0 * half, 17.0);
+        ink.taken.push([flag[0] - 4.0, flag[1], flag[2] + 4.0, flag[3]]);
+
+        let most = ((self.right - self.left) / 70.0).max(1.0) as u64;
+        let least_us = (self.to_us - self.from_us).div_ceil(most);
+        let decade_us = 10u64.pow(least_us.max(1).ilog10());
+        let steps = [1, 2, 5, 10].map(|factor| decade_us.saturating_mul(factor));
+        let step_us = steps.into_iter().find(|&step_us| step_us >= least_us).unwrap_or(least_us);
+        for tick in self.from_us.div_ceil(step_us)..=self.to_us / step_us {
+            let x = self.x(tick * step_us);
+            ink.line("hb-rule", (x, top), (x, bottom));
+            ink.text(Style::TICK, (x, y), Anchor::Middle, &self.label(tick * step_us, None));
+        }
+        ink.line("hb-mark", (x, top), (x, bottom + 3.0));
+        let at = super::ink::centre(flag);
+        ink.pen.rect("hb-fi", at, (2.0 * half, 17.0), 3.0);
+        ink.write(Style::MONO.coloured("hb-fs"), at, Anchor::Middle, &now);
+    }
+}

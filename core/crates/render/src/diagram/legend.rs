@@ -1,0 +1,89 @@
+//! The legend of a diagram: only what is on show, each sign once.
+
+use super::ink::{Ink, around};
+use super::text::Style;
+use crate::declare::{Declaration, Sign};
+use crate::pen::Anchor;
+use crate::signs;
+use alloc::string::String;
+use alloc::vec::Vec;
+use happens_before_sim::diagram::{Chip, Diagram, Panel};
+
+const LINE: f64 = 18.0;
+const SWATCH: f64 = 24.0;
+
+enum Symbol<'a> {
+    Swatch(&'a Chip),
+    Message(Sign),
+}
+
+/// Every chip of a panel.
+fn chips(panel: &Panel) -> Vec<&Chip> {
+    match panel {
+        Panel::Table(table) => table.rows.iter().flat_map(|row| row.cells.iter().flatten()).collect(),
+        Panel::Lanes(lanes) => {
+            let spans = lanes.lanes.iter().flat_map(|lane| lane.spans.iter().chain(&lane.faults));
+            let points = lanes.lanes.iter().flat_map(|lane| &lane.points);
+            let of_points = points.flat_map(|point| point.labels.iter().chain([&point.dot]));
+            spans.chain(&lanes.bands).map(|span| &span.chip).chain(of_points).collect()
+        }
+        Panel::Graph(graph) => graph.vertices.iter().chain(graph.edges.iter().map(|it| &it.label)).collect(),
+        Panel::Gauge(gauge) => gauge.parts.iter().map(|(_, chip, _)| chip).collect(),
+        Panel::Plot(plot) => plot.series.iter().map(|series| &series.label).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// Each sign that has been sent, with the names of the kinds that have it.
+pub(crate) fn message_signs(declaration: &Declaration, kinds: &[u8]) -> Vec<(Sign, String)> {
+    let mut signs: Vec<(Sign, Vec<&str>)> = Vec::new();
+    for kind in kinds.iter().filter_map(|&kind| declaration.messages.get(usize::from(kind))) {
+        match signs.iter_mut().find(|(sign, _)| *sign == kind.sign) {
+            _ if kind.label.is_empty() => {}
+            Some((_, labels)) if labels.contains(&kind.label) => {}
+            Some((_, labels)) => labels.push(kind.label),
+            None => signs.push((kind.sign, alloc::vec![kind.label])),
+        }
+    }
+    signs.into_iter().map(|(sign, labels)| (sign, labels.join(", "))).collect()
+}
+
+/// Flows the entries through the ink's bounds, and returns the height that they take.
+pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) -> f64 {
+    let of_nodes = diagram.looks.iter().map(|look| &look.value);
+    let shown: Vec<&Chip> = diagram.panels.iter().flat_map(chips).chain(of_nodes).collect();
+    let is_shown = |entry: &&Chip| {
+        shown.iter().any(|it| it.fill == entry.fill && (entry.colour == 0 || it.colour == entry.colour))
+    };
+    let fault = Chip::faulty("fault");
+    let swatches = diagram.legend.iter().chain([&fault]).filter(is_shown);
+    let swatches = swatches.map(|chip| (Symbol::Swatch(chip), chip.text.clone()));
+    let messages = message_signs(declaration, &diagram.kinds).into_iter();
+    let [left, top, right, bottom] = ink.bounds;
+    let (mut x, mut y) = (left, top + LINE / 2.0);
+    for (symbol, text) in swatches.chain(messages.map(|(sign, text)| (Symbol::Message(sign), text))) {
+        let lines = super::text::wrap(Style::NOTE, &text, right - left - SWATCH);
+        let width = SWATCH + lines.iter().map(|line| Style::NOTE.width(line)).fold(0.0, f64::max);
+        if x + width > right && x > left {
+            (x, y) = (left, y + LINE);
+        }
+        if y + (lines.len() as f64 - 0.5) * LINE > bottom {
+            break;
+        }
+        let at = (x + 9.0, y);
+        match symbol {
+            Symbol::Swatch(chip) => ink.chip_box(chip, around(at, 18.0, 12.0)),
+            Symbol::Message(sign) => {
+                ink.pen.open("g", "hb-ei").raw(">");
+                signs::write(&mut ink.pen, sign as usize, at, 0.8, 0);
+                ink.pen.raw("</g>");
+            }
+        }
+        for (number, line) in lines.iter().enumerate() {
+            y += if number > 0 { LINE } else { 0.0 };
+            ink.write(Style::NOTE, (x + SWATCH, y), Anchor::Start, line);
+        }
+        x += width + 14.0;
+    }
+    y + LINE / 2.0 - top
+}

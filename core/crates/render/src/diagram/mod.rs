@@ -1,0 +1,179 @@
+//! Lays out and draws a protocol's [`Diagram`]: its nodes, its panels and its legend.
+
+mod arrange;
+mod axis;
+mod charts;
+mod ink;
+mod lanes;
+mod legend;
+mod nodes;
+mod plan;
+mod speech;
+mod table;
+mod text;
+
+pub(crate) use axis::Axis;
+
+use crate::declare::{Declaration, Family};
+use crate::layout::{Layout, Shape, Size};
+use crate::pen::{Anchor, Pen};
+use crate::place::Area;
+use crate::view::StageView;
+use crate::{Group, stage, walls};
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use happens_before_sim::diagram::{Diagram, Lanes, Look, Panel};
+use ink::Ink;
+use lanes::Grid;
+use plan::{HEADING, Plan};
+use text::{Style, shorten};
+
+/// A diagram at one instant, with everything placed.
+pub(crate) struct Placed<'a> {
+    view: &'a StageView,
+    diagram: &'a Diagram,
+    /// By node.
+    looks: Vec<Option<&'a Look>>,
+    plan: Plan,
+    main: Option<(&'a Lanes, Grid)>,
+}
+
+fn looks<'a>(view: &StageView, diagram: &'a Diagram) -> Vec<Option<&'a Look>> {
+    let mut looks = alloc::vec![None; view.nodes.len()];
+    for look in &diagram.looks {
+        looks.get_mut(usize::from(look.node)).into_iter().for_each(|slot| *slot = Some(look));
+    }
+    looks
+}
+
+/// Each panel as text.
+pub(crate) fn describe(diagram: &Diagram) -> Vec<String> {
+    diagram.panels.iter().map(speech::panel).collect()
+}
+
+/// The legend by itself, for a stage that has no room for it.
+pub(crate) fn legend(diagram: &Diagram, declaration: &Declaration) -> (String, Size) {
+    let mut ink = Ink::new([0.0, 0.0, 284.0, 1_000.0]);
+    let height = legend::draw(&mut ink, diagram, declaration);
+    (ink.pen.take(), Size { width: 284.0, height })
+}
+
+impl<'a> Placed<'a> {
+    pub fn new(view: &'a StageView, diagram: &'a Diagram, shape: Shape) -> (Placed<'a>, Layout) {
+        let servers = view.nodes.iter().filter(|node| node.family != Family::Client).count();
+        let plan = Plan::new(diagram, shape, servers, view.nodes.len());
+        let main = match plan.main.map(|position| &diagram.panels[position]) {
+            Some(Panel::Lanes(lanes)) => {
+                Some((lanes, Grid::new(lanes, diagram, view.time_us, plan.nodes, true)))
+            }
+            _ => None,
+        };
+        let looks = looks(view, diagram);
+        let of_main = main.as_ref().map(|(lanes, grid)| (*lanes, grid));
+        let layout = arrange::layout(view, diagram, &looks, shape, &plan, of_main);
+        (Placed { view, diagram, looks, plan, main }, layout)
+    }
+
+    /// The pairs of nodes whose link is drawn: the protocol's, and those with a fault.
+    pub fn links(&self) -> Vec<(usize, usize)> {
+        if self.main.is_some() {
+            return Vec::new();
+        }
+        let own = self.diagram.links.iter().map(|&(a, b)| (usize::from(a), usize::from(b)));
+        let all = own.chain(stage::marked(self.view)).map(|(a, b)| (a.min(b), a.max(b)));
+        let mut links: Vec<_> = all.filter(|&(a, b)| a != b && b < self.view.nodes.len()).collect();
+        links.sort_unstable();
+        links.dedup();
+        links
+    }
+
+    /// All groups from below to above, except the nodes that look as they did `before`.
+    pub fn groups(
+        &self,
+        declaration: &Declaration,
+        layout: &Layout,
+        before: Option<&Placed>,
+    ) -> Vec<Group> {
+        let view = self.view;
+        let (mut groups, mut pen) = (Vec::new(), Pen::default());
+        let mut ink = Ink::new(layout.area);
+        if layout.spots.len() <= 100 {
+            ink.taken.extend(layout.spots.iter().map(nodes::footprint));
+        }
+        let is_space_time = self.main.is_some();
+        if !is_space_time {
+            stage::links(&mut pen, view, layout, &self.links());
+            stage::link_troubles(&mut pen, view, layout);
+        }
+        groups.push(Group::of("ring", "links", "", &mut pen, String::new()));
+        let barriers = if is_space_time { Vec::new() } else { walls::barriers(view, layout) };
+        walls::write(&mut pen, view, layout, &barriers, &ink.taken);
+        groups.push(Group::of("ring", "walls", "", &mut pen, String::new()));
+
+        let mut label = String::new();
+        if let (Some((lanes, grid)), Some(position)) = (&self.main, self.plan.main) {
+            lanes::draw(&mut ink, lanes, grid, view.time_us, true);
+            label = speech::panel(&self.diagram.panels[position]);
+        } else if !layout.grid {
+            nodes::notes(&mut ink, view, &self.looks, layout, &barriers);
+            nodes::message_labels(&mut ink, view, self.diagram, layout);
+        }
+        let key = if is_space_time { "panel:main" } else { "notes" };
+        groups.push(Group::of("ring", key, "", &mut ink.pen, label));
+
+        for (place, (node, look)) in view.nodes.iter().zip(&self.looks).enumerate() {
+            let is_same = |before: &Placed| {
+                before.view.nodes.get(place).is_some_and(|then| then.looks_like(node))
+                    && before.looks.get(place) == Some(look)
+            };
+            if !before.is_some_and(is_same) {
+                nodes::body(&mut pen, view, layout, place, &nodes::value(node, *look));
+                groups.push(Group::of("ring", "node:", &node.name, &mut pen, speech::node(node, *look)));
+            }
+        }
+        if !is_space_time {
+            stage::accused(&mut pen, view, layout);
+        }
+        groups.push(Group::of("ring", "accused", "", &mut pen, String::new()));
+
+        for &(position, drawing, area) in &self.plan.panels {
+            let panel = &self.diagram.panels[position];
+            let mut ink = self.panel(panel, area);
+            let name = position.to_string();
+            groups.push(Group::of(drawing, "panel:", &name, &mut ink.pen, speech::panel(panel)));
+        }
+        if let Some(area) = self.plan.legend {
+            let mut ink = Ink::new(area);
+            legend::draw(&mut ink, self.diagram, declaration);
+            groups.push(Group::of("ring", "key", "", &mut ink.pen, String::new()));
+        }
+        groups
+    }
+
+    fn panel(&self, panel: &Panel, area: Area) -> Ink {
+        let [left, top, right, bottom] = area;
+        let mut ink = Ink::new(area);
+        let (title, subtitle) = panel.heading();
+        let title = shorten(Style::TITLE, title, right - left);
+        ink.text(Style::TITLE, (left, top + 9.0), Anchor::Start, &title);
+        if let Panel::Gauge(gauge) = panel {
+            charts::gauge_summary(&mut ink, gauge, area);
+        }
+        let after_title = left + Style::TITLE.width(&title) + 8.0;
+        ink.text(Style::FAINT, (after_title, top + 9.5), Anchor::Start, subtitle);
+
+        let (body, now_us) = ([left, top + HEADING, right, bottom], self.view.time_us);
+        match panel {
+            Panel::Table(table) => table::draw(&mut ink, table, body),
+            Panel::Lanes(lanes) => {
+                let grid = Grid::new(lanes, self.diagram, now_us, body, false);
+                lanes::draw(&mut ink, lanes, &grid, now_us, false);
+            }
+            Panel::Graph(graph) => charts::graph(&mut ink, graph, body),
+            Panel::Gauge(gauge) => charts::gauge(&mut ink, gauge, body),
+            Panel::Plot(plot) => charts::plot(&mut ink, plot, self.diagram, now_us, body),
+            _ => {}
+        }
+        ink
+    }
+}

@@ -1,0 +1,207 @@
+//! Draws the nodes of a diagram, the words beside them, and the labels of messages in flight.
+
+use super::ink::{Ink, around, centre, chip_width};
+use super::text::{Style, shorten, wrap};
+use crate::declare::Family;
+use crate::layout::{Layout, Outline, Spot};
+use crate::pen::{Anchor, Pen};
+use crate::place::Area;
+use crate::plane::Point;
+use crate::view::{NodeView, StageView, Status};
+use crate::walls::Barrier;
+use crate::{epoch_class, labels, moving, route, stage};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use happens_before_sim::diagram::{Chip, Diagram, Fill, Look, duration_text};
+
+/// Smaller nodes have no words beside them.
+const LABELLED_RADIUS: f64 = 12.0;
+const LINE: f64 = 14.5;
+
+/// What a node shows: its look's value, or else its state and epoch.
+pub(super) fn value(node: &NodeView, look: Option<&Look>) -> Chip {
+    let fill = match node.family {
+        Family::Leads => Fill::Settled,
+        Family::Seeks => Fill::Pending,
+        Family::Client | Family::Store => Fill::Outlined,
+        _ => Fill::Held,
+    };
+    let own = || Chip::new(fill, &node.epoch_label).colour(node.epoch);
+    look.map_or_else(own, |look| look.value.clone())
+}
+
+fn value_fits(spot: &Spot, text: &str) -> bool {
+    let room = if spot.outline == Outline::Store { 2.0 * spot.r - 4.0 } else { 1.72 * spot.r };
+    spot.server && spot.r >= 19.0 && Style::MONO.width(text) <= room
+}
+
+pub(super) fn body(pen: &mut Pen, view: &StageView, layout: &Layout, place: usize, value: &Chip) {
+    let (node, spot) = (&view.nodes[place], &layout.spots[place]);
+    let (at, r, is_down) = (spot.at, spot.r, node.status == Status::Down);
+    let (class, ground) = match value.fill {
+        _ if is_down => ("hb-node hb-off", "hb-fs"),
+        Fill::Settled => ("hb-node hb-leads", "hb-ff"),
+        Fill::Held => ("hb-node hb-rests", "hb-ft"),
+        Fill::Pending => ("hb-node hb-fs hb-dashed", "hb-fs"),
+        _ if value.colour == 0 && spot.outline != Outline::Circle => ("hb-node hb-ink", "hb-fs"),
+        _ => ("hb-node hb-fs", "hb-fs"),
+    };
+    let is_solid = ground == "hb-ff";
+    pen.open("g", epoch_class(value.colour)).raw(">");
+    if r < LABELLED_RADIUS {
+        pen.raw("<title>").text(&super::speech::node(node, None)).raw("</title>");
+    }
+    if spot.outline == Outline::Circle && node.family == Family::Leads && !is_down && r >= 12.0 {
+        pen.circle("hb-crown", at, r + spot.gap - 1.0);
+    }
+    let thin = if r < 6.0 { " hb-hair" } else { "" };
+    stage::outline(pen, &[class, thin].concat(), spot);
+    if node.status == Status::Paused {
+        stage::hatching(pen, spot.outline, at, r, is_solid, false);
+    }
+    if r >= 10.0 {
+        let text = if is_down { "down" } else { &value.text };
+        let text = if value_fits(spot, text) { text } else { "" };
+        let size = if r >= 26.0 { 15.0 } else if r >= 15.0 { 13.0 } else { 12.0 };
+        let colour = if is_down { "hb-f3" } else if is_solid { "hb-fo" } else { "hb-fi" };
+        if node.status == Status::Paused {
+            let height = if text.is_empty() { size + 2.0 } else { 2.0 * size };
+            pen.rect(ground, at, (Style::MONO.width(text).max(size * 1.5) + 2.0, height), 3.0);
+        }
+        let name_y = at.1 + if text.is_empty() { size * 0.36 } else { -2.0 };
+        pen.label(&["hb-name ", colour].concat(), (at.0, name_y), size, Anchor::Middle, &node.name);
+        if !text.is_empty() {
+            pen.label(&["hb-no ", colour].concat(), (at.0, at.1 + 12.5), 12.0, Anchor::Middle, text);
+        }
+    }
+    if r >= LABELLED_RADIUS {
+        stage::badges(pen, node, spot);
+    }
+    if value.is_wrong || labels::red_rings(view, layout, place) > 0.0 {
+        match spot.outline {
+            Outline::Circle => pen.circle("hb-accused", at, spot.outer() + 2.5),
+            _ => pen.rect("hb-accused", at, (2.0 * r + 9.0, 2.0 * r + 9.0), 9.0),
+        };
+    }
+    pen.raw("</g>");
+}
+
+/// The space that a node's drawing needs.
+pub(super) fn footprint(spot: &Spot) -> Area {
+    let side = 2.0 * (spot.r + spot.gap.min(7.0)) + 6.0;
+    around(spot.at, side, side)
+}
+
+/// The lines beside a node, the most important first.
+fn lines(view: &StageView, node: &NodeView, look: Option<&Look>, spot: &Spot) -> Vec<(Style, String)> {
+    let (status, note) = look.map_or((&*node.role, ""), |look| (&*look.status, &*look.note));
+    let mut lines = Vec::new();
+    if node.status != Status::Down {
+        let value = look.map_or("", |look| &look.value.text);
+        if !value_fits(spot, value) {
+            lines.push((Style::MONO, value.to_string()));
+        }
+        lines.push((Style::SMALL_BOLD, status.to_string()));
+        if !spot.server && status.is_empty() && !node.state.is_empty() {
+            lines.push((Style::MONO, node.state.clone()));
+            let waited = |since: u64| duration_text(view.time_us.saturating_sub(since) / 1_000 * 1_000);
+            let progress = match node.waiting_since_us {
+                Some(since) if view.time_us < since + 1_000 => "waiting".to_string(),
+                Some(since) => format!("waiting {}", waited(since)),
+                None if node.answer.is_empty() => "no reply".to_string(),
+                None => format!("→ {}", node.answer),
+            };
+            lines.push((Style::NOTE, if note.is_empty() { progress } else { String::new() }));
+        }
+    }
+    lines.push((Style::NOTE, note.to_string()));
+    lines.extend(node.ails.iter().take(1).map(|fault| (Style::NOTE, fault.words.clone())));
+    lines.retain(|(_, text)| !text.is_empty());
+    lines
+}
+
+/// Writes the words beside each node, where they keep clear of nodes, walls and each other.
+pub(super) fn notes(
+    ink: &mut Ink,
+    view: &StageView,
+    looks: &[Option<&Look>],
+    layout: &Layout,
+    barriers: &[Barrier],
+) {
+    let large = || layout.spots.iter().enumerate().filter(|(_, spot)| spot.r >= LABELLED_RADIUS);
+    for (place, spot) in large() {
+        let all = lines(view, &view.nodes[place], looks[place], spot);
+        // Text that is centred over its node must leave room for the neighbour's.
+        let in_row = layout.spots.iter().filter(|it| it.at != spot.at && (it.at.1 - spot.at.1).abs() < 8.0);
+        let column = in_row.map(|it| (it.at.0 - spot.at.0).abs() - 4.0).fold(200.0, f64::min);
+        let attempts = (1..=all.len()).rev().flat_map(|count| [column, 110.0, 76.0].map(|room| (count, room)));
+        for (count, room) in attempts.filter(|(_, room)| *room <= column) {
+            let broken = |(style, text): &(Style, String)| {
+                let text = shorten(*style, text, 300.0);
+                wrap(*style, &text, room.max(longest_word(*style, &text).min(200.0))).into_iter().map(|line| (*style, line)).collect::<Vec<_>>()
+            };
+            let block: Vec<_> = all[..count].iter().flat_map(broken).collect();
+            if block.len() <= 3 && write_block(ink, layout, barriers, spot, &block) {
+                break;
+            }
+        }
+    }
+}
+
+fn longest_word(style: Style, text: &str) -> f64 {
+    text.split_whitespace().map(|word| style.width(word)).fold(0.0, f64::max)
+}
+
+fn write_block(ink: &mut Ink, layout: &Layout, barriers: &[Barrier], spot: &Spot, block: &[(Style, String)]) -> bool {
+    let width = block.iter().map(|(style, text)| style.width(text)).fold(0.0, f64::max);
+    let height = block.len() as f64 * LINE;
+    let ((x, y), reach) = (spot.at, footprint(spot)[2] - spot.at.0);
+    let [left, _, right, _] = ink.bounds;
+    let inside = x.min(right - width / 2.0).max(left + width / 2.0);
+    let above = ((inside, y - reach - height / 2.0), Anchor::Middle);
+    let below = ((inside, y + reach + height / 2.0), Anchor::Middle);
+    let after = ((x + reach + 2.0 + width / 2.0, y), Anchor::Start);
+    let before = ((x - reach - 2.0 - width / 2.0, y), Anchor::End);
+    let (near, far) = if x < layout.center.0 { (before, after) } else { (after, before) };
+    // Away from the middle, where the messages fly.
+    let is_high = spot.server && y < layout.center.1;
+    let choices = if is_high { [above, near, far, below] } else { [below, near, far, above] };
+    let is_clear = |(at, _): &(Point, Anchor)| {
+        let area = around(*at, width, height);
+        ink.is_free(area) && !barriers.iter().any(|barrier| barrier.crosses(&area))
+    };
+    let Some((at, anchor)) = choices.into_iter().find(is_clear) else { return false };
+    let area = around(at, width, height);
+    ink.taken.push([area[0] - 3.0, area[1], area[2] + 3.0, area[3]]);
+    ink.pen.rect("hb-plate", at, (width, height), 3.0);
+    let x = match anchor {
+        Anchor::Start => area[0],
+        Anchor::Middle => at.0,
+        Anchor::End => area[2],
+    };
+    for (number, (style, text)) in block.iter().enumerate() {
+        ink.write(*style, (x, area[1] + (number as f64 + 0.5) * LINE), anchor, text);
+    }
+    true
+}
+
+/// Writes each message's label beside its sign, if there is room.
+pub(super) fn message_labels(ink: &mut Ink, view: &StageView, diagram: &Diagram, layout: &Layout) {
+    if diagram.messages.is_empty() {
+        return;
+    }
+    let exists = |node: u16| usize::from(node) < layout.spots.len();
+    let flying = view.messages.iter().filter(|it| exists(it.from.max(it.to)) && moving::flies(it, view.time_us));
+    let places: Vec<(u32, Point)> = flying.map(|it| (it.id, moving::position(view, it, &route::flight(layout, it)))).collect();
+    ink.taken.extend(places.iter().map(|(_, at)| around(*at, 18.0, 18.0)));
+    for (id, (x, y)) in places {
+        let Some((_, chip)) = diagram.messages.iter().find(|(send, _)| *send == id) else { continue };
+        let (width, side) = (chip_width(chip), chip_width(chip) / 2.0 + 11.0);
+        let (outer, inner) = if x < layout.center.0 { (-side, side) } else { (side, -side) };
+        let centres = [(x + outer, y), (x + inner, y), (x, y - 19.0), (x, y + 19.0)];
+        if let Some(area) = ink.claim(&centres, width, 19.0) {
+            ink.chip(chip, around(centre(area), width, 18.0));
+        }
+    }
+}

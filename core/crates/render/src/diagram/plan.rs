@@ -1,0 +1,149 @@
+//! Divides the stage among the nodes, the panels and the legend.
+
+use super::{charts, lanes, table};
+use crate::layout::{Shape, Size};
+use crate::place::Area;
+use alloc::vec::Vec;
+use happens_before_sim::diagram::{Arrangement, Diagram, Panel};
+
+/// The height of a panel's heading.
+pub(super) const HEADING: f64 = 22.0;
+const GAP: f64 = 8.0;
+const WIDE: Size = Size { width: 884.0, height: 412.0 };
+const WIDE_MARGIN: f64 = 28.0;
+const SIDE_WIDTH: f64 = 380.0;
+const LEGEND: f64 = 36.0;
+const PHONE_WIDTH: f64 = 390.0;
+const PHONE_HEIGHT: f64 = 454.0;
+const PHONE_MARGIN: f64 = 14.0;
+/// More panels than this are not drawn.
+const PANELS_MAX: usize = 6;
+
+/// Where everything goes. A wide stage is one drawing. On a phone the panels have the second one.
+pub(super) struct Plan {
+    pub ring: Size,
+    pub rack: Size,
+    /// The nodes' area, which in a space-time view is that of the main lanes.
+    pub nodes: Area,
+    /// The position of the panel that is the main view.
+    pub main: Option<usize>,
+    /// The other panels: position, drawing and area.
+    pub panels: Vec<(usize, &'static str, Area)>,
+    pub legend: Option<Area>,
+}
+
+/// A panel's least and comfortable height, with its heading.
+fn height(panel: &Panel, width: f64) -> (f64, f64) {
+    let (least, wanted) = match panel {
+        Panel::Table(table) => table::height(table, width),
+        Panel::Lanes(lanes) => lanes::height(lanes),
+        Panel::Gauge(_) => (charts::GAUGE, charts::GAUGE),
+        Panel::Graph(_) => (70.0, 110.0),
+        _ => (80.0, 130.0),
+    };
+    (least + HEADING, wanted + HEADING)
+}
+
+/// The least and comfortable height of panels in a stack.
+fn stack_height(panels: &[(usize, &Panel)], width: f64) -> (f64, f64) {
+    let heights = panels.iter().map(|(_, panel)| height(panel, width));
+    heights.fold((0.0, 0.0), |sum, (least, wanted)| (sum.0 + least + GAP, sum.1 + wanted + GAP))
+}
+
+/// Stacks panels in an area. If it is too low, all give up the same share of their slack.
+fn stack(panels: &[(usize, &Panel)], [left, mut top, right, bottom]: Area) -> Vec<(usize, Area)> {
+    let (least, wanted) = stack_height(panels, right - left);
+    let room = bottom - top + GAP;
+    let slack = ((room - least) / (wanted - least).max(1.0)).clamp(0.0, 1.0);
+    let squeeze = (room / least.max(1.0)).min(1.0);
+    let grows = |panel: &Panel| matches!(panel, Panel::Plot(_));
+    let plots = panels.iter().filter(|(_, panel)| grows(panel)).count();
+    let spare = (room - wanted).max(0.0) / plots.max(1) as f64;
+    let place = |&(position, panel): &(usize, &Panel)| {
+        let (least, wanted) = height(panel, right - left);
+        let height = (least + GAP + (wanted - least) * slack) * squeeze;
+        let height = height + if grows(panel) { spare } else { 0.0 };
+        top += height;
+        (position, [left, top - height, right, top - GAP])
+    };
+    panels.iter().map(place).collect()
+}
+
+impl Plan {
+    pub fn new(diagram: &Diagram, shape: Shape, servers: usize, nodes: usize) -> Plan {
+        // The main view needs a lane for every node.
+        let is_main = |panel: &Panel| {
+            matches!(panel, Panel::Lanes(it) if it.lanes.len() <= lanes::LANES_MAX
+                && (0..nodes as u16).all(|node| it.lanes.iter().any(|lane| lane.nodes == [node])))
+        };
+        let is_space_time = diagram.arrangement == Arrangement::SpaceTime;
+        let main = diagram.panels.iter().position(is_main).filter(|_| is_space_time);
+        let all = diagram.panels.iter().enumerate().take(PANELS_MAX);
+        let is_empty = |panel: &Panel| matches!(panel, Panel::Lanes(it) if it.lanes.is_empty());
+        let panels: Vec<_> = all.filter(|(at, it)| Some(*at) != main && !is_empty(it)).collect();
+        match shape {
+            Shape::Wide => Plan::wide(panels, main, servers, nodes),
+            Shape::Phone => Plan::phone(diagram, panels, main, servers, nodes),
+        }
+    }
+
+    fn wide(panels: Vec<(usize, &Panel)>, main: Option<usize>, servers: usize, nodes: usize) -> Plan {
+        let (left, right) = (WIDE_MARGIN, WIDE.width - WIDE_MARGIN);
+        let floor = WIDE.height - LEGEND - 4.0;
+        let is_beside = |(_, panel): &(usize, &Panel)| match panel {
+            Panel::Table(table) => table.wide_rows == 0,
+            Panel::Graph(_) => true,
+            Panel::Plot(_) => servers > 9,
+            _ => false,
+        };
+        let (side, below): (Vec<_>, Vec<_>) = panels.into_iter().partition(is_beside);
+        let (least, wanted) = stack_height(&below, right - left);
+        let mut split = floor - wanted.min(least.max(184.0)).min(200.0);
+        let mut placed = stack(&below, [left, split + GAP, right, floor]);
+        let mut nodes_right = right;
+        if main.is_some() && nodes <= 3 && below.is_empty() && (1..=2).contains(&side.len()) {
+            // Few lanes want the whole width, so the other panels go below them in a row.
+            split = floor - 144.0;
+            let width = (right - left + WIDE_MARGIN) / side.len() as f64;
+            for (column, (position, _)) in side.iter().enumerate() {
+                let x = left + column as f64 * width;
+                placed.push((*position, [x, split + GAP, x + width - WIDE_MARGIN, floor]));
+            }
+        } else if !side.is_empty() {
+            let width = if main.is_some() { SIDE_WIDTH - 80.0 } else { SIDE_WIDTH };
+            placed.extend(stack(&side, [right - width, 2.0, right, split]));
+            nodes_right = right - width - 20.0;
+        }
+        Plan {
+            ring: WIDE,
+            rack: Size { width: 0.0, height: 0.0 },
+            nodes: [left - 8.0, 0.0, nodes_right, split],
+            main,
+            panels: placed.into_iter().map(|(position, area)| (position, "ring", area)).collect(),
+            legend: Some([left, WIDE.height - LEGEND, right, WIDE.height]),
+        }
+    }
+
+    fn phone(diagram: &Diagram, panels: Vec<(usize, &Panel)>, main: Option<usize>, servers: usize, nodes: usize) -> Plan {
+        let height = match diagram.arrangement {
+            _ if main.is_some() => (nodes as f64 * 52.0 + 40.0).clamp(220.0, 320.0),
+            _ if panels.is_empty() || servers > 9 => 288.0,
+            Arrangement::Tiers | Arrangement::Pairs => 196.0,
+            _ => 216.0,
+        };
+        let (left, right) = (PHONE_MARGIN, PHONE_WIDTH - PHONE_MARGIN);
+        let (least, wanted) = stack_height(&panels, right - left);
+        // Taller than the screen, the panels scroll. Round up, so that the size rarely changes.
+        let needed = libm::ceil((least + (wanted - least) / 2.0) / 40.0) * 40.0;
+        let rack = if least <= PHONE_HEIGHT - height { PHONE_HEIGHT - height } else { needed };
+        let placed = stack(&panels, [left, GAP, right, rack]);
+        Plan {
+            ring: Size { width: PHONE_WIDTH, height },
+            rack: Size { width: PHONE_WIDTH, height: if panels.is_empty() { 0.0 } else { rack } },
+            nodes: [4.0, 0.0, PHONE_WIDTH - 4.0, height],
+            main,
+            panels: placed.into_iter().map(|(position, area)| (position, "rack", area)).collect(),
+            legend: None,
+        }
+    }
+}

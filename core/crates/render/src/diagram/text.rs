@@ -1,0 +1,77 @@
+//! Text styles and their widths. The core cannot measure text, so it knows the page's two fonts.
+
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+/// Widths of Inter's characters from the space to the tilde at a bold weight, in hundredths of the
+/// font size.
+const WIDTHS: [u8; 95] = [
+    28, 33, 54, 65, 65, 101, 67, 33, 38, 38, 55, 68, 33, 65, 33, 38, 67, 67, 67, 67, 67, 67, 67,
+    67, 67, 67, 33, 34, 68, 68, 68, 55, 101, 74, 66, 74, 72, 61, 59, 75, 75, 28, 58, 71, 57, 93,
+    76, 77, 65, 78, 65, 65, 66, 73, 74, 103, 73, 72, 66, 38, 38, 38, 48, 47, 36, 58, 63, 59, 63,
+    59, 39, 63, 62, 27, 27, 58, 27, 91, 62, 61, 63, 63, 40, 56, 36, 62, 59, 85, 58, 60, 57, 46, 37,
+    46, 68,
+];
+
+/// A font, size and colour.
+#[derive(Clone, Copy)]
+pub(super) struct Style {
+    pub class: &'static str,
+    pub colour: &'static str,
+    pub size: f64,
+}
+
+impl Style {
+    pub const TITLE: Style = Style { class: "hb-title", colour: "hb-fi", size: 14.0 };
+    pub const BOLD: Style = Style { class: "hb-role", colour: "hb-fi", size: 13.0 };
+    pub const SMALL_BOLD: Style = Style { size: 12.0, ..Style::BOLD };
+    pub const BAD: Style = Style::SMALL_BOLD.coloured("hb-fb");
+    pub const NOTE: Style = Style { class: "hb-note", colour: "hb-f2", size: 12.0 };
+    pub const FAINT: Style = Style::NOTE.coloured("hb-f3");
+    pub const MONO: Style = Style { class: "hb-no", colour: "hb-fi", size: 12.0 };
+    pub const TICK: Style = Style { class: "hb-run", colour: "hb-f3", size: 12.0 };
+
+    pub const fn coloured(self, colour: &'static str) -> Style {
+        Style { colour, ..self }
+    }
+
+    pub fn width(self, text: &str) -> f64 {
+        let of = |letter: char| match self.class {
+            "hb-no" | "hb-run" => 60.0,
+            class => {
+                let bold = WIDTHS.get((letter as usize).wrapping_sub(32)).copied().unwrap_or(95);
+                f64::from(bold) * if class == "hb-note" { 0.96 } else { 1.0 }
+            }
+        };
+        text.chars().map(of).sum::<f64>() * self.size / 100.0
+    }
+}
+
+/// The text, or as much of it as fits before an ellipsis.
+pub(super) fn shorten(style: Style, text: &str, room: f64) -> String {
+    if style.width(text) <= room {
+        return text.to_string();
+    }
+    let mut left = room - style.width("…");
+    let fits = |letter: &char| {
+        left -= style.width(letter.encode_utf8(&mut [0; 4]));
+        left >= 0.0
+    };
+    let kept: String = text.chars().take_while(fits).collect();
+    if kept.is_empty() { kept } else { kept + "…" }
+}
+
+/// The text in lines that fit, broken at spaces.
+pub(super) fn wrap(style: Style, text: &str, room: f64) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        match lines.last_mut() {
+            Some(line) if style.width(line) + style.width(" ") + style.width(word) <= room => {
+                line.push(' ');
+                line.push_str(word);
+            }
+            _ => lines.push(shorten(style, word, room)),
+        }
+    }
+    lines
+}

@@ -1,0 +1,222 @@
+//! A protocol's picture as plain data. The protocol says what to show; the renderer decides where.
+//!
+//! [`Protocol::diagram`](crate::world::Protocol::diagram) returns a [`Diagram`] for one instant:
+//! how to arrange the nodes, what to write on them, and some panels. A panel that shows the past
+//! reads it from the [`History`] that [`Protocol::observe`](crate::world::Protocol::observe) fills.
+//! Neither is called unless somebody draws the run, and neither can change it.
+
+mod chip;
+mod history;
+mod lanes;
+mod panels;
+mod table;
+
+pub use chip::{Chip, Fill};
+pub use history::{History, Past};
+pub use lanes::{Arrow, Band, Lane, Lanes, Point, Span};
+pub use panels::{Edge, Gauge, Graph, Plot, Series};
+pub use table::{Row, Table};
+
+use crate::process::NodeId;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use core::fmt::Display;
+
+/// How the nodes are placed. More than 30 servers always form a grid.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[non_exhaustive]
+pub enum Arrangement {
+    /// A ring beside the table of the nodes' logs, as for Raft. It has no panels and no looks.
+    #[default]
+    Logs,
+    /// Servers in a ring, clients at the left.
+    Ring,
+    /// Servers and services in a row, clients in a row below.
+    Tiers,
+    /// Like `Tiers`, with each client under the server that it is linked to.
+    Pairs,
+    /// The first [`Lanes`] panel is the main view, with each node at the start of its lane.
+    SpaceTime,
+}
+
+/// What is drawn on and beside a node.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", serde(default))]
+#[non_exhaustive]
+pub struct Look {
+    /// The node.
+    pub node: u16,
+    /// The value under its name. Its colour and fill are the node's.
+    pub value: Chip,
+    /// A few bold words beside it.
+    pub status: String,
+    /// A second line.
+    pub note: String,
+    /// It is drawn as a box, not as a circle.
+    pub is_store: bool,
+}
+
+impl Look {
+    /// A node that shows this value, which may have no text.
+    pub fn new(node: NodeId, value: Chip) -> Look {
+        Look { node: node.0, value, ..Look::default() }
+    }
+
+    /// Sets the bold words. A client without any shows its latest operation.
+    pub fn status(self, status: impl Display) -> Look {
+        Look { status: status.to_string(), ..self }
+    }
+
+    /// Sets the second line.
+    pub fn note(self, note: impl Display) -> Look {
+        Look { note: note.to_string(), ..self }
+    }
+
+    /// Draws the node as a box. Do so at every instant, also while it is down.
+    pub fn store(self) -> Look {
+        Look { is_store: true, ..self }
+    }
+}
+
+/// One panel of a diagram.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub enum Panel {
+    Table(Table),
+    Lanes(Lanes),
+    Graph(Graph),
+    Gauge(Gauge),
+    Plot(Plot),
+}
+
+macro_rules! panels_from {
+    ($($kind:ident),*) => {
+        $(impl From<$kind> for Panel {
+            fn from(panel: $kind) -> Panel {
+                Panel::$kind(panel)
+            }
+        })*
+
+        impl Panel {
+            /// Its title and subtitle.
+            pub fn heading(&self) -> (&str, &str) {
+                match self {
+                    $(Panel::$kind(panel) => (&panel.title, &panel.subtitle),)*
+                }
+            }
+        }
+
+        $(impl $kind {
+            /// An empty panel. The subtitle says how to read it, and is left out where it does not fit.
+            pub fn new(title: impl Display, subtitle: impl Display) -> $kind {
+                $kind { title: title.to_string(), subtitle: subtitle.to_string(), ..$kind::default() }
+            }
+        })*
+    };
+}
+panels_from!(Table, Lanes, Graph, Gauge, Plot);
+
+/// Everything that a protocol shows at one instant. Keep the same panels throughout a run, so that
+/// nothing jumps.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", serde(default))]
+#[non_exhaustive]
+pub struct Diagram {
+    /// How the nodes are placed.
+    pub arrangement: Arrangement,
+    /// The pairs of nodes that talk to each other.
+    pub links: Vec<(u16, u16)>,
+    /// A node without a look shows its state and epoch.
+    pub looks: Vec<Look>,
+    /// The most important first.
+    pub panels: Vec<Panel>,
+    /// What colours and fills mean. An entry is shown only while something in the diagram has its
+    /// fill, and its colour if it has one.
+    pub legend: Vec<Chip>,
+    /// The longest stretch of time that lanes and plots show, in typical message delays. With 0
+    /// they show up to 200.
+    pub window: u64,
+    /// The labels of messages in flight, by the event that sent them. The run fills in this field
+    /// and the following ones.
+    pub messages: Vec<(u32, Chip)>,
+    /// The kinds of message that have been sent so far.
+    pub kinds: Vec<u8>,
+    /// A typical message delay.
+    pub delay_us: u64,
+    /// When the scenario ends.
+    pub end_us: Option<u64>,
+}
+
+/// Among more nodes than this, links would hide the picture.
+const LINKED_NODES_MAX: usize = 15;
+
+impl Diagram {
+    /// A diagram without links, looks or panels.
+    pub fn new(arrangement: Arrangement) -> Diagram {
+        Diagram { arrangement, ..Diagram::default() }
+    }
+
+    /// Links every node of one list to every node of the other.
+    pub fn link(
+        mut self,
+        these: impl IntoIterator<Item = NodeId>,
+        those: impl IntoIterator<Item = NodeId>,
+    ) -> Diagram {
+        let these: Vec<NodeId> = these.into_iter().collect();
+        let those: Vec<NodeId> = those.into_iter().collect();
+        if these.len().max(those.len()) <= LINKED_NODES_MAX {
+            for (a, b) in these.iter().flat_map(|a| those.iter().map(move |b| (a.0, b.0))) {
+                if a != b && !self.links.contains(&(a.min(b), a.max(b))) {
+                    self.links.push((a.min(b), a.max(b)));
+                }
+            }
+        }
+        self
+    }
+
+    /// Adds the looks of some nodes.
+    pub fn looks(mut self, looks: impl IntoIterator<Item = Look>) -> Diagram {
+        self.looks.extend(looks);
+        self
+    }
+
+    /// Adds a panel.
+    pub fn panel(mut self, panel: impl Into<Panel>) -> Diagram {
+        self.panels.push(panel.into());
+        self
+    }
+
+    /// Adds legend entries: each chip's text explains its colour and fill.
+    pub fn legend(mut self, entries: impl IntoIterator<Item = Chip>) -> Diagram {
+        self.legend.extend(entries);
+        self
+    }
+
+    /// Shows at most so many typical message delays of the past.
+    pub fn window(self, delays: u64) -> Diagram {
+        Diagram { window: delays, ..self }
+    }
+}
+
+/// A duration as people read it: "850 µs", "12.5 ms", "1.2 s".
+pub fn duration_text(us: u64) -> String {
+    let (unit_us, unit) = match us {
+        1..1_000 => (1, "µs"),
+        0..1_000_000 => (1_000, "ms"),
+        _ => (1_000_000, "s"),
+    };
+    let decimals = if unit == "s" { 3 } else { 1 };
+    let number = alloc::format!("{:.decimals$}", us as f64 / f64::from(unit_us));
+    alloc::format!("{} {unit}", number.trim_end_matches('0').trim_end_matches('.'))
+}
+
+/// The same with a sign, for a clock's offset: "+40 ms", "-1.2 s".
+pub fn offset_text(us: i64) -> String {
+    let sign = ["-", "", "+"][(us.signum() + 1) as usize];
+    alloc::format!("{sign}{}", duration_text(us.unsigned_abs()))
+}
