@@ -286,7 +286,14 @@ pub(super) fn badges(pen: &mut Pen, node: &NodeView, spot: &Spot) {
 }
 
 /// Lines at 45 degrees within the outline, or across those.
-pub(super) fn hatching(pen: &mut Pen, outline: Outline, at: Point, r: f64, on_fill: bool, across: bool) {
+pub(super) fn hatching(
+    pen: &mut Pen,
+    outline: Outline,
+    at: Point,
+    r: f64,
+    on_fill: bool,
+    across: bool,
+) {
     let mut lines = Pen::default();
     let inner = r - 1.0;
     let step = if r < 16.0 { 4.0 } else { 6.0 };

@@ -34,7 +34,10 @@ impl Stage<'_> {
     pub fn poster(&self) -> String {
         let (mut pen, groups) = (Pen::default(), self.groups());
         for (drawing, size) in [("ring", self.layout.ring), ("rack", self.layout.rack)] {
-            pen.open("svg", "hb-picture").raw(" data-drawing=\"").raw(drawing).raw("\" viewBox=\"0 0 ");
+            pen.open("svg", "hb-picture")
+                .raw(" data-drawing=\"")
+                .raw(drawing)
+                .raw("\" viewBox=\"0 0 ");
             pen.num(size.width).raw(" ").num(size.height).raw("\"").attribute("width", size.width);
             pen.attribute("height", size.height).raw(" role=\"img\" aria-label=\"");
             match drawing {

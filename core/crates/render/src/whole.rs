@@ -72,7 +72,8 @@ impl<'a> Stage<'a> {
     pub fn changes(&self, before: &Stage) -> Vec<Group> {
         let (now, then) = (self.view, before.view);
         let is_same = self.layout == before.layout
-            && (&then.accused, &then.ghosts, &then.groups) == (&now.accused, &now.ghosts, &now.groups);
+            && (&then.accused, &then.ghosts, &then.groups)
+                == (&now.accused, &now.ghosts, &now.groups);
         self.groups_since(Some(before).filter(|_| is_same))
     }
 

@@ -56,9 +56,6 @@ pub use crate::declare::{
     Parameter, Promise, REGISTER_CELLS, REGISTER_OPERATIONS, Role as NodeKind, Sign,
     State as StateKind, beyond as untolerated, event, message,
 };
-pub use happens_before_sim::diagram::{
-    Arrangement, Chip, Diagram, Fill, Gauge, Graph, History, Lane, Lanes, Look, Past, Plot, Point, Row, Span, Table, duration_text, offset_text,
-};
 pub use crate::machine::{Machine, Text};
 pub use crate::process::{
     Cells, Context, DiskEvent, Effect, EffectOf, Face as NodeStatus, Inspection, NodeId, Process,
@@ -70,6 +67,10 @@ pub use crate::view::{Cell, Safety, Votes};
 pub use crate::world::{
     Because as Reason, Cause, Event as TraceEvent, Explored, Kernel, Protocol, Question,
     Registered, Scene as WorldView, Setup, What as TraceEventKind, WhyNot,
+};
+pub use happens_before_sim::diagram::{
+    Arrangement, Chip, Diagram, Fill, Gauge, Graph, History, Lane, Lanes, Look, Past, Plot, Point,
+    Row, Span, Table, duration_text, offset_text,
 };
 
 // What a `no_std` crate would otherwise import in every file.

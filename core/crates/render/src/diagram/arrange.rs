@@ -40,7 +40,10 @@ pub(super) fn layout(
         };
         let radius = (grid.pitch / 2.0 - 4.0).clamp(10.0, 18.0);
         let of = |wanted| (0..view.nodes.len()).filter(move |&node| is_server(node) == wanted);
-        ((of(true).map(place).collect(), radius), (of(false).map(place).collect(), radius.min(15.0)))
+        (
+            (of(true).map(place).collect(), radius),
+            (of(false).map(place).collect(), radius.min(15.0)),
+        )
     } else if in_rows && servers <= ROW_MAX && clients <= ROW_MAX {
         tiers(diagram, area, servers, clients)
     } else {
@@ -51,13 +54,15 @@ pub(super) fn layout(
     };
 
     let radius = of_servers.1;
-    let (mut server_places, mut client_places) = (of_servers.0.into_iter(), of_clients.0.into_iter());
+    let (mut server_places, mut client_places) =
+        (of_servers.0.into_iter(), of_clients.0.into_iter());
     let spot = |node: usize| {
         if !is_server(node) {
             let at = client_places.next().unwrap_or_default();
             return Spot { at, r: of_clients.1, gap: 0.0, server: false, outline: Outline::Square };
         }
-        let is_store = looks[node].map_or(view.nodes[node].family == Family::Store, |it| it.is_store);
+        let is_store =
+            looks[node].map_or(view.nodes[node].family == Family::Store, |it| it.is_store);
         let (outline, gap) = match is_store {
             true if radius >= 12.0 => (Outline::Store, radius * 0.36),
             _ => (Outline::Circle, (radius * 0.2).min(6.0)),
@@ -111,7 +116,8 @@ fn tiers(diagram: &Diagram, area: Area, servers: usize, clients: usize) -> (Plac
         Some(usize::from(link.0)).filter(|&server| server < servers)
     };
     let is_paired = diagram.arrangement == Arrangement::Pairs
-        && (0..clients).all(|it| partner(it).is_some() && (0..it).all(|other| partner(other) != partner(it)));
+        && (0..clients)
+            .all(|it| partner(it).is_some() && (0..it).all(|other| partner(other) != partner(it)));
     let client_x = |client: usize| match partner(client) {
         Some(server) if is_paired => x(server),
         _ => column_x(area, client, clients, 220.0),
@@ -133,7 +139,8 @@ fn ring(area: Area, servers: usize) -> Places {
     let radius = radius.min(height * 0.14).clamp(6.0, 34.0);
     let turn = if servers == 2 { -0.25 } else { 0.0 };
     let unit = |server: usize| {
-        let (sin, cos) = libm::sincos(core::f64::consts::TAU * (server as f64 / servers as f64 + turn));
+        let (sin, cos) =
+            libm::sincos(core::f64::consts::TAU * (server as f64 / servers as f64 + turn));
         if servers == 1 { (0.0, 0.0) } else { (sin, -cos) }
     };
     let units: Vec<Point> = (0..servers).map(unit).collect();

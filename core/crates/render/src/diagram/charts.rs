@@ -21,9 +21,11 @@ pub(super) fn graph(ink: &mut Ink, graph: &Graph, area: Area) {
     let vertices = &graph.vertices[..graph.vertices.len().min(VERTICES_MAX)];
     let widest = vertices.iter().map(chip_width).fold(VERTEX, f64::max) + 6.0;
     let (x, y) = centre(area);
-    let radii = (((area[2] - area[0] - widest) / 2.0).min(130.0), (area[3] - area[1] - VERTEX) / 2.0 - 2.0);
+    let radii =
+        (((area[2] - area[0] - widest) / 2.0).min(130.0), (area[3] - area[1] - VERTEX) / 2.0 - 2.0);
     let place = |(number, chip)| {
-        let (sin, cos) = libm::sincos(core::f64::consts::TAU * number as f64 / vertices.len() as f64);
+        let (sin, cos) =
+            libm::sincos(core::f64::consts::TAU * number as f64 / vertices.len() as f64);
         let at = if vertices.len() == 1 { (x, y) } else { (x - radii.0 * cos, y - radii.1 * sin) };
         ink.claim(&[at], chip_width(chip).max(VERTEX) + 6.0, VERTEX)
     };
@@ -94,7 +96,12 @@ pub(super) fn gauge(ink: &mut Ink, gauge: &Gauge, [left, top, right, _]: Area) {
         }
         let at = (centre(area).0, bottom + 10.0);
         let _ = ink.text(Style::NOTE, at, Anchor::Middle, label)
-            || ink.text(Style::NOTE, (right, at.1), Anchor::End, if end > right - 60.0 { label } else { "" });
+            || ink.text(
+                Style::NOTE,
+                (right, at.1),
+                Anchor::End,
+                if end > right - 60.0 { label } else { "" },
+            );
         x = end;
     }
     ink.line("hb-base", (whole[2] + 1.0, top - 3.0), (whole[2] + 1.0, bottom + 2.0));
@@ -135,17 +142,23 @@ pub(super) fn plot(ink: &mut Ink, plot: &Plot, diagram: &Diagram, now_us: u64, a
     for series in &plot.series {
         let Some(&(_, last)) = series.samples.last() else { continue };
         let first = series.samples.partition_point(|(time_us, _)| *time_us < axis.from_us);
-        let seen = series.samples[first.saturating_sub(1)..].iter().copied().chain([(now_us, last)]);
+        let seen =
+            series.samples[first.saturating_sub(1)..].iter().copied().chain([(now_us, last)]);
         let mut data = Pen::default();
         for (number, (time_us, value)) in seen.enumerate() {
             data.raw(if number == 0 { "M" } else { "L" }).point((axis.clamped(time_us), y(value)));
         }
         let dashes = if series.label.fill == Fill::Pending { " hb-dashed" } else { "" };
-        ink.pen.path(&["hb-edge hb-marked ", epoch_class(series.label.colour), dashes].concat(), &data.out);
+        ink.pen.path(
+            &["hb-edge hb-marked ", epoch_class(series.label.colour), dashes].concat(),
+            &data.out,
+        );
         let width = chip_width(&series.label);
         let x = axis.clamped(now_us) + width / 2.0 + 6.0;
         let centres = [0.0, -18.0, 18.0, -36.0, 36.0, -54.0, 54.0].map(|lift| (x, y(last) + lift));
-        if !series.label.text.is_empty() && let Some(place) = ink.claim(&centres, width, 17.0) {
+        if !series.label.text.is_empty()
+            && let Some(place) = ink.claim(&centres, width, 17.0)
+        {
             ink.chip(&series.label, around(centre(place), width, 16.0));
         }
     }

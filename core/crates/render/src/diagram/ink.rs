@@ -92,7 +92,8 @@ impl Ink {
             Anchor::Middle => x,
             Anchor::End => x - width / 2.0,
         };
-        let fits = !text.is_empty() && self.claim(&[(middle, y)], width, style.size + 2.0).is_some();
+        let fits =
+            !text.is_empty() && self.claim(&[(middle, y)], width, style.size + 2.0).is_some();
         if fits {
             self.write(style, (x, y), anchor, text);
         }

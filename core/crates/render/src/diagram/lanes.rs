@@ -90,7 +90,8 @@ pub(super) fn draw(ink: &mut Ink, lanes: &Lanes, grid: &Grid, now_us: u64, is_ma
     }
     let stop = if has_points(lanes) || is_main { 5.0 } else { grid.bar() / 2.0 };
     let arrows = lanes.arrows.iter().filter(|it| it.from.0.max(it.to.0) < shown.len());
-    let arrows: Vec<_> = arrows.filter_map(|it| Some((it, arrow(ink, it, grid, stop, now_us)?))).collect();
+    let arrows: Vec<_> =
+        arrows.filter_map(|it| Some((it, arrow(ink, it, grid, stop, now_us)?))).collect();
     let of_lane = shown.iter().enumerate().flat_map(|(place, lane)| {
         let seen = lane.points.iter().filter(|point| point.time_us >= grid.axis.from_us);
         seen.map(move |point| (point, (grid.axis.clamped(point.time_us), grid.y(place))))
@@ -119,7 +120,9 @@ pub(super) fn draw(ink: &mut Ink, lanes: &Lanes, grid: &Grid, now_us: u64, is_ma
 /// Writes text on a plain background at the first free one of some centres.
 fn plate(ink: &mut Ink, style: Style, text: &str, centres: &[Position]) {
     let width = style.width(text) + 4.0;
-    if !text.is_empty() && let Some(area) = ink.claim(centres, width, 14.0) {
+    if !text.is_empty()
+        && let Some(area) = ink.claim(centres, width, 14.0)
+    {
         ink.pen.rect("hb-plate", centre(area), (width, 14.0), 3.0);
         ink.write(style, centre(area), Anchor::Middle, text);
     }
@@ -135,14 +138,16 @@ pub(super) fn bands<'a>(
 ) -> Vec<(&'a str, Vec<Position>)> {
     let mut labels = Vec::new();
     for band in bands.iter().filter(|band| band.to_us.unwrap_or(now_us) > axis.from_us) {
-        let (left, right) = (axis.clamped(band.from_us), axis.clamped(band.to_us.unwrap_or(now_us)));
+        let (left, right) =
+            (axis.clamped(band.from_us), axis.clamped(band.to_us.unwrap_or(now_us)));
         let area = [left, top, right.max(left + 2.0), bottom];
         let class = if band.chip.is_wrong { "hb-wrong" } else { "hb-shade" };
         ink.pen.rect(class, centre(area), (area[2] - left, bottom - top), 0.0);
         if band.chip.fill == Fill::Faulty {
             ink.hatch([left, top - 5.0, area[2], top + 2.0]);
         }
-        let heights = (0..((bottom - top) / 6.0) as u32).map(|step| top - 3.0 + 6.0 * f64::from(step));
+        let heights =
+            (0..((bottom - top) / 6.0) as u32).map(|step| top - 3.0 + 6.0 * f64::from(step));
         labels.push((&*band.chip.text, heights.map(|y| (centre(area).0, y)).collect()));
     }
     labels
@@ -156,7 +161,8 @@ pub(super) fn band_labels(ink: &mut Ink, labels: Vec<(&str, Vec<Position>)>) {
 
 fn head(ink: &mut Ink, lane: &Lane, grid: &Grid, y: f64) {
     let (left, room) = (ink.bounds[0], grid.axis.left - ink.bounds[0] - 8.0);
-    let has_note = grid.pitch >= 30.0 && !lane.note.is_empty() && Style::FAINT.width(&lane.note) <= room;
+    let has_note =
+        grid.pitch >= 30.0 && !lane.note.is_empty() && Style::FAINT.width(&lane.note) <= room;
     let label = shorten(Style::BOLD, &lane.label, room);
     ink.text(Style::BOLD, (left, if has_note { y - 7.5 } else { y }), Anchor::Start, &label);
     if has_note {
@@ -165,7 +171,13 @@ fn head(ink: &mut Ink, lane: &Lane, grid: &Grid, y: f64) {
 }
 
 /// Draws a lane's intervals and faults, and returns where they are.
-fn spans<'a>(ink: &mut Ink, lane: &'a Lane, grid: &Grid, y: f64, now_us: u64) -> Vec<(&'a Chip, Area)> {
+fn spans<'a>(
+    ink: &mut Ink,
+    lane: &'a Lane,
+    grid: &Grid,
+    y: f64,
+    now_us: u64,
+) -> Vec<(&'a Chip, Area)> {
     let mut bars = Vec::new();
     for (place, span) in lane.spans.iter().enumerate() {
         let next_us = lane.spans.get(place + 1).map_or(u64::MAX, |next| next.from_us);
@@ -228,7 +240,13 @@ fn label_beside(ink: &mut Ink, chip: &Chip, area: Area) {
 }
 
 /// Draws as much of an arrow as has happened, and returns its ends.
-fn arrow(ink: &mut Ink, arrow: &Arrow, grid: &Grid, stop: f64, now_us: u64) -> Option<(Position, Position)> {
+fn arrow(
+    ink: &mut Ink,
+    arrow: &Arrow,
+    grid: &Grid,
+    stop: f64,
+    now_us: u64,
+) -> Option<(Position, Position)> {
     let ((first, sent_us), (second, due_us)) = (arrow.from, arrow.to);
     let until_us = arrow.lost_us.unwrap_or(now_us).min(due_us);
     if sent_us < grid.axis.from_us || sent_us > until_us {
@@ -237,10 +255,15 @@ fn arrow(ink: &mut Ink, arrow: &Arrow, grid: &Grid, stop: f64, now_us: u64) -> O
     let side = if second > first { stop } else { -stop };
     let from = (grid.axis.x(sent_us), grid.y(first) + side);
     let end = (grid.axis.x(due_us), grid.y(second) - side);
-    let share = if due_us == sent_us { 1.0 } else { (until_us - sent_us) as f64 / (due_us - sent_us) as f64 };
+    let share = if due_us == sent_us {
+        1.0
+    } else {
+        (until_us - sent_us) as f64 / (due_us - sent_us) as f64
+    };
     let along = direction(from, end);
     let to = moved(from, along, distance(from, end) * share);
-    let (line, head) = if arrow.chip.is_wrong { ("hb-arrow", "hb-fb") } else { ("hb-edge", "hb-fl") };
+    let (line, head) =
+        if arrow.chip.is_wrong { ("hb-arrow", "hb-fb") } else { ("hb-edge", "hb-fl") };
     ink.pen.open("g", epoch_class(arrow.chip.colour)).raw(">");
     ink.line(line, from, to);
     if arrow.lost_us.is_some() {
@@ -256,7 +279,8 @@ fn arrow_label(ink: &mut Ink, chip: &Chip, from: Position, to: Position) {
     let style = if chip.is_wrong { Style::BAD } else { Style::TICK.coloured("hb-f2") };
     let half = style.width(&chip.text) / 2.0 + 7.0;
     let at = |share: f64| (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share);
-    let beside = [0.5, 0.25, 0.75].map(at).into_iter().flat_map(|(x, y)| [(x + half, y), (x - half, y)]);
+    let beside =
+        [0.5, 0.25, 0.75].map(at).into_iter().flat_map(|(x, y)| [(x + half, y), (x - half, y)]);
     plate(ink, style, &chip.text, &beside.collect::<Vec<_>>());
 }
 
@@ -270,7 +294,12 @@ fn dot(ink: &mut Ink, point: &Point, at: Position) {
         _ => "hb-chip hb-fs",
     };
     // A small dot must not be drawn over a letter.
-    if !is_lettered && ink.taken.iter().any(|it| it[3] - it[1] > 20.0 && crate::place::meet(it, &around(at, 1.0, 1.0))) {
+    if !is_lettered
+        && ink
+            .taken
+            .iter()
+            .any(|it| it[3] - it[1] > 20.0 && crate::place::meet(it, &around(at, 1.0, 1.0)))
+    {
         return;
     }
     ink.pen.circle(&[class, " ", epoch_class(*colour)].concat(), at, radius);
@@ -290,12 +319,18 @@ fn point_labels(ink: &mut Ink, point: &Point, (x, y): Position, grid: &Grid) {
     }
     let half = chips_width(&point.labels) / 2.0 + 2.0;
     let lift = if point.dot.text.is_empty() { grid.bar() / 2.0 + 0.5 } else { 11.0 } + LABEL / 2.0;
-    let inside = x.clamp(grid.axis.left - 8.0 + half, (ink.bounds[2] - half).max(grid.axis.left + half));
+    let inside =
+        x.clamp(grid.axis.left - 8.0 + half, (ink.bounds[2] - half).max(grid.axis.left + half));
     let columns = [inside, x - half + 8.0, x + half - 8.0];
     let stacked = columns.into_iter().flat_map(|x| [(x, y - lift), (x, y + lift)]);
     let centres: Vec<_> = stacked.chain([(x + half + 7.0, y), (x - half - 7.0, y)]).collect();
     if let Some([left, top, right, bottom]) = ink.claim(&centres, 2.0 * half, LABEL) {
-        ink.pen.rect("hb-plate", ((left + right) / 2.0, (top + bottom) / 2.0), (2.0 * half, LABEL), 3.0);
+        ink.pen.rect(
+            "hb-plate",
+            ((left + right) / 2.0, (top + bottom) / 2.0),
+            (2.0 * half, LABEL),
+            3.0,
+        );
         ink.chips(&point.labels, [left + 2.0, top, right, bottom]);
     }
 }

@@ -20,14 +20,18 @@ enum Symbol<'a> {
 /// Every chip of a panel.
 fn chips(panel: &Panel) -> Vec<&Chip> {
     match panel {
-        Panel::Table(table) => table.rows.iter().flat_map(|row| row.cells.iter().flatten()).collect(),
+        Panel::Table(table) => {
+            table.rows.iter().flat_map(|row| row.cells.iter().flatten()).collect()
+        }
         Panel::Lanes(lanes) => {
             let spans = lanes.lanes.iter().flat_map(|lane| lane.spans.iter().chain(&lane.faults));
             let points = lanes.lanes.iter().flat_map(|lane| &lane.points);
             let of_points = points.flat_map(|point| point.labels.iter().chain([&point.dot]));
             spans.chain(&lanes.bands).map(|span| &span.chip).chain(of_points).collect()
         }
-        Panel::Graph(graph) => graph.vertices.iter().chain(graph.edges.iter().map(|it| &it.label)).collect(),
+        Panel::Graph(graph) => {
+            graph.vertices.iter().chain(graph.edges.iter().map(|it| &it.label)).collect()
+        }
         Panel::Gauge(gauge) => gauge.parts.iter().map(|(_, chip, _)| chip).collect(),
         Panel::Plot(plot) => plot.series.iter().map(|series| &series.label).collect(),
         _ => Vec::new(),
@@ -53,7 +57,9 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
     let of_nodes = diagram.looks.iter().map(|look| &look.value);
     let shown: Vec<&Chip> = diagram.panels.iter().flat_map(chips).chain(of_nodes).collect();
     let is_shown = |entry: &&Chip| {
-        shown.iter().any(|it| it.fill == entry.fill && (entry.colour == 0 || it.colour == entry.colour))
+        shown
+            .iter()
+            .any(|it| it.fill == entry.fill && (entry.colour == 0 || it.colour == entry.colour))
     };
     let fault = Chip::faulty("fault");
     let swatches = diagram.legend.iter().chain([&fault]).filter(is_shown);
@@ -61,7 +67,8 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
     let messages = message_signs(declaration, &diagram.kinds).into_iter();
     let [left, top, right, bottom] = ink.bounds;
     let (mut x, mut y) = (left, top + LINE / 2.0);
-    for (symbol, text) in swatches.chain(messages.map(|(sign, text)| (Symbol::Message(sign), text))) {
+    for (symbol, text) in swatches.chain(messages.map(|(sign, text)| (Symbol::Message(sign), text)))
+    {
         let lines = super::text::wrap(Style::NOTE, &text, right - left - SWATCH);
         let width = SWATCH + lines.iter().map(|line| Style::NOTE.width(line)).fold(0.0, f64::max);
         if x + width > right && x > left {

@@ -128,7 +128,13 @@ impl<'a> Placed<'a> {
             };
             if !before.is_some_and(is_same) {
                 nodes::body(&mut pen, view, layout, place, &nodes::value(node, *look));
-                groups.push(Group::of("ring", "node:", &node.name, &mut pen, speech::node(node, *look)));
+                groups.push(Group::of(
+                    "ring",
+                    "node:",
+                    &node.name,
+                    &mut pen,
+                    speech::node(node, *look),
+                ));
             }
         }
         if !is_space_time {

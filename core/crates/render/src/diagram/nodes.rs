@@ -63,8 +63,20 @@ pub(super) fn body(pen: &mut Pen, view: &StageView, layout: &Layout, place: usiz
     if r >= 10.0 {
         let text = if is_down { "down" } else { &value.text };
         let text = if value_fits(spot, text) { text } else { "" };
-        let size = if r >= 26.0 { 15.0 } else if r >= 15.0 { 13.0 } else { 12.0 };
-        let colour = if is_down { "hb-f3" } else if is_solid { "hb-fo" } else { "hb-fi" };
+        let size = if r >= 26.0 {
+            15.0
+        } else if r >= 15.0 {
+            13.0
+        } else {
+            12.0
+        };
+        let colour = if is_down {
+            "hb-f3"
+        } else if is_solid {
+            "hb-fo"
+        } else {
+            "hb-fi"
+        };
         if node.status == Status::Paused {
             let height = if text.is_empty() { size + 2.0 } else { 2.0 * size };
             pen.rect(ground, at, (Style::MONO.width(text).max(size * 1.5) + 2.0, height), 3.0);
@@ -72,7 +84,13 @@ pub(super) fn body(pen: &mut Pen, view: &StageView, layout: &Layout, place: usiz
         let name_y = at.1 + if text.is_empty() { size * 0.36 } else { -2.0 };
         pen.label(&["hb-name ", colour].concat(), (at.0, name_y), size, Anchor::Middle, &node.name);
         if !text.is_empty() {
-            pen.label(&["hb-no ", colour].concat(), (at.0, at.1 + 12.5), 12.0, Anchor::Middle, text);
+            pen.label(
+                &["hb-no ", colour].concat(),
+                (at.0, at.1 + 12.5),
+                12.0,
+                Anchor::Middle,
+                text,
+            );
         }
     }
     if r >= LABELLED_RADIUS {
@@ -94,7 +112,12 @@ pub(super) fn footprint(spot: &Spot) -> Area {
 }
 
 /// The lines beside a node, the most important first.
-fn lines(view: &StageView, node: &NodeView, look: Option<&Look>, spot: &Spot) -> Vec<(Style, String)> {
+fn lines(
+    view: &StageView,
+    node: &NodeView,
+    look: Option<&Look>,
+    spot: &Spot,
+) -> Vec<(Style, String)> {
     let (status, note) = look.map_or((&*node.role, ""), |look| (&*look.status, &*look.note));
     let mut lines = Vec::new();
     if node.status != Status::Down {
@@ -105,7 +128,8 @@ fn lines(view: &StageView, node: &NodeView, look: Option<&Look>, spot: &Spot) ->
         lines.push((Style::SMALL_BOLD, status.to_string()));
         if !spot.server && status.is_empty() && !node.state.is_empty() {
             lines.push((Style::MONO, node.state.clone()));
-            let waited = |since: u64| duration_text(view.time_us.saturating_sub(since) / 1_000 * 1_000);
+            let waited =
+                |since: u64| duration_text(view.time_us.saturating_sub(since) / 1_000 * 1_000);
             let progress = match node.waiting_since_us {
                 Some(since) if view.time_us < since + 1_000 => "waiting".to_string(),
                 Some(since) => format!("waiting {}", waited(since)),
@@ -133,13 +157,18 @@ pub(super) fn notes(
     for (place, spot) in large() {
         let all = lines(view, &view.nodes[place], looks[place], spot);
         // Text that is centred over its node must leave room for the neighbour's.
-        let in_row = layout.spots.iter().filter(|it| it.at != spot.at && (it.at.1 - spot.at.1).abs() < 8.0);
+        let in_row =
+            layout.spots.iter().filter(|it| it.at != spot.at && (it.at.1 - spot.at.1).abs() < 8.0);
         let column = in_row.map(|it| (it.at.0 - spot.at.0).abs() - 4.0).fold(200.0, f64::min);
-        let attempts = (1..=all.len()).rev().flat_map(|count| [column, 110.0, 76.0].map(|room| (count, room)));
+        let attempts =
+            (1..=all.len()).rev().flat_map(|count| [column, 110.0, 76.0].map(|room| (count, room)));
         for (count, room) in attempts.filter(|(_, room)| *room <= column) {
             let broken = |(style, text): &(Style, String)| {
                 let text = shorten(*style, text, 300.0);
-                wrap(*style, &text, room.max(longest_word(*style, &text).min(200.0))).into_iter().map(|line| (*style, line)).collect::<Vec<_>>()
+                wrap(*style, &text, room.max(longest_word(*style, &text).min(200.0)))
+                    .into_iter()
+                    .map(|line| (*style, line))
+                    .collect::<Vec<_>>()
             };
             let block: Vec<_> = all[..count].iter().flat_map(broken).collect();
             if block.len() <= 3 && write_block(ink, layout, barriers, spot, &block) {
@@ -153,7 +182,13 @@ fn longest_word(style: Style, text: &str) -> f64 {
     text.split_whitespace().map(|word| style.width(word)).fold(0.0, f64::max)
 }
 
-fn write_block(ink: &mut Ink, layout: &Layout, barriers: &[Barrier], spot: &Spot, block: &[(Style, String)]) -> bool {
+fn write_block(
+    ink: &mut Ink,
+    layout: &Layout,
+    barriers: &[Barrier],
+    spot: &Spot,
+    block: &[(Style, String)],
+) -> bool {
     let width = block.iter().map(|(style, text)| style.width(text)).fold(0.0, f64::max);
     let height = block.len() as f64 * LINE;
     let ((x, y), reach) = (spot.at, footprint(spot)[2] - spot.at.0);
@@ -192,11 +227,17 @@ pub(super) fn message_labels(ink: &mut Ink, view: &StageView, diagram: &Diagram,
         return;
     }
     let exists = |node: u16| usize::from(node) < layout.spots.len();
-    let flying = view.messages.iter().filter(|it| exists(it.from.max(it.to)) && moving::flies(it, view.time_us));
-    let places: Vec<(u32, Point)> = flying.map(|it| (it.id, moving::position(view, it, &route::flight(layout, it)))).collect();
+    let flying = view
+        .messages
+        .iter()
+        .filter(|it| exists(it.from.max(it.to)) && moving::flies(it, view.time_us));
+    let places: Vec<(u32, Point)> =
+        flying.map(|it| (it.id, moving::position(view, it, &route::flight(layout, it)))).collect();
     ink.taken.extend(places.iter().map(|(_, at)| around(*at, 18.0, 18.0)));
     for (id, (x, y)) in places {
-        let Some((_, chip)) = diagram.messages.iter().find(|(send, _)| *send == id) else { continue };
+        let Some((_, chip)) = diagram.messages.iter().find(|(send, _)| *send == id) else {
+            continue;
+        };
         let (width, side) = (chip_width(chip), chip_width(chip) / 2.0 + 11.0);
         let (outer, inner) = if x < layout.center.0 { (-side, side) } else { (side, -side) };
         let centres = [(x + outer, y), (x + inner, y), (x, y - 19.0), (x, y + 19.0)];

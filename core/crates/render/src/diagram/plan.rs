@@ -87,7 +87,12 @@ impl Plan {
         }
     }
 
-    fn wide(panels: Vec<(usize, &Panel)>, main: Option<usize>, servers: usize, nodes: usize) -> Plan {
+    fn wide(
+        panels: Vec<(usize, &Panel)>,
+        main: Option<usize>,
+        servers: usize,
+        nodes: usize,
+    ) -> Plan {
         let (left, right) = (WIDE_MARGIN, WIDE.width - WIDE_MARGIN);
         let floor = WIDE.height - LEGEND - 4.0;
         let is_beside = |(_, panel): &(usize, &Panel)| match panel {
@@ -124,7 +129,13 @@ impl Plan {
         }
     }
 
-    fn phone(diagram: &Diagram, panels: Vec<(usize, &Panel)>, main: Option<usize>, servers: usize, nodes: usize) -> Plan {
+    fn phone(
+        diagram: &Diagram,
+        panels: Vec<(usize, &Panel)>,
+        main: Option<usize>,
+        servers: usize,
+        nodes: usize,
+    ) -> Plan {
         let height = match diagram.arrangement {
             _ if main.is_some() => (nodes as f64 * 52.0 + 40.0).clamp(220.0, 320.0),
             _ if panels.is_empty() || servers > 9 => 288.0,

@@ -4,7 +4,9 @@ use crate::view::NodeView;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use happens_before_sim::diagram::{Chip, Fill, Lane, Look, Panel, Row, Span, duration_text, offset_text};
+use happens_before_sim::diagram::{
+    Chip, Fill, Lane, Look, Panel, Row, Span, duration_text, offset_text,
+};
 
 /// So many of a lane's latest intervals and events are read out.
 const LATEST: usize = 4;
@@ -56,7 +58,11 @@ fn lane(lane: &Lane) -> String {
     let spans = latest(&lane.spans).iter().chain(latest(&lane.faults)).map(span);
     let points = latest(&lane.points).iter().map(|point| {
         let text = joined([&point.dot].into_iter().chain(&point.labels).map(chip), " ");
-        format!("{} at {}", if text.is_empty() { "event" } else { &text }, duration_text(point.time_us))
+        format!(
+            "{} at {}",
+            if text.is_empty() { "event" } else { &text },
+            duration_text(point.time_us)
+        )
     });
     joined([lane.label.clone(), joined(spans.chain(points), ", ")], ": ")
 }
@@ -65,14 +71,21 @@ fn lane(lane: &Lane) -> String {
 pub(super) fn panel(panel: &Panel) -> String {
     let parts: Vec<String> = match panel {
         Panel::Table(table) if table.rows.is_empty() => alloc::vec![table.placeholder.clone()],
-        Panel::Table(table) => table.rows.iter().take(ROWS_MAX).map(|it| row(it, &table.columns)).collect(),
-        Panel::Lanes(lanes) => {
-            lanes.lanes.iter().take(ROWS_MAX).map(lane).chain(latest(&lanes.bands).iter().map(span)).collect()
+        Panel::Table(table) => {
+            table.rows.iter().take(ROWS_MAX).map(|it| row(it, &table.columns)).collect()
         }
+        Panel::Lanes(lanes) => lanes
+            .lanes
+            .iter()
+            .take(ROWS_MAX)
+            .map(lane)
+            .chain(latest(&lanes.bands).iter().map(span))
+            .collect(),
         Panel::Graph(graph) => {
             let name = |place: usize| graph.vertices.get(place).map_or("", |it| &it.text);
             let edges = graph.edges.iter();
-            let edges = edges.map(|it| format!("{} to {}: {}", name(it.from), name(it.to), chip(&it.label)));
+            let edges = edges
+                .map(|it| format!("{} to {}: {}", name(it.from), name(it.to), chip(&it.label)));
             [joined(graph.vertices.iter().map(chip), ", ")].into_iter().chain(edges).collect()
         }
         Panel::Gauge(gauge) => {
@@ -80,8 +93,10 @@ pub(super) fn panel(panel: &Panel) -> String {
             parts.chain([chip(&gauge.summary)]).collect()
         }
         Panel::Plot(plot) => {
-            let text = |value: i64| if plot.is_duration { offset_text(value) } else { value.to_string() };
-            let now = plot.series.iter().filter_map(|it| Some((&it.label.text, it.samples.last()?.1)));
+            let text =
+                |value: i64| if plot.is_duration { offset_text(value) } else { value.to_string() };
+            let now =
+                plot.series.iter().filter_map(|it| Some((&it.label.text, it.samples.last()?.1)));
             let rules = plot.rules.iter().map(|(value, label)| (label, *value));
             now.chain(rules).map(|(name, value)| format!("{name}: {}", text(value))).collect()
         }

@@ -2,9 +2,9 @@
 
 use super::ink::{GAP, Ink, centre, chip_width, chips_width};
 use super::text::{Style, shorten, wrap};
+use crate::labels;
 use crate::pen::Anchor;
 use crate::place::Area;
-use crate::labels;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -58,7 +58,11 @@ impl Columns {
 
     /// Where a row's note begins, and its lines if they have to go below the row.
     fn note(&self, row: &Row, width: f64) -> (f64, Vec<String>) {
-        let votes = if row.votes.is_some() || row.cells.len() == self.cells.len() { self.votes } else { 0.0 };
+        let votes = if row.votes.is_some() || row.cells.len() == self.cells.len() {
+            self.votes
+        } else {
+            0.0
+        };
         let start = self.start(row.cells.len()) + votes;
         if note_style(row).width(&row.note) <= (width - start).max(0.0) {
             return (start, Vec::new());
@@ -110,7 +114,8 @@ pub(super) fn draw(ink: &mut Ink, table: &Table, [left, mut top, right, bottom]:
         for (place, heading) in table.columns.iter().enumerate() {
             let (start, room) = (left + columns.start(place), columns.cells[place]);
             // A short heading is centred over its column of chips.
-            let indent = if room < 40.0 { (room - Style::FAINT.width(heading)).max(0.0) / 2.0 } else { 0.0 };
+            let indent =
+                if room < 40.0 { (room - Style::FAINT.width(heading)).max(0.0) / 2.0 } else { 0.0 };
             let heading = shorten(Style::FAINT, heading, room + 0.5);
             ink.text(Style::FAINT, (start + indent, top + 7.0), Anchor::Start, &heading);
         }
@@ -157,7 +162,8 @@ fn row(ink: &mut Ink, row: &Row, columns: &Columns, [left, top, _, bottom]: Area
         let last = (first..).take_while(|&column| is_member(column)).last().unwrap_or(first);
         let (from, to) = (columns.start(first), columns.start(last + 1) - columns.gap);
         let class = if row.is_quorum_pending { "hb-need hb-dashed" } else { "hb-need" };
-        let size = ((to - from + columns.gap.min(7.0)).max(0.0), (2.0 * half + 4.5).min(bottom - top));
+        let size =
+            ((to - from + columns.gap.min(7.0)).max(0.0), (2.0 * half + 4.5).min(bottom - top));
         ink.pen.rect(class, (left + (from + to) / 2.0, y), size, 7.0);
     }
     for (place, (chips, &room)) in row.cells.iter().zip(&columns.cells).enumerate() {
@@ -165,7 +171,9 @@ fn row(ink: &mut Ink, row: &Row, columns: &Columns, [left, top, _, bottom]: Area
         let area = [start, y - half, start + room, y + half];
         match &chips[..] {
             // In a narrow column, boxes of one width line up.
-            [chip] if chip.fill != Fill::Plain && room - chip_width(chip) < 16.0 => ink.chip(chip, area),
+            [chip] if chip.fill != Fill::Plain && room - chip_width(chip) < 16.0 => {
+                ink.chip(chip, area)
+            }
             _ => ink.chips(&last_that_fit(chips, room), area),
         }
     }

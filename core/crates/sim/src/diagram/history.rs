@@ -135,7 +135,11 @@ impl<'a> Past<'a> {
         self.history.get_or_init(self.source)
     }
 
-    fn track<'t, T>(&self, tracks: &'t Tracks<T>, key: (&'static str, NodeId)) -> &'t [(EventId, T)] {
+    fn track<'t, T>(
+        &self,
+        tracks: &'t Tracks<T>,
+        key: (&'static str, NodeId),
+    ) -> &'t [(EventId, T)] {
         let notes = tracks.get(&key).map_or(&[][..], Vec::as_slice);
         &notes[..notes.partition_point(|(events, _)| *events <= self.events)]
     }

@@ -9,6 +9,7 @@ mod still;
 mod variant;
 mod weight;
 
+use super::World;
 use super::kernel::{Input, Kernel, Operation, Raised};
 use super::network::Printed;
 use super::protocol::{Cause, Guard, Judged, MachineOf, Members, Protocol, Seen, Setup};
@@ -18,7 +19,6 @@ use super::whereabouts::Place;
 use crate::check::{Check, Tags, Violation, Witness};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
-use super::World;
 use crate::diagram::{Chip, Diagram, History, Past};
 use crate::draw::Apart;
 use crate::host::Host;
@@ -698,7 +698,14 @@ impl<P: Protocol> Members for Cast<P> {
         P::diagram(&Scene { now_us, violations, ..view }, past)
     }
 
-    fn observe(&self, world: &World, trace: &[Event], node: NodeId, events: &[Event], history: &mut History) {
+    fn observe(
+        &self,
+        world: &World,
+        trace: &[Event],
+        node: NodeId,
+        events: &[Event],
+        history: &mut History,
+    ) {
         let (view, violations) = (Scene::new(self, &world.kernel, trace), world.violations());
         P::observe(&Scene { violations, ..view }, node, events, history);
     }

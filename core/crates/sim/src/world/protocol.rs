@@ -1,6 +1,7 @@
 //! What the world asks of a protocol, and the object-safe face behind which the kernel's
 //! driver sees it. Only names and shapes: what is done with them stands in `members`.
 
+use super::World;
 use super::kernel::{Input, Kernel, Operation};
 use super::members::Cast;
 use super::random_runs::RandomRuns;
@@ -9,7 +10,6 @@ use super::trace::Event;
 use crate::check::{Check, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
-use super::World;
 use crate::diagram::{Chip, Diagram, History, Past};
 use crate::machine::Machine;
 use crate::process::{Cells, Face, Inspection, NodeId, Process, Refusal, Role};
@@ -281,7 +281,14 @@ pub trait Members {
         Diagram::default()
     }
     /// See [`Protocol::observe`].
-    fn observe(&self, world: &World, trace: &[Event], node: NodeId, events: &[Event], history: &mut History) {
+    fn observe(
+        &self,
+        world: &World,
+        trace: &[Event],
+        node: NodeId,
+        events: &[Event],
+        history: &mut History,
+    ) {
         let _ = (world, trace, node, events, history);
     }
     /// See [`Protocol::label`].

@@ -2,13 +2,13 @@
 //! processes, who reaches whom, what is under way. Only looks.
 
 use super::kernel::{Kernel, Node, Operation};
-use super::network::Flight;
-use crate::check::Violation;
-use crate::chunks::Chunked;
 use super::members::Cast;
+use super::network::Flight;
 use super::protocol::Protocol;
 use super::trace::{Event, What};
 use super::whereabouts::Place;
+use crate::check::Violation;
+use crate::chunks::Chunked;
 use crate::process::{NodeId, Process, RequestId, Wire, WriteId};
 use crate::view::Status;
 use alloc::format;
