@@ -8,13 +8,14 @@ corpus="$root/fuzz/corpus"
 faults="$root/tests/faults"
 mkdir -p "$corpus"/{scenario,edn,text_log,recording}
 
-cp "$root"/core/src/catalogue/*.hb "$faults"/{files,scenarios}/*.hb "$corpus/scenario"
+cp "$faults"/{files,scenarios}/*.hb "$corpus/scenario"
+cp "$root"/core/crates/protocols/src/*/scenarios/*.hb "$corpus/scenario"
 cp "$faults"/files/*.edn "$corpus/edn"
 cp "$faults"/files/*.{log,txt,json,jsonl} "$corpus/text_log"
 cp "$root/tests/compat/stored/stored.jsonl" "$corpus/recording"
 
 for name in echo-retry last-messenger old-over-new forget-promise forgotten-vote split-brain two-clocks; do
-  scenario="$root/core/src/catalogue/$name.hb"
+  scenario="$corpus/scenario/$name.hb"
   "$command" export "$scenario" --as jepsen > "$corpus/edn/$name.edn"
   "$command" export "$scenario" --as shiviz --until 300ms > "$corpus/text_log/$name.log"
   # The header, the first events and the last line: short inputs are fuzzed faster.

@@ -1,18 +1,12 @@
 // Links that a code host cannot have, or has otherwise. Out of docs/: to the page of the runs, or to
 // files on the code host. And code that names a protocol or a run of the catalogue: to its page, and to
 // the run itself.
-import { readdirSync } from "node:fs";
 import { addresses } from "../../scripts/lib/addresses.mjs";
+import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import { BASE } from "./relative.mjs";
 
-/** @param {string} path */
-const here = (path) => new URL(`../../${path}`, import.meta.url);
 const { repository } = addresses();
-const RUNS = new Set(
-  readdirSync(here("core/src/catalogue"))
-    .filter((name) => name.endsWith(".hb"))
-    .map((name) => name.slice(0, -".hb".length)),
-);
+const RUNS = new Set(CATALOGUE.map(({ name }) => name));
 
 /** Where a piece of code leads. @param {string} code @param {string} before */
 function leads(code, before) {

@@ -70,16 +70,25 @@ export function optimize(module) {
 export const wasmOpt = (file) =>
   runAsync(process.execPath, [WASM_OPT, PASS, "--strip-debug", file, "--output", file]);
 
-/** Writes what the page needs of the core without the engine: the catalogue, the drawings' symbols
- * and style, and the source of each protocol's handlers. */
+/** Writes what the page needs of the core without the engine: the catalogue and its digests,
+ * the drawings' symbols and style, and the source of each protocol's handlers. */
 export async function writeAssets() {
   /** @type {typeof import("../../web/generated/happens_before.js")} */
   const engine = await import(new URL(`../../${OUT}/${ENGINE.name}.js`, import.meta.url).href);
   engine.initSync({ module: readFileSync(`${OUT}/${ENGINE.name}_bg.wasm`) });
-  /** @type {{ hero: boolean }[]} */
-  const catalogue = engine.catalogue();
+  /** @type {{ name: string, hero: boolean }[]} */
+  const entries = engine.catalogue();
+  /** @type {{ path: string, keywords: string }[]} */
+  const scenarios = engine.scenario_files();
+  const catalogue = entries.map((entry, place) => ({
+    ...entry,
+    keywords: scenarios[place]?.keywords,
+  }));
   const files = {
     catalogue,
+    "scenario-paths": Object.fromEntries(
+      entries.map(({ name }, place) => [name, scenarios[place]?.path]),
+    ),
     hero: catalogue.find(({ hero }) => hero),
     signs: engine.symbols(),
     spacetime: engine.spacetime_measures(),
@@ -87,6 +96,7 @@ export async function writeAssets() {
   };
   for (const [name, value] of Object.entries(files))
     writeFileSync(`${OUT}/${name}.json`, JSON.stringify(value));
+  writeFileSync(`${OUT}/digests.txt`, engine.pinned_digests());
   writeFileSync(`${OUT}/picture.css`, engine.picture_style());
   await runAsync(XTASK, ["sources", `${OUT}/declarations.json`, `${OUT}/source`]);
 }

@@ -9,10 +9,22 @@ export const HORIZON_US = 10_000_000;
 /** `advance` stopped at a violation, or has spent its budget of events for one call. */
 const GO_ON = [1, 3];
 
+/** @param {string} name */
+const generated = (name) =>
+  readFileSync(new URL(`../../web/generated/${name}`, import.meta.url), "utf8");
+
 /** The scenarios that come with the page.
- * @type {{ tab: string, name: string, title: string, about: string, text: string, hero: boolean }[]} */
-export const CATALOGUE = JSON.parse(
-  readFileSync(new URL("../../web/generated/catalogue.json", import.meta.url), "utf8"),
+ * @type {{ tab: string, name: string, title: string, about: string, keywords: string, text: string, hero: boolean }[]} */
+export const CATALOGUE = JSON.parse(generated("catalogue.json"));
+
+/** Each scenario's file by its name, from the root of the repository. @type {Record<string, string>} */
+export const SCENARIO_PATHS = JSON.parse(generated("scenario-paths.json"));
+
+/** The digest that is pinned in each scenario's file, by the scenario's name. */
+export const PINNED_DIGESTS = new Map(
+  [...generated("digests.txt").matchAll(/^([a-z0-9-]+) ([0-9a-f]{16})$/gm)].map(
+    ([, name, pinned]) => [name, pinned],
+  ),
 );
 
 /** Loads the module and gives its class Engine. */

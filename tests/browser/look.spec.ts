@@ -1,6 +1,5 @@
 // What can be measured of the look: contrast of the colours, smallest text and target, nothing
 // that scrolls sideways, nothing that moves when nothing should.
-import { readFileSync, readdirSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
 import { idle, openPage, PHONE, share, WIDE, type Player } from "./player.js";
@@ -263,10 +262,7 @@ test("a message covers nothing that is said on the stage, and no button", async 
 /** Captions that the catalogue's texts say, and what stands below them; their words in braces
  * filled in. */
 function captions(pattern: RegExp): string[] {
-  const folder = "core/src/catalogue";
-  const texts = readdirSync(folder).filter((name) => name.endsWith(".hb"));
-  return texts
-    .flatMap((name) => [...readFileSync(`${folder}/${name}`, "utf8").matchAll(pattern)])
+  return CATALOGUE.flatMap(({ text }) => [...text.matchAll(pattern)])
     .map(([, caption = ""]) =>
       caption.replaceAll(/\{(?:node|to|from)\}/g, "n3").replaceAll(/\{[^}]+\}/g, "12"),
     );

@@ -1,21 +1,10 @@
-// The page in Firefox replays every scenario of the catalogue to the digest of the golden file.
+// The page in Firefox replays every scenario of the catalogue to its pinned digest.
 // `npm run test:all` runs it; by hand `node tests/firefox/digests.mjs` after `npm run build`.
-import { readFileSync } from "node:fs";
-import { CATALOGUE } from "../../scripts/lib/engine.mjs";
+import { CATALOGUE, PINNED_DIGESTS } from "../../scripts/lib/engine.mjs";
 import { inFirefox, PLAYER, SITE } from "./open.mjs";
 
 /** How far a text without an end is played: virtual µs. */
 const HORIZON_US = 10_000_000;
-
-const root = new URL("../../", import.meta.url);
-/** @param {string} file */
-const read = (file) => readFileSync(new URL(file, root), "utf8");
-/** @type {Map<string, string>} */
-const golden = new Map();
-for (const line of read("core/src/catalogue/digests.txt").split("\n")) {
-  const [name, digest] = line.split(" ");
-  if (name && digest && name !== "#") golden.set(name, digest);
-}
 
 /** When a text ends, virtual µs.
  * @param {string} text */
@@ -46,7 +35,7 @@ process.exitCode = await inFirefox(async (page) => {
   for (const { name, text } of CATALOGUE) {
     await page.goto(SITE);
     await page.waitForFunction(`${PLAYER}?.digest`);
-    const expected = golden.get(name) ?? "none";
+    const expected = PINNED_DIGESTS.get(name) ?? "none";
     const digest = await replay(page, text, expected);
     wrong += digest === expected ? 0 : 1;
     console.log(`${digest === expected ? "ok    " : "WRONG "} ${name} ${digest}`);

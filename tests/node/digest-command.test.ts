@@ -14,9 +14,9 @@ const digest = (file: string) =>
 test(
   "prints nothing but the digest",
   () => {
-    const known = readFileSync("core/src/catalogue/digests.txt", "utf8");
-    const expected = known.match(/^leader-dies .*?([0-9a-f]{16})$/m)?.[1];
-    const { status, stdout, stderr } = digest("core/src/catalogue/leader-dies.hb");
+    const file = "core/crates/protocols/src/raft/scenarios/leader-dies.hb";
+    const expected = /^# digest: ([0-9a-f]{16})/m.exec(readFileSync(file, "utf8"))?.[1];
+    const { status, stdout, stderr } = digest(file);
     expect({ status, stdout, stderr }).toEqual({ status: 0, stdout: `${expected}\n`, stderr: "" });
   },
   BUILD_MS,

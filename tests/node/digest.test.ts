@@ -1,26 +1,21 @@
 // The same text gives the same digest natively and in the wasm module under Node. The native
-// digests are those of `digests.txt`, to which the Rust tests hold the native build. Its captions
+// digests are pinned in the files, to which the Rust tests hold the native build. Its captions
 // are all seen, and what it expects is met.
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { CATALOGUE, digest, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
+import { CATALOGUE, digest, HORIZON_US, loadEngine, PINNED_DIGESTS } from "../../scripts/lib/engine.mjs";
 import type { CheckView } from "../../web/engine/interface.js";
-
-const lines = readFileSync("core/src/catalogue/digests.txt", "utf8").split("\n");
-const native = new Map(
-  lines.flatMap((line) => {
-    const [, name, value] = /^([a-z0-9-]+) ([0-9a-f]{16})$/.exec(line) ?? [];
-    return name !== undefined && value !== undefined ? [[name, value]] : [];
-  }),
-);
 
 test("every scenario of the catalogue has a native digest", () => {
   expect(CATALOGUE.length).toBeGreaterThan(0);
-  expect([...native.keys()].toSorted()).toEqual(CATALOGUE.map(({ name }) => name).toSorted());
+  expect([...PINNED_DIGESTS.keys()]).toEqual(CATALOGUE.map(({ name }) => name));
+});
+
+test("every scenario of the catalogue has keywords", () => {
+  expect(CATALOGUE.filter(({ keywords }) => !keywords).map(({ name }) => name)).toEqual([]);
 });
 
 test.each(CATALOGUE)("$name", async ({ name, text }) => {
-  expect(await digest(text)).toBe(native.get(name));
+  expect(await digest(text)).toBe(PINNED_DIGESTS.get(name));
 });
 
 const Engine = await loadEngine();

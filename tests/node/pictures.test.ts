@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
+import { CATALOGUE, loadEngine, SCENARIO_PATHS } from "../../scripts/lib/engine.mjs";
 
 const Engine = await loadEngine();
 const FOLDER = mkdtempSync(join(tmpdir(), "happens-before-"));
@@ -15,7 +15,7 @@ afterAll(() => rmSync(FOLDER, { recursive: true }));
 const INSTANTS = { "430ms": 430_000, "1100ms": 1_100_000, "2700ms": 2_700_000 };
 
 describe.each(["stage", "spacetime"])("%s", (view) => {
-  const files = CATALOGUE.map(({ name }) => `core/src/catalogue/${name}.hb`);
+  const files = Object.values(SCENARIO_PATHS);
   const at = Object.keys(INSTANTS).flatMap((word) => ["--at", word]);
   const command = "run --quiet --bin happens-before -- render --view".split(" ");
   const output = join(FOLDER, view);

@@ -1,9 +1,10 @@
 //! Constants that the page needs before the engine has loaded. The build writes them to files.
 
 use crate::objects::object;
-use happens_before::catalogue::CATALOGUE;
+use happens_before::catalogue::{self, CATALOGUE, FILES};
 use happens_before::picture::{signs, spacetime, style};
 use happens_before::protocols::DECLARATIONS;
+use serde::Serialize;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// The scenarios that come with the page.
@@ -11,6 +12,29 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 #[must_use]
 pub fn catalogue() -> JsValue {
     object(CATALOGUE)
+}
+
+/// What the build needs to know about a scenario's file.
+#[derive(Serialize)]
+struct ScenarioFile {
+    path: Option<String>,
+    keywords: &'static str,
+}
+
+/// The path and keywords of each scenario, in the order of the catalogue.
+#[wasm_bindgen]
+#[must_use]
+pub fn scenario_files() -> JsValue {
+    let files = FILES.iter();
+    let files = files.map(|it| ScenarioFile { path: catalogue::path(it.name), keywords: it.keywords });
+    object(&files.collect::<Vec<_>>())
+}
+
+/// The digests that are pinned in the scenarios' files, one `NAME DIGEST` on each line.
+#[wasm_bindgen]
+#[must_use]
+pub fn pinned_digests() -> String {
+    catalogue::pinned_digests()
 }
 
 /// What every protocol declares.

@@ -339,6 +339,8 @@ export interface CatalogueEntry {
   name: string;
   title: string;
   about: string;
+  /** Search terms, separated by commas. */
+  keywords: string;
   text: string;
   hero: boolean;
 }

@@ -6,6 +6,7 @@ const entry = (tab: string, name: string, text = "protocol raft\n") => ({
   name,
   title: `Title of ${name}`,
   about: "Why a write is lost.",
+  keywords: "",
   text,
   hero: false,
 });
@@ -29,6 +30,12 @@ test("a run is found by any words of its card, in any order and case", () => {
   expect(search(SOME, "highest lock").map(({ name }) => name)).toEqual(["b"]);
   expect(search(SOME, "time raft").map(({ name }) => name)).toEqual(["a", "c"]);
   expect(search(SOME, "nowhere")).toEqual([]);
+});
+
+test("a scenario is found by keywords that are not on its card", () => {
+  const entries = [...SOME, { ...entry("Time", "d"), keywords: "CAP theorem, split brain" }];
+  expect(search(entries, "split brain").map(({ name }) => name)).toEqual(["d"]);
+  expect(search(entries, "cap raft").map(({ name }) => name)).toEqual(["d"]);
 });
 
 test("a card says what the text says of protocol and bug", () => {

@@ -24,7 +24,7 @@ export function usesOf(entry: CatalogueEntry): string {
   return /^\s*protocol\s+(.+)$/m.exec(entry.text)?.[1]?.trim() ?? "";
 }
 
-/** The runs that have all words of a query in what a card says. */
+/** The scenarios that have every word of the query on their card or among their keywords. */
 export function search(
   entries: readonly CatalogueEntry[],
   query: string,
@@ -35,7 +35,7 @@ export function search(
     .filter((word) => word !== "");
   if (words.length === 0) return entries;
   return entries.filter((entry) => {
-    const said = [entry.title, entry.about, entry.tab, entry.name, usesOf(entry)]
+    const said = [entry.title, entry.about, entry.keywords, entry.tab, entry.name, usesOf(entry)]
       .join(" ")
       .toLowerCase();
     return words.every((word) => said.includes(word));

@@ -1,4 +1,4 @@
-//! The steps of the page's build that need Rust libraries; `scripts/wasm-build.mjs` calls them.
+//! The steps of the page's build that need Rust libraries; `scripts/build/wasm-build.mjs` calls them.
 //! wasm-bindgen is used as a library, so `Cargo.lock` pins its version and nobody has to install it.
 
 mod sources;

@@ -199,7 +199,7 @@ fn percent(html: &mut String, text: &str) {
     }
 }
 
-/// The run as the fragment of an address, as `web/player/share.ts` reads it. The text is in the
+/// The run as the fragment of an address, as `web/player/export/share.ts` reads it. The text is in the
 /// form of DEFLATE, but stored and not packed: that needs no compressor here.
 fn fragment(text: &str, at_us: u64) -> String {
     const STORED_MAX: usize = 65_535;

@@ -1,5 +1,5 @@
 // The self-test: plays the run on stage twice from its text and shows that both digests are one.
-// A run of the catalogue is also compared with the golden file of the repository.
+// A run of the catalogue is also compared with the digest that is pinned in its file.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -51,7 +51,7 @@ export class SelfTest {
   async #golden(text: string, play: (text: string) => string): Promise<Result["golden"]> {
     const entry = (await loadCatalogue()).find((known) => known.text === text);
     if (entry === undefined) return undefined;
-    const { default: golden } = await import("../../../core/src/catalogue/digests.txt?raw");
+    const { default: golden } = await import("../../generated/digests.txt?raw");
     const line = golden.split("\n").find((known) => known.startsWith(`${entry.name} `));
     const file = line?.split(" ")[1];
     return file === undefined ? undefined : { file, here: play(text) };
