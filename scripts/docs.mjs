@@ -12,7 +12,11 @@ import { run, runNode, runStages } from "./lib/stages.mjs";
 const TOOLS = "docs/.vitepress";
 const OUT = "dist/docs";
 /** Crates whose documentation is part of the site, with the names of their folders. */
-const CRATES = { "happens-before": "happens_before", "happens-before-test": "happens_before_test" };
+const CRATES = Object.fromEntries(
+  ["", "-primitives", "-consistency", "-sim", "-render", "-protocols", "-test"]
+    .map((suffix) => `happens-before${suffix}`)
+    .map((name) => [name, name.replaceAll("-", "_")]),
+);
 
 /** Only this site needs them, so they are not among the page's packages. */
 function packages() {

@@ -1,7 +1,7 @@
 // `npm test`: sets up what is missing and runs every check that is short enough to run often.
 // `npm run test:all` adds what is long. `npm test -- WORD...` runs only the checks whose name
 // contains one of the words (and the set-up).
-import { readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import {
   BROWSER_SETUP,
   FIREFOX_SETUP,
@@ -44,21 +44,31 @@ const NATIVE = "--native";
 const without = (...suffixes) => suffixes.flatMap((name) => ["--exclude", `happens-before${name}`]);
 /** Leaves out what needs other projects' implementations. */
 const PEERS = without("-bench", "-guests");
-/** The core has its own stage, and the wasm modules are tested from JavaScript. */
-const APART = [...PEERS, ...without("", "-workloads", "-wasm", "-checker"), "--exclude", "xtask"];
 
-/** The native tests. They need nothing of the page's, nor it of them. */
+const PROTOCOLS = "core/crates/protocols/src";
+/** The file of this name in each protocol's folder. @param {string} name */
+const ofEachProtocol = (name) =>
+  readdirSync(PROTOCOLS)
+    .map((folder) => `${PROTOCOLS}/${folder}/${name}`)
+    .filter((file) => existsSync(file));
+
+/** The native tests. They need nothing of the page's, nor it of them. Commands that name no package
+ * use the workspace's default members, so they share one build. */
 const RUST = [
-  cargo("Rust format", ["fmt", "--all", "--check"]),
-  cargo(
-    "unit tests of the core",
-    "test --no-fail-fast --profile units --package happens-before --lib".split(" "),
-  ),
-  cargo("Rust tests", ["test", "--no-fail-fast", "--workspace", ...APART]),
-  cargo(
-    "scenarios of the documentation",
-    "run --quiet --bin happens-before -- test docs README.md".split(" "),
-  ),
+  {
+    name: "Rust format",
+    run: () => {
+      run("cargo", ["fmt", "--all", "--check"]);
+      // rustfmt does not follow the modules that the registry's macro declares.
+      run("rustfmt", ["--check", ...ofEachProtocol("mod.rs")]);
+    },
+    check: true,
+  },
+  cargo("Rust tests", ["test", "--no-fail-fast", "--tests"]),
+  cargo("scenarios of the documentation", [
+    ..."run --quiet --bin happens-before -- test docs README.md".split(" "),
+    ...ofEachProtocol("README.md"),
+  ]),
   cargo("Rust lint", ["clippy", "--workspace", "--all-targets", ...PEERS, "--", ...DENY]),
   // For a target without std, which proves that the core needs none.
   cargo("lint of the core", [
@@ -101,14 +111,14 @@ function sweepAll() {
 
 const BROWSER_TESTS = ["node_modules/@playwright/test/cli.js", "test"];
 
+/** The crates whose long unit tests need an optimised build. */
+const LIBRARIES = ["", "-primitives", "-consistency", "-sim", "-render", "-protocols", "-histories"];
+
 const LONG = [
   cargo("Rust documentation", ["doc", "--no-deps"], {
     RUSTDOCFLAGS: "--deny warnings",
   }),
-  cargo(
-    "examples in the core's documentation",
-    "test --profile units --package happens-before --doc".split(" "),
-  ),
+  cargo("examples in the Rust documentation", ["test", "--no-fail-fast", "--doc"]),
   node("npm package, installed", "../tests/package/check.mjs", []),
   node("installs from packages", "../tests/install/packages.mjs", []),
   node("installs from git", "../tests/install/git.mjs", []),
@@ -134,15 +144,12 @@ const LONG = [
     "test",
     "--no-fail-fast",
     "--release",
-    "--package",
-    "happens-before",
-    "--package",
-    "happens-before-histories",
+    ...LIBRARIES.flatMap((name) => ["--package", `happens-before${name}`]),
     "--lib",
     "--",
     "--ignored",
   ]),
-  cargo("long tests across rooms", [
+  cargo("long integration tests", [
     "test",
     "--no-fail-fast",
     "--package",
