@@ -13,7 +13,7 @@ use crate::sweep::check_of;
 use happens_before::explore::{Extent, Hit, NoShrink, Proposal, Shrink, judge_run};
 use happens_before::run::{Run, Verdict, why_unjudged};
 use happens_before::scenario::check_called;
-use happens_before_test::{link, link_note};
+use happens_before_test::{link, link_note, parallel};
 use std::num::NonZeroUsize;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -142,7 +142,7 @@ fn range(arguments: &Arguments) -> Seeds {
 
 /// All cores, or as many as asked for.
 pub fn threads(wanted: Option<NonZeroUsize>) -> usize {
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    let cores = parallel::cores();
     wanted.map_or(cores, usize::from).min(4 * cores)
 }
 
@@ -167,32 +167,16 @@ fn find(
         return Some((own, text.clone(), cause));
     }
     let Seeds { from, to } = range(arguments);
-    let next = AtomicU64::new(from);
-    let lowest = AtomicU64::new(to);
     let progress = Mutex::new(Progress::new(to - from));
-    std::thread::scope(|scope| {
-        for _ in 0..threads {
-            scope.spawn(|| {
-                loop {
-                    let seed = next.fetch_add(1, Ordering::Relaxed);
-                    if seed >= lowest.load(Ordering::Relaxed) {
-                        return;
-                    }
-                    let found = cause(&source.text(seed)).is_some();
-                    if found {
-                        lowest.fetch_min(seed, Ordering::Relaxed);
-                    }
-                    if let Ok(mut progress) = progress.lock() {
-                        progress.done(found);
-                    }
-                }
-            });
+    let (_, found) = parallel::find_first(from..to, threads, |seed, (): &mut ()| {
+        let text = source.text(seed);
+        let found = cause(&text);
+        if let Ok(mut progress) = progress.lock() {
+            progress.done(found.is_some());
         }
+        found.map(|cause| (text, cause))
     });
-    let seed = lowest.into_inner();
-    let text = (seed < to).then(|| source.text(seed))?;
-    let cause = cause(&text)?;
-    Some((seed, text, cause))
+    found.map(|(seed, (text, cause))| (seed, text, cause))
 }
 
 /// Why a run fails: by the check that is asked for, whether or not it is promised, or else by
@@ -238,16 +222,8 @@ pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, 
     let mut shrink = Shrink::new(text, check)?;
     while !shrink.progress().over {
         let proposals = shrink.ask(threads);
-        let went: Vec<(Option<Hit>, u64)> = std::thread::scope(|scope| {
-            let play = |proposal| scope.spawn(move || Proposal::play(proposal));
-            let playing: Vec<_> = proposals.iter().map(play).collect();
-            playing
-                .into_iter()
-                .map(|thread| {
-                    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
-                })
-                .collect()
-        });
+        let play = |place: u64| Proposal::play(&proposals[place as usize]);
+        let went: Vec<(Option<Hit>, u64)> = parallel::map(0..proposals.len() as u64, threads, play);
         shrink.tell(proposals, &went);
     }
     let progress = shrink.progress();

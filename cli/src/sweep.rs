@@ -14,7 +14,7 @@ use happens_before::explore::{Extent, HEADINGS, Report, Tally, judge_run};
 use happens_before::protocols::find;
 use happens_before::run::Run;
 use happens_before::scenario::Span;
-use happens_before_test::{link, link_note};
+use happens_before_test::{link, link_note, parallel};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -175,11 +175,7 @@ fn play_all(shard: Shard, source: &Source, arguments: &Arguments, notes: Notes) 
             all.0.merge(mine);
         }
     };
-    std::thread::scope(|scope| {
-        for _ in 0..threads(arguments.threads) {
-            scope.spawn(work);
-        }
-    });
+    parallel::on_threads(threads(arguments.threads), work);
     let (mut found, ..) = all.into_inner().ok()?;
     found.sort();
     (!broken.into_inner()).then_some(found)

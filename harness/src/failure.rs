@@ -2,6 +2,7 @@
 
 use crate::play::By;
 use crate::shrink::Failing;
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use happens_before::draw::StableHasher;
 use happens_before::run::seconds;
 use std::fmt::{self, Display};
@@ -147,22 +148,9 @@ pub fn link_note() -> Option<&'static str> {
 
 /// The address of a run: the text, packed as the page packs it, and the moment.
 pub fn link(text: &str, time_us: u64) -> String {
-    let packed = base64_url(&miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 9));
+    let packed =
+        BASE64_URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 9));
     format!("{}#1={packed}&t={time_us}", page())
-}
-
-fn base64_url(bytes: &[u8]) -> String {
-    const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    let mut out = String::new();
-    for chunk in bytes.chunks(3) {
-        let word = chunk.iter().fold(0u32, |word, &byte| word << 8 | u32::from(byte));
-        let word = word << (8 * (3 - chunk.len()));
-        for place in 0..=chunk.len() {
-            let six = word >> (18 - 6 * place) & 63;
-            out.push(char::from(LETTERS[six as usize]));
-        }
-    }
-    out
 }
 
 /// The file for a failing seed, in the build's own folder.
@@ -201,15 +189,6 @@ fn target() -> PathBuf {
 mod tests {
     use super::*;
     use std::collections::BTreeSet;
-
-    #[test]
-    fn base64_is_that_of_the_standard_without_padding() {
-        let cases = [("", ""), ("f", "Zg"), ("fo", "Zm8"), ("foo", "Zm9v"), ("foob", "Zm9vYg")];
-        for (bytes, letters) in cases {
-            assert_eq!(base64_url(bytes.as_bytes()), letters);
-        }
-        assert_eq!(base64_url(&[0xfb, 0xff]), "-_8");
-    }
 
     #[test]
     #[cfg(unix)]

@@ -99,6 +99,8 @@
 
 mod failure;
 mod guard;
+#[doc(hidden)]
+pub mod parallel;
 mod play;
 mod seeds;
 mod shrink;

@@ -7,8 +7,8 @@ use happens_before::explore::{System, Trial, promised_under};
 use happens_before::protocols::{DECLARATIONS, find};
 use happens_before::run::Run;
 use happens_before::scenario::parse;
+use happens_before_test::parallel;
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Runs of each row, at most.
 const RUNS: u64 = 100;
@@ -37,24 +37,7 @@ fn play(trial: &Trial, seed: u64) -> Given {
 }
 
 fn all(trial: &Trial, seeds: u64) -> Vec<Given> {
-    let next = AtomicU64::new(0);
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    let work = || {
-        let mut mine = Vec::new();
-        loop {
-            let seed = next.fetch_add(1, Ordering::Relaxed);
-            if seed >= seeds {
-                return mine;
-            }
-            mine.push(play(trial, seed));
-        }
-    };
-    let mut all: Vec<Given> = std::thread::scope(|scope| {
-        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
-        threads.into_iter().flat_map(|thread| thread.join().expect("no panic")).collect()
-    });
-    all.sort_by_key(|given| given.seed);
-    all
+    parallel::map(0..seeds, parallel::cores(), |seed| play(trial, seed))
 }
 
 fn runs() -> u64 {

@@ -3,7 +3,7 @@
 //! `cargo run --release -p happens-before-cli -- sweep --seeds 0..20000`.
 
 use happens_before::explore::{Extent, HEADINGS, Report, Tally, judge_run, random_text};
-use std::sync::atomic::{AtomicU64, Ordering};
+use happens_before_test::parallel;
 
 /// Enough for everything to happen.
 const RUNS: u64 = 3_000;
@@ -18,25 +18,10 @@ pub fn play_all(
     seeds: std::ops::Range<u64>,
     text: impl Fn(u64) -> String + Sync,
 ) -> Vec<(u64, Report)> {
-    let next = AtomicU64::new(seeds.start);
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    let work = || {
-        let mut mine = Vec::new();
-        loop {
-            let seed = next.fetch_add(1, Ordering::Relaxed);
-            if seed >= seeds.end {
-                return mine;
-            }
-            let report = judge_run(&text(seed), Extent::of_seed(seed, true));
-            mine.push((seed, report.expect("a random run is a text")));
-        }
-    };
-    let mut all: Vec<(u64, Report)> = std::thread::scope(|scope| {
-        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
-        threads.into_iter().flat_map(|thread| thread.join().expect("no panic")).collect()
-    });
-    all.sort_by_key(|(seed, _)| *seed);
-    all
+    parallel::map(seeds, parallel::cores(), |seed| {
+        let report = judge_run(&text(seed), Extent::of_seed(seed, true));
+        (seed, report.expect("a random run is a text"))
+    })
 }
 
 #[test]

@@ -26,7 +26,8 @@ struct ScenarioFile {
 #[must_use]
 pub fn scenario_files() -> JsValue {
     let files = FILES.iter();
-    let files = files.map(|it| ScenarioFile { path: catalogue::path(it.name), keywords: it.keywords });
+    let files =
+        files.map(|it| ScenarioFile { path: catalogue::path(it.name), keywords: it.keywords });
     object(&files.collect::<Vec<_>>())
 }
 

@@ -9,6 +9,8 @@ use crate::scenario::{Diagnostic, set_seed, span_us};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// An option of a block: an attribute of the tag.
 struct Opt {
@@ -181,22 +183,22 @@ fn escape(html: &mut String, text: &str) {
     }
 }
 
-/// As it may stand in an address in an attribute.
+/// Appends text so that it is safe in a URL inside an HTML attribute inside Markdown.
 fn percent(html: &mut String, text: &str) {
-    const DIGITS: &[u8; 16] = b"0123456789ABCDEF";
-    for byte in text.bytes() {
-        match byte {
-            b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' => html.push(byte as char),
-            b' ' | b'-' | b'.' | b',' | b':' | b';' | b'=' | b'/' | b'(' | b')' | b'!' | b'@' => {
-                html.push(byte as char);
-            }
-            _ => {
-                html.push('%');
-                html.push(DIGITS[usize::from(byte >> 4)] as char);
-                html.push(DIGITS[usize::from(byte & 15)] as char);
-            }
-        }
-    }
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+        .remove(b' ')
+        .remove(b'-')
+        .remove(b'.')
+        .remove(b',')
+        .remove(b':')
+        .remove(b';')
+        .remove(b'=')
+        .remove(b'/')
+        .remove(b'(')
+        .remove(b')')
+        .remove(b'!')
+        .remove(b'@');
+    html.extend(utf8_percent_encode(text, ESCAPED));
 }
 
 /// The run as the fragment of an address, as `web/player/export/share.ts` reads it. The text is in the
@@ -212,20 +214,7 @@ fn fragment(text: &str, at_us: u64) -> String {
         bytes.extend((!length).to_le_bytes());
         bytes.extend(part);
     }
-    format!("1={}&amp;t={at_us}", base64_url(&bytes))
-}
-
-fn base64_url(bytes: &[u8]) -> String {
-    const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    let mut text = String::new();
-    for three in bytes.chunks(3) {
-        let byte = |place: usize| u32::from(three.get(place).copied().unwrap_or(0));
-        let bits = byte(0) << 16 | byte(1) << 8 | byte(2);
-        for sixth in 0..=three.len() as u32 {
-            text.push(LETTERS[(bits >> (18 - 6 * sixth) & 63) as usize] as char);
-        }
-    }
-    text
+    format!("1={}&amp;t={at_us}", BASE64_URL_SAFE_NO_PAD.encode(bytes))
 }
 
 #[cfg(test)]
@@ -265,14 +254,5 @@ mod tests {
         assert!(why("view=\"><script>").contains("means nothing"));
         assert!(why("loop=yes").contains("no value"));
         assert!(matches!(block("protocol rift", "", ""), Err(Wrong::Text(_))));
-    }
-
-    #[test]
-    fn bytes_in_letters_of_an_address() {
-        for (bytes, text) in
-            [("", ""), ("f", "Zg"), ("fo", "Zm8"), ("foo", "Zm9v"), ("\u{fb}\u{ff}", "w7vDvw")]
-        {
-            assert_eq!(base64_url(bytes.as_bytes()), text);
-        }
     }
 }
