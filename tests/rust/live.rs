@@ -5,6 +5,7 @@
 
 use crate::sweep::play_all;
 use happens_before::explore::{demand_progress, random_scenario_of};
+use happens_before::protocols::DECLARATIONS;
 
 const RUNS: u64 = 300;
 
@@ -34,9 +35,9 @@ fn a_kafka_core_has_the_controller_and_the_in_sync_replicas() {
 }
 
 #[test]
-fn protocols_without_clients_are_not_asked_for_answers() {
-    for protocol in ["clocks", "detector", "two-generals"] {
-        progress_of(protocol, 4);
+fn every_protocol_makes_the_progress_that_it_promises() {
+    for declaration in DECLARATIONS {
+        progress_of(declaration.name, crate::test_seeds::test_seeds(RUNS / 10).end);
     }
 }
 

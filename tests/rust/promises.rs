@@ -63,6 +63,13 @@ fn row(protocol: &str, lines: &str, system: System, nodes: (u64, u64)) {
     let events: u64 = given.iter().map(|run| run.events).sum();
     let answers: u64 = given.iter().map(|run| run.answers).sum();
     let lines = lines.replace('\n', ", ");
+    // A cluster that answers nobody breaks no promise either.
+    let answered = given.iter().filter(|run| run.answers > 0).count();
+    assert!(
+        answered * 4 >= given.len() * 3 && answers >= 20 * given.len() as u64,
+        "{protocol} {lines:?} {system:?}: {answers} answers, in {answered} of {} runs",
+        given.len()
+    );
     println!(
         "{protocol} | {lines} | {system:?} | {} runs, {events} events, {answers} answers | {broken:?}",
         given.len()
@@ -119,6 +126,9 @@ const HUNTS: &[(&str, &str, &str, System)] = &[
     ("kafka", "truncate-to-high-water-mark", "set acks all", System::Calm),
 ];
 
+/// Bugs that need too particular a schedule for a random search. Their scenarios show them.
+const MAY_BE_MISSED: [&str; 3] = ["apply-twice", "never-step-down", "show-before-ack"];
+
 #[test]
 #[ignore = "long"]
 fn promises_are_broken_by_mistakes() {
@@ -143,5 +153,6 @@ fn promises_are_broken_by_mistakes() {
         }
     }
     println!("not in {budget} runs: {missed:?}");
-    assert!(missed.len() <= 4, "{missed:?}");
+    missed.retain(|(bug, _)| !MAY_BE_MISSED.contains(bug));
+    assert_eq!(missed, [], "random runs did not find these bugs");
 }

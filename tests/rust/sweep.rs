@@ -8,6 +8,10 @@ use happens_before_test::parallel;
 /// Enough for everything to happen.
 const RUNS: u64 = 3_000;
 
+/// What only the full number of runs reaches, as `Tally::missing` names it. The short run must reach
+/// everything else.
+const TOO_RARE_FOR_THE_SHORT_RUN: &[&str] = &[];
+
 /// Plays these seeds on all cores; every report with its seed, in order of seeds.
 pub fn reports(seeds: std::ops::Range<u64>, bugs: &[String]) -> Vec<(u64, Report)> {
     play_all(seeds, |seed| random_text(seed, bugs))
@@ -38,7 +42,7 @@ fn a_sweep_does_not_miss_what_cannot_happen() {
 fn random_runs_hold_and_reach_everything() {
     let mut tally = Tally::default();
     let seeds = crate::test_seeds::test_seeds(RUNS);
-    let few = seeds.end < RUNS;
+    let excused = if seeds.end < RUNS { TOO_RARE_FOR_THE_SHORT_RUN } else { &[] };
     for (seed, report) in reports(seeds, &[]) {
         let next = seed + 1;
         assert!(
@@ -56,7 +60,10 @@ fn random_runs_hold_and_reach_everything() {
             println!("{heading:<12}{name:<26}{:>12}", count.times);
         }
     }
-    assert!(few || tally.missing().is_empty(), "never happened: {:?}", tally.missing());
+    assert!(tally.runs >= 100, "a tally of fewer runs reports nothing as missing");
+    let mut missing = tally.missing();
+    missing.retain(|name| !excused.contains(&name.as_str()));
+    assert_eq!(missing, [""; 0], "these never happened");
     let (steps, answered) = tally.median();
     assert!(steps >= 5_000 && answered >= 100, "the median run: {steps} steps, {answered} answers");
 }

@@ -34,7 +34,7 @@ pub fn judged_with(one: &Conditional) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::declare::{Parameter, Unit};
+    use crate::declare::{CheckKind, Parameter, Unit};
     use crate::explore::{System, Trial};
     use crate::protocols::{DECLARATIONS, find};
     use crate::run::{Outcome, Run, Verdict};
@@ -62,6 +62,25 @@ mod tests {
     }
 
     #[test]
+    fn in_every_protocol_a_conditional_check_is_listed_only_with_its_settings() {
+        for (declaration, parameter, word) in cases() {
+            let (protocol, name, nodes) = (declaration.name, parameter.name, declaration.nodes);
+            let nodes = 3.clamp(nodes.0, nodes.1);
+            let text =
+                alloc::format!("protocol {protocol}\nnodes {nodes}\nset {name} {word}\nend 1ms\n");
+            let listed = listed(&text);
+            for one in declaration.conditional.iter().filter(|one| one.parameter == name) {
+                let is_listed = listed.iter().any(|formal| formal == one.check);
+                let conditions = declaration.conditional.iter().filter(|it| it.check == one.check);
+                if !one.words.contains(&word) || conditions.count() == 1 {
+                    assert_eq!(is_listed, one.words.contains(&word), "{} in\n{text}", one.check);
+                }
+            }
+        }
+    }
+
+    /// Examples with known answers. A new protocol needs no row.
+    #[test]
     fn a_run_lists_what_it_judges() {
         for (protocol, set, left_out) in [
             ("broadcast", "order none", &["FIFO order", "Causal order", "Total order"][..]),
@@ -87,7 +106,7 @@ mod tests {
         ] {
             let listed = listed(&alloc::format!("protocol {protocol}\nset {set}\nend 1ms\n"));
             let checks = find(protocol).expect(protocol).declaration.checks;
-            for check in checks.iter().filter(|check| check.formal != "Assertions") {
+            for check in checks.iter().filter(|check| check.kind() != CheckKind::Assertions) {
                 let expected = !left_out.contains(&check.formal);
                 let is_there = listed.iter().any(|formal| formal == check.formal);
                 // The other parameter of a detector leaves out its own.

@@ -3,9 +3,9 @@
 //! kernel, and in what happened later.
 
 use super::*;
-use crate::catalogue::find;
+use crate::catalogue::{CATALOGUE, FILES, FOLDER};
 use crate::explore::random_text_of;
-use crate::protocols::DECLARATIONS;
+use crate::protocols::{FOLDERS, Folder};
 use crate::view::Status;
 use crate::world::{Because, EventId};
 use alloc::vec;
@@ -205,20 +205,30 @@ fn look(text: &str, instants: u64, seen: &mut Seen) {
     }
 }
 
+/// Whether anybody waits in this protocol: it has clients, or a file that explains its own waits.
+fn has_explanations(folder: &Folder) -> bool {
+    extern crate std;
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let file = root.join(FOLDER).join(folder.name).join("why_not.rs");
+    !folder.declaration.operations.is_empty() || file.exists()
+}
+
 fn look_at_all(seeds: core::ops::Range<u64>, instants: u64) {
     let mut all = Seen::default();
     let mut silent = Vec::new();
-    for declaration in DECLARATIONS {
+    for folder in FOLDERS {
+        let declaration = folder.declaration;
         let mut seen = Seen::default();
         for seed in seeds.clone() {
-            let text = match declaration.name {
-                // Their night is over before anything strikes at random.
-                "two-generals" => find("last-messenger").expect("it is there").text.into(),
-                name => random_text_of(name, seed, &[]),
-            };
-            look(&text, instants, &mut seen);
+            look(&random_text_of(declaration.name, seed, &[]), instants, &mut seen);
         }
-        if seen.answers == 0 {
+        // The instants may all miss a short wait, so look closely at the protocol's own scenarios.
+        for (entry, file) in CATALOGUE.iter().zip(FILES) {
+            if seen.answers == 0 && file.folder == folder.name {
+                look(entry.text, 100, &mut seen);
+            }
+        }
+        if seen.answers == 0 && has_explanations(folder) {
             silent.push(declaration.name);
         }
         all.answers += seen.answers;
@@ -227,9 +237,6 @@ fn look_at_all(seeds: core::ops::Range<u64>, instants: u64) {
         all.losses += seen.losses;
         all.reach += seen.reach;
     }
-    // Clocks are all that the processes of `clocks` have, and nobody waits for them; a detector is
-    // waited for during its timeout, which few instants meet.
-    silent.retain(|name| !["clocks", "detector"].contains(name));
     assert_eq!(silent, [""; 0]);
     let Seen { standings, ways, losses, reach, .. } = all;
     assert!(standings.min(ways).min(losses).min(reach) > 0, "{all:?}");

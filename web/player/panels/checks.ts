@@ -96,9 +96,12 @@ function noteTemplate(host: Host, check: CheckView): TemplateResult {
   </button>`;
 }
 
+/** The formal name that `CheckKind::Linearizability` reserves. Unlike plain names, it never changes. */
+const LINEARIZABILITY = "Linearizable";
+
 /** Whether a check is about what clients saw, and that can be shown. */
 export function showsHistory(host: Host, check: { formal: string; state?: string }): boolean {
-  const judged = check.formal === "Linearizable" && check.state !== "pending";
+  const judged = check.formal === LINEARIZABILITY && check.state !== "pending";
   return judged && host.lab && !(host.session?.recorded ?? true);
 }
 
