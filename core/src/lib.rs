@@ -5,17 +5,19 @@
 //!
 //! From the bottom up; you can enter at any of them.
 //!
-//! | Layer | Modules | What it gives you |
-//! |---|---|---|
-//! | Data types | [`clocks`], [`quorum`], [`fencing`], [`detect`] | Plain values that need no simulator |
-//! | Processes | [`process`], [`host`], [`machine`], [`declare`] | The trait that a protocol implements: inputs in, effects out |
-//! | Simulator | [`world`], [`faults`] | Network, disks and clocks, driven by a seed |
-//! | Checks | [`check`] | Invariants during a run, and consistency checkers for any history |
-//! | Protocols | [`protocols`] | Raft, Paxos, Dynamo, gossip and others, each with bugs to switch on |
-//! | Runs | [`scenario`], [`run`], [`catalogue`], [`explore`] | A short text becomes a run that can be stepped, rewound, judged and searched |
-//! | Output | [`picture`], [`export`], [`recorded`] | SVG, other tools' formats, and recordings |
+//! | Layer | Modules | What it gives you | Its crate |
+//! |---|---|---|---|
+//! | Data types | [`clocks`], [`quorum`], [`fencing`], [`detect`], [`machine`] | Plain values that need no simulator | `happens-before-primitives` |
+//! | History checkers | [`check::linear`], [`check::causal`], [`check::transactions`] | Consistency verdicts for any history | `happens-before-consistency` |
+//! | Simulator | [`process`], [`host`], [`declare`], [`scenario`], [`world`], [`faults`], [`check`] | Network, disks and clocks, driven by a seed, and checks during a run | `happens-before-sim` |
+//! | Pictures | [`picture`] | SVG of one instant, and space-time diagrams | `happens-before-render` |
+//! | Protocols | [`kit`], [`protocols`] | Raft, Paxos, Dynamo and others, each with bugs to switch on, and the kit to write more | `happens-before-protocols` |
+//! | Runs | [`run`], [`catalogue`], [`explore`], [`export`], [`recorded`] | A scenario becomes a run that can be stepped, rewound, judged, searched and exported | this one |
 //!
-//! To test a protocol of your own, use the crate `happens-before-test`.
+//! This crate re-exports the others, so most programs need only this one.
+//!
+//! To write a protocol of your own, start with the [`kit`] and the tutorial "Write a protocol"
+//! (`docs/tutorial.md`). The crate `happens-before-test` runs it under faults from `cargo test`.
 //!
 //! # Vector clocks tell cause from concurrency
 //!

@@ -18,6 +18,7 @@ const GUIDES = [
   item("Watch and break it", "/understand"),
   item("Put a run into your docs", "/write"),
   item("Test your own system", "/build"),
+  item("Write a protocol", "/tutorial"),
 ];
 
 const SUBJECTS = [
@@ -75,7 +76,7 @@ const site = defineConfig({
     siteTitle: "Happens-Before",
     logo: "/icon.svg",
     nav: [
-      { text: "Guides", items: GUIDES, activeMatch: "^/(understand|write|build)" },
+      { text: "Guides", items: GUIDES, activeMatch: "^/(understand|write|build|tutorial)" },
       item("Language", "/scenario"),
       item("Protocols", "/protocols/"),
       { text: "Playground ↗", link: "/../", target: "_self", noIcon: true },

@@ -1,7 +1,7 @@
 //! Your own protocol under chaos, from `cargo test`.
 //!
-//! Write the protocol as a [`Process`](happens_before::process::Process): it is told what
-//! happened and answers with effects, so that a simulated world can run it. [`Harness`] then
+//! Write the protocol with the [kit](happens_before::kit). Its nodes do no I/O: they are told what
+//! happened and answer with effects, so that a simulator can run them. [`Harness`] then
 //! plays it over as many seeds as you like, with crashes, power cuts, partitions, pauses,
 //! drifting clocks, lost and doubled messages, and judges each run: the invariants that you
 //! give, and whether the clients' history is linearizable. That last check is free: it needs
@@ -54,16 +54,11 @@
 //! Seed, statement and replay command are printed at once, the rest when a shorter text has been
 //! looked for. What the test itself chose, nodes and settings, stays as it is.
 //!
-//! # A machine and a check of one's own
+//! # Your own operations, checks and bugs
 //!
-//! Clients need not talk to a key-value store. What they ask and are answered is a `Machine`,
-//! the words for it are the declaration's `operations`, and `Protocol::request` makes a command
-//! of them. What must hold beyond that is a `Check`, which sees every effect.
-//!
-//! ```
-#![doc = include_str!("../tests/harness/auction.rs")]
-//! # no_bid_is_lost();
-//! ```
+//! Clients need not talk to a key-value store. The tutorial "Write a protocol" (`docs/tutorial.md`)
+//! builds a protocol with its own `Machine`, a `Checker` that sees every effect, and a bug that a
+//! test can switch on.
 //!
 //! # What to know
 //!
@@ -80,9 +75,8 @@
 //!   next record possibly torn. `WriteId::NONE` waits for nothing.
 //! - **A check of one's own** is a closure over the world ([`Harness::always`]), or the
 //!   protocol's [`Check`](happens_before::check::Check) where it must see every effect.
-//! - **Two formal names** of declared checks have a meaning. With "Linearizable" the clients'
-//!   history is judged; a protocol that does not promise one copy leaves it out. "Assertions"
-//!   stands for panics and broken assumptions, and must be there. All others are for readers.
+//! - **Linearizability** is judged if the checks have a row made by `CheckInfo::linearizable`, as the
+//!   default ones do. `checks!` adds the row for panics and broken assumptions itself.
 //! - **A scenario of one's own** ([`Harness::scenario`]) is a text with its own faults and
 //!   expectations. It keeps its own seed, too, unless the test names others; so the text that a
 //!   failure prints fails again. `docs/scenario.md` has the language.

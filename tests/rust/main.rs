@@ -1,4 +1,10 @@
-//! Tests that cross rooms: properties of whole runs, through the public interface only.
+//! Integration tests: properties of whole runs, through the public interface only.
+
+extern crate alloc;
+// The tutorial's files expect to be at the root of a crate that has these two names.
+use happens_before::kit;
+#[path = "../tutorial/ids/mod.rs"]
+mod ids;
 
 mod allocations;
 mod bugs;
@@ -20,4 +26,5 @@ mod sources;
 mod sweep;
 mod test_seeds;
 mod time;
+mod tutorial;
 mod world;

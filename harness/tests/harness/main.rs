@@ -9,7 +9,7 @@ use happens_before_test::Harness;
 use happens_before_test::happens_before::protocols::raft::Raft;
 
 #[test]
-fn the_examples_of_the_documentation_survive_chaos() {
+fn protocols_with_and_without_the_kit_survive_chaos() {
     store::survives_chaos();
     auction::no_bid_is_lost();
 }
