@@ -7,8 +7,8 @@ use happens_before::explore::{System, Trial, promised_under};
 use happens_before::protocols::{DECLARATIONS, find};
 use happens_before::run::Run;
 use happens_before::scenario::parse;
+use happens_before_test::parallel;
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Runs of each row, at most.
 const RUNS: u64 = 100;
@@ -37,24 +37,7 @@ fn play(trial: &Trial, seed: u64) -> Given {
 }
 
 fn all(trial: &Trial, seeds: u64) -> Vec<Given> {
-    let next = AtomicU64::new(0);
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    let work = || {
-        let mut mine = Vec::new();
-        loop {
-            let seed = next.fetch_add(1, Ordering::Relaxed);
-            if seed >= seeds {
-                return mine;
-            }
-            mine.push(play(trial, seed));
-        }
-    };
-    let mut all: Vec<Given> = std::thread::scope(|scope| {
-        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
-        threads.into_iter().flat_map(|thread| thread.join().expect("no panic")).collect()
-    });
-    all.sort_by_key(|given| given.seed);
-    all
+    parallel::map(0..seeds, parallel::cores(), |seed| play(trial, seed))
 }
 
 fn runs() -> u64 {
@@ -80,6 +63,13 @@ fn row(protocol: &str, lines: &str, system: System, nodes: (u64, u64)) {
     let events: u64 = given.iter().map(|run| run.events).sum();
     let answers: u64 = given.iter().map(|run| run.answers).sum();
     let lines = lines.replace('\n', ", ");
+    // A cluster that answers nobody breaks no promise either.
+    let answered = given.iter().filter(|run| run.answers > 0).count();
+    assert!(
+        answered * 4 >= given.len() * 3 && answers >= 20 * given.len() as u64,
+        "{protocol} {lines:?} {system:?}: {answers} answers, in {answered} of {} runs",
+        given.len()
+    );
     println!(
         "{protocol} | {lines} | {system:?} | {} runs, {events} events, {answers} answers | {broken:?}",
         given.len()
@@ -136,6 +126,9 @@ const HUNTS: &[(&str, &str, &str, System)] = &[
     ("kafka", "truncate-to-high-water-mark", "set acks all", System::Calm),
 ];
 
+/// Bugs that need too particular a schedule for a random search. Their scenarios show them.
+const MAY_BE_MISSED: [&str; 3] = ["apply-twice", "never-step-down", "show-before-ack"];
+
 #[test]
 #[ignore = "long"]
 fn promises_are_broken_by_mistakes() {
@@ -160,5 +153,6 @@ fn promises_are_broken_by_mistakes() {
         }
     }
     println!("not in {budget} runs: {missed:?}");
-    assert!(missed.len() <= 4, "{missed:?}");
+    missed.retain(|(bug, _)| !MAY_BE_MISSED.contains(bug));
+    assert_eq!(missed, [], "random runs did not find these bugs");
 }

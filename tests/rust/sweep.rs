@@ -3,10 +3,14 @@
 //! `cargo run --release -p happens-before-cli -- sweep --seeds 0..20000`.
 
 use happens_before::explore::{Extent, HEADINGS, Report, Tally, judge_run, random_text};
-use std::sync::atomic::{AtomicU64, Ordering};
+use happens_before_test::parallel;
 
 /// Enough for everything to happen.
 const RUNS: u64 = 3_000;
+
+/// What only the full number of runs reaches, as `Tally::missing` names it. The short run must reach
+/// everything else.
+const TOO_RARE_FOR_THE_SHORT_RUN: &[&str] = &[];
 
 /// Plays these seeds on all cores; every report with its seed, in order of seeds.
 pub fn reports(seeds: std::ops::Range<u64>, bugs: &[String]) -> Vec<(u64, Report)> {
@@ -18,25 +22,10 @@ pub fn play_all(
     seeds: std::ops::Range<u64>,
     text: impl Fn(u64) -> String + Sync,
 ) -> Vec<(u64, Report)> {
-    let next = AtomicU64::new(seeds.start);
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    let work = || {
-        let mut mine = Vec::new();
-        loop {
-            let seed = next.fetch_add(1, Ordering::Relaxed);
-            if seed >= seeds.end {
-                return mine;
-            }
-            let report = judge_run(&text(seed), Extent::of_seed(seed, true));
-            mine.push((seed, report.expect("a random run is a text")));
-        }
-    };
-    let mut all: Vec<(u64, Report)> = std::thread::scope(|scope| {
-        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
-        threads.into_iter().flat_map(|thread| thread.join().expect("no panic")).collect()
-    });
-    all.sort_by_key(|(seed, _)| *seed);
-    all
+    parallel::map(seeds, parallel::cores(), |seed| {
+        let report = judge_run(&text(seed), Extent::of_seed(seed, true));
+        (seed, report.expect("a random run is a text"))
+    })
 }
 
 #[test]
@@ -53,7 +42,7 @@ fn a_sweep_does_not_miss_what_cannot_happen() {
 fn random_runs_hold_and_reach_everything() {
     let mut tally = Tally::default();
     let seeds = crate::test_seeds::test_seeds(RUNS);
-    let few = seeds.end < RUNS;
+    let excused = if seeds.end < RUNS { TOO_RARE_FOR_THE_SHORT_RUN } else { &[] };
     for (seed, report) in reports(seeds, &[]) {
         let next = seed + 1;
         assert!(
@@ -71,7 +60,10 @@ fn random_runs_hold_and_reach_everything() {
             println!("{heading:<12}{name:<26}{:>12}", count.times);
         }
     }
-    assert!(few || tally.missing().is_empty(), "never happened: {:?}", tally.missing());
+    assert!(tally.runs >= 100, "a tally of fewer runs reports nothing as missing");
+    let mut missing = tally.missing();
+    missing.retain(|name| !excused.contains(&name.as_str()));
+    assert_eq!(missing, [""; 0], "these never happened");
     let (steps, answered) = tally.median();
     assert!(steps >= 5_000 && answered >= 100, "the median run: {steps} steps, {answered} answers");
 }
