@@ -2,7 +2,7 @@
 //! state and their own clocks.
 
 use super::Node;
-use super::declare::check;
+use super::declare::Invariant;
 use super::message::Record;
 use crate::check::{Check, Violation};
 use crate::chunks::Chunked;
@@ -49,7 +49,7 @@ impl Check<Node> for Invariants {
             Node::Store(_) => {
                 let mut report = |what: Found| {
                     if let Found::Lost(statement) = what {
-                        found.push(Violation::at_node(check::NO_LOST_UPDATE, node, statement));
+                        found.push(Invariant::NoLostUpdate.violated_at(node, statement));
                     }
                 };
                 for effect in fresh {
@@ -94,7 +94,7 @@ impl Invariants {
                 let statement =
                     format!("{} and {} rely on the lock of {lock}.", name(*other), name(node));
                 let nodes = alloc::vec![*other, node];
-                let violation = Violation::at_node(check::ONE_HOLDER, node, statement);
+                let violation = Invariant::OneHolder.violated_at(node, statement);
                 found.push(Violation { nodes, ..violation });
             }
         }

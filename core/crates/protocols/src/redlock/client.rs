@@ -1,11 +1,12 @@
 //! A client of Redlock, step by step as the Redis documentation has it, and then the file: read,
 //! change, look at the time, write.
 
-use super::declare::event;
+use super::declare::Event;
 use super::message::{Message, Mine};
 use super::{Config, Node, Rule, Timer};
 use crate::common::files::{self, Answer, Command, File, Write};
 use crate::fencing::{Lease, Rates, Token};
+use crate::kit::Emit;
 use crate::machine::Text;
 use crate::process::{NodeId, RequestId, WriteId};
 use crate::renaming::PerNode;
@@ -160,14 +161,14 @@ impl Client {
             return;
         }
         open.validity = Some(validity);
-        cx.mark(event::HOLD, None, 0, 0);
+        cx.emit(Event::Hold, None, 0, 0);
         self.ask_store(Phase::Fetching, cx);
     }
 
     /// Step 5: "it will try to unlock all the instances (even the instances it believed it was
     /// not able to lock)", and tries again "after a random delay".
     fn fail(&mut self, cx: &mut Context) {
-        cx.mark(event::FAIL, None, 0, 0);
+        cx.emit(Event::Fail, None, 0, 0);
         self.start_over(cx);
     }
 
@@ -215,7 +216,7 @@ impl Client {
                 open.read = files.clone();
                 open.phase = Phase::Working;
                 cx.cancel_timer(Timer::Retry);
-                cx.mark(event::WORK, None, 0, 0);
+                cx.emit(Event::Work, None, 0, 0);
                 cx.set_timer(Timer::Work, self.config.work_us);
             }
             files::Told::Written { id, files } if *id == open.id => {
@@ -247,11 +248,11 @@ impl Client {
         let now_us = cx.now_us();
         let validity = self.open.as_ref().and_then(|open| open.validity);
         if validity.is_none_or(|validity| !validity.holds_at(now_us)) {
-            cx.mark(event::LATE, None, 0, 0);
+            cx.emit(Event::Late, None, 0, 0);
             self.start_over(cx);
             return;
         }
-        cx.mark(event::CHECK, None, 0, 0);
+        cx.emit(Event::Check, None, 0, 0);
         self.ask_store(Phase::Writing, cx);
     }
 

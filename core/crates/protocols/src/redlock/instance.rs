@@ -1,13 +1,9 @@
 //! An instance: a lock is a key with a random value and a time to live. It knows no other.
 
-use super::declare::event;
+use super::declare::Event;
 use super::message::{Message, Mine, Record};
 use super::{Config, Node, Rule};
-use crate::machine::Text;
-use crate::process::{NodeId, Stored, WriteId};
-use alloc::rc::Rc;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
+use crate::kit::*;
 use litemap::LiteMap;
 
 type Context<'a> = crate::process::Context<'a, Node>;
@@ -26,22 +22,15 @@ impl Instance {
     /// From what is on disk.
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: Disk<Record>,
         cx: &Context,
-    ) -> Result<Instance, crate::process::Refusal> {
+    ) -> Result<Instance, BootError> {
         let mut locks = LiteMap::new();
-        for stored in disk {
-            match stored {
-                Stored::Record(Record::Set(name, mine, until_us)) => {
-                    locks.insert(name.clone(), (*mine, *until_us));
-                }
-                Stored::Record(Record::Deleted(name)) => {
-                    locks.remove(name);
-                }
-                Stored::Record(Record::File(_)) | Stored::Torn => {}
-                Stored::Corrupt => return Err(crate::process::Refusal("a record is corrupt")),
-            }
-        }
+        replay(disk, |record, _| match record {
+            Record::Set(name, mine, until_us) => _ = locks.insert(name.clone(), (*mine, *until_us)),
+            Record::Deleted(name) => _ = locks.remove(name),
+            Record::File(_) => {}
+        })?;
         if !config.rules.is_on(Rule::KeepLocks) {
             locks = LiteMap::new();
         }
@@ -87,12 +76,12 @@ impl Instance {
                 cx.send(from, Message::No(mine), WriteId::NONE);
                 return;
             }
-            cx.mark(event::EXPIRE, Some(held.client), 0, 0);
+            cx.emit(Event::Expire, Some(held.client), 0, 0);
         }
         let until_us = now_us.saturating_add(self.config.ttl_us);
         self.locks.insert(name.clone(), (mine, until_us));
         let write = cx.write(Record::Set(name.clone(), mine, until_us));
-        cx.mark(event::SET, Some(from), 0, 0);
+        cx.emit(Event::Set, Some(from), 0, 0);
         cx.send(from, Message::Yes(mine), write);
     }
 
@@ -103,7 +92,7 @@ impl Instance {
         if held == mine || !self.config.rules.is_on(Rule::OwnValue) {
             self.locks.remove(name);
             cx.write(Record::Deleted(name.clone()));
-            cx.mark(event::DELETE, Some(from), 0, 0);
+            cx.emit(Event::Delete, Some(from), 0, 0);
         }
     }
 }

@@ -1,5 +1,6 @@
 //! What Redlock's nodes send each other and what they write to disk.
 
+use super::declare::Kind;
 use crate::common::files;
 use crate::machine::Text;
 use crate::process::{NodeId, Wire};
@@ -35,18 +36,21 @@ pub enum Message {
 impl Wire for Message {
     fn kind(&self) -> u8 {
         match self {
-            Message::Set(..) => 0,
-            Message::Yes(_) => 1,
-            Message::No(_) => 2,
-            Message::Delete(..) => 3,
-            Message::ToStore(files::Ask::Fetch { .. }) => 4,
-            Message::Stored(files::Told::Fetched { .. }) => 5,
-            Message::ToStore(files::Ask::Write { .. }) => 6,
-            Message::Stored(files::Told::Written { .. }) => 7,
-            Message::Stored(files::Told::Refused { .. } | files::Told::Conflict { .. }) => 8,
-            Message::ToStore(files::Ask::Read { .. }) => 9,
-            Message::Stored(files::Told::Content { .. }) => 10,
+            Message::Set(..) => Kind::Set,
+            Message::Yes(_) => Kind::Yes,
+            Message::No(_) => Kind::No,
+            Message::Delete(..) => Kind::Delete,
+            Message::ToStore(files::Ask::Fetch { .. }) => Kind::Fetch,
+            Message::Stored(files::Told::Fetched { .. }) => Kind::Fetched,
+            Message::ToStore(files::Ask::Write { .. }) => Kind::Write,
+            Message::Stored(files::Told::Written { .. }) => Kind::Written,
+            Message::Stored(files::Told::Refused { .. } | files::Told::Conflict { .. }) => {
+                Kind::Conflict
+            }
+            Message::ToStore(files::Ask::Read { .. }) => Kind::Read,
+            Message::Stored(files::Told::Content { .. }) => Kind::Content,
         }
+        .index()
     }
 }
 

@@ -1,6 +1,6 @@
 //! Files and names, as the clients of a lock service believe that they see them.
 
-use crate::declare::{Argument, Operation};
+use crate::kit::{Argument, Operation, operation, operations};
 use crate::machine::{Machine, Text};
 use crate::scenario::ast::OperationCall;
 use alloc::format;
@@ -53,25 +53,20 @@ pub enum Command {
     Claim(Text, Text),
 }
 
+operations! {
+    pub enum Op {
+        Edit = operation("edit", &[Argument::Key, Argument::Value],
+            "Locks a file, reads it, adds a value and writes it back."),
+        Both = operation("both", &[Argument::Key, Argument::Key, Argument::Value],
+            "Edits two files, taking their locks in this order."),
+        Read = operation("read", &[Argument::Key], "Reads a file without a lock."),
+        Claim = operation("claim", &[Argument::Key, Argument::Value],
+            "Registers a name for somebody, if nobody has it yet."),
+    }
+}
+
 /// The operations that these commands come from.
-pub const OPERATIONS: &[Operation] = &[
-    Operation {
-        name: "edit",
-        arguments: &[Argument::Key, Argument::Value],
-        about: "Locks a file, reads it, adds a value and writes it back.",
-    },
-    Operation {
-        name: "both",
-        arguments: &[Argument::Key, Argument::Key, Argument::Value],
-        about: "The same with two files; their locks are taken in this order.",
-    },
-    Operation { name: "read", arguments: &[Argument::Key], about: "Reads a file without a lock." },
-    Operation {
-        name: "claim",
-        arguments: &[Argument::Key, Argument::Value],
-        about: "Registers a name for somebody, if nobody has it yet.",
-    },
-];
+pub const OPERATIONS: &[Operation] = Op::TABLE;
 
 impl Command {
     /// One of `OPERATIONS`; `fresh` stands for a value left out.
@@ -80,12 +75,11 @@ impl Command {
             |place: usize| call.arguments.get(place).map(|text| -> Text { text.as_str().into() });
         let value = |place: usize| argument(place).unwrap_or_else(|| fresh.to_string().into());
         let key = argument(0)?;
-        Some(match &*call.name {
-            "edit" => Command::Edit(key, value(1)),
-            "both" => Command::Both(key, argument(1)?, value(2)),
-            "read" => Command::Read(key),
-            "claim" => Command::Claim(key, value(1)),
-            _ => return None,
+        Some(match Op::of(call)? {
+            Op::Edit => Command::Edit(key, value(1)),
+            Op::Both => Command::Both(key, argument(1)?, value(2)),
+            Op::Read => Command::Read(key),
+            Op::Claim => Command::Claim(key, value(1)),
         })
     }
 

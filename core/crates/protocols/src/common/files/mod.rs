@@ -7,6 +7,7 @@ mod machine;
 mod store;
 mod watch;
 
+pub(crate) use machine::Op;
 pub use machine::{Answer, Command, File, Files, OPERATIONS};
 pub use store::{Ask, Guard, Outcome, Record, Storage, Told, Write};
 pub use watch::{Found, Watch};

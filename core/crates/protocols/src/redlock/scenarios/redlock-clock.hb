@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1740
 # summary: How a clock that is set gives one lock of five machines to two clients.
-# keywords: 
+# keywords: Redlock, Redis, clock jump, wall clock, mutual exclusion
 # digest: fc29da2cb3d14b39 (world 3, redlock 3)
 
 scenario "Five independent locks, and a clock"

@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1760
 # summary: What a store can do when its clients' locks come without tokens.
-# keywords: 
+# keywords: Redlock, compare-and-set, optimistic concurrency, lost update
 # digest: 069389ff551ce0e4 (world 3, redlock 3)
 
 scenario "The same pause, and a store that compares"

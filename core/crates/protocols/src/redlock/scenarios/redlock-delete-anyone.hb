@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1790
 # summary: Why every client sets a value of its own, and deletes only that.
-# keywords: 
+# keywords: Redlock, lock ownership, time to live, mutual exclusion
 # digest: a209b6c983c49e65 (world 3, redlock 3)
 
 scenario "Deleted in good faith"

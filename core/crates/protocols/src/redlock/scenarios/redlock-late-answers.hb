@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1770
 # summary: Why the time that it took to get a lock has to be taken off it.
-# keywords: 
+# keywords: Redlock, time to live, process pause, lock validity
 # digest: c190122821c456d7 (world 3, redlock 3)
 
 scenario "Answers from before the pause"

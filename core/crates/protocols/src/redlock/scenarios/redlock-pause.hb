@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1750
 # summary: Why a pause at the wrong moment passes every check that a client can make.
-# keywords: 
+# keywords: Redlock, process pause, garbage collection, fencing token, lost update
 # digest: 05100599d96e4ced (world 3, redlock 3)
 
 scenario "Five independent locks, and a pause"

@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1780
 # summary: Why a lock of a majority must survive the restart of each machine.
-# keywords: 
+# keywords: Redlock, crash recovery, persistence, quorum intersection
 # digest: 786824385f94f269 (world 3, redlock 3)
 
 scenario "An instance that comes back empty"

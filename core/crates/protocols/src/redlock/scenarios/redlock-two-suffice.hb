@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1800
 # summary: Why less than a majority is no lock.
-# keywords: 
+# keywords: Redlock, majority, quorum intersection, mutual exclusion
 # digest: dc2c7d079577e71f (world 3, redlock 3)
 
 scenario "Two of five"
