@@ -7,7 +7,7 @@
 
 use super::committed::{Committed, Replay};
 use super::configuration::{Configuration, majority};
-use super::declare::{check, event};
+use super::declare::{Event, Invariant};
 use super::snapshot::Snapshot;
 use super::{Compacted, Entries, Entry, Node, Record, Role};
 use crate::check::{Check, Violation};
@@ -224,7 +224,7 @@ impl<M: Replicated> Check<Node<M>> for Invariants<M> {
                         found.push(removes_committed(node, left + 1));
                     }
                 }
-                Effect::Mark(mark) if mark.event == event::COMMIT => {
+                Effect::Mark(mark) if mark.event == Event::Commit.index() => {
                     let before = &self.servers[node.index()].configuration;
                     let in_use = written.or(before.as_ref());
                     deciding = in_use.filter(|it| !it.is(server.configuration())).cloned();
@@ -335,7 +335,7 @@ impl<M: Replicated> Invariants<M> {
             return;
         };
         let statement = format!("{} went back: {what}.", name(node));
-        found.push(Violation::at_node(check::MONOTONIC, node, statement));
+        found.push(Invariant::Monotonic.violated_at(node, statement));
     }
 
     /// The log up to the entry of this index and term as the first server had it, and which.
@@ -400,7 +400,7 @@ impl<M: Replicated> Invariants<M> {
             nodes,
             epoch: term,
             index,
-            ..Violation::at_node(check::LOG_MATCHING, node, statement)
+            ..Invariant::LogMatching.violated_at(node, statement)
         });
     }
 
@@ -413,8 +413,7 @@ impl<M: Replicated> Invariants<M> {
             found.push(Violation {
                 nodes: alloc::vec![first, node],
                 epoch: term,
-                ..Violation::at_node(
-                    check::ELECTION_SAFETY,
+                ..Invariant::ElectionSafety.violated_at(
                     node,
                     format!("Two leaders in term {term}: {} and {}.", name(first), name(node)),
                 )
@@ -441,8 +440,7 @@ impl<M: Replicated> Invariants<M> {
             cells: alloc::vec![(node, index)],
             epoch: term,
             index,
-            ..Violation::at_node(
-                check::LEADER_COMPLETENESS,
+            ..Invariant::LeaderCompleteness.violated_at(
                 node,
                 format!("{} leads term {term} without the committed entry {index}.", name(node)),
             )
@@ -467,8 +465,7 @@ impl<M: Replicated> Invariants<M> {
             Some(_) => found.push(Violation {
                 cells: alloc::vec![(node, index)],
                 index,
-                ..Violation::at_node(
-                    check::STATE_MACHINE_SAFETY,
+                ..Invariant::StateMachineSafety.violated_at(
                     node,
                     format!("{} applies another entry {index} than others did.", name(node)),
                 )
@@ -511,9 +508,7 @@ impl<M: Replicated> Invariants<M> {
         found.push(Violation {
             cells: alloc::vec![(node, index)],
             index,
-            ..Violation::at_node(
-                check::DURABILITY,
-                node,
+            ..Invariant::Durability.violated_at(node,
                 format!(
                     "{} takes entry {index} for committed, but it is on {holders} of {servers} disks.",
                     name(node)
@@ -543,7 +538,7 @@ impl<M: Replicated> Invariants<M> {
         let statement = format!("{}'s snapshot up to entry {index} {lacks}.", name(node));
         found.push(Violation {
             index,
-            ..Violation::at_node(check::STATE_MACHINE_SAFETY, node, statement)
+            ..Invariant::StateMachineSafety.violated_at(node, statement)
         });
     }
 }
@@ -558,7 +553,7 @@ fn leader_rewrites(node: NodeId, term: u64, index: u64) -> Violation {
         epoch: term,
         index,
         cells: alloc::vec![(node, index)],
-        ..Violation::at_node(check::LEADER_APPEND_ONLY, node, statement)
+        ..Invariant::LeaderAppendOnly.violated_at(node, statement)
     }
 }
 
@@ -567,6 +562,6 @@ fn removes_committed(node: NodeId, index: u64) -> Violation {
     Violation {
         index,
         cells: alloc::vec![(node, index)],
-        ..Violation::at_node(check::LEADER_COMPLETENESS, node, statement)
+        ..Invariant::LeaderCompleteness.violated_at(node, statement)
     }
 }

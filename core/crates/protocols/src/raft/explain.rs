@@ -1,16 +1,16 @@
 //! Why a violation of Raft came about, in one sentence with times, read off the trace.
 
-use super::declare::{check, event};
+use super::declare::{Event, Invariant};
 use crate::check::Violation;
-use crate::world::{Cause, Event, What};
+use crate::world::{Cause, Event as TraceEvent, What};
 use alloc::format;
 use alloc::string::String;
 
 /// The cause of a violation.
-pub fn explain(violation: &Violation, trace: &[Event], names: &[String]) -> Cause {
+pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let before = &trace[..(violation.event as usize).min(trace.len())];
-    let cause = match violation.check {
-        check::ELECTION_SAFETY => double_vote(violation, before, names),
+    let cause = match Invariant::at(violation.check) {
+        Some(Invariant::ElectionSafety) => double_vote(violation, before, names),
         _ => None,
     };
     cause.or_else(|| history_of_entry(violation, before, names)).unwrap_or_default()
@@ -22,15 +22,13 @@ fn at(time_us: u64) -> String {
 }
 
 /// A voter that gave its vote to two leaders of one term.
-fn double_vote(violation: &Violation, trace: &[Event], names: &[String]) -> Option<Cause> {
-    let of_term = |event: &&Event| {
-        event.what == What::Mark
-            && event.sub == event::VOTE
-            && u64::from(event.a) == violation.epoch
+fn double_vote(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Option<Cause> {
+    let of_term = |event: &&TraceEvent| {
+        Event::of(event) == Some(Event::Vote) && u64::from(event.a) == violation.epoch
     };
-    let votes: alloc::vec::Vec<&Event> = trace.iter().filter(of_term).collect();
+    let votes: alloc::vec::Vec<&TraceEvent> = trace.iter().filter(of_term).collect();
     for (place, second) in votes.iter().enumerate() {
-        let twice = |first: &&&Event| first.node == second.node && first.peer != second.peer;
+        let twice = |first: &&&TraceEvent| first.node == second.node && first.peer != second.peer;
         let Some(first) = votes[..place].iter().find(twice) else { continue };
         let lost = trace.iter().find(|event| {
             event.node == second.node
@@ -55,12 +53,17 @@ fn double_vote(violation: &Violation, trace: &[Event], names: &[String]) -> Opti
 }
 
 /// Who committed the entry, and who was elected since.
-fn history_of_entry(violation: &Violation, trace: &[Event], names: &[String]) -> Option<Cause> {
-    let mark = |event: &Event, which: u8| event.what == What::Mark && event.sub == which;
+fn history_of_entry(
+    violation: &Violation,
+    trace: &[TraceEvent],
+    names: &[String],
+) -> Option<Cause> {
     let committed = trace.iter().find(|event| {
-        mark(event, event::COMMIT) && violation.index > 0 && u64::from(event.b) >= violation.index
+        Event::of(event) == Some(Event::Commit)
+            && violation.index > 0
+            && u64::from(event.b) >= violation.index
     });
-    let elected = trace.iter().rev().find(|event| mark(event, event::LEADER));
+    let elected = trace.iter().rev().find(|event| Event::of(event) == Some(Event::Leader));
     let fault = trace
         .iter()
         .rev()

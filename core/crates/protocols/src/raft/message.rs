@@ -2,6 +2,7 @@
 //! with volatile state.
 
 use super::configuration::Configuration;
+use super::declare::Kind;
 use super::snapshot::{Item, Snapshot};
 use crate::kit::client::ClientReply;
 use crate::machine::{KeyValue, Replicated};
@@ -211,30 +212,29 @@ impl<M: Replicated> Message<M> {
     }
 }
 
-pub use crate::released::raft_kind as kind;
-
 impl<M: Replicated> Wire for Message<M> {
     fn kind(&self) -> u8 {
         match self {
-            Message::RequestVote(_) => kind::VOTE_REQUEST,
-            Message::Vote(vote) if vote.granted => kind::VOTE_GRANTED,
-            Message::Vote(_) => kind::VOTE_REFUSED,
-            Message::AppendEntries(append) if append.entries.is_empty() => kind::HEARTBEAT,
-            Message::AppendEntries(_) => kind::APPEND,
-            Message::Appended(Appended { outcome: Outcome::Refused { .. }, .. }) => kind::REFUSED,
-            Message::Appended(appended) if appended.heartbeat => kind::BEAT,
-            Message::Appended(_) => kind::STORED,
-            Message::Request(..) => kind::REQUEST,
-            Message::Reply(_, ClientReply::Result(_)) => kind::REPLY,
-            Message::Reply(_, ClientReply::Elsewhere(_)) => kind::REDIRECT,
-            Message::PreVote(_) => kind::PRE_VOTE_REQUEST,
-            Message::PreVoted(vote) if vote.granted => kind::PRE_VOTE_GRANTED,
-            Message::PreVoted(_) => kind::PRE_VOTE_REFUSED,
-            Message::TimeoutNow(_) => kind::TIMEOUT_NOW,
-            Message::InstallSnapshot(_) => kind::SNAPSHOT,
-            Message::Installed(installed) if installed.done => kind::INSTALLED,
-            Message::Installed(_) => kind::RECEIVED,
+            Message::RequestVote(_) => Kind::VoteRequest,
+            Message::Vote(vote) if vote.granted => Kind::VoteGranted,
+            Message::Vote(_) => Kind::VoteRefused,
+            Message::AppendEntries(append) if append.entries.is_empty() => Kind::Heartbeat,
+            Message::AppendEntries(_) => Kind::Append,
+            Message::Appended(Appended { outcome: Outcome::Refused { .. }, .. }) => Kind::Refused,
+            Message::Appended(appended) if appended.heartbeat => Kind::Beat,
+            Message::Appended(_) => Kind::Stored,
+            Message::Request(..) => Kind::Request,
+            Message::Reply(_, ClientReply::Result(_)) => Kind::Reply,
+            Message::Reply(_, ClientReply::Elsewhere(_)) => Kind::Redirect,
+            Message::PreVote(_) => Kind::PreVoteRequest,
+            Message::PreVoted(vote) if vote.granted => Kind::PreVoteGranted,
+            Message::PreVoted(_) => Kind::PreVoteRefused,
+            Message::TimeoutNow(_) => Kind::TimeoutNow,
+            Message::InstallSnapshot(_) => Kind::Snapshot,
+            Message::Installed(installed) if installed.done => Kind::Installed,
+            Message::Installed(_) => Kind::Received,
         }
+        .index()
     }
 
     fn epoch(&self) -> u64 {

@@ -18,77 +18,32 @@ mod snapshot;
 mod tests;
 mod why_not;
 
+pub use crate::released::raft_kind as kind;
 pub use check::Invariants;
 pub use configuration::Configuration;
+pub use declare::Config;
 pub use log::Log;
 pub use message::{
     AppendEntries, Appended, Compacted, Content, Entries, Entry, InstallSnapshot, Installed, Later,
-    Message, Outcome, Record, RequestVote, Vote, kind,
+    Message, Outcome, Record, RequestVote, Vote,
 };
 pub use rules::{Rule, Rules};
 pub use server::{Partial, Progress, ReadMode, Role, Sending, Server};
 pub use snapshot::{Item, Sessions, Snapshot};
 
-use crate::check::Violation;
-use crate::declare::Declaration;
-use crate::kit::client::{Client, RetryPolicy, Served, first_server};
+pub(crate) use declare::{Event, Kind, State};
+
+use crate::kit::*;
 use crate::machine::{Command, KeyValue, Replicated};
-use crate::process::{
-    Cells, Context, DiskEvent, Face, Inspection, NodeId, Process, Refusal, RequestId, Stored,
-};
-use crate::scenario::ast::OperationCall;
-use crate::view::{Cell, Safety, Votes};
-use crate::world::{Because, Cause, Event, Protocol, Question, Scene, Setup};
-use alloc::rc::Rc;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
 use configuration::Servers;
 use core::borrow::Borrow;
-pub(crate) use declare::event;
+use declare::Admin;
 
 /// The field `log` names the terms of so many last entries.
 const TERMS_SHOWN: usize = 200;
 
 /// The protocol.
 pub struct Raft;
-
-/// Parameters and rules of a run.
-#[derive(Clone, Debug, Hash)]
-pub struct Config {
-    /// Which rules are on.
-    pub rules: Rules,
-    /// Between heartbeats, µs.
-    pub heartbeat_us: u64,
-    /// Range of election timeouts, µs.
-    pub election_us: (u64, u64),
-    /// So many servers, the first ones, are the initial configuration; 0: all.
-    pub members: u16,
-    /// A leader begins its term with an entry of its own (§8, dissertation §6.4).
-    pub no_op: bool,
-    /// A snapshot when so many entries are applied since the last one; 0: only when told.
-    pub snapshot_every: u64,
-    /// So many items of a snapshot travel in one message.
-    pub snapshot_chunk: usize,
-    /// The clients' patience.
-    pub patience: RetryPolicy,
-    /// For each client the server it speaks to first.
-    pub first_servers: Vec<Option<NodeId>>,
-    /// A server asks first whether it could win (dissertation §9.6).
-    pub pre_vote: bool,
-    /// A leader without a majority steps down (dissertation §6.2), and who hears a leader
-    /// ignores candidates (§4.2.3).
-    pub check_quorum: bool,
-    /// How reads are answered (dissertation §6.4).
-    pub reads: ReadMode,
-    /// How much faster one clock may run than another, millionths (dissertation §6.4.1).
-    pub drift_ppm: u64,
-    /// Entries in one AppendEntries.
-    pub batch: u64,
-    /// Entries sent to one follower and not acknowledged.
-    pub in_flight: u64,
-    /// Entries worth a message while others are on their way.
-    pub gather: u64,
-}
 
 /// Raft's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -105,128 +60,127 @@ pub enum Timer {
     Transfer,
 }
 
-/// A server or a client of a cluster that replicates the machine `M`.
-#[derive(Clone, Debug, Hash)]
-#[allow(clippy::large_enum_variant, reason = "a box would cost servers in every step")]
-pub enum Node<M: Replicated = KeyValue> {
-    /// Of the cluster.
-    Server(Server<M>),
-    /// Outside it.
-    Client(Client<Node<M>>),
+nodes! {
+    /// A server or a client of a cluster that replicates the machine `M`.
+    #[derive(Clone, Debug, Hash)]
+    #[allow(clippy::large_enum_variant, reason = "a box would cost servers in every step")]
+    pub enum Node<M: Replicated = KeyValue> {
+        Server(Server<M>),
+        Client(Client<Node<M>>),
+    }
+    impl<M: Replicated> Process for Node<M> {
+        type Message = Message<M>;
+        type Record = Record<M>;
+        type Request = M::Command;
+        type Response = M::Answer;
+        type Timer = Timer;
+        type Config = Config;
+    }
 }
 
-impl<M: Replicated> Served for Node<M> {
-    fn ask(id: RequestId, request: &M::Command) -> Message<M> {
+impl<M: Replicated> ClientProtocol for Node<M> {
+    const RETRY_TIMER: Timer = Timer::Retry;
+    const CLIENT_STATUS: NodeStatus = State::Client.status();
+
+    fn client(config: &Config, cx: &Context<Self>) -> Client<Self> {
+        Client::new(first_server(cx, &config.first_servers, 0), config.patience)
+    }
+
+    fn request(id: RequestId, request: &M::Command) -> Message<M> {
         Message::Request(id, request.clone())
     }
-    const RETRY: Timer = Timer::Retry;
+
+    #[inline]
+    fn reply(message: &Message<M>) -> Option<(RequestId, ClientReply<M::Answer>)> {
+        let Message::Reply(id, reply) = message else { return None };
+        Some((*id, reply.clone()))
+    }
 }
 
-impl<M: Replicated> Process for Node<M> {
-    type Message = Message<M>;
-    type Record = Record<M>;
-    type Request = M::Command;
-    type Response = M::Answer;
-    type Timer = Timer;
-    type Config = Config;
-
+impl<M: Replicated> Actor<Node<M>> for Server<M> {
     fn boot(
-        cx: &mut Context<Self>,
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record<M>>>,
-    ) -> Result<Self, Refusal> {
-        if cx.role() == crate::process::Role::Server {
-            return Server::boot(config, disk, cx).map(Node::Server);
-        }
-        let target = first_server(cx, &config.first_servers, 0);
-        Ok(Node::Client(Client::new(target, config.patience)))
+        disk: Disk<Record<M>>,
+        cx: &mut Context<Node<M>>,
+    ) -> Result<Self, BootError> {
+        Server::boot(config, disk, cx)
     }
 
-    fn on_message(&mut self, from: NodeId, message: &Message<M>, cx: &mut Context<Self>) {
-        match (self, message) {
-            (Node::Server(server), message) => server.on_message(from, message, cx),
-            (Node::Client(client), Message::Reply(id, said)) => client.on_said(from, *id, said, cx),
-            (Node::Client(_), _) => {}
-        }
+    #[inline]
+    fn on_message(&mut self, from: NodeId, message: &Message<M>, cx: &mut Context<Node<M>>) {
+        Server::on_message(self, from, message, cx);
     }
 
-    fn on_timer(&mut self, timer: Timer, cx: &mut Context<Self>) {
-        match self {
-            Node::Server(server) => server.on_timer(timer, cx),
-            Node::Client(client) => client.on_retry(cx),
-        }
+    #[inline]
+    fn on_timer(&mut self, timer: Timer, cx: &mut Context<Node<M>>) {
+        Server::on_timer(self, timer, cx);
     }
 
-    fn on_order(&mut self, order: u8, arguments: &[u64], cx: &mut Context<Self>) {
-        if let Node::Server(server) = self {
-            server.on_order(order, arguments, cx);
-        }
+    fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context<Node<M>>) {
+        self.on_order(command, arguments, cx);
     }
 
-    fn on_request(&mut self, id: RequestId, request: &M::Command, cx: &mut Context<Self>) {
-        if let Node::Client(client) = self {
-            client.on_request(id, request, cx);
-        }
+    #[inline]
+    fn on_synced(&mut self, upto: WriteId, cx: &mut Context<Node<M>>) {
+        self.on_durable(upto, cx);
     }
 
-    fn on_disk(&mut self, event: DiskEvent, cx: &mut Context<Self>) {
-        let Node::Server(server) = self else { return };
-        match event {
-            DiskEvent::Durable(upto) => server.on_durable(upto, cx),
-            DiskEvent::Failed(_) => server.on_failed(cx),
-        }
+    fn on_sync_failed(&mut self, _: WriteId, cx: &mut Context<Node<M>>) {
+        self.on_failed(cx);
     }
 
-    fn face(&self) -> Face {
-        match self {
-            Node::Server(server) => {
-                let state = match server.role {
-                    Role::Follower => server.standing(),
-                    Role::Candidate { .. } => 1,
-                    Role::Leader(_) => 2,
-                    Role::PreCandidate { .. } => 4,
-                };
-                Face { state, epoch: server.current_term }
-            }
-            Node::Client(_) => Face { state: 3, epoch: 0 },
-        }
+    #[inline]
+    fn status(&self) -> NodeStatus {
+        self.state().in_epoch(self.current_term)
     }
 
     fn inspect(&self) -> Inspection<Timer> {
-        match self {
-            Node::Server(server) => Inspection { fields: server.fields(), ..self.glance() },
-            Node::Client(client) => client.inspect(),
+        let first = self.log.first_of_last(TERMS_SHOWN);
+        let before = (first > 1).then(|| "…".to_string());
+        let terms = self.log.iter_from(first).map(|entry| entry.term.to_string());
+        let terms: Vec<String> = before.into_iter().chain(terms).collect();
+        let name = |node: Option<NodeId>| node.map_or("none".to_string(), server_name);
+        let mut inspection = self
+            .summary()
+            .field("state", self.state().row().name)
+            .field("term", self.current_term)
+            .field("vote", name(self.voted_for))
+            .field("leader", name(self.leader))
+            .field("log", terms.join(" "))
+            .field("commit", self.commit_index)
+            .field("applied", self.last_applied)
+            .field("members", self.configuration().short());
+        if let Some(snapshot) = &self.snapshot {
+            inspection = inspection.field("snapshot", snapshot.last_index);
+        }
+        if let Role::Leader(progress) = &self.role {
+            let matched: Vec<String> = progress.iter().map(|p| p.matched.to_string()).collect();
+            let next: Vec<String> = progress.iter().map(|p| p.next.to_string()).collect();
+            inspection = inspection
+                .field("match", matched.join(" "))
+                .field("next", next.join(" "))
+                .field("reading", self.reads.waiting());
+        }
+        if let Some(target) = self.transfer_target() {
+            inspection = inspection.field("hands over to", server_name(target));
+        }
+        inspection.fields.extend(self.machine.fields());
+        inspection
+    }
+
+    fn summary(&self) -> Inspection<Timer> {
+        Inspection {
+            arc: (!self.leads()).then_some(Timer::Election),
+            votes: self.votes(),
+            state: self.machine.summary(),
+            ..Inspection::default()
         }
     }
 
-    fn glance(&self) -> Inspection<Timer> {
-        match self {
-            Node::Server(server) => Inspection {
-                arc: (!server.leads()).then_some(Timer::Election),
-                votes: server.votes(),
-                state: server.machine.summary(),
-                ..Inspection::default()
-            },
-            Node::Client(_) => Inspection::default(),
-        }
+    fn heap_size(&self, _: Option<&Self>) -> usize {
+        self.weight()
     }
 
-    fn weight(&self, _: Option<&Self>) -> usize {
-        match self {
-            Node::Server(server) => server.weight(),
-            Node::Client(client) => client.weight(),
-        }
-    }
-
-    fn cells(&self, most: usize) -> Cells {
-        match self {
-            Node::Server(server) => server.cells(most),
-            Node::Client(_) => Cells::default(),
-        }
-    }
-}
-
-impl<M: Replicated> Server<M> {
     fn cells(&self, most: usize) -> Cells {
         let durable_index = self.log.durable_index(self.durable);
         let safety = |index| {
@@ -250,47 +204,17 @@ impl<M: Replicated> Server<M> {
         let first = self.log.first_of_last(most);
         Cells { first, cells: (first..).zip(self.log.iter_from(first)).map(cell).collect() }
     }
+}
 
-    /// All that it says of itself.
-    fn fields(&self) -> Vec<(String, String)> {
-        let first = self.log.first_of_last(TERMS_SHOWN);
-        let before = (first > 1).then(|| "…".to_string());
-        let terms = self.log.iter_from(first).map(|entry| entry.term.to_string());
-        let terms: Vec<String> = before.into_iter().chain(terms).collect();
-        let name = |node: Option<NodeId>| {
-            node.map_or("none".to_string(), |node| alloc::format!("n{}", node.0 + 1))
-        };
-        let state = match &self.role {
-            Role::Follower => declare::DECLARATION.states[usize::from(self.standing())].name,
-            Role::Candidate { .. } => "candidate",
-            Role::Leader(_) => "leader",
-            Role::PreCandidate { .. } => "pre-candidate",
-        };
-        let mut fields = alloc::vec![
-            ("state".to_string(), state.to_string()),
-            ("term".to_string(), self.current_term.to_string()),
-            ("vote".to_string(), name(self.voted_for)),
-            ("leader".to_string(), name(self.leader)),
-            ("log".to_string(), terms.join(" ")),
-            ("commit".to_string(), self.commit_index.to_string()),
-            ("applied".to_string(), self.last_applied.to_string()),
-            ("members".to_string(), self.configuration().short()),
-        ];
-        if let Some(snapshot) = &self.snapshot {
-            fields.push(("snapshot".to_string(), snapshot.last_index.to_string()));
+impl<M: Replicated> Server<M> {
+    #[inline]
+    fn state(&self) -> State {
+        match self.role {
+            Role::Follower => self.standing(),
+            Role::Candidate { .. } => State::Candidate,
+            Role::Leader(_) => State::Leader,
+            Role::PreCandidate { .. } => State::PreCandidate,
         }
-        if let Role::Leader(progress) = &self.role {
-            let matched: Vec<String> = progress.iter().map(|p| p.matched.to_string()).collect();
-            fields.push(("match".to_string(), matched.join(" ")));
-            let next: Vec<String> = progress.iter().map(|p| p.next.to_string()).collect();
-            fields.push(("next".to_string(), next.join(" ")));
-            fields.push(("reading".to_string(), self.reads.waiting().to_string()));
-        }
-        if let Some(target) = self.transfer_target() {
-            fields.push(("hands over to".to_string(), name(Some(target))));
-        }
-        fields.extend(self.machine.fields());
-        fields
     }
 
     /// What a candidate has of what it needs. While two configurations are joint it needs a majority
@@ -331,32 +255,11 @@ impl Protocol for Raft {
     const RANDOM_RUNS: Option<&'static crate::world::RandomRuns> = Some(&random::RANDOM_RUNS);
 
     fn config(setup: &Setup) -> Config {
-        let of = |place: usize| setup.parameters[place];
-        let retry_us = of(declare::parameter::CLIENT_TIMEOUT).0;
-        let reads = ReadMode::of(of(declare::parameter::READS).0);
-        Config {
-            rules: Rules::without(setup.rules_off),
-            heartbeat_us: of(declare::parameter::HEARTBEAT).0,
-            election_us: of(declare::parameter::ELECTION),
-            members: of(declare::parameter::MEMBERS).0 as u16,
-            no_op: of(declare::parameter::NO_OP).0 == 1,
-            snapshot_every: of(declare::parameter::SNAPSHOT_EVERY).0,
-            snapshot_chunk: of(declare::parameter::SNAPSHOT_CHUNK).0.max(1) as usize,
-            patience: RetryPolicy {
-                retry_us,
-                pause_us: retry_us / 4,
-                tries: of(declare::parameter::CLIENT_TRIES).0 as u32,
-            },
-            first_servers: setup.first_servers.clone(),
-            pre_vote: of(declare::parameter::PRE_VOTE).0 == 1,
-            // Leases rely on servers that ignore candidates while they hear a leader.
-            check_quorum: of(declare::parameter::CHECK_QUORUM).0 == 1 || reads == ReadMode::Lease,
-            reads,
-            drift_ppm: of(declare::parameter::CLOCK_DRIFT_BOUND).0,
-            batch: of(declare::parameter::BATCH).0,
-            in_flight: of(declare::parameter::IN_FLIGHT).0,
-            gather: of(declare::parameter::GATHER).0,
-        }
+        let mut config = Config::new(setup);
+        config.snapshot_chunk = config.snapshot_chunk.max(1);
+        // Leases rely on servers that ignore candidates while they hear a leader.
+        config.check_quorum |= config.reads == ReadMode::Lease;
+        config
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
@@ -371,7 +274,7 @@ impl Protocol for Raft {
 
     fn ignores_command(node: &Node, order: u8, arguments: &[u64]) -> Option<&'static str> {
         let Node::Server(server) = node else { return None };
-        server.ignores_order(order, arguments)
+        server.ignores_order(Admin::at(order)?, arguments)
     }
 
     fn overrules(config: &Config, servers: u16, parameter: &str) -> Option<(u64, &'static str)> {
@@ -397,11 +300,11 @@ impl Protocol for Raft {
         })
     }
 
-    fn explain(violation: &Violation, trace: &[Event], names: &[String]) -> Cause {
+    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }
 
-    fn why_not(scene: &Scene<Raft>, question: Question) -> Vec<Because> {
+    fn why_not(scene: &WorldView<Raft>, question: Question) -> Vec<Reason> {
         why_not::why_not(scene, question)
     }
 }

@@ -1,5 +1,6 @@
 //! Hints for random scenarios.
 
+use super::declare::Admin;
 use crate::common::random::*;
 use crate::scenario::ast::{OrderCall, OrderWord, Selector, Timing};
 use alloc::string::ToString;
@@ -76,17 +77,17 @@ fn command(rng: &mut Rng, nodes: u64) -> Option<(Selector, OrderCall)> {
         Selector::Names(alloc::vec![server(rng.between(1, nodes))])
     };
     let one = |rng: &mut Rng| OrderWord::Node(server(rng.between(1, nodes)));
-    let (name, arguments) = match rng.between(0, 9) {
-        0 | 1 => ("snapshot", Vec::new()),
-        2 | 3 => ("transfer", alloc::vec![one(rng)]),
-        4 | 5 => ("add", alloc::vec![one(rng)]),
-        6 => ("remove", alloc::vec![one(rng)]),
-        7 => ("learner", alloc::vec![one(rng)]),
+    let (command, arguments) = match rng.between(0, 9) {
+        0 | 1 => (Admin::Snapshot, Vec::new()),
+        2 | 3 => (Admin::Transfer, alloc::vec![one(rng)]),
+        4 | 5 => (Admin::Add, alloc::vec![one(rng)]),
+        6 => (Admin::Remove, alloc::vec![one(rng)]),
+        7 => (Admin::Learner, alloc::vec![one(rng)]),
         _ => {
             let members = (1..=nodes).filter(|_| rng.percent(60)).map(server);
             let members: Vec<OrderWord> = members.map(OrderWord::Node).collect();
-            ("members", if members.is_empty() { alloc::vec![one(rng)] } else { members })
+            (Admin::Members, if members.is_empty() { alloc::vec![one(rng)] } else { members })
         }
     };
-    Some((whom, OrderCall { name: name.to_string(), arguments }))
+    Some((whom, OrderCall { name: command.row().name.to_string(), arguments }))
 }

@@ -16,7 +16,7 @@ pub use read::ReadMode;
 pub use snapshot::{Partial, Sending};
 
 use super::configuration::{Ahead, Configuration};
-use super::declare::order;
+use super::declare::Admin;
 use super::log::Log;
 use super::message::{Entry, Message, Record};
 use super::snapshot::{Sessions, Snapshot};
@@ -264,23 +264,24 @@ impl<M: Replicated> Server<M> {
 
     /// An operator's order.
     pub fn on_order(&mut self, order: u8, arguments: &[u64], cx: &mut Context<M>) {
-        match (order, arguments) {
-            (order::TRANSFER, &[target]) => self.transfer_leadership(NodeId(target as u16), cx),
-            (order::SNAPSHOT, _) => self.take_snapshot(cx),
-            (order::ADD | order::REMOVE | order::LEARNER | order::MEMBERS, servers) => {
-                self.on_members_order(order, servers, cx);
+        let Some(command) = Admin::at(order) else { return };
+        match (command, arguments) {
+            (Admin::Transfer, &[target]) => self.transfer_leadership(NodeId(target as u16), cx),
+            (Admin::Transfer, _) => {}
+            (Admin::Snapshot, _) => self.take_snapshot(cx),
+            (Admin::Add | Admin::Remove | Admin::Learner | Admin::Members, servers) => {
+                self.on_members_order(command, servers, cx);
             }
-            _ => {}
         }
     }
 
     /// Why [`on_order`](Self::on_order) would do nothing now, if that is so.
-    pub(super) fn ignores_order(&self, order: u8, arguments: &[u64]) -> Option<&'static str> {
+    pub(super) fn ignores_order(&self, order: Admin, arguments: &[u64]) -> Option<&'static str> {
         match (order, arguments) {
-            (order::SNAPSHOT, _) => (self.last_applied <= self.snapshot_index())
+            (Admin::Snapshot, _) => (self.last_applied <= self.snapshot_index())
                 .then_some("has applied no entry that is not in a snapshot"),
             _ if !self.leads() => Some("is not the leader"),
-            (order::TRANSFER, &[target]) => match NodeId(target as u16) {
+            (Admin::Transfer, &[target]) => match NodeId(target as u16) {
                 target if target == self.me => Some("is already the leader"),
                 target if self.configuration().votes(target) => None,
                 _ => Some("can only transfer leadership to a voting member"),

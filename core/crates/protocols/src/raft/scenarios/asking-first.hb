@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 930
 # summary: How a machine that was cut off comes back without deposing a good leader.
-# keywords: 
+# keywords: pre-vote, partition, disruptive server, leader election
 # digest: 73c8cf257856f7af (world 3, raft 2)
 
 scenario "Asking first"

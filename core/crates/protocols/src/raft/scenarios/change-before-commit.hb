@@ -1,7 +1,7 @@
 # chapter: Membership and compaction
 # position: 1160
 # summary: Why a new leader commits an entry of its own before it changes the members.
-# keywords: 
+# keywords: membership change, reconfiguration, no-op entry, leader completeness
 # digest: cf5406e3104b1254 (world 3, raft 2)
 
 scenario "The change that came too early"

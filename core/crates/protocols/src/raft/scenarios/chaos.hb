@@ -1,7 +1,7 @@
 # chapter: Start here
 # position: 30
 # summary: What a cluster goes through in four seconds of everything that can go wrong, unharmed.
-# keywords: 
+# keywords: chaos testing, fault injection, fault tolerance, consensus
 # digest: 3dc647fa9b2e8f62 (world 3, raft 2)
 
 scenario "Let chaos in"

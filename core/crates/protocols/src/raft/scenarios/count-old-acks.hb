@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 1000
 # summary: Why a leader counts only the acknowledgements of its own term.
-# keywords: 
+# keywords: term, stale acknowledgement, commit index, log replication
 # digest: 320b1c48edecb5d9 (world 3, raft 2)
 
 scenario "An answer from an earlier term"

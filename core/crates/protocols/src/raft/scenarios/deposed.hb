@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 950
 # summary: Why machines that reach only some of the others can keep all of them from working.
-# keywords: 
+# keywords: partial partition, leader election, liveness, check-quorum
 # digest: 1d0c6b14e990c8fa (world 3, raft 2)
 
 scenario "Deposed again and again"

@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 970
 # summary: Why an entry of an earlier term is not committed when a majority has it.
-# keywords: 
+# keywords: Figure 8, commit rule, term, log replication
 # digest: 96abeda1340a6357 (world 3, raft 2)
 
 scenario "Figure 8, with the rule"

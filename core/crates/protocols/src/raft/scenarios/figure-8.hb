@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 980
 # summary: How counting copies of old entries loses a write that a client was told of.
-# keywords: 
+# keywords: Figure 8, commit rule, lost write, leader completeness
 # digest: bd2c49043b8989a8 (world 3, raft 2)
 
 scenario "Figure 8"

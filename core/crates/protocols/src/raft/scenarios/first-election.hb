@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 870
 # summary: How five equals get one leader, with no one to appoint it.
-# keywords: 
+# keywords: leader election, election timeout, majority, term, consensus
 # digest: 8678d7742bb44d86 (world 3, raft 2)
 
 scenario "The first election"

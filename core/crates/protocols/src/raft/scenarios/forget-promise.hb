@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 940
 # summary: Why a machine that restarts must wait before it votes, where leaders read by lease.
-# keywords: 
+# keywords: leader lease, crash recovery, stale read, linearizability
 # digest: ba61a6aebefb72a6 (world 3, raft 2)
 
 scenario "A voter that did not wait"

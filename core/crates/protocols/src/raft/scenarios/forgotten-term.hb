@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 910
 # summary: Why the term must be on disk, too: who forgets it votes twice in it.
-# keywords: 
+# keywords: term, persistent state, crash recovery, split brain
 # digest: 1727da429b9cdfe9 (world 3, raft 2)
 
 scenario "The forgotten term"

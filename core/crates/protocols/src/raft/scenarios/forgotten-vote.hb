@@ -1,7 +1,7 @@
 # chapter: Start here
 # position: 40
 # summary: Why a vote must be on disk before it is sent: else two leaders share a term.
-# keywords: 
+# keywords: persistent state, crash recovery, split brain, election safety
 # digest: 4ef339c8a7acb8ee (world 3, raft 2)
 
 scenario "The forgotten vote"

@@ -1,7 +1,7 @@
 # chapter: Goals
 # position: 1820
 # summary: What five machines can lose, one after the other, and still keep every promise.
-# keywords: 
+# keywords: fault tolerance, majority, durability, quorum
 # digest: e4cdffeba5117ba9 (world 3, raft 2)
 
 scenario "Lose a majority and keep the data"

@@ -1,7 +1,7 @@
 # chapter: Goals
 # position: 1810
 # summary: What has to happen before a leader answers a read from the past.
-# keywords: 
+# keywords: stale read, linearizability, partition, stale leader
 # digest: 435b69e05b9ec629 (world 3, raft 2)
 
 scenario "Make a stale leader serve a read"

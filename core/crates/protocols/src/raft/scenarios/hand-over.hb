@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 960
 # summary: How a leader that has to go names its successor, and nobody waits for a timeout.
-# keywords: 
+# keywords: leadership transfer, TimeoutNow, leader election
 # digest: cfa044ebef1ea266 (world 3, raft 2)
 
 scenario "Handing over"

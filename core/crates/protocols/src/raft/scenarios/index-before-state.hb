@@ -1,7 +1,7 @@
 # chapter: Membership and compaction
 # position: 1240
 # summary: Why the index of the last applied entry is stored together with what it did.
-# keywords: 
+# keywords: snapshot, applied index, atomicity, crash recovery
 # digest: 14c2a49e3fd271ca (world 3, raft 2)
 
 scenario "Applied, says the index"

@@ -1,7 +1,7 @@
 # chapter: Membership and compaction
 # position: 1180
 # summary: Why two configurations that are joint must both agree.
-# keywords: 
+# keywords: joint consensus, membership change, quorum intersection
 # digest: 4db41b54a54576fb (world 3, raft 2)
 
 scenario "One majority for two"

@@ -1,7 +1,7 @@
 # chapter: Reads from a leader
 # position: 1080
 # summary: Why rounds of heartbeats are numbered: an old “yes” must not answer a new question.
-# keywords: 
+# keywords: read index, heartbeat, stale read, linearizability
 # digest: 827da48a0280cfe6 (world 3, raft 2)
 
 scenario "The late confirmation"

@@ -1,7 +1,7 @@
 # chapter: Start here
 # position: 10
 # summary: How four machines notice that their leader is dead, choose another, and lose nothing.
-# keywords: 
+# keywords: failover, leader election, election timeout, crash
 # digest: b2a91a79dc3c85b2 (world 3, raft 2)
 
 scenario "The leader dies"

@@ -1,7 +1,7 @@
 # chapter: Reads from a leader
 # position: 1110
 # summary: Why a leader that hands over gives up its lease the same moment.
-# keywords: 
+# keywords: leader lease, leadership transfer, stale read
 # digest: 962971527f71b7d7 (world 3, raft 2)
 
 scenario "Handed over, and still reading"

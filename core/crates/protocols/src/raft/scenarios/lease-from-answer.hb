@@ -1,7 +1,7 @@
 # chapter: Reads from a leader
 # position: 1100
 # summary: Why a lease counts from when the question left, not from when the answer came.
-# keywords: 
+# keywords: leader lease, message delay, stale read, linearizability
 # digest: 8bd685d40f60010c (world 3, raft 2)
 
 scenario "A lease from the answer on"

@@ -1,7 +1,7 @@
 # chapter: Reads from a leader
 # position: 1090
 # summary: Why a lease is shorter than an election timeout by as much as clocks may differ.
-# keywords: 
+# keywords: leader lease, clock drift, stale read
 # digest: 0ba1766286ca1151 (world 3, raft 2)
 
 scenario "A lease by a slow clock"

@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 1040
 # summary: Why a server that lost its disk must not come back as if nothing had happened.
-# keywords: 
+# keywords: disk loss, amnesia, durability, leader completeness
 # digest: e87579ae60ee7633 (world 3, raft 2)
 
 scenario "The new disk"

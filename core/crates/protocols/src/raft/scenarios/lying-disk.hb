@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 1050
 # summary: What a committed write is worth when a disk says “synced” and means its cache.
-# keywords: 
+# keywords: fsync, write cache, durability, power failure
 # digest: c6adc40eab8483bf (world 3, raft 2)
 
 scenario "The disk that lies"

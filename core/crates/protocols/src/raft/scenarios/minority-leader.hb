@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 890
 # summary: Why a leader can be wrong about being the leader, and why that costs no committed write.
-# keywords: 
+# keywords: partition, split brain, quorum, stale leader, CAP theorem
 # digest: d9c5964885208a20 (world 3, raft 2)
 
 scenario "The minority's leader"

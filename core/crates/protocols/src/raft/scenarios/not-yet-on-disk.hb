@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 1010
 # summary: Why an acknowledgement is a promise that has to survive a power cut.
-# keywords: 
+# keywords: fsync, durability, acknowledgement, power failure
 # digest: 7e1423800587fb10 (world 3, raft 2)
 
 scenario "Not yet on disk"

@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 900
 # summary: What becomes of a leader that slept through its own replacement, and of its last write.
-# keywords: 
+# keywords: stale leader, term, log truncation, uncommitted entry
 # digest: 16c04e8e2f4a787b (world 3, raft 2)
 
 scenario "The old leader returns"

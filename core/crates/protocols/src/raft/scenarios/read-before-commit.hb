@@ -1,7 +1,7 @@
 # chapter: Reads from a leader
 # position: 1070
 # summary: Why a new leader commits an entry of its own before it answers a read.
-# keywords: 
+# keywords: read index, no-op entry, stale read, linearizability
 # digest: b2f8b8d541e5dd5c (world 3, raft 2)
 
 scenario "A leader that reads too soon"

@@ -1,7 +1,7 @@
 # chapter: Reads from a leader
 # position: 1060
 # summary: Why a leader must not answer reads from its own memory: it may lead no longer.
-# keywords: 
+# keywords: stale read, read index, partition, linearizability
 # digest: 6c28eb5cdcadb460 (world 3, raft 2)
 
 scenario "A read on the wrong side"

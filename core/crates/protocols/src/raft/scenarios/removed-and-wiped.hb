@@ -1,7 +1,7 @@
 # chapter: Membership and compaction
 # position: 1190
 # summary: Why a machine that left a cluster must not come back empty under its old name.
-# keywords: 
+# keywords: membership change, disk loss, node identity, split brain
 # digest: 161a8d26c38b8c4a (world 3, raft 2)
 
 scenario "Removed, wiped, and asked again"

@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 1030
 # summary: Why a corrupt record is not a torn one: what stood there may have been promised.
-# keywords: 
+# keywords: disk corruption, torn write, checksum, crash recovery
 # digest: dda359612e77662b (world 3, raft 2)
 
 scenario "The rotten record"

@@ -1,7 +1,7 @@
 # chapter: Membership and compaction
 # position: 1140
 # summary: How a new machine gets what the others have, before it may decide with them.
-# keywords: 
+# keywords: membership change, catch-up, reconfiguration, log replication
 # digest: c32c6a6b792d3f5b (world 3, raft 2)
 
 scenario "A server joins"

@@ -1,7 +1,7 @@
 # chapter: Reads from a leader
 # position: 1120
 # summary: What a lease is worth when a clock is slower than all relied on.
-# keywords: 
+# keywords: clock drift, leader lease, stale read
 # digest: 0ba1766286ca1151 (world 3, raft 2)
 
 scenario "A clock slower than thought"

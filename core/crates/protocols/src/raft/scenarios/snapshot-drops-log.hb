@@ -1,7 +1,7 @@
 # chapter: Membership and compaction
 # position: 1220
 # summary: Why a follower keeps what lies behind a snapshot that its log agrees with.
-# keywords: 
+# keywords: snapshot, InstallSnapshot, log compaction, durability
 # digest: 814664dede25d563 (world 3, raft 2)
 
 scenario "The snapshot that came too late"

@@ -1,7 +1,7 @@
 # chapter: Membership and compaction
 # position: 1230
 # summary: Why a snapshot that is older than one's own state changes nothing.
-# keywords: 
+# keywords: snapshot, InstallSnapshot, message reordering, commit index
 # digest: 4cc0ff1376375b8a (world 3, raft 2)
 
 scenario "The snapshot from before"

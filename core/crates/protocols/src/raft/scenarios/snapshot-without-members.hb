@@ -1,7 +1,7 @@
 # chapter: Membership and compaction
 # position: 1210
 # summary: Why a snapshot holds the members: else a machine believes that it is alone.
-# keywords: 
+# keywords: snapshot, cluster membership, log compaction, split brain
 # digest: 4fb9c629b09b8195 (world 3, raft 2)
 
 scenario "The forgotten members"

@@ -1,7 +1,7 @@
 # chapter: Membership and compaction
 # position: 1200
 # summary: Why a snapshot holds what clients have had applied: else a retry counts twice.
-# keywords: 
+# keywords: snapshot, client session, deduplication, exactly-once
 # digest: e0beb08cf430406b (world 3, raft 2)
 
 scenario "The forgotten session"

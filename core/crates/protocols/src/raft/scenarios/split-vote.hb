@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 880
 # summary: Why Raft draws its timeouts at random, and what happens when they lie too close together.
-# keywords: 
+# keywords: split vote, randomized timeout, leader election, liveness
 # digest: dbca689e8809efb4 (world 3, raft 2)
 
 scenario "Split votes"

@@ -1,7 +1,7 @@
 # chapter: Reads from a leader
 # position: 1130
 # summary: Why a leader that reads by lease must not stand on a machine that is suspended.
-# keywords: 
+# keywords: leader lease, suspended machine, monotonic clock, stale read
 # digest: 3a7b30adc8e837c2 (world 3, raft 2)
 
 scenario "The machine that stood still"

@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 1020
 # summary: Why a process ends when fsync fails, and does not try once more.
-# keywords: 
+# keywords: fsync failure, fsyncgate, durability, crash recovery
 # digest: 6081cc664628c5af (world 3, raft 2)
 
 scenario "The second sync"

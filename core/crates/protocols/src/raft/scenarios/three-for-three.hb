@@ -1,7 +1,7 @@
 # chapter: Membership and compaction
 # position: 1150
 # summary: How a cluster changes all its machines at once without ever having two majorities.
-# keywords: 
+# keywords: joint consensus, membership change, reconfiguration
 # digest: 5481696290ffb180 (world 3, raft 2)
 
 scenario "Three for three: joint consensus"

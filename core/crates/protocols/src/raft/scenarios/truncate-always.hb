@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 990
 # summary: Why a follower removes entries only where they conflict: messages arrive late.
-# keywords: 
+# keywords: log truncation, message reordering, AppendEntries, log replication
 # digest: a394fd53e82995e3 (world 3, raft 2)
 
 scenario "The late message"

@@ -1,7 +1,7 @@
 # chapter: Membership and compaction
 # position: 1170
 # summary: Why members are changed one at a time: else two majorities have nobody in common.
-# keywords: 
+# keywords: membership change, quorum intersection, split brain
 # digest: 9d48a950daf04347 (world 3, raft 2)
 
 scenario "Two changes at once"

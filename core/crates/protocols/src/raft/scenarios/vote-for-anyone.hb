@@ -1,7 +1,7 @@
 # chapter: Logs and leaders
 # position: 920
 # summary: Why voters compare logs: else a machine that missed a committed write can lead.
-# keywords: 
+# keywords: election restriction, leader completeness, lost write
 # digest: 82afe4663df151d4 (world 3, raft 2)
 
 scenario "A vote for anyone"

@@ -3,11 +3,12 @@
 //! (§9.6), leaving a leader in peace (§4.2.3), and a leader that nobody answers (§6.2).
 
 use super::{Context, Role, Server};
+use crate::kit::Emit;
 use crate::machine::Replicated;
 use crate::process::NodeId;
 use crate::raft::configuration::majority;
 use crate::raft::message::{Later, Message, RequestVote, Vote};
-use crate::raft::{ReadMode, Rule, Timer, event};
+use crate::raft::{Event, ReadMode, Rule, Timer};
 use crate::renaming::PerNode;
 
 impl<M: Replicated> Server<M> {
@@ -26,7 +27,7 @@ impl<M: Replicated> Server<M> {
 
     /// All ends that only a leader does.
     fn step_down(&mut self, cx: &mut Context<M>) {
-        cx.mark(event::STEP_DOWN, None, self.current_term, 0);
+        cx.emit(Event::StepDown, None, self.current_term, 0);
         cx.cancel_timer(Timer::Heartbeat);
         if self.config.check_quorum {
             cx.cancel_timer(Timer::Quorum);
@@ -70,7 +71,7 @@ impl<M: Replicated> Server<M> {
         let Message::RequestVote(request) = message else { return false };
         let ignores = request.term > self.current_term && self.keeps_its_vote(request, cx);
         if ignores {
-            cx.mark(event::IGNORE, Some(from), self.current_term, 0);
+            cx.emit(Event::Ignore, Some(from), self.current_term, 0);
         }
         ignores
     }
@@ -118,7 +119,7 @@ impl<M: Replicated> Server<M> {
         let mut said = alloc::vec![None; usize::from(cx.servers())];
         said[cx.id().index()] = Some(true);
         self.role = Role::PreCandidate { said: PerNode(said) };
-        cx.mark(event::PRE_VOTE, None, self.current_term, 0);
+        cx.emit(Event::PreVote, None, self.current_term, 0);
         let request = RequestVote { term: self.current_term + 1, ..self.request_vote(false) };
         let after = self.after(self.state_write);
         for peer in self.peers(cx) {
@@ -173,7 +174,7 @@ impl<M: Replicated> Server<M> {
         if due_us > now_us {
             cx.set_timer(Timer::Quorum, due_us - now_us);
         } else {
-            cx.mark(event::NO_QUORUM, None, self.current_term, 0);
+            cx.emit(Event::NoQuorum, None, self.current_term, 0);
             self.become_follower(None, cx);
         }
     }
@@ -189,7 +190,7 @@ impl<M: Replicated> Server<M> {
         self.leader = None;
         let said = PerNode(alloc::vec![None; usize::from(cx.servers())]);
         self.role = Role::Candidate { said, votes: 0 };
-        cx.mark(event::ELECTION, None, self.current_term, 0);
+        cx.emit(Event::Election, None, self.current_term, 0);
         let request = self.request_vote(transfer);
         let after = self.after(self.state_write);
         for peer in self.peers(cx) {
@@ -231,7 +232,7 @@ impl<M: Replicated> Server<M> {
                 self.vote_for(from, cx);
             }
             self.reset_election_timer(cx);
-            cx.mark(event::VOTE, Some(from), self.current_term, 0);
+            cx.emit(Event::Vote, Some(from), self.current_term, 0);
         }
         let after = self.after(self.state_write);
         cx.send(from, Message::Vote(Vote { term: self.current_term, granted }), after);

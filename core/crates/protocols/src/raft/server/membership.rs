@@ -2,12 +2,13 @@
 //! leader changes it.
 
 use super::{Context, Role, Server};
+use crate::kit::Emit;
 use crate::machine::Replicated;
 use crate::process::{NodeId, WriteId};
 use crate::raft::configuration::{Configuration, Servers, sorted};
-use crate::raft::declare::{order, state};
+use crate::raft::declare::{Admin, State};
 use crate::raft::message::{Content, Entry};
-use crate::raft::{ReadMode, Rule, event};
+use crate::raft::{Event, ReadMode, Rule};
 use crate::renaming::hash_set;
 use crate::segments::{Shared, Stretch};
 use alloc::boxed::Box;
@@ -85,12 +86,12 @@ impl<M: Replicated> Server<M> {
     }
 
     /// Its state by the declaration, when it neither leads nor seeks votes: a voter follows.
-    pub(in crate::raft) fn standing(&self) -> u8 {
+    pub(in crate::raft) fn standing(&self) -> State {
         let now = self.configuration();
         match (now.votes(self.me), now.has(self.me)) {
-            (true, _) => state::FOLLOWER,
-            (false, true) => state::LEARNER,
-            (false, false) => state::OUTSIDE,
+            (true, _) => State::Follower,
+            (false, true) => State::Learner,
+            (false, false) => State::Outside,
         }
     }
 
@@ -157,7 +158,7 @@ impl<M: Replicated> Server<M> {
 
     /// An order to change the members: one server (§4.1), or any number of them by joint
     /// consensus (§4.3).
-    pub(super) fn on_members_order(&mut self, order: u8, servers: &[u64], cx: &mut Context<M>) {
+    pub(super) fn on_members_order(&mut self, order: Admin, servers: &[u64], cx: &mut Context<M>) {
         if let Some(to) = self.configuration_after(order, servers).filter(|_| self.leads()) {
             self.begin_change(to, cx);
         }
@@ -165,7 +166,11 @@ impl<M: Replicated> Server<M> {
 
     /// The configuration that a membership command asks for; none if it would change nothing or
     /// leave no voter.
-    pub(super) fn configuration_after(&self, order: u8, servers: &[u64]) -> Option<Configuration> {
+    pub(super) fn configuration_after(
+        &self,
+        order: Admin,
+        servers: &[u64],
+    ) -> Option<Configuration> {
         let now = self.configuration();
         let named = sorted(servers.iter().map(|&server| NodeId(server as u16)));
         let without = |of: &Servers| -> Vec<NodeId> {
@@ -173,9 +178,9 @@ impl<M: Replicated> Server<M> {
         };
         let with = |of: &Servers| of.iter().chain(named.iter()).copied().collect::<Vec<_>>();
         let to = match order {
-            order::ADD => Configuration::new(with(&now.voters), None, without(&now.learners)),
-            order::REMOVE => Configuration::new(without(&now.voters), None, without(&now.learners)),
-            order::LEARNER => Configuration::new(without(&now.voters), None, with(&now.learners)),
+            Admin::Add => Configuration::new(with(&now.voters), None, without(&now.learners)),
+            Admin::Remove => Configuration::new(without(&now.voters), None, without(&now.learners)),
+            Admin::Learner => Configuration::new(without(&now.voters), None, with(&now.learners)),
             _ => {
                 let voters = now.voters.iter().copied();
                 Configuration::new(voters, Some(named.clone()), without(&now.learners))
@@ -201,7 +206,7 @@ impl<M: Replicated> Server<M> {
     /// Catches up who is new, then appends the configuration.
     fn begin_change(&mut self, to: Configuration, cx: &mut Context<M>) {
         if self.is_busy() {
-            cx.mark(event::BUSY, None, self.current_term, self.configuration_index());
+            cx.emit(Event::Busy, None, self.current_term, self.configuration_index());
             return;
         }
         let now = self.configuration();
@@ -211,7 +216,7 @@ impl<M: Replicated> Server<M> {
         let (round_end, round_us) = (self.log.last_index(), cx.now_us());
         self.change = Some(Box::new(Change { to, joining, round_end, round_us, rounds: 1 }));
         for server in fresh {
-            cx.mark(event::CATCH_UP, Some(server), self.current_term, round_end);
+            cx.emit(Event::CatchUp, Some(server), self.current_term, round_end);
             self.begin_with(server, cx);
         }
         self.advance_change(cx);
@@ -256,7 +261,7 @@ impl<M: Replicated> Server<M> {
         } else if committed && !self.configuration().votes(cx.id()) {
             // "A leader that is removed from the configuration steps down once the C_new entry
             // is committed" (§4.2.2).
-            cx.mark(event::LEAVE, None, self.current_term, self.configuration_index());
+            cx.emit(Event::Leave, None, self.current_term, self.configuration_index());
             self.become_follower(None, cx);
         } else if self.change.is_some()
             && !hands_over
@@ -322,7 +327,7 @@ impl<M: Replicated> Server<M> {
         let patience_us = u64::from(ROUNDS_MOST) * self.config.election_us.1;
         let late = cx.now_us() - change.round_us > patience_us;
         if late || change.rounds > ROUNDS_MOST {
-            cx.mark(event::GIVE_UP_CHANGE, None, self.current_term, change.round_end);
+            cx.emit(Event::GiveUpChange, None, self.current_term, change.round_end);
             self.change = None;
         }
     }
@@ -333,9 +338,9 @@ impl<M: Replicated> Server<M> {
     /// that server's log" (§4.1).
     fn append_configuration(&mut self, to: Configuration, cx: &mut Context<M>) {
         let before = self.configuration().clone();
-        let mark = if to.joint.is_some() { event::JOINT } else { event::CHANGE };
+        let event = if to.joint.is_some() { Event::Joint } else { Event::Change };
         self.append_entry(Content::Configuration(Box::new(to.clone())), cx);
-        cx.mark(mark, None, self.current_term, self.log.last_index());
+        cx.emit(event, None, self.current_term, self.log.last_index());
         self.send_new_entries(cx);
         // Learners are added without a round before.
         for &server in to.learners.iter().filter(|&&server| !before.has(server)) {

@@ -3,32 +3,30 @@
 
 use super::{Context, Role, Server};
 use crate::kit::client::ClientReply;
+use crate::kit::{Emit, choices};
 use crate::machine::{KeyValue, Replicated};
 use crate::process::{NodeId, RequestId, WriteId};
 use crate::raft::configuration::Ahead;
 use crate::raft::message::Message;
-use crate::raft::{Rule, event};
+use crate::raft::{Event, Rule};
 use alloc::vec::Vec;
 
-/// How a leader answers reads.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum ReadMode {
-    /// As any command: through the log.
-    Log,
-    /// By a read index (dissertation §6.4).
-    Index,
-    /// By a lease, else by a read index (dissertation §6.4.1).
-    Lease,
+choices! {
+    /// How a leader answers reads.
+    pub enum ReadMode {
+        /// Through the log, like any other command.
+        Log = "log",
+        /// By a read index (dissertation §6.4).
+        Index = "index",
+        /// By a lease, or by a read index when there is no lease (dissertation §6.4.1).
+        Lease = "lease",
+    }
 }
 
 impl ReadMode {
     /// By its place among the words of the parameter `reads`.
     pub fn of(place: u64) -> ReadMode {
-        match place {
-            1 => ReadMode::Index,
-            2 => ReadMode::Lease,
-            _ => ReadMode::Log,
-        }
+        u8::try_from(place).ok().and_then(ReadMode::at).unwrap_or(ReadMode::Log)
     }
 }
 
@@ -191,7 +189,7 @@ impl<M: Replicated> Server<M> {
     fn answer_read(&mut self, id: RequestId, command: &M::Command, cx: &mut Context<M>) {
         let answer = self.machine.apply(command);
         cx.read_at(self.last_applied, id);
-        cx.mark(event::READ, None, self.current_term, self.last_applied);
+        cx.emit(Event::Read, None, self.current_term, self.last_applied);
         cx.send(id.client, Message::Reply(id, ClientReply::Result(answer)), WriteId::NONE);
     }
 

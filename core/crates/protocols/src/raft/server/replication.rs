@@ -3,6 +3,7 @@
 
 use super::read::Reads;
 use super::{Context, Progress, Role, Server};
+use crate::kit::Emit;
 use crate::kit::client::ClientReply;
 use crate::machine::Replicated;
 use crate::process::{NodeId, RequestId, WriteId};
@@ -10,7 +11,7 @@ use crate::raft::configuration::Ahead;
 use crate::raft::message::{
     AppendEntries, Appended, Content, Entries, Entry, Later, Message, Outcome, Record,
 };
-use crate::raft::{Config, ReadMode, Rule, Timer, event};
+use crate::raft::{Config, Event, ReadMode, Rule, Timer};
 use crate::renaming::PerNode;
 
 impl<M: Replicated> Server<M> {
@@ -29,7 +30,7 @@ impl<M: Replicated> Server<M> {
         self.role = Role::Leader(PerNode(alloc::vec![unknown; usize::from(cx.servers())]));
         self.leader = Some(cx.id());
         cx.cancel_timer(Timer::Election);
-        cx.mark(event::LEADER, None, self.current_term, self.log.last_index());
+        cx.emit(Event::Leader, None, self.current_term, self.log.last_index());
         if self.config.check_quorum {
             cx.set_timer(Timer::Quorum, self.config.election_us.1);
         }
@@ -173,7 +174,7 @@ impl<M: Replicated> Server<M> {
             Some(newest) => *newest = id.number.max(*newest),
             None => _ = self.newest.insert(id.client.0, id.number),
         }
-        cx.mark(event::APPEND, None, self.current_term, self.log.last_index());
+        cx.emit(Event::Append, None, self.current_term, self.log.last_index());
         self.send_new_entries(cx);
         if !self.config.rules.is_on(Rule::SyncBeforeAck) {
             self.count_own_disk(cx); // else the disk says when it counts
@@ -244,7 +245,7 @@ impl<M: Replicated> Server<M> {
         //    prevLogTerm" (§5.3).
         let outcome = match self.conflict_before(append) {
             Some(refused) => {
-                cx.mark(event::REFUSE, Some(from), self.current_term, append.prev_index);
+                cx.emit(Event::Refuse, Some(from), self.current_term, append.prev_index);
                 refused
             }
             None => {
@@ -325,7 +326,7 @@ impl<M: Replicated> Server<M> {
     fn truncate_from(&mut self, index: u64, cx: &mut Context<M>) {
         let index = index.max(self.log.base() + 1);
         if index <= self.log.last_index() {
-            cx.mark(event::TRUNCATE, None, self.current_term, index);
+            cx.emit(Event::Truncate, None, self.current_term, index);
             self.cut(index);
             cx.write(Record::Truncate(index));
         }
@@ -442,7 +443,7 @@ impl<M: Replicated> Server<M> {
         self.ahead = Ahead::counted(all.iter().filter(|it| it.matched > index).count());
         if index > self.commit_index {
             self.commit_index = index;
-            cx.mark(event::COMMIT, None, self.current_term, index);
+            cx.emit(Event::Commit, None, self.current_term, index);
             self.apply_committed(cx);
             self.advance_change(cx);
         }

@@ -2,11 +2,12 @@
 //! InstallSnapshot (figure 5.3; figure 13 of the paper), the leader's side and the follower's.
 
 use super::{Context, Role, Server};
+use crate::kit::Emit;
 use crate::machine::{KeyValue, Replicated};
 use crate::process::{NodeId, WriteId};
+use crate::raft::Event;
 use crate::raft::Rule;
 use crate::raft::configuration::Configuration;
-use crate::raft::event;
 use crate::raft::message::{Compacted, Entries, InstallSnapshot, Installed, Message, Record};
 use crate::raft::snapshot::{Item, Snapshot, items_of};
 use alloc::boxed::Box;
@@ -59,7 +60,7 @@ impl<M: Replicated> Server<M> {
             configuration: self.configuration_for_snapshot(index, cx),
             items: items_of(&self.machine, with_sessions.then_some(&self.sessions)),
         });
-        cx.mark(event::SNAPSHOT, None, self.current_term, index);
+        cx.emit(Event::Snapshot, None, self.current_term, index);
         self.save_snapshot(&snapshot, self.log.slice(index + 1, usize::MAX), cx);
         self.snapshot = Some(snapshot);
         self.compaction = cx.written();
@@ -139,7 +140,7 @@ impl<M: Replicated> Server<M> {
         let Role::Leader(all) = &mut self.role else { return };
         let progress = &mut all[peer.index()];
         if progress.snapshot.is_none() {
-            cx.mark(event::SEND_SNAPSHOT, Some(peer), self.current_term, latest.last_index);
+            cx.emit(Event::SendSnapshot, Some(peer), self.current_term, latest.last_index);
         }
         let sending = progress.snapshot.get_or_insert(Sending { snapshot: latest, offset: 0 });
         let (snapshot, offset) = (sending.snapshot.clone(), sending.offset);
@@ -251,7 +252,7 @@ impl<M: Replicated> Server<M> {
     /// Rules 5 to 8.
     fn install(&mut self, snapshot: &Rc<Snapshot<M>>, cx: &mut Context<M>) {
         let (index, term) = (snapshot.last_index, snapshot.last_term);
-        cx.mark(event::INSTALL, self.leader, self.current_term, index);
+        cx.emit(Event::Install, self.leader, self.current_term, index);
         // 6. "If existing log entry has same index and term as snapshot's last included entry,
         //    retain log entries following it and reply": here the machine is set as well, which
         //    says the same, because only a snapshot beyond the commit index gets here.

@@ -1,10 +1,11 @@
 //! Leadership transfer (dissertation §3.10).
 
 use super::{Context, Role, Server};
+use crate::kit::Emit;
 use crate::machine::Replicated;
 use crate::process::NodeId;
 use crate::raft::message::Message;
-use crate::raft::{Rule, Timer, event};
+use crate::raft::{Event, Rule, Timer};
 
 /// Leadership that is being handed over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -29,7 +30,7 @@ impl<M: Replicated> Server<M> {
             return;
         }
         self.transfer = Some(Transfer { target, told: false });
-        cx.mark(event::TRANSFER, Some(target), self.current_term, 0);
+        cx.emit(Event::Transfer, Some(target), self.current_term, 0);
         cx.set_timer(Timer::Transfer, self.config.election_us.1);
         self.hand_over(cx);
     }
@@ -49,7 +50,7 @@ impl<M: Replicated> Server<M> {
         if self.config.rules.is_on(Rule::TransferEndsLease) {
             self.reads.end_lease();
         }
-        cx.mark(event::TIMEOUT_NOW, Some(target), self.current_term, 0);
+        cx.emit(Event::TimeoutNow, Some(target), self.current_term, 0);
         let after = self.after(self.state_write);
         cx.send(target, Message::TimeoutNow(self.current_term), after);
     }
@@ -67,7 +68,7 @@ impl<M: Replicated> Server<M> {
     /// leader aborts the transfer and resumes accepting client requests."
     pub(super) fn abort_transfer(&mut self, cx: &mut Context<M>) {
         if let Some(transfer) = self.transfer.take() {
-            cx.mark(event::ABORT, Some(transfer.target), self.current_term, 0);
+            cx.emit(Event::Abort, Some(transfer.target), self.current_term, 0);
             // A change of the configuration may have waited for it.
             self.advance_change(cx);
         }

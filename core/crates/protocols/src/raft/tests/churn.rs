@@ -89,7 +89,7 @@ fn members_come_and_go_and_nothing_is_lost() {
     judge(crate::test_seeds::test_seeds(300));
 }
 
-/// Run by hand: `cargo test -p happens-before --lib churn -- --ignored`.
+/// Run by hand: `cargo test -p happens-before-protocols churn -- --ignored`.
 #[test]
 #[ignore = "takes minutes"]
 fn members_come_and_go_for_long() {

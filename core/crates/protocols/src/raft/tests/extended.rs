@@ -4,7 +4,6 @@
 
 use super::stories::{field, number, play, violated};
 use super::*;
-use crate::world::What;
 use happens_before::run::Run;
 
 impl Bench {
@@ -190,7 +189,7 @@ fn a_leader_hands_over_when_the_other_has_its_whole_log() {
     bench.ask(CLIENT, command(1));
     bench.handle(|server, cx| server.transfer_leadership(N2, cx));
     assert!(core::mem::take(&mut bench.sent).is_empty(), "n2 lacks entry 1");
-    assert_eq!(kinds(&bench.ask(CLIENT, command(2))), [kind::REDIRECT], "no new commands");
+    assert_eq!(kinds(&bench.ask(CLIENT, command(2))), [Kind::Redirect], "no new commands");
     let sent = bench.ask(N2, stored(1, 1));
     assert!(sent.contains(&(N2, Message::TimeoutNow(1))), "{sent:?}");
     assert!(bench.ask(N2, stored(1, 1)).is_empty(), "told once");
@@ -223,23 +222,23 @@ fn r22_a_read_waits_for_an_own_entry_and_for_a_round_begun_after_it() {
     bench.lead();
     assert_eq!(bench.log(), [1, 2], "a no-op begins its term");
     bench.ask(N2, refused(2, 1, (0, 1)));
-    assert_eq!(kinds(&bench.tell(CLIENT, get(1))), [kind::HEARTBEAT; 2]);
+    assert_eq!(kinds(&bench.tell(CLIENT, get(1))), [Kind::Heartbeat; 2]);
 
     // Confirmed, but nothing of its own term is committed.
-    assert!(!kinds(&bench.ask(N3, beat(2, 0, 1))).contains(&kind::REPLY));
+    assert!(!kinds(&bench.ask(N3, beat(2, 0, 1))).contains(&Kind::Reply));
     assert_eq!(bench.s().reads.waiting(), 1);
-    assert!(kinds(&bench.ask(N3, stored(2, 2))).contains(&kind::REPLY));
+    assert!(kinds(&bench.ask(N3, stored(2, 2))).contains(&Kind::Reply));
 
     // The next read: what was sent before it confirms nothing.
     bench.tell(CLIENT, get(2));
-    assert!(!kinds(&bench.ask(N2, beat(2, 2, 1))).contains(&kind::REPLY));
-    assert!(kinds(&bench.ask(N2, beat(2, 2, 2))).contains(&kind::REPLY));
+    assert!(!kinds(&bench.ask(N2, beat(2, 2, 1))).contains(&Kind::Reply));
+    assert!(kinds(&bench.ask(N2, beat(2, 2, 2))).contains(&Kind::Reply));
     assert!(bench.tell(CLIENT, get(1)).iter().all(|(to, _)| *to != CLIENT), "asked again: anew");
 
     // Deposed: who waits is sent away.
     bench.tell(CLIENT, get(3));
     let sent = bench.ask(N2, append(3, (0, 0), &[], 0));
-    assert!(kinds(&sent).contains(&kind::REDIRECT) && bench.s().reads.waiting() == 0);
+    assert!(kinds(&sent).contains(&Kind::Redirect) && bench.s().reads.waiting() == 0);
 }
 
 #[test]
@@ -282,9 +281,9 @@ fn a_lease_saves_the_round_and_ends_by_the_clock() {
 
     // Ten ticks by a bound of 5/4 are eight, counted from when the round was sent.
     bench.now_us = sent_us + 8 * TICK_US - 3;
-    assert_eq!(kinds(&bench.tell(CLIENT, get(1))), [kind::REPLY]);
+    assert_eq!(kinds(&bench.tell(CLIENT, get(1))), [Kind::Reply]);
     bench.now_us = sent_us + 8 * TICK_US;
-    assert_eq!(kinds(&bench.tell(CLIENT, get(2))), [kind::HEARTBEAT; 2]);
+    assert_eq!(kinds(&bench.tell(CLIENT, get(2))), [Kind::Heartbeat; 2]);
 }
 
 #[test]
@@ -329,7 +328,7 @@ fn half_connected(set: &str) -> (usize, u64) {
     let text = kept.collect::<Vec<_>>().join("\n") + set;
     let mut run = Run::new(&text).expect("a text");
     run.finish();
-    let leaders = run.events().iter().filter(|e| e.what == What::Mark && e.sub == event::LEADER);
+    let leaders = run.events().iter().filter(|e| Event::of(e) == Some(Event::Leader));
     let answered = run.operations().iter().filter(|o| !o.answer.is_empty()).count();
     (leaders.count(), answered as u64)
 }

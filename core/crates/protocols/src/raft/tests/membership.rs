@@ -1,13 +1,12 @@
 //! Membership changes (dissertation ch. 4) in the world: single servers, learners, joint
 //! consensus, leaders that leave. Case R19.
 
-use super::event;
+use super::Event;
 use super::stories::{field, play};
 use crate::process::{NodeId, Process};
 use crate::raft::Raft;
 use crate::testing::{process, world};
 use crate::view::Votes;
-use crate::world::What;
 use alloc::format;
 use alloc::vec::Vec;
 use happens_before::run::Run;
@@ -27,8 +26,8 @@ fn quiet(lines: &str) -> Run {
     play(&format!("{QUIET}{lines}"))
 }
 
-fn marks(run: &Run, which: u8) -> Vec<(NodeId, u32)> {
-    let of = run.events().iter().filter(|event| event.what == What::Mark && event.sub == which);
+fn marks(run: &Run, which: Event) -> Vec<(NodeId, u32)> {
+    let of = run.events().iter().filter(|event| Event::of(event) == Some(which));
     of.map(|event| (event.node, event.b)).collect()
 }
 
@@ -46,8 +45,8 @@ expect n4 x 1
 expect n1 log 1 1
 end 1s",
     );
-    assert_eq!(marks(&run, event::CATCH_UP).len(), 1);
-    assert_eq!(marks(&run, event::CHANGE), [(NodeId(0), 2)]);
+    assert_eq!(marks(&run, Event::CatchUp).len(), 1);
+    assert_eq!(marks(&run, Event::Change), [(NodeId(0), 2)]);
     // Three of four decide from here on.
     quiet(
         "nodes 4
@@ -79,7 +78,7 @@ at 200ms tell leader add n4
 expect n1 members n1 n2 n3
 end 3s",
     );
-    assert_eq!(marks(&run, event::GIVE_UP_CHANGE).len(), 1);
+    assert_eq!(marks(&run, Event::GiveUpChange).len(), 1);
 }
 
 #[test]
@@ -96,7 +95,7 @@ expect n5 state outside
 expect n5 term 0
 end 4s",
     );
-    let asked = marks(&run, event::ELECTION);
+    let asked = marks(&run, Event::Election);
     assert!(asked.iter().all(|(node, _)| node.0 < 3), "{asked:?}");
 }
 
@@ -142,7 +141,7 @@ expect leader n2
 expect n2 term 2
 end 1s",
     );
-    assert_eq!(marks(&run, event::LEAVE), [(NodeId(0), 2)]);
+    assert_eq!(marks(&run, Event::Leave), [(NodeId(0), 2)]);
 }
 
 #[test]
@@ -156,7 +155,7 @@ at 210ms tell n1 add n5
 expect n1 members n1 n2 n3 n4
 end 1s",
     );
-    assert_eq!(marks(&run, event::BUSY).len(), 1);
+    assert_eq!(marks(&run, Event::Busy).len(), 1);
 }
 
 #[test]
@@ -173,7 +172,7 @@ expect n1 log 1 1
 expect n2 members n1 n2
 end 1s",
     );
-    assert_eq!(marks(&run, event::CHANGE), [(NodeId(0), 2)]);
+    assert_eq!(marks(&run, Event::Change), [(NodeId(0), 2)]);
 }
 
 #[test]
@@ -216,9 +215,9 @@ expect leader n5
 at 800ms crash n1 n2 n3
 end 1s"
     ));
-    assert_eq!(marks(&run, event::JOINT), [(NodeId(0), 2)]);
-    assert_eq!(marks(&run, event::CHANGE), [(NodeId(0), 3)]);
-    assert_eq!(marks(&run, event::LEAVE), [(NodeId(0), 3)]);
+    assert_eq!(marks(&run, Event::Joint), [(NodeId(0), 2)]);
+    assert_eq!(marks(&run, Event::Change), [(NodeId(0), 3)]);
+    assert_eq!(marks(&run, Event::Leave), [(NodeId(0), 3)]);
 }
 
 /// "Agreement requires separate majorities from both the old and new configurations."
@@ -239,9 +238,9 @@ at 500ms timeout n4
 end 1s"
         );
         let elected = play(&text);
-        let led = marks(&elected, event::LEADER).len() > 1;
+        let led = marks(&elected, Event::Leader).len() > 1;
         assert_eq!(led, committed > 1, "{lost}");
-        assert!(marks(&run, event::JOINT).len() == 1);
+        assert!(marks(&run, Event::Joint).len() == 1);
     }
 }
 
@@ -275,7 +274,7 @@ expect n4 members n4 n5 n6
 end 1s"
     ));
     // Entry 2 is the joint one, 3 has no content.
-    assert_eq!(marks(&run, event::CHANGE), [(NodeId(3), 4)]);
+    assert_eq!(marks(&run, Event::Change), [(NodeId(3), 4)]);
 }
 
 #[test]
@@ -312,7 +311,7 @@ expect n4 y a
 expect n4 members n1 n2 n3 n4
 end 1s",
     );
-    let installed = marks(&run, event::INSTALL);
+    let installed = marks(&run, Event::Install);
     assert_eq!(installed, [(NodeId(3), 2)]);
 }
 
@@ -336,7 +335,7 @@ expect linearizable
 ";
     for seed in 0..5 {
         let run = play(&format!("seed {seed}\n{told}"));
-        assert_eq!(marks(&run, event::BUSY).len(), 1, "seed {seed}: the change is refused");
+        assert_eq!(marks(&run, Event::Busy).len(), 1, "seed {seed}: the change is refused");
     }
 }
 
@@ -348,7 +347,7 @@ fn a_removed_server_disturbs_those_that_do_not_ignore_it() {
                     at 1s tell leader remove n4\nend 6s\n";
         let run = play(&format!("{text}{set}"));
         let late = |event: &&crate::world::Event| {
-            event.what == What::Mark && event.sub == event::LEADER && event.time_us > 1_000_000
+            Event::of(event) == Some(Event::Leader) && event.time_us > 1_000_000
         };
         run.events().iter().filter(late).count()
     };

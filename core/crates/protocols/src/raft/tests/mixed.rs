@@ -134,7 +134,7 @@ fn every_feature_at_once_breaks_nothing() {
     judge(crate::test_seeds::test_seeds(300));
 }
 
-/// Run by hand: `cargo test -p happens-before --lib mixed -- --ignored`.
+/// Run by hand: `cargo test -p happens-before-protocols mixed -- --ignored`.
 #[test]
 #[ignore = "takes minutes"]
 fn every_feature_at_once_breaks_nothing_for_long() {

@@ -12,7 +12,6 @@ mod schedules;
 mod snapshots;
 mod stories;
 
-use super::message::kind;
 use super::*;
 use crate::kit::client::ClientReply;
 use crate::process::{Effect, EffectOf, Wire, WriteId};
@@ -290,6 +289,6 @@ fn appends(sent: &[(NodeId, Message)]) -> Vec<(NodeId, u64, usize)> {
     sent.iter().filter_map(of).collect()
 }
 
-fn kinds(sent: &[(NodeId, Message)]) -> Vec<u8> {
-    sent.iter().map(|(_, message)| message.kind()).collect()
+fn kinds(sent: &[(NodeId, Message)]) -> Vec<Kind> {
+    sent.iter().map(|(_, message)| Kind::at(message.kind()).expect("declared")).collect()
 }

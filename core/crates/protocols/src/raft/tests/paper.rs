@@ -222,7 +222,7 @@ fn r12_committed_is_on_a_majority_of_disks() {
         assert_eq!(bench.s().commit_index == 1, committed, "{servers} servers, {acks} acks");
         assert_eq!(bench.s().last_applied, bench.s().commit_index);
         if acks > 0 {
-            assert_eq!(kinds(&sent).contains(&kind::REPLY), committed, "the client hears of it");
+            assert_eq!(kinds(&sent).contains(&Kind::Reply), committed, "the client hears of it");
         }
     }
 }

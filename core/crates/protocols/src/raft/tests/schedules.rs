@@ -193,7 +193,7 @@ fn a_deposed_leader_keeps_its_log_and_answers_nobody() {
     assert!(bench.ask(N3, stored(1, 1)).is_empty(), "too late to count");
     assert_eq!(bench.s().commit_index, 0);
     let answer = bench.ask(CLIENT, command(1));
-    assert_eq!(kinds(&answer), [kind::REDIRECT]);
+    assert_eq!(kinds(&answer), [Kind::Redirect]);
 }
 
 #[test]
@@ -218,8 +218,8 @@ fn a_retried_command_is_logged_once_in_a_term_and_applied_once() {
     assert_eq!(bench.log(), [1]);
 
     // Applied: the same answer again, without another entry.
-    assert_eq!(kinds(&bench.ask(N2, stored(1, 1))), [kind::REPLY]);
-    assert_eq!(kinds(&bench.ask(CLIENT, command(1))), [kind::REPLY]);
+    assert_eq!(kinds(&bench.ask(N2, stored(1, 1))), [Kind::Reply]);
+    assert_eq!(kinds(&bench.ask(CLIENT, command(1))), [Kind::Reply]);
     assert_eq!((bench.log(), x(&bench)), (alloc::vec![1], Some("a".into())));
 
     // Logged in an earlier term and not committed: logged again, since only an entry of the

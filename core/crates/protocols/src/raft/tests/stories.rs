@@ -1,9 +1,8 @@
 //! Raft in the world: cases R13, R15, R16 and R21 as texts that anyone can play.
 
-use super::event;
+use super::Event;
 use crate::process::NodeId;
 pub(super) use crate::testing::{field, violated};
-use crate::world::What;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use happens_before::run::Run;
@@ -31,8 +30,7 @@ pub(super) fn number(run: &Run, node: &str, name: &str) -> u64 {
 
 /// (term, voter, for whom) of all votes given up to the cursor.
 fn votes(run: &Run) -> Vec<(u32, NodeId, NodeId)> {
-    let is_vote = |what, sub| what == What::Mark && sub == event::VOTE;
-    let votes = run.events().iter().filter(|event| is_vote(event.what, event.sub));
+    let votes = run.events().iter().filter(|event| Event::of(event) == Some(Event::Vote));
     votes.map(|event| (event.a, event.node, event.peer)).collect()
 }
 
@@ -221,20 +219,8 @@ end 6s",
     assert!(votes(&run).iter().all(|(_, _, candidate)| *candidate != NodeId(2)));
 }
 
-/// The leader dies between the commit and its answer; the client asks the others.
-const DIES_AFTER_COMMIT: &str = "
-nodes 3
-latency 5ms
-client c1 at n1
-at 1ms timeout n1
-at 400ms c1 append x a
-when commit of n1: crash n1
-at 3s c1 get x
-end 4s
-";
-
 /// The answer is lost; the client asks again, and is sent back to the same leader.
-const ANSWER_LOST: &str = "
+const ANSWER_LOST: &str = "protocol raft with bug apply-twice
 nodes 3
 latency 5ms
 client c1 at n1
@@ -243,20 +229,18 @@ at 400ms c1 append x a
 drop n1->c1 reply #1
 at 3s c1 get x
 end 4s
+expect violated linearizable
+expect answered 2
 ";
 
 #[test]
 fn r21_a_retried_command_is_applied_once() {
-    for story in [DIES_AFTER_COMMIT, ANSWER_LOST] {
-        let run =
-            play(&alloc::format!("protocol raft{story}expect linearizable\nexpect answered 2"));
+    for story in [include_str!("bugs/apply-twice.hb"), ANSWER_LOST] {
+        let run = play(&(super::bugs::without_bug(story) + "expect linearizable"));
         let answers: Vec<_> = run.operations().into_iter().map(|o| o.answer).collect();
         assert_eq!(answers, ["ok", "a"], "{story}");
 
-        let text = alloc::format!(
-            "protocol raft with bug apply-twice{story}expect violated linearizable\nexpect answered 2"
-        );
-        let run = play(&text);
+        let run = play(story);
         let answers: Vec<_> = run.operations().into_iter().map(|o| o.answer).collect();
         assert_eq!(answers, ["ok", "aa"], "{story}");
         assert_eq!(violated(&run), ["Linearizable"]);

@@ -4,9 +4,9 @@
 use super::{Sight, leader, of_each, running, server};
 use crate::common::waiting::{self, Asking};
 use crate::process::{NodeId, RequestId};
-use crate::raft::message::{Message, Outcome, kind};
+use crate::raft::message::{Message, Outcome};
 use crate::raft::server::Role;
-use crate::raft::{Node, Rule, Server, Timer};
+use crate::raft::{Kind, Node, Rule, Server, Timer};
 use crate::world::{Because, Coming, Place};
 use alloc::format;
 use alloc::string::String;
@@ -29,10 +29,10 @@ pub fn why_none(scene: &Sight, id: RequestId) -> Vec<Because> {
         if index > of.commit_index {
             return Entry { scene, leads, of, index }.why_uncommitted();
         }
-        return waiting::answer_is_lost(scene, client, id, leads, kind::REPLY);
+        return waiting::answer_is_lost(scene, client, id, leads, Kind::Reply.index());
     }
     if of.sessions.get(&id.client).is_some_and(|(last, _)| *last >= id.number) {
-        return waiting::answer_is_lost(scene, client, id, leads, kind::REPLY);
+        return waiting::answer_is_lost(scene, client, id, leads, Kind::Reply.index());
     }
     if let Some(because) = reading(scene, leads, of, id) {
         return because;
@@ -47,9 +47,9 @@ pub fn why_none(scene: &Sight, id: RequestId) -> Vec<Because> {
     let asking = Asking {
         id,
         leads,
-        ask: kind::REQUEST,
-        reply: kind::REPLY,
-        elsewhere: Some(kind::REDIRECT),
+        ask: Kind::Request.index(),
+        reply: Kind::Reply.index(),
+        elsewhere: Some(Kind::Redirect.index()),
     };
     because.extend(asking.why(scene, client));
     because
@@ -281,7 +281,7 @@ impl Entry<'_> {
             if is_full { Lack::Window(progress.matched) } else { Lack::Gathers }
         } else if let Some(coming) = self.coming(id) {
             Lack::Comes(coming)
-        } else if scene.coming(id, *leads, &[kind::REFUSED]).is_some() {
+        } else if scene.coming(id, *leads, &[Kind::Refused.index()]).is_some() {
             Lack::Refused
         } else {
             Lack::Lost

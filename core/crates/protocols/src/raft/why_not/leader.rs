@@ -3,9 +3,9 @@
 
 use super::{Sight, has_majority, leader, of_each, running, server};
 use crate::process::{NodeId, Wire};
-use crate::raft::message::{Message, kind};
+use crate::raft::message::Message;
 use crate::raft::server::Role;
-use crate::raft::{ReadMode, Rule, Server, Timer, event};
+use crate::raft::{Event, Kind, ReadMode, Rule, Server, Timer};
 use crate::world::{Because, Coming, Place};
 use alloc::format;
 use alloc::string::String;
@@ -14,8 +14,8 @@ use alloc::vec::Vec;
 /// "Updated on stable storage before responding to RPCs".
 const DISK: &str = "figure 2";
 const PRE_VOTE: &str = "dissertation §9.6";
-const VOTES: [u8; 2] = [kind::VOTE_GRANTED, kind::VOTE_REFUSED];
-const PRE_VOTES: [u8; 2] = [kind::PRE_VOTE_GRANTED, kind::PRE_VOTE_REFUSED];
+const VOTES: [u8; 2] = [Kind::VoteGranted.index(), Kind::VoteRefused.index()];
+const PRE_VOTES: [u8; 2] = [Kind::PreVoteGranted.index(), Kind::PreVoteRefused.index()];
 
 /// Nothing if somebody leads and can commit.
 pub fn why_none(scene: &Sight) -> Vec<Because> {
@@ -327,8 +327,8 @@ impl Asked<'_> {
             return Some(Silence::OwnDisk);
         }
         let (ask, answers) = match self.pre {
-            true => (kind::PRE_VOTE_REQUEST, PRE_VOTES),
-            false => (kind::VOTE_REQUEST, VOTES),
+            true => (Kind::PreVoteRequest.index(), PRE_VOTES),
+            false => (Kind::VoteRequest.index(), VOTES),
         };
         let is_at = |place, from, to, kinds: &[u8]| {
             let is = |message: &Message| kinds.contains(&message.kind());
@@ -357,7 +357,7 @@ impl Asked<'_> {
         if self.pre {
             return Some(Silence::Lost(("question to or answer of", "questions to or answers of")));
         }
-        if scene.has_marked((id, event::IGNORE), (self.id, event::ELECTION)) {
+        if scene.has_marked((id, Event::Ignore.index()), (self.id, Event::Election.index())) {
             return Some(Silence::Ignored);
         }
         if voter.current_term < candidate.current_term {
