@@ -2,7 +2,7 @@
 //! state and their own clocks, what the store has written from what it writes: never from what
 //! the lock service believes.
 
-use super::declare::{check, event};
+use super::declare::{Event, Invariant};
 use super::message::Message;
 use super::{Held, Node, Record, Turn};
 use crate::check::{Check, Violation};
@@ -86,7 +86,8 @@ impl Check<Node> for Invariants {
             Node::Server(server) => {
                 for effect in fresh {
                     let Effect::Mark(mark) = effect else { continue };
-                    let Some(victim) = mark.peer.filter(|_| mark.event == event::DEADLOCK) else {
+                    let Some(victim) = mark.peer.filter(|_| mark.event == Event::Deadlock.index())
+                    else {
                         continue;
                     };
                     // A lock that is granted is not waited for, though the answer may not have come.
@@ -101,7 +102,7 @@ impl Check<Node> for Invariants {
                             "{} is refused as part of a deadlock that is none.",
                             self.name(victim)
                         );
-                        found.push(Violation::at_node(check::REAL_DEADLOCK, victim, statement));
+                        found.push(Invariant::RealDeadlock.violated_at(victim, statement));
                     }
                 }
             }
@@ -143,7 +144,7 @@ impl Invariants {
             let (a, b, token) = (self.name(*other), self.name(node), held.token);
             let statement = format!("{a} and {b} have got token {token} of {}.", held.lock);
             let nodes = alloc::vec![*other, node];
-            found.push(Violation { nodes, ..Violation::at_node(check::UNIQUE, node, statement) });
+            found.push(Violation { nodes, ..Invariant::Unique.violated_at(node, statement) });
         }
         if held.token <= before.floor {
             let statement = format!(
@@ -153,7 +154,7 @@ impl Invariants {
                 held.lock,
                 before.floor
             );
-            found.push(Violation::at_node(check::MONOTONIC, node, statement));
+            found.push(Invariant::Monotonic.violated_at(node, statement));
         }
         if self.given.len() >= GIVEN_MOST {
             // The oldest of this lock, or of the first one.
@@ -190,7 +191,7 @@ impl Invariants {
                         ours.token
                     );
                     let nodes = alloc::vec![*other, node];
-                    let violation = Violation::at_node(check::ONE_HOLDER, node, statement);
+                    let violation = Invariant::OneHolder.violated_at(node, statement);
                     found.push(Violation { nodes, ..violation });
                 }
             }
@@ -206,12 +207,12 @@ impl Invariants {
     ) {
         let mut report = |what: Found| {
             let (check, statement) = match what {
-                Found::Older(statement) => (check::FENCED, statement),
-                Found::Lost(statement) => (check::NO_LOST_UPDATE, statement),
-                Found::Back(statement) => (check::HIGHEST, statement),
-                Found::Newest(statement) => (check::NEWEST, statement),
+                Found::Older(statement) => (Invariant::Fenced, statement),
+                Found::Lost(statement) => (Invariant::NoLostUpdate, statement),
+                Found::Back(statement) => (Invariant::Highest, statement),
+                Found::Newest(statement) => (Invariant::Newest, statement),
             };
-            found.push(Violation::at_node(check, node, statement));
+            found.push(check.violated_at(node, statement));
         };
         for effect in fresh {
             match effect {

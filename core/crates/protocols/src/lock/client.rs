@@ -2,12 +2,13 @@
 //! its lease, writes them back, gives the locks back ("THIS CODE IS BROKEN", as Kleppmann 2016
 //! says of just that, unless the store looks at tokens). All of it is lost in a crash.
 
-use super::declare::event;
+use super::declare::Event;
 use super::message::{Ask, Message, Told, Turn};
 use super::rules::Rule;
 use super::{Config, Node, Timer};
 use crate::common::files::{self, Answer, Command, File, Write};
 use crate::fencing::{Lease, Rates, Token};
+use crate::kit::Emit;
 use crate::machine::Text;
 use crate::process::{NodeId, RequestId, WriteId};
 use alloc::rc::Rc;
@@ -284,7 +285,7 @@ impl Client {
         let Some(open) = &mut self.open else { return };
         let (lock, renewals) = (lock.clone(), Vec::new());
         open.held.push(Held { lock, token, lease, renewal: 0, renewals });
-        cx.mark(event::HOLD, None, 0, token.0);
+        cx.emit(Event::Hold, None, 0, token.0);
         if self.config.keep_alive && self.config.leases {
             cx.set_timer(Timer::KeepAlive, self.config.lease_us / 3);
         }
@@ -383,7 +384,7 @@ impl Client {
                 open.phase = Phase::Working;
                 let token = open.token();
                 cx.cancel_timer(Timer::Retry);
-                cx.mark(event::WORK, None, 0, token);
+                cx.emit(Event::Work, None, 0, token);
                 cx.set_timer(Timer::Work, self.config.work_us);
             }
             files::Told::Written { id, files } if *id == open.id => {
@@ -394,11 +395,11 @@ impl Client {
             files::Told::Refused { id, attempt, token, .. }
                 if (*id, *attempt) == (open.id, open.attempt) =>
             {
-                cx.mark(event::REJECTED, None, 0, token.0);
+                cx.emit(Event::Rejected, None, 0, token.0);
                 self.start_over(cx);
             }
             files::Told::Conflict { id, attempt } if (*id, *attempt) == (open.id, open.attempt) => {
-                cx.mark(event::REJECTED, None, 0, 0);
+                cx.emit(Event::Rejected, None, 0, 0);
                 self.start_over(cx);
             }
             files::Told::Content { id, file } if *id == open.id => {
@@ -419,11 +420,11 @@ impl Client {
         let token = open.token();
         let over = |held: &Held| held.lease.is_some_and(|lease| !lease.holds_at(now_us));
         if self.config.look && open.held.iter().any(over) {
-            cx.mark(event::LATE, None, 0, token);
+            cx.emit(Event::Late, None, 0, token);
             self.start_over(cx);
             return;
         }
-        cx.mark(event::CHECK, None, 0, token);
+        cx.emit(Event::Check, None, 0, token);
         self.enter(Phase::Writing, cx);
     }
 

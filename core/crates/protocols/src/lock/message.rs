@@ -1,5 +1,6 @@
 //! What the room's nodes send each other and what they write to disk.
 
+use super::declare::Kind;
 use crate::common::files;
 use crate::fencing::Token;
 use crate::machine::Text;
@@ -150,33 +151,32 @@ pub enum Message {
     Stored(files::Told),
 }
 
-pub use crate::released::lock_kind as kind;
-
 impl Wire for Message {
     fn kind(&self) -> u8 {
         match self {
-            Message::Raft(message) => message.kind(),
-            Message::Ask(Ask::Acquire { .. }) => kind::ACQUIRE,
-            Message::Ask(Ask::Renew { .. }) => kind::RENEW,
-            Message::Ask(Ask::Release { .. }) => kind::RELEASE,
-            Message::Ask(Ask::Claim { .. } | Ask::Look { .. } | Ask::Put { .. }) => kind::CLAIM,
-            Message::Told(Told::Granted { .. }) => kind::GRANT,
-            Message::Told(Told::Wait { .. }) => kind::WAIT,
-            Message::Told(Told::Deadlock { .. }) => kind::DEADLOCK,
-            Message::Told(Told::Renewed { .. }) => kind::RENEWED,
-            Message::Told(Told::Gone { .. }) => kind::GONE,
-            Message::Told(Told::Released { .. }) => kind::RELEASED,
-            Message::Told(Told::Elsewhere(..)) => kind::ELSEWHERE,
-            Message::Told(Told::Claimed(..) | Told::Looked(..)) => kind::CLAIMED,
-            Message::ToStore(files::Ask::Fetch { .. }) => kind::FETCH,
-            Message::ToStore(files::Ask::Write { .. }) => kind::WRITE,
-            Message::ToStore(files::Ask::Read { .. }) => kind::READ,
-            Message::Stored(files::Told::Fetched { .. }) => kind::FETCHED,
-            Message::Stored(files::Told::Written { .. }) => kind::WRITTEN,
-            Message::Stored(files::Told::Refused { .. }) => kind::REJECTED,
-            Message::Stored(files::Told::Conflict { .. }) => kind::CONFLICT,
-            Message::Stored(files::Told::Content { .. }) => kind::CONTENT,
+            Message::Raft(message) => return message.kind(),
+            Message::Ask(Ask::Acquire { .. }) => Kind::Acquire,
+            Message::Ask(Ask::Renew { .. }) => Kind::Renew,
+            Message::Ask(Ask::Release { .. }) => Kind::Release,
+            Message::Ask(Ask::Claim { .. } | Ask::Look { .. } | Ask::Put { .. }) => Kind::Claim,
+            Message::Told(Told::Granted { .. }) => Kind::Grant,
+            Message::Told(Told::Wait { .. }) => Kind::Wait,
+            Message::Told(Told::Deadlock { .. }) => Kind::Deadlock,
+            Message::Told(Told::Renewed { .. }) => Kind::Renewed,
+            Message::Told(Told::Gone { .. }) => Kind::Gone,
+            Message::Told(Told::Released { .. }) => Kind::Released,
+            Message::Told(Told::Elsewhere(..)) => Kind::Elsewhere,
+            Message::Told(Told::Claimed(..) | Told::Looked(..)) => Kind::Claimed,
+            Message::ToStore(files::Ask::Fetch { .. }) => Kind::Fetch,
+            Message::ToStore(files::Ask::Write { .. }) => Kind::Write,
+            Message::ToStore(files::Ask::Read { .. }) => Kind::Read,
+            Message::Stored(files::Told::Fetched { .. }) => Kind::Fetched,
+            Message::Stored(files::Told::Written { .. }) => Kind::Written,
+            Message::Stored(files::Told::Refused { .. }) => Kind::Rejected,
+            Message::Stored(files::Told::Conflict { .. }) => Kind::Conflict,
+            Message::Stored(files::Told::Content { .. }) => Kind::Content,
         }
+        .index_after_raft()
     }
 
     fn epoch(&self) -> u64 {

@@ -8,11 +8,12 @@
 mod claims;
 mod graph;
 
-use super::declare::{self, event};
+use super::declare::Event;
 use super::message::{Ask, Holding, Message, Record, Told, Turn};
 use super::rules::Rule;
 use super::{Config, Node, Timer};
 use crate::fencing::Token;
+use crate::kit::Emit;
 use crate::kit::client::ClientReply;
 use crate::machine::{Answer, Command, Text};
 use crate::process::{Effect, NodeId, Process, Refusal, RequestId, Stored, WriteId};
@@ -269,12 +270,12 @@ impl Server {
         let Some((holder, _)) = holding.owner.filter(|(holder, _)| *holder != from) else { return };
         if self.config.deadlocks && self.would_deadlock(from, name) {
             self.lock(name).waiting.retain(|waiter| waiter.client != from);
-            cx.mark(event::DEADLOCK, Some(from), 0, u64::from(holder.0));
+            cx.emit(Event::Deadlock, Some(from), 0, u64::from(holder.0));
             tell(from, Told::Deadlock { lock: name.clone(), turn }, cx);
             return;
         }
         if is_new {
-            cx.mark(event::WAIT, Some(from), 0, holding.token.0);
+            cx.emit(Event::Queue, Some(from), 0, holding.token.0);
         }
         tell(from, Told::Wait { lock: name.clone(), turn }, cx);
     }
@@ -344,7 +345,7 @@ impl Server {
         if let Some((holder, _)) = holding.owner
             && self.has_ended(name, holding.token, cx)
         {
-            cx.mark(event::EXPIRE, Some(holder), 0, holding.token.0);
+            cx.emit(Event::Expire, Some(holder), 0, holding.token.0);
             return self.free(name, holding, None, cx);
         }
         if !self.lock(name).asked.is_empty() {
@@ -460,7 +461,7 @@ impl Server {
     ) {
         let until_us = self.lease_clock_us(cx).saturating_add(self.config.lease_us);
         self.lock(name).lease = Some((token, until_us));
-        cx.mark(event::RENEW, Some(client), 0, token.0);
+        cx.emit(Event::Renew, Some(client), 0, token.0);
         tell(client, Told::Renewed { lock: name.clone(), turn, round }, cx);
     }
 
@@ -484,11 +485,11 @@ impl Server {
                 let lock = self.lock(&name);
                 lock.lease = Some((token, until_us));
                 lock.waiting.retain(|waiter| waiter.client != client || waiter.turn > turn);
-                cx.mark(event::GRANT, Some(client), 0, token.0);
+                cx.emit(Event::Grant, Some(client), 0, token.0);
                 tell(client, Told::Granted { lock: name, turn, token, round }, cx);
             }
             Pending::Free { holder, token, tell: Some((client, turn)) } if done => {
-                cx.mark(event::RELEASE, holder, 0, token.0);
+                cx.emit(Event::Release, holder, 0, token.0);
                 tell(client, Told::Released { lock: name, turn }, cx);
             }
             Pending::Renew { client, turn, token, round, again } => {
@@ -566,8 +567,8 @@ fn hand_on(effects: Vec<crate::process::EffectOf<raft::Node>>, cx: &mut Context)
             }
             Effect::CancelTimer(timer) => cx.cancel_timer(Timer::Raft(timer)),
             Effect::Mark(mark) => {
-                if let Some(event) = declare::event_of_raft(mark.event) {
-                    cx.mark(event, mark.peer, mark.epoch, mark.index);
+                if let Some(event) = raft::Event::at(mark.event).and_then(Event::of_raft) {
+                    cx.emit(event, mark.peer, mark.epoch, mark.index);
                 }
             }
             Effect::Exit(why) => cx.exit(why),

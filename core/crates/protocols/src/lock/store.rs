@@ -1,11 +1,12 @@
 //! The store as a node of this room: hands questions to it and sends what it answers when what
 //! it has written is on disk.
 
-use super::declare::event;
+use super::declare::{Event, State};
 use super::rules::Rule;
-use super::{Config, Message, Node, Record};
+use super::{Config, Message, Node, Record, Timer};
 use crate::common::files::{Ask, Guard, Storage, Told};
-use crate::process::{Context, NodeId, Stored, WriteId};
+use crate::fencing::Token;
+use crate::kit::*;
 
 /// Which of the store's rules are on in this run.
 fn guard(config: &Config) -> Guard {
@@ -20,44 +21,69 @@ fn guard(config: &Config) -> Guard {
     }
 }
 
-/// From what is on disk. A rotten record may have been acknowledged.
-pub fn boot(
-    config: &Config,
-    disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
-    cx: &mut Context<Node>,
-) -> Result<Storage, crate::process::Refusal> {
-    let mut records = alloc::vec::Vec::new();
-    for stored in disk {
-        match stored {
-            Stored::Record(Record::File(record)) => records.push(record.clone()),
-            Stored::Record(Record::Raft(_)) | Stored::Torn => {}
-            Stored::Corrupt => return Err(crate::process::Refusal("a record is corrupt")),
+impl Actor<Node> for Storage {
+    const ROLE: Role = Role::Service;
+
+    fn boot(
+        config: &Rc<Config>,
+        disk: Disk<Record>,
+        cx: &mut Context<Node>,
+    ) -> Result<Self, BootError> {
+        let mut records = Vec::new();
+        replay(disk, |record, _| {
+            if let Record::File(record) = record {
+                records.push(record.clone());
+            }
+        })?;
+        Ok(Storage::boot(guard(config), records.iter(), cx))
+    }
+
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
+        let Message::ToStore(ask) = message else { return };
+        let outcome = self.on_ask(ask);
+        for record in &outcome.records {
+            cx.write(Record::File(record.clone()));
+        }
+        let (Ask::Fetch { id, .. } | Ask::Write { id, .. } | Ask::Read { id, .. }) = ask;
+        Storage::place(*id, &outcome, cx);
+        if outcome.applied.is_some() {
+            let Ask::Write { writes, .. } = ask else { return };
+            let token = writes.first().map_or(0, |write| write.token.0);
+            cx.emit(Event::Write, Some(from), 0, token);
+        }
+        match &outcome.told {
+            Some(Told::Refused { token, .. }) => cx.emit(Event::Fence, Some(from), 0, token.0),
+            Some(Told::Conflict { .. }) => cx.emit(Event::Conflict, Some(from), 0, 0),
+            _ => {}
+        }
+        // Also what changes nothing waits: it may tell of what is still on its way to the disk.
+        let after: WriteId = cx.written();
+        if let Some(told) = outcome.told {
+            cx.send(from, Message::Stored(told), after);
         }
     }
-    Ok(Storage::boot(guard(config), records.iter(), cx))
-}
 
-/// A client asks.
-pub fn on_ask(storage: &mut Storage, from: NodeId, ask: &Ask, cx: &mut Context<Node>) {
-    let outcome = storage.on_ask(ask);
-    for record in &outcome.records {
-        cx.write(Record::File(record.clone()));
+    /// The store's epoch is the highest token that it has seen.
+    fn status(&self) -> NodeStatus {
+        State::Storage.in_epoch(self.highest_of_all().0)
     }
-    let (Ask::Fetch { id, .. } | Ask::Write { id, .. } | Ask::Read { id, .. }) = ask;
-    Storage::place(*id, &outcome, cx);
-    if outcome.applied.is_some() {
-        let Ask::Write { writes, .. } = ask else { return };
-        let token = writes.first().map_or(0, |write| write.token.0);
-        cx.mark(event::WRITE, Some(from), 0, token);
+
+    fn inspect(&self) -> Inspection<Timer> {
+        Inspection { fields: self.fields(), ..Inspection::showing(self.short()) }
     }
-    match &outcome.told {
-        Some(Told::Refused { token, .. }) => cx.mark(event::FENCE, Some(from), 0, token.0),
-        Some(Told::Conflict { .. }) => cx.mark(event::CONFLICT, Some(from), 0, 0),
-        _ => {}
+
+    fn cells(&self, most: usize) -> Cells {
+        let (first, shown) = self.shown();
+        let skip = shown.len().saturating_sub(most);
+        let cell = |(token, label): &(Token, Text)| Cell {
+            epoch: token.0,
+            safety: Safety::Committed,
+            label: label.to_string(),
+        };
+        Cells { first: first + skip as u64, cells: shown[skip..].iter().map(cell).collect() }
     }
-    // Also what changes nothing waits: it may tell of what is still on its way to the disk.
-    let after: WriteId = cx.written();
-    if let Some(told) = outcome.told {
-        cx.send(from, Message::Stored(told), after);
+
+    fn heap_size(&self, _: Option<&Self>) -> usize {
+        self.shown().1.len() * 64
     }
 }

@@ -2,15 +2,15 @@
 //! before it, or what its client does meanwhile. And why no server of the lock service leads.
 
 use super::client::Phase;
-use super::message::{Message, Turn, kind};
+use super::declare::{Kind, State};
+use super::message::{Message, Turn};
 use super::{Client, LockService, Node, Server, Timer};
 use crate::common::waiting;
-use crate::declare::Family;
 use crate::machine::Text;
 use crate::process::{NodeId, Process, RequestId};
 use crate::quorum::majority;
 use crate::raft;
-use crate::world::{Because, Exchange, Protocol, Question, Scene};
+use crate::world::{Because, Exchange, Question, Scene};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -52,9 +52,7 @@ fn no_leader(scene: &Sight) -> Vec<Because> {
         return waiting::too_few(scene, &what, "Raft §5.2");
     }
     let seeks = |id: &NodeId| {
-        let state = scene.process(*id).map(|process| usize::from(process.face().state));
-        let state = state.and_then(|state| LockService::DECLARATION.states.get(state));
-        state.is_some_and(|state| state.family == Family::Seeks)
+        scene.process(*id).is_some_and(|process| process.face().state == State::Candidate.index())
     };
     let candidates: Vec<NodeId> = able.iter().copied().filter(seeks).collect();
     if candidates.is_empty() {
@@ -153,7 +151,7 @@ fn acquiring(scene: &Sight, me: NodeId, client: &Client) -> Vec<Because> {
     let Some((leads, server)) = leader(scene) else { return service(scene, me, client) };
     let keeper = scene.name(leads);
     let holder = server.holding(lock).owner;
-    let granted = scene.coming(leads, me, &[kind::GRANT]);
+    let granted = scene.coming(leads, me, &[Kind::Grant.index_after_raft()]);
     let sentence = match holder {
         Some(owner) if owner == (me, turn) => match granted {
             Some(coming) => {

@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1590
 # summary: What compare-and-set does instead of a lock: nobody waits, and somebody works twice.
-# keywords: 
+# keywords: compare-and-set, optimistic concurrency, lost update
 # digest: 4b8a05b320d548b9 (world 3, lock 3)
 
 scenario "Nobody waits, somebody starts over"

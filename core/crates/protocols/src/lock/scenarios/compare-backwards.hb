@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1650
 # summary: What a comparison the wrong way round lets in and keeps out.
-# keywords: 
+# keywords: fencing token, distributed lock, stale write
 # digest: 42ec9d10daccbf15 (world 3, lock 3)
 
 scenario "Compared the wrong way round"

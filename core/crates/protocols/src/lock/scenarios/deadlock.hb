@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1580
 # summary: How a lock service finds out that two clients wait for each other.
-# keywords: 
+# keywords: deadlock detection, wait-for graph, lock ordering
 # digest: 584be5d3dac24f95 (world 3, lock 3)
 
 scenario "Two locks, two orders"

@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1720
 # summary: Why a new leader lets all leases run their full length.
-# keywords: 
+# keywords: lease, failover, mutual exclusion
 # digest: 96e72f82021f4c08 (world 3, lock 3)
 
 scenario "Leases that died with their leader"

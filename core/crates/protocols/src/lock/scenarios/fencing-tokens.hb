@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1550
 # summary: How a number that rises with every grant keeps late writes out.
-# keywords: 
+# keywords: fencing token, lease, process pause, distributed lock
 # digest: af0378497e57a351 (world 3, lock 3)
 
 scenario "Tokens 33 and 34"

@@ -1,7 +1,7 @@
 # chapter: Goals
 # position: 1830
 # summary: How a lock with a lease is held by two at once, and what that costs.
-# keywords: 
+# keywords: distributed lock, lease, process pause, mutual exclusion
 # digest: 577d893da4c931b5 (world 3, lock 3)
 
 scenario "Make two clients hold the lock"

@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1680
 # summary: Why a holder counts its lease from when it asked.
-# keywords: 
+# keywords: lease, message delay, mutual exclusion
 # digest: 6413fe4e071e626d (world 3, lock 3)
 
 scenario "A lease counted from the answer"

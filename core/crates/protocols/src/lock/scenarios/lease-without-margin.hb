@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1690
 # summary: Why a holder has to stop earlier than its lease says.
-# keywords: 
+# keywords: lease, clock drift, mutual exclusion
 # digest: 6346454ca53be983 (world 3, lock 3)
 
 scenario "A holder with a slow clock"

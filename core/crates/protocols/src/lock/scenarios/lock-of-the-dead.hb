@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1570
 # summary: Why locks have leases: a dead client gives nothing back.
-# keywords: 
+# keywords: lease, client crash, liveness, distributed lock
 # digest: 41f79d8f63848ae2 (world 3, lock 3)
 
 scenario "The lock of a dead client"

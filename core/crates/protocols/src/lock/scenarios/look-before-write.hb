@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1560
 # summary: Why looking at the lease just before writing does not help.
-# keywords: 
+# keywords: time-of-check to time-of-use, lease, process pause, lost update
 # digest: abeaef433dfa8bd9 (world 3, lock 3)
 
 scenario "A look at the lease"

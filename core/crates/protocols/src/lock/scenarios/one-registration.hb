@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1610
 # summary: How one command of a replicated log gives a name to one of all who ask.
-# keywords: 
+# keywords: uniqueness constraint, compare-and-set, consensus, linearizability
 # digest: 185615c0a225a4fa (world 3, lock 3)
 
 scenario "Registered in one step"

@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1730
 # summary: Why a wait-for graph must forget waits that are over.
-# keywords: 
+# keywords: phantom deadlock, wait-for graph, deadlock detection
 # digest: 9eb8a95f1eda467a (world 3, lock 3)
 
 scenario "A deadlock that was none"

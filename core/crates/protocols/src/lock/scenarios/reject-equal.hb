@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1640
 # summary: Why a store refuses lower tokens, and only lower ones.
-# keywords: 
+# keywords: fencing token, distributed lock, monotonicity
 # digest: 36dbd498ba109ae4 (world 3, lock 3)
 
 scenario "One comparison too strict"

@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1700
 # summary: Why who gives a lock back has to say which grant it means.
-# keywords: 
+# keywords: lock ownership, delayed message, mutual exclusion
 # digest: 8bb9fbc3abbb6c71 (world 3, lock 3)
 
 scenario "Somebody else's lock, given back"

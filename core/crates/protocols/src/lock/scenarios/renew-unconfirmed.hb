@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1710
 # summary: Why a leader asks a majority before it renews a lease.
-# keywords: 
+# keywords: lease renewal, stale leader, partition, read index
 # digest: fbbdce68aaea70dd (world 3, lock 3)
 
 scenario "Renewed by an old leader"

@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1620
 # summary: Why a store must remember the highest token over a restart.
-# keywords: 
+# keywords: fencing token, crash recovery, durability, lost update
 # digest: d4263cd9ce0f51aa (world 3, lock 3)
 
 scenario "The store that forgot"

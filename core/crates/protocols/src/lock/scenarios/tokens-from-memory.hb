@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1660
 # summary: Why tokens come out of the replicated log: a counter in memory begins anew.
-# keywords: 
+# keywords: fencing token, failover, replicated log, monotonicity
 # digest: 384fde1398517957 (world 3, lock 3)
 
 scenario "A counter that begins anew"

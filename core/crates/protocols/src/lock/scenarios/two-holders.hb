@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1540
 # summary: Why a lock that ends by itself is not enough: its holder may not notice the end.
-# keywords: 
+# keywords: distributed lock, lease, process pause, garbage collection, lost update
 # digest: abb92cfaa8bb9e47 (world 3, lock 3)
 
 scenario "Two holders of one lock"

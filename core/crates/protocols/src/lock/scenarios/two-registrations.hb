@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1600
 # summary: Why looking whether a name is free and then taking it gives it to two.
-# keywords: 
+# keywords: uniqueness constraint, race condition, check-then-act, linearizability
 # digest: d9fea50e0c3ab88c (world 3, lock 3)
 
 scenario "Looked, then registered"

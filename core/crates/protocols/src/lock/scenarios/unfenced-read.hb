@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1630
 # summary: Why a token must be shown when reading, too, where one reads to write.
-# keywords: 
+# keywords: fencing token, read-modify-write, lost update
 # digest: 8fd5c39be5c546b6 (world 3, lock 3)
 
 scenario "Fenced when writing, not when reading"

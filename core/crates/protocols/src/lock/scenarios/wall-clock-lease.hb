@@ -1,7 +1,7 @@
 # chapter: Locks, leases and fencing
 # position: 1670
 # summary: Why leases are counted by a clock that nobody sets.
-# keywords: 
+# keywords: lease, wall clock, monotonic clock, clock jump
 # digest: dbe85b05f589ab39 (world 3, lock 3)
 
 scenario "A lease by a clock that is set"

@@ -3,8 +3,9 @@
 //! A name is a key of Raft's machine, too: "@ann".
 
 use super::{Answers, Context, Server, Text, Turn, tell};
+use crate::kit::Emit;
 use crate::kit::client::ClientReply;
-use crate::lock::declare::event;
+use crate::lock::declare::Event;
 use crate::lock::message::{Ask, Told};
 use crate::machine::{Answer, Command};
 use crate::process::NodeId;
@@ -70,7 +71,7 @@ impl Server {
                     _ => true,
                 };
                 if won {
-                    cx.mark(event::CLAIM, Some(client), 0, 0);
+                    cx.emit(Event::Claim, Some(client), 0, 0);
                 }
                 Told::Claimed(turn, won)
             }

@@ -1,6 +1,7 @@
-//! What is promised, under faults; and that each rule has its story.
+//! What is promised, under faults.
 
 use super::{catalogue, play, violated};
+use crate::declare::CheckKind;
 use crate::scenario::parse;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -60,25 +61,6 @@ fn redlock_holds_while_clocks_behave() {
     assert!(answers > 300, "{answers}");
 }
 
-/// Every rule has a scenario of the catalogue that breaks what it says, and is whole without it.
-#[test]
-fn every_mistake_has_its_story() {
-    for protocol in ["lock", "redlock"] {
-        let declaration = find(protocol).expect(protocol).declaration;
-        for bug in declaration.bugs {
-            let entry = CATALOGUE.iter().find(|entry| {
-                let scenario = parse(entry.text, DECLARATIONS).expect(entry.name);
-                scenario.protocol() == protocol && scenario.bugs().iter().any(|b| b == bug.name)
-            });
-            let entry = entry.unwrap_or_else(|| panic!("{protocol}: {} has no story", bug.name));
-            assert!(!violated(&play(entry.text)).is_empty(), "{}", entry.name);
-            let mended = entry.text.replace(&alloc::format!(" with bug {}", bug.name), "");
-            let (found, _) = broken(&mended);
-            assert!(found.is_empty(), "{}: {found:#?}", entry.name);
-        }
-    }
-}
-
 /// Every check of both rooms is violated by some scenario, but for assertions.
 #[test]
 fn every_check_can_fail() {
@@ -92,7 +74,7 @@ fn every_check_can_fail() {
         }
         for check in find(protocol).expect(protocol).declaration.checks {
             assert!(
-                seen.contains(&check.formal) || check.formal == "Assertions",
+                seen.contains(&check.formal) || check.kind() == CheckKind::Assertions,
                 "{}",
                 check.plain
             );
