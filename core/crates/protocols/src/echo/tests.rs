@@ -1,9 +1,6 @@
 //! The stock client by hand, speaking Echo: retry, hint, patience. And Echo in the world.
 
 use super::*;
-use crate::process::Effect;
-use alloc::string::String;
-use alloc::vec::Vec;
 use happens_before::host::Host;
 use happens_before::run::Run;
 

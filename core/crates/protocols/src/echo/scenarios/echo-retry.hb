@@ -1,7 +1,7 @@
 # chapter: Start here
 # position: 20
 # summary: Why a client that hears nothing cannot know what happened, and what asking again costs.
-# keywords: 
+# keywords: timeout, retry, message loss, request and reply, idempotence
 # digest: 624223e065b27363 (world 3, echo 1)
 
 scenario "No answer"

@@ -1,0 +1,53 @@
+//! What the protocol declares: parameters, states, operations, events and checks.
+
+use super::message::Kind;
+use crate::kit::*;
+
+config! {
+    /// The parameters of a run.
+    #[derive(Clone, Copy, Debug, Hash)]
+    pub struct Config {
+        pub(super) retry: RetryPolicy = client_timeout(ms(150)); client_tries(20),
+    }
+}
+
+states! {
+    pub enum State {
+        Server = state("server", Family::Store),
+        Client = state("client", Family::Client),
+    }
+}
+
+operations! {
+    pub enum Op {
+        Echo = operation("echo", &[Argument::Value], "Sends a text and waits for it to come back."),
+    }
+}
+
+events! {
+    pub enum Event {
+        Echo = event("echo", &[Field::Node, Field::From, Field::Index],
+            "The server sends a text back.", ""),
+    }
+}
+
+checks! {
+    pub enum Invariant {
+        Linearizable = CheckInfo::linearizable("Clients hear what they said"),
+    }
+}
+
+pub(super) const DECLARATION: Declaration = Declaration {
+    title: "Echo",
+    source: "Every network tutorial",
+    states: State::TABLE,
+    events: Event::TABLE,
+    parameters: Config::TABLE,
+    operations: Op::TABLE,
+    checks: Invariant::TABLE,
+    faults: FaultModel {
+        beyond: &[],
+        live_while: "The server that a client asks is up and connected.",
+    },
+    ..Declaration::minimal("echo", Kind::TABLE)
+};
