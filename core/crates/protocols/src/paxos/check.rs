@@ -2,17 +2,12 @@
 //! is chosen is counted here, from what acceptors' disks hold, not taken from what any server
 //! says: a proposal is chosen when a majority has it, or has had it, on a synced disk.
 
-use super::declare::check;
+use super::declare::Invariant;
 use super::message::{Ballot, Message, Record, Value};
 use super::{Attempt, Node, Server};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
-use crate::process::{Effect, EffectOf, NodeId};
+use crate::kit::*;
 use crate::renaming::Beside;
-use crate::world::Kernel;
 use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 use litemap::LiteMap;
 
 /// What is known of one server.
@@ -45,11 +40,7 @@ pub struct Invariants {
     learned: Option<(Value, NodeId)>,
 }
 
-fn name(node: NodeId) -> String {
-    format!("n{}", node.0 + 1)
-}
-
-impl Check<Node> for Invariants {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             servers: alloc::vec![Known::default(); usize::from(servers)],
@@ -177,7 +168,7 @@ impl Invariants {
     fn check_promises(&mut self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
         let known = &mut self.servers[node.index()];
         let (promised, now) = (server.promised, accepted(server));
-        let who = name(node);
+        let who = server_name(node);
         let wrong = if promised < known.promised {
             format!("{who}'s promise went from {} to {}.", known.promised.0, promised.0)
         } else if now != known.accepted && now < known.promised {
@@ -195,7 +186,7 @@ impl Invariants {
             found.push(Violation {
                 epoch,
                 cells: alloc::vec![(node, 1)],
-                ..Violation::at_node(check::PROMISES, node, wrong)
+                ..Invariant::Promises.violated_at(node, wrong)
             });
         }
     }
@@ -209,17 +200,17 @@ impl Invariants {
         value: &Value,
         found: &mut Vec<Violation>,
     ) {
-        let mut wrong = |check, statement| {
+        let mut wrong = |check: Invariant, statement| {
             found.push(Violation {
                 epoch: ballot.0,
                 index: 1,
-                ..Violation::at_node(check, node, statement)
+                ..check.violated_at(node, statement)
             });
         };
-        let (who, text) = (name(node), &value.text);
+        let (who, text) = (server_name(node), &value.text);
         if !self.wanted.contains(value) {
             let statement = format!("{who} proposes {text}, which no client has asked for.");
-            wrong(check::VALIDITY, statement);
+            wrong(Invariant::Validity, statement);
         }
         if let Some((first, chosen)) = &self.chosen
             && ballot > *first
@@ -229,7 +220,7 @@ impl Invariants {
                     "{who} proposes {text} in ballot {}, but {} is chosen in ballot {}.",
                     ballot.0, chosen.text, first.0
                 );
-                wrong(check::P2B, statement);
+                wrong(Invariant::P2b, statement);
             }
             return; // the same value again needs no note
         }
@@ -237,7 +228,7 @@ impl Invariants {
             Some(other) if other != value => {
                 let statement =
                     format!("Ballot {} is proposed with {} and with {text}.", ballot.0, other.text);
-                wrong(check::ONE_PROPOSAL, statement);
+                wrong(Invariant::OneProposal, statement);
             }
             Some(_) => {}
             None => drop(self.proposals.insert(ballot, value.clone())),
@@ -302,19 +293,19 @@ impl Invariants {
         found: &mut Vec<Violation>,
     ) {
         let node = who[who.len() - 1];
-        let violation = |check, statement| Violation {
+        let violation = |check: Invariant, statement| Violation {
             nodes: who.to_vec(),
             cells: who.iter().map(|&node| (node, 1)).collect(),
             epoch: ballot.0,
             index: 1,
-            ..Violation::at_node(check, node, statement)
+            ..check.violated_at(node, statement)
         };
         if let Some((first, chosen)) = &self.chosen {
             let statement = format!(
                 "{} is chosen in ballot {}, but {} was chosen in ballot {}.",
                 value.text, ballot.0, chosen.text, first.0
             );
-            found.push(violation(check::AGREEMENT, statement));
+            found.push(violation(Invariant::Agreement, statement));
             return;
         }
         self.chosen = Some((ballot, value.clone()));
@@ -324,7 +315,7 @@ impl Invariants {
                 "{} is chosen in ballot {}, but ballot {} proposes {}.",
                 value.text, ballot.0, higher.0, other.text
             );
-            found.push(violation(check::P2B, statement));
+            found.push(violation(Invariant::P2b, statement));
         }
     }
 
@@ -336,22 +327,22 @@ impl Invariants {
         value: &Value,
         found: &mut Vec<Violation>,
     ) {
-        let who = name(node);
-        let violation = |check, statement| Violation {
+        let who = server_name(node);
+        let violation = |check: Invariant, statement| Violation {
             epoch: ballot.0,
             index: 1,
             cells: alloc::vec![(node, 1)],
-            ..Violation::at_node(check, node, statement)
+            ..check.violated_at(node, statement)
         };
         match &self.learned {
             Some((first, other)) if first != value => {
                 let statement = format!(
                     "{who} takes {} for chosen, {} took {}.",
                     value.text,
-                    name(*other),
+                    server_name(*other),
                     first.text
                 );
-                found.push(violation(check::AGREEMENT, statement));
+                found.push(violation(Invariant::Agreement, statement));
             }
             Some(_) => return,
             None => self.learned = Some((value.clone(), node)),
@@ -369,7 +360,7 @@ impl Invariants {
                 self.servers.len()
             );
             if disks <= self.servers.len() / 2 {
-                found.push(violation(check::DURABILITY, statement));
+                found.push(violation(Invariant::Durability, statement));
             }
         }
     }

@@ -1,23 +1,22 @@
 //! Why a violation of Paxos came about, in one sentence with times, read off the trace.
 
-use super::declare::event;
-use crate::check::Violation;
-use crate::world::{Cause, Event, What};
+use super::declare::Event;
+use crate::kit::*;
 use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 
 /// The cause of a violation.
-pub fn explain(violation: &Violation, trace: &[Event], names: &[String]) -> Cause {
+pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let before = &trace[..(violation.event as usize).min(trace.len())];
-    let proposed = |event: &&Event| {
-        event.what == What::Mark && matches!(event.sub, event::PROPOSE | event::TAKE_OVER)
-    };
-    let proposals: Vec<&Event> = before.iter().filter(proposed).collect();
+    let proposed =
+        |event: &&TraceEvent| matches!(Event::of(event), Some(Event::Propose | Event::TakeOver));
+    let proposals: Vec<&TraceEvent> = before.iter().filter(proposed).collect();
     let [.., first, last] = proposals.as_slice() else { return Cause::default() };
-    let says = |proposal: &Event| {
-        let free =
-            if proposal.sub == event::PROPOSE { "its own value" } else { "a reported value" };
+    let says = |proposal: &TraceEvent| {
+        let free = if Event::of(proposal) == Some(Event::Propose) {
+            "its own value"
+        } else {
+            "a reported value"
+        };
         format!(
             "{} proposed {free} in ballot {} at {}",
             names[proposal.node.index()],

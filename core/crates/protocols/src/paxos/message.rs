@@ -2,9 +2,7 @@
 //! with volatile state.
 
 use super::machine::{Chosen, Propose};
-use crate::kit::client::ClientReply;
-use crate::machine::Text;
-use crate::process::{NodeId, RequestId, Wire};
+use crate::kit::*;
 
 /// The number of a proposal; 0 is before the first. See `Ballot::above`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -36,25 +34,27 @@ pub struct Value {
 /// A ballot and its value: what the paper calls a proposal.
 pub type Proposal = (Ballot, Value);
 
-/// Everything that travels.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Message {
-    /// Phase 1 (a): a proposer asks for promises.
-    Prepare(Ballot),
-    /// Phase 1 (b): nothing below this ballot will be accepted; and what has been.
-    Promise(Ballot, Option<Proposal>),
-    /// Phase 2 (a): a proposer asks to accept.
-    Accept(Ballot, Value),
-    /// Phase 2 (b): it is accepted.
-    Accepted(Ballot, Value),
-    /// An acceptor tells the proposer of the first ballot of a promise to the second (§2.5).
-    Nack(Ballot, Ballot),
-    /// A learner tells the others (§2.3).
-    Chosen(Ballot, Value),
-    /// A client asks.
-    Request(RequestId, Propose),
-    /// A server answers a client.
-    Reply(RequestId, ClientReply<Chosen>),
+messages! {
+    /// Everything that travels.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Message {
+        /// Phase 1 (a): a proposer asks for promises.
+        Prepare(Ballot) = message("prepare", Sign::Ask, "prepare?"),
+        /// Phase 1 (b): an acceptor will refuse lower ballots, and reports what it has accepted.
+        Promise(Ballot, Option<Proposal>) = message("promise", Sign::Grant, "promise"),
+        /// Phase 2 (a): a proposer asks the acceptors to accept a value.
+        Accept(Ballot, Value) = message("accept", Sign::Carry, "accept?"),
+        /// Phase 2 (b): an acceptor has accepted it.
+        Accepted(Ballot, Value) = message("accepted", Sign::Stored, "accepted"),
+        /// An acceptor refuses the first ballot because it has promised the second (§2.5).
+        Nack(Ballot, Ballot) = message("nack", Sign::Refuse, "refused"),
+        /// A learner tells the others (§2.3).
+        Chosen(Ballot, Value) = message("chosen", Sign::Pulse, "chosen"),
+        /// A client asks.
+        Request(RequestId, Propose) = message("request", Sign::Request, "request"),
+        /// A server answers a client.
+        Reply(RequestId, ClientReply<Chosen>) = message("reply", Sign::Reply, "reply"),
+    }
 }
 
 /// What must survive a crash (§2.5).
@@ -68,20 +68,9 @@ pub enum Record {
     Accepted(Ballot, Value),
 }
 
-pub use crate::released::paxos_kind as kind;
-
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Prepare(_) => kind::PREPARE,
-            Message::Promise(..) => kind::PROMISE,
-            Message::Accept(..) => kind::ACCEPT,
-            Message::Accepted(..) => kind::ACCEPTED,
-            Message::Nack(..) => kind::NACK,
-            Message::Chosen(..) => kind::CHOSEN,
-            Message::Request(..) => kind::REQUEST,
-            Message::Reply(..) => kind::REPLY,
-        }
+        Kind::of(self).index()
     }
 
     fn epoch(&self) -> u64 {

@@ -4,17 +4,16 @@
 //! of `Rules`. Never panics under any subset of them.
 
 mod acceptor;
+mod actor;
 mod proposer;
 
+use super::declare::Event;
 use super::machine::{Chosen, Propose};
 use super::message::{Ballot, Message, Proposal, Record, Value};
-use super::{Config, Node, Rule, Timer, event};
-use crate::kit::client::ClientReply;
-use crate::process::{NodeId, Refusal, RequestId, Stored, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use super::{Config, Node, Rule, Timer};
+use crate::kit::*;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// A learner counts the votes of at most so many ballots.
 const BALLOTS_COUNTED: usize = 16;
@@ -73,9 +72,9 @@ impl Server {
     /// Starts from what the disk holds.
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: Disk<Record>,
         cx: &mut Context,
-    ) -> Result<Server, Refusal> {
+    ) -> Result<Server, BootError> {
         let mut server = Server {
             config: config.clone(),
             promised: Ballot::NONE,
@@ -92,41 +91,17 @@ impl Server {
             own: Vec::new(),
             durable: cx.written(),
         };
-        for stored in disk {
-            match stored {
-                Stored::Record(Record::Tried(ballot)) => server.tried = *ballot,
-                Stored::Record(Record::Promised(ballot)) => server.promised = *ballot,
-                Stored::Record(Record::Accepted(ballot, value)) => {
-                    server.accepted = Some((*ballot, value.clone()));
-                    if config.rules.is_on(Rule::AcceptIsAPromise) {
-                        server.promised = server.promised.max(*ballot);
-                    }
+        replay(disk, |record, _| match record {
+            Record::Tried(ballot) => server.tried = *ballot,
+            Record::Promised(ballot) => server.promised = *ballot,
+            Record::Accepted(ballot, value) => {
+                server.accepted = Some((*ballot, value.clone()));
+                if config.rules.is_on(Rule::AcceptIsAPromise) {
+                    server.promised = server.promised.max(*ballot);
                 }
-                // A record cut short was never acknowledged: nothing depends on it.
-                Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
             }
-        }
+        })?;
         Ok(server)
-    }
-
-    /// About how many bytes it owns on the heap.
-    pub(super) fn weight(&self) -> usize {
-        let votes = self.votes.iter().map(|vote| size_of_val(&*vote.from)).sum::<usize>();
-        let said = match &self.attempt {
-            Attempt::Preparing(_, said, _) => size_of_val(&**said),
-            _ => 0,
-        };
-        votes
-            + said
-            + size_of_val(&*self.votes)
-            + size_of_val(&*self.waiting)
-            + size_of_val(&*self.own)
-    }
-
-    /// Whether what it has accepted is synced.
-    pub(super) fn accepted_is_on_disk(&self) -> bool {
-        self.accept_write <= self.durable
     }
 
     // ---- what happens to it ----
@@ -146,7 +121,7 @@ impl Server {
             Message::Nack(ballot, promised) => self.on_nack(*ballot, *promised, cx),
             Message::Chosen(ballot, value) => {
                 if self.chosen.is_none() {
-                    cx.mark(event::LEARN, Some(from), ballot.0, 1);
+                    cx.emit(Event::Learn, Some(from), ballot.0, 1);
                 }
                 self.learn(*ballot, value, cx);
             }
@@ -216,7 +191,7 @@ impl Server {
         }
         // "A value is chosen when a single proposal with that value has been accepted by a
         // majority of the acceptors" (§2.5).
-        cx.mark(event::CHOSEN, None, ballot.0, 1);
+        cx.emit(Event::Chosen, None, ballot.0, 1);
         self.learn(ballot, value, cx);
         for peer in cx.peers() {
             cx.send(peer, Message::Chosen(ballot, value.clone()), WriteId::NONE);

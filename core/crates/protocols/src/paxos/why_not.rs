@@ -1,7 +1,7 @@
 //! Why a proposal has no answer: how far its proposer is, who has not answered it, and which ballot
 //! outbid it.
 
-use super::message::{Ballot, Message, kind};
+use super::message::{Ballot, Kind, Message};
 use super::server::Attempt;
 use super::{Node, Paxos, Server, Timer};
 use crate::common::waiting::{self, Asked, Asking};
@@ -44,10 +44,16 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
     let target = client.target();
     let knows = |server: &NodeId| matches!(scene.process(*server), Some(Node::Server(s)) if s.chosen.is_some());
     if knows(&target) && scene.whereabouts(id.client, target, &|m| asks(m, id)).is_none() {
-        return waiting::answer_is_lost(scene, client, id, target, kind::REPLY);
+        return waiting::answer_is_lost(scene, client, id, target, Kind::Reply.index());
     }
-    Asking { id, leads: target, ask: kind::REQUEST, reply: kind::REPLY, elsewhere: None }
-        .why(scene, client)
+    Asking {
+        id,
+        leads: target,
+        ask: Kind::Request.index(),
+        reply: Kind::Reply.index(),
+        elsewhere: None,
+    }
+    .why(scene, client)
 }
 
 fn asks(message: &Message, id: RequestId) -> bool {

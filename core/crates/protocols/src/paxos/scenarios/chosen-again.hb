@@ -1,7 +1,7 @@
 # chapter: Consensus
 # position: 1270
 # summary: Why a proposer of Paxos may have to propose what another one wanted.
-# keywords: 
+# keywords: Paxos, consensus, ballot, quorum intersection, prepare and accept
 # digest: ccfd09bd14f57ec9 (world 3, paxos 1)
 
 scenario "Choosing again what was chosen"

@@ -1,7 +1,7 @@
 # chapter: Consensus
 # position: 1260
 # summary: Why somebody has to wait: two proposers that never do outbid each other for ever.
-# keywords: 
+# keywords: Paxos, dueling proposers, livelock, randomized backoff, liveness
 # digest: c67b70f5094233ee (world 3, paxos 1)
 
 scenario "Two proposers duel"

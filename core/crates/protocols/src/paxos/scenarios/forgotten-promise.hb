@@ -1,7 +1,7 @@
 # chapter: Consensus
 # position: 1300
 # summary: Why an acceptor of Paxos keeps its promise on disk: else two values are chosen.
-# keywords: 
+# keywords: Paxos, stable storage, crash recovery, durability, agreement
 # digest: e3f33a9d4c7aae3e (world 3, paxos 1)
 
 scenario "The forgotten promise"

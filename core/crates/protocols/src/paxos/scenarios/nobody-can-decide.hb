@@ -1,7 +1,7 @@
 # chapter: Consensus
 # position: 1250
 # summary: Why there are timeouts in every consensus system: without a bound on time nobody can promise a decision.
-# keywords: 
+# keywords: FLP impossibility, consensus, asynchronous system, partial synchrony, liveness
 # digest: 48ae9d874ce60d41 (world 3, paxos 1)
 
 scenario "Nobody can decide"

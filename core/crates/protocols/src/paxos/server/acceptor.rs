@@ -1,9 +1,10 @@
 //! An acceptor: what it promises (phase 1 b) and what it accepts (phase 2 b), §2.2.
 
 use super::{Context, Server};
+use crate::kit::*;
+use crate::paxos::Rule;
+use crate::paxos::declare::Event;
 use crate::paxos::message::{Ballot, Message, Record, Value};
-use crate::paxos::{Rule, event};
-use crate::process::{NodeId, WriteId};
 
 impl Server {
     /// Phase 1 (b): "If an acceptor receives a prepare request with number n greater than that
@@ -22,7 +23,7 @@ impl Server {
                 self.promise_write = cx.write(Record::Promised(ballot));
             }
         }
-        cx.mark(event::PROMISE, Some(from), ballot.0, 0);
+        cx.emit(Event::Promise, Some(from), ballot.0, 0);
         let promise = Message::Promise(ballot, self.accepted.clone());
         self.send(from, promise, self.promise_write.max(self.accept_write), cx);
     }
@@ -53,7 +54,7 @@ impl Server {
         if rules.is_on(Rule::AcceptIsAPromise) && ballot > self.promised {
             self.promised = ballot;
         }
-        cx.mark(event::ACCEPT, Some(from), ballot.0, 1);
+        cx.emit(Event::Accept, Some(from), ballot.0, 1);
         self.send(from, Message::Accepted(ballot, value.clone()), self.accept_write, cx);
     }
 
@@ -61,7 +62,7 @@ impl Server {
     /// prepare request with a higher number, then it should probably inform the proposer"
     /// (§2.5).
     fn refuse(&mut self, from: NodeId, ballot: Ballot, cx: &mut Context) {
-        cx.mark(event::REFUSE, Some(from), ballot.0, 0);
+        cx.emit(Event::Refuse, Some(from), ballot.0, 0);
         // It promises nothing: it need not wait for the disk.
         self.send(from, Message::Nack(ballot, self.promised), WriteId::NONE, cx);
     }

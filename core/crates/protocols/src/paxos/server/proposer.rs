@@ -2,10 +2,10 @@
 //! up for another (§2.4).
 
 use super::{Attempt, Context, Server};
+use crate::kit::*;
+use crate::paxos::declare::Event;
 use crate::paxos::message::{Ballot, Message, Proposal, Record, Value};
-use crate::paxos::{Rule, Timer, event};
-use crate::process::NodeId;
-use alloc::vec::Vec;
+use crate::paxos::{Rule, Timer};
 
 impl Server {
     /// Phase 1 (a): "A proposer selects a proposal number n and sends a prepare request with
@@ -21,7 +21,7 @@ impl Server {
         let said = alloc::vec![None; usize::from(cx.servers())];
         self.attempt = Attempt::Preparing(ballot, said, 0);
         cx.set_timer(Timer::Round, self.config.round_us);
-        cx.mark(event::PREPARE, None, ballot.0, 0);
+        cx.emit(Event::Prepare, None, ballot.0, 0);
         for node in (0..cx.servers()).map(NodeId) {
             self.send(node, Message::Prepare(ballot), self.tried_write, cx);
         }
@@ -73,8 +73,8 @@ impl Server {
             Some(value) => (value, true),
             None => (mine, false),
         };
-        let mark = if bound { event::TAKE_OVER } else { event::PROPOSE };
-        cx.mark(mark, None, own.0, 1);
+        let event = if bound { Event::TakeOver } else { Event::Propose };
+        cx.emit(event, None, own.0, 1);
         self.attempt = Attempt::Proposing(own, value.clone());
         for node in (0..cx.servers()).map(NodeId) {
             self.send(node, Message::Accept(own, value.clone()), self.tried_write, cx);
@@ -109,7 +109,7 @@ impl Server {
         if ballot != own {
             return;
         }
-        cx.mark(event::ABANDON, None, own.0, 0);
+        cx.emit(Event::Abandon, None, own.0, 0);
         self.attempt = Attempt::None;
         let (low_us, high_us) = self.config.back_off_us;
         let delay_us = cx.random(low_us, high_us);

@@ -1,7 +1,4 @@
-//! Paxos under test: one server on a bench whose test is all others, the paper's cases, the
-//! mistakes, and random runs.
+//! Tests of Paxos: the paper's cases on a single server, and the bugs.
 
 mod bugs;
 mod paper;
-
-use crate::testing::violated;

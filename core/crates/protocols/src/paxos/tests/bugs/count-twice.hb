@@ -1,0 +1,19 @@
+protocol paxos with bug count-twice
+nodes 5
+latency 10ms
+disk 1ms
+set round-timeout 60s
+set back-off 60s
+set client-timeout 60s
+client c1 at n1
+client c2 at n3
+duplicate n2->n1 promise #1
+duplicate n2->n1 accepted #1
+at 1ms partition n1 n2 | n3 n4 n5
+at 10ms c1 propose X
+at 12ms c2 propose Y
+end 1s
+
+expect violated one value is chosen
+expect violated chosen is on disk
+expect violated linearizable

@@ -1,0 +1,17 @@
+protocol paxos with bug shared-ballots
+nodes 3
+latency 10ms
+disk 1ms
+set round-timeout 60s
+set back-off 60s
+set client-timeout 60s
+client c1 at n1
+client c2 at n2
+at 1ms cut n1--n2
+at 10ms c1 propose X
+at 12ms c2 propose Y
+end 1s
+
+expect violated one value is chosen
+expect violated one value per ballot
+expect violated linearizable
