@@ -3,17 +3,12 @@
 //! what any server says. Values are compared by hashes, so that a step costs the same in a
 //! long run.
 
-use super::declare::check;
+use super::declare::Invariant;
 use super::message::{Ballot, Message, Record, Value};
 use super::{Node, Role, Server};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
 use crate::draw::StableHasher;
-use crate::process::{Effect, EffectOf, NodeId};
-use crate::world::Kernel;
+use crate::kit::*;
 use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
 /// What is known of one server.
@@ -59,17 +54,13 @@ pub struct Invariants {
     quorum: u16,
 }
 
-fn name(node: NodeId) -> String {
-    format!("n{}", node.0 + 1)
-}
-
 fn hash(value: &Value) -> u64 {
     let mut hasher = StableHasher::default();
     value.hash(&mut hasher);
     hasher.finish()
 }
 
-impl Check<Node> for Invariants {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             servers: alloc::vec![Known::default(); usize::from(servers)],
@@ -171,12 +162,18 @@ impl Known {
     }
 }
 
-fn at_slot(check: u8, node: NodeId, slot: u64, ballot: Ballot, statement: String) -> Violation {
+fn at_slot(
+    check: Invariant,
+    node: NodeId,
+    slot: u64,
+    ballot: Ballot,
+    statement: String,
+) -> Violation {
     Violation {
         epoch: ballot.0,
         index: slot,
         cells: alloc::vec![(node, slot)],
-        ..Violation::at_node(check, node, statement)
+        ..check.violated_at(node, statement)
     }
 }
 
@@ -213,7 +210,7 @@ impl Invariants {
         found: &mut Vec<Violation>,
     ) {
         let known = &mut self.servers[node.index()];
-        let (who, promised) = (name(node), server.promised);
+        let (who, promised) = (server_name(node), server.promised);
         let below = fresh.iter().find_map(|effect| match effect {
             Effect::Write(Record::Accepted { vote, .. }) if vote.ballot < known.promised => {
                 Some(vote.ballot)
@@ -232,7 +229,7 @@ impl Invariants {
         known.promised = promised;
         if !wrong.is_empty() {
             let epoch = promised.0;
-            found.push(Violation { epoch, ..Violation::at_node(check::PROMISES, node, wrong) });
+            found.push(Violation { epoch, ..Invariant::Promises.violated_at(node, wrong) });
         }
     }
 
@@ -250,12 +247,21 @@ impl Invariants {
             Some(&(other, first, at_start)) if other == ballot => {
                 if (first, at_start) != (node, starts) {
                     let who = if first == node {
-                        format!("{} leads ballot {} again after a restart.", name(node), ballot.0)
+                        format!(
+                            "{} leads ballot {} again after a restart.",
+                            server_name(node),
+                            ballot.0
+                        )
                     } else {
-                        format!("{} and {} lead ballot {}.", name(first), name(node), ballot.0)
+                        format!(
+                            "{} and {} lead ballot {}.",
+                            server_name(first),
+                            server_name(node),
+                            ballot.0
+                        )
                     };
                     let epoch = ballot.0;
-                    let at = Violation::at_node(check::ONE_LEADER, node, who);
+                    let at = Invariant::OneLeader.violated_at(node, who);
                     found.push(Violation { epoch, ..at });
                 }
             }
@@ -287,11 +293,11 @@ impl Invariants {
                 let statement = format!(
                     "{} proposes another value for slot {slot} in ballot {} than was chosen in \
                      ballot {}.",
-                    name(node),
+                    server_name(node),
                     ballot.0,
                     first.0
                 );
-                found.push(at_slot(check::P2B, node, slot, ballot, statement));
+                found.push(at_slot(Invariant::P2b, node, slot, ballot, statement));
             }
             return; // the same value again needs no note
         }
@@ -299,7 +305,7 @@ impl Invariants {
             Some((_, other)) if *other != value => {
                 let statement =
                     format!("Ballot {} is proposed with two values for slot {slot}.", ballot.0);
-                found.push(at_slot(check::ONE_PROPOSAL, node, slot, ballot, statement));
+                found.push(at_slot(Invariant::OneProposal, node, slot, ballot, statement));
             }
             Some(_) => {}
             None => known.proposals.push((ballot, value)),
@@ -361,7 +367,7 @@ impl Invariants {
             found.push(Violation {
                 cells: nodes.iter().map(|&node| (node, slot)).collect(),
                 nodes,
-                ..at_slot(check::AGREEMENT, node, slot, ballot, statement)
+                ..at_slot(Invariant::Agreement, node, slot, ballot, statement)
             });
             return;
         }
@@ -385,7 +391,7 @@ impl Invariants {
                 "Slot {slot} is chosen in ballot {}, but ballot {} proposes another value.",
                 ballot.0, higher.0
             );
-            found.push(at_slot(check::P2B, node, slot, ballot, statement));
+            found.push(at_slot(Invariant::P2b, node, slot, ballot, statement));
         }
         known.votes.retain(|(_, other, _)| *other != value);
         known.proposals.retain(|(b, other)| *b <= ballot && *other != value || *b == ballot);
@@ -405,11 +411,11 @@ impl Invariants {
         self.servers[node.index()].applied = server.applied;
         let servers = self.servers.len();
         for slot in from + 1..=server.applied {
-            let who = name(node);
+            let who = server_name(node);
             let Some((ballot, value)) = server.log.chosen(slot) else {
                 let statement =
                     format!("{who} executes slot {} before slot {slot}.", server.applied);
-                let at = at_slot(check::STATE_MACHINE, node, slot, Ballot::NONE, statement);
+                let at = at_slot(Invariant::StateMachine, node, slot, Ballot::NONE, statement);
                 found.push(at);
                 continue;
             };
@@ -419,9 +425,9 @@ impl Invariants {
                 Some((other, first)) if other != value => {
                     let statement = format!(
                         "{who} executes another command in slot {slot} than {}.",
-                        name(first)
+                        server_name(first)
                     );
-                    found.push(at_slot(check::STATE_MACHINE, node, slot, ballot, statement));
+                    found.push(at_slot(Invariant::StateMachine, node, slot, ballot, statement));
                     continue;
                 }
                 Some(_) => continue,
@@ -434,7 +440,7 @@ impl Invariants {
                         "{who} takes another value for chosen in slot {slot} than ballot {} chose.",
                         first.0
                     );
-                    found.push(at_slot(check::AGREEMENT, node, slot, ballot, statement));
+                    found.push(at_slot(Invariant::Agreement, node, slot, ballot, statement));
                 }
                 None => {
                     let votes = known.votes.iter().filter(|(_, v, _)| *v == value);
@@ -442,7 +448,7 @@ impl Invariants {
                     let statement = format!(
                         "{who} takes slot {slot} for chosen, but it is on {disks} of {servers} disks."
                     );
-                    found.push(at_slot(check::DURABILITY, node, slot, ballot, statement));
+                    found.push(at_slot(Invariant::Durability, node, slot, ballot, statement));
                 }
             }
         }

@@ -1,11 +1,8 @@
 //! What Multi-Paxos servers send each other and what they write to disk: two types that never
 //! mix with volatile state.
 
-use crate::kit::client::ClientReply;
+use crate::kit::*;
 use crate::machine::{Answer, Command};
-use crate::process::{NodeId, RequestId, Wire};
-use alloc::rc::Rc;
-use alloc::string::String;
 
 /// The number of a leader's attempt; 0 is before the first. See `Ballot::above`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -124,24 +121,40 @@ pub enum Record {
     Chosen(Vote),
 }
 
-pub use crate::released::multipaxos_kind as kind;
+message_kinds! {
+    pub enum Kind {
+        Prepare = message("prepare", Sign::Ask, "prepare?"),
+        Promise = message("promise", Sign::Grant, "promise"),
+        Accept = message("accept", Sign::Carry, "accept?"),
+        Accepted = message("accepted", Sign::Stored, "accepted"),
+        Nack = message("nack", Sign::Refuse, "refused"),
+        Heartbeat = message("heartbeat", Sign::Pulse, "heartbeat"),
+        Beat = message("beat", Sign::Pulse, "heartbeat"),
+        Missing = message("missing", Sign::Ask, "missing?"),
+        Chosen = message("chosen", Sign::Carry, "chosen"),
+        Request = message("request", Sign::Request, "request"),
+        Reply = message("reply", Sign::Reply, "reply"),
+        Redirect = message("redirect", Sign::Refuse, "refused"),
+    }
+}
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Prepare(..) => kind::PREPARE,
-            Message::Promise(..) => kind::PROMISE,
-            Message::Accept(..) => kind::ACCEPT,
-            Message::Accepted(..) => kind::ACCEPTED,
-            Message::Nack(..) => kind::NACK,
-            Message::Heartbeat(..) => kind::HEARTBEAT,
-            Message::Beat(..) => kind::BEAT,
-            Message::Missing(..) => kind::MISSING,
-            Message::Chosen(..) => kind::CHOSEN,
-            Message::Request(..) => kind::REQUEST,
-            Message::Reply(_, ClientReply::Result(_)) => kind::REPLY,
-            Message::Reply(_, ClientReply::Elsewhere(_)) => kind::REDIRECT,
-        }
+        let kind = match self {
+            Message::Prepare(..) => Kind::Prepare,
+            Message::Promise(..) => Kind::Promise,
+            Message::Accept(..) => Kind::Accept,
+            Message::Accepted(..) => Kind::Accepted,
+            Message::Nack(..) => Kind::Nack,
+            Message::Heartbeat(..) => Kind::Heartbeat,
+            Message::Beat(..) => Kind::Beat,
+            Message::Missing(..) => Kind::Missing,
+            Message::Chosen(..) => Kind::Chosen,
+            Message::Request(..) => Kind::Request,
+            Message::Reply(_, ClientReply::Result(_)) => Kind::Reply,
+            Message::Reply(_, ClientReply::Elsewhere(_)) => Kind::Redirect,
+        };
+        kind.index()
     }
 
     fn epoch(&self) -> u64 {

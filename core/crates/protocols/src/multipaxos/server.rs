@@ -5,19 +5,18 @@
 //! is a named bit of `Rules`. Never panics under any subset of them.
 
 mod acceptor;
+mod actor;
 mod leader;
 mod learner;
 
 use super::log::Log;
 use super::message::{Ballot, Message, Record, Value, Vote};
 use super::{Config, Node, Rule, Timer};
-use crate::machine::{Answer, KeyValue, Machine};
-use crate::process::{NodeId, Refusal, RequestId, Stored, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use crate::kit::*;
+use crate::machine::{Answer, KeyValue};
 use litemap::LiteMap;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// What a server is at the moment.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -102,9 +101,9 @@ impl Server {
     /// Starts from what the disk holds.
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: Disk<Record>,
         cx: &mut Context,
-    ) -> Result<Server, Refusal> {
+    ) -> Result<Server, BootError> {
         let mut server = Server {
             config: config.clone(),
             promised: Ballot::NONE,
@@ -121,26 +120,19 @@ impl Server {
             durable: cx.written(),
         };
         let mut known = 0;
-        for stored in disk {
-            match stored {
-                Stored::Record(Record::Promised(ballot)) => {
-                    server.promised = server.promised.max(*ballot);
-                }
-                Stored::Record(Record::Accepted { vote, known: prefix }) => {
-                    // "Known up to here" speaks of what was accepted or told before this.
-                    server.recall(known, *prefix);
-                    known = known.max(*prefix);
-                    server.promised = server.promised.max(vote.ballot);
-                    server.log.accept(vote, WriteId::NONE);
-                }
-                Stored::Record(Record::Chosen(vote)) => {
-                    server.log.choose(vote.slot, vote.ballot, &vote.value);
-                }
-                // A record cut short was never acknowledged: nothing depends on it.
-                Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
+        replay(disk, |record, _| match record {
+            Record::Promised(ballot) => server.promised = server.promised.max(*ballot),
+            Record::Accepted { vote, known: prefix } => {
+                // "Known up to here" speaks of what was accepted or told before this.
+                server.recall(known, *prefix);
+                known = known.max(*prefix);
+                server.promised = server.promised.max(vote.ballot);
+                server.log.accept(vote, WriteId::NONE);
             }
-        }
+            Record::Chosen(vote) => {
+                server.log.choose(vote.slot, vote.ballot, &vote.value);
+            }
+        })?;
         server.execute(cx);
         // It may have granted a lease, which is nowhere on disk.
         if config.by_lease && config.rules.is_on(Rule::LeaseOverRestart) {
@@ -158,27 +150,6 @@ impl Server {
                 self.log.choose(slot, ballot, &value);
             }
         }
-    }
-
-    /// About how many bytes it owns on the heap that a `later` state does not share.
-    pub(super) fn weight(&self, later: Option<&Server>) -> usize {
-        let role = match &self.role {
-            Role::Follower(_) => 0,
-            Role::Preparing(preparing) => size_of_val(&*preparing.said),
-            Role::Leader(leading) => {
-                let of = |proposal: &Proposal| size_of_val(&*proposal.accepted);
-                size_of_val(&*leading.leases_us)
-                    + leading.open.len() * size_of::<(u64, Proposal)>()
-                    + leading.open.iter().map(|(_, proposal)| of(proposal)).sum::<usize>()
-            }
-        };
-        let sessions = self.sessions.len() * size_of::<(NodeId, (u64, Answer))>();
-        let own = size_of_val(&*self.own);
-        self.log.weight(later.map(|later| &later.log))
-            + role
-            + sessions
-            + own
-            + self.machine.weight()
     }
 
     // ---- what happens to it ----

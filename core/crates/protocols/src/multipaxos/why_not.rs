@@ -1,6 +1,6 @@
 //! Why there is no leader, and why an operation has no answer, read from the state of all servers.
 
-use super::message::{Message, kind};
+use super::message::{Kind, Message};
 use super::server::{Preparing, Proposal, Role};
 use super::{MultiPaxos, Node, Server, Timer};
 use crate::common::waiting::{self, Asking};
@@ -90,14 +90,16 @@ fn prepares(scene: &Sight, id: NodeId, of: &Server, preparing: &Preparing) -> Ve
         let promised = server(scene, other).map(|server| server.promised);
         let (sentence, source) = if other == id {
             (format!("{name}'s own promise is not on its disk yet."), "§2.5")
-        } else if let Some(coming) = scene.coming(other, id, &[kind::PROMISE, kind::NACK]) {
+        } else if let Some(coming) =
+            scene.coming(other, id, &[Kind::Promise.index(), Kind::Nack.index()])
+        {
             (format!("{acceptor}'s answer is {coming}."), "")
         } else if let Some(hindrance) = scene.hindrance(id, other) {
             because.push(Because::hindered(&hindrance));
             continue;
         } else if of.promise_write > scene.durable(id) {
             (format!("{acceptor} will be asked when {name}'s own promise is on its disk."), "§2.5")
-        } else if let Some(coming) = scene.coming(id, other, &[kind::PREPARE]) {
+        } else if let Some(coming) = scene.coming(id, other, &[Kind::Prepare.index()]) {
             (format!("The question to {acceptor} is {coming}."), "")
         } else if let Some(higher) = promised.filter(|&promised| promised > ballot) {
             (format!("{acceptor} has promised ballot {} to another.", higher.0), "§2.2")
@@ -129,7 +131,7 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
         return because;
     };
     if of.has_executed(id) {
-        return waiting::answer_is_lost(scene, client, id, leads, kind::REPLY);
+        return waiting::answer_is_lost(scene, client, id, leads, Kind::Reply.index());
     }
     if let Role::Leader(leading) = &of.role
         && let Some((slot, proposal)) =
@@ -151,9 +153,9 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
     let asking = Asking {
         id,
         leads,
-        ask: kind::REQUEST,
-        reply: kind::REPLY,
-        elsewhere: Some(kind::REDIRECT),
+        ask: Kind::Request.index(),
+        reply: Kind::Reply.index(),
+        elsewhere: Some(Kind::Redirect.index()),
     };
     asking.why(scene, client)
 }

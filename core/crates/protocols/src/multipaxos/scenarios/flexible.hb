@@ -1,7 +1,7 @@
 # chapter: Consensus
 # position: 1290
 # summary: What quorums have to have in common, and what small ones for commands cost when a leader dies.
-# keywords: 
+# keywords: Flexible Paxos, quorum intersection, Multi-Paxos, availability, leader election
 # digest: 74b3faa6e1743870 (world 3, multipaxos 1)
 
 scenario "Two of five are enough"

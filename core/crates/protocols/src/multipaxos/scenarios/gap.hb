@@ -1,7 +1,7 @@
 # chapter: Consensus
 # position: 1280
 # summary: How a new leader of Multi-Paxos finds out what it must not overwrite, and what it may fill.
-# keywords: 
+# keywords: Multi-Paxos, log gap, no-op, leader change, state machine replication
 # digest: 9e3a7214797e79ed (world 3, multipaxos 1)
 
 scenario "A gap in the log"

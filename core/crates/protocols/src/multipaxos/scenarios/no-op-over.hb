@@ -1,7 +1,7 @@
 # chapter: Consensus
 # position: 1310
 # summary: Why a new leader asks a quorum what a slot holds, and not its own log.
-# keywords: 
+# keywords: Multi-Paxos, no-op, leader change, lost write, agreement
 # digest: 2b2b3ac9786c6979 (world 3, multipaxos 1)
 
 scenario "A no-op too many"

@@ -1,7 +1,7 @@
 # chapter: Consensus
 # position: 1320
 # summary: Why a leader has to end its lease before those who granted it do.
-# keywords: 
+# keywords: leader lease, clock drift, stale read, linearizability, Multi-Paxos
 # digest: 38db02589f50296b (world 3, multipaxos 1)
 
 scenario "The lease of a slow leader"

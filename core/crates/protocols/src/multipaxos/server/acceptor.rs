@@ -2,9 +2,10 @@
 //! leases that it grants (Chandra et al. 2007, §5.2).
 
 use super::{Context, Role, Server};
+use crate::kit::*;
+use crate::multipaxos::Rule;
+use crate::multipaxos::declare::Event;
 use crate::multipaxos::message::{Accept, Ballot, Message, Record, Vote};
-use crate::multipaxos::{Rule, event};
-use crate::process::{NodeId, WriteId};
 
 impl Server {
     /// Phase 1 (b): "it responds to the request with a promise not to accept any more
@@ -23,7 +24,7 @@ impl Server {
             return;
         }
         if self.is_bound(from, cx) {
-            cx.mark(event::LEASE_HELD, Some(from), ballot.0, 0);
+            cx.emit(Event::LeaseHeld, Some(from), ballot.0, 0);
             return;
         }
         if ballot > self.promised {
@@ -35,7 +36,7 @@ impl Server {
                 self.reset_patience(cx);
             }
         }
-        cx.mark(event::PROMISE, Some(from), ballot.0, 0);
+        cx.emit(Event::Promise, Some(from), ballot.0, 0);
         let votes = self.log.votes_from(first).collect();
         let writes = self.log.iter_from(first).map(|slot| slot.write).max();
         let after = self.promise_write.max(writes.unwrap_or(WriteId::NONE));
@@ -127,7 +128,7 @@ impl Server {
 
     /// "It should probably inform the proposer" (§2.5).
     fn refuse(&mut self, from: NodeId, ballot: Ballot, cx: &mut Context) {
-        cx.mark(event::REFUSE, Some(from), ballot.0, 0);
+        cx.emit(Event::Refuse, Some(from), ballot.0, 0);
         self.send(from, Message::Nack(ballot, self.promised), self.promise_write, cx);
     }
 }

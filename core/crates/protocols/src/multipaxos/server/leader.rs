@@ -2,11 +2,10 @@
 //! phase 2 for each command, and the lease by which it reads.
 
 use super::{Context, Leading, Preparing, Proposal, Role, Server};
+use crate::kit::*;
+use crate::multipaxos::declare::Event;
 use crate::multipaxos::message::{Accept, Ballot, Message, Value, Vote};
-use crate::multipaxos::{Rule, Timer, event};
-use crate::process::{NodeId, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use crate::multipaxos::{Rule, Timer};
 use litemap::LiteMap;
 
 /// At most so many slots in one message.
@@ -28,7 +27,7 @@ impl Server {
         self.role = Role::Preparing(Preparing { ballot, first, said });
         self.heard = self.heard.max(ballot);
         self.reset_patience(cx);
-        cx.mark(event::PREPARE, None, ballot.0, first);
+        cx.emit(Event::Prepare, None, ballot.0, first);
         // Its own acceptor first: that promise on disk keeps the number from being used again.
         self.handle(cx.id(), &Message::Prepare(ballot, first), cx);
         let after = self.promise_write;
@@ -75,14 +74,14 @@ impl Server {
             leases_us: alloc::vec![0; usize::from(cx.servers())],
         });
         cx.cancel_timer(Timer::Election);
-        cx.mark(event::LEADER, None, ballot.0, last);
+        cx.emit(Event::Leader, None, ballot.0, last);
         let values: Vec<Value> = (first..=last)
             .map(|slot| {
                 let known = self.log.get(slot).is_some_and(|slot| slot.accepted.is_some());
                 let reported = self.reported_value(slot, &reports);
                 let value = reported.filter(|_| known || rules.is_on(Rule::NoOpInGaps));
-                let mark = if value.is_some() { event::TAKE_OVER } else { event::NO_OP };
-                cx.mark(mark, None, ballot.0, slot);
+                let event = if value.is_some() { Event::TakeOver } else { Event::NoOp };
+                cx.emit(event, None, ballot.0, slot);
                 value.unwrap_or(Value::NoOp)
             })
             .collect();
@@ -150,10 +149,10 @@ impl Server {
             }
         }
         for (slot, value) in chosen {
-            cx.mark(event::CHOSEN, None, own.0, slot);
+            cx.emit(Event::Chosen, None, own.0, slot);
             self.log.choose(slot, own, &value);
             if slot > self.log.prefix() {
-                cx.mark(event::GAP, None, own.0, slot);
+                cx.emit(Event::Gap, None, own.0, slot);
             }
             self.execute_from(slot, cx);
         }
@@ -244,7 +243,7 @@ impl Server {
     }
 
     pub(super) fn step_down(&mut self, cx: &mut Context) {
-        cx.mark(event::STEP_DOWN, None, self.promised.0, 0);
+        cx.emit(Event::StepDown, None, self.promised.0, 0);
         cx.cancel_timer(Timer::Heartbeat);
         self.role = Role::Follower(None);
         self.reset_patience(cx);

@@ -3,13 +3,11 @@
 
 use super::leader::SLOTS_MAX;
 use super::{Context, Role, Server};
-use crate::kit::client::ClientReply;
-use crate::machine::{Answer, Command, Machine};
+use crate::kit::*;
+use crate::machine::{Answer, Command};
+use crate::multipaxos::Rule;
+use crate::multipaxos::declare::Event;
 use crate::multipaxos::message::{Ballot, Message, Record, Value, Vote};
-use crate::multipaxos::{Rule, event};
-use crate::process::{NodeId, RequestId, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
 
 impl Server {
     /// The leader of this ballot knows what is chosen up to a slot. What was accepted in its
@@ -47,7 +45,7 @@ impl Server {
     fn ask_for(&mut self, from: NodeId, cx: &mut Context) {
         let first = self.log.prefix() + 1;
         self.ask_again_us = cx.now_us() + self.config.heartbeat_us;
-        cx.mark(event::MISSING, Some(from), 0, first);
+        cx.emit(Event::Missing, Some(from), 0, first);
         self.send(from, Message::Missing(first), WriteId::NONE, cx);
     }
 
@@ -160,7 +158,7 @@ impl Server {
             return;
         }
         if self.machine.only_reads(command) && self.holds_lease(cx) {
-            cx.mark(event::LEASE_READ, None, ballot.0, self.applied);
+            cx.emit(Event::LeaseRead, None, ballot.0, self.applied);
             cx.read_at(self.applied, id);
             let answer = self.machine.clone().apply(command);
             cx.send(id.client, Message::Reply(id, ClientReply::Result(answer)), WriteId::NONE);
@@ -172,7 +170,7 @@ impl Server {
         if let Role::Leader(leading) = &mut self.role {
             leading.next += 1;
         }
-        cx.mark(event::PROPOSE, None, ballot.0, next);
+        cx.emit(Event::Propose, None, ballot.0, next);
         let values: Vec<Value> = alloc::vec![Value::Command(id, command.clone())];
         self.propose(next, &values, cx);
     }

@@ -1,5 +1,4 @@
-//! Multi-Paxos under test: the mistakes, each with its story, what the papers promise as
-//! stories, and random runs under any subset of the rules.
+//! Tests of Multi-Paxos: the bugs, and the behaviour that the papers describe.
 
 mod bugs;
 mod stories;

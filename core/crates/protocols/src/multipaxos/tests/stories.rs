@@ -1,6 +1,7 @@
 //! What the papers say of a stable leader, gaps, catching up, quorums and leases, as stories.
 
 use super::{play, violated};
+use crate::multipaxos::message::Kind;
 use crate::testing::field;
 use alloc::string::ToString;
 
@@ -74,7 +75,7 @@ end 9s",
     let behind = chosen - field(&run, "n3", "chosen").parse::<u64>().unwrap();
     assert!(chosen > 150 && behind <= 3, "{chosen}, {behind} behind");
     let kinds = run.events().iter().filter(|event| event.what == crate::world::What::Send);
-    let told = kinds.filter(|event| event.sub == super::super::kind::CHOSEN).count();
+    let told = kinds.filter(|event| event.sub == Kind::Chosen.index()).count();
     assert!((3..20).contains(&told), "{told} messages");
 }
 
