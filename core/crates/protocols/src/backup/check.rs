@@ -3,16 +3,11 @@
 //! Logs are compared by chained hashes, so each check is O(log n) in the length of the run.
 //! Never looks at messages: only at what servers hold and have on disk.
 
-use super::declare::check;
+use super::declare::Invariant;
 use super::{Mode, Node, Record, Server};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
 use crate::common::epoch_log::{Change, Entry, OnDisk, chain};
-use crate::process::{Effect, EffectOf, NodeId};
-use crate::world::Kernel;
+use crate::kit::*;
 use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 
 /// What is known of one server.
 #[derive(Clone, Debug, Default, Hash)]
@@ -39,10 +34,6 @@ pub struct Invariants {
     acknowledged: Chunked<u64>,
 }
 
-fn name(node: NodeId) -> String {
-    format!("n{}", node.0 + 1)
-}
-
 fn change(record: &Record) -> Change<'_> {
     match record {
         Record::Entry(entry) => Change::Entry(entry),
@@ -51,7 +42,7 @@ fn change(record: &Record) -> Change<'_> {
     }
 }
 
-impl Check<Node> for Invariants {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             servers: alloc::vec![Known::default(); usize::from(servers)],
@@ -86,9 +77,13 @@ impl Check<Node> for Invariants {
         let was_announced = known.announced && known.epoch == server.epoch;
         let mut commit = known.commit;
         if server.epoch < known.epoch {
-            let statement =
-                format!("{} went back from epoch {} to {}.", name(node), known.epoch, server.epoch);
-            found.push(Violation::at_node(check::MONOTONIC, node, statement));
+            let statement = format!(
+                "{} went back from epoch {} to {}.",
+                server_name(node),
+                known.epoch,
+                server.epoch
+            );
+            found.push(Invariant::Monotonic.violated_at(node, statement));
         }
         for effect in fresh {
             match effect {
@@ -175,13 +170,20 @@ impl Invariants {
         let first = self.leaders.iter().rev().find(|(known, _)| *known == epoch);
         if let Some(&(_, first)) = first {
             let statement = if first == node {
-                format!("{} is the primary of epoch {epoch} for the second time.", name(node))
+                format!(
+                    "{} is the primary of epoch {epoch} for the second time.",
+                    server_name(node)
+                )
             } else {
-                format!("Two primaries of epoch {epoch}: {} and {}.", name(first), name(node))
+                format!(
+                    "Two primaries of epoch {epoch}: {} and {}.",
+                    server_name(first),
+                    server_name(node)
+                )
             };
             let mut nodes = alloc::vec![first, node];
             nodes.dedup();
-            let violation = Violation::at_node(check::EPOCHS, node, statement);
+            let violation = Invariant::Epochs.violated_at(node, statement);
             found.push(Violation { nodes, epoch, ..violation });
         }
         self.leaders.push((epoch, node));
@@ -193,11 +195,12 @@ impl Invariants {
         let epoch = server.epoch;
         let other = (0..).map(NodeId).zip(&self.servers).find(|(who, k)| *who != node && k.leading);
         if let Some((other, _)) = other {
-            let statement = format!("Two primaries: {} and {}.", name(other), name(node));
+            let statement =
+                format!("Two primaries: {} and {}.", server_name(other), server_name(node));
             found.push(Violation {
                 nodes: alloc::vec![other, node],
                 epoch,
-                ..Violation::at_node(check::ONE_PRIMARY, node, statement)
+                ..Invariant::OnePrimary.violated_at(node, statement)
             });
         }
         self.check_has_all(node, epoch, found);
@@ -218,13 +221,15 @@ impl Invariants {
             if same { low = middle + 1 } else { high = middle }
         }
         let index = low as u64 + 1;
-        let statement =
-            format!("{} is the primary without entry {index}, which was acknowledged.", name(node));
+        let statement = format!(
+            "{} is the primary without entry {index}, which was acknowledged.",
+            server_name(node)
+        );
         found.push(Violation {
             cells: alloc::vec![(node, index)],
             epoch,
             index,
-            ..Violation::at_node(check::SURVIVES, node, statement)
+            ..Invariant::Survives.violated_at(node, statement)
         });
     }
 
@@ -246,13 +251,13 @@ impl Invariants {
             Some(_) => {
                 let statement = format!(
                     "{} acknowledges another entry {index} than was acknowledged before.",
-                    name(node)
+                    server_name(node)
                 );
                 found.push(Violation {
                     cells: alloc::vec![(node, index)],
                     epoch: server.epoch,
                     index,
-                    ..Violation::at_node(check::SURVIVES, node, statement)
+                    ..Invariant::Survives.violated_at(node, statement)
                 });
             }
             None if place == self.acknowledged.len() => {
@@ -297,13 +302,13 @@ impl Invariants {
         let own = if has(&node) { "on its own disk" } else { "not on its own disk" };
         let statement = format!(
             "{} acknowledges entry {index}, which is {own} and on {holders} others.",
-            name(node)
+            server_name(node)
         );
         found.push(Violation {
             cells: alloc::vec![(node, index)],
             epoch: server.epoch,
             index,
-            ..Violation::at_node(check::DURABILITY, node, statement)
+            ..Invariant::Durability.violated_at(node, statement)
         });
     }
 
@@ -334,9 +339,9 @@ impl Invariants {
         }
         let of = if epochs { format!(" of epoch {}", entry.epoch) } else { String::new() };
         let statement = if who == node {
-            format!("{} had another log up to entry {index}{of} before.", name(node))
+            format!("{} had another log up to entry {index}{of} before.", server_name(node))
         } else {
-            let (a, b) = (name(who), name(node));
+            let (a, b) = (server_name(who), server_name(node));
             format!("{a} and {b} have entry {index}{of}, but not the same log up to it.")
         };
         let mut nodes = alloc::vec![who, node];
@@ -346,7 +351,7 @@ impl Invariants {
             nodes,
             epoch: entry.epoch,
             index,
-            ..Violation::at_node(check::LOG_MATCHING, node, statement)
+            ..Invariant::LogMatching.violated_at(node, statement)
         });
     }
 

@@ -1,10 +1,8 @@
 //! What the servers of a primary-backup group send each other and what they write to disk.
 
 pub use crate::common::epoch_log::Entry;
-use crate::kit::client::ClientReply;
+use crate::kit::*;
 use crate::machine::{Answer, Command};
-use crate::process::{RequestId, Wire};
-use alloc::rc::Rc;
 
 /// The primary's log goes to a backup; without entries a heartbeat.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -85,24 +83,40 @@ pub enum Message {
     Reply(RequestId, ClientReply<Answer>),
 }
 
-pub use crate::released::backup_kind as kind;
+message_kinds! {
+    pub enum Kind {
+        Append = message("append", Sign::Carry, "entry"),
+        Stored = message("stored", Sign::Stored, "on disk"),
+        Refused = message("refused", Sign::Refuse, "refused"),
+        Fenced = message("fenced", Sign::Refuse, "refused"),
+        Heartbeat = message("heartbeat", Sign::Pulse, "heartbeat"),
+        Beat = message("beat", Sign::Pulse, "heartbeat"),
+        Poll = message("poll", Sign::Ask, "what have you?"),
+        Status = message("status", Sign::Grant, "what it has"),
+        Appoint = message("appoint", Sign::Grant, "take over"),
+        Request = message("request", Sign::Request, "request"),
+        Reply = message("reply", Sign::Reply, "reply"),
+        Redirect = message("redirect", Sign::Refuse, "refused"),
+    }
+}
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Append(append) if append.entries.is_empty() => kind::HEARTBEAT,
-            Message::Append(_) => kind::APPEND,
-            Message::Appended(Appended { outcome: Outcome::Refused { .. }, .. }) => kind::REFUSED,
-            Message::Appended(Appended { outcome: Outcome::Fenced, .. }) => kind::FENCED,
-            Message::Appended(appended) if appended.heartbeat => kind::BEAT,
-            Message::Appended(_) => kind::STORED,
-            Message::Poll(_) => kind::POLL,
-            Message::Status(_) => kind::STATUS,
-            Message::Appoint(_) => kind::APPOINT,
-            Message::Request(..) => kind::REQUEST,
-            Message::Reply(_, ClientReply::Result(_)) => kind::REPLY,
-            Message::Reply(_, ClientReply::Elsewhere(_)) => kind::REDIRECT,
-        }
+        let kind = match self {
+            Message::Append(append) if append.entries.is_empty() => Kind::Heartbeat,
+            Message::Append(_) => Kind::Append,
+            Message::Appended(Appended { outcome: Outcome::Refused { .. }, .. }) => Kind::Refused,
+            Message::Appended(Appended { outcome: Outcome::Fenced, .. }) => Kind::Fenced,
+            Message::Appended(appended) if appended.heartbeat => Kind::Beat,
+            Message::Appended(_) => Kind::Stored,
+            Message::Poll(_) => Kind::Poll,
+            Message::Status(_) => Kind::Status,
+            Message::Appoint(_) => Kind::Appoint,
+            Message::Request(..) => Kind::Request,
+            Message::Reply(_, ClientReply::Result(_)) => Kind::Reply,
+            Message::Reply(_, ClientReply::Elsewhere(_)) => Kind::Redirect,
+        };
+        kind.index()
     }
 
     fn epoch(&self) -> u64 {

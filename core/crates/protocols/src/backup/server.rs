@@ -6,18 +6,17 @@
 //! replicates stands in `replication`, how one is replaced in `failover`.
 //! Each rule is a named bit of `Rules`. Never panics under any subset of them.
 
+mod actor;
 mod failover;
 mod replication;
 
+use super::declare::Event;
 use super::message::{Append, Message, Record, Status};
-use super::{Config, Node, Rule, Timer, event};
+use super::{Config, Node, Rule, Timer};
 use crate::common::epoch_log::{Log, Replica};
-use crate::kit::client::ClientReply;
-use crate::process::{NodeId, RequestId, Stored, Wire, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use crate::kit::*;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// What a server is at the moment.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -74,9 +73,9 @@ impl Server {
     /// Starts from what the disk holds.
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: Disk<Record>,
         cx: &mut Context,
-    ) -> Result<Server, crate::process::Refusal> {
+    ) -> Result<Server, BootError> {
         let mut server = Server {
             config: config.clone(),
             epoch: 0,
@@ -90,33 +89,15 @@ impl Server {
             epoch_write: WriteId::NONE,
             durable: cx.written(),
         };
-        for (place, stored) in disk.enumerate() {
-            match stored {
-                Stored::Record(Record::Epoch(epoch)) => server.epoch = *epoch,
-                Stored::Record(Record::Entry(entry)) => {
-                    server.log.push(entry.clone(), WriteId(place as u64 + 1));
-                }
-                Stored::Record(Record::Truncate(index)) => server.log.truncate_from(*index),
-                // A record cut short was never acknowledged: nothing depends on it.
-                Stored::Torn => {}
-                // What stood there may have been acknowledged (Alagappan et al. 2018).
-                Stored::Corrupt => return Err(crate::process::Refusal("a record is corrupt")),
-            }
-        }
+        replay(disk, |record, write| match record {
+            Record::Epoch(epoch) => server.epoch = *epoch,
+            Record::Entry(entry) => server.log.push(entry.clone(), write),
+            Record::Truncate(index) => server.log.truncate_from(*index),
+        })?;
         // A log can't be ahead of its epoch, unless the rule that stores it is off.
         server.epoch = server.epoch.max(server.log.last_epoch());
         server.reset_patience(cx);
         Ok(server)
-    }
-
-    /// About how many bytes it owns on the heap that a `later` state does not share.
-    pub(super) fn weight(&self, later: Option<&Server>) -> usize {
-        let role = match &self.role {
-            Role::Backup => 0,
-            Role::Asking(answers) => size_of_val(&**answers),
-            Role::Primary(progress) => size_of_val(&**progress),
-        };
-        self.log.weight(later.map(|later| &later.log)) + role + self.replica.weight()
     }
 
     pub(super) fn is_on(&self, rule: Rule) -> bool {
@@ -181,7 +162,7 @@ impl Server {
     /// Of this primary, if it is known yet.
     fn become_backup(&mut self, primary: Option<NodeId>, cx: &mut Context) {
         if self.leads() {
-            cx.mark(event::STEP_DOWN, None, self.epoch, 0);
+            cx.emit(Event::StepDown, None, self.epoch, 0);
             cx.cancel_timer(Timer::Heartbeat);
         }
         if !matches!(self.role, Role::Backup) {
@@ -229,7 +210,7 @@ impl Server {
         if index > self.log.last_index() {
             return;
         }
-        cx.mark(event::TRUNCATE, None, self.epoch, index);
+        cx.emit(Event::Truncate, None, self.epoch, index);
         self.log.truncate_from(index);
         cx.write(Record::Truncate(index));
         self.commit = self.commit.min(index.max(1) - 1);

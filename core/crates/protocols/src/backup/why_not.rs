@@ -1,6 +1,6 @@
 //! Why there is no primary, and why an operation has no answer, read from the state of all servers.
 
-use super::message::{Appended, Message, Outcome, kind};
+use super::message::{Appended, Kind, Message, Outcome};
 use super::server::{Progress, Role};
 use super::{Mode, Node, PrimaryBackup, Server, Timer};
 use crate::common::waiting::{self, Asking};
@@ -50,9 +50,9 @@ fn no_primary(scene: &Sight) -> Vec<Because> {
             because.extend(scene.servers().filter(silent).map(|other| {
                 let hindrance = scene.hindrance(id, other).unwrap_or_else(|| {
                     let other_name = scene.name(other);
-                    if let Some(coming) = scene.coming(other, id, &[kind::STATUS]) {
+                    if let Some(coming) = scene.coming(other, id, &[Kind::Status.index()]) {
                         format!("{other_name}'s answer is {coming}")
-                    } else if let Some(coming) = scene.coming(id, other, &[kind::POLL]) {
+                    } else if let Some(coming) = scene.coming(id, other, &[Kind::Poll.index()]) {
                         format!("The question to {other_name} is {coming}")
                     } else {
                         format!("{other_name} has not answered")
@@ -96,7 +96,7 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
         return because;
     };
     if of.replica.answered(id).is_some() {
-        return waiting::answer_is_lost(scene, client, id, leads, kind::REPLY);
+        return waiting::answer_is_lost(scene, client, id, leads, Kind::Reply.index());
     }
     let holds = |index: &u64| {
         let command = of.log.get(*index).and_then(|entry| entry.command.as_ref());
@@ -108,9 +108,9 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
     let asking = Asking {
         id,
         leads,
-        ask: kind::REQUEST,
-        reply: kind::REPLY,
-        elsewhere: Some(kind::REDIRECT),
+        ask: Kind::Request.index(),
+        reply: Kind::Reply.index(),
+        elsewhere: Some(Kind::Redirect.index()),
     };
     asking.why(scene, client)
 }

@@ -2,11 +2,9 @@
 //! the machine, and how a check follows it on a disk. Shared by the rooms in which a leader
 //! replicates without a quorum; knows none of them, and nothing of leaders.
 
-use crate::chunks::Chunked;
 use crate::draw::{StableHasher, mix};
-use crate::machine::{Answer, Command, KeyValue, Machine};
-use crate::process::{NodeId, RequestId, WriteId};
-use alloc::rc::Rc;
+use crate::kit::*;
+use crate::machine::{Answer, Command, KeyValue};
 use core::hash::{Hash, Hasher};
 use litemap::LiteMap;
 
@@ -101,6 +99,36 @@ impl Log {
     pub fn holds(&self, id: RequestId, index: u64) -> bool {
         let of = |entry: &Entry| entry.command.as_ref().is_some_and(|(known, _)| *known == id);
         self.iter_from(index).any(of)
+    }
+
+    /// The last `most` entries for the log table, given the commit index and the last synced write.
+    pub(crate) fn cells(&self, most: usize, commit: u64, durable: WriteId) -> Cells {
+        let durable_index = self.durable_index(durable);
+        let safety = |index| {
+            if index <= commit {
+                Safety::Committed
+            } else if index <= durable_index {
+                Safety::OnDisk
+            } else {
+                Safety::Written
+            }
+        };
+        let cell = |(index, entry): (u64, &Entry)| Cell {
+            epoch: entry.epoch,
+            safety: safety(index),
+            label: entry.command.as_ref().map_or(String::new(), |(_, command)| command.short()),
+        };
+        let first = self.first_of_last(most);
+        Cells { first, cells: (first..).zip(self.iter_from(first)).map(cell).collect() }
+    }
+
+    /// The epochs of the last entries, as the field `log` shows them: "1 1 2".
+    pub(crate) fn epochs(&self) -> String {
+        const SHOWN: usize = 200;
+        let first = self.first_of_last(SHOWN);
+        let before = (first > 1).then(|| "…".to_string());
+        let epochs = self.iter_from(first).map(|entry| entry.epoch.to_string());
+        before.into_iter().chain(epochs).collect::<Vec<_>>().join(" ")
     }
 
     /// Takes over from another log the chunks that say the same.

@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1370
 # summary: Why waiting for all backups but the dead keeps its promise only if the dead are dead.
-# keywords: 
+# keywords: synchronous replication, failure detector, false suspicion, lost write, primary-backup
 # digest: 12d40a83aefd29b9 (world 3, primary-backup 1)
 
 scenario "All but the dead"

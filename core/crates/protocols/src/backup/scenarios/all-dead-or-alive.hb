@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1380
 # summary: What it costs to wait for every backup: nothing is lost, and one failure stops all writes.
-# keywords: 
+# keywords: synchronous replication, write-all, availability, CAP theorem, primary-backup
 # digest: 8e1f79ca3bda2304 (world 3, primary-backup 1)
 
 scenario "All, dead or alive"

@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1330
 # summary: Why a write that only the primary has is not a write, whatever the client was told.
-# keywords: 
+# keywords: asynchronous replication, failover, lost write, replication lag, primary-backup
 # digest: edcf56d02d2e3b33 (world 3, primary-backup 1)
 
 scenario "Failover loses a write"

@@ -1,7 +1,7 @@
 # chapter: Goals
 # position: 1840
 # summary: How little it takes to have two primaries where only a timeout keeps them apart.
-# keywords: 
+# keywords: split brain, failure detector, timeout, failover, primary-backup
 # digest: 2d10b111ebbf8e8a (world 3, primary-backup 1)
 
 scenario "Make two primaries of one"

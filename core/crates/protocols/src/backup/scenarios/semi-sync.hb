@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1360
 # summary: How many failures a write survives that was acknowledged when one backup had it.
-# keywords: 
+# keywords: semi-synchronous replication, failover, durability, primary-backup
 # digest: 6f0dbe826f36f2a3 (world 3, primary-backup 1)
 
 scenario "Enough for one failure"

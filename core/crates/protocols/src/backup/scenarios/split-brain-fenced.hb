@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1350
 # summary: What epochs give when there is no quorum: one history in the end, and a write less.
-# keywords: 
+# keywords: split brain, fencing, epoch, partition, lost write
 # digest: 081c1f1d8a019869 (world 3, primary-backup 1)
 
 scenario "Split brain, fenced"

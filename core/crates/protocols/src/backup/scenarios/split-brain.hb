@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1340
 # summary: How a timeout makes two primaries of one, and each acknowledges.
-# keywords: 
+# keywords: split brain, partition, failover, divergence, primary-backup
 # digest: 1d03e87072a32bc6 (world 3, primary-backup 1)
 
 scenario "Split brain"

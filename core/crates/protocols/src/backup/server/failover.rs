@@ -3,9 +3,10 @@
 //! anything by answering: it is a question, not a vote.
 
 use super::{Context, Progress, Role, Server};
+use crate::backup::declare::Event;
 use crate::backup::message::{Message, Status};
-use crate::backup::{Rule, Timer, event};
-use crate::process::{NodeId, WriteId};
+use crate::backup::{Rule, Timer};
+use crate::kit::*;
 
 impl Server {
     /// A silent primary is taken for dead after a time drawn anew each time. This is the
@@ -29,7 +30,7 @@ impl Server {
     /// It hears no primary: what do the others have?
     pub(super) fn ask_around(&mut self, cx: &mut Context) {
         self.primary = None;
-        cx.mark(event::ELECTION, None, self.epoch, self.log.last_index());
+        cx.emit(Event::Election, None, self.epoch, self.log.last_index());
         let mut answers = alloc::vec![None; usize::from(cx.servers())];
         answers[cx.id().index()] = Some(self.status());
         self.role = Role::Asking(answers);
@@ -126,7 +127,7 @@ impl Server {
         self.primary = Some(cx.id());
         cx.cancel_timer(Timer::Patience);
         cx.cancel_timer(Timer::Answers);
-        cx.mark(event::LEADER, None, self.epoch, last_index);
+        cx.emit(Event::Leader, None, self.epoch, last_index);
         self.send_heartbeats(cx);
         self.advance_commit(cx);
     }

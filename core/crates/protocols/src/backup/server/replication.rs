@@ -3,12 +3,11 @@
 //! primary alone has.
 
 use super::{Append, Context, Role, Server};
+use crate::backup::declare::Event;
 use crate::backup::message::{Appended, Entry, Message, Outcome, Record};
-use crate::backup::{Mode, Rule, Timer, event};
-use crate::kit::client::ClientReply;
-use crate::machine::{Command, Machine};
-use crate::process::{NodeId, RequestId, WriteId};
-use alloc::rc::Rc;
+use crate::backup::{Mode, Rule, Timer};
+use crate::kit::*;
+use crate::machine::Command;
 
 /// At most so many entries in one Append.
 const ENTRIES_MAX: usize = 64;
@@ -50,7 +49,7 @@ impl Server {
             let progress = &mut all[peer.index()];
             if progress.counted && now_us - progress.heard_us > patience_us {
                 progress.counted = false;
-                cx.mark(event::EXCLUDE, Some(peer), self.epoch, progress.matched);
+                cx.emit(Event::Exclude, Some(peer), self.epoch, progress.matched);
             }
         }
         self.advance_commit(cx);
@@ -113,7 +112,7 @@ impl Server {
         let entry = Entry { epoch: self.epoch, command: Some((id, command.clone())) };
         let write = cx.write(Record::Entry(entry.clone()));
         self.log.push(entry, write);
-        cx.mark(event::APPEND, None, self.epoch, self.log.last_index());
+        cx.emit(Event::Append, None, self.epoch, self.log.last_index());
         for peer in cx.peers() {
             let Role::Primary(progress) = &self.role else { return };
             if !progress[peer.index()].probing {
@@ -163,7 +162,7 @@ impl Server {
                     // what was, it may take over again.
                     progress.counted = true;
                     progress.joined = progress.joined.max(joined);
-                    cx.mark(event::ADMIT, Some(from), self.epoch, progress.matched);
+                    cx.emit(Event::Admit, Some(from), self.epoch, progress.matched);
                 }
                 let behind = progress.next <= last_index;
                 if behind {
@@ -213,7 +212,7 @@ impl Server {
         let index = index.min(own);
         if index > self.commit {
             self.commit = index;
-            cx.mark(event::COMMIT, None, self.epoch, index);
+            cx.emit(Event::Commit, None, self.epoch, index);
             self.apply_committed(cx);
         }
     }
@@ -231,7 +230,7 @@ impl Server {
     pub(super) fn on_append(&mut self, from: NodeId, append: &Append, cx: &mut Context) {
         let heartbeat = append.entries.is_empty();
         if append.epoch < self.epoch && self.is_on(Rule::Fence) {
-            cx.mark(event::FENCE, Some(from), self.epoch, append.epoch);
+            cx.emit(Event::Fence, Some(from), self.epoch, append.epoch);
             let appended = Appended { epoch: self.epoch, outcome: Outcome::Fenced, heartbeat };
             cx.send(from, Message::Appended(appended), self.after(WriteId::NONE));
             return;
@@ -244,7 +243,7 @@ impl Server {
         self.in_sync |= append.in_sync;
         let outcome = match self.conflict_before(append) {
             Some(refused) => {
-                cx.mark(event::REFUSE, Some(from), self.epoch, append.prev_index);
+                cx.emit(Event::Refuse, Some(from), self.epoch, append.prev_index);
                 refused
             }
             None => {
