@@ -2,22 +2,19 @@
 //! Here: its state, what it learns from the controller, and what its log does to the machine.
 //! The leader's side stands in `leader`, the follower's in `follower`.
 
+mod actor;
 mod follower;
 mod leader;
 
+use super::declare::Event;
 use super::message::{Message, Partition, Record};
-use super::{Config, Node, Rule, Timer, event};
+use super::{CONTROLLER, Config, Node, Rule, Timer};
 use crate::common::epoch_log::{Log, Replica};
-use crate::kit::client::ClientReply;
+use crate::kit::*;
 use crate::machine::Command;
-use crate::process::{NodeId, RequestId, Stored, WriteId};
-use alloc::rc::Rc;
 pub use leader::Leading;
 
-type Context<'a> = crate::process::Context<'a, Node>;
-
-/// The controller.
-const CONTROLLER: NodeId = NodeId(0);
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// What a broker is at the moment.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -55,9 +52,9 @@ impl Broker {
     /// Starts from what the disk holds.
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: Disk<Record>,
         cx: &mut Context,
-    ) -> Result<Broker, crate::process::Refusal> {
+    ) -> Result<Broker, BootError> {
         let mut broker = Broker {
             config: config.clone(),
             log: Log::default(),
@@ -70,17 +67,12 @@ impl Broker {
             last_write: WriteId::NONE,
             durable: cx.written(),
         };
-        for (place, stored) in disk.enumerate() {
-            match stored {
-                Stored::Record(Record::Entry(entry)) => {
-                    broker.log.push(entry.clone(), WriteId(place as u64 + 1));
-                }
-                Stored::Record(Record::Truncate(index)) => broker.log.truncate_from(*index),
-                Stored::Record(Record::Mark(mark)) => broker.mark = *mark,
-                Stored::Record(Record::Partition(_)) | Stored::Torn => {}
-                Stored::Corrupt => return Err(crate::process::Refusal("a record is corrupt")),
-            }
-        }
+        replay(disk, |record, write| match record {
+            Record::Entry(entry) => broker.log.push(entry.clone(), write),
+            Record::Truncate(index) => broker.log.truncate_from(*index),
+            Record::Mark(mark) => broker.mark = *mark,
+            Record::Partition(_) => {}
+        })?;
         broker.mark = broker.mark.min(broker.log.last_index());
         broker.checkpoint = broker.mark;
         broker.apply(cx);
@@ -88,12 +80,6 @@ impl Broker {
         cx.set_timer(Timer::Tick, config.heartbeat_us);
         cx.set_timer(Timer::Checkpoint, config.checkpoint_us);
         Ok(broker)
-    }
-
-    /// About how many bytes it owns on the heap that a `later` state does not share.
-    pub(super) fn weight(&self, later: Option<&Broker>) -> usize {
-        let role = if let Role::Leader(leading) = &self.role { leading.weight() } else { 0 };
-        self.log.weight(later.map(|later| &later.log)) + role + self.replica.weight()
     }
 
     pub(super) fn is_on(&self, rule: Rule) -> bool {
@@ -170,7 +156,7 @@ impl Broker {
             return;
         }
         if self.leads() {
-            cx.mark(event::STEP_DOWN, None, partition.epoch, 0);
+            cx.emit(Event::StepDown, None, partition.epoch, 0);
         }
         match partition.leader {
             Some(leader) if leader == cx.id() => self.become_leader(cx),
@@ -225,7 +211,7 @@ impl Broker {
         if end >= self.log.last_index() {
             return;
         }
-        cx.mark(event::TRUNCATE, None, self.partition.epoch, end + 1);
+        cx.emit(Event::Truncate, None, self.partition.epoch, end + 1);
         self.log.truncate_from(end + 1);
         self.last_write = cx.write(Record::Truncate(end + 1));
         if end < self.mark {

@@ -2,16 +2,11 @@
 //! it touched. Which of it is promised depends on what is set: see `declare`. Logs are compared
 //! by chained hashes. Never looks at messages: only at what brokers hold and have on disk.
 
-use super::declare::check;
+use super::declare::Invariant;
 use super::{Broker, Node, Record, Role};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
 use crate::common::epoch_log::{Change, Entry, OnDisk, chain};
-use crate::process::{Effect, EffectOf, NodeId};
-use crate::world::Kernel;
+use crate::kit::*;
 use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 
 /// What is known of one broker.
 #[derive(Clone, Debug, Default)]
@@ -39,10 +34,6 @@ pub struct Invariants {
     acknowledged: Chunked<(u64, u64)>,
 }
 
-fn name(node: NodeId) -> String {
-    format!("n{}", node.0 + 1)
-}
-
 fn change(record: &Record) -> Change<'_> {
     match record {
         Record::Entry(entry) => Change::Entry(entry),
@@ -51,12 +42,12 @@ fn change(record: &Record) -> Change<'_> {
     }
 }
 
-fn at_cell(check: u8, node: NodeId, index: u64, epoch: u64, statement: String) -> Violation {
+fn at_cell(check: Invariant, node: NodeId, index: u64, epoch: u64, statement: String) -> Violation {
     let cells = alloc::vec![(node, index)];
-    Violation { cells, epoch, index, ..Violation::at_node(check, node, statement) }
+    Violation { cells, epoch, index, ..check.violated_at(node, statement) }
 }
 
-impl Check<Node> for Invariants {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             brokers: alloc::vec![Known::default(); usize::from(servers)],
@@ -105,10 +96,10 @@ impl Check<Node> for Invariants {
         if broker.mark < mark {
             let statement = format!(
                 "The high-water mark of {} went from {mark} to {}.",
-                name(node),
+                server_name(node),
                 broker.mark
             );
-            found.push(Violation::at_node(check::MONOTONIC, node, statement));
+            found.push(Invariant::Monotonic.violated_at(node, statement));
         }
         if broker.leads() && !was_leading {
             self.check_leader(node, broker.partition.epoch, found);
@@ -186,11 +177,14 @@ impl Invariants {
     fn check_leader(&mut self, node: NodeId, epoch: u64, found: &mut Vec<Violation>) {
         let first = self.leaders.iter().rev().find(|(known, _)| *known == epoch);
         if let Some(&(_, first)) = first {
-            let statement =
-                format!("{} leads epoch {epoch}, which {} has led.", name(node), name(first));
+            let statement = format!(
+                "{} leads epoch {epoch}, which {} has led.",
+                server_name(node),
+                server_name(first)
+            );
             let mut nodes = alloc::vec![first, node];
             nodes.dedup();
-            let violation = Violation::at_node(check::EPOCHS, node, statement);
+            let violation = Invariant::Epochs.violated_at(node, statement);
             found.push(Violation { nodes, epoch, ..violation });
         }
         self.leaders.push((epoch, node));
@@ -213,9 +207,9 @@ impl Invariants {
         let index = lacks as u64 + 1;
         let statement = format!(
             "{} leads epoch {epoch} without entry {index}, which was acknowledged.",
-            name(node)
+            server_name(node)
         );
-        found.push(at_cell(check::SURVIVES, node, index, epoch, statement));
+        found.push(at_cell(Invariant::Survives, node, index, epoch, statement));
     }
 
     /// A producer may be told of a record: no other was acknowledged at its place, and no leader
@@ -234,9 +228,9 @@ impl Invariants {
             Some(_) => {
                 let statement = format!(
                     "{} acknowledges another entry {index} than was acknowledged before.",
-                    name(node)
+                    server_name(node)
                 );
-                found.push(at_cell(check::SURVIVES, node, index, epoch, statement));
+                found.push(at_cell(Invariant::Survives, node, index, epoch, statement));
             }
             None if place == self.acknowledged.len() => {
                 self.acknowledged.push((hash, epoch));
@@ -269,9 +263,9 @@ impl Invariants {
             Some(_) => {
                 let statement = format!(
                     "{} has another entry {index} below its high-water mark than was committed.",
-                    name(node)
+                    server_name(node)
                 );
-                found.push(at_cell(check::CONSISTENCY, node, index, epoch, statement));
+                found.push(at_cell(Invariant::Consistency, node, index, epoch, statement));
             }
             None if place == self.committed.len() => self.committed.push(hash),
             None => {}
@@ -287,10 +281,10 @@ impl Invariants {
         if let Some(without) = broker.demanded().iter().find(|who| !stored(*who)) {
             let statement = format!(
                 "{} commits entry {index}, which is not on the disk of {}.",
-                name(node),
-                name(without)
+                server_name(node),
+                server_name(without)
             );
-            found.push(at_cell(check::DURABILITY, node, index, epoch, statement));
+            found.push(at_cell(Invariant::Durability, node, index, epoch, statement));
         }
     }
 
@@ -314,12 +308,12 @@ impl Invariants {
         let index = place as u64 + 1;
         let statement = format!(
             "{} and {} have entry {index} of epoch {epoch}, but not the same log up to it.",
-            name(who),
-            name(node)
+            server_name(who),
+            server_name(node)
         );
         let mut nodes = alloc::vec![who, node];
         nodes.dedup();
-        let violation = at_cell(check::LOG_MATCHING, node, index, epoch, statement);
+        let violation = at_cell(Invariant::LogMatching, node, index, epoch, statement);
         found.push(Violation { nodes, ..violation });
     }
 }

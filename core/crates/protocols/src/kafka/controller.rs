@@ -2,14 +2,12 @@
 //! decisions stand in ZooKeeper or in KRaft's own replicated log; here it is one node, n1, with
 //! a disk. That is a simplification: while it is down nothing is decided, and nothing is lost.
 
+use super::declare::{Event, State};
 use super::message::{Brokers, Message, Partition, Record};
-use super::{Config, Node, Timer, event};
-use crate::kit::client::ClientReply;
-use crate::process::{NodeId, Stored, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use super::{CONTROLLER, Config, Node, Timer};
+use crate::kit::*;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// What the controller knows of a broker: its session, and when it was last heard of, µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -29,22 +27,46 @@ pub struct Controller {
     write: WriteId,
 }
 
+impl Actor<Node> for Controller {
+    fn runs_on(cx: &Context) -> bool {
+        cx.id() == CONTROLLER
+    }
+
+    fn boot(config: &Rc<Config>, disk: Disk<Record>, cx: &mut Context) -> Result<Self, BootError> {
+        Controller::boot(config, disk, cx)
+    }
+
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
+        Controller::on_message(self, from, message, cx);
+    }
+
+    fn on_timer(&mut self, _: Timer, cx: &mut Context) {
+        self.on_tick(cx);
+    }
+
+    fn status(&self) -> NodeStatus {
+        State::Controller.in_epoch(self.partition.epoch)
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        self.partition.inspect(self.partition.isr_names())
+    }
+}
+
 impl Controller {
     /// Starts from what the disk holds; every broker is taken for alive until it is not heard.
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: Disk<Record>,
         cx: &mut Context,
-    ) -> Result<Controller, crate::process::Refusal> {
+    ) -> Result<Controller, BootError> {
         let all = (1..cx.servers()).map(NodeId).fold(Brokers::default(), Brokers::with);
         let mut partition = Partition { isr: all, ..Partition::default() };
-        for stored in disk {
-            match stored {
-                Stored::Record(Record::Partition(known)) => partition = *known,
-                Stored::Record(_) | Stored::Torn => {}
-                Stored::Corrupt => return Err(crate::process::Refusal("a record is corrupt")),
+        replay(disk, |record, _| {
+            if let Record::Partition(known) = record {
+                partition = *known;
             }
-        }
+        })?;
         let session = Session { id: None, heard_us: cx.now_us(), alive: true };
         let sessions = alloc::vec![session; usize::from(cx.servers())];
         let write = WriteId::NONE;
@@ -125,7 +147,7 @@ impl Controller {
     }
 
     fn on_gone(&mut self, broker: NodeId, cx: &mut Context) {
-        cx.mark(event::GONE, Some(broker), self.partition.epoch, 0);
+        cx.emit(Event::Gone, Some(broker), self.partition.epoch, 0);
         if self.partition.leader == Some(broker) {
             self.elect(Some(broker), cx);
         } else if self.partition.isr.has(broker) && self.partition.isr.count() > 1 {
@@ -154,7 +176,7 @@ impl Controller {
                 Partition { leader: Some(node), isr, ..self.partition }
             }
             (None, Some(node)) => {
-                cx.mark(event::UNCLEAN, Some(node), epoch + 1, 0);
+                cx.emit(Event::Unclean, Some(node), epoch + 1, 0);
                 let isr = Brokers::default().with(node);
                 Partition { leader: Some(node), isr, ..self.partition }
             }

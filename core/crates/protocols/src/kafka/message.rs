@@ -1,10 +1,8 @@
 //! What brokers, the controller and clients send each other and what they write to disk.
 
 pub use crate::common::epoch_log::Entry;
-use crate::kit::client::ClientReply;
+use crate::kit::*;
 use crate::machine::{Answer, Command};
-use crate::process::{NodeId, RequestId, Wire};
-use alloc::rc::Rc;
 
 /// A set of brokers, a bit for each node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -123,21 +121,38 @@ pub enum Message {
     Reply(RequestId, ClientReply<Answer>),
 }
 
+message_kinds! {
+    pub enum Kind {
+        Alive = message("alive", Sign::Pulse, "heartbeat"),
+        Metadata = message("metadata", Sign::Grant, "who leads"),
+        AlterIsr = message("alter-isr", Sign::Ask, "in-sync replicas?"),
+        EpochRequest = message("epoch-request", Sign::Ask, "where does it end?"),
+        EpochEnd = message("epoch-end", Sign::Grant, "there"),
+        Fetch = message("fetch", Sign::Stored, "I have"),
+        Nothing = message("nothing", Sign::Pulse, "nothing new"),
+        Records = message("records", Sign::Carry, "entry"),
+        Request = message("request", Sign::Request, "request"),
+        Reply = message("reply", Sign::Reply, "reply"),
+        Redirect = message("redirect", Sign::Refuse, "refused"),
+    }
+}
+
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Alive(_) => 0,
-            Message::Metadata(..) => 1,
-            Message::AlterIsr(_) => 2,
-            Message::EpochRequest(_) => 3,
-            Message::EpochEnd(_) => 4,
-            Message::Fetch(_) => 5,
-            Message::Fetched(fetched) if fetched.entries.is_empty() => 6,
-            Message::Fetched(_) => 7,
-            Message::Request(..) => 8,
-            Message::Reply(_, ClientReply::Result(_)) => 9,
-            Message::Reply(_, ClientReply::Elsewhere(_)) => 10,
-        }
+        let kind = match self {
+            Message::Alive(_) => Kind::Alive,
+            Message::Metadata(..) => Kind::Metadata,
+            Message::AlterIsr(_) => Kind::AlterIsr,
+            Message::EpochRequest(_) => Kind::EpochRequest,
+            Message::EpochEnd(_) => Kind::EpochEnd,
+            Message::Fetch(_) => Kind::Fetch,
+            Message::Fetched(fetched) if fetched.entries.is_empty() => Kind::Nothing,
+            Message::Fetched(_) => Kind::Records,
+            Message::Request(..) => Kind::Request,
+            Message::Reply(_, ClientReply::Result(_)) => Kind::Reply,
+            Message::Reply(_, ClientReply::Elsewhere(_)) => Kind::Redirect,
+        };
+        kind.index()
     }
 
     fn epoch(&self) -> u64 {

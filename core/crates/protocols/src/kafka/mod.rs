@@ -19,24 +19,12 @@ pub use controller::Controller;
 pub use message::{Brokers, EpochEnd, EpochRequest, Fetch, Fetched, Message, Partition, Record};
 pub use rules::{Rule, Rules};
 
-use crate::common::epoch_log::Entry;
-use crate::declare::Declaration;
-use crate::kit::client::{Client, RetryPolicy, Served, first_server};
+use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
-use crate::process::{
-    Cells, Context, DiskEvent, Face, Inspection, NodeId, Process, Refusal, RequestId, Stored,
-};
-use crate::quorum::majority;
-use crate::scenario::ast::OperationCall;
-use crate::view::{Cell, Safety};
-use crate::world::{Because, Protocol, Question, Scene, Setup};
-use alloc::rc::Rc;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-pub(crate) use declare::event;
+use declare::State;
 
-/// The field `log` names the epochs of so many last records.
-const EPOCHS_SHOWN: usize = 200;
+/// The controller is always n1.
+const CONTROLLER: NodeId = NodeId(0);
 
 /// The protocol.
 pub struct Kafka;
@@ -93,188 +81,56 @@ pub enum Timer {
     Retry,
 }
 
-/// The controller, a broker or a client.
-#[derive(Clone, Debug, Hash)]
-pub enum Node {
-    /// n1.
-    Controller(Controller),
-    /// n2, n3, ...
-    Broker(Broker),
-    /// Produces and reads.
-    Client(Client<Node>),
-}
-
-impl Served for Node {
-    fn ask(id: RequestId, request: &Command) -> Message {
-        Message::Request(id, request.clone())
+nodes! {
+    /// The controller, a broker or a client.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Node {
+        /// n1.
+        Controller(Controller),
+        /// n2, n3, ...
+        Broker(Broker),
+        Client(Client<Node>),
     }
-    const RETRY: Timer = Timer::Retry;
-}
-
-impl Process for Node {
-    type Message = Message;
-    type Record = Record;
-    type Request = Command;
-    type Response = Answer;
-    type Timer = Timer;
-    type Config = Config;
-
-    fn boot(
-        cx: &mut Context<Self>,
-        config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
-    ) -> Result<Self, Refusal> {
-        if cx.role() == crate::process::Role::Server {
-            return match cx.id() {
-                NodeId(0) => Controller::boot(config, disk, cx).map(Node::Controller),
-                _ => Broker::boot(config, disk, cx).map(Node::Broker),
-            };
-        }
-        let target = first_server(cx, &config.first_servers, 1);
-        Ok(Node::Client(Client::new(target, config.patience)))
-    }
-
-    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Self>) {
-        match (self, message) {
-            (Node::Controller(controller), message) => controller.on_message(from, message, cx),
-            (Node::Broker(broker), message) => broker.on_message(from, message, cx),
-            (Node::Client(client), Message::Reply(id, said)) => client.on_said(from, *id, said, cx),
-            (Node::Client(_), _) => {}
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Context<Self>) {
-        match self {
-            Node::Controller(controller) => controller.on_tick(cx),
-            Node::Broker(broker) => broker.on_timer(timer, cx),
-            Node::Client(client) => client.on_retry(cx),
-        }
-    }
-
-    fn on_request(&mut self, id: RequestId, request: &Command, cx: &mut Context<Self>) {
-        if let Node::Client(client) = self {
-            client.on_request(id, request, cx);
-        }
-    }
-
-    fn on_disk(&mut self, event: DiskEvent, cx: &mut Context<Self>) {
-        match (self, event) {
-            (Node::Broker(broker), DiskEvent::Durable(upto)) => broker.on_durable(upto, cx),
-            (_, DiskEvent::Failed(_)) => cx.exit("a sync has failed"),
-            _ => {}
-        }
-    }
-
-    fn face(&self) -> Face {
-        match self {
-            Node::Controller(controller) => Face { state: 0, epoch: controller.partition.epoch },
-            Node::Broker(broker) => {
-                let state = match broker.role {
-                    Role::Following => 1,
-                    Role::Truncating(_) => 2,
-                    Role::Leader(_) => 3,
-                    Role::Waiting => 4,
-                };
-                Face { state, epoch: broker.partition.epoch }
-            }
-            Node::Client(_) => Face { state: 5, epoch: 0 },
-        }
-    }
-
-    fn inspect(&self) -> Inspection<Timer> {
-        match self {
-            Node::Controller(controller) => {
-                let (state, fields) = partition_fields(&controller.partition);
-                Inspection { state, fields, ..Inspection::default() }
-            }
-            Node::Broker(broker) => broker.inspect(),
-            Node::Client(client) => client.inspect(),
-        }
-    }
-
-    fn share(&mut self, earlier: &Self) {
-        if let (Node::Broker(broker), Node::Broker(earlier)) = (self, earlier) {
-            broker.log.share(&earlier.log);
-        }
-    }
-
-    fn weight(&self, later: Option<&Self>) -> usize {
-        match (self, later) {
-            (Node::Broker(broker), Some(Node::Broker(later))) => broker.weight(Some(later)),
-            (Node::Broker(broker), _) => broker.weight(None),
-            (Node::Client(client), _) => client.weight(),
-            (Node::Controller(_), _) => 0,
-        }
-    }
-
-    fn cells(&self, most: usize) -> Cells {
-        match self {
-            Node::Broker(broker) => broker.cells(most),
-            _ => Cells::default(),
-        }
+    impl Process for Node {
+        type Message = Message;
+        type Record = Record;
+        type Request = Command;
+        type Response = Answer;
+        type Timer = Timer;
+        type Config = Config;
     }
 }
 
-fn name(node: Option<NodeId>) -> String {
-    node.map_or("none".to_string(), |node| alloc::format!("n{}", node.0 + 1))
-}
+impl ClientProtocol for Node {
+    const RETRY_TIMER: Timer = Timer::Retry;
+    const CLIENT_STATUS: NodeStatus = State::Client.status();
 
-/// Who is in sync, "n2 n3", and all as fields.
-fn partition_fields(partition: &Partition) -> (String, Vec<(String, String)>) {
-    let isr: Vec<String> = partition.isr.iter().map(|node| name(Some(node))).collect();
-    let isr = isr.join(" ");
-    let fields = alloc::vec![
-        ("epoch".to_string(), partition.epoch.to_string()),
-        ("leader".to_string(), name(partition.leader)),
-        ("isr".to_string(), isr.clone()),
-    ];
-    (isr, fields)
-}
-
-impl Broker {
-    fn cells(&self, most: usize) -> Cells {
-        let durable_index = self.log.durable_index(self.durable);
-        let safety = |index| {
-            if index <= self.mark {
-                Safety::Committed
-            } else if index <= durable_index {
-                Safety::OnDisk
-            } else {
-                Safety::Written
-            }
-        };
-        let cell = |(index, entry): (u64, &Entry)| Cell {
-            epoch: entry.epoch,
-            safety: safety(index),
-            label: entry.command.as_ref().map_or(String::new(), |(_, command)| command.short()),
-        };
-        let first = self.log.first_of_last(most);
-        Cells { first, cells: (first..).zip(self.log.iter_from(first)).map(cell).collect() }
+    fn client(config: &Config, cx: &Context<Node>) -> Client<Node> {
+        Client::new(first_server(cx, &config.first_servers, 1), config.patience)
     }
 
-    fn inspect(&self) -> Inspection<Timer> {
-        let first = self.log.first_of_last(EPOCHS_SHOWN);
-        let before = (first > 1).then(|| "…".to_string());
-        let epochs = self.log.iter_from(first).map(|entry| entry.epoch.to_string());
-        let epochs: Vec<String> = before.into_iter().chain(epochs).collect();
-        let state = match &self.role {
-            Role::Waiting => "waiting",
-            Role::Truncating(_) => "truncating",
-            Role::Following => "following",
-            Role::Leader(_) => "leader",
-        };
-        let (_, mut fields) = partition_fields(&self.partition);
-        fields.extend([
-            ("state".to_string(), state.to_string()),
-            ("log".to_string(), epochs.join(" ")),
-            ("end".to_string(), self.log.last_index().to_string()),
-            ("commit".to_string(), self.mark.to_string()),
-        ]);
-        fields.extend(self.replica.machine.entries());
-        let arc =
-            matches!(self.role, Role::Following | Role::Truncating(_)).then_some(Timer::Fetch);
-        let state = self.replica.machine.short();
-        Inspection { arc, votes: None, note: "", state, fields }
+    fn request(id: RequestId, command: &Command) -> Message {
+        Message::Request(id, command.clone())
+    }
+
+    fn reply(message: &Message) -> Option<(RequestId, ClientReply<Answer>)> {
+        let Message::Reply(id, reply) = message else { return None };
+        Some((*id, reply.clone()))
+    }
+}
+
+impl Partition {
+    /// The in-sync replicas by name: "n2 n3".
+    fn isr_names(&self) -> String {
+        self.isr.iter().map(server_name).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Starts an inspection with the fields that the controller and the brokers both have.
+    fn inspect(&self, showing: String) -> Inspection<Timer> {
+        Inspection::showing(showing)
+            .field("epoch", self.epoch)
+            .field("leader", self.leader.map_or("none".to_string(), server_name))
+            .field("isr", self.isr_names())
     }
 }
 
@@ -285,25 +141,7 @@ impl Protocol for Kafka {
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {
-        use declare::parameter as p;
-        let of = |place: usize| setup.parameters[place].0;
-        Config {
-            rules: Rules::without(setup.rules_off),
-            heartbeat_us: of(p::HEARTBEAT),
-            session_us: of(p::SESSION),
-            lag_us: of(p::LAG),
-            checkpoint_us: of(p::CHECKPOINT),
-            acks_all: of(p::ACKS) == 0,
-            min_insync: of(p::MIN_INSYNC) as u32,
-            unclean: of(p::UNCLEAN) == 1,
-            flush: of(p::FLUSH) == 0,
-            patience: RetryPolicy {
-                retry_us: of(p::CLIENT_TIMEOUT),
-                pause_us: of(p::CLIENT_TIMEOUT) / 4,
-                tries: of(p::CLIENT_TRIES) as u32,
-            },
-            first_servers: setup.first_servers.clone(),
-        }
+        Config::new(setup)
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
@@ -312,7 +150,7 @@ impl Protocol for Kafka {
 
     fn suffices(config: &Config, servers: u16, up: &[NodeId]) -> bool {
         let brokers = if config.acks_all { config.min_insync as usize } else { 1 };
-        up.contains(&NodeId(0)) && up.len() > brokers && up.len() >= usize::from(majority(servers))
+        up.contains(&CONTROLLER) && up.len() > brokers && up.len() >= usize::from(majority(servers))
     }
 
     fn relies_on(node: &Node) -> Vec<NodeId> {
@@ -322,7 +160,7 @@ impl Protocol for Kafka {
         }
     }
 
-    fn why_not(scene: &Scene<Kafka>, question: Question) -> Vec<Because> {
+    fn why_not(scene: &WorldView<Kafka>, question: Question) -> Vec<Reason> {
         why_not::why_not(scene, question)
     }
 }

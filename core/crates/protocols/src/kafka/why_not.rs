@@ -1,8 +1,8 @@
 //! Why the partition has no leader, and why a record or a read has no answer: whom the controller
 //! takes for alive, and which in-sync replicas have not fetched the record.
 
-use super::message::Message;
-use super::{Broker, Controller, Kafka, Node};
+use super::message::{Kind, Message};
+use super::{Broker, CONTROLLER, Controller, Kafka, Node};
 use crate::common::waiting::{self, Asking};
 use crate::process::{NodeId, RequestId};
 use crate::world::{Because, Exchange, Question, Scene};
@@ -13,12 +13,6 @@ type Sight<'a> = Scene<'a, Kafka>;
 
 /// Where the rules of the in-sync replicas stand.
 const REPLICATION: &str = "Kafka documentation, Replication";
-
-/// Kinds of messages, in the order of the declaration.
-const REQUEST: u8 = 8;
-const REPLY: u8 = 9;
-const ELSEWHERE: u8 = 10;
-const CONTROLLER: NodeId = NodeId(0);
 
 pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
     match question {
@@ -90,7 +84,7 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
     };
     let name = scene.name(leads);
     if of.replica.answered(id).is_some() && !of.lacks_replicas() {
-        return waiting::answer_is_lost(scene, client, id, leads, REPLY);
+        return waiting::answer_is_lost(scene, client, id, leads, Kind::Reply.index());
     }
     let has = |index: &u64| {
         let command = of.log.get(*index).and_then(|entry| entry.command.as_ref());
@@ -118,7 +112,13 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
             format!("{name} {what}: {isr} of the {least} replicas that it needs are in sync.");
         because.push(Because::new(sentence, "min.insync.replicas"));
     }
-    let asking = Asking { id, leads, ask: REQUEST, reply: REPLY, elsewhere: Some(ELSEWHERE) };
+    let asking = Asking {
+        id,
+        leads,
+        ask: Kind::Request.index(),
+        reply: Kind::Reply.index(),
+        elsewhere: Some(Kind::Redirect.index()),
+    };
     because.extend(asking.why(scene, client));
     because
 }

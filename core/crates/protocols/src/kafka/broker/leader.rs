@@ -2,14 +2,13 @@
 //! who is in sync.
 
 use super::{Broker, CONTROLLER, Context, Role};
+use crate::kafka::Rule;
+use crate::kafka::declare::Event;
 use crate::kafka::message::{
     Brokers, Entry, EpochEnd, EpochRequest, Fetch, Fetched, Message, Partition, Record,
 };
-use crate::kafka::{Rule, event};
-use crate::kit::client::ClientReply;
-use crate::machine::{Answer, Command, Machine};
-use crate::process::{NodeId, RequestId, WriteId};
-use alloc::vec::Vec;
+use crate::kit::*;
+use crate::machine::{Answer, Command};
 
 /// At most so many records in one answer.
 const ENTRIES_MAX: usize = 64;
@@ -60,7 +59,7 @@ impl Broker {
             reads: Vec::new(),
         });
         cx.cancel_timer(super::Timer::Fetch);
-        cx.mark(event::LEADER, None, self.partition.epoch, self.log.last_index());
+        cx.emit(Event::Leader, None, self.partition.epoch, self.log.last_index());
         self.advance_mark(cx);
     }
 
@@ -98,7 +97,7 @@ impl Broker {
         let entry = Entry { epoch: self.partition.epoch, command: Some((id, command.clone())) };
         let write = cx.write(Record::Entry(entry.clone()));
         self.log.push(entry, write);
-        cx.mark(event::APPEND, None, self.partition.epoch, self.log.last_index());
+        cx.emit(Event::Append, None, self.partition.epoch, self.log.last_index());
         if alone {
             let reply = Message::Reply(id, ClientReply::Result(Answer::Done));
             cx.send(id.client, reply, self.after(write));
@@ -225,7 +224,7 @@ impl Broker {
     pub(super) fn on_isr(&mut self, cx: &mut Context) {
         if let Role::Leader(leading) = &mut self.role {
             (leading.wanted, leading.asked) = (None, Brokers::default());
-            cx.mark(event::ISR, None, self.partition.epoch, u64::from(self.partition.isr.count()));
+            cx.emit(Event::Isr, None, self.partition.epoch, u64::from(self.partition.isr.count()));
             self.advance_mark(cx);
             self.answer_parked(false, cx);
         }
@@ -266,7 +265,7 @@ impl Broker {
             return;
         }
         self.mark = lowest;
-        cx.mark(event::COMMIT, None, self.partition.epoch, lowest);
+        cx.emit(Event::Commit, None, self.partition.epoch, lowest);
         self.apply(cx);
         let Role::Leader(leading) = &mut self.role else { return };
         if self.mark >= leading.start {

@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1400
 # summary: How two Kafka replicas came to hold different records at one offset, and did not notice.
-# keywords: 
+# keywords: Kafka, KIP-101, log divergence, high-water mark, leader epoch
 # digest: e32e9f069250b5b3 (world 3, kafka 3)
 
 scenario "Two logs, one offset"

@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1390
 # summary: How Kafka lost acknowledged records before KIP-101: a follower cut its log too early.
-# keywords: 
+# keywords: Kafka, KIP-101, data loss, high-water mark, log truncation, in-sync replicas
 # digest: e73e7d359bd7df2b (world 3, kafka 3)
 
 scenario "Cut at the high-water mark"

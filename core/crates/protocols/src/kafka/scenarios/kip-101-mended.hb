@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1410
 # summary: How a Kafka replica that was started anew finds out where its log has to end.
-# keywords: 
+# keywords: Kafka, KIP-101, leader epoch, log truncation, in-sync replicas
 # digest: ed200193ed7a01f1 (world 3, kafka 3)
 
 scenario "Cut where the epoch ends"
