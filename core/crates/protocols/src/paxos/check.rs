@@ -40,6 +40,13 @@ pub struct Invariants {
     learned: Option<(Value, NodeId)>,
 }
 
+impl Invariants {
+    /// The first proposal that a majority accepted.
+    pub(super) fn chosen(&self) -> Option<&(Ballot, Value)> {
+        self.chosen.as_ref()
+    }
+}
+
 impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {

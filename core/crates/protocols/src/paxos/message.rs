@@ -39,17 +39,17 @@ messages! {
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// Phase 1 (a): a proposer asks for promises.
-        Prepare(Ballot) = message("prepare", Sign::Ask, "prepare?"),
+        Prepare(Ballot) = message("prepare", Sign::Ask, "Prepare"),
         /// Phase 1 (b): an acceptor will refuse lower ballots, and reports what it has accepted.
-        Promise(Ballot, Option<Proposal>) = message("promise", Sign::Grant, "promise"),
+        Promise(Ballot, Option<Proposal>) = message("promise", Sign::Grant, "Promise"),
         /// Phase 2 (a): a proposer asks the acceptors to accept a value.
-        Accept(Ballot, Value) = message("accept", Sign::Carry, "accept?"),
+        Accept(Ballot, Value) = message("accept", Sign::Carry, "Accept"),
         /// Phase 2 (b): an acceptor has accepted it.
-        Accepted(Ballot, Value) = message("accepted", Sign::Stored, "accepted"),
+        Accepted(Ballot, Value) = message("accepted", Sign::Stored, "Accepted"),
         /// An acceptor refuses the first ballot because it has promised the second (§2.5).
-        Nack(Ballot, Ballot) = message("nack", Sign::Refuse, "refused"),
+        Nack(Ballot, Ballot) = message("nack", Sign::Refuse, "Nack"),
         /// A learner tells the others (§2.3).
-        Chosen(Ballot, Value) = message("chosen", Sign::Pulse, "chosen"),
+        Chosen(Ballot, Value) = message("chosen", Sign::Pulse, "Chosen"),
         /// A client asks.
         Request(RequestId, Propose) = message("request", Sign::Request, "request"),
         /// A server answers a client.

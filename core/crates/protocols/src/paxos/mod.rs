@@ -8,6 +8,7 @@ mod explain;
 mod explored;
 mod machine;
 mod message;
+mod picture;
 mod random;
 mod rules;
 mod server;
@@ -99,6 +100,18 @@ impl Protocol for Paxos {
 
     fn election_timer() -> Option<Timer> {
         Some(Timer::Round)
+    }
+
+    fn diagram(view: &WorldView<Paxos>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(view: &WorldView<Paxos>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

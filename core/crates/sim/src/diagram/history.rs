@@ -70,6 +70,11 @@ impl History {
         self.states.get(&(name, node))?.last()?.1.1.as_ref()
     }
 
+    /// The label of the message that an event receives, if it receives one.
+    pub fn received(&self, event: &Event) -> Option<&Chip> {
+        self.labels.get(&event.cause).filter(|_| event.what == What::Receive)
+    }
+
     /// The latest value of a series.
     pub fn last_sample(&self, name: &'static str, node: NodeId) -> Option<i64> {
         Some(self.samples.get(&(name, node))?.last()?.1.1)
