@@ -1,19 +1,12 @@
 //! What must hold of the ABD register, checked after every handler for the node that it
 //! touched. What is on disks is read from the disks, not taken from what any replica says.
 
-use super::declare::check;
+use super::declare::Invariant;
 use super::message::{Content, Message, Record, Tag};
-use super::{Client, Node};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
-use crate::machine::Text;
-use crate::process::{Effect, EffectOf, NodeId};
-use crate::quorum::majority;
+use super::{Client, Node, said};
+use crate::kit::*;
 use crate::renaming::Beside;
-use crate::world::Kernel;
 use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
 use litemap::LiteMap;
 
 /// What is known of one replica.
@@ -41,10 +34,6 @@ pub struct Invariants {
     complete: LiteMap<Text, Tag>,
 }
 
-fn name(node: NodeId) -> String {
-    format!("n{}", node.0 + 1)
-}
-
 /// Keeps the highest.
 fn raise(tags: &mut LiteMap<Text, Tag>, key: &Text, tag: Tag) {
     match tags.get_mut(key) {
@@ -53,7 +42,7 @@ fn raise(tags: &mut LiteMap<Text, Tag>, key: &Text, tag: Tag) {
     }
 }
 
-impl Check<Node> for Invariants {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             replicas: alloc::vec![Known::default(); usize::from(servers)],
@@ -161,28 +150,26 @@ impl Invariants {
     ) {
         for effect in fresh {
             let Effect::Write(Record::Stored(key, tag, content)) = effect else { continue };
-            let wrong = |check, statement| Violation {
+            let wrong = |check: Invariant, statement| Violation {
                 epoch: tag.number,
-                ..Violation::at_node(check, node, statement)
+                ..check.violated_at(node, statement)
             };
             let known = &mut self.replicas[node.index()];
             let before = known.tags.get(key).copied().unwrap_or_default();
             if *tag < before {
                 let (now, before) = (tag.short(), before.short());
-                let statement = format!("{}'s {key} goes from tag {before} to {now}.", name(node));
-                found.push(wrong(check::MONOTONIC, statement));
+                let statement =
+                    format!("{}'s {key} goes from tag {before} to {now}.", server_name(node));
+                found.push(wrong(Invariant::Monotonic, statement));
             }
             known.tags.insert(key.clone(), *tag);
             let place = (key.clone(), *tag);
             match self.values.get(&place) {
                 Some(first) if first != content => {
-                    let said =
-                        |of: &Content| of.as_ref().map_or("nothing".into(), |v| v.to_string());
-                    let (first, second): (String, String) = (said(first), said(content));
-                    let tag = tag.short();
+                    let (tag, first, second) = (tag.short(), said(first), said(content));
                     let statement =
                         format!("Tag {tag} of {key} is that of {first} and of {second}.");
-                    found.push(wrong(check::ONE_VALUE, statement));
+                    found.push(wrong(Invariant::OneValue, statement));
                 }
                 Some(_) => {}
                 None => drop(self.values.insert(place, content.clone())),
@@ -203,10 +190,11 @@ impl Invariants {
             let has = known.tags.get(key).copied().unwrap_or_default();
             if has < *acked {
                 let (has, acked) = (has.short(), acked.short());
-                let statement =
-                    format!("{} acknowledged tag {acked} of {key} and has {has}.", name(node));
-                let violation = Violation::at_node(check::MONOTONIC, node, statement);
-                found.push(violation);
+                let statement = format!(
+                    "{} acknowledged tag {acked} of {key} and has {has}.",
+                    server_name(node)
+                );
+                found.push(Invariant::Monotonic.violated_at(node, statement));
             }
         }
         // Answers that wait for the disk have not been said.
@@ -240,7 +228,7 @@ impl Invariants {
             let statement = format!(
                 "{who} is done with tag {tag} of {key}, which is on {disks} of {of} disks."
             );
-            found.push(Violation::at_node(check::DURABILITY, node, statement));
+            found.push(Invariant::Durability.violated_at(node, statement));
         }
     }
 }

@@ -2,15 +2,13 @@
 //! majority (Attiya, Bar-Noy and Dolev 1995; with many writers Lynch and Shvartsman 1997). No
 //! server coordinates; whoever is not answered asks again, which changes nothing: the tag stays.
 
+use super::declare::{Event, State};
 use super::message::{Content, Message, Phase, Record, Round, Tag};
-use super::{Config, Node, Rule, Timer, event};
-use crate::machine::{Answer, Command, Text};
-use crate::process::{NodeId, Refusal, RequestId, Stored, WriteId};
-use crate::view::Votes;
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use super::{Config, Node, Rule, Timer};
+use crate::kit::*;
+use crate::machine::{Answer, Command};
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// An operation on its way.
 #[derive(Clone, Debug, Hash)]
@@ -48,20 +46,56 @@ pub struct Client {
     queue: Vec<(RequestId, Command)>,
 }
 
+impl Actor<Node> for Client {
+    const ROLE: Role = Role::Client;
+
+    fn boot(config: &Rc<Config>, disk: Disk<Record>, _: &mut Context) -> Result<Self, BootError> {
+        Client::boot(config, disk)
+    }
+
+    fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
+        Client::on_request(self, id, command, cx);
+    }
+
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
+        Client::on_message(self, from, message, cx);
+    }
+
+    fn on_timer(&mut self, _timer: Timer, cx: &mut Context) {
+        self.on_retry(cx);
+    }
+
+    fn status(&self) -> NodeStatus {
+        match self.open.as_ref().map(|open| open.phase) {
+            None => State::Client.status(),
+            Some(Phase::Query) => State::Asking.status(),
+            Some(Phase::Update) => State::Telling.status(),
+        }
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let idle = Inspection::default().field("used", self.used);
+        let Some(open) = &self.open else { return idle };
+        let tag = if open.tag == Tag::NONE { "none".to_string() } else { open.tag.short() };
+        Inspection { arc: Some(Timer::Retry), votes: self.votes(), ..idle }
+            .field("doing", &open.command)
+            .field("tag", tag)
+    }
+
+    fn heap_size(&self, _later: Option<&Self>) -> usize {
+        size_of_val(&*self.queue) + self.open.as_ref().map_or(0, |open| open.from.len())
+    }
+}
+
 impl Client {
     /// Starts from what the disk holds.
-    pub fn boot(
-        config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
-    ) -> Result<Client, Refusal> {
+    pub fn boot(config: &Rc<Config>, disk: Disk<Record>) -> Result<Client, BootError> {
         let mut used = 0;
-        for stored in disk {
-            match stored {
-                Stored::Record(Record::Used(number)) => used = used.max(*number),
-                Stored::Record(Record::Stored(..)) | Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
+        replay(disk, |record, _| {
+            if let Record::Used(number) = record {
+                used = used.max(*number);
             }
-        }
+        })?;
         Ok(Client { config: config.clone(), used, open: None, last: None, queue: Vec::new() })
     }
 
@@ -121,7 +155,7 @@ impl Client {
             // The reader writes what it is about to return to a majority: else a later reader
             // might miss it.
             _ => {
-                cx.mark(event::WRITE_BACK, None, tag.number, u64::from(tag.writer));
+                cx.emit(Event::WriteBack, None, tag.number, u64::from(tag.writer));
                 self.update(tag, content, WriteId::NONE, cx);
             }
         }
@@ -140,7 +174,7 @@ impl Client {
         if let Some(open) = &self.open {
             cx.placed(tag.number, u64::from(tag.writer), open.id);
         }
-        cx.mark(event::CHOOSE, None, tag.number, u64::from(tag.writer));
+        cx.emit(Event::Choose, None, tag.number, u64::from(tag.writer));
         self.update(tag, Some(value), after, cx);
     }
 
@@ -161,7 +195,7 @@ impl Client {
             _ => Answer::Done,
         };
         cx.placed(open.tag.number, u64::from(open.tag.writer), open.id);
-        cx.mark(event::COMPLETE, None, open.tag.number, u64::from(open.tag.writer));
+        cx.emit(Event::Complete, None, open.tag.number, u64::from(open.tag.writer));
         cx.reply(open.id, answer, WriteId::NONE);
         self.last = Some((open.id, open.command.key().clone(), open.tag));
         cx.cancel_timer(Timer::Retry);
@@ -179,7 +213,7 @@ impl Client {
             self.next(cx);
             return;
         }
-        cx.mark(event::ASK_AGAIN, None, open.tag.number, u64::from(open.tag.writer));
+        cx.emit(Event::AskAgain, None, open.tag.number, u64::from(open.tag.writer));
         self.ask(cx);
     }
 
@@ -236,10 +270,5 @@ impl Client {
         let open = self.open.as_ref()?;
         let of = open.from.len() as u16;
         Some(Votes { have: open.count, need: self.config.quorum(of), of })
-    }
-
-    /// About how many bytes it owns on the heap.
-    pub(super) fn weight(&self) -> usize {
-        size_of_val(&*self.queue) + self.open.as_ref().map_or(0, |open| open.from.len())
     }
 }

@@ -1,129 +1,75 @@
-//! What the ABD register says of itself: names, numbers, sentences. Order matters: indexes are
-//! used.
+//! What the protocol declares: parameters, states, events and checks.
 
-use super::Rule;
-use crate::declare::{
-    COMMON_BEYOND, Check, Declaration, Family, FaultModel, Field, REGISTER_OPERATIONS, Role, Sign,
-    State, Unit, event, message, parameter,
-};
+use super::message::Kind;
+use super::{Rule, Rules};
+use crate::kit::Field::{Index, Node, Term};
+use crate::kit::*;
 
-/// Indexes of `DECLARATION.events`.
-pub mod event {
-    /// A writer has chosen its tag.
-    pub const CHOOSE: u8 = 0;
-    /// A reader writes back.
-    pub const WRITE_BACK: u8 = 1;
-    /// A replica takes a newer value.
-    pub const STORE: u8 = 2;
-    /// A replica keeps what it has.
-    pub const KEEP: u8 = 3;
-    /// An operation is done.
-    pub const COMPLETE: u8 = 4;
-    /// A client asks again.
-    pub const ASK_AGAIN: u8 = 5;
+config! {
+    /// The parameters and rules of a run.
+    #[derive(Clone, Debug, Hash)]
+    pub struct Config {
+        pub rules: Rules,
+        pub retry_us: u64 = client_timeout(ms(250)).at_most(secs(600))
+            .about("How long a client waits before it retries the replicas that have not replied."),
+        pub tries: u32 = client_tries(20)
+            .about("How many attempts a client makes in one phase before it gives up."),
+    }
 }
 
-/// Indexes of `DECLARATION.checks`.
-pub mod check {
-    /// A tag has one value.
-    pub const ONE_VALUE: u8 = 0;
-    /// What a replica has acknowledged it keeps, and it never goes back.
-    pub const MONOTONIC: u8 = 1;
-    /// What an operation wrote or returned is on a majority of synced disks.
-    pub const DURABILITY: u8 = 2;
+states! {
+    pub enum State {
+        Replica = state("replica", Family::Follows),
+        Client = state("client", Family::Client),
+        Asking = state("asking", Family::Client).labelled(),
+        Telling = state("telling", Family::Client).labelled(),
+    }
 }
 
-/// Places of the parameters.
-pub mod parameter {
-    /// A client's patience with one try.
-    pub const CLIENT_TIMEOUT: usize = 0;
-    /// A client's tries.
-    pub const CLIENT_TRIES: usize = 1;
+events! {
+    pub enum Event {
+        Choose = event("choose", &[Node, Term],
+            "A writer has heard from a majority and chooses a higher tag.",
+            "Lynch and Shvartsman 1997"),
+        WriteBack = event("write-back", &[Node, Term],
+            "A reader writes the value that it is about to return to a majority.",
+            "Attiya, Bar-Noy and Dolev 1995"),
+        Store = event("store", &[Node, Term, Index], "A replica stores a newer value.", ""),
+        Keep = event("keep", &[Node, Term, Index],
+            "A replica already has this value or a newer one.", ""),
+        Complete = event("complete", &[Node, Term],
+            "A majority has the value, so the operation is complete.", ""),
+        AskAgain = event("ask-again", &[Node, Term],
+            "A client retries the replicas that have not replied, with the same tag.", ""),
+    }
 }
 
-use Field::{Index, Node, Term};
+checks! {
+    pub enum Invariant {
+        OneValue = invariant("One value per tag", "Distinct tags"),
+        Monotonic = invariant("Replicas never go back", "Monotonic tags"),
+        Durability = invariant("Answered is on a majority of disks", "Durability"),
+        Linearizable = CheckInfo::linearizable("Clients see one copy"),
+    }
+}
 
-/// The register of Attiya, Bar-Noy and Dolev, with many writers.
-pub const DECLARATION: Declaration = Declaration {
-    name: "abd",
+pub(super) const DECLARATION: Declaration = Declaration {
     title: "ABD register",
-    version: 1,
     source: "Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, 1995; \
          many writers: Lynch and Shvartsman 1997; crash-recovery: Guerraoui and Levy 2004",
     epoch: "tag",
-    counted: &[],
-    service_epoch: "",
     rack: "Registers",
-    cells: crate::declare::REGISTER_CELLS,
-    roles: &[Role { prefix: 'n', name: "replica" }, Role { prefix: 'c', name: "client" }],
-    services: &[],
-    nodes: (1, 100),
-    states: &[
-        State { name: "replica", family: Family::Follows, shown: false },
-        State { name: "client", family: Family::Client, shown: false },
-        State { name: "asking", family: Family::Client, shown: true },
-        State { name: "telling", family: Family::Client, shown: true },
-    ],
-    messages: &[
-        message("query", Sign::Ask, "what do you have?"),
-        message("value", Sign::Grant, "this"),
-        message("update", Sign::Carry, "take this"),
-        message("ack", Sign::Stored, "taken"),
-    ],
-    events: &[
-        event(
-            "choose",
-            &[Node, Term],
-            "A writer has heard a majority and chooses a higher tag.",
-            "Lynch and Shvartsman 1997",
-        ),
-        event(
-            "write-back",
-            &[Node, Term],
-            "A reader tells a majority what it is about to return.",
-            "Attiya, Bar-Noy and Dolev 1995",
-        ),
-        event("store", &[Node, Term, Index], "A replica takes a newer value.", ""),
-        event("keep", &[Node, Term, Index], "A replica has this value, or a newer one.", ""),
-        event("complete", &[Node, Term], "A majority has it: the operation is done.", ""),
-        event(
-            "ask-again",
-            &[Node, Term],
-            "A client asks those again that have not answered: the tag stays the same.",
-            "",
-        ),
-    ],
-    parameters: &[
-        parameter(
-            "client-timeout",
-            Unit::Duration,
-            (250_000, 250_000),
-            (1_000, 600_000_000),
-            "How long a client waits before it asks those again that have not answered.",
-        ),
-        parameter(
-            "client-tries",
-            Unit::Count,
-            (20, 20),
-            (1, 1_000),
-            "How often a client asks in one phase before it gives an operation up.",
-        ),
-    ],
+    cells: REGISTER_CELLS,
+    roles: &[NodeKind { prefix: 'n', name: "replica" }, NodeKind { prefix: 'c', name: "client" }],
+    states: State::TABLE,
+    events: Event::TABLE,
+    parameters: Config::TABLE,
     operations: REGISTER_OPERATIONS,
-    orders: &[],
     bugs: Rule::TABLE,
-    checks: &[
-        Check { plain: "One value per tag", formal: "Distinct tags" },
-        Check { plain: "Replicas never go back", formal: "Monotonic tags" },
-        Check { plain: "Answered is on a majority of disks", formal: "Durability" },
-        Check { plain: "Clients see one copy", formal: "Linearizable" },
-        Check { plain: "Assumptions hold", formal: "Assertions" },
-    ],
-    conditional: &[],
-    promises: &[],
-    starting_log: false,
+    checks: Invariant::TABLE,
     faults: FaultModel {
-        beyond: COMMON_BEYOND,
+        beyond: LOST_DISKS,
         live_while: "A majority is up and connected to the client. No clock matters.",
     },
+    ..Declaration::minimal("abd", Kind::TABLE)
 };

@@ -1,9 +1,7 @@
 //! What clients and replicas send each other and what they write to disk: two types that never
 //! mix with volatile state.
 
-use crate::machine::Text;
-use crate::process::Wire;
-use alloc::string::String;
+use crate::kit::*;
 
 /// What orders writes: a number, and the name of the writer (Lynch and Shvartsman 1997).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -45,17 +43,18 @@ pub struct Round {
     pub phase: Phase,
 }
 
-/// Everything that travels, always between a client and a replica.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Message {
-    /// Phase 1: what do you have?
-    Query(Round, Text),
-    /// This.
-    Value(Round, Tag, Content),
-    /// Phase 2: take this, unless you have something newer.
-    Update(Round, Text, Tag, Content),
-    /// It has this tag or a higher one, on disk.
-    Ack(Round, Text, Tag),
+messages! {
+    /// Between a client and a replica.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Message {
+        /// Phase 1: asks for a register's tag and value.
+        Query(Round, Text) = message("query", Sign::Ask, "what do you have?"),
+        Value(Round, Tag, Content) = message("value", Sign::Grant, "this"),
+        /// Phase 2: asks the replica to store this value unless it has a newer one.
+        Update(Round, Text, Tag, Content) = message("update", Sign::Carry, "take this"),
+        /// The replica has this tag or a higher one on disk.
+        Ack(Round, Text, Tag) = message("ack", Sign::Stored, "taken"),
+    }
 }
 
 /// What must survive a crash.
@@ -67,16 +66,9 @@ pub enum Record {
     Used(u64),
 }
 
-pub use crate::released::abd_kind as kind;
-
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Query(..) => kind::QUERY,
-            Message::Value(..) => kind::VALUE,
-            Message::Update(..) => kind::UPDATE,
-            Message::Ack(..) => kind::ACK,
-        }
+        Kind::of(self).index()
     }
 
     fn epoch(&self) -> u64 {

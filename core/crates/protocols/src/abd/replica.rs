@@ -1,14 +1,14 @@
 //! A replica: for each register a tag and a value. It answers queries, takes what is newer, and
 //! never asks anything itself.
 
+use super::declare::{Event, State};
 use super::message::{Content, Message, Record, Tag};
-use super::{Config, Node, Rule, event};
-use crate::machine::Text;
-use crate::process::{NodeId, Refusal, Stored, WriteId};
-use alloc::rc::Rc;
+use super::{Config, Node, Rule, Timer, said};
+use crate::kit::*;
+use alloc::format;
 use litemap::LiteMap;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// One register, as this replica has it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -30,25 +30,59 @@ pub struct Replica {
     pub(super) durable: WriteId,
 }
 
+impl Actor<Node> for Replica {
+    fn boot(config: &Rc<Config>, disk: Disk<Record>, cx: &mut Context) -> Result<Self, BootError> {
+        Replica::boot(config, disk, cx)
+    }
+
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
+        Replica::on_message(self, from, message, cx);
+    }
+
+    fn on_synced(&mut self, upto: WriteId, _: &mut Context) {
+        self.durable = upto;
+    }
+
+    fn status(&self) -> NodeStatus {
+        State::Replica.in_epoch(self.highest().number)
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let values = || self.registers.iter().map(|(key, register)| (key, said(&register.content)));
+        let all: Vec<_> = values().map(|(key, value)| format!("{key} = {value}")).collect();
+        let inspection = Inspection::showing(all.join(", ")).field("tag", self.highest().short());
+        values().fold(inspection, |inspection, (key, value)| inspection.field(key, value))
+    }
+
+    fn cells(&self, most: usize) -> Cells {
+        let is_synced = |register: &Register| register.write.unwrap_or(0) <= self.durable.0;
+        let cell = |(key, register): (&Text, &Register)| Cell {
+            epoch: register.tag.number,
+            safety: if is_synced(register) { Safety::OnDisk } else { Safety::Written },
+            label: format!("{key} = {}", said(&register.content)),
+        };
+        Cells { first: 1, cells: self.registers.iter().take(most).map(cell).collect() }
+    }
+
+    fn heap_size(&self, _later: Option<&Self>) -> usize {
+        self.registers.len() * size_of::<(Text, Register)>()
+    }
+}
+
 impl Replica {
     /// Starts from what the disk holds.
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: Disk<Record>,
         cx: &mut Context,
-    ) -> Result<Replica, Refusal> {
+    ) -> Result<Replica, BootError> {
         let mut registers: LiteMap<Text, Register> = LiteMap::new();
-        for stored in disk {
-            match stored {
-                Stored::Record(Record::Stored(key, tag, content)) => {
-                    let register = Register { tag: *tag, content: content.clone(), write: None };
-                    registers.insert(key.clone(), register);
-                }
-                // A record cut short was never acknowledged: nothing depends on it.
-                Stored::Record(Record::Used(_)) | Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
+        replay(disk, |record, _| {
+            if let Record::Stored(key, tag, content) = record {
+                let register = Register { tag: *tag, content: content.clone(), write: None };
+                registers.insert(key.clone(), register);
             }
-        }
+        })?;
         Ok(Replica { config: config.clone(), registers, durable: cx.written() })
     }
 
@@ -78,23 +112,18 @@ impl Replica {
         let known = self.registers.get(key);
         let has = known.map_or(Tag::NONE, |register| register.tag);
         if tag <= has && (self.config.rules.is_on(Rule::KeepNewer) || tag == has) {
-            cx.mark(event::KEEP, None, has.number, u64::from(has.writer));
+            cx.emit(Event::Keep, None, has.number, u64::from(has.writer));
             return WriteId(known.and_then(|register| register.write).unwrap_or(0));
         }
         let write = cx.write(Record::Stored(key.clone(), tag, content.clone()));
         let register = Register { tag, content: content.clone(), write: Some(write.0) };
         self.registers.insert(key.clone(), register);
-        cx.mark(event::STORE, None, tag.number, u64::from(tag.writer));
+        cx.emit(Event::Store, None, tag.number, u64::from(tag.writer));
         write
     }
 
     /// The highest tag of all its registers.
-    pub(super) fn highest(&self) -> Tag {
+    fn highest(&self) -> Tag {
         self.registers.iter().map(|(_, register)| register.tag).max().unwrap_or_default()
-    }
-
-    /// About how many bytes it owns on the heap.
-    pub(super) fn weight(&self) -> usize {
-        self.registers.len() * size_of::<(Text, Register)>()
     }
 }

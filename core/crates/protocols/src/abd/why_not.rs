@@ -3,12 +3,11 @@
 use super::message::{Message, Phase};
 use super::{Abd, Node};
 use crate::common::waiting::Asked;
-use crate::process::NodeId;
-use crate::world::{Because, Exchange, Question, Scene};
+use crate::kit::*;
+use crate::world::Exchange;
 use alloc::format;
-use alloc::vec::Vec;
 
-pub(super) fn why_not(scene: &Scene<Abd>, question: Question) -> Vec<Because> {
+pub(super) fn why_not(scene: &WorldView<Abd>, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
     let client = match scene.process(id.client) {
         Some(Node::Client(client)) if scene.attends(id) => client,

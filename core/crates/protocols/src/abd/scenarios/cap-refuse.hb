@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1470
 # summary: What it means to choose consistency: the smaller side of a cut network gets no answer.
-# keywords: 
+# keywords: CAP theorem, partition, consistency, majority quorum, linearizability
 # digest: d0e29fa6437e6707 (world 3, abd 1)
 
 scenario "Cut in two: rather no answer"

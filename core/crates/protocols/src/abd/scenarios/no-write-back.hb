@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1430
 # summary: Why a reader of a register has to write.
-# keywords: 
+# keywords: linearizability, write-back, stale read, new-old inversion, quorum
 # digest: 95b927ee9d53e9b9 (world 3, abd 1)
 
 scenario "The reader that kept it to itself"

@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1420
 # summary: How a register becomes one copy without a leader: whoever reads writes back what it read.
-# keywords: 
+# keywords: ABD, linearizability, write-back, atomic register, quorum, leaderless replication
 # digest: 201c70cb8fa68e01 (world 3, abd 1)
 
 scenario "Readers write"

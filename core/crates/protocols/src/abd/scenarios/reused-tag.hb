@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1440
 # summary: Why a writer needs a disk, though all that it writes is kept elsewhere.
-# keywords: 
+# keywords: crash recovery, timestamp, stable storage, atomic register
 # digest: c1a282ba06df350d (world 3, abd 1)
 
 scenario "The tag that was given twice"
