@@ -7,17 +7,12 @@ mod clients;
 mod disks;
 mod servers;
 
+use super::declare::Invariant;
 use super::message::Record;
 use super::object::{Dot, Version};
 use super::{Config, Node};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
-use crate::machine::Text;
-use crate::process::{EffectOf, NodeId, RequestId};
-use crate::world::Kernel;
+use crate::kit::*;
 use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 use disks::{Known, Rounds};
 use litemap::LiteMap;
 
@@ -60,11 +55,7 @@ pub struct Invariants {
     keys: Vec<Text>,
 }
 
-fn name(node: NodeId) -> String {
-    format!("n{}", node.0 + 1)
-}
-
-impl Check<Node> for Invariants {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             servers: alloc::vec![Known::default(); usize::from(servers)],
@@ -171,8 +162,7 @@ impl Invariants {
             if !servers.iter().any(here) {
                 let text = &write.version.text;
                 let statement = format!("{text} was acknowledged, and no server has it any more.");
-                let check = super::declare::check::SURVIVES;
-                found.push(Violation::at_node(check, node, statement));
+                found.push(Invariant::Survives.violated_at(node, statement));
                 write.is_lost = true;
             }
         }

@@ -2,17 +2,15 @@
 //! seen of each key, and says so when it writes (§4.3: the context). By default it asks once: who
 //! asks another coordinator again may write twice.
 
-use super::message::Message;
+use super::declare::State;
+use super::message::{Message, Record};
 use super::object::{Dot, Object, Seen};
 use super::{Config, Node, Timer};
-use crate::machine::{Answer, Command, Text};
-use crate::process::{Inspection, NodeId, RequestId, WriteId};
-use alloc::rc::Rc;
-use alloc::string::ToString;
-use alloc::vec::Vec;
+use crate::kit::*;
+use crate::machine::{Answer, Command};
 use litemap::LiteMap;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// All that a client knows; a crash takes it.
 #[derive(Clone, Debug, Hash)]
@@ -29,6 +27,40 @@ pub struct Client {
     answer: Option<Answer>,
     tries: u32,
     queue: Vec<(RequestId, Command)>,
+}
+
+impl Actor<Node> for Client {
+    const ROLE: Role = Role::Client;
+
+    fn boot(config: &Rc<Config>, _: Disk<Record>, cx: &mut Context) -> Result<Self, BootError> {
+        Ok(Client::new(config, first_server(cx, &config.first_servers, 0)))
+    }
+
+    fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
+        Client::on_request(self, id, command, cx);
+    }
+
+    fn on_message(&mut self, _from: NodeId, message: &Message, cx: &mut Context) {
+        Client::on_message(self, message, cx);
+    }
+
+    fn on_timer(&mut self, _timer: Timer, cx: &mut Context) {
+        self.on_retry(cx);
+    }
+
+    fn status(&self) -> NodeStatus {
+        State::Client.status()
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let answer = self.answer.as_ref().map_or("none".to_string(), Answer::to_string);
+        Inspection::default().field("speaks to", server_name(self.target)).field("answer", answer)
+    }
+
+    fn heap_size(&self, _later: Option<&Self>) -> usize {
+        let told = self.told.as_ref().map_or(0, |(_, object)| object.bytes());
+        size_of_val(&*self.queue) + self.seen.len() * size_of::<(Text, Seen)>() + told
+    }
 }
 
 impl Client {
@@ -110,21 +142,5 @@ impl Client {
         self.tries += 1;
         cx.send(self.target, message, WriteId::NONE);
         cx.set_timer(Timer::Retry, self.config.retry_us);
-    }
-
-    /// What it shows of itself.
-    pub(super) fn inspect(&self) -> Inspection<Timer> {
-        let answer = self.answer.as_ref().map_or("none".to_string(), Answer::to_string);
-        let fields = alloc::vec![
-            ("speaks to".to_string(), alloc::format!("n{}", self.target.0 + 1)),
-            ("answer".to_string(), answer),
-        ];
-        Inspection { fields, ..Inspection::default() }
-    }
-
-    /// About how many bytes it owns on the heap.
-    pub(super) fn weight(&self) -> usize {
-        let told = self.told.as_ref().map_or(0, |(_, object)| object.bytes());
-        size_of_val(&*self.queue) + self.seen.len() * size_of::<(Text, Seen)>() + told
     }
 }

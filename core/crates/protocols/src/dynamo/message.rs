@@ -1,9 +1,7 @@
 //! What travels and what is written to disk: two types that never mix with volatile state.
 
 use super::object::{Dot, Object, Seen, servers};
-use crate::machine::Text;
-use crate::process::{NodeId, RequestId, Wire};
-use alloc::vec::Vec;
+use crate::kit::*;
 
 /// A coordinator's operation: a drawn number, so that no answer to an earlier one counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -12,29 +10,27 @@ pub struct Op(pub u64);
 /// Keys with what is kept of them.
 pub type Objects = Vec<(Text, Object)>;
 
-/// Everything that travels.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Message {
-    /// A client writes, and says what it has seen (§4.3: `put(key, context, object)`).
-    Put(RequestId, Text, Text, Seen),
-    /// A client reads.
-    Get(RequestId, Text),
-    /// It is written, as this write; and this is what there was right after it.
-    Written(RequestId, Dot, Object),
-    /// This is what there is.
-    Found(RequestId, Object),
-    /// Take this; if another's name is given, on behalf of it (§4.6).
-    Store(Op, Text, Object, Option<NodeId>),
-    /// It is on disk.
-    Taken(Op),
-    /// What do you have?
-    Fetch(Op, Text),
-    /// This.
-    Have(Op, Object),
-    /// All that I have of keys that we both keep (§4.7); a drawn number says which round.
-    Compare(u64, Objects),
-    /// Where I have more.
-    Differ(u64, Objects),
+messages! {
+    /// Between clients and coordinators, and between servers.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Message {
+        /// A client's write, with the versions it has seen (§4.3: `put(key, context, object)`).
+        Put(RequestId, Text, Text, Seen) = message("put", Sign::Request, "write"),
+        Get(RequestId, Text) = message("get", Sign::Request, "read"),
+        /// The write's dot, and the object as it was right after the write.
+        Written(RequestId, Dot, Object) = message("written", Sign::Reply, "written"),
+        Found(RequestId, Object) = message("found", Sign::Reply, "found"),
+        /// An object to store, on behalf of another server if one is named (§4.6).
+        Store(Op, Text, Object, Option<NodeId>) = message("store", Sign::Carry, "take this"),
+        /// The object is on disk.
+        Taken(Op) = message("taken", Sign::Stored, "taken"),
+        Fetch(Op, Text) = message("fetch", Sign::Ask, "what do you have?"),
+        Have(Op, Object) = message("have", Sign::Grant, "this"),
+        /// A random number for the round, and the objects of all keys that both store (§4.7).
+        Compare(u64, Objects) = message("compare", Sign::Pulse, "compare"),
+        /// The objects of which the sender has a different version.
+        Differ(u64, Objects) = message("differ", Sign::Carry, "where I have more"),
+    }
 }
 
 /// What must survive a crash.
@@ -48,22 +44,9 @@ pub enum Record {
     Delivered(NodeId, Text),
 }
 
-pub use crate::released::dynamo_kind as kind;
-
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Put(..) => kind::PUT,
-            Message::Get(..) => kind::GET,
-            Message::Written(..) => kind::WRITTEN,
-            Message::Found(..) => kind::FOUND,
-            Message::Store(..) => kind::STORE,
-            Message::Taken(..) => kind::TAKEN,
-            Message::Fetch(..) => kind::FETCH,
-            Message::Have(..) => kind::HAVE,
-            Message::Compare(..) => kind::COMPARE,
-            Message::Differ(..) => kind::DIFFER,
-        }
+        Kind::of(self).index()
     }
 
     fn number(&self) -> u64 {

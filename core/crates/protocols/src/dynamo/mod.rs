@@ -15,41 +15,21 @@ mod server;
 mod tests;
 mod why_not;
 
+pub use self::client::Client;
+pub use crate::released::dynamo_kind as kind;
 pub use check::Invariants;
-pub use client::Client;
-pub use message::{Message, Objects, Op, Record, kind};
+pub use declare::Quorum;
+pub use message::{Message, Objects, Op, Record};
 pub use object::{Dot, Object, Seen, Version};
 pub use rules::{Rule, Rules};
 pub use server::{Hint, Kept, Kind, Pending, Server};
 
-use crate::declare::Declaration;
-use crate::kit::client::first_server;
-use crate::machine::{Answer, Command, KeyValue, Text};
-use crate::process::{
-    Cells, Context, DiskEvent, Face, Inspection, NodeId, Process, Refusal, RequestId, Role, Stored,
-};
-use crate::quorum::{fewest_that_meet, majority};
-use crate::scenario::ast::OperationCall;
-use crate::view::{Cell, Safety};
-use crate::world::{Because, Protocol, Question, Scene, Setup};
-use alloc::rc::Rc;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-pub(crate) use declare::event;
+use crate::kit::*;
+use crate::machine::{Answer, Command, KeyValue};
+use crate::quorum::fewest_that_meet;
 
 /// The protocol.
 pub struct Dynamo;
-
-/// Whose answers make a quorum.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Quorum {
-    /// Only the N servers that keep the key, and R is raised until reads meet writes.
-    Strict,
-    /// Only those; R and W as they are set, even if reads miss writes.
-    AsSet,
-    /// The first N that answer (§4.6).
-    Sloppy,
-}
 
 /// Parameters and rules of a run.
 #[derive(Clone, Debug, Hash)]
@@ -79,7 +59,7 @@ pub struct Config {
     /// How fine timestamps are, µs.
     pub resolution_us: u64,
     /// For each client the server it speaks to.
-    pub first_servers: alloc::vec::Vec<Option<NodeId>>,
+    pub first_servers: FirstServers,
 }
 
 impl Config {
@@ -126,112 +106,20 @@ pub enum Timer {
     Retry,
 }
 
-/// A server or a client.
-#[derive(Clone, Debug, Hash)]
-pub enum Node {
-    /// Keeps objects and coordinates.
-    Server(Server),
-    /// Outside.
-    Client(Client),
-}
-
-impl Process for Node {
-    type Message = Message;
-    type Record = Record;
-    type Request = Command;
-    type Response = Answer;
-    type Timer = Timer;
-    type Config = Config;
-
-    fn boot(
-        cx: &mut Context<Self>,
-        config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
-    ) -> Result<Self, Refusal> {
-        if cx.role() != Role::Client {
-            return Server::boot(config, disk, cx).map(Node::Server);
-        }
-        let target = first_server(cx, &config.first_servers, 0);
-        Ok(Node::Client(Client::new(config, target)))
+nodes! {
+    /// A server or a client.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Node {
+        Server(Server),
+        Client(Client),
     }
-
-    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Self>) {
-        match self {
-            Node::Server(server) => server.on_message(from, message, cx),
-            Node::Client(client) => client.on_message(message, cx),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Context<Self>) {
-        match self {
-            Node::Server(server) => server.on_timer(timer, cx),
-            Node::Client(client) => client.on_retry(cx),
-        }
-    }
-
-    fn on_request(&mut self, id: RequestId, request: &Command, cx: &mut Context<Self>) {
-        if let Node::Client(client) = self {
-            client.on_request(id, request, cx);
-        }
-    }
-
-    fn on_disk(&mut self, event: DiskEvent, cx: &mut Context<Self>) {
-        match (self, event) {
-            (Node::Server(server), DiskEvent::Durable(upto)) => server.on_durable(upto, cx),
-            (_, DiskEvent::Failed(_)) => cx.exit("a sync has failed"),
-            _ => {}
-        }
-    }
-
-    fn face(&self) -> Face {
-        match self {
-            Node::Server(server) if server.hints.is_empty() => Face { state: 0, epoch: 0 },
-            Node::Server(_) => Face { state: 1, epoch: 0 },
-            Node::Client(_) => Face { state: 2, epoch: 0 },
-        }
-    }
-
-    fn inspect(&self) -> Inspection<Timer> {
-        match self {
-            Node::Server(server) => server.inspect(),
-            Node::Client(client) => client.inspect(),
-        }
-    }
-
-    fn weight(&self, _later: Option<&Self>) -> usize {
-        match self {
-            Node::Server(server) => server.weight(),
-            Node::Client(client) => client.weight(),
-        }
-    }
-
-    fn cells(&self, most: usize) -> Cells {
-        let Node::Server(server) = self else { return Cells::default() };
-        let cell = |(key, kept): (&Text, &Kept)| Cell {
-            epoch: 0,
-            safety: if kept.write <= server.durable.0 { Safety::OnDisk } else { Safety::Written },
-            label: alloc::format!("{key} = {}", kept.object.short()),
-        };
-        Cells { first: 1, cells: server.store.iter().take(most).map(cell).collect() }
-    }
-}
-
-impl Server {
-    fn inspect(&self) -> Inspection<Timer> {
-        let hint = |hint: &Hint| alloc::format!("{} for n{}", hint.key, hint.home.0 + 1);
-        let hints: alloc::vec::Vec<String> = self.hints.iter().map(hint).collect();
-        let hints = if hints.is_empty() { "none".to_string() } else { hints.join(", ") };
-        let mut fields = alloc::vec![("hints".to_string(), hints)];
-        let mut state = String::new();
-        for (key, kept) in self.store.iter() {
-            let value = kept.object.short();
-            if !state.is_empty() {
-                state += ", ";
-            }
-            state += &alloc::format!("{key} = {value}");
-            fields.push((key.to_string(), value));
-        }
-        Inspection { state, fields, ..Inspection::default() }
+    impl Process for Node {
+        type Message = Message;
+        type Record = Record;
+        type Request = Command;
+        type Response = Answer;
+        type Timer = Timer;
+        type Config = Config;
     }
 }
 
@@ -243,26 +131,7 @@ impl Protocol for Dynamo {
     const RANDOM_RUNS: Option<&'static crate::world::RandomRuns> = Some(&random::RANDOM_RUNS);
 
     fn config(setup: &Setup) -> Config {
-        use declare::parameter as p;
-        let of = |place: usize| setup.parameters[place].0;
-        Config {
-            rules: Rules::without(setup.rules_off),
-            replication: (of(p::N) as u16, of(p::R) as u16, of(p::W) as u16),
-            quorum: [Quorum::Strict, Quorum::AsSet, Quorum::Sloppy]
-                .get(of(p::QUORUM) as usize)
-                .copied()
-                .unwrap_or(Quorum::Strict),
-            last_write_wins: of(p::CONFLICTS) == 1,
-            read_repair: of(p::READ_REPAIR) == 0,
-            compares: of(p::ANTI_ENTROPY) == 0,
-            silence_us: of(p::SILENCE),
-            handoff_us: of(p::HANDOFF),
-            compare_us: of(p::COMPARE),
-            retry_us: of(p::CLIENT_TIMEOUT),
-            tries: of(p::CLIENT_TRIES) as u32,
-            resolution_us: of(p::RESOLUTION).max(1),
-            first_servers: setup.first_servers.clone(),
-        }
+        Config::new(setup)
     }
 
     fn overrules(config: &Config, servers: u16, parameter: &str) -> Option<(u64, &'static str)> {
@@ -299,7 +168,7 @@ impl Protocol for Dynamo {
         Some(Timer::Compare)
     }
 
-    fn why_not(scene: &Scene<Dynamo>, question: Question) -> Vec<Because> {
+    fn why_not(scene: &WorldView<Dynamo>, question: Question) -> Vec<Reason> {
         why_not::why_not(scene, question)
     }
 }

@@ -7,18 +7,17 @@ mod coordinate;
 mod repair;
 mod stand_in;
 
+use super::declare::{Event, State};
 use super::message::{Message, Op, Record};
 use super::object::{Dot, Object};
-use super::{Config, Node, Rule, Timer, event};
-use crate::machine::Text;
-use crate::process::{NodeId, Refusal, Stored, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use super::{Config, Node, Rule, Timer};
+use crate::kit::*;
+use alloc::format;
 pub use coordinate::{Kind, Pending};
 use litemap::LiteMap;
 pub use repair::Hint;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// An object and the record that holds it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -49,13 +48,63 @@ pub struct Server {
     pub(super) durable: WriteId,
 }
 
+impl Actor<Node> for Server {
+    fn boot(config: &Rc<Config>, disk: Disk<Record>, cx: &mut Context) -> Result<Self, BootError> {
+        Server::boot(config, disk, cx)
+    }
+
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
+        Server::on_message(self, from, message, cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
+        Server::on_timer(self, timer, cx);
+    }
+
+    fn on_synced(&mut self, upto: WriteId, cx: &mut Context) {
+        self.on_durable(upto, cx);
+    }
+
+    fn status(&self) -> NodeStatus {
+        if self.hints.is_empty() { State::Server.status() } else { State::HoldsHints.status() }
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let hint = |hint: &Hint| format!("{} for {}", hint.key, server_name(hint.home));
+        let hints: Vec<String> = self.hints.iter().map(hint).collect();
+        let hints = if hints.is_empty() { "none".to_string() } else { hints.join(", ") };
+        let values = || self.store.iter().map(|(key, kept)| (key, kept.object.short()));
+        let all: Vec<String> = values().map(|(key, value)| format!("{key} = {value}")).collect();
+        let inspection = Inspection::showing(all.join(", ")).field("hints", hints);
+        values().fold(inspection, |inspection, (key, value)| inspection.field(key, value))
+    }
+
+    fn cells(&self, most: usize) -> Cells {
+        let cell = |(key, kept): (&Text, &Kept)| Cell {
+            epoch: 0,
+            safety: if kept.write <= self.durable.0 { Safety::OnDisk } else { Safety::Written },
+            label: format!("{key} = {}", kept.object.short()),
+        };
+        Cells { first: 1, cells: self.store.iter().take(most).map(cell).collect() }
+    }
+
+    fn heap_size(&self, _later: Option<&Self>) -> usize {
+        let kept = self.store.iter().map(|(_, kept)| size_of::<Kept>() + 2 * kept.object.bytes());
+        kept.sum::<usize>()
+            + size_of_val(&*self.hints)
+            + size_of_val(&*self.pending)
+            + size_of_val(&*self.silent)
+            + self.written.len() * size_of::<(NodeId, (u64, Dot))>()
+    }
+}
+
 impl Server {
     /// Starts from what the disk holds.
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: Disk<Record>,
         cx: &mut Context,
-    ) -> Result<Server, Refusal> {
+    ) -> Result<Server, BootError> {
         let mut server = Server {
             config: config.clone(),
             store: LiteMap::new(),
@@ -66,20 +115,15 @@ impl Server {
             round: 0,
             durable: cx.written(),
         };
-        for stored in disk {
-            match stored {
-                Stored::Record(Record::Object(key, object)) => {
-                    server.store.insert(key.clone(), Kept { object: object.clone(), write: 0 });
-                }
-                Stored::Record(Record::Hint(home, key)) => server.add_hint(*home, key, 0),
-                Stored::Record(Record::Delivered(home, key)) => {
-                    server.hints.retain(|hint| (hint.home, &hint.key) != (*home, key));
-                }
-                // A record cut short was never acknowledged: nothing depends on it.
-                Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
+        replay(disk, |record, _| match record {
+            Record::Object(key, object) => {
+                server.store.insert(key.clone(), Kept { object: object.clone(), write: 0 });
             }
-        }
+            Record::Hint(home, key) => server.add_hint(*home, key, 0),
+            Record::Delivered(home, key) => {
+                server.hints.retain(|hint| (hint.home, &hint.key) != (*home, key));
+            }
+        })?;
         cx.set_timer(Timer::Handoff, config.handoff_us);
         if config.compares {
             cx.set_timer(Timer::Compare, config.compare_us);
@@ -175,7 +219,7 @@ impl Server {
             return WriteId(kept.write);
         }
         if merged.count() > 1 {
-            cx.mark(event::SIBLINGS, None, 0, merged.count());
+            cx.emit(Event::Siblings, None, 0, merged.count());
         }
         self.keep(key, merged, cx)
     }
@@ -195,7 +239,7 @@ impl Server {
             return WriteId(known.write);
         }
         let write = cx.write(Record::Hint(home, key.clone()));
-        cx.mark(event::HINT, Some(home), 0, 0);
+        cx.emit(Event::Hint, Some(home), 0, 0);
         self.add_hint(home, key, write.0);
         write
     }
@@ -204,15 +248,5 @@ impl Server {
         if self.hints.iter().all(|hint| (hint.home, &hint.key) != (home, key)) {
             self.hints.push(Hint { home, key: key.clone(), write, sent: None });
         }
-    }
-
-    /// About how many bytes it owns on the heap.
-    pub(super) fn weight(&self) -> usize {
-        let kept = self.store.iter().map(|(_, kept)| size_of::<Kept>() + 2 * kept.object.bytes());
-        kept.sum::<usize>()
-            + size_of_val(&*self.hints)
-            + size_of_val(&*self.pending)
-            + size_of_val(&*self.silent)
-            + self.written.len() * size_of::<(NodeId, (u64, Dot))>()
     }
 }

@@ -1,15 +1,14 @@
 //! Why an operation has no answer: which replicas its coordinator still waits for, and who stands in.
 
-use super::message::{Message, kind};
-use super::server::{Kind, Pending, Server};
+use super::message::{Kind, Message};
+use super::server::{Kind as PendingKind, Pending, Server};
 use super::{Dynamo, Node, Quorum};
 use crate::common::waiting::Asked;
-use crate::process::{NodeId, RequestId};
-use crate::world::{Because, Exchange, Question, Scene};
+use crate::kit::*;
+use crate::world::Exchange;
 use alloc::format;
-use alloc::vec::Vec;
 
-pub(super) fn why_not(scene: &Scene<Dynamo>, question: Question) -> Vec<Because> {
+pub(super) fn why_not(scene: &WorldView<Dynamo>, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
     if !scene.attends(id) || scene.servers().any(|server| answers(scene, server, id)) {
         return scene.unanswered(id);
@@ -33,13 +32,18 @@ pub(super) fn why_not(scene: &Scene<Dynamo>, question: Question) -> Vec<Because>
 }
 
 /// Whether the answer will arrive.
-fn answers(scene: &Scene<Dynamo>, server: NodeId, id: RequestId) -> bool {
-    scene.coming(server, id.client, &[kind::WRITTEN, kind::FOUND]).is_some()
+fn answers(scene: &WorldView<Dynamo>, server: NodeId, id: RequestId) -> bool {
+    scene.coming(server, id.client, &[Kind::Written.index(), Kind::Found.index()]).is_some()
 }
 
-fn coordinated(scene: &Scene<Dynamo>, me: NodeId, of: &Server, pending: &Pending) -> Vec<Because> {
+fn coordinated(
+    scene: &WorldView<Dynamo>,
+    me: NodeId,
+    of: &Server,
+    pending: &Pending,
+) -> Vec<Reason> {
     let (name, servers) = (scene.name(me), scene.servers().count() as u16);
-    let writes = matches!(pending.kind, Kind::Put(..));
+    let writes = matches!(pending.kind, PendingKind::Put(..));
     let need = if writes { of.config.w(servers) } else { of.config.r(servers) };
     let n = usize::from(of.config.n(servers));
     let homes = of.config.ring(&pending.key, servers).take(n);
@@ -74,13 +78,13 @@ fn coordinated(scene: &Scene<Dynamo>, me: NodeId, of: &Server, pending: &Pending
     let question = Asked { what: &what, have, need, silent: &silent, source: "§4.5" };
     let mut because = question.why(scene, &exchange, own + spare.count());
     if own > 0 {
-        because.push(Because::new(format!("{name}'s own answer waits for its disk."), "§4.5"));
+        because.push(Reason::new(format!("{name}'s own answer waits for its disk."), "§4.5"));
     }
     if is_sloppy && !pending.asked.is_empty() {
         let (homes, others): (Vec<NodeId>, Vec<NodeId>) = pending.asked.iter().copied().unzip();
         let verb = if others.len() == 1 { "stands" } else { "stand" };
         let sentence = format!("{} {verb} in for {}.", scene.list(others), scene.list(homes));
-        because.push(Because::new(sentence, "§4.6"));
+        because.push(Reason::new(sentence, "§4.6"));
     }
     because
 }

@@ -1,17 +1,13 @@
 //! What clients were promised: what they were told is stored is on enough disks and stays, and
 //! reads show it.
 
-use super::super::declare::check;
+use super::super::declare::Invariant;
 use super::super::message::Message;
 use super::super::object::{Dot, Object, Version};
 use super::super::{Client, Config, Node, Quorum};
 use super::{Invariants, Write};
-use crate::check::Violation;
-use crate::machine::Text;
-use crate::process::{Effect, EffectOf, NodeId, RequestId};
-use crate::world::Kernel;
+use crate::kit::*;
 use alloc::format;
-use alloc::vec::Vec;
 
 impl Invariants {
     pub(super) fn check_client(
@@ -100,7 +96,7 @@ impl Invariants {
         if disks < w {
             let text = &write.version.text;
             let statement = format!("{text} is acknowledged and on {disks} disks of {w}.");
-            found.push(Violation::at_node(check::DURABILITY, node, statement));
+            found.push(Invariant::Durability.violated_at(node, statement));
         }
         self.writes[place].is_acknowledged = true;
         self.check_kept(node, last, found);
@@ -141,6 +137,6 @@ fn check_shown(
     if let Some(missed) = before.iter().find(|write| !shows(write)) {
         let text = &missed.text;
         let statement = format!("A read does not show {text}, acknowledged before it began.");
-        found.push(Violation::at_node(check::REGULAR, node, statement));
+        found.push(Invariant::Regular.violated_at(node, statement));
     }
 }

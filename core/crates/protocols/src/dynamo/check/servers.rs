@@ -1,18 +1,13 @@
 //! What servers owe each other: a dot for each write, nothing forgotten, hints kept until they
 //! are delivered, and agreement once all have compared.
 
-use super::super::declare::{check, event};
+use super::super::declare::{Event, Invariant};
 use super::super::message::Record;
 use super::super::object::{Dot, Object, Seen, Version};
 use super::super::{Config, Node, Server};
-use super::{Invariants, Write, name};
-use crate::check::Violation;
-use crate::machine::Text;
-use crate::process::{Effect, EffectOf, NodeId};
-use crate::world::Kernel;
+use super::{Invariants, Write};
+use crate::kit::*;
 use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 use happens_before_primitives::clocks::DottedVersion;
 
 impl Invariants {
@@ -35,10 +30,10 @@ impl Invariants {
                 Effect::Write(Record::Delivered(home, key)) => {
                     self.check_delivered(node, *home, key, kernel, found);
                 }
-                Effect::Mark(mark) if mark.event == event::COMPARE => {
+                Effect::Mark(mark) if mark.event == Event::Compare.index() => {
                     self.rounds.starts(node, mark.peer, mark.index);
                 }
-                Effect::Mark(mark) if mark.event == event::COMPARED => {
+                Effect::Mark(mark) if mark.event == Event::Compared.index() => {
                     self.rounds.ends(node, mark.peer, mark.index);
                     self.check_agreement(node, config, found);
                 }
@@ -64,9 +59,9 @@ impl Invariants {
             match self.dots.get(&place) {
                 Some(first) if *first != version.request => {
                     let dot = version.dot();
-                    let dot = format!("{} of {}", dot.count, name(dot.replica));
+                    let dot = format!("{} of {}", dot.count, server_name(dot.replica));
                     let statement = format!("Write {dot} of {key} is that of two requests.");
-                    found.push(Violation::at_node(check::DOTS, node, statement));
+                    found.push(Invariant::Dots.violated_at(node, statement));
                 }
                 Some(_) => {}
                 None => self.issue(place, version.clone()),
@@ -127,9 +122,9 @@ impl Invariants {
         let stamp_us = |of: &Object| of.versions().next().map_or(0, |version| version.stamp_us);
         let back = config.last_write_wins && stamp_us(object) < stamp_us(&before);
         if !object.context().descends(&before.context()) || back {
-            let (who, was, is) = (name(node), before.short(), object.short());
+            let (who, was, is) = (server_name(node), before.short(), object.short());
             let statement = format!("{who} knew more of {key} when it had {was} than with {is}.");
-            found.push(Violation::at_node(check::MONOTONIC, node, statement));
+            found.push(Invariant::Monotonic.violated_at(node, statement));
         }
         let stays = |version: &Version| object.versions().any(|v| v.is(version));
         !before.versions().all(stays)
@@ -148,9 +143,9 @@ impl Invariants {
         let (Some(own), Some(there)) = (own, self.servers.get(home.index())) else { return };
         let on_disk = |record| kernel.node(home).disk.holds(record);
         if !there.has_all(key, &own.context(), on_disk) {
-            let (who, whom) = (name(node), name(home));
+            let (who, whom) = (server_name(node), server_name(home));
             let statement = format!("{who} forgets that {key} is for {whom}, which lacks it.");
-            found.push(Violation::at_node(check::HANDOFF, node, statement));
+            found.push(Invariant::Handoff.violated_at(node, statement));
         }
     }
 
@@ -165,11 +160,15 @@ impl Invariants {
             let versions = |home: &NodeId| has(home).map(|o| o.versions().collect::<Vec<_>>());
             if homes.iter().any(|home| versions(home) != versions(&homes[0])) {
                 let said = homes.iter().map(|home| {
-                    format!("{} {}", name(*home), has(home).map_or("nothing".into(), Object::short))
+                    format!(
+                        "{} {}",
+                        server_name(*home),
+                        has(home).map_or("nothing".into(), Object::short)
+                    )
                 });
                 let said: Vec<String> = said.collect();
                 let statement = format!("All have compared {key}, and have {}.", said.join(", "));
-                found.push(Violation::at_node(check::CONVERGENCE, node, statement));
+                found.push(Invariant::Convergence.violated_at(node, statement));
                 return;
             }
         }

@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1530
 # summary: Why a write may replace only what its writer has seen.
-# keywords: 
+# keywords: concurrent writes, lost update, siblings, version vector, conflict resolution
 # digest: ddecf5383f3c5b60 (world 3, dynamo 2)
 
 scenario "The write that nobody had seen"

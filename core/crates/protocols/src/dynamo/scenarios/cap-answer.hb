@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1490
 # summary: What it means to choose availability: both sides answer, and both answers must be kept.
-# keywords: 
+# keywords: CAP theorem, partition, availability, sloppy quorum, siblings, eventual consistency
 # digest: 0852a5f461fb2dd1 (world 3, dynamo 2)
 
 scenario "Cut in two: rather two answers"

@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1480
 # summary: How one word, whose answers count, makes the register of the next story refuse to answer.
-# keywords: 
+# keywords: CAP theorem, partition, consistency, strict quorum
 # digest: 4f0ad3d632e86329 (world 3, dynamo 2)
 
 scenario "Cut in two: the same register waits"

@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1510
 # summary: Why what is kept on behalf of another is kept until the other has it.
-# keywords: 
+# keywords: hinted handoff, sloppy quorum, message loss, durability
 # digest: d6b8b48786d43e3c (world 3, dynamo 2)
 
 scenario "The hint that was sent into the void"

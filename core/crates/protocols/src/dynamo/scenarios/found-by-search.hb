@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1460
 # summary: How little it takes: one writer, one reader, no fault at all, and a seed that a search found.
-# keywords: 
+# keywords: linearizability, stale read, quorum, counterexample, shrinking
 # digest: c2d58da238cb1111 (world 3, dynamo 2)
 
 scenario "Found by search: new, then old"

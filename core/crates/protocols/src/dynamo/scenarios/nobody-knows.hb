@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1520
 # summary: Why a write that was not acknowledged is not a write that failed.
-# keywords: 
+# keywords: timeout, partial write, indeterminate result, write quorum
 # digest: ee3f132a5e2a76cf (world 3, dynamo 2)
 
 scenario "Neither done nor undone"

@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1450
 # summary: Why a read after a read may see an older value, although every read asks somebody who knows.
-# keywords: 
+# keywords: quorum intersection, R + W > N, linearizability, stale read, new-old inversion
 # digest: 4b8b62912b877d76 (world 3, dynamo 2)
 
 scenario "R + W > N is not enough"

@@ -1,7 +1,7 @@
 # chapter: Quorums and replication
 # position: 1500
 # summary: How a write finds enough disks while a server is down, and how that server gets it later.
-# keywords: 
+# keywords: sloppy quorum, hinted handoff, availability, leaderless replication
 # digest: c024e34b1be93476 (world 3, dynamo 2)
 
 scenario "Somebody stands in"

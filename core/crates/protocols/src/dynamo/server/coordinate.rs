@@ -2,14 +2,12 @@
 //! stored, or R have said what they have. What becomes of those that stay silent stands in
 //! `stand_in`.
 
+use super::super::declare::Event;
 use super::super::message::{Message, Op};
 use super::super::object::{Dot, Object, Seen, Version};
-
-use super::super::{Rule, Timer, event};
+use super::super::{Rule, Timer};
 use super::{Context, Server};
-use crate::machine::Text;
-use crate::process::{NodeId, RequestId, WriteId};
-use alloc::vec::Vec;
+use crate::kit::*;
 use happens_before_primitives::clocks::DottedVersion;
 
 /// What is coordinated.
@@ -84,11 +82,11 @@ impl Server {
         let blindly = !rules.is_on(Rule::OnlyWhatWasSeen);
         object.add(version, blindly, rules.is_on(Rule::TotalOrder));
         if object.count() > 1 {
-            cx.mark(event::SIBLINGS, None, 0, object.count());
+            cx.emit(Event::Siblings, None, 0, object.count());
         }
         self.keep(key, object, cx);
         self.written.insert(id.client, (id.number, dot));
-        cx.mark(event::PUT, Some(id.client), 0, dot.count);
+        cx.emit(Event::Put, Some(id.client), 0, dot.count);
         self.have_stored(id, key, dot, cx);
     }
 
@@ -207,7 +205,7 @@ impl Server {
             pending.is_answered = true;
             let Kind::Put(dot, object) = &pending.kind else { return };
             let answer = Message::Written(pending.id, *dot, object.clone());
-            cx.mark(event::WRITTEN, Some(pending.id.client), 0, u64::from(pending.count));
+            cx.emit(Event::Written, Some(pending.id.client), 0, u64::from(pending.count));
             cx.send(pending.id.client, answer, WriteId::NONE);
         }
         self.forget_complete(cx);
@@ -234,7 +232,7 @@ impl Server {
                 let (stamp_us, writer) = merged.versions().next().map_or((0, 0), tag);
                 cx.placed(stamp_us, writer, id);
             }
-            cx.mark(event::READ, Some(id.client), 0, merged.count());
+            cx.emit(Event::Read, Some(id.client), 0, merged.count());
             cx.send(id.client, Message::Found(id, merged), WriteId::NONE);
         }
         self.forget_complete(cx);
@@ -259,7 +257,7 @@ impl Server {
         }
         let merged = merged(answers, self.config.last_write_wins);
         for (from, _) in answers.iter().filter(|(_, object)| *object != merged) {
-            cx.mark(event::REPAIR, Some(*from), 0, merged.count());
+            cx.emit(Event::Repair, Some(*from), 0, merged.count());
             if *from == cx.id() {
                 self.take(&pending.key, &merged, cx);
             } else {

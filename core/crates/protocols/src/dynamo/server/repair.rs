@@ -2,12 +2,12 @@
 //! compare what they have (§4.7). The paper compares by Merkle trees, which saves bytes; here
 //! whole objects are sent.
 
+use super::super::declare::Event;
 use super::super::message::{Message, Objects, Op, Record};
 use super::super::object::Object;
-use super::super::{Rule, Timer, event};
+use super::super::{Rule, Timer};
 use super::{Context, Server};
-use crate::machine::Text;
-use crate::process::{NodeId, WriteId};
+use crate::kit::*;
 
 /// That an object is kept on behalf of another server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -30,7 +30,7 @@ impl Server {
         for place in 0..self.hints.len() {
             let (home, key) = (self.hints[place].home, self.hints[place].key.clone());
             let (op, object) = (Op(cx.random(1, u64::MAX >> 1)), self.object(&key));
-            cx.mark(event::HAND_OFF, Some(home), 0, object.count());
+            cx.emit(Event::HandOff, Some(home), 0, object.count());
             self.hints[place].sent = Some((op, object.clone()));
             cx.send(home, Message::Store(op, key.clone(), object, None), self.settled(&key));
             if !self.config.rules.is_on(Rule::KeepHints) {
@@ -55,7 +55,7 @@ impl Server {
         if self.hints[place].sent.as_ref().is_some_and(|(_, object)| *object == now) {
             self.hints.remove(place);
             cx.write(Record::Delivered(from, key));
-            cx.mark(event::DELIVERED, Some(from), 0, now.count());
+            cx.emit(Event::Delivered, Some(from), 0, now.count());
         }
     }
 
@@ -86,7 +86,7 @@ impl Server {
         let peer = NodeId((cx.id().0 + 1 + steps) % cx.servers());
         // No answer to an earlier one, from before a restart, is taken for an answer to this.
         let round = cx.random(1, u64::MAX >> 1);
-        cx.mark(event::COMPARE, Some(peer), 0, round);
+        cx.emit(Event::Compare, Some(peer), 0, round);
         cx.send(peer, Message::Compare(round, self.shared(peer, cx)), self.all_settled(cx));
     }
 
@@ -117,6 +117,6 @@ impl Server {
         for (key, object) in objects {
             self.take(key, object, cx);
         }
-        cx.mark(event::COMPARED, Some(from), 0, round);
+        cx.emit(Event::Compared, Some(from), 0, round);
     }
 }

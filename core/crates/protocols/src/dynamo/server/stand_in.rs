@@ -1,13 +1,12 @@
 //! What a coordinator does about silence (§4.6, §4.8.3): who has not answered in time is taken for
 //! silent until it is heard of, and where the quorum is sloppy the next on the ring stand in.
 
+use super::super::Quorum;
+use super::super::declare::Event;
 use super::super::message::Message;
-use super::super::{Quorum, event};
 use super::coordinate::{Kind, Pending};
 use super::{Context, Server};
-use crate::machine::Text;
-use crate::process::{NodeId, WriteId};
-use alloc::vec::Vec;
+use crate::kit::*;
 
 impl Server {
     /// Somebody has been silent for too long.
@@ -23,7 +22,7 @@ impl Server {
         while let Some(place) = self.pending.iter().position(over) {
             let pending = self.pending.remove(place);
             if !pending.is_answered {
-                cx.mark(event::TOO_FEW, Some(pending.id.client), 0, u64::from(pending.count));
+                cx.emit(Event::TooFew, Some(pending.id.client), 0, u64::from(pending.count));
             }
             self.repair_stale(&pending, cx);
         }

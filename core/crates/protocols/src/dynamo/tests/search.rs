@@ -2,6 +2,7 @@
 //! and that replicas whose faults are over become the same.
 
 use super::{play, violated};
+use crate::dynamo::declare::Invariant;
 use crate::scenario::{Action, Kind, parse};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -29,7 +30,8 @@ fn a_plain_day(protocol: &str, seed: u64) -> String {
 /// acknowledged before it began, and all else held.
 fn is_found(run: &Run) -> bool {
     let mut answers = run.world().members.history().iter().map(|operation| &operation.answer);
-    violated(run) == ["Linearizable"] && !answers.any(|answer| answer.contains('|'))
+    violated(run) == [Invariant::Linearizable.row().formal]
+        && !answers.any(|answer| answer.contains('|'))
 }
 
 #[test]
