@@ -1,16 +1,11 @@
 //! What gossip must keep, looked at from outside: whatever a node knows was told somewhere, a
 //! stamp stands for one value, and no node goes back to what it had before.
 
+use super::Node;
+use super::declare::Invariant;
 use super::message::{Record, Stamp, Update};
-use super::{Node, checks};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
-use crate::machine::Text;
-use crate::process::{EffectOf, NodeId};
-use crate::world::Kernel;
+use crate::kit::*;
 use alloc::format;
-use alloc::rc::Rc;
-use alloc::vec::Vec;
 use litemap::LiteMap;
 
 /// What a node last had of a key.
@@ -40,7 +35,7 @@ pub struct Told {
 impl Told {
     /// A node has this; what is wrong with that.
     fn has(&mut self, node: NodeId, update: &Update, found: &mut Vec<Violation>) {
-        let wrong = |check, text| Violation::at_node(check, node, text);
+        let wrong = |check: Invariant, text| check.violated_at(node, text);
         let n = node.0 + 1;
         let key = &update.key;
         match self.told.get(&update.stamp) {
@@ -52,7 +47,7 @@ impl Told {
                     update.stamp.node.0 + 1,
                     told.value.as_deref().unwrap_or("deleted"),
                 );
-                found.push(wrong(checks::STAMP, statement));
+                found.push(wrong(Invariant::UniqueStamps, statement));
             }
             Some(_) => {}
             None if update.stamp.node == node => {
@@ -60,7 +55,7 @@ impl Told {
             }
             None => {
                 found.push(wrong(
-                    checks::CREATION,
+                    Invariant::NoCreation,
                     format!("n{n} knows of {key} what nobody told."),
                 ));
             }
@@ -70,7 +65,7 @@ impl Told {
         let Some(last) = last else { return self.reached(update) };
         if update.stamp < last.stamp || lives && !last.held && update.stamp == last.stamp {
             let rises = lives && !last.lives;
-            let check = if rises { checks::RESURRECTION } else { checks::BACK };
+            let check = if rises { Invariant::NoResurrection } else { Invariant::Monotonic };
             let (new, old) = (update.stamp.count, last.stamp.count);
             let text = match rises {
                 true => format!("n{n} had {key} deleted, and has it again."),
@@ -92,7 +87,7 @@ impl Told {
     }
 }
 
-impl Check<Node> for Told {
+impl Checker<Node> for Told {
     fn new(servers: u16) -> Told {
         let nodes = usize::from(servers);
         Told {

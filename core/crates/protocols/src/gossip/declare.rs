@@ -1,153 +1,147 @@
-//! What the room declares: parameters, events, checks, promises.
+//! What the protocol declares: parameters, states, events, checks and promises.
 
-use super::Rule;
-use crate::declare::{
-    Argument, COMMON_BEYOND, Check, Declaration, Family, FaultModel, Field, OFF_ON, Operation,
-    Role, Sign, State, Unit, choice, event, message, parameter, promise,
-};
+use super::message::Kind;
+use super::{Rule, Rules};
+use crate::kit::Synchrony::Asynchronous;
+use crate::kit::*;
+
+choices! {
+    /// Which way rumours travel in a round.
+    pub enum Exchange {
+        /// A node that has a rumour sends it to a partner.
+        Push = "push",
+        /// Every node asks a partner for rumours.
+        Pull = "pull",
+        /// Both at once.
+        PushPull = "push-pull",
+    }
+}
+
+choices! {
+    /// When a node loses interest in a rumour (§1.4).
+    pub enum Stop {
+        /// It spreads the rumour for ever.
+        Never = "never",
+        /// After k contacts that count.
+        Counter = "counter",
+        /// With probability 1/k after each contact that counts.
+        Coin = "coin",
+    }
+}
+
+config! {
+    /// The parameters and rules of a run.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    pub struct Config {
+        pub(super) rules: Rules,
+        pub(super) exchange: Exchange = choice("exchange", Exchange::TABLE,
+            "Whether nodes send their rumours to a partner, ask a partner for rumours, or both."),
+        pub(super) stop: Stop = choice("stop", Stop::TABLE,
+            "When a node loses interest in a rumour."),
+        pub(super) feedback: bool = switch("feedback",
+            "Whether a contact counts only if the partner already knew the rumour."),
+        pub(super) stop_after: u64 = count("stop-after", 2, 1..=1_000,
+            "The number k: a node stops after k contacts, or after each with probability 1/k."),
+        pub(super) round_us: u64 = duration("round", ms(100), ms(1)..=secs(60), Scale::Heartbeat,
+            "How long a round takes."),
+        pub(super) apart: bool = choice("rounds", &["together", "apart"],
+            "Whether all nodes start their rounds at the same time."),
+        pub(super) anti_entropy: u64 = count("anti-entropy", 0, 0..=10_000,
+            "A node compares all its data with a partner once in this many rounds; 0 means never.")
+            .sampled_after(2, &[0, 1, 3, 10]),
+        pub(super) tombstone_us: u64 = duration(
+            "tombstone-life", secs(1), ms(1)..=secs(600), Scale::Fixed,
+            "How long a node keeps a death certificate with the bug tombstone-too-soon."),
+        pub(super) retry: RetryPolicy =
+            client_timeout(ms(150)).about("How long a client waits before it asks the next node.");
+            client_tries(20),
+    }
+}
+
+/// The parameters of a run, and the server that each client contacts first.
+#[derive(Clone, Debug)]
+pub struct Configs {
+    pub(super) config: Config,
+    pub(super) first_servers: FirstServers,
+}
+
+impl Settings for Configs {
+    const PARAMS: &'static [Param] = Config::PARAMS;
+
+    fn new(setup: &Setup) -> Configs {
+        Configs { config: Config::new(setup), first_servers: setup.first_servers.clone() }
+    }
+}
+
+states! {
+    pub enum State {
+        Unaware = state("unaware", Family::Follows),
+        Tells = state("tells", Family::Leads),
+        Knows = state("knows", Family::Follows),
+        Client = state("client", Family::Client),
+    }
+}
+
+operations! {
+    pub enum Op {
+        Tell = operation("tell", &[Argument::Key, Argument::Value],
+            "Sets a key at one node, from where the update spreads."),
+        Delete = operation("delete", &[Argument::Key],
+            "Deletes a key at one node, from where the deletion spreads."),
+        Read = operation("read", &[Argument::Key], "Reads one node's value of a key."),
+    }
+}
 
 const HEARD: &[Field] = &[Field::Node, Field::From, Field::Term, Field::Index];
 const OWN: &[Field] = &[Field::Node, Field::Term, Field::Index];
 
-/// Gossip.
+events! {
+    pub enum Event {
+        Tell = event("tell", OWN, "A client sets a key at a node.", "Demers et al. §1"),
+        Learn = event("learn", HEARD,
+            "A node hears a rumour that is news to it.", "Demers et al. §1.4"),
+        Tire = event("tire", OWN, "A node loses interest in a rumour.", "Demers et al. §1.4"),
+        Delete = event("delete", OWN, "A client deletes a key at a node.", "Demers et al. §2"),
+        Repair = event("repair", HEARD,
+            "A node gets a missing update through anti-entropy.", "Demers et al. §1.3"),
+        Drop = event("drop", OWN, "A node drops a death certificate.", "Demers et al. §2.1")
+            .only_with(Rule::KeepCertificate.row().name),
+    }
+}
+
+checks! {
+    pub enum Invariant {
+        NoCreation = invariant("Nobody knows what nobody told", "No creation"),
+        UniqueStamps = invariant("One stamp, one value", "Unique stamps"),
+        Monotonic = invariant("No node goes back", "Monotonic state"),
+        NoResurrection = invariant("What is dead stays dead", "No resurrection"),
+    }
+}
+
 pub(super) const DECLARATION: Declaration = Declaration {
-    name: "gossip",
     title: "Gossip",
-    version: 1,
-    source: "Demers et al., Epidemic Algorithms for Replicated Database Maintenance, 1987; Pittel, On \
-         Spreading a Rumor, 1987; Karp et al., Randomized Rumor Spreading, 2000",
+    source: "Demers et al., Epidemic Algorithms for Replicated Database Maintenance, 1987; Pittel, \
+         On Spreading a Rumor, 1987; Karp et al., Randomized Rumor Spreading, 2000",
     epoch: "stamp",
-    counted: &[],
-    service_epoch: "",
-    // A thousand rows would be no rack: what a node knows is its colour.
-    rack: "",
-    cells: crate::declare::LOG_CELLS,
-    roles: &[Role { prefix: 'n', name: "node" }, Role { prefix: 'c', name: "client" }],
-    services: &[],
+    roles: &[NodeKind { prefix: 'n', name: "node" }, NodeKind { prefix: 'c', name: "client" }],
     nodes: (2, 1_000),
-    states: &[
-        State { name: "unaware", family: Family::Follows, shown: false },
-        State { name: "tells", family: Family::Leads, shown: false },
-        State { name: "knows", family: Family::Follows, shown: false },
-        State { name: "client", family: Family::Client, shown: false },
-    ],
-    messages: &[
-        message("push", Sign::Carry, "rumour"),
-        message("pull", Sign::Ask, "any news?"),
-        message("tell", Sign::Carry, "rumour, asked for"),
-        message("feedback", Sign::Stored, "news, or known"),
-        message("compare", Sign::Ask, "all that I have"),
-        message("differ", Sign::Carry, "what is newer"),
-        message("request", Sign::Request, "request"),
-        message("reply", Sign::Reply, "reply"),
-    ],
-    events: &[
-        event("tell", OWN, "A client tells a node something.", "Demers et al. §1"),
-        event("learn", HEARD, "A node hears a rumour that is news to it.", "Demers et al. §1.4"),
-        event("tire", OWN, "A node loses interest in a rumour.", "Demers et al. §1.4"),
-        event("delete", OWN, "A client has a key deleted.", "Demers et al. §2"),
-        event("repair", HEARD, "A node gets by comparison what it lacked.", "Demers et al. §1.3"),
-        event("drop", OWN, "A node drops a death certificate.", "Demers et al. §2.1")
-            .only_with("tombstone-too-soon"),
-    ],
-    parameters: &[
-        choice(
-            "exchange",
-            Unit::Choice(&["push", "pull", "push-pull"]),
-            "Whether who knows tells, or everybody asks, or both.",
-        ),
-        choice(
-            "stop",
-            Unit::Choice(&["never", "counter", "coin"]),
-            "When a node loses interest in a rumour.",
-        ),
-        choice("feedback", OFF_ON, "Whether only contacts count in which the rumour was known."),
-        parameter(
-            "stop-after",
-            Unit::Count,
-            (2, 2),
-            (1, 1_000),
-            "k: after so many contacts, or after each with probability 1/k.",
-        ),
-        parameter(
-            "round",
-            Unit::Duration,
-            (100_000, 100_000),
-            (1_000, 60_000_000),
-            "How long a round takes.",
-        ),
-        choice(
-            "rounds",
-            Unit::Choice(&["together", "apart"]),
-            "Whether all begin their rounds at the same times.",
-        ),
-        parameter(
-            "anti-entropy",
-            Unit::Count,
-            (0, 0),
-            (0, 10_000),
-            "Every so many rounds a node compares all that it has; 0 is never.",
-        ),
-        parameter(
-            "tombstone-life",
-            Unit::Duration,
-            (1_000_000, 1_000_000),
-            (1_000, 600_000_000),
-            "How long a death certificate is kept by a node that drops it too soon.",
-        ),
-        parameter(
-            "client-timeout",
-            Unit::Duration,
-            (150_000, 150_000),
-            (1_000, 60_000_000),
-            "How long a client waits before it asks the next node.",
-        ),
-        parameter(
-            "client-tries",
-            Unit::Count,
-            (20, 20),
-            (1, 1_000),
-            "How often a client asks before it gives an operation up.",
-        ),
-    ],
-    operations: &[
-        Operation {
-            name: "tell",
-            arguments: &[Argument::Key, Argument::Value],
-            about: "Sets a key at one node, from where it spreads.",
-        },
-        Operation {
-            name: "delete",
-            arguments: &[Argument::Key],
-            about: "Deletes a key at one node, from where that spreads.",
-        },
-        Operation {
-            name: "read",
-            arguments: &[Argument::Key],
-            about: "What one node has heard of a key.",
-        },
-    ],
-    orders: &[],
+    states: State::TABLE,
+    events: Event::TABLE,
+    parameters: Config::TABLE,
+    operations: Op::TABLE,
     bugs: Rule::TABLE,
-    checks: &[
-        Check { plain: "Nobody knows what nobody told", formal: "No creation" },
-        Check { plain: "One stamp, one value", formal: "Unique stamps" },
-        Check { plain: "No node goes back", formal: "Monotonic state" },
-        Check { plain: "What is dead stays dead", formal: "No resurrection" },
-        Check { plain: "Assumptions hold", formal: "Assertions" },
-    ],
-    conditional: &[],
+    checks: Invariant::TABLE,
     promises: &[
-        promise("No creation", &[], "asynchronous"),
-        promise("Unique stamps", &[], "asynchronous"),
-        promise("Monotonic state", &[], "asynchronous"),
-        promise("No resurrection", &[], "asynchronous"),
-        promise("Assertions", &[], "asynchronous"),
+        Invariant::NoCreation.promised(&[], Asynchronous),
+        Invariant::UniqueStamps.promised(&[], Asynchronous),
+        Invariant::Monotonic.promised(&[], Asynchronous),
+        Invariant::NoResurrection.promised(&[], Asynchronous),
+        Invariant::Assertions.promised(&[], Asynchronous),
     ],
-    starting_log: false,
     faults: FaultModel {
-        beyond: COMMON_BEYOND,
-        live_while: "Whoever knows is connected, now and then, with whoever does not, and has not lost \
-             interest, or compares.",
+        beyond: LOST_DISKS,
+        live_while: "Whoever knows is connected, now and then, with whoever does not, and has not \
+             lost interest, or compares.",
     },
+    ..Declaration::minimal("gossip", Kind::TABLE)
 };

@@ -1,9 +1,6 @@
 //! What travels, what is stored, what clients want.
 
-use crate::machine::{Machine, Text};
-use crate::process::{NodeId, RequestId, Wire};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use crate::kit::*;
 use core::fmt::{self, Display};
 use litemap::LiteMap;
 
@@ -39,44 +36,28 @@ impl Update {
 /// Several updates, shared by all copies of a message.
 pub type Updates = Rc<[Update]>;
 
-/// Between servers, and between clients and servers.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Message {
-    /// Hot rumours for a partner; with `pull` it answers with its own.
-    Push {
-        /// The rumours.
-        updates: Updates,
-        /// It is to answer.
-        pull: bool,
-    },
-    /// Asks a partner for its hot rumours.
-    Pull,
-    /// Answers that.
-    Tell(Updates),
-    /// Which of the rumours were news to whom they were told.
-    Feedback(Rc<[(Stamp, bool)]>),
-    /// Anti-entropy: all that a node has.
-    Compare(Updates),
-    /// What the partner has newer.
-    Differ(Updates),
-    /// A client asks.
-    Request(RequestId, Call),
-    /// A server answers.
-    Reply(RequestId, Heard),
+messages! {
+    /// Between servers, and between clients and servers.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Message {
+        /// Hot rumours for a partner. With `pull`, the partner replies with its own.
+        Push { updates: Updates, pull: bool } = message("push", Sign::Carry, "rumour"),
+        /// Asks a partner for its hot rumours.
+        Pull = message("pull", Sign::Ask, "any news?"),
+        Tell(Updates) = message("tell", Sign::Carry, "rumour, asked for"),
+        /// For each rumour received, whether it was news.
+        Feedback(Rc<[(Stamp, bool)]>) = message("feedback", Sign::Stored, "news, or known"),
+        /// Starts anti-entropy with all the updates that the sender has.
+        Compare(Updates) = message("compare", Sign::Ask, "all that I have"),
+        Differ(Updates) = message("differ", Sign::Carry, "what is newer"),
+        Request(RequestId, Call) = message("request", Sign::Request, "request"),
+        Reply(RequestId, Heard) = message("reply", Sign::Reply, "reply"),
+    }
 }
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Push { .. } => 0,
-            Message::Pull => 1,
-            Message::Tell(_) => 2,
-            Message::Feedback(_) => 3,
-            Message::Compare(_) => 4,
-            Message::Differ(_) => 5,
-            Message::Request(..) => 6,
-            Message::Reply(..) => 7,
-        }
+        Kind::of(self).index()
     }
     fn epoch(&self) -> u64 {
         match self {

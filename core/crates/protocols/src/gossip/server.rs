@@ -1,12 +1,12 @@
 //! A node of the town: what it has heard, what of it is still hot, and its rounds. In the order
 //! of Demers et al. (1987): anti-entropy (§1.3), rumour mongering (§1.4), deletion (§2).
 
+use super::declare::{Event, State};
 use super::message::{Call, Heard, Message, Record, Stamp, Update, Updates, those};
 use super::rules::Rule;
-use super::{Config, Exchange, Node, Stop, Timer, event};
-use crate::machine::Text;
-use crate::process::{Context, NodeId, Refusal, RequestId, Stored};
-use alloc::vec::Vec;
+use super::{Config, Configs, Exchange, Node, Stop, Timer};
+use crate::kit::*;
+use alloc::format;
 
 /// Something heard.
 #[derive(Clone, Debug, Hash)]
@@ -36,36 +36,109 @@ pub struct Server {
     pub changes: u64,
 }
 
-impl Server {
-    pub(super) fn boot(
-        config: Config,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+impl Actor<Node> for Server {
+    fn boot(
+        configs: &Rc<Configs>,
+        disk: Disk<Record>,
         cx: &mut Context<Node>,
-    ) -> Result<Server, Refusal> {
+    ) -> Result<Self, BootError> {
+        let config = configs.config;
         let mut server = Server { config, items: Vec::new(), round: 0, count: 0, changes: 0 };
-        for stored in disk {
-            match stored {
-                Stored::Record(Record::Update(update)) => {
-                    server.put(update.clone());
-                }
-                Stored::Record(Record::Forgotten(key)) => {
-                    server.items.retain(|item| item.update.key != *key);
-                }
-                Stored::Torn => break,
-                Stored::Corrupt => return Err(Refusal("a record does not match its checksum")),
-            }
-        }
+        replay(disk, |record, _| match record {
+            Record::Update(update) => server.put(update.clone()),
+            Record::Forgotten(key) => server.items.retain(|item| item.update.key != *key),
+        })?;
         // Rounds together are the papers' synchronous ones; apart is how machines are.
         let round_us = config.round_us;
-        let first_us = if config.together {
-            round_us - cx.now_us() % round_us
-        } else {
-            cx.random(1, round_us)
-        };
+        let first_us =
+            if config.apart { cx.random(1, round_us) } else { round_us - cx.now_us() % round_us };
         cx.set_timer(Timer::Round, first_us);
         Ok(server)
     }
 
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
+        match message {
+            Message::Push { updates, pull } => self.on_push(from, updates, *pull, cx),
+            Message::Pull => self.on_pull(from, cx),
+            Message::Tell(updates) => self.hear(from, updates, Event::Learn, cx),
+            Message::Feedback(known) => self.on_feedback(known, cx),
+            Message::Compare(theirs) => self.on_compare(from, theirs, cx),
+            Message::Differ(updates) => self.hear(from, updates, Event::Repair, cx),
+            Message::Request(id, call) => self.on_call(from, *id, call, cx),
+            Message::Reply(..) => {}
+        }
+    }
+
+    /// A round begins.
+    fn on_timer(&mut self, _timer: Timer, cx: &mut Context<Node>) {
+        cx.set_timer(Timer::Round, self.config.round_us);
+        self.round += 1;
+        self.drop_certificates(cx);
+        if cx.servers() < 2 {
+            return;
+        }
+        // Any of the others, each as likely as the next.
+        let drawn = cx.random(0, u64::from(cx.servers()) - 2) as u16;
+        let partner = NodeId(if drawn < cx.id().0 { drawn } else { drawn + 1 });
+        let every = self.config.anti_entropy;
+        let after = cx.written();
+        // Not all in the same round: that would be a burst.
+        if every > 0 && (self.round + u64::from(cx.id().0)).is_multiple_of(every) {
+            cx.send(partner, Message::Compare(self.all()), after);
+            return;
+        }
+        let updates = self.hot();
+        match self.config.exchange {
+            Exchange::Pull => cx.send(partner, Message::Pull, after),
+            Exchange::Push if updates.is_empty() => {}
+            Exchange::PushPull if updates.is_empty() => cx.send(partner, Message::Pull, after),
+            exchange => {
+                let pull = exchange == Exchange::PushPull;
+                if !self.config.feedback {
+                    updates.iter().for_each(|update| self.contact(update.stamp, cx));
+                }
+                cx.send(partner, Message::Push { updates, pull }, after);
+            }
+        }
+    }
+
+    fn status(&self) -> NodeStatus {
+        match self.items.iter().max_by_key(|item| item.update.stamp) {
+            None => State::Unaware.status(),
+            Some(newest) if newest.hot => State::Tells.in_epoch(newest.update.stamp.count),
+            Some(newest) => State::Knows.in_epoch(newest.update.stamp.count),
+        }
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let updates = self.items.iter().map(|item| &item.update);
+        let values = updates.map(|it| (&it.key, it.value.as_deref().unwrap_or("deleted")));
+        let all: Vec<_> = values.clone().map(|(key, value)| format!("{key} = {value}")).collect();
+        let inspection =
+            Inspection { arc: Some(Timer::Round), ..Inspection::showing(all.join(", ")) }
+                .field("round", self.round)
+                .field("hot", self.items.iter().filter(|item| item.hot).count());
+        values.fold(inspection, |inspection, (key, value)| inspection.field(key, value))
+    }
+
+    fn cells(&self, most: usize) -> Cells {
+        let cell = |item: &Item| Cell {
+            epoch: item.update.stamp.count,
+            safety: Safety::OnDisk,
+            label: match &item.update.value {
+                Some(value) => format!("{} = {value}", item.update.key),
+                None => format!("{} †", item.update.key),
+            },
+        };
+        Cells { first: 1, cells: self.items.iter().take(most).map(cell).collect() }
+    }
+
+    fn heap_size(&self, _later: Option<&Self>) -> usize {
+        size_of_val(&*self.items)
+    }
+}
+
+impl Server {
     /// What it has of a key.
     pub fn find(&self, key: &str) -> Option<&Item> {
         self.items.iter().find(|item| &*item.update.key == key)
@@ -102,24 +175,18 @@ impl Server {
 
     // ---- clients ----
 
-    pub(super) fn on_request(
-        &mut self,
-        from: NodeId,
-        id: RequestId,
-        call: &Call,
-        cx: &mut Context<Node>,
-    ) {
+    fn on_call(&mut self, from: NodeId, id: RequestId, call: &Call, cx: &mut Context<Node>) {
         let heard = match call {
             Call::Tell(key, value) => {
-                self.originate(key, Some(value.clone()), event::TELL, cx);
+                self.originate(key, Some(value.clone()), Event::Tell, cx);
                 Heard::Taken
             }
             Call::Delete(key) if self.config.rules.is_on(Rule::DeathCertificate) => {
-                self.originate(key, None, event::DELETE, cx);
+                self.originate(key, None, Event::Delete, cx);
                 Heard::Taken
             }
             Call::Delete(key) => {
-                cx.mark(event::DELETE, None, self.count, 0);
+                cx.emit(Event::Delete, None, self.count, 0);
                 self.forget(&key.clone(), cx);
                 Heard::Taken
             }
@@ -131,9 +198,9 @@ impl Server {
         cx.send(from, Message::Reply(id, heard), after);
     }
 
-    fn originate(&mut self, key: &Text, value: Option<Text>, kind: u8, cx: &mut Context<Node>) {
+    fn originate(&mut self, key: &Text, value: Option<Text>, kind: Event, cx: &mut Context<Node>) {
         let stamp = Stamp { count: self.count + 1, node: cx.id() };
-        cx.mark(kind, None, stamp.count, stamp.count);
+        cx.emit(kind, None, stamp.count, stamp.count);
         let (key, at_us) = (key.clone(), cx.wall_us());
         self.store(&Update { key, stamp, value, at_us }, cx);
     }
@@ -145,38 +212,6 @@ impl Server {
     }
 
     // ---- rounds ----
-
-    pub(super) fn on_round(&mut self, cx: &mut Context<Node>) {
-        cx.set_timer(Timer::Round, self.config.round_us);
-        self.round += 1;
-        self.drop_certificates(cx);
-        if cx.servers() < 2 {
-            return;
-        }
-        // Any of the others, each as likely as the next.
-        let drawn = cx.random(0, u64::from(cx.servers()) - 2) as u16;
-        let partner = NodeId(if drawn < cx.id().0 { drawn } else { drawn + 1 });
-        let every = self.config.anti_entropy;
-        let after = cx.written();
-        // Not all in the same round: that would be a burst.
-        if every > 0 && (self.round + u64::from(cx.id().0)).is_multiple_of(every) {
-            cx.send(partner, Message::Compare(self.all()), after);
-            return;
-        }
-        let updates = self.hot();
-        match self.config.exchange {
-            Exchange::Pull => cx.send(partner, Message::Pull, after),
-            Exchange::Push if updates.is_empty() => {}
-            Exchange::PushPull if updates.is_empty() => cx.send(partner, Message::Pull, after),
-            exchange => {
-                let pull = exchange == Exchange::PushPull;
-                if !self.config.feedback {
-                    updates.iter().for_each(|update| self.contact(update.stamp, cx));
-                }
-                cx.send(partner, Message::Push { updates, pull }, after);
-            }
-        }
-    }
 
     /// Only where the rule `KeepCertificate` is off.
     fn drop_certificates(&mut self, cx: &mut Context<Node>) {
@@ -190,28 +225,22 @@ impl Server {
         while let Some(key) =
             self.items.iter().find(|item| is_over(item)).map(|item| item.update.key.clone())
         {
-            cx.mark(event::DROP, None, self.count, 0);
+            cx.emit(Event::Drop, None, self.count, 0);
             self.forget(&key, cx);
         }
     }
 
     // ---- what others say ----
 
-    pub(super) fn on_push(
-        &mut self,
-        from: NodeId,
-        updates: &Updates,
-        pull: bool,
-        cx: &mut Context<Node>,
-    ) {
+    fn on_push(&mut self, from: NodeId, updates: &Updates, pull: bool, cx: &mut Context<Node>) {
         let own = self.hot();
-        self.hear(from, updates, event::LEARN, cx);
+        self.hear(from, updates, Event::Learn, cx);
         if pull && !own.is_empty() {
             self.tell(from, own, cx);
         }
     }
 
-    pub(super) fn on_pull(&mut self, from: NodeId, cx: &mut Context<Node>) {
+    fn on_pull(&mut self, from: NodeId, cx: &mut Context<Node>) {
         let own = self.hot();
         if !own.is_empty() {
             self.tell(from, own, cx);
@@ -227,13 +256,7 @@ impl Server {
     }
 
     /// Takes what is newer; says what was news where somebody wants to know.
-    pub(super) fn hear(
-        &mut self,
-        from: NodeId,
-        updates: &Updates,
-        kind: u8,
-        cx: &mut Context<Node>,
-    ) {
+    fn hear(&mut self, from: NodeId, updates: &Updates, kind: Event, cx: &mut Context<Node>) {
         let mut known: Vec<(Stamp, bool)> = Vec::new();
         for update in updates.iter() {
             let held = self.find(&update.key).map(|item| item.update.stamp);
@@ -241,18 +264,18 @@ impl Server {
             let other = held != Some(update.stamp);
             known.push((update.stamp, newer));
             if newer || other && !self.config.rules.is_on(Rule::NewerWins) {
-                cx.mark(kind, Some(from), update.stamp.count, update.stamp.count);
+                cx.emit(kind, Some(from), update.stamp.count, update.stamp.count);
                 self.store(update, cx);
             }
         }
-        let rumours = kind == event::LEARN;
+        let rumours = kind == Event::Learn;
         if self.config.feedback && rumours && self.config.stop != Stop::Never {
             let after = cx.written();
             cx.send(from, Message::Feedback(known.into()), after);
         }
     }
 
-    pub(super) fn on_feedback(&mut self, known: &[(Stamp, bool)], cx: &mut Context<Node>) {
+    fn on_feedback(&mut self, known: &[(Stamp, bool)], cx: &mut Context<Node>) {
         for (stamp, news) in known {
             if !news {
                 self.contact(*stamp, cx);
@@ -274,17 +297,17 @@ impl Server {
         };
         if tired {
             item.hot = false;
-            cx.mark(event::TIRE, None, stamp.count, stamp.count);
+            cx.emit(Event::Tire, None, stamp.count, stamp.count);
         }
     }
 
     // ---- anti-entropy ----
 
-    pub(super) fn on_compare(&mut self, from: NodeId, theirs: &Updates, cx: &mut Context<Node>) {
+    fn on_compare(&mut self, from: NodeId, theirs: &Updates, cx: &mut Context<Node>) {
         let of = |key: &str| theirs.iter().find(|update| &*update.key == key);
         let newer = |own: &Update| of(&own.key).is_none_or(|update| update.stamp < own.stamp);
         let differ = those(self.items.iter().map(|item| &item.update), newer);
-        self.hear(from, theirs, event::REPAIR, cx);
+        self.hear(from, theirs, Event::Repair, cx);
         if !differ.is_empty() {
             let after = cx.written();
             cx.send(from, Message::Differ(differ), after);
@@ -294,10 +317,5 @@ impl Server {
     /// What was set.
     pub(super) fn config(&self) -> &Config {
         &self.config
-    }
-
-    /// About how many bytes it owns.
-    pub(super) fn weight(&self) -> usize {
-        size_of_val(&*self.items)
     }
 }

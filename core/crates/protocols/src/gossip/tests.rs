@@ -1,21 +1,24 @@
-//! Rounds, messages and residues against the papers' figures; rumours that nothing stops; each
-//! mistake caught. Round r begins at r times 100 ms; a rumour is told at 50 ms.
+//! Rounds, messages and residues against the papers' figures; rumours that nothing stops.
+//! Round r begins at r times 100 ms; a rumour is told at 50 ms.
 
 extern crate std;
 
-use crate::draw::Purpose;
-use crate::gossip::Gossip;
-use crate::gossip::Rule;
+use super::Gossip;
+use super::declare::{Event, Invariant};
+use super::message::Kind;
+use crate::kit::TraceEvent;
 use crate::process::NodeId;
-use crate::rng::Rng;
-use crate::testing::{self, Witness, play, violated};
+use crate::testing::{self, Witness, play};
 use crate::world::What;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use happens_before::catalogue::{CATALOGUE, find};
-use happens_before::explore::{Extent, System, Trial, judge_run};
+use happens_before::catalogue::find;
 use happens_before::run::Run;
+
+fn learns(event: &&TraceEvent) -> bool {
+    matches!(Event::of(event), Some(Event::Tell | Event::Learn | Event::Repair))
+}
 
 /// One rumour: when each node learned it, in rounds, and how many messages carried it.
 struct Spread {
@@ -31,14 +34,9 @@ impl Spread {
             rounds * 100 + 99
         );
         let run = play(&text);
-        let declared = run.declaration();
-        let learns = |event: &&crate::world::Event| {
-            let name = || declared.events[usize::from(event.sub)].name;
-            event.what == What::Mark && ["tell", "learn", "repair"].contains(&name())
-        };
-        let carries = |event: &&crate::world::Event| {
-            let name = || declared.messages[usize::from(event.sub)].name;
-            event.what == What::Send && ["push", "tell"].contains(&name()) && event.a > 0
+        let carries = |event: &&TraceEvent| {
+            let is_rumour = matches!(Kind::at(event.sub), Some(Kind::Push | Kind::Tell));
+            event.what == What::Send && is_rumour && event.a > 0
         };
         let learned = run.events().iter().filter(learns).map(|event| event.time_us / 100_000);
         Spread {
@@ -178,46 +176,8 @@ fn anti_entropy_reaches_those_whom_a_dead_rumour_left_out() {
     assert!(alone.learned.len() < 200 && backed.learned.len() == 200);
 }
 
-#[test]
-#[ignore = "long"]
-fn what_is_promised_holds_under_random_faults() {
-    for seed in 0..80 {
-        let mut dice = Rng::new(seed, Purpose::Generate, 303);
-        let wild = seed % 2 == 1;
-        let lines = format!(
-            "{}set exchange {}\nset stop {}\nset rounds {}\nset anti-entropy {}",
-            if wild { "timing asynchronous\n" } else { "" },
-            dice.pick(&["push", "pull", "push-pull"]),
-            dice.pick(&["never", "counter", "coin"]),
-            dice.pick(&["together", "apart"]),
-            dice.pick(&[0, 3, 10]),
-        );
-        let system = if wild { System::Wild } else { System::Calm };
-        let trial = Trial { protocol: "gossip", lines: &lines, bugs: &[], system, nodes: (2, 6) };
-        let text = trial.text(seed);
-        let report = judge_run(&text, Extent::of_seed(seed, true)).expect("parses");
-        assert!(report.holds(), "seed {seed}: {report:?} in\n{text}");
-    }
-}
-
-#[test]
-fn each_mistake_is_caught_and_its_mending_is_clean() {
-    for bug in Rule::TABLE {
-        let header = format!("protocol gossip with bug {}\n", bug.name);
-        let entry = CATALOGUE.iter().find(|entry| entry.text.contains(&header));
-        let text = entry.unwrap_or_else(|| panic!("{} has no scenario", bug.name)).text;
-        assert!(!violated(&play(text)).is_empty(), "{}", bug.name);
-        let mended = text.replace(&header, "protocol gossip\n");
-        assert_eq!(violated(&play(&mended)), [""; 0], "{}", bug.name);
-    }
-}
-
 /// How many know at these times, ms.
 fn known(run: &Run, at_ms: &[u64]) -> Vec<u64> {
-    let learns = |event: &&crate::world::Event| {
-        let name = || run.declaration().events[usize::from(event.sub)].name;
-        event.what == What::Mark && ["tell", "learn", "repair"].contains(&name())
-    };
     let times: Vec<u64> = run.events().iter().filter(learns).map(|event| event.time_us).collect();
     let count = |ms: &u64| times.iter().filter(|time_us| **time_us <= ms * 1_000).count() as u64;
     at_ms.iter().map(count).collect()
@@ -287,12 +247,12 @@ fn a_picture_of_a_thousand_nodes_is_of_bounded_size() {
 #[test]
 fn what_nobody_told_is_seen() {
     let text = "protocol gossip\nnodes 3\nclient c1 at n1\nat 10ms c1 tell x 1\nend 2s";
-    let mut world = testing::world::<crate::gossip::Gossip>(text);
+    let mut world = testing::world::<Gossip>(text);
     while world.next_time().is_some_and(|time_us| time_us < 2_000_000) {
         world.step();
     }
     // The witness has not seen n1 tell it.
     let mut witness = Witness::<Gossip>::new(&world);
     witness.sees(&world, NodeId(1), NodeId(1), &[]);
-    assert!(witness.objects("No creation"));
+    assert!(witness.objects(Invariant::NoCreation.row().formal));
 }

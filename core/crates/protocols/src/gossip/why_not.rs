@@ -2,12 +2,10 @@
 
 use super::message::Stamp;
 use super::{Exchange, Gossip, Node, Server, Timer};
-use crate::process::NodeId;
-use crate::world::{Because, Scene, WhyNot};
+use crate::kit::*;
 use alloc::format;
-use alloc::vec::Vec;
 
-fn server<'a>(scene: &'a Scene<Gossip>, id: NodeId) -> Option<&'a Server> {
+fn server<'a>(scene: &'a WorldView<Gossip>, id: NodeId) -> Option<&'a Server> {
     match scene.process(id) {
         Some(Node::Server(server)) => Some(server),
         _ => None,
@@ -15,7 +13,7 @@ fn server<'a>(scene: &'a Scene<Gossip>, id: NodeId) -> Option<&'a Server> {
 }
 
 /// One question, if somebody lacks the newest update.
-pub(super) fn waits(scene: &Scene<Gossip>) -> Vec<WhyNot> {
+pub(super) fn waits(scene: &WorldView<Gossip>) -> Vec<WhyNot> {
     let all = || scene.servers().filter_map(|id| Some((id, server(scene, id)?)));
     let updates = all().flat_map(|(_, server)| server.items.iter().map(|item| &item.update));
     let Some(newest) = updates.max_by_key(|update| update.stamp) else { return Vec::new() };
@@ -29,17 +27,17 @@ pub(super) fn waits(scene: &Scene<Gossip>) -> Vec<WhyNot> {
     let said = newest.value.as_deref().unwrap_or("deleted");
     let question = format!("Why has not everybody heard “{} = {said}”?", newest.key);
     let sentence = format!("{heard} of {count} have heard it.");
-    let mut because = alloc::vec![Because::new(sentence, ""), spreads(scene, &newest.key, stamp)];
+    let mut because = alloc::vec![Reason::new(sentence, ""), spreads(scene, &newest.key, stamp)];
     let down = scene.servers().filter(|&id| !scene.runs(id)).count();
     if down > 0 {
         let verb = if down == 1 { "does" } else { "do" };
-        because.push(Because::new(format!("{down} of {count} {verb} not run."), ""));
+        because.push(Reason::new(format!("{down} of {count} {verb} not run."), ""));
     }
     alloc::vec![WhyNot { question, because }]
 }
 
 /// How many still tell it, and when the next of them does; where all ask, who asks next.
-fn spreads(scene: &Scene<Gossip>, key: &str, stamp: Stamp) -> Because {
+fn spreads(scene: &WorldView<Gossip>, key: &str, stamp: Stamp) -> Reason {
     let of = |id: NodeId| server(scene, id).filter(|_| scene.runs(id));
     let tells = |server: &Server| {
         server.find(key).is_some_and(|item| item.hot && item.update.stamp == stamp)
@@ -71,5 +69,5 @@ fn spreads(scene: &Scene<Gossip>, key: &str, stamp: Stamp) -> Because {
         None if asked => format!("{many} still {verb} it to whoever asks, and nobody can."),
         None => format!("{many} would tell it, and no timer for a round runs."),
     };
-    Because::new(sentence, "Demers et al. 1987, §1.4")
+    Reason::new(sentence, "Demers et al. 1987, §1.4")
 }

@@ -1,7 +1,7 @@
 # chapter: Gossip
 # position: 280
 # summary: Why a count that orders news must survive a restart.
-# keywords: 
+# keywords: gossip, Lamport clock, crash recovery, stable storage
 # digest: b22994b474020d4e (world 3, gossip 1)
 
 scenario "One stamp, two rumours"

@@ -1,7 +1,7 @@
 # chapter: Gossip
 # position: 250
 # summary: Why a deletion has to be told like any other news.
-# keywords: 
+# keywords: tombstone, death certificate, deletion, data resurrection, gossip
 # digest: 558836423300b93e (world 3, gossip 1)
 
 scenario "Deleted, and back again"

@@ -1,7 +1,7 @@
 # chapter: Gossip
 # position: 270
 # summary: Why news carry a stamp: messages arrive late.
-# keywords: 
+# keywords: last write wins, Lamport clock, message reordering, gossip
 # digest: 753fff269af47c91 (world 3, gossip 1)
 
 scenario "The rumour that came late"

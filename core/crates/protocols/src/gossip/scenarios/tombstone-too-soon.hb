@@ -1,7 +1,7 @@
 # chapter: Gossip
 # position: 260
 # summary: Why a tombstone may go only when everybody has seen it.
-# keywords: 
+# keywords: tombstone, garbage collection, data resurrection, gossip
 # digest: efadc08df01a3af8 (world 3, gossip 1)
 
 scenario "The tombstone that went too soon"

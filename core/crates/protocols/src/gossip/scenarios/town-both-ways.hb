@@ -1,7 +1,7 @@
 # chapter: Gossip
 # position: 220
 # summary: How asking as well as telling makes the end quick.
-# keywords: 
+# keywords: gossip, push-pull, epidemic protocol, rumour spreading
 # digest: 97d77372e2c859bd (world 3, gossip 1)
 
 scenario "Telling and asking"

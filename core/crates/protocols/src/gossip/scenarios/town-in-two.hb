@@ -1,7 +1,7 @@
 # chapter: Gossip
 # position: 240
 # summary: What becomes of a rumour that was told out before everybody could hear it.
-# keywords: 
+# keywords: partition, anti-entropy, rumour mongering, gossip, eventual consistency
 # digest: 3cb51f18b4805ef5 (world 3, gossip 1)
 
 scenario "A town in two"

@@ -1,7 +1,7 @@
 # chapter: Gossip
 # position: 230
 # summary: Why gossip hardly minds lost messages: none of them matters.
-# keywords: 
+# keywords: gossip, message loss, redundancy, epidemic protocol
 # digest: ad663a51a02534e8 (world 3, gossip 1)
 
 scenario "A third is lost"

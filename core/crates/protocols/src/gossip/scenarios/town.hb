@@ -1,7 +1,7 @@
 # chapter: Gossip
 # position: 210
 # summary: Why some seventeen rounds are enough for a thousand, and what the last few cost.
-# keywords: 
+# keywords: gossip, epidemic protocol, rumour spreading, push, scalability
 # digest: 6803f1ddb8ecbee3 (world 3, gossip 1)
 
 scenario "A rumour in a town of a thousand"
