@@ -1,15 +1,12 @@
 //! What a failure detector owes, judged from outside, where it is known who lives: completeness
 //! and accuracy (Chandra and Toueg 1996, §3), and what the verdicts add to them.
 
+use super::declare::{Event, Invariant};
 use super::message::{Record, Standing};
-use super::{Kind, Member, Verdict, checks, event};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
-use crate::process::{Effect, EffectOf, NodeId};
+use super::{Kind, Member, Verdict};
+use crate::kit::*;
 use crate::view::Status;
-use crate::world::Kernel;
 use alloc::format;
-use alloc::vec::Vec;
 
 /// One member, from outside.
 #[derive(Clone, Debug, Default)]
@@ -44,7 +41,7 @@ impl Watch {
     fn said(
         &mut self,
         (node, target): (NodeId, NodeId),
-        (what, incarnation): (u8, u64),
+        (what, incarnation): (Event, u64),
         process: &Member,
         kernel: &Kernel,
     ) -> Option<Violation> {
@@ -54,7 +51,7 @@ impl Watch {
         let lives = kernel.node(target).standing() == Status::Up;
         let patience_us = config.timeout_us + 3 * config.period_us;
         match what {
-            event::SILENT => {
+            Event::Silent => {
                 if let Some(silent) = self.0[node.index()].silent.get_mut(target.index()) {
                     *silent = true;
                 }
@@ -62,37 +59,37 @@ impl Watch {
                     && self.lasts(node, true, now_us, patience_us);
                 (lives && both).then(|| {
                     let text = format!("n{n} suspects n{t}, which lives.");
-                    Violation::at_node(checks::ACCURACY, node, text)
+                    Invariant::Accuracy.violated_at(node, text)
                 })
             }
-            event::SUSPECT => {
+            Event::Suspect => {
                 let suspected = &mut self.0[target.index()].suspected;
                 if !suspected.contains(&incarnation) {
                     suspected.push(incarnation);
                 }
                 None
             }
-            event::DEAD if config.verdict == Verdict::Majority => {
+            Event::Dead if config.verdict == Verdict::Majority => {
                 let finds = |life: &&Life| life.silent.get(target.index()) == Some(&true);
                 let votes = self.0.iter().filter(finds).count();
                 (2 * votes <= self.0.len()).then(|| {
                     let all = self.0.len();
                     let text =
                         format!("n{n} takes n{t} for dead: {votes} of {all} found it silent.");
-                    Violation::at_node(checks::MAJORITY, node, text)
+                    Invariant::Majority.violated_at(node, text)
                 })
             }
-            event::DEAD => {
+            Event::Dead => {
                 if !self.0[target.index()].suspected.contains(&incarnation) {
                     let text = format!(
                         "n{n} takes n{t} for dead; nobody suspected incarnation {incarnation}."
                     );
-                    return Some(Violation::at_node(checks::INCARNATION, node, text));
+                    return Some(Invariant::SuspectedFirst.violated_at(node, text));
                 }
                 let long_us = patience_us + config.suspicion_us;
                 (lives && self.lasts(target, true, now_us, long_us)).then(|| {
                     let text = format!("n{n} takes n{t} for dead, which lives.");
-                    Violation::at_node(checks::CONFIRMED, node, text)
+                    Invariant::Confirmed.violated_at(node, text)
                 })
             }
             _ => None,
@@ -113,7 +110,7 @@ impl Watch {
         };
         let place = (0..process.others.len().min(self.0.len())).find(missed)?;
         let text = format!("n{} does not suspect n{}, which is down.", node.0 + 1, place + 1);
-        Some(Violation::at_node(checks::COMPLETENESS, node, text))
+        Some(Invariant::Completeness.violated_at(node, text))
     }
 
     /// Who is dead in one incarnation lives in a higher one or not at all.
@@ -134,11 +131,11 @@ impl Watch {
         let (place, incarnation) = risen?;
         let (n, t) = (node.0 + 1, place + 1);
         let text = format!("n{n} has n{t} back on its list, in incarnation {incarnation}.");
-        Some(Violation::at_node(checks::RESURRECTION, node, text))
+        Some(Invariant::NoResurrection.violated_at(node, text))
     }
 }
 
-impl Check<Member> for Watch {
+impl Checker<Member> for Watch {
     fn new(servers: u16) -> Watch {
         let nodes = usize::from(servers);
         let life = Life {
@@ -179,10 +176,11 @@ impl Check<Member> for Watch {
         }
         for effect in fresh {
             let Effect::Mark(mark) = effect else { continue };
+            let Some(event) = Event::at(mark.event) else { continue };
             let Some(target) = mark.peer.filter(|peer| peer.index() < self.0.len()) else {
                 continue;
             };
-            found.extend(self.said((node, target), (mark.event, mark.index), process, kernel));
+            found.extend(self.said((node, target), (event, mark.index), process, kernel));
         }
         found.extend(self.missed(node, process, kernel.now_us));
         found.extend(self.risen(node, process));

@@ -1,141 +1,141 @@
-//! What the room declares: parameters, events, checks, promises.
+//! What the protocol declares: parameters, states, events, checks and promises.
 
-use super::Rule;
-use crate::declare::{
-    Beyond, COMMON_BEYOND, Check, Declaration, Family, FaultModel, Field, Role, Sign, State, Unit,
-    beyond, choice, conditional, event, message, parameter, promise,
-};
+use super::message::Kind as MessageKinds;
+use super::{Rule, Rules};
+use crate::kit::Synchrony::{Asynchronous, Synchronous};
+use crate::kit::*;
+
+choices! {
+    /// How a member detects that another is silent.
+    pub enum Kind {
+        /// Every member sends heartbeats, and the timeout is fixed.
+        Heartbeat = "heartbeat",
+        /// Every member pings the others, and the timeout for a reply is fixed.
+        Ping = "ping",
+        /// Every member sends heartbeats, and the timeout adapts to their intervals.
+        Phi = "phi",
+    }
+}
+
+choices! {
+    /// Who decides that a silent member is dead.
+    pub enum Verdict {
+        /// Each member suspects others on its own.
+        Alone = "alone",
+        /// More than half of the members must find it silent.
+        Majority = "majority",
+        /// The member is suspected first, and is dead unless it refutes the suspicion.
+        Refutable = "refutable",
+    }
+}
+
+config! {
+    /// The parameters and rules of a run.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    pub struct Config {
+        pub(super) rules: Rules,
+        pub(super) kind: Kind = choice("detector", Kind::TABLE,
+            "How a member detects that another is silent."),
+        pub(super) verdict: Verdict = choice("verdict", Verdict::TABLE,
+            "Who decides that a silent member is dead."),
+        pub(super) period_us: u64 = duration(
+            "heartbeat", ms(75), ms(1)..=secs(60), Scale::Heartbeat,
+            "The interval between heartbeats or pings."),
+        pub(super) timeout_us: u64 = duration(
+            "timeout", ms(250), ms(1)..=secs(600), Scale::MinTimeout,
+            "How long a member may be silent before it is suspected."),
+        pub(super) threshold_tenths: u32 = count("threshold", 80, 1..=320,
+            "The value of φ, in tenths, at which the phi detector suspects a member."),
+        pub(super) window: u32 = count("window", 100, 2..=1_000,
+            "How many heartbeat intervals the phi detector remembers."),
+        pub(super) suspicion_us: u64 = duration(
+            "suspicion", ms(500), ms(1)..=secs(600), Scale::MaxTimeouts(2),
+            "How long a suspected member has to refute the suspicion."),
+    }
+}
+
+states! {
+    pub enum State {
+        Member = state("member", Family::Follows),
+        Suspects = state("suspects", Family::Seeks).labelled(),
+        Outvoted = state("outvoted", Family::Learns).labelled(),
+    }
+}
 
 const OTHER: &[Field] = &[Field::Node, Field::To, Field::Index];
 const OWN: &[Field] = &[Field::Node, Field::Index];
 
-const fn late(fault: &'static str) -> Beyond {
-    beyond(fault, "A fixed timeout takes whoever is late for dead.")
+events! {
+    pub enum Event {
+        Silent = event("silent", OTHER, "A member has not heard from another for too long.", ""),
+        Hear = event("hear", OTHER, "A member hears from a silent member again.", ""),
+        Suspect = event("suspect", OTHER, "A member suspects another.", "SWIM §4.2"),
+        Dead = event("dead", OTHER, "A member declares another dead.", "SWIM §4.2"),
+        Alive = event("alive", OTHER,
+            "A member learns that another is alive, with a higher incarnation.", "SWIM §4.2"),
+        Refute = event("refute", OWN,
+            "A suspected member announces that it is alive.", "SWIM §4.2"),
+        StepDown = event("step-down", OWN, "A member learns that a majority considers it dead.",
+            "Designing Data-Intensive Applications, chapter 8"),
+        Return = event("return", OTHER, "A majority no longer considers a member dead.", ""),
+    }
 }
 
-/// Failure detection.
+checks! {
+    pub enum Invariant {
+        Completeness = invariant("Who is down is suspected by all", "Completeness"),
+        Accuracy = invariant("Nobody who lives is suspected", "Accuracy"),
+        Confirmed = invariant("Nobody who lives is taken for dead", "Confirmed in time"),
+        SuspectedFirst = invariant("Only a suspect is taken for dead", "Suspected first"),
+        NoResurrection = invariant("Who is dead stays dead", "No resurrection"),
+        Majority = invariant("A majority decides who is dead", "Majority"),
+    }
+}
+
+const fn late(fault: &'static str) -> UntoleratedFault {
+    untolerated(fault, "A fixed timeout takes whoever is late for dead.")
+}
+
 pub(super) const DECLARATION: Declaration = Declaration {
-    name: "detector",
     title: "Failure detection",
     version: 2,
-    source: "Chandra and Toueg, Unreliable Failure Detectors, 1996; Hayashibara et al., The φ Accrual \
-         Failure Detector, 2004; Das, Gupta and Motivala, SWIM, 2002",
+    source: "Chandra and Toueg, Unreliable Failure Detectors, 1996; Hayashibara et al., The φ \
+         Accrual Failure Detector, 2004; Das, Gupta and Motivala, SWIM, 2002",
     epoch: "incarnation",
     counted: &[("verdict", "refutable")],
-    service_epoch: "",
     rack: "Who lives",
     cells: ["dead", "suspect", "alive"],
-    roles: &[Role { prefix: 'n', name: "member" }, Role { prefix: 'c', name: "client" }],
-    services: &[],
+    roles: &[NodeKind { prefix: 'n', name: "member" }, NodeKind { prefix: 'c', name: "client" }],
     nodes: (2, 100),
-    states: &[
-        State { name: "member", family: Family::Follows, shown: false },
-        State { name: "suspects", family: Family::Seeks, shown: true },
-        State { name: "outvoted", family: Family::Learns, shown: true },
-    ],
-    messages: &[
-        message("heartbeat", Sign::Pulse, "I live"),
-        message("ping", Sign::Ask, "do you live?"),
-        message("ack", Sign::Grant, "I do"),
-    ],
-    events: &[
-        event("silent", OTHER, "A member has heard nothing of another for too long.", ""),
-        event("hear", OTHER, "It hears it again.", ""),
-        event("suspect", OTHER, "A member suspects another.", "SWIM §4.2"),
-        event("dead", OTHER, "A member takes another for dead.", "SWIM §4.2"),
-        event("alive", OTHER, "A higher incarnation says that it lives.", "SWIM §4.2"),
-        event("refute", OWN, "A suspected member says that it lives.", "SWIM §4.2"),
-        event(
-            "step-down",
-            OWN,
-            "A member hears that a majority takes it for dead.",
-            "Designing Data-Intensive Applications, chapter 8",
-        ),
-        event("return", OTHER, "There is no majority any more that takes it for dead.", ""),
-    ],
-    parameters: &[
-        choice(
-            "detector",
-            Unit::Choice(&["heartbeat", "ping", "phi"]),
-            "How a silence is measured.",
-        ),
-        choice(
-            "verdict",
-            Unit::Choice(&["alone", "majority", "refutable"]),
-            "Who decides what a silence means.",
-        ),
-        parameter(
-            "heartbeat",
-            Unit::Duration,
-            (75_000, 75_000),
-            (1_000, 60_000_000),
-            "Time between heartbeats, or pings.",
-        ),
-        parameter(
-            "timeout",
-            Unit::Duration,
-            (250_000, 250_000),
-            (1_000, 600_000_000),
-            "How long a silence may be.",
-        ),
-        parameter(
-            "threshold",
-            Unit::Count,
-            (80, 80),
-            (1, 320),
-            "Tenths of φ from which on phi suspects.",
-        ),
-        parameter(
-            "window",
-            Unit::Count,
-            (100, 100),
-            (2, 1_000),
-            "How many intervals phi remembers.",
-        ),
-        parameter(
-            "suspicion",
-            Unit::Duration,
-            (500_000, 500_000),
-            (1_000, 600_000_000),
-            "How long a suspected member has to refute that.",
-        ),
-    ],
+    states: State::TABLE,
+    events: Event::TABLE,
+    parameters: Config::TABLE,
     operations: &[],
-    orders: &[],
     bugs: Rule::TABLE,
-    checks: &[
-        Check { plain: "Who is down is suspected by all", formal: "Completeness" },
-        Check { plain: "Nobody who lives is suspected", formal: "Accuracy" },
-        Check { plain: "Nobody who lives is taken for dead", formal: "Confirmed in time" },
-        Check { plain: "Only a suspect is taken for dead", formal: "Suspected first" },
-        Check { plain: "Who is dead stays dead", formal: "No resurrection" },
-        Check { plain: "A majority decides who is dead", formal: "Majority" },
-        Check { plain: "Assumptions hold", formal: "Assertions" },
-    ],
+    checks: Invariant::TABLE,
     conditional: &[
-        conditional("Completeness", "detector", &["heartbeat", "ping"]),
-        conditional("Confirmed in time", "verdict", &["refutable"]),
-        conditional("Suspected first", "verdict", &["refutable"]),
-        conditional("No resurrection", "verdict", &["refutable"]),
-        conditional("Majority", "verdict", &["majority"]),
+        Invariant::Completeness.only_if("detector", &["heartbeat", "ping"]),
+        Invariant::Confirmed.only_if("verdict", &["refutable"]),
+        Invariant::SuspectedFirst.only_if("verdict", &["refutable"]),
+        Invariant::NoResurrection.only_if("verdict", &["refutable"]),
+        Invariant::Majority.only_if("verdict", &["majority"]),
     ],
     promises: &[
-        promise("Completeness", &[("detector", "heartbeat")], "synchronous"),
-        promise("Completeness", &[("detector", "ping")], "synchronous"),
-        promise("Accuracy", &[("detector", "heartbeat")], "synchronous"),
-        promise("Accuracy", &[("detector", "ping")], "synchronous"),
-        promise("Confirmed in time", &[("detector", "heartbeat")], "synchronous"),
-        promise("Confirmed in time", &[("detector", "ping")], "synchronous"),
-        promise("Suspected first", &[], "asynchronous"),
-        promise("No resurrection", &[], "asynchronous"),
-        promise("Majority", &[], "asynchronous"),
-        promise("Assertions", &[], "asynchronous"),
+        Invariant::Completeness.promised(&[("detector", "heartbeat")], Synchronous),
+        Invariant::Completeness.promised(&[("detector", "ping")], Synchronous),
+        Invariant::Accuracy.promised(&[("detector", "heartbeat")], Synchronous),
+        Invariant::Accuracy.promised(&[("detector", "ping")], Synchronous),
+        Invariant::Confirmed.promised(&[("detector", "heartbeat")], Synchronous),
+        Invariant::Confirmed.promised(&[("detector", "ping")], Synchronous),
+        Invariant::SuspectedFirst.promised(&[], Asynchronous),
+        Invariant::NoResurrection.promised(&[], Asynchronous),
+        Invariant::Majority.promised(&[], Asynchronous),
+        Invariant::Assertions.promised(&[], Asynchronous),
     ],
-    starting_log: false,
     faults: FaultModel {
         beyond: &[
-            COMMON_BEYOND[0],
-            COMMON_BEYOND[1],
+            LOST_DISKS[0],
+            LOST_DISKS[1],
             late("loss"),
             late("drop"),
             late("hold"),
@@ -157,4 +157,5 @@ pub(super) const DECLARATION: Declaration = Declaration {
         ],
         live_while: "Whoever is alive is heard in time.",
     },
+    ..Declaration::minimal("detector", MessageKinds::TABLE)
 };

@@ -1,12 +1,12 @@
 //! A member: it listens, suspects, hears itself suspected. Three detectors say when a silence is
 //! too long, three verdicts what follows from that.
 
+use super::declare::Event;
 use super::message::{Message, Record, Standing, View, Views};
 use super::rules::Rule;
-use super::{Config, Kind, Timer, Verdict, event};
+use super::{Config, Kind, Timer, Verdict};
 use crate::detect::{PhiAccrual, Timeout};
-use crate::process::{Context, NodeId, Refusal, Stored};
-use alloc::vec::Vec;
+use crate::kit::*;
 
 /// What a member holds of another.
 #[derive(Clone, Debug, Hash)]
@@ -45,17 +45,11 @@ type Cx<'a> = Context<'a, Member>;
 impl Member {
     pub(super) fn start(
         config: Config,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: Disk<Record>,
         cx: &mut Cx<'_>,
-    ) -> Result<Member, Refusal> {
+    ) -> Result<Member, BootError> {
         let mut incarnation = 0;
-        for stored in disk {
-            match stored {
-                Stored::Record(Record(known)) => incarnation = incarnation.max(*known),
-                Stored::Torn => break,
-                Stored::Corrupt => return Err(Refusal("a record does not match its checksum")),
-            }
-        }
+        replay(disk, |Record(known), _| incarnation = incarnation.max(*known))?;
         let now_us = cx.now_us();
         let other = |_| {
             // Who was never heard counts as heard at the start: else it would never be missed.
@@ -147,7 +141,7 @@ impl Member {
                 }
                 other.asked_us = None;
                 if core::mem::take(&mut other.view.silent) {
-                    cx.mark(event::HEAR, Some(from), 0, other.view.incarnation);
+                    cx.emit(Event::Hear, Some(from), 0, other.view.incarnation);
                     self.revive(from);
                 }
             }
@@ -186,7 +180,7 @@ impl Member {
                 .is_some_and(|asked| now_us.saturating_sub(asked) > self.config.timeout_us),
             // Before there are intervals to compare with, a fixed timeout has to do.
             Kind::Phi if other.phi.samples() < 3 => other.timeout.suspects(now_us),
-            Kind::Phi => other.phi.suspects(now_us, self.config.threshold),
+            Kind::Phi => other.phi.suspects(now_us, self.config.threshold_tenths * 100),
         }
     }
 
@@ -200,13 +194,13 @@ impl Member {
             let other = &mut self.others[place];
             if silent && !other.view.silent {
                 other.view.silent = true;
-                cx.mark(event::SILENT, Some(peer), 0, other.view.incarnation);
+                cx.emit(Event::Silent, Some(peer), 0, other.view.incarnation);
             }
             let decides = self.config.verdict != Verdict::Majority;
             if silent && decides && other.view.standing == Standing::Alive {
                 other.view.standing = Standing::Suspect;
                 other.suspect_us = now_us;
-                cx.mark(event::SUSPECT, Some(peer), 0, other.view.incarnation);
+                cx.emit(Event::Suspect, Some(peer), 0, other.view.incarnation);
             }
         }
         match self.config.verdict {
@@ -249,18 +243,18 @@ impl Member {
             if member == self.me {
                 if dead != self.outvoted {
                     self.outvoted = dead;
-                    let what = if dead { event::STEP_DOWN } else { event::RETURN };
-                    cx.mark(what, None, 0, votes);
+                    let what = if dead { Event::StepDown } else { Event::Return };
+                    cx.emit(what, None, 0, votes);
                 }
                 continue;
             }
             let standing = &mut self.others[place].view.standing;
             if dead && *standing != Standing::Dead {
                 *standing = Standing::Dead;
-                cx.mark(event::DEAD, Some(member), 0, votes);
+                cx.emit(Event::Dead, Some(member), 0, votes);
             } else if !dead && *standing == Standing::Dead {
                 *standing = Standing::Alive;
-                cx.mark(event::RETURN, Some(member), 0, votes);
+                cx.emit(Event::Return, Some(member), 0, votes);
             }
         }
     }
@@ -308,7 +302,7 @@ impl Member {
         match view.standing {
             Standing::Alive => {
                 if was.standing != Standing::Alive {
-                    cx.mark(event::ALIVE, Some(member), 0, view.incarnation);
+                    cx.emit(Event::Alive, Some(member), 0, view.incarnation);
                 }
                 if per_incarnation {
                     other.suspect_us = 0;
@@ -316,9 +310,9 @@ impl Member {
             }
             Standing::Suspect => {
                 other.suspect_us = now_us;
-                cx.mark(event::SUSPECT, Some(member), 0, view.incarnation);
+                cx.emit(Event::Suspect, Some(member), 0, view.incarnation);
             }
-            Standing::Dead => cx.mark(event::DEAD, Some(member), 0, view.incarnation),
+            Standing::Dead => cx.emit(Event::Dead, Some(member), 0, view.incarnation),
         }
     }
 
@@ -328,7 +322,7 @@ impl Member {
             return;
         }
         self.raise(incarnation + 1, cx);
-        cx.mark(event::REFUTE, None, 0, self.incarnation);
+        cx.emit(Event::Refute, None, 0, self.incarnation);
     }
 
     /// A suspicion that nobody has refuted in time is confirmed.
@@ -342,7 +336,7 @@ impl Member {
             if runs && (suspect || !per_incarnation && other.view.standing == Standing::Alive) {
                 other.view.standing = Standing::Dead;
                 other.suspect_us = 0;
-                cx.mark(event::DEAD, Some(peer), 0, other.view.incarnation);
+                cx.emit(Event::Dead, Some(peer), 0, other.view.incarnation);
             }
         }
     }

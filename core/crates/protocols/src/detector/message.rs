@@ -1,8 +1,6 @@
 //! What travels, what is stored.
 
-use crate::machine::{Machine, Text};
-use crate::process::Wire;
-use alloc::rc::Rc;
+use crate::kit::*;
 use core::fmt;
 
 /// What is held of a member.
@@ -31,15 +29,14 @@ pub struct View {
 /// a hundred members at most all of them fit.
 pub type Views = Rc<[View]>;
 
-/// Between members.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Message {
-    /// I live.
-    Heartbeat(Views),
-    /// Do you live?
-    Ping(Views),
-    /// I do.
-    Ack(Views),
+messages! {
+    /// Between members. Every message carries the sender's view of all members.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Message {
+        Heartbeat(Views) = message("heartbeat", Sign::Pulse, "I live"),
+        Ping(Views) = message("ping", Sign::Ask, "do you live?"),
+        Ack(Views) = message("ack", Sign::Grant, "I do"),
+    }
 }
 
 impl Message {
@@ -52,11 +49,7 @@ impl Message {
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Heartbeat(_) => 0,
-            Message::Ping(_) => 1,
-            Message::Ack(_) => 2,
-        }
+        Kind::of(self).index()
     }
     fn bytes(&self) -> u32 {
         40 + 10 * self.views().len() as u32

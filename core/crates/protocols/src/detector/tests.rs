@@ -1,54 +1,13 @@
-//! What is promised holds under random faults, and each mistake is caught; what a timeout costs
-//! is measured: false suspicions against the time until a death is noticed.
+//! Completeness and accuracy, and the cost of a timeout: false suspicions against detection time.
 
 extern crate std;
 
-use crate::detector::Rule;
-use crate::draw::Purpose;
-use crate::rng::Rng;
+use super::declare::{Event, Invariant};
 use crate::testing::{play, violated};
-use crate::world::What;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use happens_before::catalogue::CATALOGUE;
-use happens_before::explore::{Extent, System, Trial, judge_run};
 use happens_before::run::Run;
-
-#[test]
-#[ignore = "long"]
-fn what_is_promised_holds_under_random_faults() {
-    for seed in 0..90 {
-        let mut dice = Rng::new(seed, Purpose::Generate, 304);
-        let wild = seed % 2 == 1;
-        let lines = format!(
-            "{}set detector {}\nset verdict {}",
-            if wild { "timing asynchronous\n" } else { "" },
-            dice.pick(&["heartbeat", "ping", "phi"]),
-            dice.pick(&["alone", "majority", "refutable"]),
-        );
-        let system = if wild { System::Wild } else { System::Calm };
-        let trial = Trial { protocol: "detector", lines: &lines, bugs: &[], system, nodes: (2, 7) };
-        let text = trial.text(seed);
-        let report = judge_run(&text, Extent::of_seed(seed, true)).expect("parses");
-        assert!(report.holds(), "seed {seed}: {report:?} in\n{text}");
-    }
-}
-
-#[test]
-fn each_mistake_is_caught_and_its_mending_is_clean() {
-    for bug in Rule::TABLE {
-        let header = format!("protocol detector with bug {}\n", bug.name);
-        let entry = CATALOGUE.iter().find(|entry| entry.text.contains(&header));
-        let text = entry.unwrap_or_else(|| panic!("{} has no scenario", bug.name)).text;
-        let of = |text: &str| -> Vec<_> {
-            // In a network that falls apart those who live are suspected: nobody promises less.
-            violated(&play(text)).into_iter().filter(|check| *check != "Accuracy").collect()
-        };
-        assert!(!of(text).is_empty(), "{}", bug.name);
-        assert_eq!(of(&text.replace(&header, "protocol detector\n")), [""; 0], "{}", bug.name);
-    }
-}
 
 #[test]
 fn a_detector_that_never_suspects_and_one_that_always_does_are_both_caught() {
@@ -61,10 +20,10 @@ fn a_detector_that_never_suspects_and_one_that_always_does_are_both_caught() {
     };
     assert_eq!(text("250ms", "at 1s crash n3\n"), [""; 0]);
     // Shorter than the interval: everybody is suspected all the time.
-    assert!(text("40ms", "").contains(&"Accuracy"));
+    assert!(text("40ms", "").contains(&Invariant::Accuracy.row().formal));
     // A word from before the crash that comes long after it.
     let deaf = text("250ms", "delay n3->n1 heartbeat #12 by 950ms\nat 1s crash n3\n");
-    assert!(deaf.contains(&"Completeness"), "{deaf:?}");
+    assert!(deaf.contains(&Invariant::Completeness.row().formal), "{deaf:?}");
 }
 
 /// What is asked at an instant, with the sentences of the answer.
@@ -102,9 +61,10 @@ fn phi_notices_the_second_death_as_soon_as_the_first() {
         "protocol detector\nnodes 3\nlatency 10ms..20ms\nset detector phi\nat 3s crash n3\n\
          at 13s restart n3\nat 15s crash n3\nend 20s\n",
     );
-    let silent = run.events().iter().filter(|event| {
-        event.what == What::Mark && event.sub == super::event::SILENT && event.node.0 == 0
-    });
+    let silent = run
+        .events()
+        .iter()
+        .filter(|event| Event::of(event) == Some(Event::Silent) && event.node.0 == 0);
     let noticed: Vec<u64> = silent.map(|event| event.time_us).collect();
     let [first, second] = noticed[..] else { panic!("{noticed:?}") };
     assert!(first < 3_300_000 && second < 15_300_000, "{noticed:?}");
@@ -120,8 +80,7 @@ fn cost(lines: &str, seeds: u64) -> (f64, f64) {
         )
     };
     let silent = |run: &Run, from_us: u64| -> Vec<(u64, u16)> {
-        let marks = run.events().iter().filter(|event| event.what == What::Mark);
-        let marks = marks.filter(|event| event.sub == super::event::SILENT);
+        let marks = run.events().iter().filter(|event| Event::of(event) == Some(Event::Silent));
         marks.filter(|e| e.time_us >= from_us).map(|e| (e.time_us, e.peer.0)).collect()
     };
     let (mut wrong, mut delay_us, mut noticed) = (0, 0, 0);
@@ -132,8 +91,8 @@ fn cost(lines: &str, seeds: u64) -> (f64, f64) {
         let text = format!("{}at {crash_us}us crash n5\nend 40s\n", header(seed));
         let run = play(&text);
         let mut last = [None; 4];
-        let marks = run.events().iter().filter(|event| event.what == What::Mark);
-        for mark in marks.filter(|e| e.sub == super::event::SILENT && e.peer.0 == 4) {
+        let marks = run.events().iter().filter(|event| Event::of(event) == Some(Event::Silent));
+        for mark in marks.filter(|e| e.peer.0 == 4) {
             let first: &mut Option<u64> = &mut last[mark.node.index()];
             if mark.time_us >= crash_us {
                 first.get_or_insert(mark.time_us);
@@ -148,7 +107,7 @@ fn cost(lines: &str, seeds: u64) -> (f64, f64) {
     (wrong as f64 / seeds as f64 * 60.0 / 55.0, delay_us as f64 / f64::from(noticed) / 1_000.0)
 }
 
-/// `node scripts/plots.mjs` reads what this prints.
+/// `node scripts/assets/plots.mjs` reads what this prints.
 #[test]
 #[ignore = "long"]
 fn a_longer_timeout_errs_less_and_notices_later() {

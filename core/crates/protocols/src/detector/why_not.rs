@@ -3,16 +3,14 @@
 
 use super::message::Standing;
 use super::{Detector, Kind, Member, Timer};
-use crate::process::NodeId;
-use crate::world::{Because, Scene, WhyNot};
+use crate::kit::*;
 use alloc::format;
-use alloc::vec::Vec;
 
 /// So many members are asked about.
 const MOST: usize = 5;
 
 /// Of each member that does not run while others take it for alive.
-pub(super) fn waits(scene: &Scene<Detector>) -> Vec<WhyNot> {
+pub(super) fn waits(scene: &WorldView<Detector>) -> Vec<WhyNot> {
     let of = |down: NodeId| {
         let trusts = |id: NodeId| {
             let member: &Member = scene.process(id).filter(|_| scene.runs(id))?;
@@ -35,7 +33,7 @@ pub(super) fn waits(scene: &Scene<Detector>) -> Vec<WhyNot> {
 
 /// Nobody of these finds it silent: how long a silence is too long.
 fn unnoticed(
-    scene: &Scene<Detector>,
+    scene: &WorldView<Detector>,
     down: NodeId,
     who: &[NodeId],
     (first, member): (NodeId, &Member),
@@ -64,11 +62,15 @@ fn unnoticed(
         }
     };
     let question = format!("Why {verb} {who} not suspect {name} yet?");
-    WhyNot { question, because: alloc::vec![Because::new(sentence, "")] }
+    WhyNot { question, because: alloc::vec![Reason::new(sentence, "")] }
 }
 
 /// All that run find it silent, and are too few to decide.
-fn outvoted(scene: &Scene<Detector>, down: NodeId, (first, member): (NodeId, &Member)) -> WhyNot {
+fn outvoted(
+    scene: &WorldView<Detector>,
+    down: NodeId,
+    (first, member): (NodeId, &Member),
+) -> WhyNot {
     let (name, watcher) = (scene.name(down), scene.name(first));
     let (votes, all) = (member.votes(down.index()), member.others.len());
     let sentence = format!(
@@ -76,5 +78,5 @@ fn outvoted(scene: &Scene<Detector>, down: NodeId, (first, member): (NodeId, &Me
     );
     let source = "Designing Data-Intensive Applications, chapter 8";
     let question = format!("Why is {name} not taken for dead?");
-    WhyNot { question, because: alloc::vec![Because::new(sentence, source)] }
+    WhyNot { question, because: alloc::vec![Reason::new(sentence, source)] }
 }

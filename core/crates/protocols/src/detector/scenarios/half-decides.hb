@@ -1,7 +1,7 @@
 # chapter: Failure detection
 # position: 200
 # summary: Why half of all must not decide who is dead.
-# keywords: 
+# keywords: split brain, partition, majority quorum, failure detector
 # digest: bcffb7cee39e31ed (world 3, detector 2)
 
 scenario "Half is not most"

@@ -1,7 +1,7 @@
 # chapter: Failure detection
 # position: 170
 # summary: Why who is suspected by mistake answers with a higher number.
-# keywords: 
+# keywords: SWIM, incarnation number, false positive, failure detector
 # digest: e042df058719e8b6 (world 3, detector 2)
 
 scenario "Nobody heard it protest"

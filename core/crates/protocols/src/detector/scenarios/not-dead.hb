@@ -1,7 +1,7 @@
 # chapter: Failure detection
 # position: 150
 # summary: Why a majority decides who is dead, and why one has to abide by it.
-# keywords: 
+# keywords: failure detector, asymmetric partition, majority quorum, heartbeat, false positive
 # digest: 548dd0e144c2ef9c (world 3, detector 2)
 
 scenario "I'm not dead!"

@@ -1,7 +1,7 @@
 # chapter: Failure detection
 # position: 160
 # summary: How a member that was only slow says that it lives, and is believed.
-# keywords: 
+# keywords: SWIM, suspicion, incarnation number, false positive, failure detector
 # digest: 9fe20eeb156e0d26 (world 3, detector 2)
 
 scenario "Not dead yet"

@@ -1,7 +1,7 @@
 # chapter: Failure detection
 # position: 180
 # summary: Why an old suspicion must not put a dead member back on the list.
-# keywords: 
+# keywords: SWIM, membership, stale message, suspicion
 # digest: 9214413da05cd0fb (world 3, detector 2)
 
 scenario "Back on the list"

@@ -1,7 +1,7 @@
 # chapter: Failure detection
 # position: 190
 # summary: Why a suspicion is of one life of a member and not of its name.
-# keywords: 
+# keywords: SWIM, incarnation number, restart, membership
 # digest: 411844cdfd5cf1e5 (world 3, detector 2)
 
 scenario "The suspicion that came home"
