@@ -1,13 +1,11 @@
 //! Why a general is not sure that both attack: which messenger it expects, and where he is.
 
 use super::{General, Messenger, TwoGenerals};
-use crate::process::NodeId;
-use crate::world::{Because, Scene, WhyNot};
+use crate::kit::*;
 use alloc::format;
-use alloc::vec::Vec;
 
 /// Of each general that still expects somebody.
-pub(super) fn waits(scene: &Scene<TwoGenerals>) -> Vec<WhyNot> {
+pub(super) fn waits(scene: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
     let of = |me: NodeId| {
         let general: &General = scene.process(me).filter(|general| !general.is_sure())?;
         let (name, other) = (scene.name(me), NodeId(1 - me.0.min(1)));
@@ -24,7 +22,7 @@ pub(super) fn waits(scene: &Scene<TwoGenerals>) -> Vec<WhyNot> {
             None if sent => format!("Messenger {expected} has set out from {whose}, and was lost."),
             None => format!("{whose} has not sent messenger {expected}."),
         };
-        let because = alloc::vec![Because::new(sentence, ""), Because::new(why, "")];
+        let because = alloc::vec![Reason::new(sentence, ""), Reason::new(why, "")];
         Some(WhyNot { question, because })
     };
     scene.servers().filter_map(of).collect()

@@ -1,7 +1,7 @@
 # chapter: Networks
 # position: 50
 # summary: Why two generals never agree on an attack over a line that may lose, however often they ask.
-# keywords: 
+# keywords: two generals problem, coordinated attack, common knowledge, message loss, impossibility
 # digest: 74254336941d329b (world 3, two-generals 1)
 
 scenario "The last messenger"
