@@ -1,7 +1,7 @@
 # chapter: Networks
 # position: 140
 # summary: Why no retry mends an answer that came before the disk.
-# keywords: 
+# keywords: durability, fsync, lost write, crash recovery
 # digest: 05497aff0d00097c (world 3, rpc 1)
 
 scenario "Told too soon"

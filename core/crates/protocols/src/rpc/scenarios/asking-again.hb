@@ -1,7 +1,7 @@
 # chapter: Networks
 # position: 70
 # summary: What it costs to ask until there is an answer: something is done twice.
-# keywords: 
+# keywords: retry, at-least-once, duplicate request, idempotence, timeout
 # digest: a77d766b8e98c9f6 (world 3, rpc 1)
 
 scenario "Asking again"

@@ -1,7 +1,7 @@
 # chapter: Networks
 # position: 120
 # summary: Why a key may only go when its client has done with it.
-# keywords: 
+# keywords: idempotency key, deduplication, cache eviction, retry
 # digest: 26cd730faecacff8 (world 3, rpc 1)
 
 scenario "A table too small"

@@ -1,7 +1,7 @@
 # chapter: Networks
 # position: 90
 # summary: Why a key belongs to a wish and not to a message.
-# keywords: 
+# keywords: idempotency key, retry, duplicate request, exactly-once
 # digest: ed2c52ec89338c68 (world 3, rpc 1)
 
 scenario "A key for each try"

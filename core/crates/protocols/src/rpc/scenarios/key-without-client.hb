@@ -1,7 +1,7 @@
 # chapter: Networks
 # position: 130
 # summary: Why a key says whose it is.
-# keywords: 
+# keywords: idempotency key, key collision, client ID, deduplication
 # digest: 87f2b58b8752a4a7 (world 3, rpc 1)
 
 scenario "Somebody else's answer"

@@ -1,7 +1,7 @@
 # chapter: Networks
 # position: 60
 # summary: Why no answer tells a client nothing: six different things look the same to it.
-# keywords: 
+# keywords: timeout, partial failure, at-most-once, remote procedure call, message loss
 # digest: ebf43085386aa9ad (world 3, rpc 1)
 
 scenario "Six silences"

@@ -1,7 +1,7 @@
 # chapter: Networks
 # position: 100
 # summary: Why what knows a retry must survive whatever its effects survive.
-# keywords: 
+# keywords: idempotency key, deduplication, durability, crash recovery
 # digest: 11c7eeae541721d1 (world 3, rpc 1)
 
 scenario "The table in memory"

@@ -1,7 +1,7 @@
 # chapter: Networks
 # position: 110
 # summary: Why an effect and the key that guards it are stored together or not at all.
-# keywords: 
+# keywords: atomicity, idempotency key, dual write, crash recovery
 # digest: 9fc2ee4951d7aa43 (world 3, rpc 1)
 
 scenario "Between two records"

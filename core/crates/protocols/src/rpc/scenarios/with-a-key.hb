@@ -1,7 +1,7 @@
 # chapter: Networks
 # position: 80
 # summary: How a retry is known when it is seen, so that an effect is had exactly once.
-# keywords: 
+# keywords: idempotency key, exactly-once, deduplication, retry
 # digest: 010c7c6678d35eea (world 3, rpc 1)
 
 scenario "With a key"
