@@ -3,18 +3,13 @@
 //! itself: what its sender had broadcast and delivered before, never a vector or a stamp of the
 //! protocol's.
 
-use super::declare::check;
+use super::declare::{Event, Invariant};
 use super::group::Delivered;
 use super::message::{Item, Record};
-use super::{Node, Order, Server, event};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
+use super::{Node, Order, Server};
 use crate::draw::StableHasher;
-use crate::process::{Effect, EffectOf, NodeId};
-use crate::world::Kernel;
+use crate::kit::*;
 use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
 /// A message: who broadcast it, its number there, and a hash of its text.
@@ -99,15 +94,11 @@ fn hash_of(content: &impl Hash) -> u64 {
     hasher.finish()
 }
 
-fn name(node: NodeId) -> String {
-    format!("n{}", node.0 + 1)
-}
-
 fn said(message: &Delivered) -> String {
-    format!("“{}” of {}", message.text, name(message.origin))
+    format!("“{}” of {}", message.text, server_name(message.origin))
 }
 
-impl Check<Node> for Invariants {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         let servers = usize::from(servers);
         let known = Known {
@@ -145,16 +136,19 @@ impl Check<Node> for Invariants {
         found: &mut Vec<Violation>,
     ) {
         let Node::Server(server) = process else { return };
-        let is_delivery = |effect: &&EffectOf<Node>| matches!(effect, Effect::Mark(mark) if mark.event == event::DELIVER);
+        let is_delivery = |effect: &&EffectOf<Node>| match effect {
+            Effect::Mark(mark) => mark.event == Event::Deliver.index(),
+            _ => false,
+        };
         let fresh_count = fresh.iter().filter(is_delivery).count();
         let replayed = server.group.delivered.len().saturating_sub(fresh_count);
         self.check_replay(node, server, replayed, found);
         for effect in fresh {
             match effect {
-                Effect::Mark(mark) if mark.event == event::POST => {
+                Effect::Mark(mark) if mark.event == Event::Post.index() => {
                     self.posts(node, server, mark.index);
                 }
-                Effect::Mark(mark) if mark.event == event::DELIVER => {
+                Effect::Mark(mark) if mark.event == Event::Deliver.index() => {
                     let one = server.group.delivered.get((mark.epoch as usize).max(1) - 1);
                     one.into_iter().for_each(|one| self.delivers(node, server, one, found));
                 }
@@ -235,11 +229,11 @@ impl Invariants {
                 Some(_) => {
                     let statement = format!(
                         "{} has delivered {} as its message {}, where it had delivered another.",
-                        name(node),
+                        server_name(node),
                         said(one),
                         seen + 1
                     );
-                    found.push(Violation::at_node(check::INTEGRITY, node, statement));
+                    found.push(Invariant::Integrity.violated_at(node, statement));
                     self.known[node.index()].seen = upto;
                 }
                 // It was on disk, and the process ended before it could say so.
@@ -301,8 +295,8 @@ impl Invariants {
             return;
         }
         let what = if twice { "again" } else { "though nobody broadcast it" };
-        let statement = format!("{} delivers {} {what}.", name(node), said(one));
-        found.push(Violation::at_node(check::INTEGRITY, node, statement));
+        let statement = format!("{} delivers {} {what}.", server_name(node), said(one));
+        found.push(Invariant::Integrity.violated_at(node, statement));
     }
 
     /// Messages of one process are delivered in the order in which it broadcast them.
@@ -312,10 +306,10 @@ impl Invariants {
         if expected.is_some_and(|posted| posted.number != one.number) {
             let statement = format!(
                 "{} delivers {} before an earlier message of the same sender.",
-                name(node),
+                server_name(node),
                 said(one)
             );
-            found.push(Violation::at_node(check::FIFO, node, statement));
+            found.push(Invariant::Fifo.violated_at(node, statement));
         }
     }
 
@@ -331,15 +325,12 @@ impl Invariants {
             if !self.known[node.index()].has(origin, number) {
                 let statement = format!(
                     "{} delivers {} before its cause, message {number} of {}.",
-                    name(node),
+                    server_name(node),
                     said(one),
-                    name(origin)
+                    server_name(origin)
                 );
                 let nodes = alloc::vec![node, one.origin];
-                found.push(Violation {
-                    nodes,
-                    ..Violation::at_node(check::CAUSAL, node, statement)
-                });
+                found.push(Violation { nodes, ..Invariant::Causal.violated_at(node, statement) });
                 break;
             }
             covers += 1;
@@ -363,12 +354,12 @@ impl Invariants {
                 let index = place as u64 + 1;
                 let statement = format!(
                     "{} delivers {} where others deliver message {number} of {}.",
-                    name(node),
+                    server_name(node),
                     said(one),
-                    name(*origin)
+                    server_name(*origin)
                 );
                 let cells = alloc::vec![(node, index)];
-                let violation = Violation::at_node(check::TOTAL, node, statement);
+                let violation = Invariant::Total.violated_at(node, statement);
                 found.push(Violation { cells, index, ..violation });
             }
         }
@@ -386,12 +377,12 @@ impl Invariants {
                     let other = NodeId(place as u16);
                     let statement = format!(
                         "{} takes item {} for received by {}, which does not have it.",
-                        name(server.id()),
+                        server_name(server.id()),
                         owed + 1,
-                        name(other)
+                        server_name(other)
                     );
                     let nodes = alloc::vec![node, other];
-                    let violation = Violation::at_node(check::AGREEMENT, node, statement);
+                    let violation = Invariant::Agreement.violated_at(node, statement);
                     found.push(Violation { nodes, ..violation });
                     break;
                 }

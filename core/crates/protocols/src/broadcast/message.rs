@@ -1,10 +1,6 @@
 //! What processes and their clients send each other, and what is written to disk.
 
-use crate::kit::client::ClientReply;
-use crate::kit::unit::{Done, UnitRequest};
-use crate::machine::Text;
-use crate::process::{NodeId, RequestId, Wire};
-use alloc::rc::Rc;
+use crate::kit::*;
 
 /// What a process tells all others: its items are numbered from 1, and each other process gets
 /// all of them.
@@ -46,17 +42,30 @@ pub enum Message {
     Relay(NodeId, u64, Post),
 }
 
+message_kinds! {
+    pub enum Kind {
+        Post = message("message", Sign::Carry, "message"),
+        Stamp = message("stamp", Sign::Pulse, "heard of it"),
+        Received = message("received", Sign::Stored, "received"),
+        Ask = message("ask", Sign::Request, "request"),
+        Answer = message("answer", Sign::Reply, "answer"),
+        Missing = message("missing", Sign::Ask, "who has it?"),
+        Relay = message("relay", Sign::Carry, "relayed message"),
+    }
+}
+
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Item(_, Item::Post(_)) => 0,
-            Message::Item(_, Item::Stamp(_)) => 1,
-            Message::Received(_) => 2,
-            Message::Ask(..) => 3,
-            Message::Answer(..) => 4,
-            Message::Missing(..) => 5,
-            Message::Relay(..) => 6,
-        }
+        let kind = match self {
+            Message::Item(_, Item::Post(_)) => Kind::Post,
+            Message::Item(_, Item::Stamp(_)) => Kind::Stamp,
+            Message::Received(_) => Kind::Received,
+            Message::Ask(..) => Kind::Ask,
+            Message::Answer(..) => Kind::Answer,
+            Message::Missing(..) => Kind::Missing,
+            Message::Relay(..) => Kind::Relay,
+        };
+        kind.index()
     }
     fn number(&self) -> u64 {
         match self {

@@ -2,17 +2,16 @@
 //! and a disk that survives. What others are sent is sent again until they say that they have it
 //! on disk; what comes is written, and taken once it is synced. The orders stand in `group`.
 
-use super::group::Group;
+use super::declare::{Admin, Event, State};
+use super::group::{Delivered, Group};
 use super::message::{Item, Message, Record};
-use super::{Config, Node, Rule, Timer, event};
-use crate::kit::client::ClientReply;
-use crate::kit::unit::{Done, UnitRequest};
-use crate::machine::Text;
-use crate::process::{NodeId, Refusal, RequestId, Stored, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use super::{Config, Node, Order, Rule, Timer};
+use crate::kit::*;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
+
+/// The field `delivered` names so many of the last messages.
+const SHOWN: usize = 64;
 
 /// At most so many items are sent again to a process at a time.
 const RESENT_MOST: u64 = 16;
@@ -66,25 +65,104 @@ pub struct Server {
     asked: Vec<RequestId>,
 }
 
+impl Actor<Node> for Server {
+    fn boot(config: &Rc<Config>, disk: Disk<Record>, cx: &mut Context) -> Result<Self, BootError> {
+        Server::boot(config, disk, cx)
+    }
+
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
+        match message {
+            Message::Item(number, item) => {
+                self.hear(from);
+                self.on_item(from, *number, item, cx);
+            }
+            Message::Missing(origin, number) => self.on_missing(from, *origin, *number, cx),
+            Message::Relay(origin, number, post) => {
+                self.on_item(*origin, *number, &Item::Post(post.clone()), cx);
+            }
+            Message::Received(upto) => self.on_received(from, *upto),
+            Message::Ask(id, request) => self.on_ask(from, *id, request, cx),
+            Message::Answer(..) => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
+        if timer == Timer::Resend {
+            self.on_resend(cx);
+        }
+    }
+
+    fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context) {
+        if let (Some(Admin::Broadcast), &[number]) = (Admin::at(command), arguments) {
+            self.broadcast(number.to_string().as_str().into(), None, cx);
+        }
+    }
+
+    fn on_synced(&mut self, upto: WriteId, cx: &mut Context) {
+        self.on_durable(upto, cx);
+    }
+
+    fn status(&self) -> NodeStatus {
+        let state = if self.group.waits() > 0 { State::Waiting } else { State::Process };
+        state.in_epoch(u64::from(self.id.0) + 1)
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let delivered = &self.group.delivered;
+        let last = delivered.iter_from(delivered.len().saturating_sub(SHOWN));
+        let texts: Vec<String> = last.map(|one| one.text.to_string()).collect();
+        let counts: Vec<String> = self.group.vector().iter().map(ToString::to_string).collect();
+        let waits = self.group.waits();
+        let state = if waits == 0 { String::new() } else { alloc::format!("{waits} waiting") };
+        let inspection = Inspection::showing(state)
+            .field("delivered", texts.join(" "))
+            .field("count", delivered.len())
+            .field("by sender", counts.join(" "))
+            .field("waiting", waits);
+        match self.config.order {
+            Order::Total => inspection.field("clock", self.group.clock()),
+            _ => inspection,
+        }
+    }
+
+    fn cells(&self, most: usize) -> Cells {
+        let delivered = &self.group.delivered;
+        let from = delivered.len().saturating_sub(most);
+        let cell = |one: &Delivered| Cell {
+            epoch: u64::from(one.origin.0) + 1,
+            safety: Safety::Committed,
+            label: one.text.to_string(),
+        };
+        Cells { first: from as u64 + 1, cells: delivered.iter_from(from).map(cell).collect() }
+    }
+
+    fn share_with(&mut self, earlier: &Self) {
+        self.group.share(&earlier.group);
+    }
+
+    fn heap_size(&self, later: Option<&Self>) -> usize {
+        let peers = self.peers.iter().map(|peer| size_of_val(&*peer.early)).sum::<usize>();
+        self.group.weight(later.map(|later| &later.group))
+            + size_of_val(&*self.peers)
+            + peers
+            + size_of_val(&*self.pending)
+            + size_of_val(&*self.asked)
+    }
+}
+
 impl Server {
     /// Starts from what is on disk: played again, it gives the state that was.
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: Disk<Record>,
         cx: &mut Context,
-    ) -> Result<Server, Refusal> {
+    ) -> Result<Server, BootError> {
         let group = Group::new(cx.id(), cx.servers(), config.order, config.rules);
         let peers = alloc::vec![Peer::default(); usize::from(cx.servers())];
         let (pending, asked) = (Vec::new(), Vec::new());
         let mut server =
             Server { config: config.clone(), id: cx.id(), group, peers, pending, asked };
-        for stored in disk {
-            match stored {
-                Stored::Record(record) => server.act(record),
-                Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
-            }
-        }
+        replay(disk, |record, _| server.act(record))?;
         // It does not know what others have of it.
         let sent = server.group.own.len() as u64;
         server.peers.iter_mut().for_each(|peer| peer.sent = sent);
@@ -155,11 +233,14 @@ impl Server {
         let once = self.config.rules.is_on(Rule::Once);
         if once && peer.knows(number) {
             // The acknowledgement was lost, or is on its way.
-            cx.mark(event::DUPLICATE, Some(from), 0, number);
+            cx.emit(Event::Duplicate, Some(from), 0, number);
             cx.send(from, Message::Received(peer.got), WriteId::NONE);
             return;
         }
-        let is_it = |(_, record): &(WriteId, Record)| matches!(record, Record::Got(origin, known, _) if (*origin, *known) == (from, number));
+        let is_it = |(_, record): &(WriteId, Record)| match record {
+            Record::Got(origin, known, _) => (*origin, *known) == (from, number),
+            Record::Posted(..) => false,
+        };
         if once && self.pending.iter().any(is_it) {
             return; // it waits for the disk
         }
@@ -189,18 +270,18 @@ impl Server {
         let waited = self.group.waits();
         self.act(record);
         match record {
-            Record::Posted(..) => cx.mark(event::POST, None, 0, items as u64 + 1),
+            Record::Posted(..) => cx.emit(Event::Post, None, 0, items as u64 + 1),
             Record::Got(from, number, _) => {
                 let got = self.peers[from.index()].got;
                 cx.send(*from, Message::Received(got), WriteId::NONE);
                 if self.group.waits() > waited {
-                    cx.mark(event::WAIT, Some(*from), 0, *number);
+                    cx.emit(Event::Wait, Some(*from), 0, *number);
                 }
             }
         }
         for (place, one) in (delivered as u64 + 1..).zip(self.group.delivered.iter_from(delivered))
         {
-            cx.mark(event::DELIVER, Some(one.origin), place, one.number);
+            cx.emit(Event::Deliver, Some(one.origin), place, one.number);
             if let Some(id) = one.request {
                 cx.send(id.client, Message::Answer(id, ClientReply::Result(Done)), WriteId::NONE);
             }
@@ -231,7 +312,7 @@ impl Server {
             peer.sent = self.group.own.len() as u64;
             for number in from..=upto {
                 let Some(item) = self.group.own.get(number as usize - 1) else { break };
-                cx.mark(event::RESEND, Some(node), 0, number);
+                cx.emit(Event::Resend, Some(node), 0, number);
                 cx.send(node, Message::Item(number, item.clone()), WriteId::NONE);
             }
         }
@@ -242,7 +323,7 @@ impl Server {
     // ---- relaying ----
 
     /// A process has sent an item itself, so it is alive and will resend what is missing.
-    pub(super) fn hear(&mut self, from: NodeId) {
+    fn hear(&mut self, from: NodeId) {
         if let Some(peer) = self.peers.get_mut(from.index()) {
             peer.overdue = 0;
         }
@@ -265,7 +346,7 @@ impl Server {
     }
 
     /// Relays the delivered messages of `origin`, from number `first` on.
-    pub(super) fn on_missing(&self, from: NodeId, origin: NodeId, first: u64, cx: &mut Context) {
+    fn on_missing(&self, from: NodeId, origin: NodeId, first: u64, cx: &mut Context) {
         for number in first..first + RESENT_MOST {
             let Some(post) = self.group.delivered_post(origin, number) else { break };
             cx.send(from, Message::Relay(origin, number, post.clone()), WriteId::NONE);
@@ -280,15 +361,5 @@ impl Server {
     /// Its place in the run.
     pub(super) fn id(&self) -> NodeId {
         self.id
-    }
-
-    /// About how many bytes it owns on the heap that a later state does not share.
-    pub(super) fn weight(&self, later: Option<&Server>) -> usize {
-        let peers = self.peers.iter().map(|peer| size_of_val(&*peer.early)).sum::<usize>();
-        self.group.weight(later.map(|later| &later.group))
-            + size_of_val(&*self.peers)
-            + peers
-            + size_of_val(&*self.pending)
-            + size_of_val(&*self.asked)
     }
 }

@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 720
 # summary: What becomes of a conversation when nobody looks at what caused what.
-# keywords: 
+# keywords: causal order, broadcast, happens-before, message reordering
 # digest: df163e93702e72ed (world 3, broadcast 2)
 
 scenario "Delivered as it came"

@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 710
 # summary: How a message says what it has to wait for, in a number for each process.
-# keywords: 
+# keywords: causal broadcast, vector clock, hold-back queue, CBCAST
 # digest: 9c2b78698f3e60da (world 3, broadcast 2)
 
 scenario "The answer waits for its question"

@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 770
 # summary: Why a sender must remember how far it has counted.
-# keywords: 
+# keywords: sequence number, crash recovery, reliable broadcast, deduplication
 # digest: af55bf82eac759f2 (world 3, broadcast 2)
 
 scenario "The same numbers again"

@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 740
 # summary: How stamps and patience give everybody the same sequence.
-# keywords: 
+# keywords: total order broadcast, atomic broadcast, Lamport timestamp
 # digest: 8c692b943244c293 (world 3, broadcast 2)
 
 scenario "One order for all"

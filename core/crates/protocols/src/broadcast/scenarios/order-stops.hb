@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 760
 # summary: What it costs that everybody must be heard.
-# keywords: 
+# keywords: total order broadcast, liveness, crash, availability
 # digest: 3b42f8451658a48c (world 3, broadcast 2)
 
 scenario "One silent process, and the order stops"

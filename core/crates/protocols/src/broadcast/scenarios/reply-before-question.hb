@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 700
 # summary: What FIFO order keeps in order, and what it does not.
-# keywords: 
+# keywords: FIFO broadcast, causal order, message reordering
 # digest: fc309f0e0f97428d (world 3, broadcast 2)
 
 scenario "A reply before its question"

@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 730
 # summary: Why causal order is not enough for copies that must stay the same.
-# keywords: 
+# keywords: causal broadcast, total order, concurrent messages
 # digest: f120d70849f12dad (world 3, broadcast 2)
 
 scenario "Two orders of the same messages"

@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 750
 # summary: Why the earliest message that one knows need not be the earliest.
-# keywords: 
+# keywords: total order broadcast, Lamport timestamp, acknowledgement, message stability
 # digest: 0822d93dc4d8b4f4 (world 3, broadcast 2)
 
 scenario "Delivered before the others were heard"

@@ -2,8 +2,7 @@
 //! checks must say the same, of correct runs and of wrong ones.
 
 use super::{play, violated};
-use crate::broadcast::event;
-use crate::world::What;
+use crate::broadcast::declare::Event;
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
@@ -17,11 +16,11 @@ type Message = (u16, u32);
 type Step = (u16, Message, bool);
 
 fn steps(run: &Run) -> Vec<Step> {
-    let marks = run.events().iter().filter(|event| event.what == What::Mark);
-    marks
-        .filter_map(|mark| match mark.sub {
-            event::POST => Some((mark.node.0, (mark.node.0, mark.b), true)),
-            event::DELIVER => Some((mark.node.0, (mark.peer.0, mark.b), false)),
+    run.events()
+        .iter()
+        .filter_map(|mark| match Event::of(mark)? {
+            Event::Post => Some((mark.node.0, (mark.node.0, mark.b), true)),
+            Event::Deliver => Some((mark.node.0, (mark.peer.0, mark.b), false)),
             _ => None,
         })
         .collect()

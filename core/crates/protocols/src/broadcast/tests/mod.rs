@@ -1,7 +1,11 @@
-//! Broadcast as the orders define it: by brute force on small runs, by story for each mistake.
+//! Broadcast as the orders define it: by brute force on small runs.
 
 mod brute;
-mod bugs;
 mod stories;
 
-use crate::testing::{play, violated};
+use crate::testing::{play, random_runs_find, violated};
+
+#[test]
+fn random_runs_find_each_bug() {
+    random_runs_find("broadcast", super::Rule::TABLE, 0..200);
+}

@@ -1,0 +1,11 @@
+protocol broadcast with bug sequence-restarts
+nodes 3
+set order fifo
+at 100ms tell n1 broadcast 1
+at 300ms kill n1
+at 310ms restart n1
+at 400ms tell n1 broadcast 2
+end 2s
+
+expect violated whoever lacks it gets it again
+expect violated delivered once and only if broadcast
