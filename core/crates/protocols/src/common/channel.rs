@@ -1,7 +1,6 @@
-//! Channels that keep the order: what a process says to another is numbered, and whoever
-//! receives holds back what came too early and drops what came twice. That is what "first-in
-//! first-out" asks of a network that delays, reorders and doubles messages; nothing is sent
-//! again, so a lost message stops its channel for good. Shared by rooms; knows none.
+//! FIFO channels over a network that delays, reorders and duplicates messages. The sender numbers
+//! its messages, and the receiver holds back early ones and drops duplicates. Nothing is resent,
+//! so a lost message blocks its channel for good.
 
 use alloc::vec::Vec;
 

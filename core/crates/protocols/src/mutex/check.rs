@@ -4,14 +4,11 @@
 //! when it asked is all that is looked at, never a queue or a reply.
 
 use super::Node;
-use super::declare::check;
+use super::declare::Invariant;
 use super::message::Stamp;
 use super::server::Want;
-use crate::check::{Check, Violation};
-use crate::process::{EffectOf, NodeId};
-use crate::world::Kernel;
+use crate::kit::*;
 use alloc::format;
-use alloc::vec::Vec;
 
 /// The checks' state.
 #[derive(Clone, Debug)]
@@ -23,11 +20,7 @@ pub struct Invariants {
     entries: u64,
 }
 
-fn name(node: NodeId) -> alloc::string::String {
-    format!("n{}", node.0 + 1)
-}
-
-impl Check<Node> for Invariants {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             wants: alloc::vec![Want::Nothing; usize::from(servers)],
@@ -53,27 +46,27 @@ impl Check<Node> for Invariants {
         let is_inside = |(_, want): &(NodeId, &Want)| matches!(want, Want::Inside(_));
         let mut others = (0..).map(NodeId).zip(&self.wants).filter(|(other, _)| *other != node);
         if let Some((other, _)) = others.find(is_inside) {
-            let statement = format!("{} enters while {} is inside.", name(node), name(other));
+            let statement =
+                format!("{} enters while {} is inside.", server_name(node), server_name(other));
             let nodes = alloc::vec![other, node];
-            found
-                .push(Violation { nodes, ..Violation::at_node(check::EXCLUSION, node, statement) });
+            found.push(Violation { nodes, ..Invariant::Exclusion.violated_at(node, statement) });
         }
         if let Some(last) = self.granted.filter(|last| *last >= stamp) {
             let statement = format!(
                 "{}, which asked at {}, enters after {}, which asked at {}.",
-                name(node),
+                server_name(node),
                 stamp.time,
-                name(last.node),
+                server_name(last.node),
                 last.time
             );
             let nodes = alloc::vec![last.node, node];
-            found.push(Violation { nodes, ..Violation::at_node(check::ORDER, node, statement) });
+            found.push(Violation { nodes, ..Invariant::Order.violated_at(node, statement) });
         }
         self.granted = self.granted.max(Some(stamp));
         self.entries += 1;
     }
 
-    fn ended(&mut self, node: NodeId, _records: &crate::chunks::Chunked<super::Started>) {
+    fn ended(&mut self, node: NodeId, _records: &Chunked<super::Started>) {
         if let Some(want) = self.wants.get_mut(node.index()) {
             *want = Want::Nothing;
         }

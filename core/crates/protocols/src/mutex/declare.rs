@@ -1,55 +1,81 @@
-//! What the two algorithms say of themselves: names, numbers and sentences. Order matters:
-//! indexes are used.
+//! What the protocol declares: parameters, states, events, checks and its fault model.
 
-use super::Rule;
-use crate::declare::{
-    Beyond, Check, Declaration, Family, FaultModel, Field, Operation, Order, Role, Sign, State,
-    Unit, beyond, choice, event, message, parameter,
-};
+use super::message::Kind;
+use super::{Rule, Rules};
+use crate::kit::Field::{Index, Node, To};
+use crate::kit::*;
 
-/// Indexes of `DECLARATION.events`.
-pub mod event {
-    /// A process asks.
-    pub const REQUEST: u8 = 0;
-    /// A process acknowledges, or permits.
-    pub const REPLY: u8 = 1;
-    /// A process puts its permission off.
-    pub const DEFER: u8 = 2;
-    /// A process enters.
-    pub const ENTER: u8 = 3;
-    /// A process leaves.
-    pub const LEAVE: u8 = 4;
+choices! {
+    /// The algorithm that the processes run.
+    pub enum Algorithm {
+        /// 1978: every process keeps a queue, and sends requests, acknowledgements and releases.
+        Lamport = "lamport",
+        /// 1981: a reply is a permission, and a process with an earlier request defers it.
+        RicartAgrawala = "ricart-agrawala",
+    }
 }
 
-/// Indexes of `DECLARATION.checks`.
-pub mod check {
-    /// Lamport's condition I.
-    pub const EXCLUSION: u8 = 0;
-    /// Lamport's condition II.
-    pub const ORDER: u8 = 1;
+config! {
+    /// The parameters and rules of a run.
+    #[derive(Clone, Debug, Hash)]
+    pub struct Config {
+        pub rules: Rules,
+        pub algorithm: Algorithm = choice(
+            "algorithm", Algorithm::TABLE, "Which algorithm the processes run."),
+        pub stay_us: u64 = duration("stay", ms(50), 1..=secs(600), Scale::MinLatency,
+            "How long a process stays in the critical section."),
+        pub patience: RetryPolicy = client_timeout(secs(2)); client_tries(20),
+        pub first_servers: FirstServers,
+    }
 }
 
-/// Indexes of `DECLARATION.orders`.
-pub mod order {
-    /// It asks for the resource.
-    pub const ENTER: u8 = 0;
-    /// It leaves.
-    pub const LEAVE: u8 = 1;
+states! {
+    pub enum State {
+        Outside = state("outside", Family::Follows),
+        Waiting = state("waiting", Family::Seeks).labelled(),
+        Inside = state("inside", Family::Leads).labelled(),
+        Client = state("client", Family::Client),
+    }
 }
 
-/// Places of the parameters.
-pub mod parameter {
-    /// Whose algorithm.
-    pub const ALGORITHM: usize = 0;
-    /// How long a process stays inside.
-    pub const STAY: usize = 1;
-    /// A client's patience with one try.
-    pub const CLIENT_TIMEOUT: usize = 2;
-    /// A client's tries.
-    pub const CLIENT_TRIES: usize = 3;
+operations! {
+    pub enum Op {
+        Enter = operation("enter", &[],
+            "The client's process enters the critical section, leaves it, and then replies."),
+    }
 }
 
-use Field::{Index, Node, To};
+commands! {
+    pub enum Admin {
+        Enter = command("enter", &[], "Ask for the resource",
+            "The process requests the resource, enters, and leaves after its stay."),
+        Leave = command("leave", &[], "Leave", "The process leaves the critical section at once."),
+    }
+}
+
+events! {
+    pub enum Event {
+        Request = event("ask", &[Node, Index],
+            "A process requests the resource.", "Lamport's rule 1"),
+        Reply = event("reply", &[Node, To, Index],
+            "A process acknowledges a request (Lamport) or gives permission (Ricart and Agrawala).",
+            "Lamport's rule 2"),
+        Defer = event("defer", &[Node, To, Index],
+            "A process defers its reply, because it is inside or its own request is earlier.",
+            "Ricart and Agrawala"),
+        Enter = event("enter", &[Node, Index],
+            "A process enters the critical section.", "Lamport's rule 5"),
+        Leave = event("leave", &[Node, Index],
+            "A process leaves the critical section.", "Lamport's rule 3"),
+    }
+}
+
+checks! {
+    pub enum Invariant {
+        Exclusion = invariant("One inside at a time", "Mutual exclusion"),
+        Order = invariant("Granted in the order of the stamps", "Order of requests"),
+    }
+}
 
 const LOST: &str = "Nothing is sent again: whoever misses an answer waits for ever, and with \
                     Lamport's algorithm all that follows a lost message is held back.";
@@ -57,125 +83,39 @@ const GONE: &str = "Everybody must answer: while one is down nobody enters, and 
                     forgotten who waits does not come back.";
 const DISK: &str = "A process that cannot note that it has started ends.";
 
-const BEYOND: &[Beyond] = &[
-    beyond("loss", LOST),
-    beyond("drop", LOST),
-    beyond("cut", LOST),
-    beyond("partition", LOST),
-    beyond("crash", GONE),
-    beyond("kill", GONE),
-    beyond("wipe", GONE),
-    beyond("disk fails", DISK),
-    beyond("disk full", DISK),
-    beyond("disk tears", DISK),
-    beyond("disk corrupts", DISK),
-    beyond("disk lies", DISK),
+const BEYOND: &[UntoleratedFault] = &[
+    untolerated("loss", LOST),
+    untolerated("drop", LOST),
+    untolerated("cut", LOST),
+    untolerated("partition", LOST),
+    untolerated("crash", GONE),
+    untolerated("kill", GONE),
+    untolerated("wipe", GONE),
+    untolerated("disk fails", DISK),
+    untolerated("disk full", DISK),
+    untolerated("disk tears", DISK),
+    untolerated("disk corrupts", DISK),
+    untolerated("disk lies", DISK),
 ];
 
-/// Mutual exclusion.
-pub const DECLARATION: Declaration = Declaration {
-    name: "mutex",
+pub(super) const DECLARATION: Declaration = Declaration {
     title: "Mutual exclusion",
     version: 2,
-    source: "Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, Communications \
-         of the ACM 21(7), 1978; Ricart and Agrawala, An Optimal Algorithm for Mutual Exclusion \
-         in Computer Networks, Communications of the ACM 24(1), 1981",
-    epoch: "",
-    counted: &[],
-    service_epoch: "",
-    rack: "",
-    cells: crate::declare::LOG_CELLS,
-    roles: &[Role { prefix: 'n', name: "process" }, Role { prefix: 'c', name: "client" }],
-    services: &[],
+    source: "Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, \
+         Communications of the ACM 21(7), 1978; Ricart and Agrawala, An Optimal Algorithm for \
+         Mutual Exclusion in Computer Networks, Communications of the ACM 24(1), 1981",
+    roles: &[NodeKind { prefix: 'n', name: "process" }, NodeKind { prefix: 'c', name: "client" }],
     nodes: (2, 100),
-    states: &[
-        State { name: "outside", family: Family::Follows, shown: false },
-        State { name: "waiting", family: Family::Seeks, shown: true },
-        State { name: "inside", family: Family::Leads, shown: true },
-        State { name: "client", family: Family::Client, shown: false },
-    ],
-    messages: &[
-        message("request", Sign::Ask, "request"),
-        message("reply", Sign::Grant, "acknowledgement, permission"),
-        message("release", Sign::Pulse, "release"),
-        message("ask", Sign::Request, "client's request"),
-        message("answer", Sign::Reply, "answer"),
-    ],
-    events: &[
-        event("ask", &[Node, Index], "A process asks for the resource.", "Lamport's rule 1"),
-        event(
-            "reply",
-            &[Node, To, Index],
-            "Lamport: a process has queued a request. Ricart and Agrawala: it permits.",
-            "Lamport's rule 2",
-        ),
-        event(
-            "defer",
-            &[Node, To, Index],
-            "A process puts its permission off: it is inside, or waits since earlier.",
-            "Ricart and Agrawala",
-        ),
-        event("enter", &[Node, Index], "A process has the resource.", "Lamport's rule 5"),
-        event("leave", &[Node, Index], "A process releases it.", "Lamport's rule 3"),
-    ],
-    parameters: &[
-        choice(
-            "algorithm",
-            Unit::Choice(&["lamport", "ricart-agrawala"]),
-            "Whose algorithm the processes use.",
-        ),
-        parameter(
-            "stay",
-            Unit::Duration,
-            (50_000, 50_000),
-            (1, 600_000_000),
-            "How long a process stays inside.",
-        ),
-        parameter(
-            "client-timeout",
-            Unit::Duration,
-            (2_000_000, 2_000_000),
-            (1_000, 60_000_000),
-            "How long a client waits before it asks its process again.",
-        ),
-        parameter(
-            "client-tries",
-            Unit::Count,
-            (20, 20),
-            (1, 1_000),
-            "How often a client asks before it gives an operation up.",
-        ),
-    ],
-    operations: &[Operation {
-        name: "enter",
-        arguments: &[],
-        about: "The client's process enters and leaves; that is the answer.",
-    }],
-    orders: &[
-        Order {
-            name: "enter",
-            arguments: &[],
-            label: "Ask for the resource",
-            about: "It asks, enters, and leaves after its stay.",
-        },
-        Order {
-            name: "leave",
-            arguments: &[],
-            label: "Leave",
-            about: "It leaves at once, if it is inside.",
-        },
-    ],
+    states: State::TABLE,
+    events: Event::TABLE,
+    parameters: Config::TABLE,
+    operations: Op::TABLE,
+    orders: Admin::TABLE,
     bugs: Rule::TABLE,
-    checks: &[
-        Check { plain: "One inside at a time", formal: "Mutual exclusion" },
-        Check { plain: "Granted in the order of the stamps", formal: "Order of requests" },
-        Check { plain: "Assumptions hold", formal: "Assertions" },
-    ],
-    conditional: &[],
-    promises: &[],
-    starting_log: false,
+    checks: Invariant::TABLE,
     faults: FaultModel {
         beyond: BEYOND,
         live_while: "Every process is up and every message arrives.",
     },
+    ..Declaration::minimal("mutex", Kind::TABLE)
 };

@@ -1,8 +1,6 @@
 //! What processes and their clients send each other, and what is written to disk.
 
-use crate::kit::client::ClientReply;
-use crate::kit::unit::{Done, UnitRequest};
-use crate::process::{NodeId, RequestId, Wire};
+use crate::kit::*;
 
 /// When a request was made: Lamport's total order of events (1978, "Ordering the Events
 /// Totally"): by clock, then by process.
@@ -37,15 +35,26 @@ pub enum Body {
     Release(u64),
 }
 
+message_kinds! {
+    pub enum Kind {
+        Request = message("request", Sign::Ask, "request"),
+        Reply = message("reply", Sign::Grant, "acknowledgement, permission"),
+        Release = message("release", Sign::Pulse, "release"),
+        Ask = message("ask", Sign::Request, "client's request"),
+        Answer = message("answer", Sign::Reply, "answer"),
+    }
+}
+
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Channel(_, Body::Request(_)) => 0,
-            Message::Channel(_, Body::Reply(_)) => 1,
-            Message::Channel(_, Body::Release(_)) => 2,
-            Message::Ask(..) => 3,
-            Message::Answer(..) => 4,
-        }
+        let kind = match self {
+            Message::Channel(_, Body::Request(_)) => Kind::Request,
+            Message::Channel(_, Body::Reply(_)) => Kind::Reply,
+            Message::Channel(_, Body::Release(_)) => Kind::Release,
+            Message::Ask(..) => Kind::Ask,
+            Message::Answer(..) => Kind::Answer,
+        };
+        kind.index()
     }
     fn number(&self) -> u64 {
         match self {

@@ -2,20 +2,18 @@
 //! "Ordering the Events Totally") and Ricart and Agrawala's three (CACM 24(1), 1981) stand
 //! side by side; the switch between them is at the top of each handler.
 
+use super::declare::{Admin, Event, State};
 use super::message::{Body, Message, Stamp, Started};
-use super::{Algorithm, Config, Node, Rule, Timer, event};
+use super::{Algorithm, Config, Node, Rule, Timer};
 use crate::common::channel::Channels;
-use crate::kit::client::ClientReply;
-use crate::kit::unit::Done;
-use crate::process::{NodeId, Refusal, RequestId, Stored, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use crate::kit::*;
+use alloc::format;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// For whom a process enters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum UnitRequest {
+enum Requester {
     /// An operator's order.
     Told,
     /// A client's operation.
@@ -41,6 +39,14 @@ impl Want {
             Want::Waiting(stamp) | Want::Inside(stamp) => Some(stamp),
         }
     }
+
+    fn state(self) -> State {
+        match self {
+            Want::Nothing => State::Outside,
+            Want::Waiting(_) => State::Waiting,
+            Want::Inside(_) => State::Inside,
+        }
+    }
 }
 
 /// A process. Nothing of it survives a crash.
@@ -63,11 +69,75 @@ pub struct Server {
     /// Ricart and Agrawala: who is answered when this process leaves.
     pub(super) deferred: Vec<NodeId>,
     /// For whom it enters next; for the first it has asked already.
-    errands: Vec<UnitRequest>,
+    errands: Vec<Requester>,
     /// The last operation done for each client.
     done: Vec<RequestId>,
     /// How often it has been inside.
     pub(super) entered: u64,
+}
+
+impl Actor<Node> for Server {
+    fn boot(config: &Rc<Config>, disk: Disk<Started>, cx: &mut Context) -> Result<Self, BootError> {
+        Server::boot(config, disk, cx)
+    }
+
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
+        match message {
+            Message::Channel(number, body) => self.on_channel(from, *number, body, cx),
+            Message::Ask(id, _) => self.on_ask(from, *id, cx),
+            Message::Answer(..) => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
+        if timer == Timer::Leave {
+            self.leave(cx);
+        }
+    }
+
+    fn on_command(&mut self, command: u8, _: &[u64], cx: &mut Context) {
+        match Admin::at(command) {
+            Some(Admin::Enter) => self.told_to_enter(cx),
+            Some(Admin::Leave) => self.leave(cx),
+            None => {}
+        }
+    }
+
+    fn status(&self) -> NodeStatus {
+        self.want.state().status()
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let (heard, others) = (self.heard_from(), self.others());
+        let waiting = matches!(self.want, Want::Waiting(_));
+        let votes = waiting.then_some(Votes { have: heard, need: others, of: others });
+        let arc = matches!(self.want, Want::Inside(_)).then_some(Timer::Leave);
+        let asked = self.want.stamp().map_or("no".to_string(), |stamp| stamp.time.to_string());
+        let entry = |stamp: &Stamp| format!("{} {}", stamp.time, server_name(stamp.node));
+        let queue = self.queue.iter().map(entry).collect::<Vec<_>>().join(", ");
+        let deferred = self.deferred.iter().copied().map(server_name).collect::<Vec<_>>().join(" ");
+        let pending = if queue.is_empty() { &deferred } else { &queue };
+        let colon = if pending.is_empty() { "" } else { ": " };
+        let state = format!("time {}{colon}{pending}", self.clock);
+        Inspection { arc, votes, state, ..Inspection::default() }
+            .field("clock", self.clock)
+            .field("state", self.want.state().row().name)
+            .field("asked", asked)
+            .field("entered", self.entered)
+            .field("heard", format!("{heard} of {others}"))
+            .field("queue", queue)
+            .field("deferred", deferred)
+    }
+
+    fn heap_size(&self, _: Option<&Self>) -> usize {
+        self.channels.weight()
+            + size_of_val(&*self.queue)
+            + size_of_val(&*self.heard)
+            + size_of_val(&*self.awaits)
+            + size_of_val(&*self.deferred)
+            + size_of_val(&*self.errands)
+            + size_of_val(&*self.done)
+    }
 }
 
 impl Server {
@@ -75,12 +145,12 @@ impl Server {
     /// queue: it does not take part again (neither paper knows of crashes).
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Started>>,
+        disk: Disk<Started>,
         cx: &mut Context,
-    ) -> Result<Server, Refusal> {
+    ) -> Result<Server, BootError> {
         for stored in disk {
             if !matches!(stored, Stored::Torn) {
-                return Err(Refusal("it has forgotten who waits"));
+                return Err(BootError("it has forgotten who waits"));
             }
         }
         // Ricart and Agrawala's messages need not keep the order.
@@ -124,9 +194,9 @@ impl Server {
             Some(last) if *last == id => {
                 cx.send(client, Message::Answer(id, ClientReply::Result(Done)), self.started);
             }
-            _ if self.errands.contains(&UnitRequest::Asked(id)) => {}
+            _ if self.errands.contains(&Requester::Asked(id)) => {}
             _ => {
-                self.errands.push(UnitRequest::Asked(id));
+                self.errands.push(Requester::Asked(id));
                 self.next(cx);
             }
         }
@@ -134,7 +204,7 @@ impl Server {
 
     /// An operator wants it to enter.
     pub fn told_to_enter(&mut self, cx: &mut Context) {
-        self.errands.push(UnitRequest::Told);
+        self.errands.push(Requester::Told);
         self.next(cx);
     }
 
@@ -153,7 +223,7 @@ impl Server {
         self.clock += 1; // IR1
         let stamp = Stamp { time: self.clock, node: self.id };
         self.want = Want::Waiting(stamp);
-        cx.mark(event::REQUEST, None, 0, stamp.time);
+        cx.emit(Event::Request, None, 0, stamp.time);
         match self.config.algorithm {
             Algorithm::Lamport => self.enqueue(stamp),
             Algorithm::RicartAgrawala => {
@@ -187,7 +257,7 @@ impl Server {
             Body::Request(_) => {
                 self.enqueue(Stamp { time, node: from });
                 self.clock += 1;
-                cx.mark(event::REPLY, Some(from), 0, self.clock);
+                cx.emit(Event::Reply, Some(from), 0, self.clock);
                 self.say(from, Body::Reply(self.clock), cx);
             }
             Body::Reply(_) => {}
@@ -202,10 +272,10 @@ impl Server {
                 self.advance(*time);
                 let theirs = Stamp { time: *time, node: from };
                 if self.defers(theirs) {
-                    cx.mark(event::DEFER, Some(from), 0, *time);
+                    cx.emit(Event::Defer, Some(from), 0, *time);
                     self.deferred.push(from);
                 } else {
-                    cx.mark(event::REPLY, Some(from), 0, *time);
+                    cx.emit(Event::Reply, Some(from), 0, *time);
                     self.say(from, Body::Reply(0), cx);
                 }
             }
@@ -259,7 +329,7 @@ impl Server {
         }
         self.want = Want::Inside(mine);
         self.entered += 1;
-        cx.mark(event::ENTER, None, 0, mine.time);
+        cx.emit(Event::Enter, None, 0, mine.time);
         cx.set_timer(Timer::Leave, self.config.stay_us);
     }
 
@@ -289,7 +359,7 @@ impl Server {
         let Want::Inside(stamp) = self.want else { return };
         self.want = Want::Nothing;
         cx.cancel_timer(Timer::Leave);
-        cx.mark(event::LEAVE, None, 0, stamp.time);
+        cx.emit(Event::Leave, None, 0, stamp.time);
         match self.config.algorithm {
             Algorithm::Lamport => {
                 self.queue.retain(|known| known.node != self.id);
@@ -298,13 +368,13 @@ impl Server {
             }
             Algorithm::RicartAgrawala => {
                 for node in core::mem::take(&mut self.deferred) {
-                    cx.mark(event::REPLY, Some(node), 0, 0);
+                    cx.emit(Event::Reply, Some(node), 0, 0);
                     self.say(node, Body::Reply(0), cx);
                 }
             }
         }
         if !self.errands.is_empty()
-            && let UnitRequest::Asked(id) = self.errands.remove(0)
+            && let Requester::Asked(id) = self.errands.remove(0)
         {
             self.done.retain(|known| known.client != id.client);
             self.done.push(id);
@@ -336,22 +406,11 @@ impl Server {
 
     /// Whether what it asks for, or has, is for this operation.
     pub(super) fn serves(&self, id: RequestId) -> bool {
-        self.errands.first() == Some(&UnitRequest::Asked(id))
+        self.errands.first() == Some(&Requester::Asked(id))
     }
 
     /// How many others there are.
     pub(super) fn others(&self) -> u16 {
         self.heard.len() as u16 - 1
-    }
-
-    /// About how many bytes it owns on the heap.
-    pub(super) fn weight(&self) -> usize {
-        self.channels.weight()
-            + size_of_val(&*self.queue)
-            + size_of_val(&*self.heard)
-            + size_of_val(&*self.awaits)
-            + size_of_val(&*self.deferred)
-            + size_of_val(&*self.errands)
-            + size_of_val(&*self.done)
     }
 }

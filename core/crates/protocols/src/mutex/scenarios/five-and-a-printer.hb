@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 780
 # summary: How a queue is kept that nobody keeps.
-# keywords: 
+# keywords: mutual exclusion, Lamport's algorithm, critical section, Lamport clock
 # digest: 6680966bd55c5bfb (world 3, mutex 2)
 
 scenario "Five processes and one printer"

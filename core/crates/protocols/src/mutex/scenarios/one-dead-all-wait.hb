@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 800
 # summary: Why mutual exclusion by unanimity does not outlive a crash.
-# keywords: 
+# keywords: mutual exclusion, liveness, crash, fault tolerance
 # digest: 274a580a32402b23 (world 3, mutex 2)
 
 scenario "One is dead, and all wait"

@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 820
 # summary: What Lamport's algorithm takes from channels that keep the order.
-# keywords: 
+# keywords: mutual exclusion, FIFO channel, message reordering, Lamport's algorithm
 # digest: a454b45e1440bc63 (world 3, mutex 2)
 
 scenario "A request overtaken"

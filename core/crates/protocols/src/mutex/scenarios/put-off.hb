@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 790
 # summary: How one message does the work of two.
-# keywords: 
+# keywords: mutual exclusion, Ricart-Agrawala, deferred reply, message complexity
 # digest: 561caf7ca96c4881 (world 3, mutex 2)
 
 scenario "A reply put off"

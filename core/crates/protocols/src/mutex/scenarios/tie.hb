@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 810
 # summary: Why a clock orders events only together with names.
-# keywords: 
+# keywords: mutual exclusion, tie-breaking, Lamport timestamp, total order
 # digest: 96ff7e438b084b69 (world 3, mutex 2)
 
 scenario "Two with the same number"

@@ -1,9 +1,10 @@
-//! Both algorithms as their papers count and order them, and each mistake caught.
+//! Both algorithms as their papers count and order them.
 
-mod bugs;
 mod random;
 
-use crate::testing::{play, violated};
+use super::declare::Event;
+use crate::kit::TraceEvent;
+use crate::testing::{play, random_runs_find, violated};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -11,9 +12,7 @@ use happens_before::run::{Counts, Run};
 
 /// Who entered, in the order of time, with the time of its request.
 fn entries(run: &Run) -> Vec<(u16, u32)> {
-    let enter = |event: &&crate::world::Event| {
-        event.what == crate::world::What::Mark && event.sub == super::event::ENTER
-    };
+    let enter = |event: &&TraceEvent| Event::of(event) == Some(Event::Enter);
     run.events().iter().filter(enter).map(|event| (event.node.0 + 1, event.b)).collect()
 }
 
@@ -106,4 +105,9 @@ fn a_client_that_asks_again_enters_once() {
         assert_eq!(entries(&run).len(), 1);
         assert_eq!(run.world().members.judged().answers, 1);
     }
+}
+
+#[test]
+fn random_runs_find_each_bug() {
+    random_runs_find("mutex", super::Rule::TABLE, 0..200);
 }

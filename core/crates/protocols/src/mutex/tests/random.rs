@@ -2,15 +2,16 @@
 //! over, and grants agree with a brute-force reading of Lamport's condition II on the trace.
 
 use super::{play, violated};
-use crate::mutex::event;
-use crate::world::{Event, NONE, What};
+use crate::kit::TraceEvent;
+use crate::mutex::declare::Event;
+use crate::world::{NONE, What};
 use alloc::vec::Vec;
 use happens_before::explore::random_text_of;
 use happens_before::run::Run;
 
 /// For each event the events that happened before it, as bits: by program order at a node and
 /// from send to receive, nothing else (Lamport 1978).
-fn pasts(events: &[Event], nodes: usize) -> Vec<Vec<u64>> {
+fn pasts(events: &[TraceEvent], nodes: usize) -> Vec<Vec<u64>> {
     let words = events.len().div_ceil(64);
     let mut last: Vec<Option<usize>> = alloc::vec![None; nodes];
     let mut pasts: Vec<Vec<u64>> = Vec::new();
@@ -34,10 +35,10 @@ fn pasts(events: &[Event], nodes: usize) -> Vec<Vec<u64>> {
 
 /// Requests with the events of asking and of entering, none if that has not come.
 fn requests(run: &Run) -> Vec<(usize, Option<usize>)> {
-    let is = |event: &Event, sub: u8| event.what == What::Mark && event.sub == sub;
-    let asked = run.events().iter().enumerate().filter(|(_, e)| is(e, event::REQUEST));
-    let entered = |ask: &Event| {
-        let of = |e: &Event| is(e, event::ENTER) && e.node == ask.node && e.b == ask.b;
+    let is = |event: &TraceEvent, kind| Event::of(event) == Some(kind);
+    let asked = run.events().iter().enumerate().filter(|(_, e)| is(e, Event::Request));
+    let entered = |ask: &TraceEvent| {
+        let of = |e: &TraceEvent| is(e, Event::Enter) && e.node == ask.node && e.b == ask.b;
         run.events().iter().position(of)
     };
     asked.map(|(id, ask)| (id, entered(ask))).collect()

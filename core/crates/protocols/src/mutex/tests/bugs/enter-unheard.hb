@@ -1,0 +1,6 @@
+protocol mutex with bug enter-unheard
+nodes 2
+at 100ms tell n1 n2 enter
+end 3s
+
+expect violated one inside at a time

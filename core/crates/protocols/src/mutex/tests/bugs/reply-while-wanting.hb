@@ -1,0 +1,8 @@
+protocol mutex with bug reply-while-wanting
+nodes 2
+set algorithm ricart-agrawala
+at 100ms tell n1 n2 enter
+end 3s
+
+expect violated one inside at a time
+expect violated granted in the order of the stamps
