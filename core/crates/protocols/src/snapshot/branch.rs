@@ -1,16 +1,13 @@
 //! A branch of the bank: a process of Chandy and Lamport's paper, whose state is its money. The
 //! two rules of §3.2 stand in `record` (marker-sending) and in `on_marker` (marker-receiving).
 
+use super::declare::{Admin, Event, Op, State};
 use super::message::{Body, Message, Opened, Report};
-use super::{Config, Node, Rule, Timer, event};
+use super::{Config, Node, Rule, Timer};
 use crate::common::channel::Channels;
-use crate::kit::client::ClientReply;
-use crate::kit::unit::{Done, UnitRequest};
-use crate::process::{NodeId, Refusal, RequestId, Stored, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use crate::kit::*;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// Without the rules `MarkerFirst` and `RecordAtOnce`: how long that is put off, µs.
 const PUT_OFF_US: u64 = 20_000;
@@ -90,17 +87,82 @@ pub struct Branch {
     appointment: Option<(u64, u64)>,
 }
 
+impl Actor<Node> for Branch {
+    fn boot(config: &Rc<Config>, disk: Disk<Opened>, cx: &mut Context) -> Result<Self, BootError> {
+        Branch::boot(config, disk, cx)
+    }
+
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
+        Branch::on_message(self, from, message, cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
+        match timer {
+            Timer::PutOff => self.on_put_off(cx),
+            Timer::Appointed => self.on_appointed(cx),
+            Timer::Retry => {}
+        }
+    }
+
+    fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context) {
+        match (Admin::at(command), arguments) {
+            (Some(Admin::Snapshot), _) => self.begin(cx),
+            (Some(Admin::Transfer), &[to, amount]) => self.transfer(NodeId(to as u16), amount, cx),
+            _ => {}
+        }
+    }
+
+    fn status(&self) -> NodeStatus {
+        let state = if self.open.is_empty() { State::Branch } else { State::Recording };
+        state.in_epoch(self.last)
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let recorded = self.open.last().or(self.complete.last()).map(sum);
+        let total = self.collected.map(|collected| collected.total.to_string());
+        let state = match &recorded {
+            Some(recorded) => alloc::format!("{}, recorded {recorded}", self.balance),
+            None => self.balance.to_string(),
+        };
+        Inspection::showing(state)
+            .field("balance", self.balance)
+            .field("snapshot", self.last)
+            .field("recorded", recorded.as_deref().unwrap_or("nothing"))
+            .field("recording", if self.open.is_empty() { "no" } else { "yes" })
+            .field("total", total.as_deref().unwrap_or("none"))
+    }
+
+    fn heap_size(&self, _: Option<&Self>) -> usize {
+        let recordings = self.open.iter().chain(&self.complete);
+        let channels = recordings.map(|recording| {
+            size_of_val(&*recording.channels)
+                + recording.channels.iter().map(|c| size_of_val(&*c.transfers)).sum::<usize>()
+        });
+        self.channels.weight() + channels.sum::<usize>()
+    }
+}
+
+/// "90 and 10 and 5": what was in a branch, and what came along its channels.
+fn sum(recording: &Recording) -> String {
+    let mut out = recording.balance.to_string();
+    for amount in recording.channels.iter().flat_map(|channel| &channel.transfers) {
+        out.push_str(" and ");
+        out.push_str(&amount.to_string());
+    }
+    out
+}
+
 impl Branch {
     /// Opens the branch. One that finds on its disk that it has been open before has lost its
     /// money and its part in every snapshot: it does not open again (the paper knows no crashes).
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Opened>>,
+        disk: Disk<Opened>,
         cx: &mut Context,
-    ) -> Result<Branch, Refusal> {
+    ) -> Result<Branch, BootError> {
         for stored in disk {
             if !matches!(stored, Stored::Torn) {
-                return Err(Refusal("it has forgotten what it had"));
+                return Err(BootError("it has forgotten what it had"));
             }
         }
         let servers = cx.servers();
@@ -147,19 +209,19 @@ impl Branch {
                     }
                 }
             }
-            Message::Request(id, errand) => self.on_request(from, *id, errand, cx),
+            Message::Request(id, errand) => self.on_client_request(from, *id, errand, cx),
             Message::Reply(..) => {}
         }
     }
 
-    fn on_request(
+    fn on_client_request(
         &mut self,
         client: NodeId,
         id: RequestId,
         errand: &UnitRequest,
         cx: &mut Context,
     ) {
-        if &*errand.word == "snapshot" {
+        if &*errand.word == Op::Snapshot.row().name {
             self.begin(cx);
         } else {
             let amount = cx.random(1, self.config.money.max(1));
@@ -178,7 +240,7 @@ impl Branch {
         let amount = amount.min(self.balance);
         self.balance -= amount;
         let number = self.say(to, Body::Transfer(amount), cx);
-        cx.mark(event::TRANSFER, Some(to), amount, number);
+        cx.emit(Event::Transfer, Some(to), amount, number);
     }
 
     /// Why a transfer would move no money, if that is so.
@@ -191,7 +253,7 @@ impl Branch {
 
     fn on_transfer(&mut self, from: NodeId, number: u64, amount: u64, cx: &mut Context) {
         self.balance += amount;
-        cx.mark(event::RECEIVE, Some(from), amount, number);
+        cx.emit(Event::Receive, Some(from), amount, number);
         // A channel's state is what came along it after the process was recorded and before the
         // marker came (§3.2).
         let records = self.config.rules.is_on(Rule::RecordChannels);
@@ -207,7 +269,7 @@ impl Branch {
         self.begun += 1;
         // No two branches ever choose the same number.
         let snapshot = (self.begun - 1) * u64::from(self.servers) + u64::from(self.id.0) + 1;
-        cx.mark(event::SNAPSHOT, None, 0, snapshot);
+        cx.emit(Event::Snapshot, None, 0, snapshot);
         self.collecting.push(Collected { snapshot, parts: 0, total: 0 });
         if self.config.rules.is_on(Rule::Markers) {
             self.record(snapshot, None, cx);
@@ -223,7 +285,7 @@ impl Branch {
     /// Records the state of the process. Marker-sending rule (§3.2): along each of its channels
     /// it sends one marker, after it has recorded and before it sends anything else there.
     fn record(&mut self, snapshot: u64, marker_from: Option<NodeId>, cx: &mut Context) {
-        cx.mark(event::RECORD, marker_from, self.balance, snapshot);
+        cx.emit(Event::Record, marker_from, self.balance, snapshot);
         self.last = snapshot;
         let markers = self.config.rules.is_on(Rule::Markers);
         // The channel along which the first marker came is empty: all that was sent there before
@@ -286,7 +348,7 @@ impl Branch {
     fn complete(&mut self, cx: &mut Context) {
         while let Some(place) = self.open.iter().position(Recording::is_complete) {
             let done = self.open.remove(place);
-            cx.mark(event::COMPLETE, None, done.balance + done.on_the_way(), done.snapshot);
+            cx.emit(Event::Complete, None, done.balance + done.on_the_way(), done.snapshot);
             let report = Report {
                 snapshot: done.snapshot,
                 balance: done.balance,
@@ -310,7 +372,7 @@ impl Branch {
         collected.total += report.balance + report.on_the_way;
         if collected.parts == self.servers {
             let collected = self.collecting.remove(place);
-            cx.mark(event::TOTAL, None, collected.total, collected.snapshot);
+            cx.emit(Event::Total, None, collected.total, collected.snapshot);
             self.collected = Some(collected);
         }
     }
@@ -327,15 +389,5 @@ impl Branch {
         if let Some((snapshot, _)) = self.appointment.take() {
             self.record(snapshot, None, cx);
         }
-    }
-
-    /// About how many bytes it owns on the heap.
-    pub(super) fn weight(&self) -> usize {
-        let recordings = self.open.iter().chain(&self.complete);
-        let channels = recordings.map(|recording| {
-            size_of_val(&*recording.channels)
-                + recording.channels.iter().map(|c| size_of_val(&*c.transfers)).sum::<usize>()
-        });
-        self.channels.weight() + channels.sum::<usize>()
     }
 }

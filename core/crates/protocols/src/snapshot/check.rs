@@ -2,15 +2,11 @@
 //! of it is judged by what this check itself has seen leave and arrive, channel by channel;
 //! what branches recorded is only compared with it.
 
-use super::declare::check;
-use super::{Body, Branch, Message, Node, Recording, event};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
-use crate::process::{Effect, EffectOf, Mark, NodeId};
-use crate::world::Kernel;
+use super::declare::{Event, Invariant};
+use super::{Body, Branch, Message, Node, Recording};
+use crate::kit::*;
+use crate::process::Mark;
 use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
 
 /// What went along one channel: number and amount of each transfer.
 #[derive(Clone, Debug, Default)]
@@ -59,13 +55,13 @@ fn name(node: usize) -> String {
     format!("n{}", node + 1)
 }
 
-fn found_at(check: u8, nodes: [usize; 2], number: u64, statement: String) -> Violation {
+fn found_at(check: Invariant, nodes: [usize; 2], number: u64, statement: String) -> Violation {
     let of = |node: usize| NodeId(node as u16);
     let nodes: Vec<NodeId> = nodes.into_iter().map(of).collect();
-    Violation { nodes, index: number, ..Violation::at_node(check, of(0), statement) }
+    Violation { nodes, index: number, ..check.violated_at(of(0), statement) }
 }
 
-impl Check<Node> for Invariants {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         let servers = usize::from(servers);
         Invariants {
@@ -148,12 +144,12 @@ impl Invariants {
     }
 
     fn marked(&mut self, at: usize, branch: &Branch, mark: &Mark, found: &mut Vec<Violation>) {
-        match (mark.event, mark.peer) {
-            (event::RECEIVE, Some(from)) => {
+        match (Event::at(mark.event), mark.peer) {
+            (Some(Event::Receive), Some(from)) => {
                 self.receives(from.index(), at, mark.index, mark.epoch);
             }
-            (event::RECORD, _) => self.records(at, mark.index, mark.epoch, found),
-            (event::COMPLETE, _) => {
+            (Some(Event::Record), _) => self.records(at, mark.index, mark.epoch, found),
+            (Some(Event::Complete), _) => {
                 let done = branch.complete.iter().find(|done| done.snapshot == mark.index);
                 if let Some(done) = done {
                     self.check_recorded(at, done, found);
@@ -181,7 +177,7 @@ impl Invariants {
                 name(at),
                 place.balance
             );
-            found.push(found_at(check::STATE, [at, at], number, statement));
+            found.push(found_at(Invariant::State, [at, at], number, statement));
         }
         let of = self.taken.iter().position(|taken| taken.number == number);
         let of = of.unwrap_or_else(|| {
@@ -213,7 +209,7 @@ impl Invariants {
                 name(to),
                 name(from)
             );
-            found.push(found_at(check::CONSISTENT, [from, to], taken.number, statement));
+            found.push(found_at(Invariant::Consistent, [from, to], taken.number, statement));
         }
     }
 
@@ -248,7 +244,7 @@ impl Invariants {
                     name(at),
                     amounts(&on_the_way)
                 );
-                found.push(found_at(check::STATE, [from, at], done.snapshot, statement));
+                found.push(found_at(Invariant::State, [from, at], done.snapshot, statement));
                 return;
             }
         }
@@ -275,7 +271,7 @@ impl Invariants {
                 "Snapshot {} shows {total}, and the bank has {}.",
                 done.snapshot, self.money
             );
-            found.push(found_at(check::CONSERVED, [at, at], done.snapshot, statement));
+            found.push(found_at(Invariant::Conserved, [at, at], done.snapshot, statement));
         }
     }
 }

@@ -1,8 +1,6 @@
 //! What the bank's branches and their clients send each other, and what is written to disk.
 
-use crate::kit::client::ClientReply;
-use crate::kit::unit::{Done, UnitRequest};
-use crate::process::{RequestId, Wire};
+use crate::kit::*;
 
 /// A message; between branches with its number on its channel.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -39,17 +37,28 @@ pub struct Report {
     pub on_the_way: u64,
 }
 
-/// Indexes of the declaration's messages.
+message_kinds! {
+    pub enum Kind {
+        Transfer = message("transfer", Sign::Carry, "money"),
+        Marker = message("marker", Sign::Ask, "marker"),
+        Report = message("report", Sign::Grant, "what was recorded"),
+        Appointment = message("appointment", Sign::Pulse, "record at this time"),
+        Request = message("request", Sign::Request, "request"),
+        Reply = message("reply", Sign::Reply, "reply"),
+    }
+}
+
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Channel(_, Body::Transfer(_)) => 0,
-            Message::Channel(_, Body::Marker(_)) => 1,
-            Message::Channel(_, Body::Report(_)) => 2,
-            Message::Channel(_, Body::Appointment(..)) => 3,
-            Message::Request(..) => 4,
-            Message::Reply(..) => 5,
-        }
+        let kind = match self {
+            Message::Channel(_, Body::Transfer(_)) => Kind::Transfer,
+            Message::Channel(_, Body::Marker(_)) => Kind::Marker,
+            Message::Channel(_, Body::Report(_)) => Kind::Report,
+            Message::Channel(_, Body::Appointment(..)) => Kind::Appointment,
+            Message::Request(..) => Kind::Request,
+            Message::Reply(..) => Kind::Reply,
+        };
+        kind.index()
     }
     fn epoch(&self) -> u64 {
         match self {

@@ -1,7 +1,7 @@
 # chapter: Global snapshots
 # position: 860
 # summary: Why clocks do not make a snapshot.
-# keywords: 
+# keywords: distributed snapshot, clock skew, inconsistent cut, wall clock
 # digest: a7a5c4f325622e9b (world 3, snapshot 1)
 
 scenario "Everybody at noon"

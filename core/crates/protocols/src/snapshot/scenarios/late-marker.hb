@@ -1,7 +1,7 @@
 # chapter: Global snapshots
 # position: 850
 # summary: How a cut comes about in which something arrives that was never sent.
-# keywords: 
+# keywords: Chandy-Lamport, marker, inconsistent cut, distributed snapshot
 # digest: 3840768f87c1f491 (world 3, snapshot 1)
 
 scenario "The marker comes second"

@@ -1,7 +1,7 @@
 # chapter: Global snapshots
 # position: 830
 # summary: How to photograph a bank that does not stand still.
-# keywords: 
+# keywords: Chandy-Lamport, distributed snapshot, consistent cut, marker, global state
 # digest: 162137b970cbf227 (world 3, snapshot 1)
 
 scenario "Money in flight"

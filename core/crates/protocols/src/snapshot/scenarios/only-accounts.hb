@@ -1,7 +1,7 @@
 # chapter: Global snapshots
 # position: 840
 # summary: Why the state of a system is more than the states of its processes.
-# keywords: 
+# keywords: Chandy-Lamport, channel state, in-flight message, global state
 # digest: 157dad042e388317 (world 3, snapshot 1)
 
 scenario "Only the accounts"

@@ -2,8 +2,8 @@
 //! reachability and by enumeration, against what `Run::cuts` and the checks say.
 
 use super::{play, violated};
-use crate::snapshot::event;
-use crate::world::{Event, What};
+use crate::kit::TraceEvent;
+use crate::snapshot::declare::Event;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -11,24 +11,24 @@ use happens_before::run::Run;
 
 /// The computation that a snapshot looks at: what branches send, take and record. By node, the
 /// places in the list.
-fn computation(run: &Run) -> Vec<(u32, Event)> {
-    let is_part = |event: &Event| {
-        let of = [event::TRANSFER, event::RECEIVE, event::RECORD];
-        event.what == What::Mark && of.contains(&event.sub)
+fn computation(run: &Run) -> Vec<(u32, TraceEvent)> {
+    let is_part = |event: &TraceEvent| {
+        let of = [Event::Transfer, Event::Receive, Event::Record];
+        Event::of(event).is_some_and(|kind| of.contains(&kind))
     };
     (0..).zip(run.events().iter().copied()).filter(|(_, event)| is_part(event)).collect()
 }
 
 /// For each event those that happened before it, as a list of truths.
-fn pasts(events: &[(u32, Event)]) -> Vec<Vec<bool>> {
+fn pasts(events: &[(u32, TraceEvent)]) -> Vec<Vec<bool>> {
     let mut pasts: Vec<Vec<bool>> = Vec::new();
     for (place, (_, event)) in events.iter().enumerate() {
         let mut past = alloc::vec![false; events.len()];
         let earlier = events[..place].iter();
         let at_node = earlier.clone().rposition(|(_, other)| other.node == event.node);
         let sent = earlier.clone().rposition(|(_, other)| {
-            event.sub == event::RECEIVE
-                && other.sub == event::TRANSFER
+            event.sub == Event::Receive.index()
+                && other.sub == Event::Transfer.index()
                 && (other.node, other.peer, other.b) == (event.peer, event.node, event.b)
         });
         for before in at_node.into_iter().chain(sent) {
@@ -42,7 +42,7 @@ fn pasts(events: &[(u32, Event)]) -> Vec<Vec<bool>> {
 
 /// Whether a cut is closed: with an event all that happened before it lies before the cut. A cut
 /// is for each node its last event in it, as a place in the list.
-fn is_closed(cut: &[Option<usize>], events: &[(u32, Event)], pasts: &[Vec<bool>]) -> bool {
+fn is_closed(cut: &[Option<usize>], events: &[(u32, TraceEvent)], pasts: &[Vec<bool>]) -> bool {
     let inside = |place: usize| cut[events[place].1.node.index()].is_some_and(|last| place <= last);
     let whole = |last: usize| (0..events.len()).all(|place| !pasts[last][place] || inside(place));
     cut.iter().flatten().all(|&last| whole(last))
@@ -103,7 +103,7 @@ fn the_recorded_cut_is_one_of_all_consistent_ones() {
     let mut all = 0;
     for seed in (0..20).step_by(2) {
         let run = play(&small(seed, ""));
-        let events: Vec<(u32, Event)> = computation(&run).into_iter().take(40).collect();
+        let events: Vec<(u32, TraceEvent)> = computation(&run).into_iter().take(40).collect();
         let pasts = pasts(&events);
         let of = |node: u16| -> Vec<Option<usize>> {
             let places = (0..events.len()).filter(|&place| events[place].1.node.0 == node);
@@ -120,11 +120,11 @@ fn the_recorded_cut_is_one_of_all_consistent_ones() {
                 let backwards = (0..events.len()).any(|taken| {
                     let (_, event) = events[taken];
                     let sent = events.iter().position(|(_, other)| {
-                        other.sub == event::TRANSFER
+                        other.sub == Event::Transfer.index()
                             && (other.node, other.peer, other.b)
                                 == (event.peer, event.node, event.b)
                     });
-                    event.sub == event::RECEIVE
+                    event.sub == Event::Receive.index()
                         && inside(taken)
                         && sent.is_none_or(|sent| !inside(sent))
                 });

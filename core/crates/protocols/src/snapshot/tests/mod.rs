@@ -1,9 +1,8 @@
-//! Snapshots as the paper has them: consistent, with what was on its way; each mistake caught.
+//! Snapshots as the paper has them: consistent, with what was on its way.
 
-mod bugs;
 mod cuts;
 
-use crate::testing::{field, play, violated};
+use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;
 use alloc::vec::Vec;
 
@@ -64,4 +63,9 @@ fn snapshots_do_not_disturb_each_other() {
     assert_eq!(numbers, [1, 2, 3, 5]);
     assert!(cuts.iter().all(|cut| cut.complete && cut.is_consistent()));
     assert_eq!(field(&run, "n3", "total"), "400");
+}
+
+#[test]
+fn random_runs_find_each_bug() {
+    random_runs_find("snapshot", super::Rule::TABLE, 0..200);
 }

@@ -1,0 +1,10 @@
+# The transfer leaves after n1 has recorded its state, and arrives before the marker.
+protocol snapshot with bug marker-late
+nodes 2
+latency 20ms
+at 100ms tell n1 snapshot
+at 105ms tell n1 transfer n2 10
+end 1s
+
+expect violated the cut is consistent
+expect violated no money is made or lost
