@@ -1,16 +1,12 @@
 //! What the stamps must say, against what really happened before, which the checks follow on
 //! their own: with a vector for each event, by the numbers that messages carry for them.
 
-use super::declare::check;
+use super::declare::Invariant;
 use super::{ClockKind, Conclusion, Node, Record, Stamp};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
-use crate::process::{EffectOf, NodeId};
+use crate::kit::*;
 use crate::scenario::Span;
-use crate::world::{Kernel, WALL_START_US};
+use crate::world::WALL_START_US;
 use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 use core::cmp::Ordering;
 use happens_before_primitives::clocks::VectorClock;
 use litemap::LiteMap;
@@ -76,7 +72,7 @@ impl Checks {
                     process.events,
                     node.0 + 1,
                 );
-                found.push(violation(check::CONDITION, node, from, statement));
+                found.push(violation(Invariant::Condition, node, from, statement));
             }
         }
         // Only vectors claim to tell; an order of numbers is read into them at one's own risk.
@@ -114,7 +110,7 @@ impl Checks {
             known.sent,
             known.from.0 + 1,
         );
-        found.push(violation(check::STRONG, node, known.from, statement));
+        found.push(violation(Invariant::Strong, node, known.from, statement));
     }
 
     /// The bounds of Kulkarni et al. 2014: l is not behind the wall clock, and ahead of it by no
@@ -151,7 +147,7 @@ impl Checks {
             return;
         };
         let statement = format!("The hybrid clock of n{} {said}.", node.0 + 1);
-        found.push(violation(check::BOUND, node, node, statement));
+        found.push(violation(Invariant::Bound, node, node, statement));
     }
 }
 
@@ -159,15 +155,15 @@ fn span(us: i64) -> Span {
     Span(us.unsigned_abs())
 }
 
-fn violation(check: u8, node: NodeId, from: NodeId, statement: String) -> Violation {
+fn violation(check: Invariant, node: NodeId, from: NodeId, statement: String) -> Violation {
     let mut nodes = alloc::vec![node];
     if from != node {
         nodes.push(from);
     }
-    Violation { nodes, ..Violation::at_node(check, node, statement) }
+    Violation { nodes, ..check.violated_at(node, statement) }
 }
 
-impl Check<Node> for Checks {
+impl Checker<Node> for Checks {
     fn new(servers: u16) -> Checks {
         let lanes = alloc::vec![Lane::default(); usize::from(servers)];
         Checks { lanes, skew_us: None, alike: LiteMap::new(), forgotten: 0 }

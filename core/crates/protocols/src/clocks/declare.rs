@@ -1,192 +1,150 @@
-//! What the processes say of themselves: names, numbers, sentences. Order matters: indexes are
-//! used.
+//! What the protocol declares: parameters, states, events, checks and its fault model.
 
-use super::Rule;
-use crate::declare::{
-    Beyond, Check, Declaration, Family, FaultModel, Field, Given, OFF_ON, Order, OrderArgument,
-    Promise, Role, Sign, State, Unit, choice, conditional, event, message, parameter, promise,
-};
+use super::{ClockKind, Rule, Rules};
+use crate::kit::Field::{From, Index, Node, To};
+use crate::kit::Synchrony::{Asynchronous, Synchronous};
+use crate::kit::*;
 
-/// Indexes of `DECLARATION.events`.
-pub mod event {
-    /// A message is sent.
-    pub const SEND: u8 = 0;
-    /// A message is received.
-    pub const RECEIVE: u8 = 1;
-    /// Something that concerns nobody else.
-    pub const LOCAL: u8 = 2;
-    /// By its stamp the sending came after the receiver's event before.
-    pub const FOLLOWS: u8 = 3;
-    /// By its stamp it came before that.
-    pub const OLD: u8 = 4;
-    /// By its stamp neither.
-    pub const CONCURRENT: u8 = 5;
-    /// The stamp is from too far in the future.
-    pub const REFUSE: u8 = 6;
+choices! {
+    /// The words of `set clock`. The released `ClockKind` has its variants in another order.
+    enum Clock {
+        Lamport = "lamport",
+        Vector = "vector",
+        Hlc = "hlc",
+        Wall = "wall",
+    }
 }
 
-/// Indexes of `DECLARATION.orders`.
-pub mod order {
-    /// To another process.
-    pub const SEND: u8 = 0;
+impl Setting for ClockKind {
+    fn read(values: &[(u64, u64)], setup: &Setup) -> Self {
+        match Clock::read(values, setup) {
+            Clock::Lamport => ClockKind::Lamport,
+            Clock::Vector => ClockKind::Vector,
+            Clock::Hlc => ClockKind::Hlc,
+            Clock::Wall => ClockKind::Wall,
+        }
+    }
 }
 
-/// Indexes of `DECLARATION.checks`.
-pub mod check {
-    /// a → b gives a smaller stamp.
-    pub const CONDITION: u8 = 0;
-    /// What is concluded from stamps is true.
-    pub const STRONG: u8 = 1;
-    /// A hybrid clock stays near the wall.
-    pub const BOUND: u8 = 2;
+config! {
+    /// The parameters and rules of a run.
+    #[derive(Clone, Copy, Debug, Hash)]
+    pub struct Config {
+        pub(super) clock: ClockKind = choice(
+            "clock", Clock::TABLE, "Which kind of clock gives events their timestamps."),
+        pub(super) storage: bool = switch("storage", "Whether a process keeps its clock on disk."),
+        pub(super) chatter_us: u64 = duration("chatter", 0, 0..=secs(60), Scale::MinLatency,
+            "The average time between a process's spontaneous events; 0 turns them off."),
+        pub(super) max_offset_us: u64 = duration(
+            "max-offset", ms(500), 0..=secs(3_600), Scale::MaxLatencies(1),
+            "A process refuses a hybrid timestamp that is further ahead of its wall clock."),
+        pub(super) rules: Rules,
+    }
 }
 
-/// Places of the parameters.
-pub mod parameter {
-    /// Which clock.
-    pub const CLOCK: usize = 0;
-    /// Whether it stands on the disk.
-    pub const STORAGE: usize = 1;
-    /// How often a process talks.
-    pub const CHATTER: usize = 2;
-    /// How far a stamp may be ahead.
-    pub const MAX_OFFSET: usize = 3;
+states! {
+    pub enum State {
+        Process = state("process", Family::Follows),
+    }
 }
 
-use Field::{From, Index, Node, To};
+message_kinds! {
+    pub enum Kind {
+        Message = message("message", Sign::Carry, "message"),
+    }
+}
 
-const CLOCK: Unit = Unit::Choice(&["lamport", "vector", "hlc", "wall"]);
+commands! {
+    pub enum Admin {
+        Send = command("send", &[CommandArgument::Node], "Send a message to {n}",
+            "The process sends a timestamped message to another process."),
+        Local = command("event", &[], "Do something", "The process has a local event."),
+    }
+}
 
-const fn kept(check: &'static str, given: Given) -> Promise {
-    promise(check, given, "asynchronous")
+events! {
+    pub enum Event {
+        Send = event("send", &[Node, To, Index], "A process sends a timestamped message.", "IR1"),
+        Receive = event("receive", &[Node, From, Index], "A process receives a message.", "IR2"),
+        Local = event("local", &[Node, Index], "A process has a local event.", "IR1"),
+        Follows = event("follows", &[Node, From, Index],
+            "The timestamps say that the message was sent after the receiver's last event.", ""),
+        Old = event("old", &[Node, From, Index],
+            "The timestamps say that the message was sent before the receiver's last event.", ""),
+        Concurrent = event("concurrent", &[Node, From, Index],
+            "The timestamps do not order the send and the receiver's last event.", ""),
+        Refuse = event("refuse", &[Node, From],
+            "A process refuses a message whose timestamp is too far in the future.", ""),
+    }
+}
+
+checks! {
+    pub enum Invariant {
+        Condition = invariant("A cause has the smaller stamp", "Clock condition"),
+        Strong = invariant("Stamps tell order from concurrency", "Strong clock condition"),
+        Bound = invariant("Stamps stay near the wall clock", "HLC bound"),
+    }
 }
 
 /// Wall clocks promise nothing: that is why there are logical ones. How near a hybrid clock is to
 /// the wall depends on wall clocks that behave. A clock in memory lasts as long as its process.
 const PROMISES: &[Promise] = &[
-    kept("Clock condition", &[("clock", "lamport"), ("storage", "on")]),
-    kept("Clock condition", &[("clock", "lamport")]).crash_stop(),
-    kept("Clock condition", &[("clock", "vector"), ("storage", "on")]),
-    kept("Clock condition", &[("clock", "vector")]).crash_stop(),
-    kept("Clock condition", &[("clock", "hlc"), ("storage", "on")]),
-    kept("Clock condition", &[("clock", "hlc")]).crash_stop(),
-    kept("Strong clock condition", &[("clock", "vector"), ("storage", "on")]),
-    kept("Strong clock condition", &[("clock", "vector")]).crash_stop(),
-    promise("HLC bound", &[("clock", "hlc")], "synchronous"),
-    kept("Assertions", &[]),
+    Invariant::Condition.promised(&[("clock", "lamport"), ("storage", "on")], Asynchronous),
+    Invariant::Condition.promised(&[("clock", "lamport")], Asynchronous).crash_stop(),
+    Invariant::Condition.promised(&[("clock", "vector"), ("storage", "on")], Asynchronous),
+    Invariant::Condition.promised(&[("clock", "vector")], Asynchronous).crash_stop(),
+    Invariant::Condition.promised(&[("clock", "hlc"), ("storage", "on")], Asynchronous),
+    Invariant::Condition.promised(&[("clock", "hlc")], Asynchronous).crash_stop(),
+    Invariant::Strong.promised(&[("clock", "vector"), ("storage", "on")], Asynchronous),
+    Invariant::Strong.promised(&[("clock", "vector")], Asynchronous).crash_stop(),
+    Invariant::Bound.promised(&[("clock", "hlc")], Synchronous),
+    Invariant::Assertions.promised(&[], Asynchronous),
 ];
 
-const fn forgets(fault: &'static str) -> Beyond {
-    Beyond {
+const fn forgets(fault: &'static str) -> UntoleratedFault {
+    UntoleratedFault {
         fault,
         given: &[("storage", "off")],
         because: "A clock that is not on the disk begins again at nothing.",
     }
 }
 
-/// Logical clocks.
-pub const DECLARATION: Declaration = Declaration {
-    name: "clocks",
+pub(super) const DECLARATION: Declaration = Declaration {
     title: "Logical clocks",
-    version: 1,
-    source: "Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978; Fidge \
-             1988; Mattern, Virtual Time and Global States of Distributed Systems, 1989; Kulkarni \
-             and others, Logical Physical Clocks, 2014",
-    epoch: "",
-    counted: &[],
-    service_epoch: "",
+    source: "Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978; \
+             Fidge 1988; Mattern, Virtual Time and Global States of Distributed Systems, 1989; \
+             Kulkarni and others, Logical Physical Clocks, 2014",
     rack: "Stamps of events",
     cells: ["memory", "on disk", ""],
-    roles: &[Role { prefix: 'n', name: "process" }, Role { prefix: 'c', name: "client" }],
-    services: &[],
+    roles: &[NodeKind { prefix: 'n', name: "process" }, NodeKind { prefix: 'c', name: "client" }],
     nodes: (1, 9),
-    states: &[State { name: "process", family: Family::Follows, shown: false }],
-    messages: &[message("message", Sign::Carry, "message")],
-    events: &[
-        event("send", &[Node, To, Index], "A process sends a message with its stamp.", "IR1"),
-        event("receive", &[Node, From, Index], "A process receives a message.", "IR2"),
-        event("local", &[Node, Index], "Something happens at a process alone.", "IR1"),
-        event(
-            "follows",
-            &[Node, From, Index],
-            "By their stamps the receiver's event before came before the sending.",
-            "",
-        ),
-        event(
-            "old",
-            &[Node, From, Index],
-            "By their stamps the sending came before the receiver's event before.",
-            "",
-        ),
-        event(
-            "concurrent",
-            &[Node, From, Index],
-            "By their stamps neither came before the other.",
-            "",
-        ),
-        event("refuse", &[Node, From], "A stamp is from too far in the future.", ""),
-    ],
-    parameters: &[
-        choice("clock", CLOCK, "What stamps the events."),
-        choice("storage", OFF_ON, "Whether a process keeps its clock on its disk."),
-        parameter(
-            "chatter",
-            Unit::Duration,
-            (0, 0),
-            (0, 60_000_000),
-            "About how long a process waits before it sends something of its own accord; 0: never.",
-        ),
-        parameter(
-            "max-offset",
-            Unit::Duration,
-            (500_000, 500_000),
-            (0, 3_600_000_000),
-            "A hybrid stamp further ahead of the receiver's wall clock is refused.",
-        ),
-    ],
+    states: State::TABLE,
+    events: Event::TABLE,
+    parameters: Config::TABLE,
     operations: &[],
-    orders: &[
-        Order {
-            name: "send",
-            arguments: &[OrderArgument::Node],
-            label: "Send a message to {n}",
-            about: "An event: a message with its stamp leaves for that process.",
-        },
-        Order {
-            name: "event",
-            arguments: &[],
-            label: "Do something",
-            about: "An event that concerns no other process.",
-        },
-    ],
+    orders: Admin::TABLE,
     bugs: Rule::TABLE,
-    checks: &[
-        Check { plain: "A cause has the smaller stamp", formal: "Clock condition" },
-        Check { plain: "Stamps tell order from concurrency", formal: "Strong clock condition" },
-        Check { plain: "Stamps stay near the wall clock", formal: "HLC bound" },
-        Check { plain: "Assumptions hold", formal: "Assertions" },
-    ],
+    checks: Invariant::TABLE,
     conditional: &[
-        conditional("Strong clock condition", "clock", &["vector"]),
-        conditional("HLC bound", "clock", &["hlc"]),
+        Invariant::Strong.only_if("clock", &["vector"]),
+        Invariant::Bound.only_if("clock", &["hlc"]),
     ],
     promises: PROMISES,
-    starting_log: false,
     faults: FaultModel {
         beyond: &[
             forgets("crash"),
             forgets("kill"),
-            Beyond {
+            UntoleratedFault {
                 fault: "wipe",
                 given: &[],
                 because: "A clock whose disk is lost begins again at nothing.",
             },
-            Beyond {
+            UntoleratedFault {
                 fault: "disk lies",
                 given: &[],
                 because: "Others may know of an event that the disk has not kept.",
             },
-            Beyond {
+            UntoleratedFault {
                 fault: "step",
                 given: &[("clock", "hlc")],
                 because: "A wall clock that goes back leaves the hybrid one ahead of it.",
@@ -194,4 +152,5 @@ pub const DECLARATION: Declaration = Declaration {
         ],
         live_while: "A process that is up.",
     },
+    ..Declaration::minimal("clocks", Kind::TABLE)
 };

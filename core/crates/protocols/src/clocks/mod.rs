@@ -11,23 +11,14 @@ mod declare;
 mod rules;
 mod stamp;
 
+pub use declare::Config;
+pub use rules::{Rule, Rules};
 pub use stamp::{ClockKind, Stamp};
 
-use crate::machine::{Machine, Text};
-use crate::process::{
-    Cells, Context, Face, Inspection, NodeId, Process, Refusal, RequestId, Role, Stored, Wire,
-    WriteId,
-};
-use crate::scenario::ast::OperationCall;
-use crate::view::{Cell, Safety};
-use crate::world::{Protocol, Setup};
-use alloc::rc::Rc;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
+use crate::kit::*;
 use core::cmp::Ordering;
 use core::fmt;
-use declare::{event, parameter};
-pub use rules::{Rule, Rules};
+use declare::{Admin, Event, Kind, State};
 
 /// The protocol.
 pub struct Clocks;
@@ -44,7 +35,7 @@ pub struct Message {
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        0
+        Kind::Message.index()
     }
     fn number(&self) -> u64 {
         match &self.stamp {
@@ -56,16 +47,6 @@ impl Wire for Message {
 
 /// What a process keeps on its disk: its clock after an event, and that event's number.
 pub type Record = (Stamp, u64);
-
-/// The chosen clock, and how often they talk of their own accord.
-#[derive(Clone, Copy, Debug, Hash)]
-pub struct Config {
-    clock: ClockKind,
-    storage: bool,
-    chatter_us: u64,
-    max_offset_us: u64,
-    rules: Rules,
-}
 
 /// The time to say something.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -127,7 +108,7 @@ impl Node {
     /// What it sends waits for its disk, so that nobody knows of an event that it may forget.
     fn send(&mut self, to: NodeId, cx: &mut Context<Self>) {
         self.own_event(cx);
-        cx.mark(event::SEND, Some(to), 0, self.number());
+        cx.emit(Event::Send, Some(to), 0, self.number());
         let message = Message { stamp: self.stamp.clone(), event: self.events };
         let after = if self.config.storage { cx.written() } else { WriteId::NONE };
         cx.send(to, message, after);
@@ -166,8 +147,8 @@ impl Process for Node {
     fn boot(
         cx: &mut Context<Self>,
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
-    ) -> Result<Self, Refusal> {
+        disk: Disk<Record>,
+    ) -> Result<Self, BootError> {
         let mut node = Node {
             config: **config,
             id: cx.id(),
@@ -178,19 +159,12 @@ impl Process for Node {
             concluded: None,
             shown: Vec::new(),
         };
-        for stored in disk {
-            match stored {
-                Stored::Record((stamp, events)) => {
-                    node.events = *events;
-                    if config.rules.is_on(Rule::KeepCounter) {
-                        node.stamp = stamp.clone();
-                    }
-                }
-                // The event that it was for has had no effect: no message was sent.
-                Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("the clock's record is corrupt")),
+        replay(disk, |(stamp, events), _| {
+            node.events = *events;
+            if config.rules.is_on(Rule::KeepCounter) {
+                node.stamp = stamp.clone();
             }
-        }
+        })?;
         if cx.role() == Role::Server {
             node.own_event(cx);
             node.talk_later(cx);
@@ -200,7 +174,7 @@ impl Process for Node {
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Self>) {
         if self.is_too_far_ahead(&message.stamp, cx.wall_us()) {
-            cx.mark(event::REFUSE, Some(from), 0, message.event);
+            cx.emit(Event::Refuse, Some(from), 0, message.event);
             return;
         }
         let order = self.stamp.compare(&message.stamp, self.config.rules);
@@ -208,11 +182,11 @@ impl Process for Node {
         self.stamp.receive(&message.stamp, self.id, cx.wall_us(), self.config.rules);
         self.counted(cx);
         self.concluded = Some(Conclusion { own, from, sent, order });
-        cx.mark(event::RECEIVE, Some(from), 0, self.number());
+        cx.emit(Event::Receive, Some(from), 0, self.number());
         match order {
-            Some(Ordering::Less) => cx.mark(event::FOLLOWS, Some(from), 0, self.number()),
-            Some(Ordering::Greater) => cx.mark(event::OLD, Some(from), 0, self.number()),
-            _ => cx.mark(event::CONCURRENT, Some(from), 0, self.number()),
+            Some(Ordering::Less) => cx.emit(Event::Follows, Some(from), 0, self.number()),
+            Some(Ordering::Greater) => cx.emit(Event::Old, Some(from), 0, self.number()),
+            _ => cx.emit(Event::Concurrent, Some(from), 0, self.number()),
         }
     }
 
@@ -221,28 +195,28 @@ impl Process for Node {
         let others = u64::from(self.of - 1);
         if others == 0 || cx.random(0, 9) == 0 {
             self.own_event(cx);
-            return cx.mark(event::LOCAL, None, 0, self.number());
+            return cx.emit(Event::Local, None, 0, self.number());
         }
         let place = cx.random(0, others - 1) as u16;
         self.send(NodeId(if place >= self.id.0 { place + 1 } else { place }), cx);
     }
 
-    fn on_order(&mut self, order: u8, arguments: &[u64], cx: &mut Context<Self>) {
-        match (order, arguments.first()) {
-            (declare::order::SEND, Some(&to)) if to != u64::from(self.id.0) => {
+    fn on_order(&mut self, command: u8, arguments: &[u64], cx: &mut Context<Self>) {
+        match (Admin::at(command), arguments.first()) {
+            (Some(Admin::Send), Some(&to)) if to != u64::from(self.id.0) => {
                 self.send(NodeId(to as u16), cx);
             }
             _ => {
                 self.own_event(cx);
-                cx.mark(event::LOCAL, None, 0, self.number());
+                cx.emit(Event::Local, None, 0, self.number());
             }
         }
     }
 
     fn on_request(&mut self, _: RequestId, _: &Nothing, _: &mut Context<Self>) {}
 
-    fn face(&self) -> Face {
-        Face { state: 0, epoch: 0 }
+    fn face(&self) -> NodeStatus {
+        State::Process.status()
     }
 
     fn inspect(&self) -> Inspection<Chatter> {
@@ -252,22 +226,18 @@ impl Process for Node {
             Some(Ordering::Greater) => "earlier",
             _ => "concurrent",
         });
-        Inspection {
-            // Of a time of day the seconds, to the ms: hours and minutes do not pass here.
-            state: match stamp.rsplit_once(':') {
-                Some((_, seconds)) => {
-                    let (time, count) = seconds.split_once(' ').unwrap_or((seconds, ""));
-                    alloc::format!("{} {count}", &time[..time.len() - 3]).trim_end().to_string()
-                }
-                None => stamp.clone(),
-            },
-            fields: alloc::vec![
-                ("stamp".to_string(), stamp),
-                ("events".to_string(), self.events.to_string()),
-                ("last".to_string(), concluded.unwrap_or("none").to_string()),
-            ],
-            ..Inspection::default()
-        }
+        // Of a time of day the seconds, to the ms: hours and minutes do not pass here.
+        let state = match stamp.rsplit_once(':') {
+            Some((_, seconds)) => {
+                let (time, count) = seconds.split_once(' ').unwrap_or((seconds, ""));
+                alloc::format!("{} {count}", &time[..time.len() - 3]).trim_end().to_string()
+            }
+            None => stamp.clone(),
+        };
+        Inspection::showing(state)
+            .field("stamp", stamp)
+            .field("events", self.events)
+            .field("last", concluded.unwrap_or("none"))
     }
 
     fn cells(&self, most: usize) -> Cells {
@@ -312,23 +282,10 @@ impl Protocol for Clocks {
     type Process = Node;
     type Machine = NoMachine;
     type Check = check::Checks;
-    const DECLARATION: &'static crate::declare::Declaration = &declare::DECLARATION;
+    const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {
-        let value = |place: usize| setup.parameters[place].0;
-        let clock = match value(parameter::CLOCK) {
-            0 => ClockKind::Lamport,
-            1 => ClockKind::Vector,
-            2 => ClockKind::Hlc,
-            _ => ClockKind::Wall,
-        };
-        Config {
-            clock,
-            storage: value(parameter::STORAGE) == 1,
-            chatter_us: value(parameter::CHATTER),
-            max_offset_us: value(parameter::MAX_OFFSET),
-            rules: Rules::without(setup.rules_off),
-        }
+        Config::new(setup)
     }
 
     fn request(_call: &OperationCall, _fresh: u64) -> Option<Nothing> {

@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 620
 # summary: What happened before means when nobody's clock is right, and what a Lamport number tells.
-# keywords: 
+# keywords: happens-before, Lamport clock, logical clock, causality, partial order
 # digest: 17397d15b3d10a84 (world 3, clocks 1)
 
 scenario "Before, after, or neither"

@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 680
 # summary: Why vectors are compared place by place.
-# keywords: 
+# keywords: vector clock, partial order, concurrent events
 # digest: 56b6c68f65343c08 (world 3, clocks 1)
 
 scenario "Vectors compared by their sums"

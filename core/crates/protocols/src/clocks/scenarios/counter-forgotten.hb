@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 670
 # summary: Why a logical clock belongs on the disk.
-# keywords: 
+# keywords: logical clock, crash recovery, stable storage, clock condition
 # digest: 9a5652e50e6a162c (world 3, clocks 1)
 
 scenario "The counter that was forgotten"

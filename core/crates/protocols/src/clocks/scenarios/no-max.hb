@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 650
 # summary: What goes wrong when a receipt does not take over the number of the message.
-# keywords: 
+# keywords: Lamport clock, clock condition, causality
 # digest: 1c941c4a3b562701 (world 3, clocks 1)
 
 scenario "Without the greater number"

@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 690
 # summary: How one wrong clock becomes everybody's, and what a bound on it is for.
-# keywords: 
+# keywords: hybrid logical clock, HLC, clock skew, maximum offset
 # digest: a87c6f9eeee488e2 (world 3, clocks 1)
 
 scenario "One fast clock"

@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 660
 # summary: Why a process counts when it receives, too.
-# keywords: 
+# keywords: logical clock, clock condition, receive event
 # digest: a4b50ff39f2b6702 (world 3, clocks 1)
 
 scenario "A receipt is an event"

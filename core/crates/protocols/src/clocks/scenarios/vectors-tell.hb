@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 630
 # summary: How a count for each process tells what came before from what is concurrent.
-# keywords: 
+# keywords: vector clock, concurrent events, causality, happens-before
 # digest: 15e2e9aae33df8ce (world 3, clocks 1)
 
 scenario "Vectors tell"

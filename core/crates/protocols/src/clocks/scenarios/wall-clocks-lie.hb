@@ -1,7 +1,7 @@
 # chapter: Order
 # position: 640
 # summary: Why a message can be received before it was sent.
-# keywords: 
+# keywords: wall clock, clock skew, causality, timestamp
 # digest: 25210f3cf8a35456 (world 3, clocks 1)
 
 scenario "Clocks on the wall lie"
