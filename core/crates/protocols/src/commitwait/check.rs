@@ -1,17 +1,12 @@
 //! What must hold of timestamps: against real time, which no server knows, and against all that
 //! was written. Looked at after every handler, for what it may have changed.
 
-use super::declare::check;
+use super::declare::Invariant;
 use super::message::{Answer, Found, Message, Record, shown, span};
 use super::{Config, Node, owner};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
-use crate::machine::Text;
-use crate::process::{Effect, EffectOf, NodeId, RequestId};
-use crate::world::{Kernel, WALL_START_US};
+use crate::kit::*;
+use crate::world::WALL_START_US;
 use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 use litemap::LiteMap;
 
 /// A version that a server has written.
@@ -73,7 +68,7 @@ pub struct Checks {
 }
 
 /// What a handler gives: a check, and what is wrong.
-type Wrong = Vec<(u8, String)>;
+type Wrong = Vec<(Invariant, String)>;
 
 fn key_of(request: RequestId) -> (NodeId, u64) {
     (request.client, request.number)
@@ -103,7 +98,7 @@ impl Checks {
                 span(off_us),
                 span(config.uncertainty_us),
             );
-            wrong.push((check::CLOCK, statement));
+            wrong.push((Invariant::Clock, statement));
         }
     }
 
@@ -114,7 +109,7 @@ impl Checks {
             let (own, by) = (self.name(request), self.name(by));
             let (stamp, floor) = (shown(stamp), shown(floor));
             let statement = format!("{own} gets the time {stamp}; {by}, done before, had {floor}.");
-            wrong.push((check::REAL_TIME, statement));
+            wrong.push((Invariant::RealTime, statement));
         }
     }
 
@@ -126,14 +121,14 @@ impl Checks {
         if stamp <= highest {
             let (now, before) = (shown(stamp), shown(highest));
             let statement = format!("n{} gives the time {now}, after {before}.", at.0 + 1);
-            wrong.push((check::MONOTONIC, statement));
+            wrong.push((Invariant::Monotonic, statement));
         }
         self.highest[at.index()] = highest.max(stamp);
         let before = self.written.insert(request.client, (request.number, record.key.clone()));
         if before.is_some_and(|(number, _)| number == request.number) {
             let (own, stamp) = (self.name(request), shown(stamp));
             let statement = format!("A write of {own} is done again, at {stamp}.");
-            wrong.push((check::ONCE, statement));
+            wrong.push((Invariant::Once, statement));
         }
         let read = self.truth(&record.key).read;
         if let Some((at, by)) = read.filter(|(at, _)| *at >= stamp) {
@@ -141,7 +136,7 @@ impl Checks {
             let (key, stamp, at) = (&record.key, shown(stamp), shown(at));
             let statement =
                 format!("{own} writes {key} at {stamp}; {by} has read it at {at} without that.");
-            wrong.push((check::SNAPSHOT, statement));
+            wrong.push((Invariant::Snapshot, statement));
         }
         let value = record.value.clone();
         let version = Version { stamp, value, request, at, place, answered: false };
@@ -222,7 +217,7 @@ impl Checks {
             let at = owner(key, self.servers as u16).0 + 1;
             let statement =
                 format!("{own} was told of {key} at {stamp}, which is not on n{at}'s disk.");
-            wrong.push((check::DURABILITY, statement));
+            wrong.push((Invariant::Durability, statement));
         }
     }
 
@@ -253,7 +248,7 @@ impl Checks {
                     said(version),
                     said(&expected),
                 );
-                wrong.push((check::SNAPSHOT, statement));
+                wrong.push((Invariant::Snapshot, statement));
             }
             if let Some((stamp, _)) = version {
                 self.told(request, key, *stamp, kernel, wrong);
@@ -262,7 +257,7 @@ impl Checks {
     }
 }
 
-impl Check<Node> for Checks {
+impl Checker<Node> for Checks {
     fn new(servers: u16) -> Checks {
         Checks {
             servers: usize::from(servers),
@@ -285,7 +280,7 @@ impl Check<Node> for Checks {
         found: &mut Vec<Violation>,
     ) {
         for (at, statement) in core::mem::take(&mut self.lost) {
-            found.push(Violation::at_node(check::DURABILITY, at, statement));
+            found.push(Invariant::Durability.violated_at(at, statement));
         }
         let mut wrong = Vec::new();
         self.clock(node, process.config(), kernel, &mut wrong);
@@ -301,7 +296,7 @@ impl Check<Node> for Checks {
                 }
             }
         }
-        let violation = |(check, statement)| Violation::at_node(check, node, statement);
+        let violation = |(check, statement): (Invariant, _)| check.violated_at(node, statement);
         found.extend(wrong.into_iter().map(violation));
     }
 

@@ -1,12 +1,10 @@
 //! A client: it asks the servers that own the keys, again when nothing comes, and chooses the
 //! timestamps of its reads by its own clock.
 
-use super::message::{Answer, Found, Message, Transaction, Wish, now, since_start_us};
-use super::{Config, Node, Timer, event, owner};
-use crate::machine::Text;
-use crate::process::{Context as Cx, NodeId, RequestId, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use super::declare::{Event, State};
+use super::message::{Answer, Found, Message, Transaction, Wish, now, shown, since_start_us, span};
+use super::{Config, Node, Record, Timer, owner};
+use crate::kit::*;
 
 /// A transaction on its way.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -34,6 +32,53 @@ pub struct Client {
     pub(super) read: Vec<Found>,
 }
 
+impl Actor<Node> for Client {
+    const ROLE: Role = Role::Client;
+
+    fn boot(
+        config: &Rc<Config>,
+        _: Disk<Record>,
+        _: &mut Context<Node>,
+    ) -> Result<Self, BootError> {
+        Ok(Client::new(config))
+    }
+
+    fn on_message(&mut self, _: NodeId, message: &Message, cx: &mut Context<Node>) {
+        Client::on_message(self, message, cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Context<Node>) {
+        if timer == Timer::Retry {
+            self.on_retry(cx);
+        }
+    }
+
+    fn on_request(&mut self, id: RequestId, transaction: &Transaction, cx: &mut Context<Node>) {
+        Client::on_request(self, id, transaction, cx);
+    }
+
+    fn status(&self) -> NodeStatus {
+        State::Client.status()
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let arc = self.open.is_some().then_some(Timer::Retry);
+        let mut inspection = Inspection { arc, ..Inspection::default() };
+        if let Some((stamp, took_us)) = self.last {
+            inspection = inspection.field("stamp", shown(stamp)).field("took", span(took_us));
+        }
+        for (key, version) in &self.read {
+            let value = version.as_ref().map_or("nothing", |(_, value)| value);
+            inspection = inspection.field(key, value);
+        }
+        inspection
+    }
+
+    fn heap_size(&self, _: Option<&Self>) -> usize {
+        size_of_val(&*self.queue) + size_of_val(&*self.read)
+    }
+}
+
 impl Client {
     /// Nothing asked yet.
     pub fn new(config: &Rc<Config>) -> Client {
@@ -42,14 +87,14 @@ impl Client {
     }
 
     /// The workload asks; one transaction after the other.
-    pub fn on_request(&mut self, id: RequestId, transaction: &Transaction, cx: &mut Cx<Node>) {
+    pub fn on_request(&mut self, id: RequestId, transaction: &Transaction, cx: &mut Context<Node>) {
         self.queue.push((id, transaction.clone()));
         if self.open.is_none() {
             self.next(cx);
         }
     }
 
-    fn next(&mut self, cx: &mut Cx<Node>) {
+    fn next(&mut self, cx: &mut Context<Node>) {
         cx.cancel_timer(Timer::Retry);
         self.open = None;
         if self.queue.is_empty() {
@@ -63,7 +108,7 @@ impl Client {
             // but as long ago as is wanted.
             at = now(cx.wall_us(), self.config.uncertainty_us).latest;
             at = at.saturating_sub(self.config.staleness_us);
-            cx.mark(event::CHOOSE, None, 0, since_start_us(at));
+            cx.emit(Event::Choose, None, 0, since_start_us(at));
         }
         let since_us = cx.now_us();
         self.open = Some(Open { id, wish, at, found: Vec::new(), tries: 0, since_us });
@@ -71,7 +116,7 @@ impl Client {
     }
 
     /// Asks those that own what is still missing.
-    fn ask(&mut self, cx: &mut Cx<Node>) {
+    fn ask(&mut self, cx: &mut Context<Node>) {
         let Some(open) = &mut self.open else { return };
         open.tries += 1;
         match &open.wish {
@@ -95,7 +140,7 @@ impl Client {
     }
 
     /// A server answers.
-    pub fn on_message(&mut self, message: &Message, cx: &mut Cx<Node>) {
+    pub fn on_message(&mut self, message: &Message, cx: &mut Context<Node>) {
         let Some(open) = &mut self.open else { return };
         if message.request() != open.id {
             return; // the answer to an earlier one
@@ -128,17 +173,12 @@ impl Client {
     }
 
     /// No answer in time.
-    pub fn on_retry(&mut self, cx: &mut Cx<Node>) {
+    pub fn on_retry(&mut self, cx: &mut Context<Node>) {
         let Some(open) = &self.open else { return };
         if open.tries >= self.config.tries {
             cx.give_up(open.id);
             return self.next(cx);
         }
         self.ask(cx);
-    }
-
-    /// About how many bytes it owns on the heap.
-    pub(super) fn weight(&self) -> usize {
-        size_of_val(&*self.queue) + size_of_val(&*self.read)
     }
 }

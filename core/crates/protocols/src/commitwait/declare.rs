@@ -1,194 +1,107 @@
-//! What the room says of itself: names, numbers, sentences. Order matters: indexes are used.
+//! What the protocol declares: parameters, states, events, checks and its fault model.
 
-use super::Rule;
-use crate::declare::{
-    Argument, Beyond, Check, Declaration, Family, FaultModel, Field, Operation, Promise, Role,
-    Sign, State, Unit, beyond, event, message, parameter, promise,
-};
+use super::message::Kind;
+use super::{Rule, Rules};
+use crate::kit::Field::{From, Index, Node, Value};
+use crate::kit::Synchrony::{Asynchronous, Synchronous};
+use crate::kit::*;
 
-/// Indexes of `DECLARATION.events`.
-pub mod event {
-    /// A write gets its timestamp.
-    pub const STAMP: u8 = 0;
-    /// Its timestamp has passed.
-    pub const COMMIT: u8 = 1;
-    /// A client chooses the timestamp of its read.
-    pub const CHOOSE: u8 = 2;
-    /// A read waits.
-    pub const HOLD: u8 = 3;
-    /// A read is answered.
-    pub const SERVE: u8 = 4;
+config! {
+    /// The parameters and rules of a run.
+    #[derive(Clone, Debug, Hash)]
+    pub struct Config {
+        pub rules: Rules,
+        pub uncertainty_us: u64 = duration("uncertainty", ms(4), 0..=secs(60), Scale::Fixed,
+            "The most by which a clock may differ from the true time, in either direction."),
+        pub staleness_us: u64 = duration("staleness", 0, 0..=secs(60), Scale::Fixed,
+            "How far in the past a read's timestamp lies. With 0, it sees every completed write."),
+        pub patience_us: u64 = client_timeout(ms(150)),
+        pub tries: u32 = client_tries(20),
+    }
 }
 
-/// Indexes of `DECLARATION.checks`.
-pub mod check {
-    /// What ended before something else began has the smaller timestamp.
-    pub const REAL_TIME: u8 = 0;
-    /// A server's timestamps only rise.
-    pub const MONOTONIC: u8 = 1;
-    /// A read at a timestamp sees exactly the writes up to it.
-    pub const SNAPSHOT: u8 = 2;
-    /// A clock is no further off than was declared.
-    pub const CLOCK: u8 = 3;
-    /// What was answered stays.
-    pub const DURABILITY: u8 = 4;
-    /// A write is done once.
-    pub const ONCE: u8 = 5;
+states! {
+    pub enum State {
+        Server = state("server", Family::Store),
+        Waiting = state("waits", Family::Store).labelled(),
+        Client = state("client", Family::Client),
+    }
 }
 
-/// Places of the parameters.
-pub mod parameter {
-    /// How far off a clock may be.
-    pub const UNCERTAINTY: usize = 0;
-    /// How far back reads read.
-    pub const STALENESS: usize = 1;
-    /// A client's patience.
-    pub const CLIENT_TIMEOUT: usize = 2;
-    /// A client's tries.
-    pub const CLIENT_TRIES: usize = 3;
+operations! {
+    pub enum Op {
+        Put = operation("put", &[Argument::Key, Argument::Value],
+            "Sets a key, at the server that owns it."),
+        Get = operation("get", &[Argument::Key], "Reads a key at a timestamp."),
+        Snapshot = operation("snapshot", &[Argument::Key, Argument::Key],
+            "Reads two keys, wherever they are, at one timestamp."),
+    }
 }
 
-use Field::{From, Index, Node, Value};
+events! {
+    pub enum Event {
+        Stamp = event("stamp", &[Node, From, Index],
+            "A write gets the latest possible time as its timestamp, in µs since the run began.",
+            "Corbett and others 2012, section 4.1.2: Start"),
+        Commit = event("commit", &[Node, From, Index, Value],
+            "A write's timestamp has certainly passed. The value is its wait in µs.",
+            "Corbett and others 2012, section 4.1.2: Commit Wait"),
+        Choose = event("choose", &[Node, Index],
+            "A client chooses the timestamp of its read.",
+            "Corbett and others 2012, section 4.2.2"),
+        Hold = event("hold", &[Node, From, Index],
+            "A read waits, because a write could still get its timestamp or an earlier one.",
+            "Corbett and others 2012, section 4.1.3"),
+        Serve = event("serve", &[Node, From, Index, Value],
+            "A server answers a read as of its timestamp. The value is its wait in µs.",
+            "Corbett and others 2012, section 4.1.3"),
+    }
+}
+
+checks! {
+    pub enum Invariant {
+        RealTime = invariant("Timestamps follow real time", "External consistency"),
+        Monotonic = invariant("A server's timestamps only rise", "Monotonic timestamps"),
+        Snapshot = invariant("A snapshot is exact", "Consistent snapshot"),
+        Clock = invariant("The interval holds the true time", "Clock uncertainty"),
+        Durability = invariant("What was answered stays", "Durability"),
+        Once = invariant("A write is done once", "At most once"),
+    }
+}
 
 /// What rests on the intervals holds while they hold the true time; what rests on the disk holds
 /// whatever the clocks do.
 const PROMISES: &[Promise] = &[
-    promise("External consistency", &[], "synchronous"),
-    promise("Consistent snapshot", &[], "synchronous"),
-    promise("Clock uncertainty", &[], "synchronous"),
-    promise("Monotonic timestamps", &[], "asynchronous"),
-    promise("Durability", &[], "asynchronous"),
-    promise("At most once", &[], "asynchronous"),
-    promise("Assertions", &[], "asynchronous"),
+    Invariant::RealTime.promised(&[], Synchronous),
+    Invariant::Snapshot.promised(&[], Synchronous),
+    Invariant::Clock.promised(&[], Synchronous),
+    Invariant::Monotonic.promised(&[], Asynchronous),
+    Invariant::Durability.promised(&[], Asynchronous),
+    Invariant::Once.promised(&[], Asynchronous),
+    Invariant::Assertions.promised(&[], Asynchronous),
 ];
 
-const fn clock(fault: &'static str) -> Beyond {
-    beyond(fault, "A clock further off than uncertainty makes its intervals lie.")
+const fn clock(fault: &'static str) -> UntoleratedFault {
+    untolerated(fault, "A clock further off than uncertainty makes its intervals lie.")
 }
 
-/// Commit wait.
-pub const DECLARATION: Declaration = Declaration {
-    name: "commit-wait",
+pub(super) const DECLARATION: Declaration = Declaration {
     title: "Commit wait",
-    version: 1,
-    source: "Corbett and others, Spanner: Google's Globally-Distributed Database, 2012, sections 3 \
-             and 4; here each server owns its keys alone and a transaction writes one of them",
-    epoch: "",
-    counted: &[],
-    service_epoch: "",
+    source: "Corbett and others, Spanner: Google's Globally-Distributed Database, 2012, sections \
+             3 and 4; here each server owns its keys alone and a transaction writes one of them",
     rack: "Versions",
-    cells: crate::declare::LOG_CELLS,
-    roles: &[Role { prefix: 'n', name: "server" }, Role { prefix: 'c', name: "client" }],
-    services: &[],
     nodes: (1, 9),
-    states: &[
-        State { name: "server", family: Family::Store, shown: false },
-        State { name: "waits", family: Family::Store, shown: true },
-        State { name: "client", family: Family::Client, shown: false },
-    ],
-    messages: &[
-        message("write", Sign::Request, "write"),
-        message("done", Sign::Reply, "written"),
-        message("read", Sign::Ask, "read at a timestamp"),
-        message("values", Sign::Reply, "values"),
-    ],
-    events: &[
-        event(
-            "stamp",
-            &[Node, From, Index],
-            "A write gets its timestamp, µs since the run began: the latest that it may be now.",
-            "Corbett and others 2012, section 4.1.2: Start",
-        ),
-        event(
-            "commit",
-            &[Node, From, Index, Value],
-            "A write's timestamp has passed for certain, after a wait of so many µs.",
-            "Corbett and others 2012, section 4.1.2: Commit Wait",
-        ),
-        event(
-            "choose",
-            &[Node, Index],
-            "A client chooses the timestamp of its read.",
-            "Corbett and others 2012, section 4.2.2",
-        ),
-        event(
-            "hold",
-            &[Node, From, Index],
-            "A read waits: a write could still get its timestamp or an earlier one.",
-            "Corbett and others 2012, section 4.1.3",
-        ),
-        event(
-            "serve",
-            &[Node, From, Index, Value],
-            "A read is answered with the versions of its timestamp, after a wait of so many µs.",
-            "Corbett and others 2012, section 4.1.3",
-        ),
-    ],
-    parameters: &[
-        parameter(
-            "uncertainty",
-            Unit::Duration,
-            (4_000, 4_000),
-            (0, 60_000_000),
-            "How far a clock may be off: what it shows, less this and plus this, holds the true time.",
-        ),
-        parameter(
-            "staleness",
-            Unit::Duration,
-            (0, 0),
-            (0, 60_000_000),
-            "How long ago the timestamp lies at which reads read; 0: they see all that is done.",
-        ),
-        parameter(
-            "client-timeout",
-            Unit::Duration,
-            (150_000, 150_000),
-            (1_000, 60_000_000),
-            "How long a client waits before it asks again.",
-        ),
-        parameter(
-            "client-tries",
-            Unit::Count,
-            (20, 20),
-            (1, 1_000),
-            "How often a client asks before it gives a transaction up.",
-        ),
-    ],
-    operations: &[
-        Operation {
-            name: "put",
-            arguments: &[Argument::Key, Argument::Value],
-            about: "Sets a key, at the server that owns it.",
-        },
-        Operation {
-            name: "get",
-            arguments: &[Argument::Key],
-            about: "Reads a key at a timestamp.",
-        },
-        Operation {
-            name: "snapshot",
-            arguments: &[Argument::Key, Argument::Key],
-            about: "Reads two keys, wherever they are, at one timestamp.",
-        },
-    ],
-    orders: &[],
+    states: State::TABLE,
+    events: Event::TABLE,
+    parameters: Config::TABLE,
+    operations: Op::TABLE,
     bugs: Rule::TABLE,
-    checks: &[
-        Check { plain: "Timestamps follow real time", formal: "External consistency" },
-        Check { plain: "A server's timestamps only rise", formal: "Monotonic timestamps" },
-        Check { plain: "A snapshot is exact", formal: "Consistent snapshot" },
-        Check { plain: "The interval holds the true time", formal: "Clock uncertainty" },
-        Check { plain: "What was answered stays", formal: "Durability" },
-        Check { plain: "A write is done once", formal: "At most once" },
-        Check { plain: "Assumptions hold", formal: "Assertions" },
-    ],
-    conditional: &[],
+    checks: Invariant::TABLE,
     promises: PROMISES,
-    starting_log: false,
     faults: FaultModel {
         beyond: &[
-            beyond("wipe", "What a server has on its disk is what it answered."),
-            beyond("disk lies", "What is answered must be on the disk."),
+            untolerated("wipe", "What a server has on its disk is what it answered."),
+            untolerated("disk lies", "What is answered must be on the disk."),
             clock("drift"),
             clock("step"),
             clock("slew"),
@@ -196,4 +109,5 @@ pub const DECLARATION: Declaration = Declaration {
         ],
         live_while: "The servers that own the keys are up and connected, and clocks run.",
     },
+    ..Declaration::minimal("commit-wait", Kind::TABLE)
 };

@@ -1,11 +1,8 @@
 //! What travels, what is stored, what clients ask and are told.
 
-use crate::machine::{Machine, Text};
-use crate::process::{RequestId, Wire};
-use crate::scenario::ast::OperationCall;
+use super::declare::Op;
+use crate::kit::*;
 use crate::world::WALL_START_US;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
 use core::fmt::{self, Display};
 use core::hash::{Hash, Hasher};
 use happens_before_primitives::clocks::Interval;
@@ -16,17 +13,19 @@ pub type Version = (u64, Text);
 /// A key as it was at some timestamp; none: nothing had been written.
 pub type Found = (Text, Option<Version>);
 
-/// Between clients and servers. Timestamps are wall-clock time in µs.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Message {
-    /// Write a value to a key.
-    Write(RequestId, Text, Text),
-    /// It is written, with this timestamp.
-    Done(RequestId, u64),
-    /// Read these keys as they are at this timestamp.
-    Read(RequestId, Vec<Text>, u64),
-    /// What they were.
-    Values(RequestId, Vec<Found>),
+messages! {
+    /// Between clients and servers. Timestamps are wall-clock time in µs.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Message {
+        /// Write a value to a key.
+        Write(RequestId, Text, Text) = message("write", Sign::Request, "write"),
+        /// It is written, with this timestamp.
+        Done(RequestId, u64) = message("done", Sign::Reply, "written"),
+        /// Read these keys as they are at this timestamp.
+        Read(RequestId, Vec<Text>, u64) = message("read", Sign::Ask, "read at a timestamp"),
+        /// What they were.
+        Values(RequestId, Vec<Found>) = message("values", Sign::Reply, "values"),
+    }
 }
 
 impl Message {
@@ -43,12 +42,7 @@ impl Message {
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Write(..) => 0,
-            Message::Done(..) => 1,
-            Message::Read(..) => 2,
-            Message::Values(..) => 3,
-        }
+        Kind::of(self).index()
     }
     fn number(&self) -> u64 {
         self.request().number
@@ -95,15 +89,14 @@ impl Transaction {
         };
         let serial: Text = fresh.to_string().as_str().into();
         let key = argument(0)?;
-        let wish = match call.name.as_str() {
-            "put" => Wish::Put(key, argument(1).unwrap_or_else(|| serial.clone())),
-            "get" => Wish::Read(alloc::vec![key]),
-            "snapshot" => {
+        let wish = match Op::of(call)? {
+            Op::Put => Wish::Put(key, argument(1).unwrap_or_else(|| serial.clone())),
+            Op::Get => Wish::Read(alloc::vec![key]),
+            Op::Snapshot => {
                 let other = argument(1)?;
                 let same = other == key;
                 Wish::Read(if same { alloc::vec![key] } else { alloc::vec![key, other] })
             }
-            _ => return None,
         };
         Some(Transaction { wish, serial })
     }

@@ -2,17 +2,14 @@
 //! on the disk, and is answered when that timestamp has certainly passed; a read at a timestamp
 //! is answered when no write can get that one or an earlier one any more.
 
-use super::message::{Found, Message, Record, now, since_start_us};
-use super::rules::Rule;
-use super::{Config, Node, Timer, event};
-use crate::machine::Text;
-use crate::process::{NodeId, Refusal, RequestId, Stored, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use super::declare::{Event, State};
+use super::message::{Found, Message, Record, now, shown, since_start_us, span};
+use super::{Config, Node, Rule, Timer};
+use crate::kit::*;
 use happens_before_primitives::clocks::Interval;
 use litemap::LiteMap;
 
-type Context<'a> = crate::process::Context<'a, Node>;
+type Context<'a> = crate::kit::Context<'a, Node>;
 
 /// A version of a key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -66,13 +63,86 @@ pub struct Server {
     pub(super) waited_us: Option<u64>,
 }
 
+impl Actor<Node> for Server {
+    fn boot(config: &Rc<Config>, disk: Disk<Record>, cx: &mut Context) -> Result<Self, BootError> {
+        Server::boot(config, disk, cx)
+    }
+
+    fn on_message(&mut self, _: NodeId, message: &Message, cx: &mut Context) {
+        Server::on_message(self, message, cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
+        if timer == Timer::Passed {
+            self.settle(cx);
+        }
+    }
+
+    fn on_synced(&mut self, upto: WriteId, _: &mut Context) {
+        self.durable = upto;
+    }
+
+    fn status(&self) -> NodeStatus {
+        if self.is_waiting() { State::Waiting.status() } else { State::Server.status() }
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let arc = self.is_waiting().then_some(Timer::Passed);
+        let mut inspection = Inspection { arc, ..Inspection::default() }
+            .field("uncertainty", span(self.config.uncertainty_us));
+        if self.highest > 0 {
+            inspection = inspection.field("stamp", shown(self.highest));
+        }
+        if let Some(waited_us) = self.waited_us {
+            inspection = inspection.field("waited", span(waited_us));
+        }
+        inspection =
+            inspection.field("writes", self.commits.len()).field("reads", self.readers.len());
+        let mut values = Vec::new();
+        for (key, versions) in self.versions.iter() {
+            let Some(newest) = versions.last() else { continue };
+            values.push(alloc::format!("{key} = {}", newest.value));
+            inspection = inspection.field(key, &newest.value);
+        }
+        Inspection { state: values.join(", "), ..inspection }
+    }
+
+    /// The last versions of all keys in the order of their timestamps.
+    fn cells(&self, most: usize) -> Cells {
+        let all = self.versions.iter().flat_map(|(key, list)| list.iter().map(move |v| (key, v)));
+        let mut all: Vec<_> = all.collect();
+        all.sort_by_key(|(_, version)| version.stamp);
+        let first = all.len().saturating_sub(most);
+        let cell = |(key, version): &(&Text, &Version)| Cell {
+            epoch: 0,
+            safety: if version.write > self.durable {
+                Safety::Written
+            } else if self.commits.iter().any(|commit| commit.stamp == version.stamp) {
+                Safety::OnDisk
+            } else {
+                Safety::Committed
+            },
+            label: alloc::format!("{key} = {} @{}", version.value, shown(version.stamp)),
+        };
+        Cells { first: first as u64 + 1, cells: all[first..].iter().map(cell).collect() }
+    }
+
+    fn heap_size(&self, _: Option<&Self>) -> usize {
+        let versions = self.versions.iter().map(|(_, versions)| size_of_val(&**versions));
+        versions.sum::<usize>()
+            + self.taken.len() * size_of::<(NodeId, (u64, u64, WriteId))>()
+            + size_of_val(&*self.commits)
+            + size_of_val(&*self.readers)
+    }
+}
+
 impl Server {
     /// Starts from what the disk holds. Nobody is owed an answer: who still waits asks again.
     pub fn boot(
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
+        disk: Disk<Record>,
         cx: &mut Context,
-    ) -> Result<Server, Refusal> {
+    ) -> Result<Server, BootError> {
         let mut server = Server {
             config: config.clone(),
             versions: LiteMap::new(),
@@ -83,21 +153,12 @@ impl Server {
             durable: cx.written(),
             waited_us: None,
         };
-        let mut write = cx.first_record();
-        for stored in disk {
-            match stored {
-                Stored::Record(record) => {
-                    if config.rules.is_on(Rule::RememberHighest) {
-                        server.highest = server.highest.max(record.stamp);
-                    }
-                    server.keep(record, write);
-                    write.0 += 1;
-                }
-                // Nobody has heard of what it was to store.
-                Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
+        replay(disk, |record, write| {
+            if config.rules.is_on(Rule::RememberHighest) {
+                server.highest = server.highest.max(record.stamp);
             }
-        }
+            server.keep(record, write);
+        })?;
         Ok(server)
     }
 
@@ -113,6 +174,10 @@ impl Server {
     /// Whether a client's read waits here for its timestamp to be safe.
     pub(super) fn reads_for(&self, request: RequestId) -> bool {
         self.readers.iter().any(|reader| reader.request == request)
+    }
+
+    fn is_waiting(&self) -> bool {
+        !self.commits.is_empty() || !self.readers.is_empty()
     }
 
     fn interval(&self, cx: &Context) -> Interval {
@@ -154,7 +219,7 @@ impl Server {
                 let record = Record { request, stamp, key, value };
                 let write = cx.write(record.clone());
                 self.keep(&record, write);
-                cx.mark(event::STAMP, Some(request.client), 0, since_start_us(stamp));
+                cx.emit(Event::Stamp, Some(request.client), 0, since_start_us(stamp));
                 self.commits.push(Commit { request, stamp, write, since_us });
             }
         }
@@ -165,7 +230,7 @@ impl Server {
             return;
         }
         if !self.is_safe(at, cx) {
-            cx.mark(event::HOLD, Some(request.client), 0, since_start_us(at));
+            cx.emit(Event::Hold, Some(request.client), 0, since_start_us(at));
         }
         let keys = keys.to_vec();
         self.readers.push(Reader { request, keys, at, since_us: cx.now_us() });
@@ -200,7 +265,7 @@ impl Server {
             let waited_us = cx.now_us().saturating_sub(commit.since_us);
             self.waited_us = Some(waited_us);
             let client = commit.request.client;
-            cx.mark(event::COMMIT, Some(client), waited_us, since_start_us(commit.stamp));
+            cx.emit(Event::Commit, Some(client), waited_us, since_start_us(commit.stamp));
             let after = self.synced(commit.write);
             cx.send(client, Message::Done(commit.request, commit.stamp), after);
         }
@@ -243,16 +308,7 @@ impl Server {
         }
         let waited_us = cx.now_us().saturating_sub(reader.since_us);
         let client = reader.request.client;
-        cx.mark(event::SERVE, Some(client), waited_us, since_start_us(reader.at));
+        cx.emit(Event::Serve, Some(client), waited_us, since_start_us(reader.at));
         cx.send(client, Message::Values(reader.request, found), self.synced(after));
-    }
-
-    /// About how many bytes it owns on the heap.
-    pub(super) fn weight(&self) -> usize {
-        let versions = self.versions.iter().map(|(_, versions)| size_of_val(&**versions));
-        versions.sum::<usize>()
-            + self.taken.len() * size_of::<(NodeId, (u64, u64, WriteId))>()
-            + size_of_val(&*self.commits)
-            + size_of_val(&*self.readers)
     }
 }

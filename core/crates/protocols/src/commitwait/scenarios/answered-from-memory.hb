@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 600
 # summary: Why waiting for the clocks is not waiting for the disk.
-# keywords: 
+# keywords: durability, fsync, commit wait, crash recovery
 # digest: 64fc96dd3280eefe (world 3, commit-wait 1)
 
 scenario "Answered from memory"

@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 540
 # summary: What becomes of an order that hangs on clocks when one of them is further off than it says.
-# keywords: 
+# keywords: TrueTime, clock uncertainty, clock skew, external consistency
 # digest: c40959d3ce9d2d1c (world 3, commit-wait 1)
 
 scenario "A clock beyond its bound"

@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 500
 # summary: How servers that never speak to each other give timestamps that real time does not contradict.
-# keywords: 
+# keywords: commit wait, Spanner, TrueTime, external consistency
 # digest: 58159054bcf52b7c (world 3, commit-wait 1)
 
 scenario "Commit wait"

@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 520
 # summary: Why a write takes twice the uncertainty of the clocks, and what better clocks are worth.
-# keywords: 
+# keywords: commit wait, write latency, clock uncertainty, TrueTime
 # digest: 74258e1f2dc4491d (world 3, commit-wait 1)
 
 scenario "What certainty costs"

@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 590
 # summary: Why a server looks for its highest timestamp before it gives another one.
-# keywords: 
+# keywords: monotonic timestamps, crash recovery, Spanner
 # digest: bdc6ceee72d53a34 (world 3, commit-wait 1)
 
 scenario "A timestamp forgotten"

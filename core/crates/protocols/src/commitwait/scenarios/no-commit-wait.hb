@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 510
 # summary: Why a write must not be acknowledged before its timestamp is over everywhere.
-# keywords: 
+# keywords: commit wait, external consistency, clock skew, causal reverse
 # digest: 430e4a03513b394c (world 3, commit-wait 1)
 
 scenario "The same without the wait"

@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 570
 # summary: Why a read at a timestamp waits until no write can get an earlier one.
-# keywords: 
+# keywords: safe time, snapshot read, Spanner, MVCC
 # digest: 086b456d24876eea (world 3, commit-wait 1)
 
 scenario "Read before it is safe"

@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 580
 # summary: Why servers keep old versions: what is newest here and there was never so at one time.
-# keywords: 
+# keywords: MVCC, snapshot read, read skew, consistent snapshot
 # digest: 5c4b8922b3bca9b2 (world 3, commit-wait 1)
 
 scenario "The newest of each"

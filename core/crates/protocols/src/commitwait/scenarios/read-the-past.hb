@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 530
 # summary: How a read at an old timestamp needs no lock and no wait, and still sees one moment.
-# keywords: 
+# keywords: stale read, snapshot read, MVCC, lock-free read
 # digest: bf79a6d48f497394 (world 3, commit-wait 1)
 
 scenario "The past is quick to read"

@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 560
 # summary: Why a timestamp is the latest that it may be now.
-# keywords: 
+# keywords: TrueTime, commit timestamp, external consistency, clock uncertainty
 # digest: 50f41ec1d9ca3fd4 (world 3, commit-wait 1)
 
 scenario "The earliest that it may be"

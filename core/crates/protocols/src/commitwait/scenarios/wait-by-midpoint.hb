@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 550
 # summary: Why a server must count on its own clock being fast.
-# keywords: 
+# keywords: commit wait, TrueTime, clock uncertainty, external consistency
 # digest: 2946cf144728883d (world 3, commit-wait 1)
 
 scenario "Half the wait"

@@ -1,7 +1,7 @@
 # chapter: Clock uncertainty
 # position: 610
 # summary: Why a write that is asked for again keeps its timestamp.
-# keywords: 
+# keywords: retry, deduplication, idempotence, at most once
 # digest: 33770994620bd872 (world 3, commit-wait 1)
 
 scenario "Stamped again, done again"

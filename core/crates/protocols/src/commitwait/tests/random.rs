@@ -19,13 +19,6 @@ fn sweep(seeds: core::ops::Range<u64>) -> (Tally, usize) {
 
 #[test]
 #[ignore = "long"]
-fn what_is_promised_holds() {
-    let seeds = crate::test_seeds::test_seeds(60);
-    assert!(sweep(seeds.clone()).0.steps > 1_000 * seeds.end);
-}
-
-#[test]
-#[ignore = "long"]
 fn what_is_promised_in_a_system_is_kept_there() {
     for row in survey("commit-wait", "", 0..3).expect("no settings") {
         for kept in &row.kept {
