@@ -1,18 +1,12 @@
 //! What must hold of writes: against the order in which they really were made, and in which
 //! clients came to see them.
 
-use super::declare::check;
+use super::declare::Invariant;
 use super::message::{Answer, Message, Record, Taken};
 use super::register::Register;
 use super::{Kind, Node};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
-use crate::machine::Text;
-use crate::process::{Effect, EffectOf, NodeId, RequestId};
-use crate::world::Kernel;
+use crate::kit::*;
 use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 use happens_before_primitives::clocks::Hlc;
 use litemap::LiteMap;
 
@@ -92,7 +86,13 @@ impl Checks {
     }
 
     /// A replica has taken a write.
-    fn taken(&mut self, at: NodeId, key: &Text, taken: &Taken, kind: Kind) -> Vec<(u8, String)> {
+    fn taken(
+        &mut self,
+        at: NodeId,
+        key: &Text,
+        taken: &Taken,
+        kind: Kind,
+    ) -> Vec<(Invariant, String)> {
         let rank = (taken.time, at);
         let mut wrong = Vec::new();
         let own = self.name(taken.request);
@@ -105,7 +105,7 @@ impl Checks {
         let orders = kind != Kind::Vector;
         if orders && seen.is_some_and(|seen| seen > rank) {
             let said = "is stamped earlier than one that it had seen";
-            wrong.push((check::CAUSAL, format!("A write of {own} {said}.")));
+            wrong.push((Invariant::Causal, format!("A write of {own} {said}.")));
         }
         let ranks = &mut truth.ranks[at.index()];
         ranks.truncate(taken.count.saturating_sub(1) as usize);
@@ -117,13 +117,13 @@ impl Checks {
                 "A write of {own} is stamped before one of {} that had ended.",
                 self.name(by)
             );
-            wrong.push((check::REAL_TIME, statement));
+            wrong.push((Invariant::RealTime, statement));
         }
         wrong
     }
 
     /// A replica has a new state of a key.
-    fn state(&mut self, at: NodeId, record: &Record, kind: Kind) -> Vec<(u8, String)> {
+    fn state(&mut self, at: NodeId, record: &Record, kind: Kind) -> Vec<(Invariant, String)> {
         let mut replaced = None;
         let truth = self.truth(&record.key);
         let mut wrong = Vec::new();
@@ -152,7 +152,7 @@ impl Checks {
                     record.key,
                     other.text(),
                 );
-                wrong.push((check::CONVERGENCE, statement));
+                wrong.push((Invariant::Convergence, statement));
                 break;
             }
         }
@@ -160,7 +160,7 @@ impl Checks {
         if let Some((by, old)) = replaced {
             let (by, old) = (self.name(by), self.name(old));
             let statement = format!("A write of {by} replaced one of {old} that it had not seen.");
-            wrong.push((check::LOST, statement));
+            wrong.push((Invariant::NoLostUpdate, statement));
         }
         wrong
     }
@@ -173,7 +173,7 @@ fn same_values(a: &Register, b: &Register) -> bool {
     names(a) == names(b)
 }
 
-impl Check<Node> for Checks {
+impl Checker<Node> for Checks {
     fn new(servers: u16) -> Checks {
         Checks { replicas: usize::from(servers), keys: LiteMap::new(), asked: LiteMap::new() }
     }
@@ -210,7 +210,7 @@ impl Check<Node> for Checks {
                 wrong = self.taken(node, &record.key, taken, kind);
             }
             wrong.extend(self.state(node, record, kind));
-            let violation = |(check, statement)| Violation::at_node(check, node, statement);
+            let violation = |(check, statement): (Invariant, _)| check.violated_at(node, statement);
             found.extend(wrong.into_iter().map(violation));
         }
     }

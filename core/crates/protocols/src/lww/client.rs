@@ -1,12 +1,11 @@
 //! A client: it stays with one replica, asks again when nothing comes, and remembers what it has
 //! seen of each key: that goes along with its next write.
 
-use super::message::{Answer, Message};
-use super::{Node, Timer};
-use crate::kit::client::RetryPolicy;
-use crate::machine::{Command, Text};
-use crate::process::{Context as Cx, NodeId, RequestId, WriteId};
-use alloc::vec::Vec;
+use super::declare::State;
+use super::message::{Answer, Message, Record};
+use super::{Config, Node, Timer};
+use crate::kit::*;
+use crate::machine::Command;
 use happens_before_primitives::clocks::Hlc;
 
 /// See the file's head. In memory only.
@@ -20,6 +19,36 @@ pub struct Client {
     seen: Vec<(Text, super::register::Context)>,
     /// The latest time that it has heard.
     time: Hlc,
+}
+
+impl Actor<Node> for Client {
+    const ROLE: Role = Role::Client;
+
+    fn boot(
+        config: &Rc<Config>,
+        _: Disk<Record>,
+        cx: &mut Context<Node>,
+    ) -> Result<Self, BootError> {
+        Ok(Client::new(first_server(cx, &config.first_servers, 0), config.patience))
+    }
+
+    fn on_message(&mut self, _: NodeId, message: &Message, cx: &mut Context<Node>) {
+        Client::on_message(self, message, cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Context<Node>) {
+        if timer == Timer::Retry {
+            self.on_retry(cx);
+        }
+    }
+
+    fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context<Node>) {
+        Client::on_request(self, id, command, cx);
+    }
+
+    fn status(&self) -> NodeStatus {
+        State::Client.status()
+    }
 }
 
 impl Client {
@@ -37,21 +66,21 @@ impl Client {
     }
 
     /// The workload asks; one operation after the other.
-    pub fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Cx<Node>) {
+    pub fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context<Node>) {
         self.queue.push((id, command.clone()));
         if self.open.is_none() {
             self.next(cx);
         }
     }
 
-    fn next(&mut self, cx: &mut Cx<Node>) {
+    fn next(&mut self, cx: &mut Context<Node>) {
         cx.cancel_timer(Timer::Retry);
         self.open = (!self.queue.is_empty()).then(|| self.queue.remove(0));
         self.tries = 0;
         self.ask(cx);
     }
 
-    fn ask(&mut self, cx: &mut Cx<Node>) {
+    fn ask(&mut self, cx: &mut Context<Node>) {
         let Some((id, command)) = &self.open else { return };
         let known = self.seen.iter().find(|(key, _)| key == command.key());
         let seen = known.map_or_else(Default::default, |(_, seen)| seen.clone());
@@ -67,7 +96,7 @@ impl Client {
     }
 
     /// The replica answers.
-    pub fn on_message(&mut self, message: &Message, cx: &mut Cx<Node>) {
+    pub fn on_message(&mut self, message: &Message, cx: &mut Context<Node>) {
         let Some((open, _)) = &self.open else { return };
         if message.request() != Some(*open) {
             return; // the answer to an earlier try
@@ -90,7 +119,7 @@ impl Client {
     }
 
     /// No answer in time.
-    pub fn on_retry(&mut self, cx: &mut Cx<Node>) {
+    pub fn on_retry(&mut self, cx: &mut Context<Node>) {
         let Some((open, _)) = &self.open else { return };
         if self.tries >= self.patience.tries {
             cx.give_up(*open);

@@ -1,147 +1,98 @@
-//! What the register says of itself: names, numbers, sentences. Order matters: indexes are used.
+//! What the protocol declares: parameters, states, events, checks and its fault model.
 
-use super::Rule;
-use crate::declare::{
-    Argument, Check, Declaration, Family, FaultModel, Field, Operation, Promise, Role, Sign, State,
-    Unit, beyond, choice, conditional, event, message, parameter, promise,
-};
+use super::message::Kind;
+use super::{Rule, Rules, register};
+use crate::kit::Field::{From, Index, Node};
+use crate::kit::Synchrony::Asynchronous;
+use crate::kit::*;
 
-/// Indexes of `DECLARATION.events`.
-pub mod event {
-    /// A replica takes a write.
-    pub const WRITE: u8 = 0;
-    /// A write is dropped for one with a later time.
-    pub const DROP: u8 = 1;
-    /// A replica takes another's value.
-    pub const TAKE: u8 = 2;
-    /// Values stand side by side.
-    pub const BESIDE: u8 = 3;
+config! {
+    /// The parameters and rules of a run.
+    #[derive(Clone, Debug, Hash)]
+    pub struct Config {
+        pub(super) kind: register::Kind = choice("stamps", register::Kind::TABLE,
+            "Which kind of timestamp decides between two writes."),
+        pub(super) anti_entropy_us: u64 = duration(
+            "anti-entropy", 0, 0..=secs(60), Scale::Heartbeat,
+            "How often a replica sends all its keys to a random peer; 0 turns this off."),
+        pub(super) patience: RetryPolicy = client_timeout(ms(150)); client_tries(20),
+        pub(super) first_servers: FirstServers,
+        pub(super) rules: Rules,
+    }
 }
 
-/// Indexes of `DECLARATION.checks`.
-pub mod check {
-    /// What a client writes after it has seen a write stands above that write.
-    pub const CAUSAL: u8 = 0;
-    /// What begins after a write was acknowledged stands above that write.
-    pub const REAL_TIME: u8 = 1;
-    /// Only what a writer has seen is replaced.
-    pub const LOST: u8 = 2;
-    /// Who knows the same writes has the same values.
-    pub const CONVERGENCE: u8 = 3;
+states! {
+    pub enum State {
+        Replica = state("replica", Family::Store),
+        Client = state("client", Family::Client),
+    }
 }
 
-/// Places of the parameters.
-pub mod parameter {
-    /// What stamps writes.
-    pub const STAMPS: usize = 0;
-    /// How often a replica tells another all.
-    pub const ANTI_ENTROPY: usize = 1;
-    /// A client's patience.
-    pub const CLIENT_TIMEOUT: usize = 2;
-    /// A client's tries.
-    pub const CLIENT_TRIES: usize = 3;
+operations! {
+    pub enum Op {
+        Put = operation("put", &[Argument::Key, Argument::Value],
+            "Sets a key. The request says which versions of it the client has seen."),
+        Get = operation("get", &[Argument::Key], "Reads a key."),
+    }
 }
 
-use Field::{From, Index, Node};
+events! {
+    pub enum Event {
+        Write = event("write", &[Node, From, Index], "A replica accepts a client's write.", ""),
+        Drop = event("drop", &[Node, From],
+            "A replica drops a value in favour of one with a later timestamp.", ""),
+        Take = event("take", &[Node, From], "A replica adopts another replica's value.", ""),
+        Beside = event("beside", &[Node, From],
+            "A replica keeps concurrent values as siblings.", ""),
+    }
+}
 
-const STAMPS: Unit = Unit::Choice(&["wall", "lamport", "hlc", "vector"]);
+checks! {
+    pub enum Invariant {
+        Causal = invariant("A write stands above what its client saw", "Causal order"),
+        RealTime = invariant("A later write is not dropped", "Real-time order"),
+        NoLostUpdate = invariant("Only what was seen is replaced", "No lost update"),
+        Convergence = invariant("Equal knowledge gives equal values", "Strong convergence"),
+    }
+}
 
 /// Times of logical clocks follow what clients have seen, not what happened first: of two writes
 /// that do not know of each other the earlier may win. Only siblings lose neither: there times
 /// decide nothing, and are not judged.
 const PROMISES: &[Promise] = &[
-    promise("Causal order", &[("stamps", "lamport")], "asynchronous"),
-    promise("Causal order", &[("stamps", "hlc")], "asynchronous"),
-    promise("No lost update", &[("stamps", "vector")], "asynchronous"),
-    promise("Strong convergence", &[], "asynchronous"),
-    promise("Assertions", &[], "asynchronous"),
+    Invariant::Causal.promised(&[("stamps", "lamport")], Asynchronous),
+    Invariant::Causal.promised(&[("stamps", "hlc")], Asynchronous),
+    Invariant::NoLostUpdate.promised(&[("stamps", "vector")], Asynchronous),
+    Invariant::Convergence.promised(&[], Asynchronous),
+    Invariant::Assertions.promised(&[], Asynchronous),
 ];
 
-/// The register.
-pub const DECLARATION: Declaration = Declaration {
-    name: "lww",
+pub(super) const DECLARATION: Declaration = Declaration {
     title: "Last write wins",
-    version: 1,
-    source: "Kleppmann, Designing Data-Intensive Applications, chapter 8, figure 8-3; Kulkarni and \
-             others 2014; Preguiça and others, Dotted Version Vectors, 2010",
-    epoch: "",
-    counted: &[],
-    service_epoch: "",
+    source: "Kleppmann, Designing Data-Intensive Applications, chapter 8, figure 8-3; Kulkarni \
+             and others 2014; Preguiça and others, Dotted Version Vectors, 2010",
     rack: "Registers",
-    cells: crate::declare::REGISTER_CELLS,
-    roles: &[Role { prefix: 'n', name: "replica" }, Role { prefix: 'c', name: "client" }],
-    services: &[],
+    cells: REGISTER_CELLS,
+    roles: &[NodeKind { prefix: 'n', name: "replica" }, NodeKind { prefix: 'c', name: "client" }],
     nodes: (1, 9),
-    states: &[
-        State { name: "replica", family: Family::Store, shown: false },
-        State { name: "client", family: Family::Client, shown: false },
-    ],
-    messages: &[
-        message("put", Sign::Request, "write"),
-        message("get", Sign::Ask, "read"),
-        message("done", Sign::Reply, "written"),
-        message("value", Sign::Reply, "value"),
-        message("state", Sign::Carry, "state of a key"),
-    ],
-    events: &[
-        event("write", &[Node, From, Index], "A replica takes a client's write.", ""),
-        event("drop", &[Node, From], "A value is dropped for one with a later time.", ""),
-        event("take", &[Node, From], "A replica takes over what another has.", ""),
-        event("beside", &[Node, From], "Values that do not know of each other are kept.", ""),
-    ],
-    parameters: &[
-        choice("stamps", STAMPS, "What decides which of two writes stays."),
-        parameter(
-            "anti-entropy",
-            Unit::Duration,
-            (0, 0),
-            (0, 60_000_000),
-            "How often a replica tells one other, drawn, all that it has; 0: never.",
-        ),
-        parameter(
-            "client-timeout",
-            Unit::Duration,
-            (150_000, 150_000),
-            (1_000, 60_000_000),
-            "How long a client waits before it asks again.",
-        ),
-        parameter(
-            "client-tries",
-            Unit::Count,
-            (20, 20),
-            (1, 1_000),
-            "How often a client asks before it gives an operation up.",
-        ),
-    ],
-    operations: &[
-        Operation {
-            name: "put",
-            arguments: &[Argument::Key, Argument::Value],
-            about: "Sets a key, knowing what this client has seen of it.",
-        },
-        Operation { name: "get", arguments: &[Argument::Key], about: "Reads a key." },
-    ],
-    orders: &[],
+    states: State::TABLE,
+    events: Event::TABLE,
+    parameters: Config::TABLE,
+    operations: Op::TABLE,
     bugs: Rule::TABLE,
-    checks: &[
-        Check { plain: "A write stands above what its client saw", formal: "Causal order" },
-        Check { plain: "A later write is not dropped", formal: "Real-time order" },
-        Check { plain: "Only what was seen is replaced", formal: "No lost update" },
-        Check { plain: "Equal knowledge gives equal values", formal: "Strong convergence" },
-        Check { plain: "Assumptions hold", formal: "Assertions" },
-    ],
+    checks: Invariant::TABLE,
     conditional: &[
-        conditional("Causal order", "stamps", &["wall", "lamport", "hlc"]),
-        conditional("Real-time order", "stamps", &["wall", "lamport", "hlc"]),
-        conditional("No lost update", "stamps", &["vector"]),
+        Invariant::Causal.only_if("stamps", &["wall", "lamport", "hlc"]),
+        Invariant::RealTime.only_if("stamps", &["wall", "lamport", "hlc"]),
+        Invariant::NoLostUpdate.only_if("stamps", &["vector"]),
     ],
     promises: PROMISES,
-    starting_log: false,
     faults: FaultModel {
         beyond: &[
-            beyond("wipe", "A replica that has lost its disk gives names to writes anew."),
-            beyond("disk lies", "What is acknowledged must be on the disk."),
+            untolerated("wipe", "A replica that has lost its disk gives names to writes anew."),
+            untolerated("disk lies", "What is acknowledged must be on the disk."),
         ],
         live_while: "The replica that a client asks is up and connected.",
     },
+    ..Declaration::minimal("lww", Kind::TABLE)
 };

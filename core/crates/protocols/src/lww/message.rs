@@ -1,25 +1,27 @@
 //! What travels, what is stored, what clients ask and hear.
 
 use super::register::{Context, Register};
-use crate::machine::{Command, Machine, Text};
-use crate::process::{RequestId, Wire};
+use crate::kit::*;
+use crate::machine::Command;
 use core::fmt;
 use core::hash::{Hash, Hasher};
 use happens_before_primitives::clocks::Hlc;
 
-/// Between clients and replicas, and between replicas. Each carries its sender's time.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Message {
-    /// Write a value; the client has seen this of the key.
-    Put(RequestId, Text, Text, Context, Hlc),
-    /// Read a key.
-    Get(RequestId, Text, Hlc),
-    /// It is written; this is known of the key now.
-    Done(RequestId, Text, Context, Hlc),
-    /// A key's values, and what they stand for.
-    Value(RequestId, Text, Option<Text>, Context, Hlc),
-    /// What a replica stores under a key.
-    State(Text, Register, Hlc),
+messages! {
+    /// Between clients and replicas, and between replicas. Each carries its sender's time.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Message {
+        /// Write a value; the client has seen this of the key.
+        Put(RequestId, Text, Text, Context, Hlc) = message("put", Sign::Request, "write"),
+        /// Read a key.
+        Get(RequestId, Text, Hlc) = message("get", Sign::Ask, "read"),
+        /// It is written; this is known of the key now.
+        Done(RequestId, Text, Context, Hlc) = message("done", Sign::Reply, "written"),
+        /// A key's values, and what they stand for.
+        Value(RequestId, Text, Option<Text>, Context, Hlc) = message("value", Sign::Reply, "value"),
+        /// What a replica stores under a key.
+        State(Text, Register, Hlc) = message("state", Sign::Carry, "state of a key"),
+    }
 }
 
 impl Message {
@@ -37,13 +39,7 @@ impl Message {
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Put(..) => 0,
-            Message::Get(..) => 1,
-            Message::Done(..) => 2,
-            Message::Value(..) => 3,
-            Message::State(..) => 4,
-        }
+        Kind::of(self).index()
     }
     fn number(&self) -> u64 {
         self.request().map_or(0, |id| id.number)

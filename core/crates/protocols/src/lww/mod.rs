@@ -11,41 +11,22 @@ mod message;
 mod register;
 mod rules;
 
+pub use declare::Config;
 pub use message::{Answer, Anything, Message, Record, Taken};
 pub use register::{Context, Kind, Outcome, Register, Write};
+pub use rules::{Rule, Rules};
 
-use crate::kit::client::RetryPolicy;
-use crate::machine::{Command, Text};
-use crate::process::{
-    Cells, Context as Cx, Face, Inspection, NodeId, Process, Refusal, RequestId, Role, Stored,
-};
-use crate::scenario::ast::OperationCall;
+use self::client::Client;
+use crate::kit::{Context as Cx, *};
+use crate::machine::Command;
 use crate::stamps::wall_text;
-use crate::view::{Cell, Safety};
-use crate::world::{Protocol, Setup};
 use alloc::format;
-use alloc::rc::Rc;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use client::Client;
-use declare::{event, parameter};
+use declare::{Event, Op, State};
 use happens_before_primitives::clocks::Hlc;
 use litemap::LiteMap;
-pub use rules::{Rule, Rules};
 
 /// The protocol.
 pub struct LastWriteWins;
-
-/// The same for every node of a run.
-#[derive(Clone, Debug, Hash)]
-pub struct Config {
-    kind: Kind,
-    anti_entropy_us: u64,
-    patience: RetryPolicy,
-    /// The replica of each client.
-    homes: Vec<NodeId>,
-    rules: Rules,
-}
 
 /// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -75,21 +56,29 @@ impl core::hash::Hash for Replica {
     }
 }
 
-/// A replica or a client.
-#[derive(Clone, Debug, Hash)]
-pub enum Node {
-    /// Stores.
-    Replica(Replica),
-    /// Asks.
-    Client(Client),
+nodes! {
+    /// A replica or a client.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Node {
+        Replica(Replica),
+        Client(Client),
+    }
+    impl Process for Node {
+        type Message = Message;
+        type Record = Record;
+        type Request = Command;
+        type Response = Answer;
+        type Timer = Timer;
+        type Config = Config;
+    }
 }
 
-impl Replica {
+impl Actor<Node> for Replica {
     fn boot(
-        cx: &mut Cx<Node>,
         config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
-    ) -> Result<Replica, Refusal> {
+        disk: Disk<Record>,
+        cx: &mut Cx<Node>,
+    ) -> Result<Replica, BootError> {
         let mut replica = Replica {
             config: config.clone(),
             id: cx.id(),
@@ -97,28 +86,84 @@ impl Replica {
             registers: LiteMap::new(),
             taken: LiteMap::new(),
         };
-        for stored in disk {
-            match stored {
-                Stored::Record(record) => {
-                    // No time that it gave is later than one that it stored.
-                    for write in record.register.writes() {
-                        replica.clock = replica.clock.max(write.time);
-                    }
-                    if let Some(taken) = &record.taken {
-                        replica.clock = replica.clock.max(taken.time);
-                        replica.taken.insert(taken.request.client, taken.request.number);
-                    }
-                    replica.registers.insert(record.key.clone(), record.register.clone());
-                }
-                // Nobody has heard of what it was to store.
-                Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
+        replay(disk, |record, _| {
+            // No time that it gave is later than one that it stored.
+            for write in record.register.writes() {
+                replica.clock = replica.clock.max(write.time);
             }
-        }
+            if let Some(taken) = &record.taken {
+                replica.clock = replica.clock.max(taken.time);
+                replica.taken.insert(taken.request.client, taken.request.number);
+            }
+            replica.registers.insert(record.key.clone(), record.register.clone());
+        })?;
         replica.rest(cx);
         Ok(replica)
     }
 
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Cx<Node>) {
+        match message {
+            Message::Put(id, key, value, seen, time) => {
+                self.observe(*time, cx);
+                self.put(*id, key, value, seen, cx);
+            }
+            Message::Get(id, key, time) => {
+                self.observe(*time, cx);
+                let register = self.registers.get(key);
+                let value = register.map(Register::text).filter(|text| !text.is_empty());
+                let seen = register.map_or_else(Context::new, Register::context);
+                let value = value.map(|text| text.as_str().into());
+                let answer = Message::Value(*id, key.clone(), value, seen, self.clock);
+                cx.send(from, answer, cx.written());
+            }
+            Message::State(key, register, time) => {
+                self.observe(*time, cx);
+                self.merge(from, key, register, cx);
+            }
+            Message::Done(..) | Message::Value(..) => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<Node>) {
+        if timer == Timer::AntiEntropy {
+            self.tell_all(cx);
+        }
+    }
+
+    fn status(&self) -> NodeStatus {
+        State::Replica.status()
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let pairs = self.registers.iter().map(|(key, register)| (key, register.text()));
+        let mut fields: Vec<_> = pairs.map(|(key, text)| (key.to_string(), text)).collect();
+        let state: Vec<String> =
+            fields.iter().map(|(key, text)| format!("{key} = {text}")).collect();
+        for (key, register) in &self.registers {
+            for write in register.writes() {
+                fields.push((format!("time of {key}"), self.time_text(write.time)));
+            }
+        }
+        Inspection { state: state.join(", "), fields, ..Inspection::default() }
+    }
+
+    fn cells(&self, most: usize) -> Cells {
+        let label = |(key, register): (&Text, &Register)| match register.writes().first() {
+            Some(write) if matches!(self.config.kind, Kind::Wall | Kind::Hlc) => {
+                let ms = write.time.wall() / 1_000 % 60_000;
+                format!("{key} = {} @{}.{:03}", register.text(), ms / 1_000, ms % 1_000)
+            }
+            Some(write) if self.config.kind == Kind::Lamport => {
+                format!("{key} = {} @{}", register.text(), write.time.wall())
+            }
+            _ => format!("{key} = {}", register.text()),
+        };
+        let cell = |pair| Cell { epoch: 0, safety: Safety::Written, label: label(pair) };
+        Cells { first: 1, cells: self.registers.iter().take(most).map(cell).collect() }
+    }
+}
+
+impl Replica {
     fn rest(&self, cx: &mut Cx<Node>) {
         if self.config.anti_entropy_us > 0 && cx.servers() > 1 {
             cx.set_timer(Timer::AntiEntropy, self.config.anti_entropy_us);
@@ -152,29 +197,6 @@ impl Replica {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Cx<Node>) {
-        match message {
-            Message::Put(id, key, value, seen, time) => {
-                self.observe(*time, cx);
-                self.put(*id, key, value, seen, cx);
-            }
-            Message::Get(id, key, time) => {
-                self.observe(*time, cx);
-                let register = self.registers.get(key);
-                let value = register.map(Register::text).filter(|text| !text.is_empty());
-                let seen = register.map_or_else(Context::new, Register::context);
-                let value = value.map(|text| text.as_str().into());
-                let answer = Message::Value(*id, key.clone(), value, seen, self.clock);
-                cx.send(from, answer, cx.written());
-            }
-            Message::State(key, register, time) => {
-                self.observe(*time, cx);
-                self.merge(from, key, register, cx);
-            }
-            Message::Done(..) | Message::Value(..) => {}
-        }
-    }
-
     fn register(&mut self, key: &Text) -> Register {
         self.registers.get(key).cloned().unwrap_or_else(|| Register::new(self.config.kind))
     }
@@ -187,11 +209,11 @@ impl Replica {
             let write = Write { value: value.clone(), time, at, count: 0, request: id };
             let (count, outcome) = register.write(seen, write, self.config.rules);
             let what = match outcome {
-                Outcome::Beside => event::BESIDE,
-                Outcome::Dropped => event::DROP,
-                _ => event::WRITE,
+                Outcome::Beside => Event::Beside,
+                Outcome::Dropped => Event::Drop,
+                _ => Event::Write,
             };
-            cx.mark(what, Some(id.client), 0, count);
+            cx.emit(what, Some(id.client), 0, count);
             self.taken.insert(id.client, id.number);
             self.registers.insert(key.clone(), register.clone());
             let taken = Some(Taken { request: id, time, count, seen: seen.clone() });
@@ -214,9 +236,9 @@ impl Replica {
             return;
         }
         match outcome {
-            Outcome::Taken => cx.mark(event::TAKE, Some(from), 0, 0),
-            Outcome::Dropped => cx.mark(event::DROP, Some(from), 0, 0),
-            Outcome::Beside => cx.mark(event::BESIDE, Some(from), 0, 0),
+            Outcome::Taken => cx.emit(Event::Take, Some(from), 0, 0),
+            Outcome::Dropped => cx.emit(Event::Drop, Some(from), 0, 0),
+            Outcome::Beside => cx.emit(Event::Beside, Some(from), 0, 0),
             Outcome::Known => {}
         }
         self.registers.insert(key.clone(), register.clone());
@@ -243,128 +265,20 @@ impl Replica {
             Kind::Vector => "none".to_string(),
         }
     }
-
-    fn inspect(&self) -> Inspection<Timer> {
-        let pairs = self.registers.iter().map(|(key, register)| (key, register.text()));
-        let mut fields: Vec<_> = pairs.map(|(key, text)| (key.to_string(), text)).collect();
-        let state: Vec<String> =
-            fields.iter().map(|(key, text)| format!("{key} = {text}")).collect();
-        for (key, register) in &self.registers {
-            for write in register.writes() {
-                fields.push((format!("time of {key}"), self.time_text(write.time)));
-            }
-        }
-        Inspection { state: state.join(", "), fields, ..Inspection::default() }
-    }
-
-    fn cells(&self, most: usize) -> Cells {
-        let label = |(key, register): (&Text, &Register)| match register.writes().first() {
-            Some(write) if matches!(self.config.kind, Kind::Wall | Kind::Hlc) => {
-                let ms = write.time.wall() / 1_000 % 60_000;
-                format!("{key} = {} @{}.{:03}", register.text(), ms / 1_000, ms % 1_000)
-            }
-            Some(write) if self.config.kind == Kind::Lamport => {
-                format!("{key} = {} @{}", register.text(), write.time.wall())
-            }
-            _ => format!("{key} = {}", register.text()),
-        };
-        let cell = |pair| Cell { epoch: 0, safety: Safety::Written, label: label(pair) };
-        Cells { first: 1, cells: self.registers.iter().take(most).map(cell).collect() }
-    }
-}
-
-impl Process for Node {
-    type Message = Message;
-    type Record = Record;
-    type Request = Command;
-    type Response = Answer;
-    type Timer = Timer;
-    type Config = Config;
-
-    fn boot(
-        cx: &mut Cx<Self>,
-        config: &Rc<Config>,
-        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
-    ) -> Result<Self, Refusal> {
-        if cx.role() == Role::Server {
-            return Replica::boot(cx, config, disk).map(Node::Replica);
-        }
-        let place = cx.client_place();
-        let home = config.homes.get(usize::from(place)).copied();
-        let home = home.unwrap_or(NodeId(place % cx.servers().max(1)));
-        Ok(Node::Client(Client::new(home, config.patience)))
-    }
-
-    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Cx<Self>) {
-        match self {
-            Node::Replica(replica) => replica.on_message(from, message, cx),
-            Node::Client(client) => client.on_message(message, cx),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<Self>) {
-        match (self, timer) {
-            (Node::Client(client), Timer::Retry) => client.on_retry(cx),
-            (Node::Replica(replica), Timer::AntiEntropy) => replica.tell_all(cx),
-            _ => {}
-        }
-    }
-
-    fn on_request(&mut self, id: RequestId, request: &Command, cx: &mut Cx<Self>) {
-        if let Node::Client(client) = self {
-            client.on_request(id, request, cx);
-        }
-    }
-
-    fn face(&self) -> Face {
-        Face { state: u8::from(matches!(self, Node::Client(_))), epoch: 0 }
-    }
-
-    fn inspect(&self) -> Inspection<Timer> {
-        match self {
-            Node::Replica(replica) => replica.inspect(),
-            Node::Client(_) => Inspection::default(),
-        }
-    }
-
-    fn cells(&self, most: usize) -> Cells {
-        match self {
-            Node::Replica(replica) => replica.cells(most),
-            Node::Client(_) => Cells::default(),
-        }
-    }
 }
 
 impl Protocol for LastWriteWins {
     type Process = Node;
     type Machine = Anything;
     type Check = check::Checks;
-    const DECLARATION: &'static crate::declare::Declaration = &declare::DECLARATION;
+    const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {
-        let value = |place: usize| setup.parameters[place].0;
-        let kind = match value(parameter::STAMPS) {
-            0 => Kind::Wall,
-            1 => Kind::Lamport,
-            2 => Kind::Hlc,
-            _ => Kind::Vector,
-        };
-        let own = |place: usize| NodeId(place as u16 % setup.servers.max(1));
-        let homes = setup.first_servers.iter().enumerate();
-        let retry_us = value(parameter::CLIENT_TIMEOUT);
-        let tries = value(parameter::CLIENT_TRIES) as u32;
-        Config {
-            kind,
-            anti_entropy_us: value(parameter::ANTI_ENTROPY),
-            patience: RetryPolicy { retry_us, pause_us: retry_us, tries },
-            homes: homes.map(|(place, home)| home.unwrap_or(own(place))).collect(),
-            rules: Rules::without(setup.rules_off),
-        }
+        Config::new(setup)
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
-            .filter(|command| matches!(command, Command::Put(..) | Command::Get(_)))
+        Command::parse(Op::of(call)?.row().name, &call.arguments, fresh)
     }
 
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {

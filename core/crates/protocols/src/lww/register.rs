@@ -1,23 +1,25 @@
 //! What a replica stores under a key, and how two replicas' states of it become one.
 
 use super::rules::{Rule, Rules};
+use crate::kit::choices;
 use crate::machine::Text;
 use crate::process::{NodeId, RequestId};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_primitives::clocks::{Hlc, Siblings, VersionVector};
 
-/// What stamps writes, and hence what becomes of two of them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Kind {
-    /// The wall clock of the replica that takes the write. The later time wins.
-    Wall,
-    /// Its Lamport clock. The greater number wins.
-    Lamport,
-    /// Its hybrid clock. The greater stamp wins.
-    Hlc,
-    /// Nothing: a write replaces what its client has seen, and stands beside all else.
-    Vector,
+choices! {
+    /// What stamps writes, and hence what becomes of two of them.
+    pub enum Kind {
+        /// The wall clock of the replica that takes the write. The later time wins.
+        Wall = "wall",
+        /// Its Lamport clock. The greater number wins.
+        Lamport = "lamport",
+        /// Its hybrid clock. The greater stamp wins.
+        Hlc = "hlc",
+        /// Nothing: a write replaces what its client has seen, and stands beside all else.
+        Vector = "vector",
+    }
 }
 
 /// What is known of a key: for each replica how many of its writes.

@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 450
 # summary: How version vectors keep both of two writes that do not know of each other.
-# keywords: 
+# keywords: version vector, siblings, concurrent writes, conflict resolution
 # digest: d4f241811c1070a4 (world 3, lww 1)
 
 scenario "Both survive"

@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 480
 # summary: Why a hybrid clock must move on when a later time comes in.
-# keywords: 
+# keywords: hybrid logical clock, causality, last write wins, lost update
 # digest: 66e55a47373b1ade (world 3, lww 1)
 
 scenario "A time that is not taken over"

@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 420
 # summary: How the last write wins by its time, loses by the truth, and nobody is told.
-# keywords: 
+# keywords: last write wins, LWW, clock skew, lost update, Cassandra
 # digest: 363d542f59319f21 (world 3, lww 1)
 
 scenario "The clock ate my write"

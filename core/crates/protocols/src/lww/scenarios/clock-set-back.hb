@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 460
 # summary: What a step backwards does to the writes of the seconds that come twice.
-# keywords: 
+# keywords: last write wins, clock step, wall clock, lost update
 # digest: caac4d4dbd90d835 (world 3, lww 1)
 
 scenario "A clock set back"

@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 470
 # summary: Why ties must be broken the same way everywhere.
-# keywords: 
+# keywords: last write wins, tie-breaking, convergence, timestamp
 # digest: 089fc67525d1bdf7 (world 3, lww 1)
 
 scenario "Equal times"

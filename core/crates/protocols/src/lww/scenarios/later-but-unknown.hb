@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 440
 # summary: What a logical clock cannot know, and why a later write may still lose.
-# keywords: 
+# keywords: Lamport clock, last write wins, real-time order, causality
 # digest: 808f987fcab86102 (world 3, lww 1)
 
 scenario "Later, but nobody knows"

@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 430
 # summary: Why a hybrid clock keeps a write that follows another, whatever the clocks show.
-# keywords: 
+# keywords: hybrid logical clock, HLC, last write wins, causality
 # digest: 1d878e98378facee (world 3, lww 1)
 
 scenario "What a logical clock changes"

@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 490
 # summary: What a write may replace, and what it must leave beside itself.
-# keywords: 
+# keywords: version vector, siblings, lost update, causal context
 # digest: 112a3bee884c90a3 (world 3, lww 1)
 
 scenario "Replaced unseen"
