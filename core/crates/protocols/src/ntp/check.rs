@@ -1,18 +1,14 @@
 //! What must hold of clocks that are led, asserted against the world's real ones: what a process
 //! never sees.
 
-use super::declare::{check, event};
+use super::declare::{Event, Invariant};
 use super::filter::{STAGES, dispersion_us};
 use super::host::{Association, Host, Taken};
 use super::message::{Answer, Message, duration};
 use super::{Duty, Node};
-use crate::check::{Check, Violation};
-use crate::chunks::Chunked;
-use crate::process::{Effect, EffectOf, NodeId, RequestId};
-use crate::world::{Kernel, WALL_START_US};
+use crate::kit::*;
+use crate::world::WALL_START_US;
 use alloc::format;
-use alloc::string::ToString;
-use alloc::vec::Vec;
 use litemap::LiteMap;
 
 /// What a node's clocks really show at an instant, µs.
@@ -215,7 +211,7 @@ impl Checks {
             source.0 + 1,
             duration(bound_us),
         );
-        Some(Violation::at_node(check::AGREEMENT, node, statement))
+        Some(Invariant::Agreement.violated_at(node, statement))
     }
 
     /// A host has taken an answer.
@@ -244,7 +240,7 @@ impl Checks {
                     way(taken.offset_us),
                     way(real_us),
                 );
-                return Some(Violation::at_node(check::OFFSET, node, statement));
+                return Some(Invariant::Offset.violated_at(node, statement));
             }
         }
         self.agrees(node, host, fresh, kernel)
@@ -266,11 +262,11 @@ impl Checks {
             duration(took_us),
             duration(passed_us),
         );
-        Some(Violation::at_node(check::DURATION, node, statement))
+        Some(Invariant::Duration.violated_at(node, statement))
     }
 }
 
-impl Check<Node> for Checks {
+impl Checker<Node> for Checks {
     fn new(servers: u16) -> Checks {
         Checks { pairs: LiteMap::new(), tasks: LiteMap::new(), servers }
     }
@@ -295,18 +291,18 @@ impl Check<Node> for Checks {
         let now = Shown::of(kernel, node);
         for effect in fresh {
             match effect {
-                Effect::Mark(mark) if mark.event == event::WORK => {
+                Effect::Mark(mark) if mark.event == Event::Work.index() => {
                     if let Some(host) = mark.peer {
                         let received = &mut self.pair(host, node).received;
                         remember(received, KNOWN_MOST, (mark.index, now));
                     }
                 }
-                Effect::Mark(mark) if mark.event == event::BEGIN => {
+                Effect::Mark(mark) if mark.event == Event::Begin.index() => {
                     if let Some(client) = mark.peer {
                         self.tasks.insert((node, client, mark.index), now);
                     }
                 }
-                Effect::Mark(mark) if mark.event == event::SAMPLE => {
+                Effect::Mark(mark) if mark.event == Event::Sample.index() => {
                     if let Duty::Host(host) = &server.duty {
                         found.extend(self.taken(node, host, fresh, kernel));
                     }
@@ -318,7 +314,7 @@ impl Check<Node> for Checks {
                 Effect::StepClock(by_us) if *by_us < 0 => {
                     let by = duration(by_us.saturating_neg());
                     let statement = format!("n{} sets its clock back by {by}.", node.0 + 1);
-                    found.push(Violation::at_node(check::MONOTONE, node, statement));
+                    found.push(Invariant::Monotone.violated_at(node, statement));
                 }
                 _ => {}
             }

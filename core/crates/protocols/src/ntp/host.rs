@@ -1,13 +1,11 @@
 //! A node whose clock is led: it polls the sources, turns each answer into a sample, and sets its
 //! wall clock by the best of them (RFC 5905, sections 8 to 11, without the frequency loop).
 
-use super::declare::event;
+use super::declare::{Discipline, Event};
 use super::filter::{Filter, STAGES, Sample};
 use super::message::Message;
 use super::{Config, Node, Rule, Timer};
-use crate::process::{Context as Cx, NodeId, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use crate::kit::*;
 use happens_before_primitives::clocks::{Exchange, marzullo};
 
 /// A poll that has left.
@@ -90,7 +88,7 @@ impl core::hash::Hash for Host {
 
 impl Host {
     /// Polls first when one interval has passed.
-    pub fn boot(config: &Rc<Config>, cx: &mut Cx<Node>) -> Host {
+    pub fn boot(config: &Rc<Config>, cx: &mut Context<Node>) -> Host {
         let association = |node| Association {
             source: NodeId(node),
             sent: None,
@@ -109,7 +107,7 @@ impl Host {
 
     /// Polls all sources (RFC 5905, section 13: the poll process). An answer that comes after the
     /// next poll has left is too late.
-    pub fn on_poll_due(&mut self, cx: &mut Cx<Node>) {
+    pub fn on_poll_due(&mut self, cx: &mut Context<Node>) {
         for association in &mut self.associations {
             let number = association.sent.map_or(0, |sent| sent.number) + 1;
             let (origin, left_us) = (cx.wall_us(), cx.now_us());
@@ -134,7 +132,7 @@ impl Host {
         from: NodeId,
         number: u64,
         (origin, t2, t3): (u64, u64, u64),
-        cx: &mut Cx<Node>,
+        cx: &mut Context<Node>,
     ) {
         let rules = self.config.rules;
         self.associations.iter_mut().for_each(|known| known.filter.age(cx.now_us()));
@@ -143,11 +141,11 @@ impl Host {
             return;
         };
         let Some(sent) = &mut association.sent else {
-            return cx.mark(event::BOGUS, Some(from), 0, number);
+            return cx.emit(Event::Bogus, Some(from), 0, number);
         };
         let is_answer = sent.open && (sent.number, sent.origin) == (number, origin);
         if !is_answer && rules.is_on(Rule::OriginCheck) {
-            return cx.mark(event::BOGUS, Some(from), 0, number);
+            return cx.emit(Event::Bogus, Some(from), 0, number);
         }
         sent.open = false;
         let t4 = cx.wall_us() as i64;
@@ -161,7 +159,7 @@ impl Host {
         let delay_us = exchange.delay();
         if delay_us < 0 {
             // A clock was set in between, here or there.
-            return cx.mark(event::BOGUS, Some(from), 0, number);
+            return cx.emit(Event::Bogus, Some(from), 0, number);
         }
         let offset_us = if rules.is_on(Rule::BothSourceStamps) {
             exchange.offset()
@@ -173,9 +171,9 @@ impl Host {
         association.filter.add(Sample { number, ahead_us, delay_us });
         let is_best = association.filter.best().is_some_and(|best| best.number == number);
         self.taken = Some(Taken { source: from, number, exchange, offset_us });
-        cx.mark(event::SAMPLE, Some(from), delay_us as u64, number);
+        cx.emit(Event::Sample, Some(from), delay_us as u64, number);
         if !is_best && rules.is_on(Rule::ClockFilter) {
-            cx.mark(event::PASS_OVER, Some(from), delay_us as u64, number);
+            cx.emit(Event::PassOver, Some(from), delay_us as u64, number);
         }
         self.correct(cx);
     }
@@ -210,22 +208,23 @@ impl Host {
 
     /// The clock discipline (RFC 5905, section 11.3): a small error is slewed, a large one
     /// stepped.
-    fn correct(&mut self, cx: &mut Cx<Node>) {
+    fn correct(&mut self, cx: &mut Context<Node>) {
         let before = self.target_us;
         self.target_us = self.target();
         let sources = self.associations.len() as u64;
         let Some(target_us) = self.target_us else {
-            return cx.mark(event::UNDECIDED, None, 0, sources);
+            return cx.emit(Event::Undecided, None, 0, sources);
         };
         if before.is_none() {
-            cx.mark(event::AGREE, None, 0, sources);
+            cx.emit(Event::Agree, None, 0, sources);
         }
         let by_us = target_us - (cx.wall_us() as i64 - cx.now_us() as i64);
         if by_us == 0 {
             // It is right: what still leads it elsewhere ends.
             return cx.slew_clock(0, self.config.slew_ppm);
         }
-        let may_step = self.config.may_step || !self.config.rules.is_on(Rule::OnlyLead);
+        let may_step =
+            self.config.correction == Discipline::Step || !self.config.rules.is_on(Rule::OnlyLead);
         let step = may_step && by_us.unsigned_abs() > self.config.threshold_us;
         if step {
             // What is still being slewed would come on top.

@@ -1,7 +1,6 @@
 //! What travels, what clients ask and hear. Nothing is stored: a clock does not need a disk.
 
-use crate::machine::Machine;
-use crate::process::{RequestId, Wire};
+use crate::kit::*;
 use crate::scenario::Span;
 use crate::stamps::wall_text;
 use core::fmt::{self, Display};
@@ -72,43 +71,40 @@ impl Machine for Midnight {
     }
 }
 
-/// Between nodes, and between nodes and clients. Times are wall clocks', µs since midnight.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Message {
-    /// A node asks a source for the time (NTP's mode 3). The number stands for what NTP puts into
-    /// the low bits of the origin timestamp: it tells two polls from each other that left at the
-    /// same time by the clock.
-    Poll {
-        /// Counts the node's polls of this source.
-        number: u64,
-        /// t1: the node's clock.
-        origin: u64,
-    },
-    /// The source answers (mode 4).
-    Stamps {
-        /// Of the poll.
-        number: u64,
-        /// t1, as the poll has it.
-        origin: u64,
-        /// t2: the source's clock when the poll came.
-        received: u64,
-        /// t3: the source's clock now.
-        transmitted: u64,
-    },
-    /// A client asks.
-    Ask(RequestId, Call),
-    /// It is answered.
-    Told(RequestId, Answer),
+messages! {
+    /// Between nodes, and between nodes and clients. Times are wall clocks', µs since midnight.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    pub enum Message {
+        /// A node asks a source for the time (NTP's mode 3). The number stands for what NTP puts
+        /// into the low bits of the origin timestamp: it tells two polls from each other that left
+        /// at the same time by the clock.
+        Poll {
+            /// Counts the node's polls of this source.
+            number: u64,
+            /// t1: the node's clock.
+            origin: u64,
+        } = message("poll", Sign::Ask, "what time is it?"),
+        /// The source answers (mode 4).
+        Stamps {
+            /// Of the poll.
+            number: u64,
+            /// t1, as the poll has it.
+            origin: u64,
+            /// t2: the source's clock when the poll came.
+            received: u64,
+            /// t3: the source's clock now.
+            transmitted: u64,
+        } = message("stamps", Sign::Carry, "three timestamps"),
+        /// A client asks.
+        Ask(RequestId, Call) = message("ask", Sign::Request, "client's request"),
+        /// It is answered.
+        Told(RequestId, Answer) = message("told", Sign::Reply, "answer"),
+    }
 }
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        match self {
-            Message::Poll { .. } => 0,
-            Message::Stamps { .. } => 1,
-            Message::Ask(..) => 2,
-            Message::Told(..) => 3,
-        }
+        Kind::of(self).index()
     }
     fn number(&self) -> u64 {
         match self {

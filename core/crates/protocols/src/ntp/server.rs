@@ -1,13 +1,14 @@
 //! A node, source or host: tells the time, and does tasks that it measures by both of its clocks.
 
-use super::declare::event;
-use super::host::Host;
-use super::message::{Answer, Call, Message};
+use super::declare::{Discipline, Event, State};
+use super::filter::{STAGES, Sample};
+use super::host::{Association, Host};
+use super::message::{Answer, Call, Message, duration};
 use super::source::Source;
 use super::{Config, Node, Rule, Timer};
-use crate::process::{Context as Cx, NodeId, RequestId, WriteId};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
+use crate::kit::*;
+use crate::scenario::Shift;
+use alloc::format;
 
 /// What a node is for, besides tasks.
 #[derive(Clone, Debug, Hash)]
@@ -56,9 +57,102 @@ impl core::hash::Hash for Server {
     }
 }
 
+impl Actor<Node> for Server {
+    fn boot(config: &Rc<Config>, _: Disk<()>, cx: &mut Context<Node>) -> Result<Self, BootError> {
+        Ok(Server::boot(config, cx))
+    }
+
+    fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
+        Server::on_message(self, from, message, cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Context<Node>) {
+        Server::on_timer(self, timer, cx);
+    }
+
+    fn status(&self) -> NodeStatus {
+        match &self.duty {
+            Duty::Source(_) => State::Source.status(),
+            Duty::Host(host) if host.target_us.is_some() => State::Host.status(),
+            Duty::Host(_) => State::Unset.status(),
+        }
+    }
+
+    fn inspect(&self) -> Inspection<Timer> {
+        let mut seen = Inspection::default();
+        let mut say = |name: &str, value: String| seen.fields.push((name.to_string(), value));
+        match &self.duty {
+            Duty::Source(source) => say("waiting", source.waiting().to_string()),
+            Duty::Host(host) => {
+                seen.arc = Some(Timer::Poll);
+                if let Some(taken) = &host.taken {
+                    let exchange = taken.exchange;
+                    let error = duration(exchange.error());
+                    seen.state = Shift(taken.offset_us).to_string();
+                    say("source", server_name(taken.source));
+                    say("there", Shift(exchange.t2 - exchange.t1).to_string());
+                    say("back", Shift(exchange.t4 - exchange.t3).to_string());
+                    say("offset", Shift(taken.offset_us).to_string());
+                    say("delay", duration(exchange.delay()).to_string());
+                    say("error", error.to_string());
+                }
+                if let Some(correction) = &host.correction {
+                    let way = if correction.step { "step" } else { "slew" };
+                    say("correction", format!("{way} {}", Shift(correction.by_us)));
+                }
+            }
+        }
+        if self.busy() > 0 {
+            say("tasks", self.busy().to_string());
+        }
+        if let Some(measured) = &self.measured {
+            say("took-by-wall", duration(measured.wall_us).to_string());
+            say("took-by-monotonic", duration(measured.monotonic_us).to_string());
+        }
+        seen
+    }
+
+    /// The delays of the samples in ms, that which counts standing out; of several sources only
+    /// that of each.
+    fn cells(&self, most: usize) -> Cells {
+        let Duty::Host(host) = &self.duty else {
+            return Cells::default();
+        };
+        let cell = |sample: &Sample, counts: bool| Cell {
+            epoch: 0,
+            safety: if counts { Safety::Committed } else { Safety::Written },
+            label: ((sample.delay_us + 500) / 1_000).to_string(),
+        };
+        let mut cells = Vec::new();
+        if let [known] = host.associations.as_slice() {
+            let best = known.filter.best();
+            let samples = known.filter.samples().iter();
+            cells.extend(samples.map(|sample| cell(sample, Some(*sample) == best)));
+            // The rack has one column less than the filter has stages.
+            if cells.len() == STAGES {
+                cells.remove(usize::from(cells[0].safety == Safety::Committed));
+            }
+        } else {
+            let best = host.associations.iter().filter_map(|known| known.filter.best());
+            cells.extend(best.map(|sample| cell(&sample, true)));
+        }
+        cells.truncate(most);
+        Cells { first: 1, cells }
+    }
+
+    fn heap_size(&self, _: Option<&Self>) -> usize {
+        match &self.duty {
+            Duty::Source(source) => source.waiting() * 40,
+            Duty::Host(host) => {
+                host.associations.len() * (size_of::<Association>() + STAGES * size_of::<Sample>())
+            }
+        }
+    }
+}
+
 impl Server {
     /// The first nodes are sources.
-    pub fn boot(config: &Rc<Config>, cx: &mut Cx<Node>) -> Server {
+    pub fn boot(config: &Rc<Config>, cx: &mut Context<Node>) -> Server {
         let duty = if cx.id().0 < config.sources {
             Duty::Source(Source::new(config.processing_us))
         } else {
@@ -67,13 +161,13 @@ impl Server {
         Server { config: config.clone(), duty, tasks: Vec::new(), measured: None }
     }
 
-    /// The bits that are on.
+    /// Whether the scenario allows the clock to be stepped.
     pub fn may_step(&self) -> bool {
-        self.config.may_step
+        self.config.correction == Discipline::Step
     }
 
     /// A node or a client speaks.
-    pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Cx<Node>) {
+    pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
         match (message, &mut self.duty) {
             (Message::Poll { number, origin }, Duty::Source(source)) => {
                 source.on_poll(from, *number, *origin, cx);
@@ -87,7 +181,7 @@ impl Server {
     }
 
     /// A timer runs out.
-    pub fn on_timer(&mut self, timer: Timer, cx: &mut Cx<Node>) {
+    pub fn on_timer(&mut self, timer: Timer, cx: &mut Context<Node>) {
         match (timer, &mut self.duty) {
             (Timer::Poll, Duty::Host(host)) => host.on_poll_due(cx),
             (Timer::Answer, Duty::Source(source)) => source.on_due(cx),
@@ -96,7 +190,7 @@ impl Server {
         }
     }
 
-    fn on_ask(&mut self, id: RequestId, call: Call, cx: &mut Cx<Node>) {
+    fn on_ask(&mut self, id: RequestId, call: Call, cx: &mut Context<Node>) {
         match call {
             Call::Time => {
                 let told = Message::Told(id, Answer::Time(cx.wall_us()));
@@ -110,13 +204,13 @@ impl Server {
                 let due_us = monotonic_us + length_us;
                 let place = self.tasks.partition_point(|task| task.due_us <= due_us);
                 self.tasks.insert(place, Task { id, due_us, wall_us, monotonic_us });
-                cx.mark(event::BEGIN, Some(id.client), length_us, id.number);
+                cx.emit(Event::Begin, Some(id.client), length_us, id.number);
                 self.rest(cx);
             }
         }
     }
 
-    fn on_task_due(&mut self, cx: &mut Cx<Node>) {
+    fn on_task_due(&mut self, cx: &mut Context<Node>) {
         let due = self.tasks.partition_point(|task| task.due_us <= cx.now_us());
         for task in self.tasks.drain(..due).collect::<Vec<_>>() {
             let measured = Measured {
@@ -126,14 +220,14 @@ impl Server {
             let by_monotonic = self.config.rules.is_on(Rule::MonotonicDuration);
             let took_us = if by_monotonic { measured.monotonic_us } else { measured.wall_us };
             self.measured = Some(measured);
-            cx.mark(event::FINISH, Some(task.id.client), took_us.unsigned_abs(), task.id.number);
+            cx.emit(Event::Finish, Some(task.id.client), took_us.unsigned_abs(), task.id.number);
             let told = Message::Told(task.id, Answer::Took(took_us));
             cx.send(task.id.client, told, WriteId::NONE);
         }
         self.rest(cx);
     }
 
-    fn rest(&self, cx: &mut Cx<Node>) {
+    fn rest(&self, cx: &mut Context<Node>) {
         if let Some(next) = self.tasks.first() {
             cx.set_timer(Timer::Task, next.due_us.saturating_sub(cx.now_us()));
         }

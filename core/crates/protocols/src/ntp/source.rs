@@ -1,11 +1,10 @@
 //! A source of time: it answers every poll with when that came and when the answer leaves. It
 //! keeps nothing of who asks.
 
-use super::declare::event;
+use super::declare::Event;
 use super::message::Message;
 use super::{Node, Timer};
-use crate::process::{Context as Cx, NodeId, WriteId};
-use alloc::vec::Vec;
+use crate::kit::*;
 
 /// A poll that has come and is not answered yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -34,7 +33,7 @@ impl Source {
     }
 
     /// A poll comes: t2 is read.
-    pub fn on_poll(&mut self, from: NodeId, number: u64, origin: u64, cx: &mut Cx<Node>) {
+    pub fn on_poll(&mut self, from: NodeId, number: u64, origin: u64, cx: &mut Context<Node>) {
         let (low, high) = self.processing_us;
         let takes_us = if low == high { low } else { cx.random(low, high) };
         let received = cx.wall_us();
@@ -43,14 +42,14 @@ impl Source {
         if takes_us == 0 {
             return answer(&waiting, cx);
         }
-        cx.mark(event::WORK, Some(from), takes_us, number);
+        cx.emit(Event::Work, Some(from), takes_us, number);
         let place = self.waiting.partition_point(|other| other.due_us <= due_us);
         self.waiting.insert(place, waiting);
         self.rest(cx);
     }
 
     /// What is due leaves.
-    pub fn on_due(&mut self, cx: &mut Cx<Node>) {
+    pub fn on_due(&mut self, cx: &mut Context<Node>) {
         let due = self.waiting.partition_point(|waiting| waiting.due_us <= cx.now_us());
         for waiting in self.waiting.drain(..due).collect::<Vec<_>>() {
             answer(&waiting, cx);
@@ -58,7 +57,7 @@ impl Source {
         self.rest(cx);
     }
 
-    fn rest(&self, cx: &mut Cx<Node>) {
+    fn rest(&self, cx: &mut Context<Node>) {
         if let Some(next) = self.waiting.first() {
             cx.set_timer(Timer::Answer, next.due_us.saturating_sub(cx.now_us()));
         }
@@ -71,7 +70,7 @@ impl Source {
 }
 
 /// An answer leaves: t3 is read.
-fn answer(waiting: &Waiting, cx: &mut Cx<Node>) {
+fn answer(waiting: &Waiting, cx: &mut Context<Node>) {
     let Waiting { number, origin, received, .. } = *waiting;
     let stamps = Message::Stamps { number, origin, received, transmitted: cx.wall_us() };
     cx.send(waiting.from, stamps, WriteId::NONE);

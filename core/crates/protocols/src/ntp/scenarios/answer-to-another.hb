@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 390
 # summary: Why an answer must say which question it is for.
-# keywords: 
+# keywords: NTP, origin timestamp, delayed reply, bogus packet
 # digest: 09aff23240a62752 (world 3, ntp 2)
 
 scenario "The answer to another question"

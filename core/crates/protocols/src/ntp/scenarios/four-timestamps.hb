@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 290
 # summary: How a machine finds out over a network how wrong its clock is, and how wrong that may be.
-# keywords: 
+# keywords: NTP, clock synchronization, clock offset, round-trip delay
 # digest: 1d171f12906f92e2 (world 3, ntp 2)
 
 scenario "Four timestamps"

@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 370
 # summary: Why of several answers the one counts that took the least time.
-# keywords: 
+# keywords: NTP, clock filter, round-trip delay, jitter
 # digest: a12b41786b1eb8ef (world 3, ntp 2)
 
 scenario "A sample that took too long"

@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 310
 # summary: What it means to lead a clock: it is right later, and never goes back.
-# keywords: 
+# keywords: NTP, clock slewing, clock discipline, monotonic time
 # digest: 97e0695045ae21bd (world 3, ntp 2)
 
 scenario "Led, never back"

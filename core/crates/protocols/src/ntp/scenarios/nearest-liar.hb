@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 400
 # summary: Why one asks several time servers, and believes no single one.
-# keywords: 
+# keywords: NTP, falseticker, Marzullo's algorithm, majority
 # digest: a9f9808a236e8e1c (world 3, ntp 2)
 
 scenario "The nearest one is wrong"

@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 330
 # summary: What no exchange can see, and what bounds the harm.
-# keywords: 
+# keywords: NTP, asymmetric delay, clock offset, error bound
 # digest: 127896e7f44a54e4 (world 3, ntp 2)
 
 scenario "One way is longer"

@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 300
 # summary: What it means to set a clock: it is right at once, and shows some times twice.
-# keywords: 
+# keywords: NTP, clock step, wall clock, clock discipline
 # digest: 0465ba86cc595123 (world 3, ntp 2)
 
 scenario "Set back at once"

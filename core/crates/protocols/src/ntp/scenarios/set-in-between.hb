@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 410
 # summary: Why a round trip is measured by a clock that nobody sets.
-# keywords: 
+# keywords: NTP, monotonic clock, clock step, round-trip delay
 # digest: 8b59452edf04526c (world 3, ntp 2)
 
 scenario "Set in between"

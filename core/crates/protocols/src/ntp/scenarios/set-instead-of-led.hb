@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 360
 # summary: Why a clock that others order things by must not be set back.
-# keywords: 
+# keywords: NTP, clock step, clock slewing, monotonic time
 # digest: 2d43caa895899559 (world 3, ntp 2)
 
 scenario "Set instead of led"

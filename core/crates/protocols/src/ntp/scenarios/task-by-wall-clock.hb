@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 350
 # summary: Why a duration is never measured by the time of day.
-# keywords: 
+# keywords: wall clock, monotonic clock, negative duration, clock step
 # digest: f8bb1377c3622328 (world 3, ntp 2)
 
 scenario "Less than no time"

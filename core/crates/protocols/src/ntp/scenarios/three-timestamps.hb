@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 380
 # summary: Why a time server says when it was asked, and not only when it answered.
-# keywords: 
+# keywords: NTP, processing delay, clock offset, timestamp
 # digest: fda5d8aa2742dae7 (world 3, ntp 2)
 
 scenario "Three timestamps"

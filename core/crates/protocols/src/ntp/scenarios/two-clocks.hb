@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 320
 # summary: Why durations are measured by the monotonic clock, and the time of day by the other.
-# keywords: 
+# keywords: monotonic clock, wall clock, time-of-day clock, elapsed time
 # digest: e94b083c2322f4f6 (world 3, ntp 2)
 
 scenario "Two clocks in one machine"

@@ -1,7 +1,7 @@
 # chapter: Time
 # position: 340
 # summary: How a machine finds out which of its time servers is wrong.
-# keywords: 
+# keywords: NTP, Marzullo's algorithm, falseticker, majority
 # digest: 743e255505dac106 (world 3, ntp 2)
 
 scenario "Two of three"

@@ -3,6 +3,7 @@
 mod bugs;
 mod random;
 
+use super::declare::Event;
 use crate::draw::Purpose;
 use crate::process::NodeId;
 use crate::rng::Rng;
@@ -163,12 +164,13 @@ fn as_long_as_most_sources_are_right_the_others_have_no_say() {
     assert_eq!(run.stage().nodes[5].role, "not set");
 }
 
+fn emitted(run: &Run, kind: Event) -> usize {
+    run.events().iter().filter(|event| Event::of(event) == Some(kind)).count()
+}
+
 #[test]
 fn only_the_answer_to_the_last_poll_counts_and_once() {
-    let bogus = |run: &Run| {
-        let marks = run.events().iter().filter(|e| e.what == What::Mark);
-        marks.filter(|e| e.sub == super::declare::event::BOGUS).count()
-    };
+    let bogus = |run: &Run| emitted(run, Event::Bogus);
     assert_eq!(bogus(&play(&format!("{TWO}end 1s\n"))), 0);
     assert_eq!(bogus(&play(&format!("{TWO}duplicate n1->n2 stamps #2\nend 1s\n"))), 1);
     assert_eq!(bogus(&play(&format!("{TWO}delay n1->n2 stamps #2 by 90ms\nend 1s\n"))), 1);
@@ -183,10 +185,7 @@ fn a_task_asked_for_twice_is_done_once_at_a_time() {
     let run = play(&format!(
         "{TWO}set client-timeout 100ms\nclient c1 at n2\nat 10ms c1 task 120ms\nend 400ms\n"
     ));
-    let marks =
-        |of: u8| run.events().iter().filter(|e| e.what == What::Mark && e.sub == of).count();
-    let (begun, done) = (super::declare::event::BEGIN, super::declare::event::FINISH);
-    assert_eq!((marks(begun), marks(done)), (1, 1));
+    assert_eq!((emitted(&run, Event::Begin), emitted(&run, Event::Finish)), (1, 1));
     assert_eq!(run.operations()[0].answer, "120ms");
     assert_eq!(field(&run, "n2", "took-by-monotonic"), "120ms");
 }

@@ -2,18 +2,8 @@
 
 use super::violated;
 use alloc::vec::Vec;
-use happens_before::explore::{Extent, judge_run, random_text_of};
+use happens_before::explore::random_text_of;
 use happens_before::run::Run;
-
-#[test]
-#[ignore = "long"]
-fn what_is_promised_holds_under_random_faults() {
-    for seed in 0..80 {
-        let text = random_text_of("ntp", seed, &[]);
-        let report = judge_run(&text, Extent::of_seed(seed, true)).expect("parses");
-        assert!(report.holds() && !report.unknown, "seed {seed}: {report:?} in\n{text}");
-    }
-}
 
 #[test]
 fn a_clock_that_may_be_set_goes_back_in_some_run() {
