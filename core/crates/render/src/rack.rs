@@ -373,8 +373,8 @@ fn strike(pen: &mut Pen, from: (f64, f64), to: (f64, f64)) {
 const LOWEST: f64 = 400.0;
 /// Between two lines of the key, px.
 const PITCH: f64 = 21.0;
-/// So many letters have room in a column of the key.
-const LABEL: usize = 10;
+/// How many characters fit one, two and three columns of the key.
+const LABEL: [usize; 3] = [10, 22, 36];
 
 /// Whether a badge of trouble is on stage.
 fn troubled(view: &StageView, sign: usize) -> bool {
@@ -424,46 +424,44 @@ fn key(pen: &mut Pen, declaration: &Declaration, view: &StageView, end: f64) -> 
         Sign::Request,
         Sign::Reply,
     ];
-    let mut written: Vec<(usize, &str)> = Vec::new();
-    for sign in ORDER {
-        for message in declaration.messages.iter().filter(|m| m.sign == sign) {
-            let entry = (sign as usize, message.label);
-            if !message.label.is_empty() && !written.contains(&entry) {
-                written.push(entry);
-            }
-        }
-    }
-    written.extend(signs::TROUBLES.into_iter().filter(|(sign, _)| troubled(view, *sign)));
-    // A label that is longer than its column takes two; the next short one fills what is left.
+    let mut written: Vec<(usize, Vec<String>)> =
+        ORDER.into_iter().map(|sign| (sign as usize, names(declaration, sign))).collect();
+    let troubles = signs::TROUBLES.into_iter().filter(|(sign, _)| troubled(view, *sign));
+    written.extend(troubles.map(|(sign, label)| (sign, alloc::vec![label.into()])));
+    // A long label takes two or three columns; the next short one fills what is left.
     let (mut next, mut left) = (0, Vec::new());
-    let mut place = |label: &str| {
-        let long = label.chars().count() > LABEL;
-        if long && next % 3 == 2 {
+    let mut place = |length: usize| {
+        let span = 1 + LABEL[..2].iter().filter(|&&most| length > most).count();
+        while next % 3 + span > 3 {
             left.push(next);
             next += 1;
         }
-        let k = if long || left.is_empty() { next } else { left.remove(0) };
+        let k = if span > 1 || left.is_empty() { next } else { left.remove(0) };
         if k == next {
-            next += if long { 2 } else { 1 };
+            next += span;
         }
         ((k % 3) as f64 * COLUMN, y + (k / 3) as f64 * PITCH)
     };
     let mut lowest = y;
-    for (sign, label) in written {
-        let at = place(label);
-        if at.1 > LOWEST {
-            break;
+    for (sign, lines) in written {
+        for (k, line) in lines.iter().enumerate() {
+            let at = place(if lines.len() > 1 { LABEL[2] } else { line.chars().count() });
+            if at.1 > LOWEST {
+                break;
+            }
+            lowest = at.1.max(lowest);
+            if k == 0 {
+                signs::write(pen, sign, (at.0 + 10.0, at.1), 1.0, 5);
+            }
+            word(pen, at.0, at.1, line);
         }
-        lowest = at.1.max(lowest);
-        signs::write(pen, sign, (at.0 + 10.0, at.1), 1.0, 5);
-        word(pen, at.0, at.1, label);
     }
     // What is gone is explained while it is seen, behind all else: nothing moves for it.
     for (gone, class, label) in GHOSTS {
         if !view.ghosts.iter().any(|ghost| ghost.gone == gone) {
             continue;
         }
-        let at = place(label);
+        let at = place(label.chars().count());
         if at.1 > LOWEST {
             break;
         }
@@ -476,6 +474,28 @@ fn key(pen: &mut Pen, declaration: &Declaration, view: &StageView, end: f64) -> 
     }
     pen.raw("</g>");
     lowest
+}
+
+/// The names of all kinds of message that share a symbol, joined and broken into lines.
+fn names(declaration: &Declaration, sign: Sign) -> Vec<String> {
+    let (mut seen, mut lines) = (Vec::new(), Vec::<String>::new());
+    for kind in declaration.messages.iter().filter(|kind| kind.sign == sign) {
+        if kind.label.is_empty() || seen.contains(&kind.label) {
+            continue;
+        }
+        seen.push(kind.label);
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + 3 + kind.label.chars().count() + 2 <= LABEL[2] => {
+                line.extend([" / ", kind.label]);
+            }
+            Some(line) => {
+                line.push_str(" /");
+                lines.push(kind.label.into());
+            }
+            None => lines.push(kind.label.into()),
+        }
+    }
+    lines
 }
 
 /// The key alone, for where it has no room beside the rack: its markup and size.
