@@ -6,7 +6,7 @@ use super::pen::{Anchor, Pen};
 use super::place::{self, Area, Placed};
 use super::plane::Point;
 use super::rack::short_state;
-use super::walls::{self, Barrier};
+use super::walls::Barrier;
 use crate::declare::Family;
 use crate::view::{NodeView, StageView, Status, Votes};
 use alloc::string::String;
@@ -77,14 +77,44 @@ fn of_server(
     if lines.is_empty() && votes.is_none() {
         return None;
     }
+    let outer = spot.outer() + red_rings(view, layout, i);
+    if let Some(slot) = layout.regions.slot(i) {
+        return in_slot(slot, spot.at, outer, lines, role, votes);
+    }
     let size = if layout.detail == Detail::Full { 14.0 } else { 12.0 };
     // A role is written bolder than the rest.
     let widths = lines.iter().map(|words| place::width(words, size + 1.0));
     let width = widths.fold(votes.map_or(0.0, votes_width), f64::max);
     let height = LINE * (lines.len() + usize::from(votes.is_some())) as f64;
-    let around = red_rings(view, layout, i).max(walls::reach(barriers, view, i));
-    let placed = place::beside(layout, barriers, taken, i, spot.outer() + around, (width, height));
+    let placed = place::beside(layout, barriers, taken, i, outer, (width, height));
     Some(Label { lines, role, votes, size, placed })
+}
+
+/// The label of a server in a region: as much of it as fits the node's slot, above or below it.
+fn in_slot(
+    [left, top, right, bottom]: Area,
+    (x, y): Point,
+    outer: f64,
+    mut lines: Vec<String>,
+    role: bool,
+    votes: Option<Votes>,
+) -> Option<Label> {
+    let (above, below) = (y - outer - 2.0 - top, bottom - (y + outer + 2.0));
+    let (room, rows) = (right - left - 2.0, (above.max(below) / LINE) as usize);
+    let votes = votes.filter(|&votes| rows > usize::from(role) && votes_width(votes) <= room);
+    lines.truncate(rows - usize::from(votes.is_some()));
+    if lines.is_empty() && votes.is_none() {
+        return None;
+    }
+    // A role is written bolder than the rest, so widths are estimated at one size more.
+    let lines: Vec<String> = lines.iter().map(|line| place::elided(line, 13.0, room)).collect();
+    let widths = lines.iter().map(|line| place::width(line, 13.0));
+    let half = widths.fold(votes.map_or(0.0, votes_width), f64::max) / 2.0;
+    let height = LINE * (lines.len() + usize::from(votes.is_some())) as f64;
+    let start = if above > below { top + above - height } else { bottom - below };
+    let area = [x - half, start, x + half, start + height];
+    let placed = Placed { at: (x, start + 11.0), anchor: Anchor::Middle, area };
+    Some(Label { lines, role, votes, size: 12.0, placed })
 }
 
 /// What else is wrong with a node, in few lines.
@@ -183,28 +213,35 @@ fn client(pen: &mut Pen, view: &StageView, layout: &Layout, i: usize) {
     if spot.r < 18.0 || node.state.is_empty() || node.status == Status::Down {
         return;
     }
-    let above = place::speaks_above(layout, i);
-    let (x, y) = (spot.at.0 - spot.r, spot.at.1 + if above { -62.0 } else { spot.r });
+    let slot = layout.regions.slot(i);
+    let above = slot.is_none() && place::speaks_above(layout, i);
+    let y = spot.at.1 + if above { -62.0 } else { spot.r };
     let wide = spot.r >= 20.0;
     let base = if wide { y + 17.0 } else { y + 14.0 };
-    // As much of it as has room before the next server.
-    let beside = |other: &&Spot| other.server && (other.at.1 - base).abs() < other.r;
-    let right = layout.spots.iter().filter(beside).map(|other| other.at.0 - other.r);
-    let room = (right.fold(layout.ring.width, f64::min) - x) / 7.3;
-    let state = short_state(&node.state, room.max(1.0) as usize);
-    pen.label("hb-no hb-halo hb-fi", (x, base), 12.0, Anchor::Start, &state);
+    let (x, anchor, room) = if let Some([left, _, right, _]) = slot {
+        (spot.at.0, Anchor::Middle, right - left - 2.0)
+    } else {
+        // As much of it as has room before the next server.
+        let beside = |other: &&Spot| other.server && (other.at.1 - base).abs() < other.r;
+        let right = layout.spots.iter().filter(beside).map(|other| other.at.0 - other.r);
+        let x = spot.at.0 - spot.r;
+        (x, Anchor::Start, right.fold(layout.area[2], f64::min) - x)
+    };
+    let state = short_state(&node.state, (room / 7.3).max(1.0) as usize);
+    pen.label("hb-no hb-halo hb-fi", (x, base), 12.0, anchor, &state);
     if !wide {
         return;
     }
     if let Some(since) = node.waiting_since_us {
         let ms = view.time_us.saturating_sub(since) / 1000;
-        pen.open_label("hb-note hb-halo hb-f3", (x, y + 34.0), 13.0, Anchor::Start).raw("waiting ");
+        pen.open_label("hb-note hb-halo hb-f3", (x, y + 34.0), 13.0, anchor).raw("waiting ");
         if ms < 1000 {
             pen.int(ms).raw(" ms</text>");
         } else {
             pen.int(ms / 1000).raw(".").int(ms / 100 % 10).raw(" s</text>");
         }
     } else {
-        pen.label("hb-note hb-halo hb-f3", (x, y + 34.0), 13.0, Anchor::Start, &node.answer);
+        let answer = place::elided(&node.answer, 13.0, slot.map_or(f64::MAX, |_| room));
+        pen.label("hb-note hb-halo hb-f3", (x, y + 34.0), 13.0, anchor, &answer);
     }
 }

@@ -1,9 +1,11 @@
 //! Where everything stands: sizes of the two drawings, places of nodes and clients.
-//! A pure function of who is there and of where a hand has put them, never of what happens, so
-//! nothing moves by itself during a run.
+//! Places depend on who is there, on where the user has put them, and on the partition in force.
+//! Nothing else that happens in a run moves a node.
 
 use super::place::{Area, client_area};
 use super::plane::{Point, around, direction, distance, moved as moved_by, within};
+use super::regions::{self, Regions};
+use super::walls;
 use crate::declare::Family;
 use crate::view::{MovedNode, NodeView, StageView};
 use alloc::vec::Vec;
@@ -101,6 +103,8 @@ pub(super) struct Layout {
     pub detail: Detail,
     /// Servers stand in a grid, not in a ring.
     pub grid: bool,
+    /// Empty until `settle` finds a partition that no straight wall can show.
+    pub regions: Regions,
 }
 
 /// A moved node keeps so far from another.
@@ -156,6 +160,7 @@ impl Layout {
             voters: if voters == 0 { servers } else { voters },
             detail,
             grid: servers > 30,
+            regions: Regions::default(),
         };
         let (mut server, mut client) = (0, 0);
         for node in &view.nodes {
@@ -190,6 +195,15 @@ impl Layout {
         if !view.moved.is_empty() {
             self.put(&view.moved);
         }
+        if view.groups.len() >= 2 && !walls::one_suffices(view, self) {
+            regions::arrange(self, view);
+        }
+    }
+
+    /// The point of the drawing where the user has put a node.
+    pub fn point_of(&self, place: &MovedNode) -> Point {
+        let (x, y) = (f64::from(place.x) / 1000.0, f64::from(place.y) / 1000.0);
+        (x * self.ring.width, y * self.ring.height)
     }
 
     /// Puts nodes where a hand wants them, as far as they stay inside with all that belongs to
@@ -207,9 +221,7 @@ impl Layout {
                 continue;
             }
             let inside = self.room(i);
-            let x = f64::from(place.x) / 1000.0 * self.ring.width;
-            let y = f64::from(place.y) / 1000.0 * self.ring.height;
-            let wanted = inside_of((x, y), inside);
+            let wanted = inside_of(self.point_of(place), inside);
             self.spots[i].at = inside_of(self.beside(i, wanted, &stands), inside);
             stands[i] = true;
         }

@@ -12,8 +12,10 @@ mod layout;
 mod moving;
 mod pen;
 mod place;
+mod places;
 mod plane;
 mod rack;
+mod regions;
 mod route;
 mod sheet;
 mod signs;
@@ -26,6 +28,7 @@ mod words;
 
 pub use frame::{FRAME_HEADER, MESSAGE_STRIDE, TIMER_STRIDE, frame};
 pub use layout::{Shape, Size};
+pub use places::{Places, places};
 pub use rack::{COLUMNS, first_column, legend};
 pub use sheet::{Theme, Words};
 pub use signs::{DOWN, HELD, LOST, Layer, PAUSED, Paint, SignDrawing, signs};

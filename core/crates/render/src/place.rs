@@ -5,6 +5,7 @@ use super::layout::{Layout, Shape, Spot};
 use super::pen::Anchor;
 use super::plane::{Point, direction, distance, within};
 use super::walls::Barrier;
+use alloc::string::String;
 
 /// A rectangle: left, top, right, bottom.
 pub(super) type Area = [f64; 4];
@@ -19,6 +20,15 @@ pub(super) fn width(text: &str, size: f64) -> f64 {
     text.chars().count() as f64 * size * 0.54
 }
 
+/// A line of text, cut short with an ellipsis if it is wider than `room`.
+pub(super) fn elided(text: &str, size: f64, room: f64) -> String {
+    if width(text, size) <= room {
+        return text.into();
+    }
+    let length = (room / width("…", size)) as usize;
+    text.chars().take(length.saturating_sub(1)).chain(['…']).collect()
+}
+
 /// Where a label stands: the anchor point of its first base line.
 #[derive(Clone, Copy)]
 pub(super) struct Placed {
@@ -27,11 +37,12 @@ pub(super) struct Placed {
     pub area: Area,
 }
 
-/// How an area overlaps what is fixed: nodes and the drawing's edge. 0 is free.
+/// How an area overlaps what is fixed: nodes and the edge of the layout's area. 0 is free.
 pub(super) fn trouble(layout: &Layout, area: &Area, own: usize) -> f64 {
     let [left, top, right, bottom] = *area;
     let mut sum = 0.0;
-    let outside = [2.0 - left, 0.0 - top, right - layout.ring.width + 2.0, bottom - layout.floor];
+    let [x0, y0, x1, y1] = layout.area;
+    let outside = [x0 + 2.0 - left, y0 - top, right - x1 + 2.0, bottom - y1];
     for amount in outside {
         if amount > 1.0 {
             sum += 40.0 + amount;
@@ -63,11 +74,14 @@ pub(super) fn trouble(layout: &Layout, area: &Area, own: usize) -> f64 {
 pub(super) fn speaks_above(layout: &Layout, i: usize) -> bool {
     let Spot { at, r, .. } = layout.spots[i];
     let few = layout.spots.len() - layout.servers <= 3;
-    few && r >= 20.0 && (r + 42.0..layout.center.1).contains(&at.1)
+    few && r >= 20.0 && (layout.area[1] + r + 42.0..layout.center.1).contains(&at.1)
 }
 
 /// Where a client and what it has asked stand.
 pub(super) fn client_area(layout: &Layout, i: usize) -> Area {
+    if let Some(slot) = layout.regions.slot(i) {
+        return slot;
+    }
     let spot = &layout.spots[i];
     let ((x, y), r) = (spot.at, spot.r);
     let (right, below) = if r >= 20.0 {

@@ -44,6 +44,19 @@ pub(super) fn nearest(p: Point, a: Point, b: Point) -> Point {
     moved(a, d, within((p.0 - a.0) * d.0 + (p.1 - a.1) * d.1, 0.0, length))
 }
 
+/// The two ends of the line through `at` within a rectangle.
+pub(super) fn clipped(at: Point, d: Point, [left, top, right, bottom]: [f64; 4]) -> (Point, Point) {
+    let (mut from, mut to) = (-1e6, 1e6);
+    for (p, v, low, high) in [(at.0, d.0, left, right), (at.1, d.1, top, bottom)] {
+        if v.abs() > 1e-9 {
+            let (a, b) = ((low - p) / v, (high - p) / v);
+            from = f64::max(from, a.min(b));
+            to = f64::min(to, a.max(b));
+        }
+    }
+    (moved(at, d, from), moved(at, d, to))
+}
+
 /// The point on a circle at a share of the full turn from twelve, clockwise.
 pub(super) fn around(center: Point, radius: f64, share: f64) -> Point {
     let (sin, cos) = sincos(share * core::f64::consts::TAU);

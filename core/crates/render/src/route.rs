@@ -3,7 +3,7 @@
 //! only on where nodes stand.
 
 use super::layout::{Layout, Outline};
-use super::plane::{Point, direction, distance, middle, moved, nearest, right_of};
+use super::plane::{Point, clipped, direction, distance, middle, moved, nearest, right_of};
 use libm::sqrt;
 
 /// From, control, to. Straight when the control point is the middle.
@@ -47,7 +47,7 @@ fn center_line(layout: &Layout, a: usize, b: usize) -> Curve {
     let (p, q) = (layout.spots[a].at, layout.spots[b].at);
     let straight = [p, middle(p, q), q];
     // In a grid every way passes under others.
-    if layout.grid || clearance(layout, &straight, a, b) >= 2.0 {
+    if layout.grid || layout.regions.separate(a, b) || clearance(layout, &straight, a, b) >= 2.0 {
         return straight;
     }
     let side = right_of(direction(p, q));
@@ -66,7 +66,7 @@ fn center_line(layout: &Layout, a: usize, b: usize) -> Curve {
             }
             let curve = [p, moved(straight[1], side, sign * far * 8.0), q];
             let seen = trimmed(layout, &curve, a, b);
-            if outside(layout, point_at(&seen, 0.5)) {
+            if outside(layout, a, b, point_at(&seen, 0.5)) {
                 break;
             }
             let worth = clearance(layout, &seen, a, b).min(CLEARANCE) - 0.35 * far + bonus;
@@ -78,10 +78,14 @@ fn center_line(layout: &Layout, a: usize, b: usize) -> Curve {
     best
 }
 
-/// Too near the drawing's edge for a bow that messages follow.
-fn outside(layout: &Layout, (x, y): Point) -> bool {
+/// Whether a point is too near the edge for a bow that messages follow. A bow between two nodes of
+/// one region stays in that region.
+fn outside(layout: &Layout, a: usize, b: usize, (x, y): Point) -> bool {
     const EDGE: f64 = 15.0;
-    x < 4.0 || y < EDGE || x > layout.ring.width - EDGE || y > layout.ring.height - EDGE
+    let frame = layout.regions.frame_of(a).and(layout.regions.frame_of(b));
+    let [left, top, right, bottom] = frame.unwrap_or(layout.area);
+    let lowest = (bottom - 3.0).min(layout.ring.height - EDGE);
+    x < left + 4.0 || y < top + EDGE || x > right - EDGE || y > lowest
 }
 
 /// How far from a node's centre its outline is, looking along a direction.
@@ -126,6 +130,12 @@ pub(super) fn message(layout: &Layout, from: usize, to: usize) -> Curve {
     let (start, end) = fitted(reach(from, out), reach(to, back), distance(p, q) - 12.0);
     let start = moved(moved(p, out, start), right_of(out), lane);
     let end = moved(moved(q, back, -end), right_of(back), lane);
+    if let Some(frame) = layout.regions.frame_of(from).filter(|_| layout.regions.separate(from, to))
+    {
+        // A message to another region gets no further than the edge of its own.
+        let (_, edge) = clipped(start, direction(start, end), frame);
+        return [start, middle(start, edge), edge];
+    }
     let straight = distance(c, middle(p, q)) < 1e-6;
     // A client's bow has little room: both directions stay near its line.
     let both = layout.spots[from].server && layout.spots[to].server;

@@ -90,7 +90,7 @@ pub(super) fn pairs(view: &StageView, layout: &Layout) -> Vec<(usize, usize)> {
                 }
                 _ => false,
             };
-            if shown {
+            if shown && !layout.regions.separate(a, b) {
                 pairs.push((a, b));
             }
         }

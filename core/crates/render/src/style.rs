@@ -61,7 +61,7 @@ const CLASSES: &str = r#"
 .hb-no,.hb-run{font-family:var(--hb-mono,ui-monospace,"SF Mono",Menlo,Consolas,monospace);font-variant-ligatures:none}
 .hb-no{font-weight:650}.hb-cell+.hb-no{letter-spacing:-.7px}.hb-note{font-weight:400}
 .hb-halo{paint-order:stroke;stroke:var(--hb-stage);stroke-width:10px;stroke-linejoin:round}
-.hb-link,.hb-cut,.hb-way,.hb-bar,.hb-tail,.hb-track,.hb-arc,.hb-crown,.hb-accused,.hb-arrow,.hb-mark,.hb-rule,.hb-base,.hb-border,.hb-hatch,.hb-need{fill:none}
+.hb-link,.hb-cut,.hb-way,.hb-bar,.hb-tail,.hb-track,.hb-arc,.hb-crown,.hb-accused,.hb-arrow,.hb-mark,.hb-rule,.hb-base,.hb-region,.hb-hatch,.hb-need{fill:none}
 .hb-link{stroke:var(--hb-line);stroke-width:1.25px}
 .hb-own{fill:none;stroke:var(--hb-ink-3);stroke-width:2px;stroke-dasharray:8 4}
 .hb-cut{stroke:var(--hb-edge);stroke-width:1.25px;stroke-dasharray:2 6}
@@ -82,7 +82,7 @@ const CLASSES: &str = r#"
 .hb-hatch{stroke-width:1.25px}
 .hb-wall{fill:var(--hb-stage);stroke:var(--hb-ink);stroke-width:1.5px}
 .hb-grip{fill:var(--hb-stage);stroke:var(--hb-ink);stroke-width:1.5px}.hb-reach{fill:transparent}
-.hb-border{stroke:var(--hb-ink);stroke-width:2px;stroke-dasharray:.1 5}
+.hb-region{stroke:var(--hb-line);stroke-width:1px}
 .hb-vote{stroke:var(--hb-l);stroke-width:1.5px}
 .hb-need{stroke:var(--hb-ink);stroke-width:1.5px}
 .hb-accused,.hb-arrow{stroke:var(--hb-bad);stroke-width:2px}.hb-arrow{stroke-width:2.6px}

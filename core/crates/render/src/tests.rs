@@ -259,6 +259,7 @@ fn declaration() -> Declaration {
         crate::declare::MessageKind { name: "vote", sign: Sign::Ask, label: "vote?" },
         crate::declare::MessageKind { name: "append", sign: Sign::Carry, label: "entry" },
         crate::declare::MessageKind { name: "retry", sign: Sign::Carry, label: "entry" },
+        crate::declare::MessageKind { name: "catch-up", sign: Sign::Carry, label: "snapshot" },
     ];
     Declaration {
         name: "test",
@@ -292,7 +293,8 @@ fn declaration() -> Declaration {
 fn the_key_names_each_sign_once() {
     let groups = groups(&stage(3, 0), &declaration(), Shape::Wide);
     let key = groups.iter().find(|g| g.key == "key").map_or("", |g| g.svg.as_str());
-    assert_eq!(key.matches(">entry<").count(), 1);
+    assert_eq!(key.matches("entry").count(), 1);
+    assert!(key.contains(">entry / snapshot<"), "{key}");
     assert_eq!(key.matches(">vote?<").count(), 1);
 }
 
@@ -411,44 +413,111 @@ fn points_of(svg: &str, class: &str) -> Vec<Vec<plane::Point>> {
     data.map(|d| d.split(['M', 'L', 'Z']).filter_map(point).collect()).collect()
 }
 
-/// Neither a wall nor a border runs through a node, and no count lies on one.
-fn assert_parted(view: &StageView, shape: Shape, said: &str) {
-    let layout = Layout::new(view, shape);
-    let svg = groups(view, &declaration(), shape).remove(1).svg;
-    // In a grid a wall may touch a node, but for its middle.
-    let share = if layout.grid { 0.0 } else { 1.0 };
+/// Walls separate the groups and run through no node. Nodes, counts and slots are within the area
+/// and do not overlap.
+fn assert_layout_parted(view: &StageView, layout: &Layout, said: &str) {
+    let said = format!("{said} {:?}", &view.groups[..view.groups.len().min(4)]);
+    let barriers = walls::barriers(view, layout);
+    let (mut pen, (_, labels)) = (Pen::default(), labels::all(view, layout, &barriers));
+    let counts = walls::write(&mut pen, view, layout, &barriers, &labels);
+    assert_eq!(barriers.is_empty(), view.groups.len() < 2, "{said}");
     let free = |p: plane::Point| {
         let apart = |spot: &layout::Spot| match spot.outline {
-            Outline::Circle => plane::distance(p, spot.at) - spot.r * share,
-            _ => f64::max((p.0 - spot.at.0).abs(), (p.1 - spot.at.1).abs()) - spot.r * share,
+            Outline::Circle => plane::distance(p, spot.at) - spot.r,
+            _ => f64::max((p.0 - spot.at.0).abs(), (p.1 - spot.at.1).abs()) - spot.r,
         };
         layout.spots.iter().map(apart).fold(f64::MAX, f64::min)
     };
-    for points in points_of(&svg, "hb-border") {
-        for p in points {
-            assert!(free(p) > 0.5, "{said}: a border at {p:?} in {:?}", view.groups);
-        }
-    }
-    for corners in points_of(&svg, "hb-wall") {
+    let [x0, y0, x1, y1] = layout.area;
+    let inside = |(x, y): plane::Point| x >= x0 && x <= x1 && y >= y0 && y <= y1;
+    for corners in points_of(&pen.out, "hb-wall") {
+        assert!(corners.iter().all(|&corner| inside(corner)), "{said}: a wall at {corners:?}");
         let (from, to) =
             (plane::middle(corners[0], corners[3]), plane::middle(corners[1], corners[2]));
         for k in 0..=100 {
-            let p = plane::moved(
-                from,
-                plane::direction(from, to),
-                plane::distance(from, to) * f64::from(k) / 100.0,
-            );
-            assert!(free(p) > 0.5, "{said}: a wall at {p:?} in {:?}", view.groups);
+            let along = plane::distance(from, to) * f64::from(k) / 100.0;
+            let p = plane::moved(from, plane::direction(from, to), along);
+            assert!(free(p) > 0.5, "{said}: a wall at {p:?}");
         }
     }
-    for count in svg.split("<text class=\"hb-count").skip(1) {
-        let number = |name: &str| -> f64 {
-            let rest = count.split(&format!(" {name}=\"")).nth(1).unwrap_or_default();
-            rest.split('"').next().and_then(|x| x.parse().ok()).unwrap_or_default()
-        };
-        let (x, y) = (number("x"), number("y") - 4.5);
-        let least = [-16.0, 0.0, 16.0].map(|dx| free((x + dx, y))).into_iter().fold(1e9, f64::min);
-        assert!(least > 0.0, "{said}: a count at {x} {y} in {:?}", view.groups);
+    let slots = (0..layout.spots.len()).filter_map(|node| layout.regions.slot(node));
+    let shrunk = |[left, top, right, bottom]: place::Area| [left, top, right - 0.01, bottom - 0.01];
+    let areas: Vec<place::Area> = slots.chain(counts.iter().copied()).map(shrunk).collect();
+    for (k, area) in areas.iter().enumerate() {
+        assert!(inside((area[0], area[1])) && inside((area[2], area[3])), "{said}: {area:?}");
+        assert!(!areas[..k].iter().any(|other| place::meet(area, other)), "{said}: {area:?}");
+    }
+    for count in &counts {
+        assert!(free(plane::middle((count[0], count[1]), (count[2], count[3]))) > 0.0, "{said}");
+        assert!(!labels.iter().any(|label| place::meet(count, label)), "{said}: {count:?}");
+    }
+    for (group, [left, top, right, bottom]) in view.groups.iter().zip(&layout.regions.frames) {
+        for spot in group.iter().map(|&node| layout.spots[usize::from(node)]) {
+            let ((x, y), r) = (spot.at, spot.r - 0.01);
+            assert!(
+                x - r >= *left && x + r <= *right && y - r >= *top && y + r <= *bottom,
+                "{said}"
+            );
+        }
+    }
+}
+
+fn assert_parted(view: &StageView, shape: Shape, said: &str) {
+    assert_layout_parted(view, &Layout::new(view, shape), said);
+}
+
+/// Deals the first `nodes` nodes out to so many groups, like cards.
+fn dealt(nodes: usize, groups: usize) -> Vec<Vec<u16>> {
+    (0..groups as u16).map(|first| (first..nodes as u16).step_by(groups).collect()).collect()
+}
+
+#[test]
+fn interleaved_groups_move_into_regions_headed_by_their_size() {
+    let mut view = stage(5, 2);
+    view.groups = vec![vec![0, 2, 5], vec![1, 3, 4, 6]];
+    for shape in SHAPES {
+        let picture = picture(&view, &declaration(), shape);
+        let walls = &picture.groups[1].svg;
+        assert!(walls.contains(">2 of 5<") && walls.contains(">3 of 5<"), "{walls}");
+        assert_eq!(walls.matches("hb-grip").count(), 2);
+        let wall = points_of(walls, "hb-wall")[0][0].0;
+        let left = picture.nodes.iter().filter(|node| node.x < wall);
+        assert_eq!(left.map(|node| node.name.as_str()).collect::<Vec<_>>(), ["n1", "n3", "c1"]);
+        assert_eq!(picture.links.len(), 1 + 3, "no link crosses the wall");
+        let way = route::message(&Layout::new(&view, shape), 0, 1);
+        assert!(way[2].0 < wall, "a message stops at the wall");
+        let whole = places(&stage(5, 2), &declaration(), shape);
+        assert_ne!(places(&view, &declaration(), shape), whole);
+    }
+}
+
+#[test]
+fn regions_fit_any_area_and_any_number_of_nodes() {
+    let areas = [[0.0, 0.0, 580.0, 400.0], [0.0, 60.0, 390.0, 230.0], [40.0, 100.0, 560.0, 300.0]];
+    let sizes = [(1, 2, 2), (5, 2, 2), (5, 3, 5), (9, 9, 3), (15, 1, 2), (30, 2, 30), (100, 40, 4)];
+    for (servers, clients, groups) in sizes.into_iter().chain([(1000, 2, 3)]) {
+        for (area, ungrouped) in areas.into_iter().flat_map(|area| [(area, 0), (area, 1)]) {
+            let mut view = stage(servers, clients);
+            let mut layout = Layout::new(&view, Shape::Wide);
+            view.groups = dealt(servers + clients - ungrouped, groups);
+            layout.area = area;
+            regions::arrange(&mut layout, &view);
+            assert_layout_parted(&view, &layout, &format!("{servers}+{clients} {area:?}"));
+        }
+    }
+}
+
+#[test]
+fn a_moved_node_stays_in_its_region() {
+    let mut view = stage(5, 1);
+    view.groups = dealt(6, 3);
+    let usual = Layout::new(&view, Shape::Wide).spots[0].at;
+    for (x, y) in [(0, 0), (1000, 1000), (200, 700), (500, 500)] {
+        view.moved = vec![MovedNode { node: 0, x, y }, MovedNode { node: 5, x: y, y: x }];
+        assert_ne!(Layout::new(&view, Shape::Wide).spots[0].at, usual);
+        for shape in SHAPES {
+            assert_parted(&view, shape, "moved");
+        }
     }
 }
 
@@ -490,7 +559,7 @@ fn both_sides_of_a_wall_are_counted() {
             view.groups = vec![rest, cut];
             for shape in SHAPES {
                 let walls = groups(&view, &declaration(), shape).remove(1).svg;
-                if walls.contains("hb-wall") && walls.matches("hb-count").count() != 2 {
+                if walls.matches("hb-count").count() != 2 {
                     missing.push(format!("{:?} of {servers}+{clients} {shape:?}", view.groups[1]));
                 }
             }
@@ -501,16 +570,19 @@ fn both_sides_of_a_wall_are_counted() {
 
 #[test]
 fn a_straight_wall_halves_a_ring_of_any_size_and_cuts_one_off_a_small_one() {
+    let mut moved = Vec::new();
     let halves = (2..=30).map(|servers: u16| (servers, servers / 2));
     for (servers, cut) in halves.chain((2..=5).map(|servers| (servers, 1))) {
         let mut view = stage(usize::from(servers), 0);
         view.groups = vec![(0..cut).collect(), (cut..servers).collect()];
         for shape in SHAPES {
             let walls = groups(&view, &declaration(), shape).remove(1).svg;
-            let straight = walls.contains("hb-wall") && !walls.contains("hb-border");
-            assert!(straight, "{servers} {shape:?}");
+            if !walls.contains("hb-wall") || walls.contains("hb-region") {
+                moved.push((servers, cut, shape));
+            }
         }
     }
+    assert!(moved.is_empty(), "{moved:?}");
 }
 
 #[test]
