@@ -249,8 +249,14 @@ impl Engine {
         let stage = self.stage();
         let picture: Picture = picture::picture(&stage, self.run.declaration(), self.shape);
         self.moving = picture::frame(&stage, self.shape);
-        self.shown.takes(&picture, stage);
+        self.shown.takes(&picture, stage, self.run.declaration(), self.shape);
         object(&picture)
+    }
+
+    /// Whether `changed_groups` has moved nodes or resized a drawing since the last `picture`.
+    #[must_use]
+    pub fn rearranged(&self) -> bool {
+        self.shown.is_rearranged(self.run.declaration(), self.shape)
     }
 
     /// Groups that are not what the page has of them.

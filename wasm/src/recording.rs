@@ -369,7 +369,7 @@ impl Recording {
         self.shape = shape_of(shape);
         let (stage, declaration) = (self.stage(), self.recorded.declaration());
         let picture: Picture = picture::picture(&stage, declaration, self.shape);
-        self.shown.takes(&picture, stage);
+        self.shown.takes(&picture, stage, declaration, self.shape);
         object(&picture)
     }
 
@@ -381,6 +381,12 @@ impl Recording {
     /// All nodes stand where they belong again.
     pub fn put_back(&mut self) {
         self.moved.clear();
+    }
+
+    /// Whether `changed_groups` has moved nodes or resized a drawing since the last `picture`.
+    #[must_use]
+    pub fn rearranged(&self) -> bool {
+        self.shown.is_rearranged(self.recorded.declaration(), self.shape)
     }
 
     /// Groups that are not what the page has of them.

@@ -3,7 +3,7 @@
 use crate::objects::object;
 use happens_before::declare::Declaration;
 use happens_before::draw::StableHasher;
-use happens_before::picture::{self, Group, Picture, Shape};
+use happens_before::picture::{self, Group, Picture, Places, Shape};
 use happens_before::view::StageView;
 use std::hash::Hasher;
 use wasm_bindgen::prelude::JsValue;
@@ -15,11 +15,20 @@ pub struct Shown {
     stage: Option<StageView>,
     /// By key, the hash of each group.
     groups: Vec<(String, u64)>,
+    /// The geometry of the last whole picture.
+    places: Option<Places>,
 }
 
 impl Shown {
     /// The page takes a whole picture.
-    pub fn takes(&mut self, picture: &Picture, stage: StageView) {
+    pub fn takes(
+        &mut self,
+        picture: &Picture,
+        stage: StageView,
+        declaration: &Declaration,
+        shape: Shape,
+    ) {
+        self.places = Some(picture::places(&stage, declaration, shape));
         let known = |group: &Group| (group.key.to_string(), hash(group));
         self.groups = picture.groups.iter().map(known).collect();
         self.stage = Some(stage);
@@ -39,6 +48,11 @@ impl Shown {
         self.stage = Some(stage);
         groups.retain(|group| self.is_news(group));
         object(&groups)
+    }
+
+    /// Whether the stage that was drawn last has other places or sizes than the last whole picture.
+    pub fn is_rearranged(&self, declaration: &Declaration, shape: Shape) -> bool {
+        self.stage.as_ref().map(|stage| picture::places(stage, declaration, shape)) != self.places
     }
 
     fn is_news(&mut self, group: &Group) -> bool {

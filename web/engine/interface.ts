@@ -37,6 +37,8 @@ export interface Watching {
   picture(shape: string): Picture;
   /** Groups that are not as the page has them. */
   changed_groups(): Group[];
+  /** Whether `changed_groups` has moved nodes or resized a drawing since the last `picture`. */
+  rearranged(): boolean;
   frame(): Float64Array;
   lanes(from: number): Float64Array;
   /** Shrinks when history was cut: then read anew from 0. */

@@ -43,7 +43,8 @@ export class StagePane {
   refresh(session: Session): string[] {
     if (session !== this.#session) this.#reset(session);
     const groups = session.read((engine) => engine.changed_groups()) ?? [];
-    this.stage.update(groups);
+    if (session.read((engine) => engine.rearranged())) this.#movePicture(session);
+    else this.stage.update(groups);
     this.#takeFrame(session);
     // What stands in the logs is nothing that a node becomes.
     return groups.filter(({ drawing }) => drawing === "ring").flatMap(({ label }) => label || []);
@@ -89,6 +90,11 @@ export class StagePane {
     this.#fits = "";
     this.stage.setPicture(picture);
     this.layout();
+  }
+
+  #movePicture(session: Session): void {
+    const picture = session.read((engine) => engine.picture("phone"));
+    if (picture && this.stage.movePicture(picture)) this.layout();
   }
 
   #takeFrame(session: Session): void {

@@ -32,18 +32,14 @@ export class LiveStage extends Stage {
     super.setPicture(picture);
   }
 
-  /** The same run with nodes at other places: what has the focus keeps it. */
-  movePicture(picture: Picture): void {
-    this.picture = picture;
-    for (const { name, x, y } of picture.nodes) {
-      const drawn = this.groups.get(`ring node:${name}`);
-      for (const mark of drawn?.querySelectorAll(":scope > circle") ?? []) {
-        mark.setAttribute("cx", String(x));
-        mark.setAttribute("cy", String(y));
-      }
+  /** The targets and focus rings of the nodes follow them. */
+  override movePicture(picture: Picture): boolean {
+    const resized = super.movePicture(picture);
+    for (const place of picture.nodes) {
+      const g = this.groups.get(`ring node:${place.name}`);
+      if (g) placeMarks(g, place);
     }
-    this.canvas.forget();
-    this.update(picture.groups);
+    return resized;
   }
 
   /** From the page's coordinates to the ring's. */
@@ -153,8 +149,8 @@ export class LiveStage extends Stage {
     g.setAttribute("aria-haspopup", "menu");
     g.setAttribute("tabindex", name === this.#current ? "0" : "-1");
     if (place !== undefined) {
-      const r = Math.max(place.r, SMALLEST_TARGET / 2);
-      g.append(circle("target", place.x, place.y, r), circle("focus", place.x, place.y, r + 15));
+      g.append(circle("target"), circle("focus"));
+      placeMarks(g, place);
     }
     const body = document.createElementNS(SVG, "g");
     body.classList.add("body");
@@ -173,11 +169,18 @@ function centreOf(drawn: SVGCircleElement): Point {
   return { x: Number(drawn.getAttribute("cx")), y: Number(drawn.getAttribute("cy")) };
 }
 
-function circle(name: string, x: number, y: number, r: number): SVGCircleElement {
+function circle(name: string): SVGCircleElement {
   const made = document.createElementNS(SVG, "circle");
   made.classList.add(name);
-  made.setAttribute("cx", String(x));
-  made.setAttribute("cy", String(y));
-  made.setAttribute("r", String(r));
   return made;
+}
+
+/** Puts the target and the focus ring of a node's group around the node. */
+function placeMarks(g: SVGGElement, { x, y, r }: Picture["nodes"][number]): void {
+  const target = Math.max(r, SMALLEST_TARGET / 2);
+  for (const mark of g.querySelectorAll(":scope > circle")) {
+    mark.setAttribute("cx", String(x));
+    mark.setAttribute("cy", String(y));
+    mark.setAttribute("r", String(mark.classList.contains("focus") ? target + 15 : target));
+  }
 }

@@ -65,14 +65,39 @@ export class Stage {
     this.picture = picture;
     this.groups.clear();
     this.#late = [];
-    for (const [svg, size] of [
-      [this.elements.ring, picture.ring],
-      [this.elements.rack, picture.rack],
-    ] as const) {
-      svg.replaceChildren();
-      svg.setAttribute("viewBox", `0 0 ${size.width} ${size.height}`);
-    }
+    this.elements.ring.replaceChildren();
+    this.elements.rack.replaceChildren();
+    this.#setViewBoxes(picture);
     this.update(picture.groups);
+  }
+
+  /** Shows the same run with other places or sizes, and keeps the focus where it is. Returns
+   * whether a drawing has changed its size, in which case the caller should choose a new scale. */
+  movePicture(picture: Picture): boolean {
+    const before = this.picture ?? picture;
+    this.picture = picture;
+    this.#late = [];
+    const keys = new Set(picture.groups.map(keyOf));
+    for (const [key, g] of this.groups) {
+      if (keys.has(key)) continue;
+      g.remove();
+      this.groups.delete(key);
+    }
+    this.canvas.forget();
+    this.update(picture.groups);
+    const resized = (["ring", "rack"] as const).some(
+      (drawing) =>
+        before[drawing].width !== picture[drawing].width ||
+        before[drawing].height !== picture[drawing].height,
+    );
+    if (resized) this.#setViewBoxes(picture);
+    if (resized || isTown(before) !== isTown(picture)) this.resize(this.#scale, this.#distance);
+    return resized;
+  }
+
+  #setViewBoxes({ ring, rack }: Picture): void {
+    this.elements.ring.setAttribute("viewBox", `0 0 ${ring.width} ${ring.height}`);
+    this.elements.rack.setAttribute("viewBox", `0 0 ${rack.width} ${rack.height}`);
   }
 
   /** Fits the drawings to `scale` CSS px for each unit, seen from so far. */
@@ -94,8 +119,7 @@ export class Stage {
     this.elements.box.style.setProperty("--hb-scale", String(scale));
     this.elements.box.classList.toggle("small", scale < KEY_NEEDS_SCALE);
     for (const g of this.groups.values()) this.#keepReadable(g);
-    const town = picture.nodes.some(({ server, r }) => server && r < TOWN_RADIUS);
-    this.canvas.resize(picture.ring.width, picture.ring.height, scale, town, from);
+    this.canvas.resize(picture.ring.width, picture.ring.height, scale, isTown(picture), from);
   }
 
   /** Takes groups that have changed. In a crowd they may wait for `catchUp`. */
@@ -153,7 +177,7 @@ export class Stage {
   }
 
   #group(group: Group): SVGGElement {
-    const key = `${group.drawing} ${group.key}`;
+    const key = keyOf(group);
     const there = this.groups.get(key);
     if (there) return there;
     const g = document.createElementNS(SVG, "g");
@@ -164,4 +188,13 @@ export class Stage {
     this.elements[group.drawing].append(g);
     return g;
   }
+}
+
+function keyOf({ drawing, key }: Group): string {
+  return `${drawing} ${key}`;
+}
+
+/** Whether the servers are drawn as dots. */
+function isTown(picture: Picture): boolean {
+  return picture.nodes.some(({ server, r }) => server && r < TOWN_RADIUS);
 }

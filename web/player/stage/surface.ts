@@ -12,7 +12,7 @@ import { LiveStage } from "./live-stage.js";
 import { Timeline } from "../timeline/timeline.js";
 
 const WIDE_STAGE_PX = 700;
-const WIDE_PICTURE_PX = 884;
+const BETWEEN_DRAWINGS_PX = 8;
 const LARGEST_SCALE = 1.6;
 const SMALLEST_SCALE = 0.5;
 
@@ -79,8 +79,7 @@ export class Surface {
   place(session: Session, moved: Moved): void {
     this.#moved = new Map(moved);
     session.read((engine) => applyPlaces(engine, moved));
-    const picture = session.read((engine) => engine.picture(this.#drawn.shape));
-    if (picture) this.stage.movePicture(picture);
+    this.#movePicture(session);
     this.#takeFrame(session);
   }
 
@@ -110,7 +109,7 @@ export class Surface {
     const { ring, rack } = picture;
     const wanted =
       shape === "wide"
-        ? { width: WIDE_PICTURE_PX, height: Math.max(ring.height, rack.height) }
+        ? { width: ring.width + BETWEEN_DRAWINGS_PX + rack.width, height: Math.max(ring.height, rack.height) }
         : { width: ring.width, height: ring.height + (this.#rackBelow ? rack.height : 0) };
     const distance = this.#host.hasAttribute(TALK) ? FAR : NEAR;
     const largest = distance === FAR ? Infinity : LARGEST_SCALE;
@@ -131,7 +130,8 @@ export class Surface {
   refresh(session: Session, mayWait = false): string[] {
     if (this.#drawn.shape === "") this.layout(session);
     const groups = session.read((engine) => engine.changed_groups()) ?? [];
-    this.stage.update(groups, mayWait);
+    if (session.read((engine) => engine.rearranged())) this.#movePicture(session);
+    else this.stage.update(groups, mayWait);
     this.#takeFrame(session);
     session.read((engine) => this.timeline.take(engine, session.revision));
     // What stands in the logs is nothing that a node becomes.
@@ -180,6 +180,11 @@ export class Surface {
     const flag = pressed ? this.timeline.flagAt(x, event.clientY - box.top) : undefined;
     if (flag) session.seek(flag.time);
     else session.scrub(this.timeline.timeAt(x));
+  }
+
+  #movePicture(session: Session): void {
+    const picture = session.read((engine) => engine.picture(this.#drawn.shape));
+    if (picture && this.stage.movePicture(picture)) this.layout(session);
   }
 
   #takeFrame(session: Session): void {
