@@ -227,14 +227,14 @@ test("a line dragged across the stage is a partition; Escape takes it back", asy
   };
   await drag();
   await expect(page.locator(".cut-count")).toHaveText(["3 of 5", "2 of 5"]);
-  await expect(page.locator(".cut-side")).toHaveCount(2);
+  await expect(page.locator(".cut-side")).toHaveCount(3);
   await page.keyboard.press("Escape");
   await page.mouse.up();
   expect(await scenario(page)).toBe(before);
   await drag();
   await page.mouse.up();
   expect(await added(page, before)).toEqual([
-    expect.stringMatching(/partition n3 n4 \| n1 n2 n5$/),
+    expect.stringMatching(/partition n3 n4 c1 \| n1 n2 n5$/),
   ]);
 });
 
@@ -249,6 +249,25 @@ test("a press on the wall heals", async ({ page }) => {
   await page.mouse.click(wall.x + 12, wall.y + wall.height / 2);
   await page.getByRole("menuitem", { name: /^Heal/ }).click();
   expect(await added(page, before)).toEqual([expect.stringMatching(/ heal$/)]);
+});
+
+test("nodes move into regions with their targets, and move back after healing", async ({ page }) => {
+  await openAt(page, 660_000);
+  const home = await centreOf(page, "n3");
+  await player(page).evaluate((element: Player & { apply(action: string): void }) =>
+    element.apply("partition n1 n3 c1 | n2 n4 n5"),
+  );
+  await expect(page.locator(".ring .hb-count")).toHaveText(["2 of 5", "3 of 5"]);
+  const grip = await page.locator(".hb-grip").first().boundingBox();
+  const target = await page.locator(`.ring [data-node="n3"] > .target`).boundingBox();
+  if (!grip || !target) throw new Error("the wall has no grip, or n3 has no target");
+  expect(target.x + target.width).toBeLessThan(grip.x);
+  const before = await scenario(page);
+  await page.mouse.click(grip.x + grip.width / 2, grip.y + grip.height / 2);
+  await page.getByRole("menuitem", { name: /^Heal/ }).click();
+  expect(await added(page, before)).toEqual([expect.stringMatching(/ heal$/)]);
+  await expect(page.locator(".hb-region")).toHaveCount(0);
+  expect((await centreOf(page, "n3")).x).toBeCloseTo(home.x, 0);
 });
 
 /** Parts n3 and n4 from the rest by a wall; gives the middle of its right end. */
@@ -292,7 +311,7 @@ test(
     await drag(n2.y - 40);
     await page.mouse.up();
     expect(await added(page, before)).toEqual([
-      expect.stringMatching(/partition n1 n5 \| n2 n3 n4$/),
+      expect.stringMatching(/partition n1 n5 \| n2 n3 n4 c1$/),
     ]);
   },
 );
@@ -319,7 +338,7 @@ test(
     await touch("touchEnd");
     await expect
       .poll(() => added(page, before))
-      .toEqual([expect.stringMatching(/partition n1 n5 \| n2 n3 n4$/)]);
+      .toEqual([expect.stringMatching(/partition n1 n5 \| n2 n3 n4 c1$/)]);
     await context.close();
   },
 );

@@ -35,18 +35,20 @@ export interface Cut {
 /** The cut that a drag from one point to another means. */
 export function cutBetween(picture: Picture, from: Point, to: Point): Cut {
   const line = across({ from, to }, picture.ring.width, picture.ring.height);
-  const servers = picture.nodes.filter((node) => node.server);
-  const [smaller, larger] = divide(line, servers);
+  const [smaller, larger] = sidesOf(picture, line);
   const action = smaller.length === 0 ? "" : partitionAction(smaller, larger);
   return { line, smaller, larger, action };
 }
 
-/** Who stands on which side of the wall that is there; the smaller side first. */
+/** The servers and clients on each side of a line. The side with fewer servers comes first. */
 export function sidesOf(picture: Picture, line: Segment): [string[], string[]] {
-  return divide(
-    line,
-    picture.nodes.filter((node) => node.server),
-  );
+  const [few, many] = divide(line, picture.nodes);
+  return countServers(picture, few) <= countServers(picture, many) ? [few, many] : [many, few];
+}
+
+function countServers(picture: Picture, names: readonly string[]): number {
+  const named = new Set(names);
+  return picture.nodes.filter(({ name, server }) => server && named.has(name)).length;
 }
 
 /** Whether a drag is long enough to mean a line. */
@@ -65,13 +67,13 @@ export function drawCut(ring: SVGSVGElement, picture: Picture, cut: Cut): void {
     if (!cut.smaller.includes(node.name)) continue;
     layer.append(element("circle", "cut-side", { cx: node.x, cy: node.y, r: node.r + 15 }));
   }
-  const total = cut.smaller.length + cut.larger.length;
+  const total = picture.nodes.filter((node) => node.server).length;
   const end = from.x > to.x ? from : to;
   const x = Math.min(picture.ring.width - 8, end.x - 4);
   const y = Math.min(picture.ring.height - 40, Math.max(34, end.y));
   const upperIsLarger = isAbove(cut, picture);
-  const counts = [cut.larger.length, cut.smaller.length].map((count) =>
-    texts.countOf(count, total),
+  const counts = [cut.larger, cut.smaller].map((names) =>
+    texts.countOf(countServers(picture, names), total),
   );
   if (!upperIsLarger) counts.reverse();
   counts.forEach((text, k) => {

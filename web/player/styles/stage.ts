@@ -315,7 +315,7 @@ export const stageStyles = css`
     pointer-events: none;
   }
   /* A wall reaches into the corners; the menu has the same. */
-  .stage:has(.grab-tool, .hb-grip, .hb-border) :is(.touch-hints, .touch-hint) {
+  .stage:has(.grab-tool, .hb-wall) :is(.touch-hints, .touch-hint) {
     visibility: hidden;
   }
   .grab-way {
