@@ -251,7 +251,9 @@ test("a press on the wall heals", async ({ page }) => {
   expect(await added(page, before)).toEqual([expect.stringMatching(/ heal$/)]);
 });
 
-test("nodes move into regions with their targets, and move back after healing", async ({ page }) => {
+test("nodes move into regions with their targets, and move back after healing", async ({
+  page,
+}) => {
   await openAt(page, 660_000);
   const home = await centreOf(page, "n3");
   await player(page).evaluate((element: Player & { apply(action: string): void }) =>

@@ -11,7 +11,13 @@ const ring = Array.from({ length: 5 }, (_, k) => {
 
 function pictureOf(nodes: Picture["nodes"]): Picture {
   const height = 400;
-  return { ring: { width: 580, height }, rack: { width: 296, height }, nodes, links: [], groups: [] };
+  return {
+    ring: { width: 580, height },
+    rack: { width: 296, height },
+    nodes,
+    links: [],
+    groups: [],
+  };
 }
 
 describe("a line across the ring", () => {
@@ -58,7 +64,13 @@ describe("a line across the ring", () => {
   });
 
   test("turns the wall between two regions about its other end", () => {
-    const places = { n1: [140, 100], n2: [360, 100], n3: [140, 230], n4: [500, 100], c1: [430, 330] };
+    const places = {
+      n1: [140, 100],
+      n2: [360, 100],
+      n3: [140, 230],
+      n4: [500, 100],
+      c1: [430, 330],
+    };
     const picture = pictureOf(
       Object.entries(places).map(([name, [x = 0, y = 0]]) => {
         return { name, x, y, r: 20, server: name !== "c1" };
@@ -69,7 +81,9 @@ describe("a line across the ring", () => {
       ["n1", "n3"],
       ["n2", "n4", "c1"],
     ]);
-    expect(cutBetween(picture, wall.from, { x: 470, y: 8 }).action).toBe("partition n4 c1 | n1 n2 n3");
+    expect(cutBetween(picture, wall.from, { x: 470, y: 8 }).action).toBe(
+      "partition n4 c1 | n1 n2 n3",
+    );
   });
 
   test("is a line from 24 px on", () => {

@@ -109,7 +109,10 @@ export class Surface {
     const { ring, rack } = picture;
     const wanted =
       shape === "wide"
-        ? { width: ring.width + BETWEEN_DRAWINGS_PX + rack.width, height: Math.max(ring.height, rack.height) }
+        ? {
+            width: ring.width + BETWEEN_DRAWINGS_PX + rack.width,
+            height: Math.max(ring.height, rack.height),
+          }
         : { width: ring.width, height: ring.height + (this.#rackBelow ? rack.height : 0) };
     const distance = this.#host.hasAttribute(TALK) ? FAR : NEAR;
     const largest = distance === FAR ? Infinity : LARGEST_SCALE;
