@@ -14,8 +14,10 @@ mod layout;
 mod moving;
 mod pen;
 mod place;
+mod places;
 mod plane;
 mod rack;
+mod regions;
 mod route;
 mod sheet;
 mod signs;
@@ -29,6 +31,7 @@ mod words;
 
 pub use frame::{FRAME_HEADER, MESSAGE_STRIDE, TIMER_STRIDE, frame};
 pub use layout::{Shape, Size};
+pub use places::Places;
 pub use rack::{COLUMNS, first_column, legend};
 pub use sheet::{Theme, Words};
 pub use signs::{DOWN, HELD, LOST, Layer, PAUSED, Paint, SignDrawing, signs};

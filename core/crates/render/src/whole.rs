@@ -48,7 +48,7 @@ impl<'a> Stage<'a> {
             r: spot.r,
             server: spot.server,
         });
-        let pairs = self.placed.as_ref().map_or_else(|| stage::pairs(view, layout), Placed::links);
+        let pairs = self.placed.as_ref().map_or_else(|| stage::pairs(view, layout), |it| it.links(layout));
         let links = pairs.into_iter().map(|(a, b)| {
             let [(x0, y0), (cx, cy), (x1, y1)] = route::link(layout, a, b);
             let (a, b) = (view.nodes[a].name.clone(), view.nodes[b].name.clone());
@@ -84,15 +84,20 @@ impl<'a> Stage<'a> {
         }
         let before = before.map(|before| before.view);
         let mut groups = stage::groups(self.view, &self.layout, before);
-        groups.extend(rack::groups(self.view, self.declaration, &self.layout, before));
+        groups.extend(rack::groups(self.view, self.declaration, self.kinds(), &self.layout, before));
         groups
+    }
+
+    /// The kinds of message that have been sent, if that is known.
+    fn kinds(&self) -> Option<&[u8]> {
+        self.diagram.map(|diagram| &diagram.kinds[..])
     }
 
     /// The legend by itself, for a stage that has no room for it.
     pub fn legend(&self) -> (String, Size) {
         match self.diagram.filter(|_| self.placed.is_some()) {
             Some(diagram) => diagram::legend(diagram, self.declaration),
-            None => rack::legend(self.view, self.declaration),
+            None => rack::legend_of(self.view, self.declaration, self.kinds()),
         }
     }
 

@@ -88,6 +88,7 @@ pub(super) fn layout(
             _ => Detail::Dot,
         },
         grid: servers > RING_MAX,
+        regions: crate::regions::Regions::default(),
         axis: main.map(|(_, grid)| grid.axis),
     };
     if main.is_none() {
@@ -147,9 +148,9 @@ fn ring(area: Area, servers: usize) -> Places {
     let reach = |of: fn(&Point) -> f64| units.iter().map(of).fold(0.0, f64::max);
     let (up, down, side) = (reach(|it| -it.1), reach(|it| it.1), reach(|it| it.0));
     // Text fits beside the servers, and below the lowest ones.
-    let (top, bottom) = (area[1] + radius * 1.25 + 4.0, area[3] - radius * 1.25 - 18.0);
+    let (top, bottom) = (area[1] + radius * 1.25 + 4.0, area[3] - radius * 1.2 - 32.0);
     let vertical = (bottom - top) / (up + down).max(1.0);
-    let margin = radius * 1.25 + if width > 400.0 { 64.0 } else { 24.0 };
+    let margin = radius * 1.25 + if width > 400.0 { 50.0 } else { 16.0 };
     let horizontal = ((width / 2.0 - margin) / side.max(0.5)).min(vertical * 1.5);
     let (x, y) = (area[0] + width / 2.0, (top + bottom + (up - down) * vertical) / 2.0);
     (units.iter().map(|(dx, dy)| (x + dx * horizontal, y + dy * vertical)).collect(), radius)

@@ -12,8 +12,8 @@ use happens_before_sim::diagram::{Chip, Diagram, Panel};
 const LINE: f64 = 18.0;
 const SWATCH: f64 = 24.0;
 
-enum Symbol<'a> {
-    Swatch(&'a Chip),
+enum Symbol {
+    Swatch(Chip),
     Message(Sign),
 }
 
@@ -39,7 +39,7 @@ fn chips(panel: &Panel) -> Vec<&Chip> {
 }
 
 /// Each sign that has been sent, with the names of the kinds that have it.
-pub(crate) fn message_signs(declaration: &Declaration, kinds: &[u8]) -> Vec<(Sign, String)> {
+fn message_signs(declaration: &Declaration, kinds: &[u8]) -> Vec<(Sign, String)> {
     let mut signs: Vec<(Sign, Vec<&str>)> = Vec::new();
     for kind in kinds.iter().filter_map(|&kind| declaration.messages.get(usize::from(kind))) {
         match signs.iter_mut().find(|(sign, _)| *sign == kind.sign) {
@@ -56,14 +56,14 @@ pub(crate) fn message_signs(declaration: &Declaration, kinds: &[u8]) -> Vec<(Sig
 pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) -> f64 {
     let of_nodes = diagram.looks.iter().map(|look| &look.value);
     let shown: Vec<&Chip> = diagram.panels.iter().flat_map(chips).chain(of_nodes).collect();
-    let is_shown = |entry: &&Chip| {
-        shown
-            .iter()
-            .any(|it| it.fill == entry.fill && (entry.colour == 0 || it.colour == entry.colour))
+    // A swatch has the colour of the first thing on the stage that it explains.
+    let swatch = |entry: &Chip| {
+        let is_like = |it: &&&Chip| it.fill == entry.fill && (entry.colour == 0 || it.colour == entry.colour);
+        let colour = shown.iter().find(is_like)?.colour;
+        Some((Symbol::Swatch(entry.clone().colour(colour)), entry.text.clone()))
     };
     let fault = Chip::faulty("fault");
-    let swatches = diagram.legend.iter().chain([&fault]).filter(is_shown);
-    let swatches = swatches.map(|chip| (Symbol::Swatch(chip), chip.text.clone()));
+    let swatches = diagram.legend.iter().chain([&fault]).filter_map(swatch);
     let messages = message_signs(declaration, &diagram.kinds).into_iter();
     let [left, top, right, bottom] = ink.bounds;
     let (mut x, mut y) = (left, top + LINE / 2.0);
@@ -79,7 +79,7 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
         }
         let at = (x + 9.0, y);
         match symbol {
-            Symbol::Swatch(chip) => ink.chip_box(chip, around(at, 18.0, 12.0)),
+            Symbol::Swatch(chip) => ink.chip_box(&chip, around(at, 18.0, 12.0)),
             Symbol::Message(sign) => {
                 ink.pen.open("g", "hb-ei").raw(">");
                 signs::write(&mut ink.pen, sign as usize, at, 0.8, 0);

@@ -2,12 +2,14 @@
 
 mod arrange;
 mod axis;
-mod charts;
+mod gauge;
+mod graph;
 mod ink;
 mod lanes;
 mod legend;
 mod nodes;
 mod plan;
+mod plot;
 mod speech;
 mod table;
 mod text;
@@ -75,13 +77,14 @@ impl<'a> Placed<'a> {
     }
 
     /// The pairs of nodes whose link is drawn: the protocol's, and those with a fault.
-    pub fn links(&self) -> Vec<(usize, usize)> {
+    pub fn links(&self, layout: &Layout) -> Vec<(usize, usize)> {
         if self.main.is_some() {
             return Vec::new();
         }
         let own = self.diagram.links.iter().map(|&(a, b)| (usize::from(a), usize::from(b)));
         let all = own.chain(stage::marked(self.view)).map(|(a, b)| (a.min(b), a.max(b)));
         let mut links: Vec<_> = all.filter(|&(a, b)| a != b && b < self.view.nodes.len()).collect();
+        links.retain(|&(a, b)| !layout.regions.separate(a, b));
         links.sort_unstable();
         links.dedup();
         links
@@ -102,12 +105,15 @@ impl<'a> Placed<'a> {
         }
         let is_space_time = self.main.is_some();
         if !is_space_time {
-            stage::links(&mut pen, view, layout, &self.links());
+            stage::links(&mut pen, view, layout, &self.links(layout));
             stage::link_troubles(&mut pen, view, layout);
         }
         groups.push(Group::of("ring", "links", "", &mut pen, String::new()));
         let barriers = if is_space_time { Vec::new() } else { walls::barriers(view, layout) };
-        walls::write(&mut pen, view, layout, &barriers, &ink.taken);
+        if !is_space_time {
+            let written = walls::write(&mut pen, view, layout, &barriers, &ink.taken);
+            ink.taken.extend(written);
+        }
         groups.push(Group::of("ring", "walls", "", &mut pen, String::new()));
 
         let mut label = String::new();
@@ -163,9 +169,9 @@ impl<'a> Placed<'a> {
         let title = shorten(Style::TITLE, title, right - left);
         ink.text(Style::TITLE, (left, top + 9.0), Anchor::Start, &title);
         if let Panel::Gauge(gauge) = panel {
-            charts::gauge_summary(&mut ink, gauge, area);
+            gauge::summary(&mut ink, gauge, area);
         }
-        let after_title = left + Style::TITLE.width(&title) + 8.0;
+        let after_title = left + Style::TITLE.width(&title) + 10.0;
         ink.text(Style::FAINT, (after_title, top + 9.5), Anchor::Start, subtitle);
 
         let (body, now_us) = ([left, top + HEADING, right, bottom], self.view.time_us);
@@ -175,9 +181,9 @@ impl<'a> Placed<'a> {
                 let grid = Grid::new(lanes, self.diagram, now_us, body, false);
                 lanes::draw(&mut ink, lanes, &grid, now_us, false);
             }
-            Panel::Graph(graph) => charts::graph(&mut ink, graph, body),
-            Panel::Gauge(gauge) => charts::gauge(&mut ink, gauge, body),
-            Panel::Plot(plot) => charts::plot(&mut ink, plot, self.diagram, now_us, body),
+            Panel::Graph(graph) => graph::draw(&mut ink, graph, body),
+            Panel::Gauge(gauge) => gauge::draw(&mut ink, gauge, body),
+            Panel::Plot(plot) => plot::draw(&mut ink, plot, self.diagram, now_us, body),
             _ => {}
         }
         ink

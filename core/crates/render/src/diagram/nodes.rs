@@ -171,7 +171,7 @@ pub(super) fn notes(
                     .collect::<Vec<_>>()
             };
             let block: Vec<_> = all[..count].iter().flat_map(broken).collect();
-            if block.len() <= 3 && write_block(ink, layout, barriers, spot, &block) {
+            if block.len() <= 3 && write_block(ink, layout, barriers, place, &block) {
                 break;
             }
         }
@@ -186,13 +186,14 @@ fn write_block(
     ink: &mut Ink,
     layout: &Layout,
     barriers: &[Barrier],
-    spot: &Spot,
+    place: usize,
     block: &[(Style, String)],
 ) -> bool {
     let width = block.iter().map(|(style, text)| style.width(text)).fold(0.0, f64::max);
-    let height = block.len() as f64 * LINE;
+    let (spot, height) = (&layout.spots[place], block.len() as f64 * LINE);
     let ((x, y), reach) = (spot.at, footprint(spot)[2] - spot.at.0);
-    let [left, _, right, _] = ink.bounds;
+    let frame = layout.regions.frame_of(place);
+    let [left, _, right, _] = frame.unwrap_or(ink.bounds);
     let inside = x.min(right - width / 2.0).max(left + width / 2.0);
     let above = ((inside, y - reach - height / 2.0), Anchor::Middle);
     let below = ((inside, y + reach + height / 2.0), Anchor::Middle);
@@ -204,7 +205,10 @@ fn write_block(
     let choices = if is_high { [above, near, far, below] } else { [below, near, far, above] };
     let is_clear = |(at, _): &(Point, Anchor)| {
         let area = around(*at, width, height);
-        ink.is_free(area) && !barriers.iter().any(|barrier| barrier.crosses(&area))
+        let is_inside = |[left, top, right, bottom]: Area| {
+            area[0] >= left && area[1] >= top && area[2] <= right && area[3] <= bottom
+        };
+        ink.is_free(area) && frame.is_none_or(is_inside) && !barriers.iter().any(|barrier| barrier.crosses(&area))
     };
     let Some((at, anchor)) = choices.into_iter().find(is_clear) else { return false };
     let area = around(at, width, height);

@@ -1,6 +1,6 @@
 //! Divides the stage among the nodes, the panels and the legend.
 
-use super::{charts, lanes, table};
+use super::{gauge, lanes, table};
 use crate::layout::{Shape, Size};
 use crate::place::Area;
 use alloc::vec::Vec;
@@ -37,7 +37,7 @@ fn height(panel: &Panel, width: f64) -> (f64, f64) {
     let (least, wanted) = match panel {
         Panel::Table(table) => table::height(table, width),
         Panel::Lanes(lanes) => lanes::height(lanes),
-        Panel::Gauge(_) => (charts::GAUGE, charts::GAUGE),
+        Panel::Gauge(_) => (gauge::HEIGHT, gauge::HEIGHT),
         Panel::Graph(_) => (70.0, 110.0),
         _ => (80.0, 130.0),
     };

@@ -40,7 +40,7 @@ impl Style {
             "hb-no" | "hb-run" => 60.0,
             class => {
                 let bold = WIDTHS.get((letter as usize).wrapping_sub(32)).copied().unwrap_or(95);
-                f64::from(bold) * if class == "hb-note" { 0.96 } else { 1.0 }
+                f64::from(bold) * if class == "hb-note" { 0.98 } else { 1.02 }
             }
         };
         text.chars().map(of).sum::<f64>() * self.size / 100.0
