@@ -6,7 +6,7 @@ use alloc::collections::BTreeSet;
 use core::fmt;
 
 /// A client's request for an ID.
-#[derive(Clone, Copy, Debug, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Next;
 
 impl fmt::Display for Next {

@@ -2,7 +2,7 @@
 //! exactly what may be.
 
 use super::*;
-use crate::explore::exhaust::Search;
+use crate::explore::exhaust::{Count, Search};
 use crate::protocols::find;
 use crate::protocols::raft::Raft;
 use crate::run::world_of;
