@@ -112,7 +112,15 @@ function sweepAll() {
 const BROWSER_TESTS = ["node_modules/@playwright/test/cli.js", "test"];
 
 /** The crates whose long unit tests need an optimised build. */
-const LIBRARIES = ["", "-primitives", "-consistency", "-sim", "-render", "-protocols", "-histories"];
+const LIBRARIES = [
+  "",
+  "-primitives",
+  "-consistency",
+  "-sim",
+  "-render",
+  "-protocols",
+  "-histories",
+];
 
 const LONG = [
   cargo("Rust documentation", ["doc", "--no-deps"], {

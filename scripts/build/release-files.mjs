@@ -7,7 +7,17 @@ import { TARGET_DIR } from "./wasm-build.mjs";
 
 const PACKAGE = join(ROOT, "package");
 /** The published crates; each depends only on those before it. */
-export const CRATES = ["-primitives", "-consistency", "-sim", "-render", "-protocols", "", "-test", "-histories", "-cli"].map((name) => `happens-before${name}`);
+export const CRATES = [
+  "-primitives",
+  "-consistency",
+  "-sim",
+  "-render",
+  "-protocols",
+  "",
+  "-test",
+  "-histories",
+  "-cli",
+].map((name) => `happens-before${name}`);
 
 /** The Linux binaries of a release are static, so they run with glibc and with musl.
  * @type {Record<string, string>} */

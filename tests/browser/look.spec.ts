@@ -262,10 +262,9 @@ test("a message covers nothing that is said on the stage, and no button", async 
 /** Captions that the catalogue's texts say, and what stands below them; their words in braces
  * filled in. */
 function captions(pattern: RegExp): string[] {
-  return CATALOGUE.flatMap(({ text }) => [...text.matchAll(pattern)])
-    .map(([, caption = ""]) =>
-      caption.replaceAll(/\{(?:node|to|from)\}/g, "n3").replaceAll(/\{[^}]+\}/g, "12"),
-    );
+  return CATALOGUE.flatMap(({ text }) => [...text.matchAll(pattern)]).map(([, caption = ""]) =>
+    caption.replaceAll(/\{(?:node|to|from)\}/g, "n3").replaceAll(/\{[^}]+\}/g, "12"),
+  );
 }
 
 /** What checks say of the catalogue's runs that are violated. */

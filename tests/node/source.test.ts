@@ -31,8 +31,11 @@ function declarationOf(protocol: string) {
   const engine = new Engine(
     `protocol ${protocol}\nnodes ${protocol === "two-generals" ? 2 : 3}\nend 1ms\n`,
   );
-  const declaration: { messages: { name: string }[]; events: { name: string }[] } =
-    engine.declaration();
+  const declaration: {
+    messages: { name: string }[];
+    events: { name: string }[];
+    operations: unknown[];
+  } = engine.declaration();
   engine.free();
   return declaration;
 }
@@ -40,7 +43,7 @@ function declarationOf(protocol: string) {
 describe.each(protocols)("%s", (protocol) => {
   test("every kind of message, every timer and every event finds its function", () => {
     const source = sourceOf(protocol);
-    const { messages, events } = declarationOf(protocol);
+    const { messages, events, operations } = declarationOf(protocol);
     for (const { name } of messages)
       expect(handlersOf(source, told({ kind: name })), name).not.toHaveLength(0);
     for (const [timer, [name]] of source.timers.entries()) {
@@ -50,7 +53,8 @@ describe.each(protocols)("%s", (protocol) => {
     }
     const unmarked = events.filter(({ name }) => marksOf(source, name).length === 0);
     expect(unmarked.map(({ name }) => name)).toEqual([]);
-    expect(handlersOf(source, told({ what: "request", client: true }))).not.toHaveLength(0);
+    if (operations.length > 0)
+      expect(handlersOf(source, told({ what: "request", client: true }))).not.toHaveLength(0);
     expect(handlersOf(source, told({ what: "boot" }))).not.toHaveLength(0);
   });
 
@@ -64,13 +68,23 @@ describe.each(protocols)("%s", (protocol) => {
   });
 });
 
+test("each actor, and a protocol that another one wraps, keeps its own handlers", () => {
+  const names = (protocol: string, handled: Partial<Handled>) =>
+    handlersOf(sourceOf(protocol), told(handled)).map(({ of }) => of.name);
+  expect(names("rpc", { kind: "request" })).toEqual(["Server::on_message"]);
+  expect(names("rpc", { kind: "reply", client: true })).toEqual(["Client::on_message"]);
+  expect(names("lock", { kind: "vote-request" })).toEqual(["Server::on_request_vote"]);
+  const retry = sourceOf("raft").timers.findIndex(([name]) => name === "Retry");
+  expect(names("raft", { what: "timer", timer: retry })).toEqual(["Client::on_retry"]);
+});
+
 test("a vote is given where the paper's figure says it, and shown there", () => {
   const raft = sourceOf("raft");
   const [handler] = handlersOf(raft, told({ kind: "vote-request" }));
   expect(handler?.of.name).toBe("Server::on_request_vote");
   const [mark] = marksOf(raft, "vote");
   const line = (mark?.lines[0] ?? 0) - (mark?.of.line ?? 0);
-  expect(mark?.of.text.split("\n")[line]).toContain("cx.mark(event::VOTE");
+  expect(mark?.of.text.split("\n")[line]).toContain("cx.emit(Event::Vote");
   expect(handlersOf(raft, told({ kind: "redirect", client: true }))[0]?.of.name).toBe(
     "Client::on_said",
   );

@@ -1,7 +1,7 @@
-//! Which function of a room handles what: from `Process::on_message` and its like along the
-//! branches that name a variant, to the function that a branch consists of.
+//! Which function handles what: from each actor's `on_message` and its like, along the branches that
+//! name a variant, to the function that such a branch calls.
 
-use super::room::{Call, Function, Room};
+use super::module::{Call, Function, Module};
 
 /// Calls are followed so deep.
 const DEEPEST: usize = 6;
@@ -9,15 +9,106 @@ const DEEPEST: usize = 6;
 /// A function by its place, and a line of its file, or 0.
 pub type Place = (usize, usize);
 
-impl Room {
-    /// The function of `impl Process` by its name.
-    pub fn entry(&self, name: &str) -> Option<usize> {
-        let is = |function: &Function| function.of_trait == "Process" && function.name == name;
-        self.functions.iter().position(is)
+impl Module {
+    /// The functions of these names in `impl Process` and in the actors' `impl Actor`.
+    pub fn entries(&self, names: &[&str]) -> Vec<usize> {
+        let is_own_actor = |name: &str| {
+            self.functions.iter().any(|it| !it.shared && it.of_trait == "Actor" && it.of == name)
+        };
+        let is_entry = |function: &Function| match function.of_trait.as_str() {
+            "Process" | "Actor" if !function.shared => true,
+            "Actor" => self.actors.contains(&function.of) && !is_own_actor(&function.of),
+            _ => false,
+        };
+        let all = self.functions.iter().enumerate();
+        let found = all.filter(|(_, it)| names.contains(&it.name.as_str()) && is_entry(it));
+        found.map(|(place, _)| place).collect()
+    }
+
+    /// Who handles the messages of this declared name; empty if that cannot be told.
+    pub fn of_message(&self, name: &str) -> Vec<Place> {
+        let Some(kind) = self.message_rows.get(name) else { return Vec::new() };
+        let message = self.types.get("Message").cloned().unwrap_or_default();
+        let own = format!("{message}::");
+        let entries = self.entries(&["on_message"]);
+        let mut found = Vec::new();
+        for (names, _) in self.kinds.iter().filter(|(_, known)| known == kind) {
+            let (variants, inner): (Vec<&String>, Vec<&String>) =
+                names.iter().partition(|name| name.starts_with(&own));
+            let receivers = variants.iter().flat_map(|variant| {
+                entries.iter().flat_map(move |&entry| self.receivers(entry, variant))
+            });
+            // Where the handler looks into the message as the kind's pattern does, take that branch.
+            for (function, line) in receivers {
+                let places: Vec<Place> =
+                    inner.iter().flat_map(|name| self.handlers(function, name)).collect();
+                found.extend(if places.is_empty() { vec![(function, line)] } else { places });
+            }
+        }
+        // With one kind of node or one shape of message, a handler need not name a variant.
+        let has_one_shape = self.variants.get(&message).is_some_and(|all| all.len() == 1);
+        if found.is_empty() && (entries.len() == 1 || has_one_shape) {
+            found.extend(entries.iter().map(|&entry| (entry, 0)));
+        }
+        once(found)
+    }
+
+    /// Like `handlers`, but the kit's client gets whatever `ClientProtocol::reply` names.
+    fn receivers(&self, entry: usize, variant: &str) -> Vec<Place> {
+        if !self.functions[entry].shared {
+            return self.handlers(entry, variant);
+        }
+        let is_reply = |it: &&Function| it.of_trait == "ClientProtocol" && it.name == "reply";
+        let mut branches = self.functions.iter().filter(is_reply).flat_map(|it| &it.branches);
+        if branches.any(|branch| branch.names.iter().any(|name| name == variant)) {
+            self.delegates(entry)
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Who handles a timer, such as "Timer::Election": the branches that name it, and actors that
+    /// set it and handle their timers without naming them.
+    pub fn of_timer(&self, timer: &str) -> Vec<Place> {
+        let entries = self.entries(&["on_timer"]);
+        let mut found = Vec::new();
+        for &entry in &entries {
+            let actor = &self.functions[entry].of;
+            let methods = self.functions.iter().filter(|it| it.of == *actor);
+            let sets_it = methods.flat_map(|it| &it.paths).any(|(path, _)| path == timer)
+                || actor == "Client" && self.retry_timer.as_deref() == Some(timer);
+            let named = self.handlers(entry, timer);
+            found.extend(if named.is_empty() && sets_it { self.delegates(entry) } else { named });
+        }
+        if found.is_empty() {
+            found.extend(entries.iter().flat_map(|&entry| self.delegates(entry)));
+        }
+        once(found)
+    }
+
+    /// Who handles an input that has no variants, given the names that its entry can have.
+    pub fn of_input(&self, names: &[&str]) -> Vec<Place> {
+        let of_entry = |entry: usize| {
+            let durable = self.handlers(entry, "DiskEvent::Durable");
+            if durable.is_empty() { self.delegates(entry) } else { durable }
+        };
+        once(self.entries(names).into_iter().flat_map(of_entry).collect())
+    }
+
+    /// The lines that emit the event of this declared name.
+    pub fn of_event(&self, name: &str) -> Vec<Place> {
+        let Some(variant) = self.event_rows.get(name) else { return Vec::new() };
+        let event = format!("Event::{variant}");
+        let mut found = Vec::new();
+        for (place, function) in self.functions.iter().enumerate() {
+            let paths = function.paths.iter().filter(|(path, _)| *path == event);
+            found.extend(paths.map(|(_, line)| (place, *line)));
+        }
+        found
     }
 
     /// Who handles a variant that an entry is given; empty if no branch names it.
-    pub fn handlers(&self, entry: usize, variant: &str) -> Vec<Place> {
+    fn handlers(&self, entry: usize, variant: &str) -> Vec<Place> {
         let mut found = Vec::new();
         self.follow(entry, variant, DEEPEST, &mut found);
         once(found)
@@ -53,31 +144,22 @@ impl Room {
         }
     }
 
-    /// The same, where branches name no variant of that enum: whom an entry hands it on to under
-    /// another name.
-    pub fn handed_on(&self, entry: usize, of_enum: &str) -> Vec<Place> {
-        let of = &self.functions[entry];
-        let variant = format!("{of_enum}::");
-        let silent = of
-            .branches
-            .iter()
-            .filter(|branch| !branch.names.iter().any(|name| name.starts_with(&variant)));
-        let calls = silent.filter_map(|branch| branch.only_call.as_ref());
-        let others = calls.filter(|call| call.name != of.name);
-        others.flat_map(|call| self.called(entry, call)).map(|next| (next, 0)).collect()
-    }
-
-    /// What an entry without variants comes to: the functions of the same name that it calls,
-    /// else itself.
-    pub fn same_name(&self, entry: usize) -> Vec<Place> {
-        let name = &self.functions[entry].name;
-        let called = self.functions[entry].calls.iter().filter(|call| call.name == *name);
+    /// The functions that an entry passes its work to, or else the entry itself. Such a function has
+    /// the entry's name, or is all that the entry calls, or belongs to the kit's client.
+    fn delegates(&self, entry: usize) -> Vec<Place> {
+        let function = &self.functions[entry];
+        let is_delegate = |call: &&Call| {
+            call.name == function.name
+                || function.only_call.as_ref().is_some_and(|only| only.name == call.name)
+                || function.shared && call.receiver == "self"
+        };
+        let calls = function.calls.iter().filter(is_delegate);
         let found: Vec<Place> =
-            called.flat_map(|call| self.called(entry, call)).map(|next| (next, 0)).collect();
+            calls.flat_map(|call| self.called(entry, call)).map(|next| (next, 0)).collect();
         if found.is_empty() { vec![(entry, 0)] } else { found }
     }
 
-    /// Functions of the room that a call may mean: its own before those that it shares, and those
+    /// Functions of the module that a call may mean: its own before those that it shares, and those
     /// of the receiver's type if its name tells.
     fn called(&self, at: usize, call: &Call) -> Vec<usize> {
         let whose = match call.receiver.as_str() {
@@ -85,7 +167,7 @@ impl Room {
             "cx" | "inner" | "message" => return Vec::new(),
             // Of something within: by its name a handler, or a list's `push`.
             "" if !call.name.starts_with("on_") => return Vec::new(),
-            "self" => self.functions[at].of.to_lowercase(),
+            "self" | "Self" => self.functions[at].of.to_lowercase(),
             other => other.to_lowercase(),
         };
         let is = |k: &usize| {
@@ -103,25 +185,10 @@ impl Room {
         }
         all
     }
-
-    /// Where a constant of events is named: by those who mark it.
-    pub fn naming(&self, module: &str, value: u64) -> Vec<Place> {
-        let mut found = Vec::new();
-        let has_module = self.constants.keys().any(|name| name.starts_with(module));
-        for (place, function) in self.functions.iter().enumerate() {
-            for (name, line) in &function.constants {
-                let of_module = name.starts_with(module) || !has_module && !name.contains("::");
-                if of_module && self.constants.get(name) == Some(&value) {
-                    found.push((place, *line));
-                }
-            }
-        }
-        found
-    }
 }
 
 /// Each place once.
-pub fn once(places: Vec<Place>) -> Vec<Place> {
+fn once(places: Vec<Place>) -> Vec<Place> {
     let mut found: Vec<Place> = Vec::new();
     for place in places {
         if !found.contains(&place) {

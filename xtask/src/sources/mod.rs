@@ -3,34 +3,32 @@
 //! Fails the build when a message or a timer finds no handler.
 
 mod handlers;
-mod room;
+mod module;
 
-use handlers::{Place, once};
-use room::Room;
+use handlers::Place;
+use module::{Module, children};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-/// Rooms that are not called like their protocol.
-const FOLDERS: [(&str, &str); 3] =
-    [("primary-backup", "backup"), ("two-generals", "generals"), ("commit-wait", "commitwait")];
+/// The folder of all protocols.
+const PROTOCOLS: &str = "core/crates/protocols/src";
 
-/// Files beside the rooms in which handlers stand that several of them share.
-const SHARED: [&str; 5] =
-    ["client.rs", "channel.rs", "epoch_log.rs", "errand.rs", "files/store.rs"];
-
-/// Rooms whose messages are one struct, or whose handler names not every variant: what it does not
-/// name is handled where the handler begins.
-const ONE_FUNCTION: [&str; 3] = ["clocks", "two-generals", "detector"];
-
-/// A room inside of which another stands: messages of that one's kinds are handled there.
-const INSIDE: [(&str, &str); 1] = [("lock", "raft")];
+/// The page's word for each input other than messages and timers, and the names of its handler in
+/// `Actor` and `Process`.
+const INPUTS: [(&str, &[&str]); 4] = [
+    ("request", &["on_request"]),
+    ("order", &["on_command", "on_order"]),
+    ("boot", &["boot"]),
+    ("disk", &["on_synced", "on_disk"]),
+];
 
 /// The part of a protocol's declaration that names what needs a handler.
 #[derive(Deserialize)]
 struct Declaration {
     name: String,
+    title: String,
     messages: Vec<Named>,
     events: Vec<Named>,
 }
@@ -72,7 +70,7 @@ pub fn write(declarations: &Path, folder: &Path) -> Result<(), String> {
     let all: Vec<Declaration> = serde_json::from_slice(&json).map_err(|error| error.to_string())?;
     fs::create_dir_all(folder).map_err(|error| failed(folder, error))?;
     for declaration in &all {
-        let source = of_protocol(&root, declaration, &all)?;
+        let source = of_protocol(&root, declaration)?;
         let json = serde_json::to_string(&source).map_err(|error| error.to_string())?;
         let file = folder.join(format!("{}.json", declaration.name));
         fs::write(&file, json).map_err(|error| failed(&file, error))?;
@@ -80,106 +78,68 @@ pub fn write(declarations: &Path, folder: &Path) -> Result<(), String> {
     Ok(())
 }
 
-fn read(root: &Path, protocol: &str) -> Result<Room, String> {
-    let known = FOLDERS.iter().find(|(name, _)| *name == protocol);
-    let folder = known.map_or(protocol, |(_, folder)| folder);
-    Room::read(root, &root.join("core/src/protocols").join(folder), &SHARED)
+/// A protocol's folder: the one whose README has its title.
+fn folder_of(root: &Path, declaration: &Declaration) -> Result<PathBuf, String> {
+    let heading = format!("# {}", declaration.title);
+    let has_heading = |folder: &PathBuf| {
+        let readme = fs::read_to_string(folder.join("README.md"));
+        readme.is_ok_and(|text| text.lines().next() == Some(&heading))
+    };
+    let found = children(&root.join(PROTOCOLS))?.into_iter().find(has_heading);
+    found.ok_or(format!("no {PROTOCOLS}/*/README.md begins with the line `{heading}`"))
 }
 
-fn of_protocol(
-    root: &Path,
-    declaration: &Declaration,
-    all: &[Declaration],
-) -> Result<Source, String> {
-    let name = declaration.name.as_str();
-    let room = read(root, name)?;
-    let entry = |what: &str| room.entry(what).ok_or(format!("{name}: no Process::{what}"));
-    let mut kept = Kept { room: &room, source: Source::default(), places: BTreeMap::new() };
-
-    let on_message = entry("on_message")?;
-    for (place, message) in declaration.messages.iter().enumerate() {
-        let handlers = kinds_of(&room, on_message, place as u64);
-        if handlers.is_empty() && ONE_FUNCTION.contains(&name) {
-            kept.message(&message.name, vec![(on_message, 0)]);
-        } else if !handlers.is_empty() {
-            kept.message(&message.name, handlers);
-        }
+fn of_protocol(root: &Path, declaration: &Declaration) -> Result<Source, String> {
+    let source = of_folder(root, &folder_of(root, declaration)?, declaration)?;
+    let messages = declaration.messages.iter().map(|message| &message.name);
+    let mut missing: Vec<&String> =
+        messages.filter(|name| !source.messages.contains_key(*name)).collect();
+    missing.extend(source.timers.iter().filter(|(_, places)| places.is_empty()).map(|it| &it.0));
+    if missing.is_empty() {
+        return Ok(source);
     }
-    let on_timer = entry("on_timer")?;
-    let timer = room.types.get("Timer").cloned().unwrap_or_default();
-    for variant in room.variants.get(&timer).cloned().unwrap_or_default() {
-        let mut handlers = room.handlers(on_timer, &format!("{timer}::{variant}"));
-        // Who handles all timers that it sets names none.
-        handlers.extend(room.handed_on(on_timer, &timer));
-        if handlers.is_empty() {
-            handlers = vec![(on_timer, 0)];
-        }
-        let handlers = kept.keep(once(handlers));
+    Err(format!(
+        "{}: found no handler for {missing:?}. Name the variant in a `match`, `if let` or `let else` \
+         that an actor's `on_message` or `on_timer` reaches",
+        declaration.name
+    ))
+}
+
+fn of_folder(root: &Path, folder: &Path, declaration: &Declaration) -> Result<Source, String> {
+    let module = Module::read(root, folder)?;
+    let mut kept = Kept { module: &module, source: Source::default(), places: BTreeMap::new() };
+    for Named { name } in &declaration.messages {
+        let handlers = kept.keep(module.of_message(name));
+        kept.source.messages.insert(name.clone(), handlers);
+    }
+    let timer = module.types.get("Timer").cloned().unwrap_or_default();
+    for variant in module.variants.get(&timer).cloned().unwrap_or_default() {
+        let handlers = kept.keep(module.of_timer(&format!("{timer}::{variant}")));
         kept.source.timers.push((variant, handlers));
     }
-    for (what, function) in
-        [("request", "on_request"), ("order", "on_order"), ("boot", "boot"), ("disk", "on_disk")]
-    {
-        // What a room leaves to the trait it does not handle.
-        if let Some(entry) = room.entry(function) {
-            let durable = room.handlers(entry, "DiskEvent::Durable");
-            let handlers = if durable.is_empty() { room.same_name(entry) } else { durable };
-            let handlers = kept.keep(handlers);
-            kept.source.entries.insert(what.into(), handlers);
-        }
+    for (input, names) in INPUTS {
+        let handlers = kept.keep(module.of_input(names));
+        kept.source.entries.insert(input.into(), handlers);
     }
-    for (place, event) in declaration.events.iter().enumerate() {
-        let marking = room.naming("event::", place as u64);
-        let marking = kept.keep(marking);
-        if !marking.is_empty() {
-            kept.source.marks.insert(event.name.clone(), marking);
-        }
+    for Named { name } in &declaration.events {
+        let lines = kept.keep(module.of_event(name));
+        kept.source.marks.insert(name.clone(), lines);
     }
     let mut source = kept.source;
-    if let Some((_, inner)) = INSIDE.iter().find(|(outer, _)| *outer == name) {
-        let known = all.iter().find(|known| known.name == *inner);
-        let inner = of_protocol(root, known.ok_or(format!("{name}: no protocol {inner}"))?, all)?;
-        source.add(inner);
+    for places in [&mut source.messages, &mut source.entries, &mut source.marks] {
+        places.retain(|_, places| !places.is_empty());
     }
-    let lacks: Vec<&str> = declaration.messages.iter().map(|message| &*message.name).collect();
-    let lacks: Vec<&str> =
-        lacks.into_iter().filter(|kind| !source.messages.contains_key(*kind)).collect();
-    if lacks.is_empty() && (!source.timers.is_empty() || timer.is_empty()) {
-        Ok(source)
-    } else {
-        Err(format!("{name}: no handler is found of {lacks:?}"))
-    }
-}
-
-/// Who handles the messages of a kind: the handler of their variant and, where that looks into
-/// the message as the kind's pattern does, the branch there.
-fn kinds_of(room: &Room, on_message: usize, kind: u64) -> Vec<Place> {
-    let message = room.types.get("Message").cloned().unwrap_or_default();
-    let own = format!("{message}::");
-    let mut found: Vec<Place> = Vec::new();
-    if room.kinds.is_empty() {
-        // Kinds are the variants in their order, where `kind` does not say more.
-        let variant = room.variants.get(&message).and_then(|all| all.get(kind as usize));
-        return variant.map_or(found, |one| room.handlers(on_message, &format!("{own}{one}")));
-    }
-    for (names, _) in room.kinds.iter().filter(|(_, name)| room.constant(name) == Some(kind)) {
-        let (variants, inner): (Vec<&String>, Vec<&String>) =
-            names.iter().partition(|name| name.starts_with(&own));
-        for (function, line) in variants.iter().flat_map(|name| room.handlers(on_message, name)) {
-            let mut places: Vec<Place> =
-                inner.iter().flat_map(|name| room.handlers(function, name)).collect();
-            if places.is_empty() {
-                places.push((function, line));
-            }
-            found.extend(places);
+    for inner in module.wrapped.iter().map(|name| folder.with_file_name(name)) {
+        if inner != folder && inner.join("README.md").exists() {
+            source.add(of_folder(root, &inner, declaration)?);
         }
     }
-    once(found)
+    Ok(source)
 }
 
 /// The functions that somebody asks for, each once.
 struct Kept<'a> {
-    room: &'a Room,
+    module: &'a Module,
     source: Source,
     places: BTreeMap<usize, usize>,
 }
@@ -192,7 +152,7 @@ impl Kept<'_> {
     fn place(&mut self, function: usize) -> usize {
         let functions = &mut self.source.functions;
         *self.places.entry(function).or_insert_with(|| {
-            let of = &self.room.functions[function];
+            let of = &self.module.functions[function];
             let name = match of.of.as_str() {
                 "" => of.name.clone(),
                 whose => format!("{whose}::{}", of.name),
@@ -206,15 +166,10 @@ impl Kept<'_> {
             functions.len() - 1
         })
     }
-
-    fn message(&mut self, kind: &str, handlers: Vec<Place>) {
-        let handlers = self.keep(handlers);
-        self.source.messages.insert(kind.into(), handlers);
-    }
 }
 
 impl Source {
-    /// What stands inside of it, where it says nothing itself.
+    /// Adds the handlers of a wrapped protocol for the messages and events that have none yet.
     fn add(&mut self, inner: Source) {
         let from = self.functions.len();
         let moved = |places: Vec<Place>| -> Vec<Place> {

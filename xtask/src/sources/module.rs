@@ -1,5 +1,5 @@
-//! A protocol's room as it is read: its functions with what they match on and whom they call, its
-//! constants, its enums. Only reads; what follows from it stands in `handlers.rs`.
+//! Reads a protocol's module: its functions with their branches and calls, its enums, and the tables
+//! that it declares with the kit. `handlers.rs` draws the conclusions.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -7,17 +7,12 @@ use std::path::{Path, PathBuf};
 use syn::spanned::Spanned;
 use syn::visit::{self, Visit};
 
-/// What stands in a room and handles nothing: tests, checks, declarations, explanations.
-const ASIDE: [&str; 8] = [
-    "tests",
-    "tests.rs",
-    "check",
-    "check.rs",
-    "declare.rs",
-    "explain.rs",
-    "explored.rs",
-    "why_not",
-];
+/// Files and folders that hold no handlers, without their extension.
+const SKIPPED: [&str; 7] =
+    ["tests", "check", "explain", "explored", "why_not", "random", "waiting"];
+
+/// The code that protocols share, relative to the folder of all protocols.
+const SHARED: [&str; 2] = ["kit/client.rs", "common"];
 
 /// A branch of a function that is taken for some variants only.
 pub struct Branch {
@@ -47,76 +42,82 @@ pub struct Function {
     /// From the root.
     pub file: String,
     pub line: usize,
-    /// It stands beside the room, for several.
+    /// It is in the code that protocols share.
     pub shared: bool,
     /// Its lines, as they stand, less the indentation of the first.
     pub text: String,
     pub branches: Vec<Branch>,
     pub calls: Vec<Call>,
-    /// Constants that it names, "event::VOTE", and where.
-    pub constants: Vec<(String, usize)>,
+    /// The call that its body consists of, if it is nothing else.
+    pub only_call: Option<Call>,
+    /// The paths in its expressions, such as "Event::Vote", with their lines.
+    pub paths: Vec<(String, usize)>,
 }
 
-/// All that is read of a room.
+/// Everything that is read of a protocol.
 #[derive(Default)]
-pub struct Room {
+pub struct Module {
     pub functions: Vec<Function>,
-    /// "kind::VOTE" or "ECHO": value.
-    pub constants: BTreeMap<String, u64>,
     /// Enums and their variants; a struct is one variant of its own name.
     pub variants: BTreeMap<String, Vec<String>>,
-    /// "Message": the type of that name in `impl Process`.
+    /// The associated types of `impl Process`, such as "Message".
     pub types: BTreeMap<String, String>,
-    /// What `Wire::kind` says: branches in which a kind is named, and that kind.
+    /// The types in the variants of `nodes!`.
+    pub actors: Vec<String>,
+    /// The variant of `Kind` for each declared name of a message.
+    pub message_rows: BTreeMap<String, String>,
+    /// The variant of `Event` for each declared name of an event.
+    pub event_rows: BTreeMap<String, String>,
+    /// The patterns that decide a message's kind: the names in each, and the variant of `Kind`.
     pub kinds: Vec<(Vec<String>, String)>,
+    /// The timer of the kit's client, such as "Timer::Retry".
+    pub retry_timer: Option<String>,
+    /// Other modules whose `Message` one of its enums wraps, as the lock service wraps Raft's.
+    pub wrapped: Vec<String>,
 }
 
-impl Room {
-    /// Reads all files of a room, and these beside it.
-    pub fn read(root: &Path, folder: &Path, beside: &[&str]) -> Result<Room, String> {
+impl Module {
+    /// Reads a protocol's folder, and the code that protocols share.
+    pub fn read(root: &Path, folder: &Path) -> Result<Module, String> {
         let mut files = Vec::new();
         gather(folder, &mut files)?;
-        files.extend(beside.iter().map(|name| folder.with_file_name(name)));
-        let mut room = Room::default();
+        for shared in SHARED {
+            gather(&folder.with_file_name(shared), &mut files)?;
+        }
+        let mut module = Module::default();
         for file in files {
             let text = fs::read_to_string(&file)
                 .map_err(|error| format!("cannot read {}: {error}", file.display()))?;
-            let tree = syn::parse_file(&text)
-                .map_err(|error| format!("cannot parse {}: {error}", file.display()))?;
             let name = file.strip_prefix(root).unwrap_or(&file).display().to_string();
-            let lines: Vec<&str> = text.lines().collect();
-            let shared = !file.starts_with(folder);
-            let module = String::new();
-            let mut reader = Reader { room: &mut room, file: name, shared, lines, module };
-            reader.items(&tree.items);
+            let (shared, lines) = (!file.starts_with(folder), text.lines().collect());
+            let mut reader = Reader { module: &mut module, file: name, shared, lines };
+            syn::parse_file(&text)
+                .and_then(|tree| reader.items(&tree.items))
+                .map_err(|error| format!("cannot parse {}: {error}", file.display()))?;
         }
-        Ok(room)
-    }
-
-    /// The value of a constant named in an expression.
-    pub fn constant(&self, name: &str) -> Option<u64> {
-        name.parse().ok().or_else(|| self.constants.get(name).copied())
+        Ok(module)
     }
 }
 
-fn gather(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
+/// The entries of a folder, sorted.
+pub fn children(folder: &Path) -> Result<Vec<PathBuf>, String> {
     let failed = |error| format!("cannot read {}: {error}", folder.display());
     let entries = fs::read_dir(folder).map_err(failed)?;
     let mut paths: Vec<PathBuf> =
         entries.map(|entry| entry.map(|e| e.path())).collect::<Result<_, _>>().map_err(failed)?;
     paths.sort();
-    for path in paths {
-        let name = path.file_name().map(|name| name.to_string_lossy().into_owned());
-        let name = name.unwrap_or_default();
-        // A declaration holds the constants that the others name.
-        if ASIDE.contains(&name.as_str()) && name != "declare.rs" {
-            continue;
+    Ok(paths)
+}
+
+fn gather(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
+    if path.is_dir() {
+        for child in children(path)? {
+            if !SKIPPED.iter().any(|name| child.file_stem().is_some_and(|stem| stem == *name)) {
+                gather(&child, files)?;
+            }
         }
-        if path.is_dir() {
-            gather(&path, files)?;
-        } else if name.ends_with(".rs") {
-            files.push(path);
-        }
+    } else if path.extension().is_some_and(|extension| extension == "rs") {
+        files.push(path.to_path_buf());
     }
     Ok(())
 }
@@ -127,41 +128,72 @@ pub fn path_name(path: &syn::Path) -> String {
     names[names.len().saturating_sub(2)..].join("::")
 }
 
-/// The name of a type without its path and arguments.
+fn last_name(path: &syn::Path) -> String {
+    path.segments.last().map(|part| part.ident.to_string()).unwrap_or_default()
+}
+
+/// The name of a type without its path, its arguments or a `Box` around it.
 fn type_name(of: &syn::Type) -> String {
-    match of {
-        syn::Type::Path(path) => {
-            path.path.segments.last().map(|part| part.ident.to_string()).unwrap_or_default()
+    let syn::Type::Path(path) = of else { return String::new() };
+    if let Some(last) = path.path.segments.last().filter(|last| last.ident == "Box")
+        && let syn::PathArguments::AngleBracketed(arguments) = &last.arguments
+        && let Some(syn::GenericArgument::Type(inner)) = arguments.args.first()
+    {
+        return type_name(inner);
+    }
+    last_name(&path.path)
+}
+
+/// The declared name and the variant of each row of a table. The name is a row's first string.
+fn rows(table: &syn::ItemEnum) -> BTreeMap<String, String> {
+    #[derive(Default)]
+    struct FirstString(Option<String>);
+    impl Visit<'_> for FirstString {
+        fn visit_lit_str(&mut self, string: &syn::LitStr) {
+            self.0.get_or_insert_with(|| string.value());
         }
-        _ => String::new(),
+    }
+    let row = |variant: &syn::Variant| {
+        let mut name = FirstString::default();
+        name.visit_expr(&variant.discriminant.as_ref()?.1);
+        Some((name.0?, variant.ident.to_string()))
+    };
+    table.variants.iter().filter_map(row).collect()
+}
+
+/// Collects the arms of `Wire::kind` that name a kind.
+struct Kinds<'a>(&'a mut Vec<(Vec<String>, String)>);
+
+impl Visit<'_> for Kinds<'_> {
+    fn visit_arm(&mut self, arm: &syn::Arm) {
+        let (mut pattern, mut body) = (Names::default(), Names::default());
+        pattern.visit_pat(&arm.pat);
+        body.visit_expr(&arm.body);
+        for kind in body.0.iter().filter_map(|name| name.strip_prefix("Kind::")) {
+            self.0.push((pattern.0.clone(), kind.into()));
+        }
     }
 }
 
 struct Reader<'a> {
-    room: &'a mut Room,
+    module: &'a mut Module,
     file: String,
     shared: bool,
     lines: Vec<&'a str>,
-    module: String,
 }
 
 impl Reader<'_> {
-    fn items(&mut self, items: &[syn::Item]) {
+    fn items(&mut self, items: &[syn::Item]) -> syn::Result<()> {
         for item in items {
             match item {
-                syn::Item::Mod(module) if module.ident != "tests" => {
-                    let outer = std::mem::replace(&mut self.module, module.ident.to_string());
-                    self.items(module.content.as_ref().map_or(&[], |(_, items)| items));
-                    self.module = outer;
+                syn::Item::Mod(inner) if inner.ident != "tests" => {
+                    self.items(inner.content.as_ref().map_or(&[], |(_, items)| items))?;
                 }
-                syn::Item::Const(constant) => self.constant(constant),
-                syn::Item::Enum(of) => {
-                    let variants = of.variants.iter().map(|one| one.ident.to_string()).collect();
-                    self.room.variants.insert(of.ident.to_string(), variants);
-                }
+                syn::Item::Macro(call) => self.kit_macro(&call.mac)?,
+                syn::Item::Enum(of) => self.enumeration(of),
                 syn::Item::Struct(of) => {
                     let name = of.ident.to_string();
-                    self.room.variants.insert(name.clone(), vec![name]);
+                    self.module.variants.entry(name.clone()).or_insert(vec![name]);
                 }
                 syn::Item::Fn(function) => {
                     self.function("", "", &function.sig, function.span(), &function.block);
@@ -170,74 +202,72 @@ impl Reader<'_> {
                 _ => {}
             }
         }
+        Ok(())
     }
 
-    fn constant(&mut self, constant: &syn::ItemConst) {
-        if let Some(value) = self.value(&constant.expr) {
-            self.room.constants.insert(self.in_module(&constant.ident.to_string()), value);
+    /// The bodies of these macros are ordinary items, beginning with an enum.
+    fn kit_macro(&mut self, call: &syn::Macro) -> syn::Result<()> {
+        let name = last_name(&call.path);
+        if !["nodes", "messages", "message_kinds", "events"].contains(&name.as_str()) {
+            return Ok(());
         }
-    }
-
-    fn in_module(&self, name: &str) -> String {
-        match self.module.as_str() {
-            "" => name.into(),
-            module => format!("{module}::{name}"),
+        let body: syn::File = call.parse_body()?;
+        let Some(syn::Item::Enum(table)) = body.items.first() else { return Ok(()) };
+        match name.as_str() {
+            "nodes" => {
+                let fields = table.variants.iter().flat_map(|variant| &variant.fields);
+                self.module.actors.extend(fields.map(|field| type_name(&field.ty)));
+            }
+            "events" => self.module.event_rows.extend(rows(table)),
+            _ => self.module.message_rows.extend(rows(table)),
         }
+        if name == "messages" {
+            for syn::Variant { ident, .. } in &table.variants {
+                self.module
+                    .kinds
+                    .push((vec![format!("{}::{ident}", table.ident)], ident.to_string()));
+            }
+        }
+        self.items(&body.items)
     }
 
-    /// A number, a constant of the same module, or the sum of two such.
-    fn value(&self, of: &syn::Expr) -> Option<u64> {
-        match of {
-            syn::Expr::Lit(literal) => match &literal.lit {
-                syn::Lit::Int(value) => value.base10_parse().ok(),
-                _ => None,
-            },
-            syn::Expr::Path(path) => {
-                self.room.constants.get(&self.in_module(&path_name(&path.path))).copied()
+    fn enumeration(&mut self, of: &syn::ItemEnum) {
+        let variants = of.variants.iter().map(|one| one.ident.to_string()).collect();
+        // The protocol's own files are read first, and their names hide the shared ones.
+        self.module.variants.entry(of.ident.to_string()).or_insert(variants);
+        for field in of.variants.iter().flat_map(|variant| &variant.fields) {
+            if let syn::Type::Path(path) = &field.ty
+                && let Some(other) = path_name(&path.path).strip_suffix("::Message")
+            {
+                self.module.wrapped.push(other.into());
             }
-            syn::Expr::Binary(sum) if matches!(sum.op, syn::BinOp::Add(_)) => {
-                Some(self.value(&sum.left)? + self.value(&sum.right)?)
-            }
-            _ => None,
         }
     }
 
     fn implementation(&mut self, of: &syn::ItemImpl) {
         let name = type_name(&of.self_ty);
-        let of_trait = of.trait_.as_ref().map_or(String::new(), |(_, path, _)| {
-            path.segments.last().map(|part| part.ident.to_string()).unwrap_or_default()
-        });
+        let of_trait = of.trait_.as_ref().map_or(String::new(), |(_, path, _)| last_name(path));
         for item in &of.items {
             match item {
                 syn::ImplItem::Fn(function) => {
                     if of_trait == "Wire" && function.sig.ident == "kind" {
-                        self.kinds(&function.block);
+                        Kinds(&mut self.module.kinds).visit_block(&function.block);
                     }
                     let (sig, span) = (&function.sig, function.span());
                     self.function(&name, &of_trait, sig, span, &function.block);
                 }
                 syn::ImplItem::Type(alias) if of_trait == "Process" => {
-                    self.room.types.insert(alias.ident.to_string(), type_name(&alias.ty));
+                    self.module.types.insert(alias.ident.to_string(), type_name(&alias.ty));
+                }
+                syn::ImplItem::Const(constant) if !self.shared => {
+                    if let syn::Expr::Path(timer) = &constant.expr
+                        && (constant.ident == "RETRY_TIMER" || constant.ident == "RETRY")
+                    {
+                        self.module.retry_timer = Some(path_name(&timer.path));
+                    }
                 }
                 _ => {}
             }
-        }
-    }
-
-    fn kinds(&mut self, block: &syn::Block) {
-        let [syn::Stmt::Expr(syn::Expr::Match(of), _)] = &block.stmts[..] else { return };
-        for arm in &of.arms {
-            let mut names = Names::default();
-            names.visit_pat(&arm.pat);
-            let kind = match &*arm.body {
-                syn::Expr::Lit(literal) => match &literal.lit {
-                    syn::Lit::Int(value) => value.base10_digits().to_string(),
-                    _ => continue,
-                },
-                syn::Expr::Path(path) => path_name(&path.path),
-                _ => continue,
-            };
-            self.room.kinds.push((names.0, kind));
         }
     }
 
@@ -249,14 +279,14 @@ impl Reader<'_> {
         span: proc_macro2::Span,
         block: &syn::Block,
     ) {
-        // A declaration is read for its constants.
+        // A declaration is read only for its tables.
         if self.file.ends_with("declare.rs") {
             return;
         }
         let (first, last) = (span.start().line, span.end().line);
         let mut body = Body::default();
         body.visit_block(block);
-        self.room.functions.push(Function {
+        self.module.functions.push(Function {
             of: of.into(),
             of_trait: of_trait.into(),
             name: signature.ident.to_string(),
@@ -266,7 +296,8 @@ impl Reader<'_> {
             text: dedented(&self.lines[first - 1..last]),
             branches: body.branches,
             calls: body.calls,
-            constants: body.constants,
+            only_call: only_call_of(block),
+            paths: body.paths,
         });
     }
 }
@@ -294,7 +325,7 @@ impl<'a> Visit<'a> for Names {
 struct Body {
     branches: Vec<Branch>,
     calls: Vec<Call>,
-    constants: Vec<(String, usize)>,
+    paths: Vec<(String, usize)>,
 }
 
 impl<'a> Visit<'a> for Body {
@@ -303,7 +334,7 @@ impl<'a> Visit<'a> for Body {
         names.visit_pat(&arm.pat);
         let only_call = only_call(&arm.body);
         self.branches.push(Branch { names: names.0, line: arm.span().start().line, only_call });
-        // Not the pattern: what it names is no constant that is used.
+        // Not the pattern: naming an event there does not emit it.
         if let Some((_, guard)) = &arm.guard {
             self.visit_expr(guard);
         }
@@ -339,7 +370,7 @@ impl<'a> Visit<'a> for Body {
     }
 
     fn visit_expr_path(&mut self, path: &'a syn::ExprPath) {
-        self.constants.push((path_name(&path.path), path.span().start().line));
+        self.paths.push((path_name(&path.path), path.span().start().line));
     }
 }
 
