@@ -110,7 +110,7 @@ fn relies_on_clocks(dialect: Dialect, kinds: &[Kind]) -> bool {
 }
 
 fn is_tries(parameter: &Parameter) -> bool {
-    parameter.name == "client-tries"
+    parameter.name == crate::kit::client_tries(1).declared.name
 }
 
 fn trial(protocol: &str, seed: u64, bugs: &[String]) -> Scenario {
@@ -124,18 +124,12 @@ fn trial(protocol: &str, seed: u64, bugs: &[String]) -> Scenario {
     }
     // Numbers for which one value would show little.
     let mut counts = Rng::new(seed, Purpose::Generate, 25);
-    for (name, values) in [
-        ("sources", [1, 1, 3, 3]),
-        ("slew-rate", [500, 5_000, 83_333, 500_000]),
-        ("anti-entropy", [0, 1, 3, 10]),
-    ] {
-        let value = counts.pick(&values);
-        let is_count = |p: &Parameter| {
-            p.name == name && !matches!(p.unit, Unit::DurationRange | Unit::Duration)
-        };
-        if declared.is_some_and(|known| known.parameters.iter().any(is_count)) {
-            lines.push_str(&format!("set {name} {value}\n"));
+    for param in profile(protocol).map_or(&[][..], |profile| profile.params) {
+        let Some(sample) = param.sample else { continue };
+        for _ in 0..sample.skip {
+            counts.pick(sample.values);
         }
+        lines.push_str(&format!("set {} {}\n", param.declared.name, counts.pick(sample.values)));
     }
     let bugs: Vec<&str> = bugs.iter().map(String::as_str).collect();
     // Where nothing is said of time only what needs no time is promised, whatever happens. A

@@ -3,12 +3,11 @@
 //! out as lines. Two systems: `Calm` draws the faults that the declaration tolerates, `Wild` all
 //! but disks that forget, so that a promise can be tried where it holds and where it does not.
 
-use crate::declare::{
-    Argument, COMMON_BEYOND, Declaration, FaultModel, Operation, Parameter, Unit,
-};
+use crate::declare::{Argument, COMMON_BEYOND, Declaration, FaultModel, Operation, Unit};
 use crate::draw::Purpose;
 use crate::faults::FAULTS;
-use crate::protocols::DECLARATIONS;
+use crate::kit::Scale;
+use crate::protocols::{DECLARATIONS, profile};
 use crate::rng::Rng;
 use crate::run::{parameters_at, parameters_of};
 use crate::scenario::ast::*;
@@ -71,35 +70,23 @@ impl Trial<'_> {
         let client_us = latency_us.1 * dice.between(5, 15);
         let known = DECLARATIONS.iter().find(|known| known.name == self.protocol);
         let has_store = known.is_some_and(|known| !known.services.is_empty());
-        for (name, (low_us, high_us)) in [
-            ("heartbeat", (heartbeat_us, heartbeat_us)),
-            ("round", (heartbeat_us, heartbeat_us)),
-            ("timeout", (low_us, low_us)),
-            ("suspicion", (2 * high_us, 2 * high_us)),
-            ("election-timeout", (low_us, high_us)),
-            ("answer-timeout", (answers_us, answers_us)),
-            ("client-timeout", (client_us, client_us)),
-            ("session-timeout", (high_us, high_us)),
-            ("replica-lag", (2 * high_us, 2 * high_us)),
-            ("checkpoint", (high_us, high_us)),
-            // A few operations long: now and then one outlives its lease.
-            ("lease", (3 * client_us, 3 * client_us)),
-            ("ttl", (2 * client_us, 2 * client_us)),
-            ("work", (latency_us.1, latency_us.1)),
-            ("resend", (3 * latency_us.1, 3 * latency_us.1)),
-            ("stay", (latency_us.0, latency_us.0)),
-            ("chatter", (unit_us, unit_us)),
-            ("max-offset", (latency_us.1, latency_us.1)),
-            ("anti-entropy", (heartbeat_us, heartbeat_us)),
-            // Long enough for an exchange; now and then an answer comes after the next poll.
-            ("poll", (5 * latency_us.1, 5 * latency_us.1)),
-            ("step-threshold", (unit_us, unit_us)),
-            ("processing", (0, latency_us.0)),
-            ("task", (2 * latency_us.1, 2 * latency_us.1)),
-        ] {
-            let of_locks = ["lease", "ttl", "work"].contains(&name);
-            if self.lacks(name) && (has_store || !of_locks) {
-                text += &format!("set {name} {low_us}us..{high_us}us\n");
+        for param in profile(self.protocol).map_or(&[][..], |profile| profile.params) {
+            let exactly = |us: u64| (us, us);
+            let (from_us, to_us) = match param.scale {
+                Scale::UpToMinLatency => (0, latency_us.0),
+                Scale::MinLatency => exactly(latency_us.0),
+                Scale::MaxLatencies(times) => exactly(times * latency_us.1),
+                Scale::RoundTrip => exactly(answers_us),
+                Scale::Heartbeat => exactly(heartbeat_us),
+                Scale::MinTimeout => exactly(low_us),
+                Scale::TimeoutRange => (low_us, high_us),
+                Scale::MaxTimeouts(times) => exactly(times * high_us),
+                Scale::ClientTimeouts(times) => exactly(times * client_us),
+                _ => continue,
+            };
+            let name = param.declared.name;
+            if !self.sets(name) {
+                text += &format!("set {name} {from_us}us..{to_us}us\n");
             }
         }
         let asks = known.is_some_and(|known| !known.operations.is_empty());
@@ -150,13 +137,9 @@ impl Trial<'_> {
         forms.join(" or ")
     }
 
-    /// Whether this span of time is to be set: declared as one, and not set by the trial's lines.
-    fn lacks(&self, parameter: &str) -> bool {
-        let known = DECLARATIONS.iter().find(|known| known.name == self.protocol);
-        let span = |p: &&Parameter| matches!(p.unit, Unit::Duration | Unit::DurationRange);
-        let mut declared = known.into_iter().flat_map(|known| known.parameters).filter(span);
-        let set = |line: &str| line.split(' ').nth(1) == Some(parameter);
-        declared.any(|p| p.name == parameter) && !self.lines.lines().any(set)
+    /// Whether the trial's own lines set this parameter.
+    fn sets(&self, parameter: &str) -> bool {
+        self.lines.lines().any(|line| line.split(' ').nth(1) == Some(parameter))
     }
 
     /// The chaos as lines, drawn within this trial's system.

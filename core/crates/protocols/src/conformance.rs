@@ -77,6 +77,9 @@ fn names_resolve(folder: &Folder) {
         let (default, range) = (parameter.default, parameter.range);
         assert!(range.0 <= default.0 && default.1 <= range.1, "the default of {}", parameter.name);
     }
+    let params = profile(declaration.name).expect("registered").params;
+    let configured = params.iter().map(|param| param.declared.name);
+    assert!(configured.eq(declaration.parameters.iter().map(|it| it.name)), "use `Config::TABLE`");
     given(declaration.counted);
     for promise in declaration.promises {
         among(&checks, promise.check);

@@ -26,7 +26,7 @@ mod testing;
 use happens_before_primitives::{
     chunks, detect, draw, fencing, machine, order, quorum, renaming, rng, segments,
 };
-use happens_before_sim::world::{Protocol, Registered};
+use happens_before_sim::world::{ConfigOf, Protocol, Registered};
 use happens_before_sim::{check, declare, process, scenario, stamps, view, world};
 
 /// What the generator of random scenarios knows about a protocol.
@@ -37,6 +37,8 @@ pub struct Profile {
     pub declaration: &'static declare::Declaration,
     /// Its hints, if it has any.
     pub random_runs: Option<&'static world::RandomRuns>,
+    /// Its parameters, each with the way that random runs vary it.
+    pub params: &'static [kit::Param],
 }
 
 /// A protocol's folder.
@@ -65,6 +67,7 @@ macro_rules! register {
         pub const PROFILES: &[Profile] = &[$(Profile {
             declaration: $folder::$protocol::DECLARATION,
             random_runs: $folder::$protocol::RANDOM_RUNS,
+            params: <ConfigOf<$folder::$protocol> as kit::Settings>::PARAMS,
         }),*];
 
         /// Their folders.
