@@ -10,14 +10,30 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What ShiViz takes for the parser when nothing else is said.
-pub const PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
+const PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
 /// The layout that GoVector writes: an optional timestamp, the host and its clock, then the event.
 const GOVECTOR: &str =
     r#"^(?:\d{10,} )?(?<host>[^\n{]*[^\s{]) +(?<clock>{.*})[ \t]*$\n?(?<event>.*)"#;
 
-/// What GoVector writes before each execution when it appends to a log.
-const GOVECTOR_DELIMITER: &str = "^=== Execution #.*===$";
+/// The parser that GoVector writes into the first line when it merges logs for ShiViz.
+const GOVECTOR_HEADER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
+
+/// Parsers that tools write into the first line of a log in which every line belongs to an event:
+/// ShiViz's default, GoVector's for ShiViz and for TSViz, and that of `export`.
+const STANDARD_HEADERS: [&str; 4] = [
+    PARSER,
+    GOVECTOR_HEADER,
+    r"(?<timestamp>\d+) (?<host>\S*) (?<clock>{.*})\n(?<event>.*)",
+    r"(?<time>\S+) (?<host>\S+) (?<clock>{[^}]*}) (?<event>.*)",
+];
+
+/// What GoVector writes before each execution when it appends to a log. With timestamps on, the
+/// line before holds only the time.
+const GOVECTOR_DELIMITER: &str = r"^(?:\d{10,} *\n)?=== Execution #.*===[ \t]*$";
+
+/// The delimiter of ShiViz's own examples.
+const SHIVIZ_DELIMITER: &str = r"^=== (?<trace>.*) ===[ \t]*$";
 
 /// Limits of a log.
 const EXECUTIONS_MAX: usize = 10_000;
@@ -69,25 +85,62 @@ impl Execution {
 
 /// How a log is to be read.
 #[derive(Clone, Debug)]
-pub struct Grammar {
+struct Grammar {
     parser: Regex,
     delimiter: Option<Regex>,
+    /// For a standard layout, in which every line must belong to an event: the parser to suggest
+    /// to a user who wants other lines skipped.
+    standard: Option<&'static str>,
+    /// Whether the delimiter is GoVector's, which each process writes for itself.
+    is_appended: bool,
 }
 
 impl Grammar {
-    /// Whether it has a delimiter that occurs nowhere in this text.
-    pub fn misses(&self, text: &str) -> bool {
-        self.delimiter.as_ref().is_some_and(|delimiter| !delimiter.is_match(text))
+    /// The grammar of a log and where its events begin. What the user does not give comes from the
+    /// log's first two lines, as in files that ShiViz opens, or else from its layout.
+    fn of(
+        text: &str,
+        parser: Option<&str>,
+        delimiter: Option<&str>,
+    ) -> Result<(Grammar, usize), Unreadable> {
+        let (mut grammar, from) = match parser {
+            Some(parser) => (Grammar::in_lines(parser, None, [1, 1])?, 0),
+            None if carries(text) => carried(text)?,
+            None => {
+                let (parser, suggested) =
+                    if is_govector(text) { (GOVECTOR, GOVECTOR_HEADER) } else { (PARSER, PARSER) };
+                let grammar = Grammar::in_lines(parser, None, [1, 1])?;
+                (Grammar { standard: Some(suggested), ..grammar }, 0)
+            }
+        };
+        let log = &text[from..];
+        let given = delimiter.filter(|it| !it.trim().is_empty());
+        if let Some(source) = given.or_else(|| grammar.usual_delimiter(log)) {
+            let wrong = |why| Unreadable::new(1, format!("the delimiter: {why}"));
+            let delimiter = compile(source).map_err(wrong)?;
+            if given.is_some() && !delimiter.is_match(log) {
+                return Err(Unreadable::new(1, "the delimiter matches nothing in this log"));
+            }
+            (grammar.delimiter, grammar.is_appended) =
+                (Some(delimiter), source == GOVECTOR_DELIMITER);
+        }
+        Ok((grammar, from))
     }
 
-    /// Of a parser and a delimiter.
-    ///
-    /// # Errors
-    /// If one of them is no regular expression or lacks a group; the line is 1.
-    pub fn new(parser: &str, delimiter: Option<&str>) -> Result<Grammar, Unreadable> {
-        Grammar::in_lines(parser, delimiter, [1, 1])
+    /// The delimiter for a log that names none but has `=== … ===` lines between its events.
+    fn usual_delimiter(&self, log: &str) -> Option<&'static str> {
+        if self.delimiter.is_some() || !log.contains("=== ") {
+            return None;
+        }
+        let mut between = self.parser.split(log).flat_map(str::lines).map(str::trim_end);
+        let separator = between.find(|it| it.starts_with("=== ") && it.ends_with(" ==="))?;
+        match separator.starts_with("=== Execution #") {
+            true => Some(GOVECTOR_DELIMITER),
+            false => self.standard.and(Some(SHIVIZ_DELIMITER)),
+        }
     }
 
+    /// Compiles a parser and a delimiter; an error names the line of the one that is wrong.
     fn in_lines(
         parser: &str,
         delimiter: Option<&str>,
@@ -106,32 +159,25 @@ impl Grammar {
         }
         let delimiter = delimiter.filter(|it| !it.trim().is_empty());
         let delimiter = delimiter.map(compile).transpose().map_err(wrong("delimiter", lines[1]))?;
-        Ok(Grammar { parser, delimiter })
+        Ok(Grammar { parser, delimiter, standard: None, is_appended: false })
     }
 }
 
-/// The executions of a log that follows so many lines of other files. Without a grammar the log
-/// brings its own in its first two lines, as files that ShiViz opens do; or else it has GoVector's
-/// layout or ShiViz's default. Lines must end with `\n`.
+/// The executions of a log that follows so many lines of other files, read with the user's parser
+/// and delimiter if there are any. Lines must end with `\n`. A label may occur more than once if
+/// the text joins the logs of several processes.
 ///
 /// # Errors
-/// If the parser finds nothing, or a clock is none.
+/// If the parser finds nothing, a clock is none, or a line of a standard layout is in no event.
 pub fn read(
     text: &str,
     lines_before: usize,
-    grammar: Option<&Grammar>,
+    (parser, delimiter): (Option<&str>, Option<&str>),
     meter: &mut Meter,
 ) -> Result<Vec<Execution>, Unreadable> {
     let mut counter = Lines { text, at: 0, line: lines_before + 1 };
     let placed = |error: Unreadable| Unreadable { line: error.line + lines_before, ..error };
-    let (grammar, from) = match grammar {
-        Some(grammar) => (grammar.clone(), 0),
-        None => match carried(text).map_err(placed)? {
-            Some(carried) => carried,
-            None if is_govector(text) => (Grammar::new(GOVECTOR, Some(GOVECTOR_DELIMITER))?, 0),
-            None => (Grammar::new(PARSER, None)?, 0),
-        },
-    };
+    let (grammar, from) = Grammar::of(text, parser, delimiter).map_err(placed)?;
     let (mut executions, mut labels) = (Vec::new(), BTreeSet::new());
     for (label, begin, end) in pieces(text, from, grammar.delimiter.as_ref()).map_err(placed)? {
         let line = counter.line_of(begin);
@@ -140,14 +186,41 @@ pub fn read(
                 format!("two executions are called {label:?}; a label says which is meant");
             return Err(Unreadable::new(line, reason));
         }
-        executions.push(execution(text, label, begin..end, &grammar.parser, &mut counter, meter)?);
+        let execution = execution(text, label, begin..end, &grammar.parser, &mut counter, meter)?;
+        if let (Some(suggested), Some(line)) = (grammar.standard, execution.unmatched_first) {
+            return Err(Unreadable::new(line, unrecognised(execution.unmatched, suggested)));
+        }
+        executions.push(execution);
+    }
+    if grammar.is_appended {
+        number_by_host(&mut executions);
     }
     Ok(executions)
 }
 
-/// The parser for a log that does not bring its own.
-pub fn default_parser(text: &str) -> &'static str {
-    if is_govector(text) { GOVECTOR } else { PARSER }
+/// Why a log with so many lines outside of its events is refused.
+fn unrecognised(count: usize, parser: &str) -> String {
+    let more =
+        if count > 1 { format!(" (the first of {count} such lines)") } else { String::new() };
+    format!(
+        "this line has text that is not part of any event{more}. To skip unrelated lines, give \
+         the parser yourself: --parser '{parser}'"
+    )
+}
+
+/// Labels the n-th execution of each process n, if each holds the events of only one process. That
+/// is what GoVector's logs look like once they are concatenated.
+fn number_by_host(executions: &mut [Execution]) {
+    let has_one_host = |it: &Execution| it.entries.windows(2).all(|two| two[0].host == two[1].host);
+    if !executions.iter().all(has_one_host) {
+        return;
+    }
+    let mut counts = BTreeMap::new();
+    for execution in executions.iter_mut().filter(|it| !it.label.is_empty()) {
+        let count = counts.entry(execution.entries[0].host.clone()).or_insert(0);
+        *count += 1;
+        execution.label = count.to_string();
+    }
 }
 
 /// Whether each clock stands before the text of its event, not after it.
@@ -155,7 +228,12 @@ fn is_govector(text: &str) -> bool {
     let is_clock = |line: &str| {
         first_counted(line).is_some() && line.trim_end().ends_with('}') && !line.starts_with('{')
     };
-    let mut lines = text.lines().filter(|it| !it.trim().is_empty() && !it.starts_with("=== "));
+    // GoVector's separator follows a line that is empty but for a timestamp.
+    let is_filler = |line: &str| {
+        let rest = line.trim_start_matches(|it: char| it.is_ascii_digit());
+        line.trim().is_empty() || rest == "  " || line.starts_with("=== ")
+    };
+    let mut lines = text.lines().filter(|it| !is_filler(it));
     // In ShiViz's layout a log begins with a clock only if its first event has no text.
     let may_be_shiviz =
         text.starts_with('\n') && text.trim_end().lines().next_back().is_some_and(is_clock);
@@ -186,17 +264,22 @@ pub fn carries(text: &str) -> bool {
 }
 
 /// The grammar that a log carries in its first two lines, and where the log begins then.
-fn carried(text: &str) -> Result<Option<(Grammar, usize)>, Unreadable> {
+fn carried(text: &str) -> Result<(Grammar, usize), Unreadable> {
     let mut lines = text.splitn(3, '\n');
     let (parser, delimiter) = (lines.next().unwrap_or_default(), lines.next().unwrap_or_default());
-    if !carries(parser) {
-        return Ok(None);
-    }
-    let whole = |source: &str| format!("^{source}$");
-    let delimiter = (!delimiter.trim().is_empty()).then(|| whole(delimiter));
-    let grammar = Grammar::in_lines(&whole(parser), delimiter.as_deref(), [1, 2])?;
+    let standard = STANDARD_HEADERS.into_iter().find(|it| *it == parser.trim_end());
+    let parser = standard.map_or_else(|| parser.to_string(), |it| it.replace(r"\n", r"[ \t]*\n"));
+    let delimiter = (!delimiter.trim().is_empty()).then(|| whole_lines(delimiter));
+    let grammar = Grammar::in_lines(&whole_lines(&parser), delimiter.as_deref(), [1, 2])?;
     let log = lines.next().unwrap_or_default();
-    Ok(Some((grammar, text.len() - log.len())))
+    Ok((Grammar { standard, ..grammar }, text.len() - log.len()))
+}
+
+/// Makes an expression from a log's header match whole lines, whatever spaces trail it or them.
+fn whole_lines(source: &str) -> String {
+    let trimmed = source.trim_end();
+    let source = if trimmed.ends_with('\\') { source } else { trimmed };
+    format!(r"^{source}[ \t]*$")
 }
 
 /// The texts between delimiters that hold more than white space: label, begin, end.

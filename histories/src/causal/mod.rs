@@ -13,7 +13,7 @@ use crate::files::{Files, Part};
 use crate::formats::Unreadable;
 use crate::limits::{self, Meter};
 use crate::text::plain;
-use log::{Execution, Grammar};
+use log::Execution;
 use order::{EventId, Order};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -26,7 +26,8 @@ const WARNINGS_MAX: usize = 20;
 pub struct Options {
     /// A regular expression of JavaScript with the groups `host`, `clock` and `event`. Without
     /// one the log's own first line is taken if it is one, or else GoVector's layout or ShiViz's
-    /// default, whichever fits.
+    /// default, whichever fits. Text between events is an error in a standard layout, and a warning
+    /// with a parser of the user's own.
     pub parser: Option<String>,
     /// Another one, which splits the log into executions; its group `trace` is a label.
     pub delimiter: Option<String>,
@@ -95,7 +96,7 @@ pub struct Report {
     pub pairs: u64,
     /// Of how many neither happened before the other.
     pub concurrent: u64,
-    /// Lines with text that is part of no event.
+    /// Lines with text that the user's own parser skipped.
     pub unmatched_lines: usize,
     /// The relation that was asked for.
     pub relation: Option<Related>,
@@ -206,19 +207,11 @@ pub fn looks_so(text: &str) -> bool {
 fn read(part: &Part, options: &Options, meter: &mut Meter) -> Result<Vec<Execution>, Unreadable> {
     limits::check_input(part.text.len())?;
     let text = &*plain(part.text);
-    let grammar = match (options.parser.as_deref(), options.delimiter.as_deref()) {
-        (None, None) if part.lines_before == 0 && raft::looks_so(text) => {
-            return Ok(vec![raft::read(text)?]);
-        }
-        (None, None) => None,
-        (parser, delimiter) => {
-            Some(Grammar::new(parser.unwrap_or_else(|| log::default_parser(text)), delimiter)?)
-        }
-    };
-    if grammar.as_ref().is_some_and(|grammar| grammar.misses(text)) {
-        return Err(part.place(Unreadable::new(1, "the delimiter matches nothing in this log")));
+    let given = (options.parser.as_deref(), options.delimiter.as_deref());
+    if given == (None, None) && part.lines_before == 0 && raft::looks_so(text) {
+        return Ok(vec![raft::read(text)?]);
     }
-    log::read(text, part.lines_before, grammar.as_ref(), meter)
+    log::read(text, part.lines_before, given, meter)
 }
 
 /// All executions of a log, and the place of the one that is meant. Executions with the same label

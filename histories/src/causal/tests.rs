@@ -171,3 +171,73 @@ fn a_clock_that_the_parser_skips_is_an_error() {
         "the delimiter matches nothing in this log"
     );
 }
+
+const GOVECTOR_HEADER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
+
+#[test]
+fn an_unrecognised_line_is_refused_unless_the_user_gives_the_parser() {
+    let govector = "a {\"a\":1}\nasks\npanic: oops\nb {\"a\":1, \"b\":1}\nhears\n";
+    let exported = "(?<time>\\S+) (?<host>\\S+) (?<clock>{[^}]*}) (?<event>.*)\n\n\
+        1ms a {\"a\":1} asks\nnoise\n2ms b {\"a\":1,\"b\":1} hears\n";
+    for (text, line) in [
+        (govector.to_string(), 3),
+        (format!("{GOVECTOR_HEADER}\n\n{govector}"), 5),
+        (format!("{LOG}noise\n"), 11),
+        (exported.to_string(), 4),
+    ] {
+        let wrong = causal(&text, &Options::default()).unwrap_err();
+        assert_eq!(wrong.line, line, "{text}");
+        let (cause, parser) = wrong.reason.split_once("--parser ").unwrap();
+        assert!(cause.contains("not part of any event"), "{cause}");
+        let parser = Some(parser.trim_matches('\'').to_string());
+        let report = told(&text, &Options { parser, ..Options::default() });
+        assert_eq!((report.hosts.len(), report.warnings_total), (2, 1), "{text}");
+    }
+}
+
+#[test]
+fn concatenated_govector_logs_keep_their_executions() {
+    for stamp in ["", "1700000000000000000 "] {
+        let run = |event: &str| {
+            format!("{stamp} \n=== Execution #Mon Feb  3 10:20:30 UTC 2031  ===\n{stamp}{event}\n")
+        };
+        let log = run("a {\"a\":1}\nasks")
+            + &run("a {\"a\":1}\nidles")
+            + &run("b {\"a\":1, \"b\":1}\nhears")
+            + &run("b {\"b\":1}\nidles");
+        let time = if stamp.is_empty() { "" } else { r"(?<timestamp>\d+) " };
+        for text in [format!("{time}{GOVECTOR_HEADER}\n\n{log}"), log] {
+            let report = told(&text, &Options::default());
+            assert_eq!(report.executions, ["1", "2"], "{text}");
+            assert_eq!((report.events, report.edges, report.warnings_total), (2, 1, 0), "{text}");
+            let second = Options { execution: Some("2".to_string()), ..Options::default() };
+            assert_eq!(told(&text, &second).edges, 0);
+        }
+    }
+}
+
+#[test]
+fn separators_need_no_delimiter_and_are_not_confused_with_events() {
+    let two = format!("=== calm ===\n{LOG}\n=== storm ===\n{LOG}");
+    assert_eq!(told(&two, &Options::default()).executions, ["calm", "storm"]);
+    let report = told(&LOG.replace("answer", "=== answer ==="), &Options::default());
+    assert_eq!((report.executions.len(), report.events), (1, 5));
+}
+
+#[test]
+fn a_given_delimiter_keeps_the_parser_of_the_first_line() {
+    let log = format!("{GOVECTOR_HEADER}\n\na {{\"a\":1}}\nx\n---\na {{\"a\":1}}\ny\n");
+    let report = told(&log, &Options { delimiter: Some("^---$".into()), ..Options::default() });
+    assert_eq!((report.executions.len(), report.warnings_total), (2, 0));
+}
+
+#[test]
+fn trailing_spaces_do_not_matter_in_a_log_with_a_header() {
+    let govector = format!("{GOVECTOR_HEADER}\n\na {{\"a\":1}}\nasks\n");
+    let own =
+        "(?<host>\\w+) (?<clock>{.*}) (?<event>\\w+)\n-- (?<trace>\\w+)\n-- one\na {\"a\":1} x\n";
+    for text in [&govector, own] {
+        let report = told(&text.replace('\n', "  \n"), &Options::default());
+        assert_eq!((report.events, report.warnings_total), (1, 0), "{text}");
+    }
+}
