@@ -1,6 +1,7 @@
 //! `causal FILE`: what happened before what in a log with vector clocks.
 
 use crate::check::files;
+use crate::file::{is_same, is_standard};
 use crate::output::out_line;
 use crate::status::Status;
 use happens_before_histories::causal::{Options, Report, causal_files, recorded_files};
@@ -15,7 +16,8 @@ pub struct Arguments {
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// A regular expression of JavaScript with the named groups host, clock and event; else the
-    /// log's own first line, GoVector's layout, or ShiViz's default.
+    /// log's own first line, GoVector's layout, or ShiViz's default. With this flag, lines between
+    /// events are skipped with a warning.
     #[arg(long, value_name = "RE", allow_hyphen_values = true)]
     parser: Option<String>,
     /// Another one that splits the log into executions; its group trace is their label.
@@ -25,7 +27,7 @@ pub struct Arguments {
     #[arg(long, value_name = "LABEL")]
     execution: Option<String>,
     /// How two events are related; an event is called host#n, n from 1.
-    #[arg(long, num_args = 2, value_names = ["A", "B"])]
+    #[arg(long, num_args = 2, value_names = ["A", "B"], action = clap::ArgAction::Set)]
     relation: Option<Vec<String>>,
     /// Write the log as a recording, which the page plays.
     #[arg(long, value_name = "FILE")]
@@ -38,6 +40,12 @@ pub struct Arguments {
 /// Reads a log and tells of it.
 pub fn run(arguments: &Arguments) -> Status {
     let Some(files) = files::log(&arguments.files) else { return Status::Unreadable };
+    if let Some(trace) = &arguments.trace
+        && (is_standard(trace) || files.first_lines().any(|(log, _)| is_same(log.as_ref(), trace)))
+    {
+        eprintln!("error: --trace needs a file other than the log or standard output");
+        return Status::Unreadable;
+    }
     let relation = match arguments.relation.as_deref() {
         Some([a, b]) => Some((a.clone(), b.clone())),
         _ => None,

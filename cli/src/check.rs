@@ -35,15 +35,22 @@ pub struct Arguments {
     /// What a register, or each key, holds at first: a number, a word, nil, or any EDN value.
     #[arg(long, allow_negative_numbers = true)]
     init: Option<String>,
-    /// How many operations the search may try before the verdict is unknown.
-    #[arg(long, default_value_t = Options::default().steps)]
-    budget: u64,
+    #[arg(long, value_name = "STEPS", help = budget_help())]
+    budget: Option<u64>,
     /// Decide every key, though one is bad already.
     #[arg(long)]
     every_key: bool,
     /// One JSON object instead of sentences.
     #[arg(long)]
     json: bool,
+}
+
+fn budget_help() -> String {
+    format!(
+        "How many steps the search may take before the verdict is unknown; only for models that \
+         need a search [default: {}]",
+        Options::default().steps
+    )
 }
 
 /// Parses the name of a model or of a workload.
@@ -66,12 +73,17 @@ pub fn run(arguments: &Arguments) -> Status {
         model,
         consistency: arguments.consistency,
         init: arguments.init.clone(),
-        steps: arguments.budget,
+        steps: arguments.budget.unwrap_or(Options::default().steps),
         bytes: BYTES,
         every_key: arguments.every_key,
         ..Options::default()
     };
     match check_files(&files, &options, workload) {
+        Ok(report) if arguments.budget.is_some() && !report.may_search() => {
+            let model = report.model;
+            eprintln!("error: --budget does not apply: {model} is checked without a search");
+            Status::Unreadable
+        }
         Ok(mut report) => {
             let chosen =
                 arguments.files.iter().any(|path| path.is_dir()).then(|| files.locate(1).0);

@@ -107,6 +107,47 @@ fn govector_writes_one_log_per_process() {
 }
 
 #[test]
+fn causal_names_the_file_and_line_that_it_does_not_recognise() {
+    let files: [(&str, &[u8]); 2] =
+        [("a-Log.txt", b"a {\"a\":1}\nasks\n"), ("b-Log.txt", b"b {\"b\":1}\nstarts\noops\n")];
+    let logs = folder("unrecognised", &files);
+    expect(&logs, "causal .", 3, "b-Log.txt: line 3: this line has text that is not part of any");
+}
+
+#[test]
+fn a_flag_that_cannot_apply_is_an_error() {
+    let history = |function: &str, value: &str, read: &str| {
+        format!(
+            "[0 :invoke :{function} {value}]\n[0 :ok :{function} {value}]\n\
+             [0 :invoke :read nil]\n[0 :ok :read {read}]\n"
+        )
+    };
+    let (set, counter) = (history("add", "1", "#{1}"), history("add", "1", "1"));
+    let register = history("write", "1", "1");
+    let files: [(&str, &[u8]); 6] = [
+        ("set", set.as_bytes()),
+        ("counter", counter.as_bytes()),
+        ("register", register.as_bytes()),
+        ("txn", STALE.as_bytes()),
+        ("echo", b"[0 :invoke :echo 1]\n[0 :ok :echo {:echo 1}]\n"),
+        ("log", b"a {\"a\":1}\nasks\n"),
+    ];
+    let here = folder("flags", &files);
+    for unsearched in ["set", "echo", "set --model set-full --consistency linearizable"] {
+        expect(&here, &format!("check {unsearched}"), 0, "");
+        expect(&here, &format!("check {unsearched} --budget 99"), 3, "--budget does not apply");
+        expect(&here, &format!("check {unsearched} --every-key"), 3, "--every-key does not apply");
+    }
+    for searched in ["register", "counter", "set --model set --consistency linearizable"] {
+        expect(&here, &format!("check {searched} --budget 99"), 0, "");
+    }
+    expect(&here, "check txn --budget 9999", 1, "impossible");
+    expect(&here, "causal log --trace log", 3, "--trace needs a file");
+    expect(&here, "causal log --trace -", 3, "--trace needs a file");
+    expect(&here, "causal log --relation a#1 a#1 --relation a#1 a#1", 3, "multiple times");
+}
+
+#[test]
 fn a_file_beyond_the_limit_is_refused_unread() {
     let large = folder("large", &[("history.edn", b"")]);
     let file = large.join("history.edn");

@@ -137,6 +137,10 @@ fn check_options(
             "--every-key does not apply: {name} is checked for {asked} as a whole"
         ));
     }
+    let is_counted = consistency == Consistency::Tally || subject == Subject::Model(Model::SetFull);
+    if options.every_key && is_counted {
+        return Err(format!("--every-key does not apply: the check of {name} never stops early"));
+    }
     Ok(())
 }
 

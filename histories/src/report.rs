@@ -99,6 +99,14 @@ pub struct Report {
 }
 
 impl Report {
+    /// Whether this kind of check can need a search, so that a budget applies. Checks that count
+    /// do not, except for a counter's possible sums.
+    pub fn may_search(&self) -> bool {
+        let is_counted =
+            self.consistency == Consistency::Tally.name() || self.model == Model::SetFull.name();
+        !is_counted || self.model == Model::Counter.name()
+    }
+
     /// The verdict as a heading: not linearizable; possible under snapshot isolation.
     pub fn heading(&self) -> String {
         let consistency = self.consistency.replace('-', " ");
