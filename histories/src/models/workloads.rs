@@ -36,7 +36,9 @@ impl Workload {
     pub(crate) fn guess(events: &[Event]) -> Option<Workload> {
         events.iter().find_map(|event| match event.function.as_str() {
             "echo" => Some(Workload::Echo),
-            "send" | "poll" | "assign" => Some(Workload::Kafka),
+            "send" | "poll" | "assign" | "commit_offsets" | "list_committed_offsets" => {
+                Some(Workload::Kafka)
+            }
             _ => None,
         })
     }

@@ -53,6 +53,27 @@ fn a_poll_begins_where_it_was_asked_to() {
 }
 
 #[test]
+fn committed_offsets_are_not_judged_and_the_report_says_so() {
+    let log = exchange("c1", 1, r#""send","key":"k","msg":7"#, r#""send_ok","offset":0"#)
+        + &exchange("c1", 2, r#""poll","offsets":{"k":0}"#, r#""poll_ok","msgs":{"k":[[0,7]]}"#);
+    let commits = |listed: &str| {
+        let reply = format!(r#""list_committed_offsets_ok"{listed}"#);
+        exchange("c1", 3, r#""commit_offsets","offsets":{"k":0}"#, r#""commit_offsets_ok""#)
+            + &exchange("c1", 4, r#""list_committed_offsets","keys":["k"]"#, &reply)
+    };
+    for offsets in [r#"{"k":0}"#, r#"{"k":9}"#, "{}", "null"] {
+        let report =
+            judged(&(log.clone() + &commits(&format!(r#","offsets":{offsets}"#)))).unwrap();
+        assert_eq!(report.verdict, "ok");
+        assert!(report.explanation[0].contains("not judged: 2;"), "{:?}", report.explanation);
+    }
+    for listed in ["", r#","offsets":[0]"#, r#","offsets":{"k":"0"}"#] {
+        refused(&(log.clone() + &commits(listed)), 8, "a map from keys to integer offsets");
+    }
+    assert_eq!(verdict(&commits(r#","offsets":{"k":0}"#)), "unknown");
+}
+
+#[test]
 fn messages_that_do_not_fit_together_are_refused() {
     let read = |reply| exchange("c1", 1, r#""read""#, reply);
     let good = read(r#""read_ok","value":1"#);

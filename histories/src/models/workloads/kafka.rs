@@ -1,5 +1,6 @@
 //! Maelstrom's kafka workload. Sends and polls reveal which message each offset of a key holds;
 //! the anomalies are those of Jepsen's Kafka checker, under its names. Offsets may have gaps.
+//! Maelstrom keeps committed offsets out of its history and never judges them, so neither do we.
 
 mod operations;
 
@@ -79,11 +80,25 @@ pub fn judge(calls: &[Call]) -> Result<Judgement, Unreadable> {
              but Maelstrom fails a run for it"
         ));
     }
+    let commits = operations.iter().filter(|it| matches!(it.1, Operation::Commit)).count();
+    if commits > 0 {
+        judgement.explanation.push(format!(
+            "commit_offsets and list_committed_offsets requests that were not judged: {commits}; \
+             as in Maelstrom, a committed offset that is lost, goes back or was never committed \
+             does not change the verdict"
+        ));
+    }
+    let is_judged = |(_, operation): &(&Call, Operation)| {
+        matches!(operation, Operation::Poll(_) | Operation::Send { offset: Some(_), .. })
+    };
     judgement.verdict = match found.first() {
         Some((name, (_, at, sentence))) => {
             let sentence = format!("{name}: {sentence}");
             Verdict::Violated(Found { at: Some(*at), first: true, sentence, shrunk: Vec::new() })
         }
+        None if commits > 0 && !operations.iter().any(is_judged) => Verdict::Inconclusive(
+            "no send or poll succeeded, and committed offsets are not checked".to_string(),
+        ),
         None if !operations.iter().any(|it| matches!(it.1, Operation::Poll(_))) => {
             Verdict::NothingToCheck
         }

@@ -15,6 +15,8 @@ pub enum Operation<'a> {
     Poll(Vec<Batch<'a>>),
     /// The client polls these keys from now on.
     Assign(Vec<String>),
+    /// Commits offsets or lists the committed ones. Only the form of the reply is checked.
+    Commit,
     /// Something that has no bearing on the verdict.
     Other,
 }
@@ -51,11 +53,20 @@ pub fn read(call: &Call) -> Result<Operation<'_>, Unreadable> {
         ("assign", keys) => Ok(Operation::Assign(
             keys.elements().ok_or_else(unknown)?.iter().map(Value::name).collect(),
         )),
-        ("crash" | "commit_offsets" | "list_committed_offsets" | "debug-topic-partitions", _) => {
-            Ok(Operation::Other)
-        }
+        ("commit_offsets", _) => Ok(Operation::Commit),
+        ("list_committed_offsets", _) => match call.answer().is_none_or(is_offsets) {
+            true => Ok(Operation::Commit),
+            false => Err(call.strange_answer("a map from keys to integer offsets")),
+        },
+        ("crash" | "debug-topic-partitions", _) => Ok(Operation::Other),
         _ => Err(unknown()),
     }
+}
+
+/// Whether a value maps keys to offsets. Go writes an empty map as null.
+fn is_offsets(value: &Value) -> bool {
+    *value == Value::Nil
+        || value.entries().is_some_and(|all| all.iter().all(|(_, offset)| offset.int().is_some()))
 }
 
 /// The arguments of the one step of a transaction, if it has this name.
