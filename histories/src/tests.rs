@@ -208,7 +208,7 @@ fn what_is_unreadable_is_named_with_its_line() {
         "this is what a checker found; the history stands in history.edn",
     );
     unreadable("{:process 0 :type :ok}", 1, "it has no :f");
-    unreadable("[{\"process\":0,\n\"type\":}]", 2, "expected value");
+    unreadable("[{\"process\":0,\n\"type\":}]", 2, "this JSON cannot be read: expected value");
     let cas = "{:process 0 :type :invoke :f :cas :value 3}";
     let known = "cas of 3 is nothing that cas-register knows: read, write value, cas [old new]";
     unreadable(cas, 1, known);

@@ -126,16 +126,19 @@ impl<'a> Reader<'a> {
     /// Passes over white space, commas, comments and discarded values.
     fn skip(&mut self) -> Result<(), Unreadable> {
         loop {
-            if self.rest.starts_with("#_") {
-                self.rest = &self.rest[2..];
-                self.value()?;
-            } else if self.rest.starts_with(';') {
-                let end = self.rest.find('\n').unwrap_or(self.rest.len());
-                self.rest = &self.rest[end..];
-            } else if self.rest.starts_with(|c: char| c.is_whitespace() || c == ',') {
-                self.take();
-            } else {
-                return Ok(());
+            match self.rest.as_bytes() {
+                [b'#', b'_', ..] => {
+                    self.rest = &self.rest[2..];
+                    self.value()?;
+                }
+                [b';', ..] => {
+                    let end = self.rest.find('\n').unwrap_or(self.rest.len());
+                    self.rest = &self.rest[end..];
+                }
+                [b' ' | b',', ..] => self.rest = &self.rest[1..],
+                [b'!'..=b'~', ..] => return Ok(()),
+                _ if self.rest.starts_with(char::is_whitespace) => drop(self.take()),
+                _ => return Ok(()),
             }
         }
     }
@@ -247,7 +250,9 @@ impl<'a> Reader<'a> {
     }
 
     fn symbol(&mut self) -> &'a str {
-        let ends = |c: char| c.is_whitespace() || ",;\"()[]{}".contains(c);
+        let ends = |c: char| {
+            matches!(c, ',' | ';' | '"' | '(' | ')' | '[' | ']' | '{' | '}') || c.is_whitespace()
+        };
         let end = self.rest.find(ends).unwrap_or(self.rest.len());
         let (symbol, rest) = self.rest.split_at(end);
         self.rest = rest;

@@ -102,7 +102,7 @@ fn json_names_the_line_of_each_record() {
     assert_eq!((read.events[0].place.line, read.events[1].place.line), (1, 4));
     assert_eq!(read.events[1].time, Some(9));
     let line = "{\"process\":3,\"type\":\"info\",\"f\":\"read\",\"value\":1e400}\n";
-    unreadable(line, Format::Json, 1, "number out of range");
+    unreadable(line, Format::Json, 1, "this JSON cannot be read: number out of range");
     let line = "{\"process\":3,\"type\":\"info\",\"f\":\"read\",\"value\":18446744073709551616}\n";
     events(line, Format::Json, &["3 Info read 18446744073709551616"]);
     let lines = "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}\r\n\
@@ -113,12 +113,12 @@ fn json_names_the_line_of_each_record() {
 
     let wrong = |text: &str, line, reason| unreadable(text, Format::Json, line, reason);
     wrong("[{\"process\":0}\n{}]", 2, "a comma is missing between two elements");
-    wrong("{\"process\":0,\n\n\"type\"}", 3, "expected `:`");
-    wrong("\n[{\"process\":\n0", 3, "EOF while parsing an object");
+    wrong("{\"process\":0,\n\n\"type\"}", 3, "this JSON cannot be read: expected `:`");
+    wrong("\n[{\"process\":\n0", 3, "this JSON cannot be read: EOF while parsing an object");
     let good = "{\"process\":0,\"type\":\"ok\",\"f\":\"r\"}";
     wrong(&format!("[{good},\n"), 2, "what begins in line 1 is never closed");
     wrong(&format!("[{good}]\n]"), 2, "more follows after the end");
-    wrong(&format!("[{good},\n{good},\n]"), 3, "expected value");
+    wrong(&format!("[{good},\n{good},\n]"), 3, "this JSON cannot be read: expected value");
     wrong(&format!("{good}\n{good}\n{{\"process\":-1}}"), 3, "a process has a negative number");
 }
 

@@ -22,6 +22,13 @@ fn a_value_in_another_field_is_named() {
 }
 
 #[test]
+fn a_huge_vector_is_refused_before_its_end_is_read() {
+    // The vector is never closed, which a reader that came to its end would report instead.
+    let vector = format!("[{}", "1 ".repeat(crate::limits::RECORD_VALUES_MAX + 1));
+    refused(&vector, 1, "more than the limit of 4000000 values");
+}
+
+#[test]
 fn a_reply_must_match_its_call() {
     for (function, asked, answer) in [
         ("write", "1", "2"),

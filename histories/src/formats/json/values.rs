@@ -17,7 +17,8 @@ pub fn parse(text: &str, line: usize) -> Result<Value, Unreadable> {
         let message = error.to_string();
         // The line is said apart, and counted from the beginning of the text.
         let what = message.rsplit_once(" at line ").map_or(&*message, |(what, _)| what);
-        Unreadable::new(line + error.line().max(1) - 1, what)
+        let cause = if error.is_data() { "" } else { "this JSON cannot be read: " };
+        Unreadable::new(line + error.line().max(1) - 1, format!("{cause}{what}"))
     })
 }
 
