@@ -393,7 +393,13 @@ const GHOSTS: [(Gone, &str, &str); 2] = [
 ];
 
 /// What the fills of cells, the shapes of messages and the badges on stage mean.
-fn key(pen: &mut Pen, declaration: &Declaration, kinds: Option<&[u8]>, view: &StageView, end: f64) -> f64 {
+fn key(
+    pen: &mut Pen,
+    declaration: &Declaration,
+    kinds: Option<&[u8]>,
+    view: &StageView,
+    end: f64,
+) -> f64 {
     let cells = !view.rack.is_empty();
     const COLUMN: f64 = 92.0;
     let mut y = end + 23.0;
@@ -507,7 +513,11 @@ pub fn legend(view: &StageView, declaration: &Declaration) -> (String, Size) {
 }
 
 /// The same, limited to some kinds of message.
-pub(super) fn legend_of(view: &StageView, declaration: &Declaration, kinds: Option<&[u8]>) -> (String, Size) {
+pub(super) fn legend_of(
+    view: &StageView,
+    declaration: &Declaration,
+    kinds: Option<&[u8]>,
+) -> (String, Size) {
     let mut pen = Pen::default();
     let height = key(&mut pen, declaration, kinds, view, -8.0) + 16.0;
     (pen.take(), Size { width: 284.0, height })

@@ -486,8 +486,8 @@ fn interleaved_groups_move_into_regions_headed_by_their_size() {
         assert_eq!(picture.links.len(), 1 + 3, "no link crosses the wall");
         let way = route::message(&Layout::new(&view, shape), 0, 1);
         assert!(way[2].0 < wall, "a message stops at the wall");
-        let whole = places(&stage(5, 2), &declaration(), shape);
-        assert_ne!(places(&view, &declaration(), shape), whole);
+        let whole = Stage::new(&stage(5, 2), &declaration(), None, shape).places();
+        assert_ne!(Stage::new(&view, &declaration(), None, shape).places(), whole);
     }
 }
 

@@ -48,7 +48,8 @@ impl<'a> Stage<'a> {
             r: spot.r,
             server: spot.server,
         });
-        let pairs = self.placed.as_ref().map_or_else(|| stage::pairs(view, layout), |it| it.links(layout));
+        let pairs =
+            self.placed.as_ref().map_or_else(|| stage::pairs(view, layout), |it| it.links(layout));
         let links = pairs.into_iter().map(|(a, b)| {
             let [(x0, y0), (cx, cy), (x1, y1)] = route::link(layout, a, b);
             let (a, b) = (view.nodes[a].name.clone(), view.nodes[b].name.clone());
@@ -84,7 +85,13 @@ impl<'a> Stage<'a> {
         }
         let before = before.map(|before| before.view);
         let mut groups = stage::groups(self.view, &self.layout, before);
-        groups.extend(rack::groups(self.view, self.declaration, self.kinds(), &self.layout, before));
+        groups.extend(rack::groups(
+            self.view,
+            self.declaration,
+            self.kinds(),
+            &self.layout,
+            before,
+        ));
         groups
     }
 

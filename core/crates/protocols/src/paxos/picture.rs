@@ -45,7 +45,12 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
     Some(Chip::outlined(text).colour(ballot.0))
 }
 
-pub(super) fn observe(view: &WorldView<Paxos>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+pub(super) fn observe(
+    view: &WorldView<Paxos>,
+    id: NodeId,
+    events: &[TraceEvent],
+    history: &mut History,
+) {
     let Some(server) = server(view, id) else { return history.state(PHASE, id, None) };
     let was_preparing = history.last_state(PHASE, id).is_some_and(|it| it.fill == Fill::Outlined);
     for event in events {
@@ -54,7 +59,9 @@ pub(super) fn observe(view: &WorldView<Paxos>, id: NodeId, events: &[TraceEvent]
             history.state(LATEST.0, LATEST.1, label(&Message::Prepare(Ballot(event.a.into()))));
             view.servers().for_each(|acceptor| history.state(REPLY, acceptor, None));
             history.state(REPLY, id, Some(promise(server.accepted.as_ref())));
-        } else if was_preparing && event.sub == Kind::Promise.index() && latest == Some(event.a.into())
+        } else if was_preparing
+            && event.sub == Kind::Promise.index()
+            && latest == Some(event.a.into())
             && let Some(reply) = history.received(event).cloned()
         {
             history.state(REPLY, event.peer, Some(reply));
@@ -96,7 +103,8 @@ fn acceptors(view: &WorldView<Paxos>) -> Table {
             Ballot(ballot) => Chip::held(ballot).colour(ballot),
         });
         let Some(accepted) = &server.accepted else { return row.cell(Chip::plain("nothing")) };
-        let is_chosen = chosen.is_some_and(|(first, value)| *value == accepted.1 && *first <= accepted.0);
+        let is_chosen =
+            chosen.is_some_and(|(first, value)| *value == accepted.1 && *first <= accepted.0);
         let contradicts = !is_chosen && chosen.is_some_and(|(first, _)| *first <= accepted.0);
         let chip = Chip::new(if is_chosen { Fill::Settled } else { Fill::Held }, pair(accepted));
         let is_wrong = contradicts && !view.violations().is_empty();
@@ -106,14 +114,17 @@ fn acceptors(view: &WorldView<Paxos>) -> Table {
         }
         row
     };
-    Table::new("Acceptors", "").columns(["promised", "accepted (ballot, value)"]).rows(view.servers().map(row))
+    Table::new("Acceptors", "")
+        .columns(["promised", "accepted (ballot, value)"])
+        .rows(view.servers().map(row))
 }
 
 fn replies(view: &WorldView<Paxos>, past: &Past) -> Table {
     let Some(prepare) = past.state(LATEST.0, LATEST.1) else {
         return Table::new("Replies to Prepare", "").placeholder("No ballot has begun yet.");
     };
-    let replies: Vec<_> = view.servers().filter_map(|id| Some((id, past.state(REPLY, id)?))).collect();
+    let replies: Vec<_> =
+        view.servers().filter_map(|id| Some((id, past.state(REPLY, id)?))).collect();
     let highest = replies.iter().map(|(_, reply)| reply.colour).max().filter(|&ballot| ballot > 0);
     let needed = view.config().quorum(view.kernel().servers);
     let row = |(id, reply): &(NodeId, Chip)| {
@@ -136,7 +147,13 @@ pub(super) fn diagram(view: &WorldView<Paxos>, past: &Past) -> Diagram {
         .looks(view.servers().filter_map(|id| look(view, id)))
         .panel(acceptors(view))
         .panel(replies(view, past))
-        .panel(Lanes::new("Ballots", "phase 1, then phase 2; colour is the ballot").lanes(view.servers().map(lane)))
-        .legend([Chip::held("accepted, or proposed"), Chip::settled("chosen: accepted by a majority")])
+        .panel(
+            Lanes::new("Ballots", "phase 1, then phase 2; colour is the ballot")
+                .lanes(view.servers().map(lane)),
+        )
+        .legend([
+            Chip::held("accepted, or proposed"),
+            Chip::settled("chosen: accepted by a majority"),
+        ])
         .window(40)
 }

@@ -43,4 +43,3 @@ pub(super) fn summary(ink: &mut Ink, gauge: &Gauge, [_, top, right, _]: Area) {
         ink.chip(&gauge.summary, area);
     }
 }
-

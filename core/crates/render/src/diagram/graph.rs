@@ -72,4 +72,3 @@ fn edge(ink: &mut Ink, edge: &Edge, from: Area, to: Area, bow: f64) -> route::Cu
     ink.pen.raw("</g>");
     curve
 }
-

@@ -58,7 +58,8 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
     let shown: Vec<&Chip> = diagram.panels.iter().flat_map(chips).chain(of_nodes).collect();
     // A swatch has the colour of the first thing on the stage that it explains.
     let swatch = |entry: &Chip| {
-        let is_like = |it: &&&Chip| it.fill == entry.fill && (entry.colour == 0 || it.colour == entry.colour);
+        let is_like =
+            |it: &&&Chip| it.fill == entry.fill && (entry.colour == 0 || it.colour == entry.colour);
         let colour = shown.iter().find(is_like)?.colour;
         Some((Symbol::Swatch(entry.clone().colour(colour)), entry.text.clone()))
     };

@@ -208,7 +208,9 @@ fn write_block(
         let is_inside = |[left, top, right, bottom]: Area| {
             area[0] >= left && area[1] >= top && area[2] <= right && area[3] <= bottom
         };
-        ink.is_free(area) && frame.is_none_or(is_inside) && !barriers.iter().any(|barrier| barrier.crosses(&area))
+        ink.is_free(area)
+            && frame.is_none_or(is_inside)
+            && !barriers.iter().any(|barrier| barrier.crosses(&area))
     };
     let Some((at, anchor)) = choices.into_iter().find(is_clear) else { return false };
     let area = around(at, width, height);
