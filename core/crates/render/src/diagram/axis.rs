@@ -6,7 +6,7 @@ use crate::pen::Anchor;
 use crate::place::Area;
 use alloc::format;
 use alloc::string::String;
-use happens_before_sim::diagram::{Diagram, Panel};
+use happens_before_sim::diagram::{Arrangement, Diagram, Lanes, Panel};
 
 /// The height of the labels below an axis.
 pub(super) const HEIGHT: f64 = 20.0;
@@ -22,27 +22,45 @@ pub(crate) struct Axis {
     pub right: f64,
 }
 
+/// When the first thing in some lanes begins.
+fn first_us(lanes: &Lanes) -> Option<u64> {
+    let spans = lanes.lanes.iter().flat_map(|lane| lane.spans.iter().chain(&lane.faults));
+    let points = lanes.lanes.iter().flat_map(|lane| &lane.points).map(|point| point.time_us);
+    let arrows = lanes.arrows.iter().map(|arrow| arrow.from.1);
+    spans.chain(&lanes.bands).map(|span| span.from_us).chain(points).chain(arrows).min()
+}
+
 impl Axis {
     pub(super) fn new(diagram: &Diagram, now_us: u64, left: f64, right: f64) -> Axis {
         let delay_us = diagram.delay_us.max(1);
         let delays = if diagram.window == 0 { DELAYS } else { diagram.window };
         let longest_us = delay_us.saturating_mul(delays).max(4);
-        let lanes = diagram.panels.iter().flat_map(|panel| match panel {
-            Panel::Lanes(lanes) => &lanes.lanes[..],
-            _ => &[],
+        let panels = diagram.panels.iter().filter_map(|panel| match panel {
+            Panel::Lanes(lanes) => Some(lanes),
+            _ => None,
         });
+        // A space-time view skips the idle start of a run, and leaves room for labels after now.
+        let (start_us, margin_us) = if diagram.arrangement == Arrangement::SpaceTime {
+            let first_us = panels.clone().filter_map(first_us).min().unwrap_or(0);
+            (first_us.min(now_us).min(longest_us / 2).saturating_sub(delay_us / 2), delay_us / 2)
+        } else {
+            (0, 0)
+        };
+        let lanes = panels.flat_map(|panel| &panel.lanes);
         // Intervals that reach into the future get room, unless that would push the present out.
         let ends = lanes.flat_map(|lane| &lane.spans).filter_map(|span| span.to_us);
         let reach_us = ends.fold(now_us, u64::max).min(now_us.saturating_add(longest_us / 2));
-        let mut to_us = delay_us.saturating_mul(4);
-        while to_us < reach_us {
-            to_us = to_us.saturating_add((to_us / 3).min(longest_us / 4).max(1));
-            if to_us > longest_us && to_us < reach_us {
-                to_us = reach_us.div_ceil(longest_us / 4).saturating_mul(longest_us / 4);
+        let wanted_us = reach_us.saturating_add(margin_us);
+        let mut to_us = start_us.saturating_add(delay_us.saturating_mul(4));
+        while to_us < wanted_us {
+            to_us = to_us.saturating_add(((to_us - start_us) / 3).min(longest_us / 4).max(1));
+            if to_us - start_us > longest_us && to_us < wanted_us {
+                to_us = wanted_us.div_ceil(longest_us / 4).saturating_mul(longest_us / 4);
             }
         }
         let to_us = diagram.end_us.map_or(to_us, |end_us| to_us.min(end_us.max(reach_us).max(1)));
-        Axis { from_us: to_us.saturating_sub(longest_us), to_us, left, right }
+        let from_us = to_us.saturating_sub(longest_us).max(start_us).min(to_us - 1);
+        Axis { from_us, to_us, left, right }
     }
 
     /// Where a time is, which may be beyond either end.

@@ -15,6 +15,11 @@ pub(super) const LANES_MAX: usize = 9;
 /// The strip above the lanes in which a partition is drawn.
 const STRIP: f64 = 14.0;
 const LABEL: f64 = 17.0;
+/// The radius of an event's dot, and of one with a letter.
+const DOT: f64 = 4.5;
+const LETTERED_DOT: f64 = 10.5;
+/// More arrows than this are a crowd, in which they are paler and fewer have labels.
+const CROWD: usize = 12;
 
 fn has_points(lanes: &Lanes) -> bool {
     lanes.lanes.iter().any(|lane| !lane.points.is_empty())
@@ -88,44 +93,75 @@ pub(super) fn draw(ink: &mut Ink, lanes: &Lanes, grid: &Grid, now_us: u64, is_ma
         }
         bars.extend(spans(ink, lane, grid, y, now_us));
     }
-    let stop = if has_points(lanes) || is_main { 5.0 } else { grid.bar() / 2.0 };
+    let stop = if has_points(lanes) || is_main { 0.0 } else { grid.bar() / 2.0 };
     let arrows = lanes.arrows.iter().filter(|it| it.from.0.max(it.to.0) < shown.len());
-    let arrows: Vec<_> =
-        arrows.filter_map(|it| Some((it, arrow(ink, it, grid, stop, now_us)?))).collect();
+    let is_crowded = arrows.clone().filter(|it| it.from.1 >= grid.axis.from_us).count() > CROWD;
+    ink.pen.raw(if is_crowded { "<g opacity=\"0.55\">" } else { "<g>" });
+    let arrows: Vec<_> = arrows
+        .filter_map(|it| Some((it, arrow(ink, it, &shown[it.to.0], grid, stop, now_us)?)))
+        .collect();
+    ink.pen.raw("</g>");
     let of_lane = shown.iter().enumerate().flat_map(|(place, lane)| {
         let seen = lane.points.iter().filter(|point| point.time_us >= grid.axis.from_us);
-        seen.map(move |point| (point, (grid.axis.clamped(point.time_us), grid.y(place))))
+        seen.map(move |point| (point, place, (grid.axis.clamped(point.time_us), grid.y(place))))
     });
-    let mut points: Vec<(&Point, Position)> = of_lane.collect();
+    let mut points: Vec<(&Point, usize, Position)> = of_lane.collect();
     // Labels compete for room: lettered events first, then the newest.
-    points.sort_by_key(|(point, _)| (point.dot.text.is_empty(), u64::MAX - point.time_us));
-    for (point, at) in &points {
-        dot(ink, point, *at);
+    points.sort_by_key(|(point, ..)| (point.dot.text.is_empty(), u64::MAX - point.time_us));
+    for (point, _, at) in &mut points {
+        *at = dot(ink, point, *at);
     }
     let unlabelled: Vec<_> =
         bars.iter().rev().filter(|(chip, area)| !label_inside(ink, chip, *area)).collect();
     ink.taken.extend(bars.iter().filter(|(chip, _)| chip.fill != Fill::Plain).map(|(_, it)| *it));
-    for (point, at) in &points {
-        point_labels(ink, point, *at, grid);
+    for &(point, lane, at) in &points {
+        point_labels(ink, point, at, grid, is_busier_above(lanes, lane, point.time_us));
     }
+    // In the main view a message's sign is at the tip of its arrow.
+    let flying = arrows.iter().filter(|(arrow, _)| is_main && arrow.to.1 > now_us);
+    ink.taken.extend(flying.map(|(_, (_, tip))| around(*tip, 16.0, 16.0)));
     for (chip, area) in unlabelled {
         label_beside(ink, chip, *area);
     }
     band_labels(ink, of_bands);
-    for (arrow, (from, to)) in arrows.into_iter().rev() {
-        arrow_label(ink, &arrow.chip, from, to);
+    arrow_labels(ink, &arrows, is_crowded);
+}
+
+/// Labels arrows, the newest first. A message that goes to several lanes at once is labelled once,
+/// and in a crowd only two arrows with the same name are.
+fn arrow_labels(ink: &mut Ink, arrows: &[(&Arrow, (Position, Position))], is_crowded: bool) {
+    fn name(arrow: &Arrow) -> Option<&str> {
+        arrow.chip.text.split(|letter: char| !letter.is_alphabetic()).next()
+    }
+    let mut labelled: Vec<&Arrow> = Vec::new();
+    for &(arrow, (from, to)) in arrows.iter().rev() {
+        let is_copy = labelled.iter().any(|it| (it.from, &it.chip) == (arrow.from, &arrow.chip));
+        let namesakes = labelled.iter().filter(|it| name(it) == name(arrow)).count();
+        let is_wanted = arrow.chip.is_wrong || !(is_copy || is_crowded && namesakes >= 2);
+        if is_wanted && arrow_label(ink, &arrow.chip, from, to) {
+            labelled.push(arrow);
+        }
     }
 }
 
-/// Writes text on a plain background at the first free one of some centres.
-fn plate(ink: &mut Ink, style: Style, text: &str, centres: &[Position]) {
+/// Whether more arrows pass above a lane than below it at some time.
+fn is_busier_above(lanes: &Lanes, lane: usize, time_us: u64) -> bool {
+    let passing = lanes.arrows.iter().filter(|it| (it.from.1..=it.to.1).contains(&time_us));
+    let own = passing.filter(|it| it.from.0 == lane || it.to.0 == lane);
+    own.map(|it| if it.from.0.min(it.to.0) < lane { 1 } else { -1 }).sum::<i32>() > 0
+}
+
+/// Writes text on a plain background at the first free one of some centres, if there is one.
+fn plate(ink: &mut Ink, style: Style, text: &str, centres: &[Position]) -> bool {
     let width = style.width(text) + 4.0;
     if !text.is_empty()
         && let Some(area) = ink.claim(centres, width, 14.0)
     {
         ink.pen.rect("hb-plate", centre(area), (width, 14.0), 3.0);
         ink.write(style, centre(area), Anchor::Middle, text);
+        return true;
     }
+    false
 }
 
 /// Draws bands behind everything else, and returns their labels with places to try.
@@ -243,6 +279,7 @@ fn label_beside(ink: &mut Ink, chip: &Chip, area: Area) {
 fn arrow(
     ink: &mut Ink,
     arrow: &Arrow,
+    target: &Lane,
     grid: &Grid,
     stop: f64,
     now_us: u64,
@@ -261,7 +298,13 @@ fn arrow(
         (until_us - sent_us) as f64 / (due_us - sent_us) as f64
     };
     let along = direction(from, end);
-    let to = moved(from, along, distance(from, end) * share);
+    // Its head stops short of the dot that it points to.
+    let is_lettered =
+        target.points.iter().any(|it| it.time_us == due_us && !it.dot.text.is_empty());
+    let radius = if is_lettered { LETTERED_DOT } else { DOT };
+    let length = distance(from, end);
+    let longest = if stop == 0.0 { length - radius - 1.0 } else { length };
+    let to = moved(from, along, (length * share).min(longest));
     let (line, head) =
         if arrow.chip.is_wrong { ("hb-arrow", "hb-fb") } else { ("hb-edge", "hb-fl") };
     ink.pen.open("g", epoch_class(arrow.chip.colour)).raw(">");
@@ -275,19 +318,22 @@ fn arrow(
     Some((from, to))
 }
 
-fn arrow_label(ink: &mut Ink, chip: &Chip, from: Position, to: Position) {
+fn arrow_label(ink: &mut Ink, chip: &Chip, from: Position, to: Position) -> bool {
     let style = if chip.is_wrong { Style::BAD } else { Style::TICK.coloured("hb-f2") };
     let half = style.width(&chip.text) / 2.0 + 7.0;
     let at = |share: f64| (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share);
     let beside =
         [0.5, 0.25, 0.75].map(at).into_iter().flat_map(|(x, y)| [(x + half, y), (x - half, y)]);
-    plate(ink, style, &chip.text, &beside.collect::<Vec<_>>());
+    plate(ink, style, &chip.text, &beside.collect::<Vec<_>>())
 }
 
-fn dot(ink: &mut Ink, point: &Point, at: Position) {
+/// Draws an event and returns where. A letter moves a little to the left to clear a later one.
+fn dot(ink: &mut Ink, point: &Point, at: Position) -> Position {
     let Chip { text, colour, fill, is_wrong, .. } = &point.dot;
-    let is_lettered = !text.is_empty() && ink.is_free(around(at, 17.0, 15.0));
-    let radius = if is_lettered { 10.5 } else { 4.5 };
+    let mut places = [0.0, 4.0, 8.0, 12.0].into_iter().map(|shift| (at.0 - shift, at.1));
+    let place = places.find(|&at| !text.is_empty() && ink.is_free(around(at, 17.0, 15.0)));
+    let (is_lettered, at) = (place.is_some(), place.unwrap_or(at));
+    let radius = if is_lettered { LETTERED_DOT } else { DOT };
     let class = match fill {
         Fill::Settled | Fill::Plain => "hb-chip hb-ff",
         Fill::Held => "hb-chip hb-ft",
@@ -300,7 +346,7 @@ fn dot(ink: &mut Ink, point: &Point, at: Position) {
             .iter()
             .any(|it| it[3] - it[1] > 20.0 && crate::place::meet(it, &around(at, 1.0, 1.0)))
     {
-        return;
+        return at;
     }
     ink.pen.circle(&[class, " ", epoch_class(*colour)].concat(), at, radius);
     if *is_wrong {
@@ -311,14 +357,16 @@ fn dot(ink: &mut Ink, point: &Point, at: Position) {
         ink.chip_text(&chip.colour(*colour), at, &shorten(Style::MONO, text, 15.0));
     }
     ink.taken.push(around(at, 2.0 * radius, 2.0 * radius));
+    at
 }
 
-fn point_labels(ink: &mut Ink, point: &Point, (x, y): Position, grid: &Grid) {
+fn point_labels(ink: &mut Ink, point: &Point, (x, y): Position, grid: &Grid, prefers_below: bool) {
     if point.labels.is_empty() {
         return;
     }
     let half = chips_width(&point.labels) / 2.0 + 2.0;
-    let lift = if point.dot.text.is_empty() { grid.bar() / 2.0 + 0.5 } else { 11.0 } + LABEL / 2.0;
+    let lift = if point.dot.text.is_empty() { grid.bar() / 2.0 + 0.5 } else { 12.0 } + LABEL / 2.0;
+    let lift = if prefers_below { -lift } else { lift };
     let inside =
         x.clamp(grid.axis.left - 8.0 + half, (ink.bounds[2] - half).max(grid.axis.left + half));
     let columns = [inside, x - half + 8.0, x + half - 8.0];

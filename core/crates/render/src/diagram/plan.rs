@@ -106,7 +106,9 @@ impl Plan {
         let mut split = floor - wanted.min(least.max(184.0)).min(200.0);
         let mut placed = stack(&below, [left, split + GAP, right, floor]);
         let mut nodes_right = right;
-        if main.is_some() && nodes <= 3 && below.is_empty() && (1..=2).contains(&side.len()) {
+        // Client lanes need height, which leaves no room for a row of panels below them.
+        let is_low = nodes <= 3 || (nodes <= 5 && nodes == servers);
+        if main.is_some() && is_low && below.is_empty() && (1..=2).contains(&side.len()) {
             // Few lanes want the whole width, so the other panels go below them in a row.
             split = floor - 144.0;
             let width = (right - left + WIDE_MARGIN) / side.len() as f64;
