@@ -13,9 +13,9 @@ use litemap::LiteMap;
 
 /// An event as it really stands, and its stamp.
 #[derive(Clone, Debug)]
-struct Known {
-    past: VectorClock<NodeId>,
-    stamp: Stamp,
+pub(super) struct Known {
+    pub(super) past: VectorClock<NodeId>,
+    pub(super) stamp: Stamp,
 }
 
 /// The events of one process.
@@ -45,11 +45,11 @@ pub struct Checks {
 const TIMES: usize = 2_048;
 
 impl Checks {
-    fn known(&self, node: NodeId, event: u64) -> Option<&Known> {
+    pub(super) fn known(&self, node: NodeId, event: u64) -> Option<&Known> {
         self.lanes.get(node.index())?.events.get(event.checked_sub(1)? as usize)
     }
 
-    fn is_anew(&self, node: NodeId) -> bool {
+    pub(super) fn is_anew(&self, node: NodeId) -> bool {
         self.lanes.get(node.index()).is_none_or(|lane| lane.anew)
     }
 

@@ -8,6 +8,7 @@
 
 mod check;
 mod declare;
+mod picture;
 mod rules;
 mod stamp;
 
@@ -286,6 +287,14 @@ impl Protocol for Clocks {
 
     fn config(setup: &Setup) -> Config {
         Config::new(setup)
+    }
+
+    fn diagram(view: &WorldView<Clocks>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(view: &WorldView<Clocks>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
     }
 
     fn request(_call: &OperationCall, _fresh: u64) -> Option<Nothing> {
