@@ -94,7 +94,7 @@ fn hash_of(content: &impl Hash) -> u64 {
     hasher.finish()
 }
 
-fn said(message: &Delivered) -> String {
+pub(super) fn said(message: &Delivered) -> String {
     format!("“{}” of {}", message.text, server_name(message.origin))
 }
 

@@ -312,6 +312,22 @@ impl Group {
         nodes().find_map(early)
     }
 
+    /// The messages that are held back, each with its sender and its number.
+    pub(super) fn held(&self) -> impl Iterator<Item = (NodeId, u64, &Post)> {
+        let early = self.streams.iter().enumerate().flat_map(|(origin, stream)| {
+            stream.early.iter().filter_map(move |(number, item)| match item {
+                Item::Post(post) => Some((NodeId(origin as u16), *number, post)),
+                Item::Stamp(_) => None,
+            })
+        });
+        self.waiting.iter().map(|it| (it.origin, it.number, &it.post)).chain(early)
+    }
+
+    /// Total order: the latest timestamp from a process, which for this one is its clock.
+    pub(super) fn latest_time(&self, of: NodeId) -> u64 {
+        if of == self.id { self.clock } else { self.heard[of.index()] }
+    }
+
     /// Lamport's clock.
     pub fn clock(&self) -> u64 {
         self.clock

@@ -45,11 +45,11 @@ pub enum Message {
 message_kinds! {
     pub enum Kind {
         Post = message("message", Sign::Carry, "message"),
-        Stamp = message("stamp", Sign::Pulse, "heard of it"),
-        Received = message("received", Sign::Stored, "received"),
+        Stamp = message("stamp", Sign::Pulse, "timestamp"),
+        Received = message("received", Sign::Stored, "acknowledgement"),
         Ask = message("ask", Sign::Request, "request"),
-        Answer = message("answer", Sign::Reply, "answer"),
-        Missing = message("missing", Sign::Ask, "who has it?"),
+        Answer = message("answer", Sign::Reply, "reply"),
+        Missing = message("missing", Sign::Ask, "request for a missing message"),
         Relay = message("relay", Sign::Carry, "relayed message"),
     }
 }

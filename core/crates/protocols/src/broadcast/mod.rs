@@ -7,6 +7,7 @@ mod check;
 mod declare;
 mod group;
 mod message;
+mod picture;
 mod rules;
 mod server;
 #[cfg(test)]
@@ -92,6 +93,23 @@ impl Protocol for Broadcast {
         };
         let serves_all = !up.is_empty() && (0..).zip(&config.first_servers).all(is_served);
         config.order != Order::Total && serves_all || up.len() == usize::from(servers)
+    }
+
+    fn diagram(view: &WorldView<Broadcast>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(
+        view: &WorldView<Broadcast>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn why_not(scene: &WorldView<Broadcast>, question: Question) -> Vec<Reason> {

@@ -1,6 +1,7 @@
 //! Broadcast as the orders define it: by brute force on small runs.
 
 mod brute;
+mod picture;
 mod stories;
 
 use crate::testing::{play, random_runs_find, violated};
