@@ -37,11 +37,11 @@ pub enum Body {
 
 message_kinds! {
     pub enum Kind {
-        Request = message("request", Sign::Ask, "request"),
-        Reply = message("reply", Sign::Grant, "acknowledgement, permission"),
-        Release = message("release", Sign::Pulse, "release"),
+        Request = message("request", Sign::Ask, "Request"),
+        Reply = message("reply", Sign::Grant, "Ack or Reply"),
+        Release = message("release", Sign::Pulse, "Release"),
         Ask = message("ask", Sign::Request, "client's request"),
-        Answer = message("answer", Sign::Reply, "answer"),
+        Answer = message("answer", Sign::Reply, "reply to a client"),
     }
 }
 

@@ -10,6 +10,7 @@
 mod check;
 mod declare;
 mod message;
+mod picture;
 mod rules;
 mod server;
 #[cfg(test)]
@@ -101,6 +102,18 @@ impl Protocol for Mutex {
     /// Everybody must answer.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
+    }
+
+    fn diagram(view: &WorldView<Mutex>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(view: &WorldView<Mutex>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn why_not(scene: &WorldView<Mutex>, question: Question) -> Vec<Reason> {

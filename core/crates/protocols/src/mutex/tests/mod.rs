@@ -1,5 +1,6 @@
 //! Both algorithms as their papers count and order them.
 
+mod picture;
 mod random;
 
 use super::declare::Event;
