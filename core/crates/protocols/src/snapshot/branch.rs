@@ -36,7 +36,7 @@ pub struct Channel {
 
 impl Recording {
     /// Whether all markers have come.
-    fn is_complete(&self) -> bool {
+    pub(super) fn is_complete(&self) -> bool {
         self.channels.iter().all(|channel| !channel.open)
     }
 
@@ -84,7 +84,7 @@ pub struct Branch {
     /// Snapshots whose markers, or whose recording, are put off.
     put_off: Vec<(u64, Option<NodeId>)>,
     /// An appointment: time of the wall clock, µs, and number of the snapshot.
-    appointment: Option<(u64, u64)>,
+    pub(super) appointment: Option<(u64, u64)>,
 }
 
 impl Actor<Node> for Branch {

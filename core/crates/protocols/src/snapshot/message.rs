@@ -39,9 +39,9 @@ pub struct Report {
 
 message_kinds! {
     pub enum Kind {
-        Transfer = message("transfer", Sign::Carry, "money"),
-        Marker = message("marker", Sign::Ask, "marker"),
-        Report = message("report", Sign::Grant, "what was recorded"),
+        Transfer = message("transfer", Sign::Carry, "transfer"),
+        Marker = message("marker", Sign::Ask, "Marker"),
+        Report = message("report", Sign::Grant, "report to the initiator"),
         Appointment = message("appointment", Sign::Pulse, "record at this time"),
         Request = message("request", Sign::Request, "request"),
         Reply = message("reply", Sign::Reply, "reply"),

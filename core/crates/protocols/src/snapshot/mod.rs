@@ -9,6 +9,7 @@ mod branch;
 mod check;
 mod declare;
 mod message;
+mod picture;
 mod rules;
 #[cfg(test)]
 mod tests;
@@ -98,6 +99,23 @@ impl Protocol for Snapshot {
     /// A snapshot needs every process.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
+    }
+
+    fn diagram(view: &WorldView<Snapshot>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(
+        view: &WorldView<Snapshot>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn waits(scene: &WorldView<Snapshot>) -> Vec<WhyNot> {

@@ -1,6 +1,7 @@
 //! Snapshots as the paper has them: consistent, with what was on its way.
 
 mod cuts;
+mod picture;
 
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;
