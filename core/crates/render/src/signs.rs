@@ -89,6 +89,10 @@ const TICK_SMALL: &str = "M-3.3.2L-.9 2.6L3.5-2.3";
 const SQUARE: &str = "M-5-9H5A4 4 0 0 1 9-5V5A4 4 0 0 1 5 9H-5A4 4 0 0 1-9 5V-5A4 4 0 0 1-5-9Z";
 const SQUARE_SMALL: &str = "M-3.5-7H3.5A3.5 3.5 0 0 1 7-3.5V3.5A3.5 3.5 0 0 1 3.5 7H-3.5A3.5 3.5 0 0 1-7 3.5V-3.5A3.5 3.5 0 0 1-3.5-7Z";
 const DIAMOND: &str = "M0-10L10 0L0 10L-10 0Z";
+/// A little wider than the box, so that two digits fit between its slopes.
+const DIAMOND_WIDE: &str = "M0-10.5L12 0L0 10.5L-12 0Z";
+/// A sign has no room for a larger number. The canvas has the same limit.
+const NUMBER_MAX: u64 = 99;
 const BARS: &str = "M-3-3.6V3.6M3-3.6V3.6";
 
 /// The first eight are the kinds of messages in the order of `declare::Sign`.
@@ -145,7 +149,7 @@ const SIGNS: &[SignDrawing] = &[
         name: "request",
         size: 20.0,
         number: Paint::Stage,
-        layers: &[layer(DIAMOND, Paint::Ink, Paint::Ink, 1.5)],
+        layers: &[layer(DIAMOND_WIDE, Paint::Ink, Paint::Ink, 1.5)],
     },
     SignDrawing {
         name: "reply",
@@ -306,7 +310,7 @@ pub fn signs() -> &'static [SignDrawing] {
     SIGNS
 }
 
-/// Writes a sign at a place; `number` 0 prints none.
+/// Writes a sign at a place; `number` 0 prints none, and neither does one that cannot fit.
 pub(super) fn write(pen: &mut Pen, sign: usize, at: (f64, f64), scale: f64, number: u64) {
     let Some(drawing) = SIGNS.get(sign) else { return };
     pen.raw("<g transform=\"translate(").point(at).raw(")");
@@ -322,7 +326,7 @@ pub(super) fn write(pen: &mut Pen, sign: usize, at: (f64, f64), scale: f64, numb
         }
         pen.raw(" d=\"").raw(layer.d).raw("\"/>");
     }
-    if number > 0 && drawing.number != Paint::None {
+    if (1..=NUMBER_MAX).contains(&number) && drawing.number != Paint::None {
         let class = if drawing.number == Paint::On { "hb-no hb-fo" } else { "hb-no hb-fs" };
         pen.open_label(class, (0.0, 4.3), 12.0, Anchor::Middle).int(number).raw("</text>");
     }
@@ -365,5 +369,12 @@ mod tests {
         assert!(!pen.out.contains("<text"));
         write(&mut pen, Sign::Carry as usize, (0.0, 0.0), 1.0, 4);
         assert!(pen.out.contains(">4</text>"));
+    }
+
+    #[test]
+    fn a_number_that_cannot_fit_is_left_out() {
+        let mut pen = Pen::default();
+        write(&mut pen, Sign::Request as usize, (0.0, 0.0), 1.0, 100);
+        assert!(!pen.out.contains("<text"));
     }
 }
