@@ -14,8 +14,13 @@ use happens_before_sim::diagram::{Arrangement, Diagram, Lanes, Look};
 const RING_MAX: usize = 30;
 /// Above this many they no longer fit in a row.
 const ROW_MAX: usize = 9;
+/// Below this height two rows leave little room for the messages between them.
+const ROWS_HEIGHT: f64 = 260.0;
+/// So many servers and so many clients fit in a column of a low area.
+const COLUMN_MAX: usize = 7;
+const COLUMN_CLIENTS_MAX: usize = 4;
 /// The width at the left of a ring or grid that belongs to the clients.
-const CLIENT_COLUMN: f64 = 84.0;
+pub(super) const CLIENT_COLUMN: f64 = 84.0;
 
 /// Centres and a common radius.
 type Places = (Vec<Point>, f64);
@@ -33,6 +38,11 @@ pub(super) fn layout(
     let clients = view.nodes.len() - servers;
     let area = plan.nodes;
     let in_rows = matches!(diagram.arrangement, Arrangement::Tiers | Arrangement::Pairs);
+    let is_store = |node: usize| {
+        looks[node].map_or(view.nodes[node].family == Family::Store, |it| it.is_store)
+    };
+    let stores: Vec<bool> = (0..servers).map(is_store).collect();
+    let in_columns = main.is_none() && in_rows && suits_columns(diagram, area, &stores, clients);
     let (of_servers, of_clients) = if let Some((lanes, grid)) = main {
         let place = |node: usize| {
             let lane = lanes.lanes.iter().position(|lane| lane.nodes == [node as u16]);
@@ -44,6 +54,8 @@ pub(super) fn layout(
             (of(true).map(place).collect(), radius),
             (of(false).map(place).collect(), radius.min(15.0)),
         )
+    } else if in_columns {
+        columns(area, &stores, clients)
     } else if in_rows && servers <= ROW_MAX && clients <= ROW_MAX {
         tiers(diagram, area, servers, clients)
     } else {
@@ -61,9 +73,7 @@ pub(super) fn layout(
             let at = client_places.next().unwrap_or_default();
             return Spot { at, r: of_clients.1, gap: 0.0, server: false, outline: Outline::Square };
         }
-        let is_store =
-            looks[node].map_or(view.nodes[node].family == Family::Store, |it| it.is_store);
-        let (outline, gap) = match is_store {
+        let (outline, gap) = match is_store(node) {
             true if radius >= 12.0 => (Outline::Store, radius * 0.36),
             _ => (Outline::Circle, (radius * 0.2).min(6.0)),
         };
@@ -108,8 +118,8 @@ fn tiers(diagram: &Diagram, area: Area, servers: usize, clients: usize) -> (Plac
     let radius = (width / servers.max(1) as f64 / 2.0 - 9.0).min(height * 0.15).clamp(10.0, 32.0);
     let half = (width / clients.max(1) as f64 / 2.0 - 4.0).min(height * 0.09).clamp(10.0, 18.0);
     // Two lines of text fit above the servers and below the clients.
-    let inset = ((height - 260.0) / 2.0).max(0.0) + 32.0;
-    let top = if clients == 0 { area[1] + height / 2.0 } else { area[1] + inset + radius * 1.2 };
+    let inset = ((height - ROWS_HEIGHT) / 2.0).max(0.0) + 32.0;
+    let top = if clients == 0 { area[1] + height / 2.0 } else { area[1] + inset + radius + 8.0 };
     let bottom = area[3] - inset - half;
     let x = |server: usize| column_x(area, server, servers, 190.0);
     let partner = |client: usize| {
@@ -126,6 +136,48 @@ fn tiers(diagram: &Diagram, area: Area, servers: usize, clients: usize) -> (Plac
     (
         ((0..servers).map(|server| (x(server), top)).collect(), radius),
         ((0..clients).map(|client| (client_x(client), bottom)).collect(), half),
+    )
+}
+
+/// Whether tiers should run from left to right instead: the area is too low for rows, and there is
+/// a single store, which talks only to clients.
+fn suits_columns(diagram: &Diagram, area: Area, stores: &[bool], clients: usize) -> bool {
+    let is_store = |node: u16| stores.get(usize::from(node)) == Some(&true);
+    let is_between_servers = |link: &&(u16, u16)| usize::from(link.0.max(link.1)) < stores.len();
+    area[3] - area[1] < ROWS_HEIGHT
+        && stores.len() <= COLUMN_MAX + 1
+        && (1..=COLUMN_CLIENTS_MAX).contains(&clients)
+        && stores.iter().filter(|&&is_store| is_store).count() == 1
+        && !diagram
+            .links
+            .iter()
+            .filter(is_between_servers)
+            .any(|it| is_store(it.0) || is_store(it.1))
+}
+
+/// Servers at the left with room for words before them, clients next, and the store at the right.
+fn columns([left, top, right, bottom]: Area, stores: &[bool], clients: usize) -> (Places, Places) {
+    let (width, height, others) = (right - left, bottom - top, stores.len() - 1);
+    let y = |row: usize, rows: usize, pitch: f64| {
+        (top + bottom) / 2.0 + (row as f64 - (rows - 1) as f64 / 2.0) * pitch
+    };
+    let pitch = ((height - 6.0) / others.max(1) as f64).min(70.0);
+    let radius = if others == 0 { 26.0 } else { (pitch / 2.0 - 4.0).clamp(10.0, 20.0) };
+    let (client_x, store_x) = match others {
+        0 => (left + width * 0.15, left + width * 0.85),
+        _ => (left + width * 0.62, right - 34.0),
+    };
+    let server_x = left + if others > 3 { 118.0 } else { 92.0 };
+    let server = |node: usize| match stores[..node].iter().filter(|&&is_store| !is_store).count() {
+        _ if stores[node] => (store_x, y(0, 1, 0.0)),
+        row => (server_x, y(row, others, pitch)),
+    };
+    // Two lines of text fit above the first client and below the last.
+    let client_pitch = (height - 102.0) / (clients - 1).max(1) as f64;
+    let client = |row: usize| (client_x, y(row, clients, client_pitch));
+    (
+        ((0..stores.len()).map(server).collect(), radius),
+        ((0..clients).map(client).collect(), (client_pitch / 2.0 - 2.0).clamp(10.0, 16.0)),
     )
 }
 

@@ -1,4 +1,4 @@
-//! Draws a graph, with its vertices in a ring.
+//! Draws a graph, with its vertices in a ring, or in a row if the area is too low for one.
 
 use super::ink::{Ink, centre, chip_width};
 use super::text::Style;
@@ -19,10 +19,17 @@ pub(super) fn draw(ink: &mut Ink, graph: &Graph, area: Area) {
     let (x, y) = centre(area);
     let radii =
         (((area[2] - area[0] - widest) / 2.0).min(130.0), (area[3] - area[1] - VERTEX) / 2.0 - 2.0);
+    let is_row = vertices.len() > 2 && 2.0 * radii.1 < VERTEX + 6.0;
     let place = |(number, chip)| {
         let (sin, cos) =
             libm::sincos(core::f64::consts::TAU * number as f64 / vertices.len() as f64);
-        let at = if vertices.len() == 1 { (x, y) } else { (x - radii.0 * cos, y - radii.1 * sin) };
+        let at = match vertices.len() {
+            1 => (x, y),
+            count if is_row => {
+                (area[0] + (area[2] - area[0]) * (number as f64 + 0.5) / count as f64, y)
+            }
+            _ => (x - radii.0 * cos, y - radii.1 * sin),
+        };
         ink.claim(&[at], chip_width(chip).max(VERTEX) + 6.0, VERTEX)
     };
     let boxes: Vec<Option<Area>> = vertices.iter().enumerate().map(place).collect();
@@ -32,7 +39,11 @@ pub(super) fn draw(ink: &mut Ink, graph: &Graph, area: Area) {
             continue;
         };
         let has_reverse = graph.edges.iter().any(|it| (it.from, it.to) == (edge.to, edge.from));
-        let bow = if has_reverse { radii.1.clamp(24.0, 56.0) } else { 0.0 };
+        let bow = match edge.from.abs_diff(edge.to) {
+            2.. if is_row => 48.0,
+            _ if has_reverse || is_row => radii.1.clamp(36.0, 56.0),
+            _ => 0.0,
+        };
         labels.push((&edge.label, self::edge(ink, edge, *from, *to, bow)));
     }
     for (chip, area) in vertices.iter().zip(boxes) {

@@ -1,5 +1,6 @@
 //! Draws the nodes of a diagram, the words beside them, and the labels of messages in flight.
 
+use super::arrange::CLIENT_COLUMN;
 use super::ink::{Ink, around, centre, chip_width};
 use super::text::{Style, shorten, wrap};
 use crate::declare::Family;
@@ -191,7 +192,8 @@ fn write_block(
 ) -> bool {
     let width = block.iter().map(|(style, text)| style.width(text)).fold(0.0, f64::max);
     let (spot, height) = (&layout.spots[place], block.len() as f64 * LINE);
-    let ((x, y), reach) = (spot.at, footprint(spot)[2] - spot.at.0);
+    // Text that only touched the node's footprint could overlap it by a rounding error.
+    let ((x, y), reach) = (spot.at, footprint(spot)[2] - spot.at.0 + 0.1);
     let frame = layout.regions.frame_of(place);
     let [left, _, right, _] = frame.unwrap_or(ink.bounds);
     let inside = x.min(right - width / 2.0).max(left + width / 2.0);
@@ -201,8 +203,16 @@ fn write_block(
     let before = ((x - reach - 2.0 - width / 2.0, y), Anchor::End);
     let (near, far) = if x < layout.center.0 { (before, after) } else { (after, before) };
     // Away from the middle, where the messages fly.
-    let is_high = spot.server && y < layout.center.1;
-    let choices = if is_high { [above, near, far, below] } else { [below, near, far, above] };
+    let is_stacked = layout.spots.iter().filter(|it| it.server && it.at.0 == x).count() > 2;
+    let choices = match (spot.server, y < layout.center.1) {
+        (true, _) if is_stacked => [near, far, above, below],
+        (true, true) => [above, near, far, below],
+        // The clients beside a ring have their room below them.
+        (false, true) if x > layout.area[0] + CLIENT_COLUMN / 2.0 + 1.0 => {
+            [above, near, far, below]
+        }
+        _ => [below, near, far, above],
+    };
     let is_clear = |(at, _): &(Point, Anchor)| {
         let area = around(*at, width, height);
         let is_inside = |[left, top, right, bottom]: Area| {
