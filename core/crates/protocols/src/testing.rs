@@ -7,18 +7,40 @@ use crate::check::{Check, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Bug;
 use crate::process::{EffectOf, NodeId};
-use crate::world::{Protocol, Registered, World};
+use crate::world::{Event, Protocol, Registered, What, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::ops::Range;
 use happens_before::explore::{is_promised, random_text_of};
 use happens_before::run::{Run, world_among};
+use happens_before_sim::diagram::{Diagram, Panel, Row};
 
 /// Plays a text to its end.
 pub(crate) fn play(text: &str) -> Run {
     let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:#?} in\n{text}"));
     run.finish();
     run
+}
+
+/// A catalogue scenario's diagram at the instant at which an event first happens.
+pub(crate) fn diagram_after(scenario: &str, event: &str) -> Diagram {
+    let mut run = play(happens_before::catalogue::find(scenario).expect("in the catalogue").text);
+    let kinds = run.declaration().events;
+    let is_it = |it: &&Event| it.what == What::Mark && kinds[usize::from(it.sub)].name == event;
+    let time_us = run.events().iter().find(is_it).expect("the event happens").time_us;
+    run.seek(time_us + 1);
+    run.diagram()
+}
+
+/// The words in each row of a table.
+pub(crate) fn table_text(panel: &Panel) -> Vec<String> {
+    let Panel::Table(table) = panel else { panic!("not a table: {panel:?}") };
+    let text = |row: &Row| {
+        let cells = row.cells.iter().flatten().map(|chip| &*chip.text);
+        let words = [&*row.label].into_iter().chain(cells).chain([&*row.note]);
+        words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
+    };
+    table.rows.iter().map(text).collect()
 }
 
 /// Formal names of the checks that a run violates, in the order in which they fail.

@@ -121,6 +121,11 @@ impl Client {
         self.open.as_ref().map(|open| open.phase)
     }
 
+    /// The files as it last read them for this operation.
+    pub(super) fn fetched(&self) -> &[File] {
+        self.open.as_ref().map_or(&[], |open| &open.read)
+    }
+
     /// The lock that it asks for, and since when, with whose turn.
     pub fn asks_for(&self) -> Option<(&Text, Turn)> {
         let open = self.open.as_ref().filter(|open| open.phase == Phase::Acquiring)?;

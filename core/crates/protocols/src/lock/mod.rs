@@ -8,6 +8,7 @@ mod check;
 mod client;
 mod declare;
 mod message;
+mod picture;
 mod rules;
 mod server;
 mod store;
@@ -278,6 +279,23 @@ impl Protocol for LockService {
 
     fn election_timer() -> Option<Timer> {
         Some(Timer::Raft(raft::Timer::Election))
+    }
+
+    fn diagram(view: &WorldView<LockService>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(
+        view: &WorldView<LockService>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn why_not(scene: &WorldView<LockService>, question: Question) -> Vec<Reason> {

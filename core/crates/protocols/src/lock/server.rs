@@ -239,6 +239,11 @@ impl Server {
         (token == self.holding(name).token).then_some((until_us, monotonic))
     }
 
+    /// The edges that the bug `stale-edges` never removes from the wait-for graph.
+    pub(super) fn remembered_edges(&self) -> &[(NodeId, NodeId)] {
+        &self.edges
+    }
+
     fn exists(&self, name: &str) -> bool {
         self.server().is_some_and(|raft| raft.machine().get(name).is_some())
     }

@@ -4,6 +4,7 @@
 //! what must hold of it. Sends nothing: the room does.
 
 mod machine;
+pub(crate) mod picture;
 mod store;
 mod watch;
 
