@@ -81,6 +81,12 @@ impl Client {
         Some((lock, mine, &open.said.0, self.need(open.said.0.len())))
     }
 
+    /// The instances' replies in its latest attempt, and how many must say yes.
+    pub(super) fn replies(&self) -> Option<(&[Option<bool>], usize)> {
+        let open = self.open.as_ref().filter(|open| open.attempt > 0)?;
+        Some((&open.said.0, self.need(open.said.0.len())))
+    }
+
     /// How many of so many instances must say yes.
     fn need(&self, of: usize) -> usize {
         let majority = self.config.rules.is_on(Rule::Majority);

@@ -43,17 +43,17 @@ states! {
 
 message_kinds! {
     pub enum Kind {
-        Set = message("set", Sign::Ask, "set the lock?"),
-        Yes = message("yes", Sign::Grant, "set"),
-        No = message("no", Sign::Refuse, "is set"),
-        Delete = message("delete", Sign::Request, "lock back"),
+        Set = message("set", Sign::Ask, "SET NX"),
+        Yes = message("yes", Sign::Grant, "OK"),
+        No = message("no", Sign::Refuse, "already set"),
+        Delete = message("delete", Sign::Request, "DEL"),
         Fetch = message("fetch", Sign::Request, "read"),
-        Fetched = message("fetched", Sign::Reply, "file"),
+        Fetched = message("fetched", Sign::Reply, "contents"),
         Write = message("write", Sign::Carry, "write"),
         Written = message("written", Sign::Stored, "written"),
-        Conflict = message("conflict", Sign::Refuse, "has changed"),
+        Conflict = message("conflict", Sign::Refuse, "conflict"),
         Read = message("read", Sign::Request, "read"),
-        Content = message("content", Sign::Reply, "file"),
+        Content = message("content", Sign::Reply, "contents"),
     }
 }
 

@@ -7,6 +7,7 @@ mod client;
 mod declare;
 mod instance;
 mod message;
+mod picture;
 mod rules;
 mod store;
 #[cfg(test)]
@@ -139,6 +140,23 @@ impl Protocol for Redlock {
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
         Command::parse(call, fresh)
+    }
+
+    fn diagram(view: &WorldView<Redlock>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(
+        view: &WorldView<Redlock>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn why_not(scene: &WorldView<Redlock>, question: Question) -> Vec<Reason> {
