@@ -36,6 +36,12 @@ impl Effects {
         format!("c{}", (client + 1).saturating_sub(self.servers.len() as u16))
     }
 
+    /// Whether the effect that left this total repeated an earlier effect of the same operation.
+    pub(super) fn is_repeat(&self, server: NodeId, total: Total) -> bool {
+        let mut operations = self.servers.get(server.index()).into_iter().flat_map(LiteMap::iter);
+        operations.any(|(_, traced)| traced.effects.iter().skip(1).any(|it| *it == total))
+    }
+
     fn executed(&mut self, server: NodeId, id: RequestId, total: Total) -> usize {
         let Some(known) = self.servers.get_mut(server.index()) else { return 0 };
         if known.get(&place(id)).is_none() {

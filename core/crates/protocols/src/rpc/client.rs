@@ -19,7 +19,7 @@ pub struct Client {
 }
 
 /// Tries that share a number under the bug `key-per-try`.
-const TRIES_MOST: u64 = 1_000_000;
+pub(super) const TRIES_MOST: u64 = 1_000_000;
 
 impl Actor<Node> for Client {
     const ROLE: Role = Role::Client;

@@ -12,6 +12,7 @@ mod check;
 mod client;
 mod declare;
 mod message;
+mod picture;
 mod rules;
 mod server;
 #[cfg(test)]
@@ -66,6 +67,18 @@ impl Protocol for Rpc {
             Op::Add => call.arguments.first().map_or(Ok(1), |it| it.parse()).ok().map(Call::Add),
             Op::Read => Some(Call::Read),
         }
+    }
+
+    fn diagram(view: &WorldView<Rpc>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(view: &WorldView<Rpc>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        Some(picture::label(message))
     }
 
     /// No server can replace another, so all of them must be up.
