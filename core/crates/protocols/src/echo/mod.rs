@@ -3,6 +3,7 @@
 
 mod declare;
 mod message;
+mod picture;
 #[cfg(test)]
 mod tests;
 
@@ -92,6 +93,18 @@ impl Protocol for Echo {
     fn request(call: &OperationCall, fresh: u64) -> Option<Shout> {
         let text = call.arguments.first().cloned().unwrap_or_else(|| fresh.to_string());
         Some(Shout(text.as_str().into()))
+    }
+
+    fn diagram(view: &WorldView<Echo>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(_: &WorldView<Echo>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        Some(picture::label(message))
     }
 }
 
