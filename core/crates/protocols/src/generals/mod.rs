@@ -6,6 +6,7 @@
 //! arrived, and attacks.
 
 mod declare;
+mod picture;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -225,6 +226,23 @@ impl Protocol for TwoGenerals {
 
     fn request(_call: &OperationCall, _fresh: u64) -> Option<Order> {
         None
+    }
+
+    fn diagram(view: &WorldView<TwoGenerals>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(
+        view: &WorldView<TwoGenerals>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Messenger) -> Option<Chip> {
+        Some(picture::label(message))
     }
 
     fn waits(scene: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
