@@ -62,7 +62,7 @@ const SCALES: [Scale; 11] = [
     scale(38.0, 9.0, Detail::Full, (106.0, 32.0), 20.0),
     scale(34.0, 7.0, Detail::Full, (98.0, 32.0), 20.0),
     scale(27.0, 6.0, Detail::Full, (84.0, 32.0), 20.0),
-    scale(24.0, 5.0, Detail::Short, (70.0, 32.0), 18.0),
+    scale(24.0, 5.0, Detail::Short, (68.0, 32.0), 18.0),
     scale(20.0, 4.0, Detail::Short, (66.0, 18.0), 18.0),
     scale(19.0, 2.0, Detail::Short, (46.0, 3.0), 11.0),
     scale(9.0, 2.0, Detail::Number, (24.0, 2.0), 11.0),
@@ -205,8 +205,8 @@ fn choose(layout: &Layout, groups: &[Members], ungrouped: &Members) -> Plan {
     let heading = (super::walls::count_width(layout, layout.voters) + 18.0, 24.0);
     let headed = Spacing { heading, padding: 3.0, gutter: 20.0 };
     let (r, client_r) = (largest(layout, true).max(2.0), largest(layout, false));
-    // Nodes do not grow, except to take in the names that were written outside the ring.
-    let r = if layout.detail == Detail::Beside { 20.0 } else { r };
+    // Nodes do not grow, except to the smallest size that holds a name and a value.
+    let r = if matches!(layout.detail, Detail::Short | Detail::Beside) { r.max(20.0) } else { r };
     let scales = SCALES.iter().filter(|scale| scale.r <= r);
     let scales = scales.map(|scale| Scale { client_r: scale.client_r.min(client_r), ..*scale });
     for spacing in [headed, UNHEADED] {

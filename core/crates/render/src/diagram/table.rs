@@ -12,6 +12,11 @@ use happens_before_sim::diagram::{Chip, Fill, Row, Table};
 
 const HEADINGS: f64 = 18.0;
 const PITCH: (f64, f64) = (19.0, 27.0);
+/// The comfortable pitch and gap of a table with quorums, whose outlines need room of their own.
+const QUORUM_PITCH: f64 = 31.0;
+const QUORUM_GAP: f64 = 12.0;
+/// Gaps shrink no further than this to make room for a note.
+const TIGHT_GAP: f64 = 5.0;
 const LINE: f64 = 15.0;
 /// More rows than this never fit.
 const ROWS_MAX: usize = 24;
@@ -39,8 +44,19 @@ impl Columns {
         let mut cells: Vec<f64> = (0..count).map(column).collect();
         let room = width - label - votes;
         let spare = room - cells.iter().sum::<f64>();
-        let roomy = if count > 3 { 8.0 } else { 12.0 };
+        let roomy = match count {
+            _ if has_quorums(table) => QUORUM_GAP,
+            ..=3 => 12.0,
+            _ => 8.0,
+        };
         let gap = (spare / count.max(1) as f64).clamp(GAP, roomy);
+        // Narrower gaps are better than a note on a line of its own.
+        let gap_for_note = |row: &Row| {
+            let before: f64 = cells.iter().take(row.cells.len()).sum();
+            (room - before - note_style(row).width(&row.note) - 0.5) / row.cells.len().max(1) as f64
+        };
+        let noted = rows.iter().filter(|row| !row.note.is_empty());
+        let gap = noted.map(gap_for_note).filter(|gap| *gap >= TIGHT_GAP).fold(gap, f64::min);
         // Too wide: the widest columns give way first.
         let room = room - gap * count.saturating_sub(1) as f64;
         let mut limit = cells.iter().copied().fold(0.0, f64::max).min(width);
@@ -72,6 +88,14 @@ impl Columns {
     }
 }
 
+fn has_quorums(table: &Table) -> bool {
+    table.rows.iter().take(ROWS_MAX).any(|row| !row.quorum.is_empty())
+}
+
+fn comfortable_pitch(table: &Table) -> f64 {
+    if has_quorums(table) { QUORUM_PITCH } else { PITCH.1 }
+}
+
 fn note_style(row: &Row) -> Style {
     let is_wrong = row.cells.iter().flatten().any(|chip| chip.is_wrong);
     match (is_wrong, row.is_highlighted) {
@@ -96,7 +120,7 @@ pub(super) fn height(table: &Table, width: f64) -> (f64, f64) {
     }
     let rows = table.rows.len().clamp(1, ROWS_MAX) as f64;
     let extra = extra_height(table, &Columns::new(table, width), width);
-    (extra + rows * PITCH.0, extra + rows * PITCH.1)
+    (extra + rows * PITCH.0, extra + rows * comfortable_pitch(table))
 }
 
 pub(super) fn draw(ink: &mut Ink, table: &Table, [left, mut top, right, bottom]: Area) {
@@ -109,13 +133,14 @@ pub(super) fn draw(ink: &mut Ink, table: &Table, [left, mut top, right, bottom]:
     }
     let columns = Columns::new(table, width);
     let room = bottom - top - extra_height(table, &columns, width);
-    let pitch = (room / table.rows.len() as f64).clamp(PITCH.0, PITCH.1);
+    let pitch = (room / table.rows.len() as f64).clamp(PITCH.0, comfortable_pitch(table));
     if !table.columns.is_empty() {
         for (place, heading) in table.columns.iter().enumerate() {
             let (start, room) = (left + columns.start(place), columns.cells[place]);
             // A short heading is centred over its column of chips.
+            let is_centred = room < 40.0 || has_quorums(table);
             let indent =
-                if room < 40.0 { (room - Style::FAINT.width(heading)).max(0.0) / 2.0 } else { 0.0 };
+                if is_centred { (room - Style::FAINT.width(heading)).max(0.0) / 2.0 } else { 0.0 };
             let heading = shorten(Style::FAINT, heading, room + 0.5);
             ink.text(Style::FAINT, (start + indent, top + 7.0), Anchor::Start, &heading);
         }
@@ -153,7 +178,7 @@ pub(super) fn draw(ink: &mut Ink, table: &Table, [left, mut top, right, bottom]:
 
 fn row(ink: &mut Ink, row: &Row, columns: &Columns, [left, top, _, bottom]: Area) {
     let y = (top + bottom) / 2.0;
-    let half = ((bottom - top - 6.0) / 2.0).max(8.0);
+    let half = ((bottom - top - 6.0) / 2.0).clamp(8.0, 10.5);
     let label = shorten(Style::BOLD, &row.label, columns.label - 11.0);
     ink.text(Style::BOLD, (left, y), Anchor::Start, &label);
     let members = || row.quorum.iter().map(|&column| usize::from(column));
@@ -163,17 +188,18 @@ fn row(ink: &mut Ink, row: &Row, columns: &Columns, [left, top, _, bottom]: Area
         let (from, to) = (columns.start(first), columns.start(last + 1) - columns.gap);
         let class = if row.is_quorum_pending { "hb-need hb-dashed" } else { "hb-need" };
         let size =
-            ((to - from + columns.gap.min(7.0)).max(0.0), (2.0 * half + 4.5).min(bottom - top));
+            ((to - from + columns.gap.min(7.0)).max(0.0), (2.0 * half + 6.0).min(bottom - top));
         ink.pen.rect(class, (left + (from + to) / 2.0, y), size, 7.0);
     }
     for (place, (chips, &room)) in row.cells.iter().zip(&columns.cells).enumerate() {
         let start = left + columns.start(place);
         let area = [start, y - half, start + room, y + half];
+        // In a narrow column or a quorum, boxes of one width line up.
+        let fills_cell = |chip: &Chip| {
+            room - chip_width(chip) < 16.0 || chip.text.is_empty() || is_member(place)
+        };
         match &chips[..] {
-            // In a narrow column, boxes of one width line up.
-            [chip] if chip.fill != Fill::Plain && room - chip_width(chip) < 16.0 => {
-                ink.chip(chip, area)
-            }
+            [chip] if chip.fill != Fill::Plain && fills_cell(chip) => ink.chip(chip, area),
             _ => ink.chips(&last_that_fit(chips, room), area),
         }
     }
