@@ -3,5 +3,9 @@
 pub mod channel;
 pub mod epoch_log;
 pub mod files;
+pub(crate) mod log_table;
+#[cfg(test)]
+pub(crate) mod picture_testing;
+pub(crate) mod quorum_table;
 pub(crate) mod random;
 pub(crate) mod waiting;
