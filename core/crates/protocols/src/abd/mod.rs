@@ -7,6 +7,7 @@ mod check;
 mod client;
 mod declare;
 mod message;
+mod picture;
 mod random;
 mod replica;
 mod rules;
@@ -76,6 +77,18 @@ impl Protocol for Abd {
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
         Command::parse(&call.name, &call.arguments, fresh)
+    }
+
+    fn diagram(view: &WorldView<Abd>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(view: &WorldView<Abd>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn why_not(scene: &WorldView<Abd>, question: Question) -> Vec<Reason> {
