@@ -15,21 +15,21 @@ messages! {
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// A client's write, with the versions it has seen (§4.3: `put(key, context, object)`).
-        Put(RequestId, Text, Text, Seen) = message("put", Sign::Request, "write"),
-        Get(RequestId, Text) = message("get", Sign::Request, "read"),
+        Put(RequestId, Text, Text, Seen) = message("put", Sign::Request, "put"),
+        Get(RequestId, Text) = message("get", Sign::Request, "get"),
         /// The write's dot, and the object as it was right after the write.
-        Written(RequestId, Dot, Object) = message("written", Sign::Reply, "written"),
-        Found(RequestId, Object) = message("found", Sign::Reply, "found"),
+        Written(RequestId, Dot, Object) = message("written", Sign::Reply, "reply"),
+        Found(RequestId, Object) = message("found", Sign::Reply, "reply"),
         /// An object to store, on behalf of another server if one is named (§4.6).
-        Store(Op, Text, Object, Option<NodeId>) = message("store", Sign::Carry, "take this"),
+        Store(Op, Text, Object, Option<NodeId>) = message("store", Sign::Carry, "Store"),
         /// The object is on disk.
-        Taken(Op) = message("taken", Sign::Stored, "taken"),
-        Fetch(Op, Text) = message("fetch", Sign::Ask, "what do you have?"),
-        Have(Op, Object) = message("have", Sign::Grant, "this"),
+        Taken(Op) = message("taken", Sign::Stored, "Ack"),
+        Fetch(Op, Text) = message("fetch", Sign::Ask, "Fetch"),
+        Have(Op, Object) = message("have", Sign::Grant, "Value"),
         /// A random number for the round, and the objects of all keys that both store (§4.7).
-        Compare(u64, Objects) = message("compare", Sign::Pulse, "compare"),
+        Compare(u64, Objects) = message("compare", Sign::Pulse, "anti-entropy"),
         /// The objects of which the sender has a different version.
-        Differ(u64, Objects) = message("differ", Sign::Carry, "where I have more"),
+        Differ(u64, Objects) = message("differ", Sign::Carry, "Diff"),
     }
 }
 

@@ -8,6 +8,7 @@ mod client;
 mod declare;
 mod message;
 mod object;
+mod picture;
 mod random;
 mod rules;
 mod server;
@@ -166,6 +167,18 @@ impl Protocol for Dynamo {
 
     fn election_timer() -> Option<Timer> {
         Some(Timer::Compare)
+    }
+
+    fn diagram(view: &WorldView<Dynamo>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(view: &WorldView<Dynamo>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn why_not(scene: &WorldView<Dynamo>, question: Question) -> Vec<Reason> {

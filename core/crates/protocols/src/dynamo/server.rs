@@ -37,7 +37,7 @@ pub struct Server {
     /// What it keeps on behalf of others.
     pub(super) hints: Vec<Hint>,
     /// What it coordinates.
-    pending: Vec<Pending>,
+    pub(super) pending: Vec<Pending>,
     /// Who did not answer in time, and has not been heard of since.
     silent: Vec<NodeId>,
     /// The last write of each client that it coordinated, and which that has become: who asks again,

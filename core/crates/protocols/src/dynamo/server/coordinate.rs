@@ -24,7 +24,7 @@ pub enum Kind {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pending {
     pub(in crate::dynamo) op: Op,
-    pub(super) id: RequestId,
+    pub(in crate::dynamo) id: RequestId,
     pub(in crate::dynamo) key: Text,
     pub(in crate::dynamo) kind: Kind,
     /// Its own answer, which waits for the disk.
@@ -36,7 +36,7 @@ pub struct Pending {
     /// For whom others stand in, and who.
     pub(in crate::dynamo) asked: Vec<(NodeId, NodeId)>,
     /// The client has been told.
-    pub(super) is_answered: bool,
+    pub(in crate::dynamo) is_answered: bool,
     /// Whoever is silent until then is stood in for, local µs.
     pub(super) silent_us: u64,
     /// It is forgotten then, local µs.
