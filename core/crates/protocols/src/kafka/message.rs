@@ -124,16 +124,16 @@ pub enum Message {
 message_kinds! {
     pub enum Kind {
         Alive = message("alive", Sign::Pulse, "heartbeat"),
-        Metadata = message("metadata", Sign::Grant, "who leads"),
-        AlterIsr = message("alter-isr", Sign::Ask, "in-sync replicas?"),
-        EpochRequest = message("epoch-request", Sign::Ask, "where does it end?"),
-        EpochEnd = message("epoch-end", Sign::Grant, "there"),
-        Fetch = message("fetch", Sign::Stored, "I have"),
-        Nothing = message("nothing", Sign::Pulse, "nothing new"),
-        Records = message("records", Sign::Carry, "entry"),
+        Metadata = message("metadata", Sign::Grant, "LeaderAndIsr"),
+        AlterIsr = message("alter-isr", Sign::Ask, "AlterIsr"),
+        EpochRequest = message("epoch-request", Sign::Ask, "OffsetsForLeaderEpoch"),
+        EpochEnd = message("epoch-end", Sign::Grant, "epoch end"),
+        Fetch = message("fetch", Sign::Stored, "Fetch"),
+        Nothing = message("nothing", Sign::Pulse, "no records"),
+        Records = message("records", Sign::Carry, "records"),
         Request = message("request", Sign::Request, "request"),
         Reply = message("reply", Sign::Reply, "reply"),
-        Redirect = message("redirect", Sign::Refuse, "refused"),
+        Redirect = message("redirect", Sign::Refuse, "redirect"),
     }
 }
 

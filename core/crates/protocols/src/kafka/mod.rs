@@ -8,6 +8,7 @@ mod check;
 mod controller;
 mod declare;
 mod message;
+mod picture;
 mod rules;
 #[cfg(test)]
 mod tests;
@@ -158,6 +159,18 @@ impl Protocol for Kafka {
             Node::Controller(controller) => controller.isr(),
             _ => Vec::new(),
         }
+    }
+
+    fn diagram(view: &WorldView<Kafka>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(view: &WorldView<Kafka>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn why_not(scene: &WorldView<Kafka>, question: Question) -> Vec<Reason> {
