@@ -123,18 +123,18 @@ pub enum Record {
 
 message_kinds! {
     pub enum Kind {
-        Prepare = message("prepare", Sign::Ask, "prepare?"),
-        Promise = message("promise", Sign::Grant, "promise"),
-        Accept = message("accept", Sign::Carry, "accept?"),
-        Accepted = message("accepted", Sign::Stored, "accepted"),
-        Nack = message("nack", Sign::Refuse, "refused"),
+        Prepare = message("prepare", Sign::Ask, "Prepare"),
+        Promise = message("promise", Sign::Grant, "Promise"),
+        Accept = message("accept", Sign::Carry, "Accept"),
+        Accepted = message("accepted", Sign::Stored, "Accepted"),
+        Nack = message("nack", Sign::Refuse, "Nack"),
         Heartbeat = message("heartbeat", Sign::Pulse, "heartbeat"),
         Beat = message("beat", Sign::Pulse, "heartbeat"),
-        Missing = message("missing", Sign::Ask, "missing?"),
-        Chosen = message("chosen", Sign::Carry, "chosen"),
+        Missing = message("missing", Sign::Ask, "catch-up"),
+        Chosen = message("chosen", Sign::Carry, "Chosen"),
         Request = message("request", Sign::Request, "request"),
         Reply = message("reply", Sign::Reply, "reply"),
-        Redirect = message("redirect", Sign::Refuse, "refused"),
+        Redirect = message("redirect", Sign::Refuse, "redirect"),
     }
 }
 

@@ -7,6 +7,7 @@ mod declare;
 mod explain;
 mod log;
 mod message;
+mod picture;
 mod random;
 mod rules;
 mod server;
@@ -160,6 +161,23 @@ impl Protocol for MultiPaxos {
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
+    }
+
+    fn diagram(view: &WorldView<MultiPaxos>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(
+        view: &WorldView<MultiPaxos>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn why_not(scene: &WorldView<MultiPaxos>, question: Question) -> Vec<Reason> {

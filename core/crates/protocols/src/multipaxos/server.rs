@@ -75,7 +75,7 @@ pub struct Server {
     pub(super) promise_write: WriteId,
     pub(super) log: Log,
     /// Until when it promises nothing to others, by the own clock, µs, and for whose ballot.
-    lease: (u64, Ballot),
+    pub(super) lease: (u64, Ballot),
     // Leader.
     pub(super) role: Role,
     /// The highest ballot that a refusal spoke of.
