@@ -85,18 +85,18 @@ pub enum Message {
 
 message_kinds! {
     pub enum Kind {
-        Append = message("append", Sign::Carry, "entry"),
-        Stored = message("stored", Sign::Stored, "on disk"),
+        Append = message("append", Sign::Carry, "Append"),
+        Stored = message("stored", Sign::Stored, "Ack"),
         Refused = message("refused", Sign::Refuse, "refused"),
-        Fenced = message("fenced", Sign::Refuse, "refused"),
+        Fenced = message("fenced", Sign::Refuse, "Fenced"),
         Heartbeat = message("heartbeat", Sign::Pulse, "heartbeat"),
         Beat = message("beat", Sign::Pulse, "heartbeat"),
-        Poll = message("poll", Sign::Ask, "what have you?"),
-        Status = message("status", Sign::Grant, "what it has"),
-        Appoint = message("appoint", Sign::Grant, "take over"),
+        Poll = message("poll", Sign::Ask, "Poll"),
+        Status = message("status", Sign::Grant, "log status"),
+        Appoint = message("appoint", Sign::Grant, "Take over"),
         Request = message("request", Sign::Request, "request"),
         Reply = message("reply", Sign::Reply, "reply"),
-        Redirect = message("redirect", Sign::Refuse, "refused"),
+        Redirect = message("redirect", Sign::Refuse, "redirect"),
     }
 }
 

@@ -7,6 +7,7 @@ mod check;
 mod declare;
 mod explain;
 mod message;
+mod picture;
 mod rules;
 mod server;
 #[cfg(test)]
@@ -112,6 +113,23 @@ impl Protocol for PrimaryBackup {
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
+    }
+
+    fn diagram(view: &WorldView<PrimaryBackup>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(
+        view: &WorldView<PrimaryBackup>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn why_not(scene: &WorldView<PrimaryBackup>, question: Question) -> Vec<Reason> {
