@@ -5,6 +5,8 @@ use super::declare::Event;
 use super::message::{Ballot, Kind, Message, Proposal};
 use super::{Attempt, Node, Paxos, Server};
 use crate::kit::*;
+use crate::scenario::ast::Adversary;
+use crate::world::Flight;
 use alloc::format;
 
 /// What a proposer is doing.
@@ -13,6 +15,8 @@ const PHASE: &str = "phase";
 const REPLY: &str = "reply";
 /// The latest Prepare of any proposer, noted under the first server.
 const LATEST: (&str, NodeId) = ("latest", NodeId(0));
+/// The oldest message that the scheduler holds back, noted under the first server.
+const HELD: (&str, NodeId) = ("held", NodeId(0));
 
 fn server<'a>(view: &'a WorldView<Paxos>, id: NodeId) -> Option<&'a Server> {
     match view.process(id)? {
@@ -51,6 +55,8 @@ pub(super) fn observe(
     events: &[TraceEvent],
     history: &mut History,
 ) {
+    let held = if has_adversary(view) { held_messages(view) } else { Vec::new() };
+    history.state(HELD.0, HELD.1, held.into_iter().next().map(|(_, chip)| chip));
     let Some(server) = server(view, id) else { return history.state(PHASE, id, None) };
     let was_preparing = history.last_state(PHASE, id).is_some_and(|it| it.fill == Fill::Outlined);
     for event in events {
@@ -140,20 +146,83 @@ fn replies(view: &WorldView<Paxos>, past: &Past) -> Table {
     Table::new(format!("Replies to {}", prepare.text), count).rows(replies.iter().map(row))
 }
 
+/// The messages that are due but that the adversarial scheduler does not deliver, oldest first.
+fn held_messages<'a>(view: &WorldView<'a, Paxos>) -> Vec<(&'a Flight, Chip)> {
+    let is_late = |flight: &Flight| flight.lost.is_none() && flight.until_us > flight.planned_us;
+    let late = view.flights().filter(|(flight, _)| is_late(flight));
+    let labelled = late.filter_map(|(flight, message)| {
+        let label = label(message)?;
+        Some((flight, Chip::pending(label.text).colour(label.colour)))
+    });
+    let mut held: Vec<_> = labelled.collect();
+    held.sort_by_key(|(flight, _)| flight.face.send);
+    held
+}
+
+fn has_adversary(view: &WorldView<Paxos>) -> bool {
+    view.kernel().adversary != Adversary::Off
+}
+
+/// What the scheduler holds back now, or else what it held back last.
+fn held_back(view: &WorldView<Paxos>, holds: &[Span]) -> Table {
+    let since =
+        |from_us: u64, to_us: u64| duration_text(to_us.saturating_sub(from_us) / 1_000 * 1_000);
+    let row = |(flight, chip): (&Flight, Chip)| {
+        Row::new(format!("{} → {}", view.name(flight.from), view.name(flight.to)))
+            .cell(chip)
+            .note(format!("held for {}", since(flight.planned_us, view.now_us())))
+            .highlight_if(true)
+    };
+    let mut rows: Vec<Row> = held_messages(view).into_iter().map(row).collect();
+    if rows.is_empty()
+        && let Some(Span { from_us, to_us: Some(to_us), chip, .. }) = holds.last()
+    {
+        let note = format!("released after {}", since(*from_us, *to_us));
+        rows.push(Row::new("Last held").cell(chip.clone()).note(note));
+    }
+    Table::new("Scheduler", "holds back messages that would choose a value")
+        .rows(rows)
+        .placeholder("It has not held back a message yet.")
+}
+
 pub(super) fn diagram(view: &WorldView<Paxos>, past: &Past) -> Diagram {
     let lane = |id| Lane::of(view, id).spans(past.spans(PHASE, id));
+    let holds = has_adversary(view).then(|| past.spans(HELD.0, HELD.1));
     Diagram::new(Arrangement::Ring)
         .link(view.servers(), view.servers())
         .looks(view.servers().filter_map(|id| look(view, id)))
         .panel(acceptors(view))
-        .panel(replies(view, past))
+        .panel(holds.as_ref().map_or_else(|| replies(view, past), |holds| held_back(view, holds)))
         .panel(
             Lanes::new("Ballots", "phase 1, then phase 2; colour is the ballot")
-                .lanes(view.servers().map(lane)),
+                .lanes(view.servers().map(lane))
+                .lanes(holds.map(|holds| Lane::new("held").spans(holds))),
         )
         .legend([
             Chip::held("accepted, or proposed"),
             Chip::settled("chosen: accepted by a majority"),
+            Chip::pending("held back"),
         ])
         .window(40)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::common::picture_testing::{diagram_at, rows};
+
+    #[test]
+    fn a_proposer_hears_of_two_values_and_the_highest_ballot_wins() {
+        let diagram = diagram_at(include_str!("scenarios/chosen-again.hb"), 361);
+        let replies = rows(&diagram, "Replies");
+        assert!(replies.iter().any(|row| row.ends_with("Promise(1, X)")), "{replies:?}");
+        let winner = "Promise(2, Y) | ← the highest ballot wins";
+        assert!(replies.iter().any(|row| row.ends_with(winner)), "{replies:?}");
+    }
+
+    #[test]
+    fn the_scheduler_holds_back_the_accept_that_would_choose_a_value() {
+        let diagram = diagram_at(include_str!("scenarios/nobody-can-decide.hb"), 1_200);
+        let held = rows(&diagram, "Scheduler");
+        assert!(!held.is_empty() && held.iter().all(|row| row.contains("Accept(")), "{held:?}");
+    }
 }
