@@ -13,7 +13,7 @@ use crate::status::Status;
 use happens_before::declare::Declaration;
 use happens_before::export::{Wrong, played};
 use happens_before::run::{Outcome, Run, Verdict};
-use happens_before::scenario::Diagnostic;
+use happens_before::scenario::{Diagnostic, RunNote};
 use serde::Serialize;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -24,7 +24,8 @@ pub struct Arguments {
     /// Files and folders; hidden folders, node_modules and target are left out.
     #[arg(required = true)]
     paths: Vec<PathBuf>,
-    /// Write the digest of each run into the line "# digest:" of its text, where there is one.
+    /// Write the digest of each run into the line "# digest:" of its text, where there is one,
+    /// and pin each caption that has a comment "# run:".
     #[arg(long)]
     update: bool,
     /// As JSON.
@@ -171,6 +172,9 @@ fn test(found: &Found) -> Result {
             result.notes.extend(report.warnings.iter().map(|it| at(it.line, it.why.clone())));
             if !found.is_named {
                 pinned(&mut result, scenario, &report.digest, run.declaration());
+                if text == scenario.text {
+                    pinned_captions(&mut result, scenario, &run);
+                }
             }
             result.status = match report.status {
                 Status::Holds if !result.problems.is_empty() => Status::Violated,
@@ -197,6 +201,18 @@ fn pinned(result: &mut Result, scenario: &Expanded, digest: &str, declaration: &
         }
         let (old, new) = (pin.written.to_string(), pin::line(digest, declaration));
         result.pins.push(Renewal { line, old, new });
+    }
+}
+
+/// Notes the captions whose pins are missing or out of date.
+fn pinned_captions(result: &mut Result, scenario: &Expanded, run: &Run) {
+    for (number, note) in run.renewed_run_notes() {
+        let Origin { line, included: None } = scenario.origin(number) else { continue };
+        let statement = &run.scenario().statements[number as usize - 1];
+        let Some(old) = RunNote::written(statement) else { continue };
+        let what = "this caption is not pinned to its run; check that it is true, then --update";
+        result.notes.push(Problem { line, what: what.to_string() });
+        result.pins.push(Renewal { line, old: old.to_string(), new: note.to_string() });
     }
 }
 

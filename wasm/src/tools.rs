@@ -202,7 +202,7 @@ impl Engine {
     /// The text without a line.
     #[must_use]
     pub fn without_line(&self, line: u32) -> String {
-        remove_line(self.run.text(), line)
+        remove_line(&self.run.text_with_run_notes(), line)
     }
 
     /// One event back.
@@ -245,7 +245,7 @@ impl Engine {
     #[must_use]
     pub fn with_seed(&self, seed: &str) -> Option<String> {
         let seed = seed.parse().ok()?;
-        Some(set_seed(self.run.text(), self.run.scenario(), seed))
+        Some(set_seed(&self.run.text_with_run_notes(), self.run.scenario(), seed))
     }
 
     /// The text without a bug.
@@ -310,7 +310,7 @@ impl Engine {
     /// The text with this `chaos` line, or without any.
     #[must_use]
     pub fn with_chaos(&self, line: Option<String>) -> String {
-        set_chaos(self.run.text(), self.run.scenario(), line.as_deref()).0
+        set_chaos(&self.run.text_with_run_notes(), self.run.scenario(), line.as_deref()).0
     }
 
     /// The text with its `chaos` line written out.

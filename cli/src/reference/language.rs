@@ -6,16 +6,17 @@ use happens_before::faults::{FAULTS, Fault};
 use happens_before::scenario::reference::{
     ACTIONS, Limit, Meaning, PROPERTIES, SELECTORS, STATEMENTS, limits,
 };
-use happens_before::scenario::{CHAOS, NEVER_DRAWN};
+use happens_before::scenario::{CHAOS, NEVER_DRAWN, RUN_WORDS};
 use serde::Serialize;
 
 /// Names of the tables with their headings, in the order of the terminal.
-const TABLES: [(&str, &str); 8] = [
+const TABLES: [(&str, &str); 9] = [
     ("values", "Values"),
     ("statements", "Lines"),
     ("actions", "Actions"),
     ("selectors", "Words for nodes"),
     ("events", "Events of every protocol"),
+    ("runs", "Which runs a caption is for"),
     ("properties", "What can be demanded"),
     ("chaos", "Kinds of chaos"),
     ("faults", "What the faults model"),
@@ -78,6 +79,12 @@ pub fn named(name: &str) -> Option<String> {
         }
         "properties" => meanings("P", PROPERTIES),
         "events" => events(WORLD_EVENTS),
+        "runs" => table(
+            ["Comment", "The caption is true of"],
+            RUN_WORDS
+                .map(|(word, _, about)| [code(&format!("# run: {word}")), about.into()])
+                .into_iter(),
+        ),
         "chaos" => chaos(),
         "faults" => table(
             ["Fault", "What it models"],

@@ -2,6 +2,8 @@
 //! its captions claim. The files are in the protocols' folders.
 
 #[cfg(test)]
+mod caption_tests;
+#[cfg(test)]
 mod tests;
 
 use crate::declare::Declaration;

@@ -76,7 +76,12 @@ fn captions_fit_and_stories_are_short() {
     for entry in CATALOGUE {
         let run = play(entry);
         let mut last_us = 0;
-        for beat in run.beats().0 {
+        let fixed = caption_tests::fixed(entry.text);
+        let mut after_fix = Run::new(&fixed).expect(entry.name);
+        if fixed != entry.text {
+            after_fix.finish();
+        }
+        for beat in run.beats().0.into_iter().chain(after_fix.beats().0) {
             let Beat { text, under, .. } = &beat;
             assert!(text.chars().count() <= CAPTION_MOST, "{}: {text}", entry.name);
             assert!(lines(text) <= 2, "{}: {text}", entry.name);

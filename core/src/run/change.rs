@@ -115,10 +115,14 @@ impl Run {
     }
 
     /// The text with this bug switched off. It is played, and what it expects in vain now, the bug's
-    /// violation for example, becomes comments.
+    /// violation for example, becomes comments. Captions that were written for the bug are no longer
+    /// shown.
     pub fn without_bug(&self, bug: &str) -> String {
-        let text = remove_bug(&self.text, &self.scenario, bug);
-        if text == self.text || self.judge.is_empty() {
+        if !self.scenario.bugs().iter().any(|known| known == bug) {
+            return self.text.clone();
+        }
+        let text = remove_bug(&self.text_with_run_notes(), &self.scenario, bug);
+        if self.judge.is_empty() {
             return text;
         }
         let verdicts =

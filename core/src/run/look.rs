@@ -260,12 +260,14 @@ impl Run {
         self.world.members.history().iter().map(view).collect()
     }
 
-    /// Captions spoken up to the cursor, and how many the text has.
+    /// Captions spoken up to the cursor, and how many the scenario has for this run.
     pub fn beats(&self) -> (Vec<super::Beat>, usize) {
-        (self.story.beats(self.world.kernel.events, self.now_us), self.story.total())
+        let spoken = self.story.beats(self.world.kernel.events, self.now_us);
+        let total = self.story.total(&spoken, self.now_us);
+        (spoken, total)
     }
 
-    /// Captions of the text that have not been spoken by the head: their lines.
+    /// The lines of captions for this run that have not fallen due by the head.
     pub fn unspoken(&self) -> Vec<u32> {
         self.story.unspoken(self.head_us).collect()
     }

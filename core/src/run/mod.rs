@@ -23,6 +23,7 @@ mod look;
 mod menus;
 #[cfg(test)]
 mod papers;
+mod pins;
 mod stall;
 mod story;
 mod tell;
@@ -422,15 +423,21 @@ impl Run {
     }
 
     /// Does something 1 µs after the cursor, by writing a line. What was known of the future
-    /// is gone; later lines stay.
+    /// is gone; later lines stay. Captions without a `# run:` note get one, see
+    /// [`text_with_run_notes`](Run::text_with_run_notes).
     ///
     /// # Errors
     /// What is wrong with the action or with the text that it would make, or why it cannot be done
     /// now: `crash leader` needs a leader. The run then stays as it is. Asking for what is already
     /// so, such as `heal` with nothing cut, is not an error.
     pub fn act(&mut self, action: &str) -> Result<Edit, Vec<Diagnostic>> {
-        let (edit, parsed) = self.written(action)?;
+        let (mut edit, parsed) = self.written(action)?;
         self.check_feasible(action, &parsed, &edit)?;
+        if !matches!(parsed, Action::Say(_)) {
+            // Notes are comments, so the lines and their numbers are the same.
+            let noted = self.text_with_run_notes();
+            edit.replaced = insert_action(&noted, &self.scenario, edit.at, &parsed).0;
+        }
         self.edit(&edit.replaced)?;
         Ok(edit)
     }

@@ -1,6 +1,7 @@
 //! What the text says while it is played: captions tied to events, and what became of each
 //! line. Reads the trace once, as it grows; never decides anything.
 
+use super::pins::{Checksums, Validity};
 use crate::declare::{Declaration, Field};
 use crate::faults;
 use crate::process::NodeId;
@@ -18,7 +19,7 @@ use alloc::vec::Vec;
 pub struct Beat {
     /// When, virtual µs.
     pub time: u64,
-    /// Its line in the text.
+    /// Its line in the text; 0 for the notice that the run has been edited.
     pub line: u32,
     /// The caption.
     pub text: String,
@@ -102,10 +103,38 @@ struct Saying {
     again: bool,
     by_us: u64,
     caption: Caption,
-    spoken: bool,
+    validity: Validity,
+    /// The first event that it fell due on, as (number, µs), whether or not it was shown.
+    first: Option<(u32, u64)>,
 }
 
 impl Saying {
+    /// Whether it is true if it falls due at this time.
+    fn holds(&self, time_us: u64, is_healthy: bool) -> bool {
+        match &self.validity {
+            Validity::During(times) => times.contains(&time_us),
+            Validity::WhileHealthy => is_healthy,
+            _ => false,
+        }
+    }
+
+    /// From when on it cannot be shown, µs.
+    fn until_us(&self) -> u64 {
+        match &self.validity {
+            Validity::During(times) => times.end,
+            Validity::WhileHealthy => u64::MAX,
+            _ => 0,
+        }
+    }
+
+    /// When it first falls due, µs, as far as that is known.
+    fn first_us(&self) -> Option<u64> {
+        match self.trigger {
+            Trigger::At(time_us) => Some(time_us),
+            Trigger::On(..) => self.first.map(|(_, time_us)| time_us),
+        }
+    }
+
     /// What it says, its place-holders filled by `fill`.
     fn beat(&self, time: u64, event: u32, fill: impl Fn(&str) -> String) -> Beat {
         let Caption { text, under, question, bears_out } = &self.caption;
@@ -149,12 +178,15 @@ pub struct Story {
     faces: Vec<u32>,
     troubles: Vec<u32>,
     scanned: u32,
+    /// The first violation or disk fault, as (event, µs).
+    unhealthy: Option<(u32, u64)>,
 }
 
 impl Story {
     /// Of a text, nothing seen yet.
     pub fn new(scenario: &Scenario, declaration: &Declaration, world: &World) -> Story {
         let mut sayings = Vec::new();
+        let mut checksums = None;
         for (place, statement) in scenario.statements.iter().enumerate() {
             let line = place as u32 + 1;
             let (trigger, again, by_us, action) = match &statement.kind {
@@ -167,13 +199,16 @@ impl Story {
                 _ => continue,
             };
             let Action::Say(caption) = action else { continue };
+            let checksums =
+                checksums.get_or_insert_with(|| Checksums::new(scenario, world.script()));
             sayings.push(Saying {
                 line,
                 trigger,
                 again,
                 by_us: by_us.unwrap_or(u64::MAX),
                 caption: caption.clone(),
-                spoken: false,
+                validity: checksums.validity(statement),
+                first: None,
             });
         }
         Story {
@@ -183,6 +218,7 @@ impl Story {
             faces: Vec::new(),
             troubles: Vec::new(),
             scanned: 0,
+            unhealthy: None,
         }
     }
 
@@ -194,18 +230,28 @@ impl Story {
             self.scanned += 1;
             self.note(id, event);
             let Some(raised) = raised_of(event) else { continue };
+            // A caption for this one event replaces the `again` captions just above it.
+            let mut kept = self.beats.len();
             for saying in &mut self.sayings {
                 let Trigger::On(wanted, of) = saying.trigger else { continue };
                 let due = wanted == raised
                     && of.is_none_or(|of| of == event.node)
                     && event.time_us <= saying.by_us
-                    && (saying.again || !saying.spoken)
+                    && (saying.again || saying.first.is_none())
                     && self.beats.len() < SPOKEN_MOST;
-                if due {
-                    saying.spoken = true;
-                    let fill = |text: &str| fill(text, event, names, world);
-                    self.beats.push(saying.beat(event.time_us, id, fill));
+                if !due {
+                    continue;
                 }
+                saying.first.get_or_insert((id, event.time_us));
+                if !saying.holds(event.time_us, self.unhealthy.is_none()) {
+                    continue;
+                }
+                if !saying.again {
+                    self.beats.truncate(kept);
+                    kept += 1;
+                }
+                let fill = |text: &str| fill(text, event, names, world);
+                self.beats.push(saying.beat(event.time_us, id, fill));
             }
         }
     }
@@ -213,6 +259,9 @@ impl Story {
     fn note(&mut self, id: u32, event: &Event) {
         if is_trouble(event.what) {
             self.troubles.push(id);
+        }
+        if matches!(event.what, What::Violated | What::Wipe | What::Disk) {
+            self.unhealthy.get_or_insert((id, event.time_us));
         }
         match event.what {
             What::Face => self.faces.push(id),
@@ -259,25 +308,83 @@ impl Story {
         for saying in &self.sayings {
             if let Trigger::At(time) = saying.trigger
                 && time <= now_us
+                && saying.holds(time, self.is_healthy(events, time))
             {
                 beats.push(saying.beat(time, 0, str::to_string));
             }
         }
         beats.sort_by_key(|beat| (beat.time, beat.line));
+        if let Some((place, notice)) = self.edit_notice(&beats, now_us) {
+            beats.insert(place, notice);
+        }
         beats
     }
 
-    /// How many captions the text has.
-    pub fn total(&self) -> usize {
-        self.sayings.len()
+    /// Where an edited run leaves its captions behind, the last of them must not stay up. Gives the
+    /// notice that replaces it, and its place among the captions.
+    fn edit_notice(&self, beats: &[Beat], now_us: u64) -> Option<(usize, Beat)> {
+        let ends = self.sayings.iter().map(Saying::until_us);
+        let time = ends.filter(|&until_us| until_us < u64::MAX).max()?;
+        let place = beats.partition_point(|beat| beat.time <= time);
+        let last = self.saying(beats[..place].last()?.line)?;
+        let notice = || Beat {
+            time,
+            line: 0,
+            text: "This run has been edited.".into(),
+            under: "Captions that may no longer be true are hidden.".into(),
+            event: 0,
+            question: String::new(),
+            answers: Vec::new(),
+            bears_out: String::new(),
+        };
+        (time <= now_us && last.until_us() <= time).then(|| (place, notice()))
     }
 
-    /// Lines of captions that have not been spoken.
+    fn saying(&self, line: u32) -> Option<&Saying> {
+        let place = self.sayings.binary_search_by_key(&line, |saying| saying.line).ok()?;
+        Some(&self.sayings[place])
+    }
+
+    fn is_healthy(&self, events: u32, time_us: u64) -> bool {
+        self.unhealthy.is_none_or(|(event, from_us)| event >= events || time_us < from_us)
+    }
+
+    /// How many captions have been spoken or may still be.
+    pub fn total(&self, spoken: &[Beat], now_us: u64) -> usize {
+        let counts = |saying: &&Saying| {
+            now_us < saying.until_us() || spoken.iter().any(|beat| beat.line == saying.line)
+        };
+        self.sayings.iter().filter(counts).count()
+    }
+
+    /// Lines of captions for this run that have not fallen due.
     pub fn unspoken(&self, now_us: u64) -> impl Iterator<Item = u32> {
-        self.sayings.iter().filter_map(move |saying| match saying.trigger {
-            Trigger::At(time_us) => (time_us > now_us).then_some(saying.line),
-            Trigger::On(..) => (!saying.spoken).then_some(saying.line),
-        })
+        let is_late = move |it: &&Saying| it.first_us().is_none_or(|time_us| time_us > now_us);
+        self.sayings.iter().filter(|it| it.until_us() > 0).filter(is_late).map(|it| it.line)
+    }
+
+    /// Lines of captions that are hidden because the scenario is not the one they are pinned to.
+    pub(super) fn hidden(&self, events: u32, now_us: u64) -> impl Iterator<Item = u32> {
+        let is_hidden = move |saying: &&Saying| match &saying.validity {
+            Validity::OtherRun => true,
+            Validity::During(times) => {
+                let is_past = saying.first.is_none_or(|(event, _)| event < events);
+                let due_us = saying.first_us().filter(|&time_us| is_past && time_us <= now_us);
+                due_us.is_some_and(|time_us| !times.contains(&time_us))
+            }
+            _ => false,
+        };
+        self.sayings.iter().filter(is_hidden).map(|saying| saying.line)
+    }
+
+    /// Whether a caption is still waiting for its event.
+    pub(super) fn awaits_an_event(&self) -> bool {
+        self.sayings.iter().any(|saying| saying.first_us().is_none())
+    }
+
+    /// When each caption first falls due, shown or not, as (line, µs).
+    pub(super) fn first_times(&self) -> impl Iterator<Item = (u32, u64)> {
+        self.sayings.iter().filter_map(|saying| Some((saying.line, saying.first_us()?)))
     }
 
     fn find_done(&self, class: LineClass, rank: u32, events: u32) -> Option<&Done> {
@@ -338,6 +445,14 @@ impl Story {
                     view.state = LineState::Standing;
                 }
                 _ => {}
+            }
+            let other_run = match self.saying(line).map(|saying| &saying.validity) {
+                Some(Validity::OnlyBuggy) => Some("only with the bug"),
+                Some(Validity::OnlyFixed) => Some("after the fix"),
+                _ => None,
+            };
+            if let Some(reason) = other_run {
+                (view.state, view.at, view.reason) = (LineState::Skipped, None, reason.into());
             }
             if let Some(done) = done {
                 let resolved: Vec<&str> =

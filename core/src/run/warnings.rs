@@ -1,11 +1,11 @@
 //! Lines that are valid but do not do what they say: commands that a node ignores, parameters that
-//! the protocol overrules, chaos that draws nothing, and incomplete operations.
+//! the protocol overrules, chaos that draws nothing, incomplete operations, and hidden captions.
 
 use super::Run;
 use crate::declare::Unit;
 use crate::faults::{self, FAULTS};
 use crate::scenario::ast::{Action, Chaos, ChaosKind, Kind, Name, OperationCall, Property, Value};
-use crate::scenario::{CHAOS, split_parameter};
+use crate::scenario::{CHAOS, RUN_WORDS, RunNote, split_parameter};
 use crate::world::{Command, LineClass, find};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -33,6 +33,14 @@ impl Run {
                 _ => None,
             };
             warnings.extend(why.map(|why| (line, why)));
+        }
+        let hidden = self.story.hidden(self.world.kernel.events, self.now_us);
+        warnings.extend(hidden.map(|line| (line, "written for another run".to_string())));
+        for (line, statement) in (1..).zip(&self.scenario.statements) {
+            if RunNote::written(statement).is_some() && RunNote::of(statement).is_none() {
+                let words = RUN_WORDS.map(|(word, ..)| word).join(", ");
+                warnings.push((line, format!("“run:” is ignored here; it needs one of {words}")));
+            }
         }
         warnings.sort_by_key(|(line, _)| *line);
         warnings

@@ -7,6 +7,7 @@ use super::cursor::{Cursor, Offer};
 use super::lex::{Lexed, Sort, Token, lex};
 use super::parse::{kind, kind_of};
 use super::print::Span;
+use super::run_note::{RUN_WORDS, word_being_typed};
 use super::words::{self, ACTIONS, CHAOS, Form, LINEARIZABLE, SELECTORS, STATEMENTS};
 use crate::declare::{Declaration, Parameter, Unit, WORLD_EVENTS};
 use alloc::format;
@@ -45,7 +46,9 @@ pub fn completions(text: &str, prefix: &str, protocols: &[&Declaration]) -> Comp
     let nothing = |from: usize| Completions { from: from as u32, words: Vec::new() };
     let length = prefix.chars().count();
     let Ok(Lexed { mut tokens, comment: None, end }) = lex(1, prefix) else {
-        return around.placeholders(prefix).unwrap_or_else(|| nothing(length));
+        return run_words(prefix)
+            .or_else(|| around.placeholders(prefix))
+            .unwrap_or_else(|| nothing(length));
     };
     let typed = |token: &Token| token.sort == Sort::Word && token.end() == prefix.len();
     let from = match tokens.pop_if(|last| typed(last)) {
@@ -64,6 +67,14 @@ pub fn completions(text: &str, prefix: &str, protocols: &[&Declaration]) -> Comp
         around.resolve(offer, &mut found.words);
     }
     found
+}
+
+/// After `# run:`, the kinds of run that a caption can be written for.
+fn run_words(prefix: &str) -> Option<Completions> {
+    let from = prefix.chars().count() - word_being_typed(prefix)?.chars().count();
+    let words =
+        RUN_WORDS.map(|(word, _, about)| Completion { word: word.into(), about: about.into() });
+    Some(Completions { from: from as u32, words: words.into() })
 }
 
 /// What the rest of a text says that matters for one of its lines.

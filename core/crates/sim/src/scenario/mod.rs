@@ -20,6 +20,7 @@ mod random;
 mod read;
 pub mod reference;
 mod retime;
+mod run_note;
 #[cfg(test)]
 mod sample;
 mod switch;
@@ -44,5 +45,6 @@ pub use print::{Shift, Span};
 pub use quantity::span_us;
 pub use read::{ClientLine, split_parameter};
 pub use retime::{remove_line, set_time};
+pub use run_note::{RUN_WORDS, RunNote, Runs, is_caption};
 pub use switch::{Aside, Switched, switch};
 pub use words::{CHAOS, LINEARIZABLE, check_called, check_index, check_words, event, name};

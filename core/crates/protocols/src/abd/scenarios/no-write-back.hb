@@ -24,9 +24,12 @@ at 300ms c2 get x
 at 500ms c3 get x
 end 800ms
 
-when choose say "c1 writes x = 1. The network is slow: only n1 hears of it."
-when answer of c2 say "c2 asks n1 and n2, returns 1, and tells nobody."
-when answer of c3 say "c3 asks n2 and n3, later, and finds nothing written." "Had c2 told a majority what it returned, n2 would have known."
+when choose say "c1 writes x = 1. The network is slow: only n1 hears of it." # run: both 63df7f1b2d 56c82de054
+when answer of c2 say "c2 asks n1 and n2, returns 1, and tells nobody." # run: buggy 63df737332
+when answer of c3 say "c3 asks n2 and n3, later, and finds nothing written." "Had c2 told a majority what it returned, n2 would have known." # run: buggy 63df763df7
+when write-back of c2 say "c2 reads x = 1, and first writes that value back to a majority." # run: fixed 56c8289c90
+when answer of c2 say "Only now does c2 return {value}." "Every later read will meet a node that has this value." # run: fixed 56c8289c90
+when answer of c3 say "c3 asks n2 and n3, and also reads {value}." "The write-back put the value on n2, so a later read cannot go back in time." # run: fixed 56c8256c82
 
 expect answered 2
 expect violated answered is on a majority of disks

@@ -19,11 +19,11 @@ at 1s heal
 at 1500ms c1 get x
 end 2s
 
-when leader of n1 say "{node} is the primary. A write is done when every backup has it." "That is the mode sync. Every backup, but for those that n1 takes for dead."
-when cut say "The line between the two is cut. Each hears nothing of the other."
-when exclude of n1 say "n1 takes n2 for dead and goes on alone, acknowledging c1's write." "It has to: else one dead backup would stop all writes."
-when leader of n2 say "n2 takes n1 for dead and takes over. It has never seen that write." "Sync keeps its promise as long as whoever is taken for dead is dead."
-when truncate of n1 say "The line is back. n1 is told of epoch {term}; its entry is removed."
+when leader of n1 say "{node} is the primary. A write is done when every backup has it." "That is the mode sync. Every backup, but for those that n1 takes for dead." # run: this 329a4782bf
+when cut say "The line between the two is cut. Each hears nothing of the other." # run: this 329a43832a
+when exclude of n1 say "n1 takes n2 for dead and goes on alone, acknowledging c1's write." "It has to: else one dead backup would stop all writes." # run: this 329a4b9ec0
+when leader of n2 say "n2 takes n1 for dead and takes over. It has never seen that write." "Sync keeps its promise as long as whoever is taken for dead is dead." # run: this 329a4b9ec0
+when truncate of n1 say "The line is back. n1 is told of epoch {term}; its entry is removed." # run: this 329a4329a4
 
 expect answered 1 at 900ms
 expect leader n2 at 900ms

@@ -21,11 +21,11 @@ at 1500ms c1 get x
 end 2s
 
 
-when leader of n1 say "{node} is the primary. A write is done when every backup has it." "Every backup, dead or alive: exclude is off."
-when cut say "The line between the two is cut. Each hears nothing of the other."
-when leader of n2 say "n2 takes n1 for dead and takes over. Neither can act." "Each needs the other's disk for every write. c1 waits."
-when heal say "The line is back." "n1 hears of a later epoch and steps down; c1 asks n2."
-when answer of c1 say "c1's write is done, once and for all." "Nothing was lost. The price: with one server of two away, nobody could write."
+when leader of n1 say "{node} is the primary. A write is done when every backup has it." "Every backup, dead or alive: exclude is off." # run: this 576def035d
+when cut say "The line between the two is cut. Each hears nothing of the other." # run: this 576dee0ff7
+when leader of n2 say "n2 takes n1 for dead and takes over. Neither can act." "Each needs the other's disk for every write. c1 waits." # run: this 576de9b45e
+when heal say "The line is back." "n1 hears of a later epoch and steps down; c1 asks n2." # run: this 576de81cbd
+when answer of c1 say "c1's write is done, once and for all." "Nothing was lost. The price: with one server of two away, nobody could write." # run: this 576de81cbd
 
 expect answered 0 at 1s
 expect n1 state primary at 900ms

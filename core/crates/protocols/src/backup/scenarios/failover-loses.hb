@@ -21,12 +21,12 @@ at 1400ms restart n1
 at 2s c1 get x
 end 2500ms
 
-when leader of n1 say "{node} is the primary. A write is done when its own disk has it." "That is the mode async: the backups get a copy, and nobody waits for it."
-when append of n1 say "{node} takes the write. Both copies get lost on the way." "It would send them again, after two heartbeats without an answer."
-when answer of c1 say "c1 is told that its write is done."
-when crash say "{node} loses power. To the others it is silence." "When their patience runs out they ask each other who has the most."
-when leader of n2 say "{node} takes over, in epoch {term}. Its log is empty." "Nobody who is up has ever seen the write."
-when truncate of n1 say "{node} is back. Its entry is of an epoch that is over: it is removed." "It was acknowledged, it was on a disk, and now it is gone."
+when leader of n1 say "{node} is the primary. A write is done when its own disk has it." "That is the mode async: the backups get a copy, and nobody waits for it." # run: this 373bd4536d
+when append of n1 say "{node} takes the write. Both copies get lost on the way." "It would send them again, after two heartbeats without an answer." # run: this 373bdfa268
+when answer of c1 say "c1 is told that its write is done." # run: this 373bdfa268
+when crash say "{node} loses power. To the others it is silence." "When their patience runs out they ask each other who has the most." # run: this 373bd0ca18
+when leader of n2 say "{node} takes over, in epoch {term}. Its log is empty." "Nobody who is up has ever seen the write." # run: this 373bd0ca18
+when truncate of n1 say "{node} is back. Its entry is of an epoch that is over: it is removed." "It was acknowledged, it was on a disk, and now it is gone." # run: this 373bd373bd
 
 expect answered 1 at 390ms
 expect n1 log 1 at 390ms

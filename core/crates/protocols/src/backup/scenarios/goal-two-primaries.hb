@@ -14,7 +14,7 @@ set epochs off
 client c1 at n1 every 200ms put x
 client c2 at n2 every 200ms put y
 
-at 300ms say "n1 is the primary. n2 takes over when it hears nothing any more." "That is all that keeps them apart. Make two primaries, and lose a write that a client was told of."
+at 300ms say "n1 is the primary. n2 takes over when it hears nothing any more." "That is all that keeps them apart. Make two primaries, and lose a write that a client was told of." # run: similar 6c37372df4
 end 4s
 
 goal "Make two primaries" violated one primary at a time

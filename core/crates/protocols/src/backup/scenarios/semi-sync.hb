@@ -27,14 +27,14 @@ at 2700ms restart n1
 at 3300ms c1 get x
 end 3700ms
 
-when leader of n1 say "{node} is the primary. A write is done when one backup has it." "That is the mode semi-sync. n3 does not get the write; n2 does."
-when answer of c1 say "c1's write is done: it is on two disks of three."
-when crash say "n1 loses power. n3 is the first to lose patience." "It has missed the write. May it take over?"
-when leader of n2 say "n3 asked around: n2 has more. So n2 takes over, with the write." "One failure, and nothing is lost."
-when restart say "n1 is back as a backup. Next, c1 writes x = 2; n3 misses that, too."
-when crash of n2 say "Now n1 and n2 lose power, the two that have it."
-when leader of n3 say "Nobody is left who has more. {node} takes over without the write." "It had waited for one backup: enough for one failure, not for two."
-at 3690ms say "c1 reads x: 1." "To ask for more backups, set acks 2."
+when leader of n1 say "{node} is the primary. A write is done when one backup has it." "That is the mode semi-sync. n3 does not get the write; n2 does." # run: this 1320412f6c
+when answer of c1 say "c1's write is done: it is on two disks of three." # run: this 13204abd02
+when crash say "n1 loses power. n3 is the first to lose patience." "It has missed the write. May it take over?" # run: this 1320430995
+when leader of n2 say "n3 asked around: n2 has more. So n2 takes over, with the write." "One failure, and nothing is lost." # run: this 13204a0f4b
+when restart say "n1 is back as a backup. Next, c1 writes x = 2; n3 misses that, too." # run: this 13204ee3eb
+when crash of n2 say "Now n1 and n2 lose power, the two that have it." # run: this 1320447860
+when leader of n3 say "Nobody is left who has more. {node} takes over without the write." "It had waited for one backup: enough for one failure, not for two." # run: this 1320447860
+at 3690ms say "c1 reads x: 1." "To ask for more backups, set acks 2." # run: this 1320413204
 
 expect answered 1 at 419ms
 expect n3 commit 0 at 429ms

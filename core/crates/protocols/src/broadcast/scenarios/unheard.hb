@@ -17,7 +17,10 @@ at 100ms c1 post red
 at 100ms c2 post blue
 end 500ms
 
-when deliver of n2 say "c2 says blue. n2 delivers it: the earliest message that it knows." "It knows nothing of red, which is earlier. It should wait for a later time from everybody."
-when deliver of n1 say "n1 delivers red first. Now the two have different orders."
+when deliver of n2 say "c2 says blue. n2 delivers it: the earliest message that it knows." "It knows nothing of red, which is earlier. It should wait for a later time from everybody." # run: buggy db1fbdb1fb
+when deliver of n1 say "n1 delivers red first. Now the two have different orders." # run: buggy db1fbdb1fb
+when wait of n2 say "n2 has the message blue, but does not deliver it yet." "An earlier message may still be in flight, so n2 waits for a later timestamp from every node." # run: fixed 108c2108c2
+when deliver of n2 say "n2 delivers red first, because red has the earlier timestamp." # run: fixed 108c2108c2
+when deliver of n1 say "n1 also delivers red first, so the two orders agree." # run: fixed 108c2108c2
 
 expect violated the same order everywhere

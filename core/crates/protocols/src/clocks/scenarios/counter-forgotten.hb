@@ -19,8 +19,9 @@ at 140ms kill n1
 at 160ms restart n1
 end 220ms
 
-when send say "n1 has counted to {index}, and n2 will know it." "Every number is on the disk before a message leaves with it."
-when kill say "n1's process dies."
-when restart say "It starts again, does not read its disk, and counts from 1." "What happens now has smaller numbers than what happened before."
+when send say "n1 has counted to {index}, and n2 will know it." "Every number is on the disk before a message leaves with it." # run: both ad78de6be9 cecf6e2eeb
+when kill say "n1's process dies." # run: both ad78dfb283 cecf6a6ffe
+when restart say "It starts again, does not read its disk, and counts from 1." "What happens now has smaller numbers than what happened before." # run: buggy ad78dad78d
+when restart say "n1 restarts and continues from the counter on its disk." "New events get larger timestamps than everything that happened before the restart." # run: fixed cecf6cecf6
 
 expect violated a cause has the smaller stamp

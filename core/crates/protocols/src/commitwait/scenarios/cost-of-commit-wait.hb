@@ -21,11 +21,11 @@ at 1ms c3 put x 3
 at 12ms c1 get x
 end 23ms
 
-when stamp say "Three writes at once, each above the one before: {index} µs, ..." "The disk has all three 0.1 ms later. That is not what they wait for."
-when commit say "{value} µs: twice the uncertainty, and one more." "From the latest that it may be to the moment when that is surely over: up 4 ms, and down 4 ms."
-when answer of c3 say "c3: {value}" "They waited side by side. The wait costs time, not throughput."
-when hold say "A read of the present, {index} µs, has to wait as well." "A write could still get an earlier timestamp. Better clocks make both quicker: 1 ms off is 2 ms to wait."
-when serve say "After {value} µs its timestamp is safe, and n1 answers."
+when stamp say "Three writes at once, each above the one before: {index} µs, ..." "The disk has all three 0.1 ms later. That is not what they wait for." # run: this dff383ba33
+when commit say "{value} µs: twice the uncertainty, and one more." "From the latest that it may be to the moment when that is surely over: up 4 ms, and down 4 ms." # run: this dff383ba33
+when answer of c3 say "c3: {value}" "They waited side by side. The wait costs time, not throughput." # run: this dff383ba33
+when hold say "A read of the present, {index} µs, has to wait as well." "A write could still get an earlier timestamp. Better clocks make both quicker: 1 ms off is 2 ms to wait." # run: this dff38dff38
+when serve say "After {value} µs its timestamp is safe, and n1 answers." # run: this dff38dff38
 
 expect c1 took 9.001ms at 11ms
 expect c2 took 9.002ms at 11ms

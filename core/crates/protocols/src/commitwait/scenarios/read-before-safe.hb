@@ -19,11 +19,13 @@ at 1ms c2 snapshot x y
 at 3ms c1 put x 1
 end 13ms
 
-when step say "c2's clock is 4 ms fast: as far as it may be."
-when choose of c2 say "c2 reads x and y as of {index} µs: the latest that it may be now."
-when serve of n1 say "n1 answers at once with what it has." "But the time that was asked for has not come. What will be written until then?"
-when answer of c2 say "c2: {value}"
-when stamp of n1 say "Now c1 writes x, and the write gets {index} µs. That is before 9000." "A read as of 9000 µs would find x now. What was at a time must not change; here it has."
+when step say "c2's clock is 4 ms fast: as far as it may be." # run: both 164afe5fad 296d007ec5
+when choose of c2 say "c2 reads x and y as of {index} µs: the latest that it may be now." # run: both 164af2349e 296d0912e6
+when serve of n1 say "n1 answers at once with what it has." "But the time that was asked for has not come. What will be written until then?" # run: buggy 164af2349e
+when answer of c2 say "c2: {value}" # run: buggy 164af2349e
+when stamp of n1 say "Now c1 writes x, and the write gets {index} µs. That is before 9000." "A read as of 9000 µs would find x now. What was at a time must not change; here it has." # run: buggy 164af164af
+when hold of n1 say "n1 holds the read, because a write could still get an earlier time." # run: fixed 296d0912e6
+when stamp of n1 say "c1's write gets timestamp {index} µs, before the time of the read." "n1 has not answered c2 yet, so the read can still include this write." # run: fixed 296d0296d0
 
 expect c2 took 1.000ms
 expect c2 x nothing

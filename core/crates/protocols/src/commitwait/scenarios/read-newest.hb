@@ -18,10 +18,12 @@ at 1ms c2 snapshot x y
 at 6ms c1 put x 1
 end 17ms
 
-when choose of c2 say "c2 reads x and y as of {index} µs."
-when stamp of n1 say "While it waits, c1 writes x with the timestamp {index} µs."
-when serve of n1 say "c2's time is over for sure. n1 answers with the newest that it has." "Each server answers when it can, and with what it happens to have by then: no two of the same moment."
-when answer of c2 say "c2: {value}" "That x is 5.5 ms younger than what was asked for, and not even done."
+when choose of c2 say "c2 reads x and y as of {index} µs." # run: both a44e83619e b983e8ca70
+when stamp of n1 say "While it waits, c1 writes x with the timestamp {index} µs." # run: both a44e8a44e8 b983eb983e
+when serve of n1 say "c2's time is over for sure. n1 answers with the newest that it has." "Each server answers when it can, and with what it happens to have by then: no two of the same moment." # run: buggy a44e8a44e8
+when answer of c2 say "c2: {value}" "That x is 5.5 ms younger than what was asked for, and not even done." # run: buggy a44e8a44e8
+when serve of n1 say "n1 answers with the version that was current at 5000 µs." "c1's write has a later timestamp, so this read ignores it." # run: fixed b983eb983e
+when answer of c2 say "c2 finds no value for x or y, which is correct for 5000 µs." # run: fixed b983eb983e
 
 expect c2 stamp 5.000ms
 expect c2 x 1

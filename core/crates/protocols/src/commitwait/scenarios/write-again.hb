@@ -22,11 +22,14 @@ at 9ms c2 put x 2
 at 26ms c3 get x
 end 36ms
 
-when stamp say "c1's write gets {index} µs."
-when lost say "The answer is lost. c1 waits; it asks again after 15 ms."
-when answer of c2 say "Meanwhile c2 writes x = 2: {value}." "c1 has asked again meanwhile. n1 could know the write by its number; it gives it a second timestamp."
-when answer of c1 say "c1: {value}"
-when answer of c3 say "c3: {value}" "c1 wrote once. c2's write lies between its two, and is gone."
+when stamp say "c1's write gets {index} µs." # run: both d2e58f2dd0 ac02627ce4
+when lost say "The answer is lost. c1 waits; it asks again after 15 ms." # run: both d2e58f1aee ac026158e0
+when answer of c2 say "Meanwhile c2 writes x = 2: {value}." "c1 has asked again meanwhile. n1 could know the write by its number; it gives it a second timestamp." # run: buggy d2e58f1aee
+when answer of c1 say "c1: {value}" # run: buggy d2e58f1aee
+when answer of c3 say "c3: {value}" "c1 wrote once. c2's write lies between its two, and is gone." # run: buggy d2e58d2e58
+when answer of c1 say "c1 retries, and n1 repeats its first answer." "n1 recognises the request by its number and does not apply it again." # run: fixed ac026158e0
+when answer of c2 say "c2's write of x = 2 finishes with a later timestamp." # run: fixed ac026158e0
+when answer of c3 say "c3 reads x = 2. The retry did not overwrite it." # run: fixed ac026ac026
 
 expect c2 stamp 13.500ms
 expect c1 stamp 20.500ms

@@ -18,12 +18,13 @@ at 500ms pause n3 for 400ms
 at 1500ms crash n2
 end 2800ms
 
-when pause say "{node} stands still: a long garbage collection, say."
-when suspect say "{node} suspects {to}, and says so. It does not say “dead” yet."
-when refute say "n3 wakes up and hears of it. It lives, it says, in incarnation {index}." "It suspected all the others, too, when it woke. They refute that in the same way."
-when alive say "{node} hears of incarnation {index}. The suspicion is over."
-when crash say "Now {node} loses power. It will be suspected, too, and will not answer."
-when dead say "Nobody has refuted that: {node} takes {to} off its list."
+when pause say "{node} stands still: a long garbage collection, say." # run: this ce922ff18b
+when suspect say "{node} suspects {to}, and says so. It does not say “dead” yet." # run: this ce922ff18b
+when resume say "n3 wakes up and suspects the others, having heard nothing from them." "They are alive, so this suspicion is wrong too. A timeout cannot tell slow from dead." # run: this ce922ff18b
+at 910ms say "n3 has heard that it is suspected, and answers with incarnation 2." "A higher incarnation number refutes a suspicion. The others refute n3's in the same way." # run: this ce922ff18b
+at 1010ms say "Everyone has heard of the new incarnations, and no suspicion is left." # run: this ce922ff18b
+when crash say "Now {node} loses power. It will be suspected, too, and will not answer." # run: this ce922ce922
+when dead say "Nobody has refuted that: {node} takes {to} off its list." # run: this ce922ce922
 
 expect n1 dead none at 1500ms
 expect n4 dead none at 1500ms

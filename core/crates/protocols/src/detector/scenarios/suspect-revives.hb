@@ -18,9 +18,10 @@ delay n2->n1 heartbeat #13 by 900ms
 at 500ms crash n3
 end 2500ms
 
-when crash say "{node} loses power, for good."
-when suspect say "{node} suspects {to}. Everybody's heartbeat says so for a while."
-when dead say "{node} takes {to} off its list. One of those heartbeats is still on its way."
-at 2200ms say "It came late, and put n3 back: suspected, but on the list again."
+when crash say "{node} loses power, for good." # run: both 4964749647 b5e9eb5e9e
+when suspect say "{node} suspects {to}. Everybody's heartbeat says so for a while." # run: both 4964749647 b5e9eb5e9e
+when dead say "{node} takes {to} off its list. One of those heartbeats is still on its way." # run: both 4964749647 b5e9eb5e9e
+at 2200ms say "It came late, and put n3 back: suspected, but on the list again." # run: buggy 4964749647
+at 2200ms say "The late heartbeat has arrived, and n3 is still dead." "An old suspicion cannot override the verdict that a member is dead." # run: fixed b5e9eb5e9e
 
 expect violated who is dead stays dead

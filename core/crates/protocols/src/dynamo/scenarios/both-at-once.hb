@@ -19,9 +19,10 @@ at 300ms c2 put cart eggs
 at 600ms c3 get cart
 end 900ms
 
-when written of n1 say "c1 has put milk into the cart. It is acknowledged."
-when put of n2 say "c2 puts eggs, without having read: it knows of no milk."
-when answer of c3 say "Eggs, and no milk. c1 was told that its write is safe." "A write may replace what its writer has seen. All else must stay beside it."
+when written of n1 say "c1 has put milk into the cart. It is acknowledged." # run: both 6c9c993713 4fece8b9d4
+when put of n2 say "c2 puts eggs, without having read: it knows of no milk." # run: both 6c9c918e04 4fece9fc4e
+when answer of c3 say "Eggs, and no milk. c1 was told that its write is safe." "A write may replace what its writer has seen. All else must stay beside it." # run: buggy 6c9c96c9c9
+when answer of c3 say "c3 reads both eggs and milk: the writes are kept as siblings." "Nothing is lost. Returning two values is not linearizable, which Dynamo does not promise." # run: fixed 4fece4fece
 
 expect n3 cart eggs
 expect violated acknowledged is not lost

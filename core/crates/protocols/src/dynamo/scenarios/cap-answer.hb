@@ -24,15 +24,15 @@ at 2600ms c1 get x
 at 2700ms c2 get x
 end 3s
 
-when partition say "The network is cut in two. c2 is left with n4 and n5." "x belongs to n1, n2 and n3. Two of them must store a write: W = 2."
-when written of n1 say "c1 writes 1: two of x's servers have it. Done."
-when hint say "c2 writes 2. x's servers are silent: {node} stands in for {to}." "A sloppy quorum: the first that answer. That is the A of CAP."
-when written of n4 say "n4 and n5 have 2, each on behalf of another. Done."
-when read of n1 say "c1 reads what it wrote: 1. But 2 was acknowledged before."
-when read of n4 say "c2 reads what it wrote: 2. Both sides answer." "No single copy could have given both answers."
-when heal say "The network is whole again. Who stood in hands over what it has."
-when delivered say "{node} has handed over to {to}, where 1 and 2 stand side by side." "Neither writer knew of the other: neither may be dropped. Siblings."
-at 2900ms say "Both clients now read 1 | 2." "What the two mean together, only the application can decide."
+when partition say "The network is cut in two. c2 is left with n4 and n5." "x belongs to n1, n2 and n3. Two of them must store a write: W = 2." # run: this c42e0075f3
+when written of n1 say "c1 writes 1: two of x's servers have it. Done." # run: this c42e08c8f3
+when hint say "c2 writes 2. x's servers are silent: {node} stands in for {to}." "A sloppy quorum: the first that answer. That is the A of CAP." # run: this c42e05f0dc
+when written of n4 say "n4 and n5 have 2, each on behalf of another. Done." # run: this c42e05f0dc
+when read of n1 say "c1 reads what it wrote: 1. But 2 was acknowledged before." # run: this c42e056123
+when read of n4 say "c2 reads what it wrote: 2. Both sides answer." "No single copy could have given both answers." # run: this c42e0c5810
+when heal say "The network is whole again. Who stood in hands over what it has." # run: this c42e0744ca
+when delivered say "{node} has handed over to {to}, where 1 and 2 stand side by side." "Neither writer knew of the other: neither may be dropped. Siblings." # run: this c42e0744ca
+at 2900ms say "Both clients now read 1 | 2." "What the two mean together, only the application can decide." # run: this c42e0c42e0
 
 expect c1 answer ok at 390ms
 expect c2 answer ok at 990ms

@@ -31,11 +31,11 @@ at 900ms deliver n1->n2 store #2
 at 900ms deliver n1->n3 store #2
 end 1200ms
 
-when put say "c1 writes x = 0. All three must store it: W = 3." "A read asks two: R = 2. Any two and any three of three have one in common."
-when written say "x = 0 is on three disks. Then c1 writes 1, and the network is slow."
-when read of n1 say "c2 reads. n1 has 1, n2 still has 0: the newer one counts." ask "c2 has its answer: 1. Can somebody who reads later still get 0?" "No: R + W > N" "Yes"
-when read of n3 say "c3 reads later. n3 and n2 both have 0." "It asked two of three, as it must. The write is on its way to both." bears out "Yes"
-when answer of c3 say "First 1, then 0: no single copy could have answered that." "Overlap makes a read see writes that are done. This one is not done yet."
+when put say "c1 writes x = 0. All three must store it: W = 3." "A read asks two: R = 2. Any two and any three of three have one in common." # run: this 6dfe2e0e26
+when written say "x = 0 is on three disks. Then c1 writes 1, and the network is slow." # run: this 6dfe2e0e26
+when read of n1 say "c2 reads. n1 has 1, n2 still has 0: the newer one counts." ask "c2 has its answer: 1. Can somebody who reads later still get 0?" "No: R + W > N" "Yes" # run: this 6dfe2f09d6
+when read of n3 say "c3 reads later. n3 and n2 both have 0." "It asked two of three, as it must. The write is on its way to both." bears out "Yes" # run: this 6dfe20cee9
+when answer of c3 say "First 1, then 0: no single copy could have answered that." "Overlap makes a read see writes that are done. This one is not done yet." # run: this 6dfe20cee9
 
 expect answered 1 at 400ms
 expect answered 3 at 890ms

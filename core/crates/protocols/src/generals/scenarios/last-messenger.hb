@@ -15,10 +15,10 @@ set dawn 600ms
 drop n2->n1 acknowledgement #2
 end 700ms
 
-when hear of n2 say "n1 has sent: attack at dawn. n2 hears it." "Who attacks alone is lost. n2 sends a messenger back: it knows."
-when hear of n1 say "n1 knows that n2 knows. Does n2 know that?" "So n1 acknowledges the acknowledgement; that is messenger 2."
-when lost say "n2 acknowledges that, too. This last messenger is caught." "n2 cannot tell: nobody would answer to the last one."
-when stay say "Dawn. {node} still waits for the last messenger: it stays." "One more acknowledgement only makes another messenger the last. Set as many as you like."
+when hear of n2 say "n1 has sent: attack at dawn. n2 hears it." "Who attacks alone is lost. n2 sends a messenger back: it knows." # run: this 000da000da
+when hear of n1 say "n1 knows that n2 knows. Does n2 know that?" "So n1 acknowledges the acknowledgement; that is messenger 2." # run: this 000da000da
+when lost say "n2 acknowledges that, too. This last messenger is caught." "n2 cannot tell: nobody would answer to the last one." # run: this 000da000da
+when stay say "Dawn. {node} still waits for the last messenger: it stays." "One more acknowledgement only makes another messenger the last. Set as many as you like." # run: this 000da000da
 
 expect n1 decision none at 590ms
 expect n2 sure yes at 590ms

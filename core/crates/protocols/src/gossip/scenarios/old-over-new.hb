@@ -18,9 +18,10 @@ at 30ms c1 tell x 1
 at 270ms c1 tell x 2
 end 900ms
 
-when tell say "{node} tells x = 1."
-at 280ms say "x becomes 2. A message that says 1 still hangs in the network."
-when learn of n2 say "{node} hears it from {from}."
-at 700ms say "The old message came last, and n2 took it: x went back to 1."
+when tell say "{node} tells x = 1." # run: both bc22604ef3 1e2a0d485d
+at 280ms say "x becomes 2. A message that says 1 still hangs in the network." # run: both bc226bc226 1e2a01e2a0
+when learn of n2 say "{node} hears it from {from}." # run: both bc22604ef3 1e2a0d485d
+at 700ms say "The old message came last, and n2 took it: x went back to 1." # run: buggy bc226bc226
+at 700ms say "The old message has arrived, and both nodes still have x = 2." "A node only accepts a value whose version is newer than its own." # run: fixed 1e2a01e2a0
 
 expect violated no node goes back

@@ -16,11 +16,11 @@ client c1 at n1
 at 30ms c1 tell x 1
 end 2s
 
-when tell say "One of a thousand knows. Each round it tells one other, at random."
-at 150ms say "Whoever knows tells one other in each round. So at first they double."
-at 850ms say "Eight rounds: fewer than 256 know, for some were told twice." ask "How many rounds will it take until all know?" "About 10" "About 14" "About 30"
-at 1150ms say "Three rounds on, most know. Now most who are told know it already."
-at 1450ms say "The last few take as long as the first hundreds." "Nobody has to know who they are. About log2 n + ln n rounds, 17 for a thousand." bears out "About 14"
+when tell say "One of a thousand knows. Each round it tells one other, at random." # run: this def8ddef8d
+at 150ms say "Whoever knows tells one other in each round. So at first they double." # run: this def8ddef8d
+at 850ms say "Eight rounds: fewer than 256 know, for some were told twice." ask "How many rounds will it take until all know?" "About 10" "About 14" "About 30" # run: this def8ddef8d
+at 1150ms say "Three rounds on, most know. Now most who are told know it already." # run: this def8ddef8d
+at 1450ms say "The last few take as long as the first hundreds." "Nobody has to know who they are. About log2 n + ln n rounds, 17 for a thousand." bears out "About 14" # run: this def8ddef8d
 
 expect committed 0 at 1400ms
 expect committed 1

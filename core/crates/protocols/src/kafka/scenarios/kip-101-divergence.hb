@@ -25,13 +25,17 @@ at 1900ms restart n2
 at 2300ms c2 append log d
 end 2700ms
 
-when leader of n2 say "n2 leads, n3 fetches. A record counts when it is in memory." "Disks follow later: so Kafka is run, and so it is fast."
-when disk of n3 say "n3's disk gets slow. Its memory is not."
-when crash say "Power fails at both. n2 has a and b on disk, n3 has only a."
-when leader of n3 say "n3 is back first, and leads epoch {term}. b is not in its log." "Two machines lost power at once: that b is lost then, Kafka allows."
-when append of n3 say "c takes the place that b had." "On n3, that is. n2 has b there still."
-when restart of n2 say "n2 is back. It cuts at its own high-water mark, which is behind b." "It keeps b, and asks n3 for what comes after its two entries."
-at 2550ms say "d follows c on n3, and b on n2. Nobody has noticed." "Who reads after the next failover reads another log. KIP-101 asks for epochs instead."
+when leader of n2 say "n2 leads, n3 fetches. A record counts when it is in memory." "Disks follow later: so Kafka is run, and so it is fast." # run: both a4aa0bd974 49ea36e170
+when disk of n3 say "n3's disk gets slow. Its memory is not." # run: both a4aa027f22 49ea343705
+when crash say "Power fails at both. n2 has a and b on disk, n3 has only a." # run: both a4aa0c5d61 49ea306c0d
+when leader of n3 say "n3 is back first, and leads epoch {term}. b is not in its log." "Two machines lost power at once: that b is lost then, Kafka allows." # run: buggy a4aa094e26
+when append of n3 say "c takes the place that b had." "On n3, that is. n2 has b there still." # run: buggy a4aa0fc038
+when restart of n2 say "n2 is back. It cuts at its own high-water mark, which is behind b." "It keeps b, and asks n3 for what comes after its two entries." # run: buggy a4aa097853
+at 2550ms say "d follows c on n3, and b on n2. Nobody has noticed." "Who reads after the next failover reads another log. KIP-101 asks for epochs instead." # run: buggy a4aa0a4aa0
+at 1270ms say "n3 restarts without b and asks n2 where its epoch ends." "n2 is down, so n3 gets no answer and takes no writes." # run: fixed 49ea356c02
+when restart of n2 say "n2 restarts with both a and b on its disk." # run: fixed 49ea3eabbc
+at 1970ms say "n2 leads epoch 4, and n3 aligns its log with n2's." # run: fixed 49ea3eabbc
+at 2550ms say "Both replicas hold a, b, c and d." "Leader epochs tell a follower exactly where its log stops matching the leader's." # run: fixed 49ea349ea3
 
 expect n2 log 1 1 at 1099ms
 expect n3 log 1 at 1300ms

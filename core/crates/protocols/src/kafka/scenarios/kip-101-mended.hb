@@ -21,13 +21,13 @@ at 1500ms c1 get log
 at 2100ms restart n2
 end 2600ms
 
-when leader of n2 say "n1 is the controller. It has named n2 the leader; n3 fetches from it." "A record is done when all in-sync replicas have it: then the high-water mark moves."
-when answer of c1 say "a is done. That the mark has moved, n3 hears one round trip later." "So a follower's high-water mark is always late."
+when leader of n2 say "n1 is the controller. It has named n2 the leader; n3 fetches from it." "A record is done when all in-sync replicas have it: then the high-water mark moves." # run: this e5ca32291e
+when answer of c1 say "a is done. That the mark has moved, n3 hears one round trip later." "So a follower's high-water mark is always late." # run: this e5ca3ec7bf
 
-when kill say "b is done: both have it on disk. But n3 has not heard so, and dies."
-when restart of n3 say "n3 is back. Where does its log have to end? It asks the leader." "Its last entry is of epoch 1: where does epoch 1 end? Until it knows, it removes nothing."
-when crash say "n2 loses power before it can answer. n3 keeps all that it has."
-when leader of n3 say "n3 leads epoch {term}, and it has b."
+when kill say "b is done: both have it on disk. But n3 has not heard so, and dies." # run: this e5ca355bb2
+when restart of n3 say "n3 is back. Where does its log have to end? It asks the leader." "Its last entry is of epoch 1: where does epoch 1 end? Until it knows, it removes nothing." # run: this e5ca36dce1
+when crash say "n2 loses power before it can answer. n3 keeps all that it has." # run: this e5ca32afe2
+when leader of n3 say "n3 leads epoch {term}, and it has b." # run: this e5ca32afe2
 
 expect n3 log 1 1 at 724ms
 expect n3 commit 1 at 724ms

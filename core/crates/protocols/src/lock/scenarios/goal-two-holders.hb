@@ -18,7 +18,8 @@ client c2 at n1
 at 10ms timeout n1
 at 200ms c1 edit file one
 at 900ms c2 edit file two
-at 250ms say "c1 gets the lock for 600 ms, writes, and gives it back. Then c2 does." "Nobody checks tokens. Make both rely on the lock at once, each by its own clock."
+at 250ms say "c1 gets the lock for 600 ms, writes, and gives it back. Then c2 does." "Nobody checks tokens. Make both rely on the lock at once, each by its own clock." # run: similar 5edd0a0670
+at 250ms say "c1 gets the lock for 600 ms, writes, and releases it. Then c2 does." "The store now checks fencing tokens. Try to make it lose an update." # run: fixed 398306f6dd
 end 4s
 
 goal "Both rely on the lock at the same instant" violated one holder at a time

@@ -22,9 +22,12 @@ at 200ms c1 edit file one
 at 300ms c2 edit file two
 end 2s
 
-when grant of n1 say "n1 gives the lock to c1, for 600 ms from now." "The answer is long under way."
-when hold of c1 say "Here it is. c1 counts 600 ms from now on." "n1 has been counting for 0.4 seconds."
-when expire say "For n1 the lease is over. For c1 it is not."
-when hold of c2 say "Two clients rely on one lock." "A lease counts from when it was asked for: that is before any answer."
+when grant of n1 say "n1 gives the lock to c1, for 600 ms from now." "The answer is long under way." # run: both a61b4a61b4 7a66e7a66e
+when hold of c1 say "Here it is. c1 counts 600 ms from now on." "n1 has been counting for 0.4 seconds." # run: buggy a61b4a61b4
+when expire say "For n1 the lease is over. For c1 it is not." # run: buggy a61b4a61b4
+when hold of c2 say "Two clients rely on one lock." "A lease counts from when it was asked for: that is before any answer." # run: buggy a61b4a61b4
+when hold of c1 say "The grant arrives, but most of the lease has already passed." "c1 counts the 600 ms from the moment it asked for the lock." # run: fixed 7a66e7a66e
+when expire say "The lease ends at n1. c1 has already stopped relying on it." # run: fixed 7a66e7a66e
+when hold of c2 say "c2 gets the lock and is its only holder." # run: fixed 7a66e7a66e
 
 expect violated one holder at a time

@@ -23,9 +23,12 @@ at 200ms c1 edit file one
 at 300ms c2 edit file two
 end 2s
 
-when drift say "c1's clock runs at half speed." "The text allows for it: of two clocks one may be twice as fast."
-when hold of c1 say "c1 counts 600 ms by its clock. For n1 that is more than a second."
-when expire say "n1's 600 ms are over. c1 has counted less than 400."
-when hold of c2 say "Two clients rely on one lock." "A holder has to stop earlier, by as much as the other clock may be faster."
+when drift say "c1's clock runs at half speed." "The text allows for it: of two clocks one may be twice as fast." # run: both 1253eb8cb4 209ded2e18
+when hold of c1 say "c1 counts 600 ms by its clock. For n1 that is more than a second." # run: buggy 1253e1253e
+when expire say "n1's 600 ms are over. c1 has counted less than 400." # run: buggy 1253e1253e
+when hold of c2 say "Two clients rely on one lock." "A holder has to stop earlier, by as much as the other clock may be faster." # run: buggy 1253e1253e
+when hold of c1 say "c1 gets a 600 ms lease, but relies on only 300 ms by its own clock." "The margin allows for n1's clock running twice as fast." # run: fixed 209de209de
+when expire say "The lease ends at n1. c1 has already stopped relying on it." # run: fixed 209de209de
+when hold of c2 say "c2 gets the lock and is its only holder." # run: fixed 209de209de
 
 expect violated one holder at a time

@@ -21,12 +21,15 @@ at 300ms c2 edit file two
 end 2s
 
 when check of c1: pause c1 for 900ms
-when hold of c1 say "c1 will be careful: before it writes, it looks at its lease."
-when pause of c1 say "c1 has looked: time is left. It is about to write, and stands still." "A pause asks nobody when it may come. It could be a page that has to be read from disk."
-when hold of c2 say "The lease has run out, and c2 has the lock."
-when answer of c2 say "c2's write is done. The file says: {value}."
-when resume of c1 say "c1 goes on where it was: the look is behind it." "No check at the client is late enough. It would have to be at the store."
-when answer of c1 say "And c2's line is gone. The file says: {value}."
+when hold of c1 say "c1 will be careful: before it writes, it looks at its lease." # run: both 6104061040 8f1ee8f1ee
+when pause of c1 say "c1 has looked: time is left. It is about to write, and stands still." "A pause asks nobody when it may come. It could be a page that has to be read from disk." # run: both 6104061040 8f1ee8f1ee
+when hold of c2 say "The lease has run out, and c2 has the lock." # run: both 6104061040 8f1ee8f1ee
+when answer of c2 say "c2's write is done. The file says: {value}." # run: both 6104061040 8f1ee8f1ee
+when resume of c1 say "c1 goes on where it was: the look is behind it." "No check at the client is late enough. It would have to be at the store." # run: buggy 6104061040
+when answer of c1 say "And c2's line is gone. The file says: {value}." # run: buggy 6104061040
+when resume of c1 say "c1 resumes and sends its write with the old token, 33." # run: fixed 8f1ee8f1ee
+when fence say "s1 has seen token 34, so it refuses the write." "The store checks the fencing token at the moment of writing, so no pause can defeat it." # run: fixed 8f1ee8f1ee
+when answer of c1 say "c1 takes the lock again and retries. The file says: {value}." # run: fixed 8f1ee8f1ee
 
 expect answered 2
 expect violated no older holder writes after a newer

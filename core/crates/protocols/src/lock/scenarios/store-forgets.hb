@@ -24,10 +24,13 @@ end 2s
 when work of c1: pause c1 for 900ms
 when answer of c2: kill s1
 when kill of s1: restart s1
-when hold of c1 say "c1 has token 33. It will stand still for longer than its lease."
-when kill say "c2 has written with token 34. s1's process dies, and is started again." "The file is on its disk. The highest token was only in its memory."
-when resume of c1 say "c1 wakes up and writes, with token 33."
-when answer of c1 say "s1 has forgotten that there was a 34. c2's line is gone." "What a store has seen is a promise. It has to survive a restart like the file itself."
+when hold of c1 say "c1 has token 33. It will stand still for longer than its lease." # run: both 0eb040eb04 144e8144e8
+when kill say "c2 has written with token 34. s1's process dies, and is started again." "The file is on its disk. The highest token was only in its memory." # run: buggy 0eb040eb04
+when resume of c1 say "c1 wakes up and writes, with token 33." # run: both 0eb040eb04 144e8144e8
+when answer of c1 say "s1 has forgotten that there was a 34. c2's line is gone." "What a store has seen is a promise. It has to survive a restart like the file itself." # run: buggy 0eb040eb04
+when kill say "c2 has written with token 34. Then s1 dies and restarts." "The highest token is on its disk, together with the file." # run: fixed 144e8144e8
+when fence say "s1 still knows about token 34, so it refuses c1's write." # run: fixed 144e8144e8
+when answer of c1 say "c1 takes the lock again and retries. The file says: {value}." # run: fixed 144e8144e8
 
 expect answered 2
 expect violated no older holder writes after a newer

@@ -21,10 +21,10 @@ at 2ms c3 get x
 at 3ms c3 put x 3
 end 5ms
 
-when request of c1 say "c1 and c2 write x at the same time, at different replicas." "Neither knows of the other: whichever were kept, the other would be lost."
-when beside of n2 say "n2 has both writes. Neither has seen the other: both stay." "Siblings. By version vectors, not by any clock."
-when answer of c3 say "c3 reads both: {value}. What they mean together only c3 can decide."
-when write of n2 say "It writes 3, knowing both. That replaces them everywhere."
+when request of c1 say "c1 and c2 write x at the same time, at different replicas." "Neither knows of the other: whichever were kept, the other would be lost." # run: this 31ef200bf8
+when beside of n2 say "n2 has both writes. Neither has seen the other: both stay." "Siblings. By version vectors, not by any clock." # run: this 31ef200bf8
+when answer of c3 say "c3 reads both: {value}. What they mean together only c3 can decide." # run: this 31ef2e4ca4
+when write of n2 say "It writes 3, knowing both. That replaces them everywhere." # run: this 31ef231ef2
 
 expect n1 x 3
 expect n2 x 3

@@ -21,11 +21,11 @@ at 3ms c2 put x 2
 at 4ms c3 get x
 end 5ms
 
-when step say "n1's clock is 3 ms ahead of the others." "That is not much: many clocks are worse."
-when request of c1 say "c1 writes x = 1. n1 stamps the write by its clock, and tells n2 and n3."
-when answer of c2 say "c2 reads x at n3: 1. Knowing that, it writes x = 2." ask "Nobody could doubt which of the two is later. Which one stays?" "1" "2"
-when drop of n3 say "n3 stamps x = 2 by its own clock. That time is earlier. Dropped." "The last write wins: the one with the later time. That is the first." bears out "1"
-when answer of c3 say "c3 reads x: 1. c2 was told that its write is done." "Nobody was told that it is lost. There is no error to see anywhere."
+when step say "n1's clock is 3 ms ahead of the others." "That is not much: many clocks are worse." # run: this 21937c54ff
+when request of c1 say "c1 writes x = 1. n1 stamps the write by its clock, and tells n2 and n3." # run: this 219378813d
+when answer of c2 say "c2 reads x at n3: 1. Knowing that, it writes x = 2." ask "Nobody could doubt which of the two is later. Which one stays?" "1" "2" # run: this 21937c571e
+when drop of n3 say "n3 stamps x = 2 by its own clock. That time is earlier. Dropped." "The last write wins: the one with the later time. That is the first." bears out "1" # run: this 21937ef8a2
+when answer of c3 say "c3 reads x: 1. c2 was told that its write is done." "Nobody was told that it is lost. There is no error to see anywhere." # run: this 2193721937
 
 expect answered 4
 expect n1 x 1

@@ -18,9 +18,9 @@ at 2.5ms c1 put x 2
 at 3.5ms c1 get x
 end 5ms
 
-when answer say "One replica, one client. x = 1 is written."
-when step say "NTP finds the clock 5 s fast and sets it back, at once." "A slew would have led it there slowly, and never backwards."
-when drop say "c1 writes x = 2. By the clock that was 5 s ago: dropped." "For 5 s whatever c1 writes is thanked for and thrown away."
+when answer say "One replica, one client. x = 1 is written." # run: this ffda5c204b
+when step say "NTP finds the clock 5 s fast and sets it back, at once." "A slew would have led it there slowly, and never backwards." # run: this ffda5a3472
+when drop say "c1 writes x = 2. By the clock that was 5 s ago: dropped." "For 5 s whatever c1 writes is thanked for and thrown away." # run: this ffda54adf1
 
 expect n1 x 1
 expect answered 3

@@ -17,8 +17,9 @@ at 1ms c1 put x 1
 at 1ms c2 put x 2
 end 4ms
 
-when request of c1 say "Two writes at one instant, at two replicas. Their times are equal."
-when drop say "A write with an equal time comes in, and {node} keeps what it had first." "The other replica does the same with its own. Both know both writes."
+when request of c1 say "Two writes at one instant, at two replicas. Their times are equal." # run: both 9713997139 a4b10a4b10
+when drop say "A write with an equal time comes in, and {node} keeps what it had first." "The other replica does the same with its own. Both know both writes." # run: buggy 9713997139
+when drop say "The timestamps are equal, so the replica's name breaks the tie." "Both replicas apply the same rule, and both end up with x = 2." # run: fixed a4b10a4b10
 
 expect n1 x 1
 expect n2 x 2

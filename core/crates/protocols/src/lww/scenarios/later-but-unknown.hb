@@ -22,10 +22,10 @@ at 3.5ms c2 put x 3
 at 4.5ms heal
 end 8ms
 
-when cut say "n1 and n2 hear nothing of each other."
-when answer of c1 say "c1 has written x = 1 at n1. Soon it writes x = 2."
-when request of c2 say "c1 is done with both. Now c2 writes x = 3 at n2." "n1's Lamport clock has counted to 2. n2's stands at 0: it has heard of nothing."
-when drop say "They meet again. 2 is more than 1: x = 3, the later write, is dropped." "A Lamport clock follows causes, and c2 knew of none. Only who keeps both loses neither."
+when cut say "n1 and n2 hear nothing of each other." # run: this b53d3e6733
+when answer of c1 say "c1 has written x = 1 at n1. Soon it writes x = 2." # run: this b53d3ea616
+when request of c2 say "c1 is done with both. Now c2 writes x = 3 at n2." "n1's Lamport clock has counted to 2. n2's stands at 0: it has heard of nothing." # run: this b53d3cdc60
+when drop say "They meet again. 2 is more than 1: x = 3, the later write, is dropped." "A Lamport clock follows causes, and c2 knew of none. Only who keeps both loses neither." # run: this b53d3b53d3
 
 expect n1 x 2
 expect n2 x 2

@@ -23,13 +23,13 @@ at 440ms crash n1
 at 520ms timeout n2
 end 1800ms
 
-when leader of n1 say "{node} leads ballot {term}. Phase 1 was done once, for all slots to come." "From now on a command costs one round trip: accept, accepted."
-when chosen of n1 say "Slot {index} is chosen: a majority has it on disk."
-when gap say "Slot {index} is chosen, too, but slot 2 is not: its messages got lost." "n1 may not execute slot 3 before slot 2. c3 waits."
-when crash say "{node} dies before it can ask again for slot 2."
-when prepare of n2 say "{node} asks, in ballot {term}, what was accepted from slot {index} on."
-when take-over of n2 say "Slot {index} is reported: it is proposed again. Slot 2 gets a no-op." "Slot {index} may have been chosen: once more does no harm. Of slot 2 a majority knows nothing: it was not."
-at 1750ms say "c3's command stands in its slot. c2 asks again and gets another one." "Executed once, however often it is asked for: a client's commands are numbered."
+when leader of n1 say "{node} leads ballot {term}. Phase 1 was done once, for all slots to come." "From now on a command costs one round trip: accept, accepted." # run: this 1d54ebf374
+when chosen of n1 say "Slot {index} is chosen: a majority has it on disk." # run: this 1d54e43fcc
+when gap say "Slot {index} is chosen, too, but slot 2 is not: its messages got lost." "n1 may not execute slot 3 before slot 2. c3 waits." # run: this 1d54e5b3cb
+when crash say "{node} dies before it can ask again for slot 2." # run: this 1d54e688bd
+when prepare of n2 say "{node} asks, in ballot {term}, what was accepted from slot {index} on." # run: this 1d54e1d54e
+when take-over of n2 say "Slot {index} is reported: it is proposed again. Slot 2 gets a no-op." "Slot {index} may have been chosen: once more does no harm. Of slot 2 a majority knows nothing: it was not." # run: this 1d54e1d54e
+at 1750ms say "c3's command stands in its slot. c2 asks again and gets another one." "Executed once, however often it is asked for: a client's commands are numbered." # run: this 1d54e1d54e
 
 expect n1 applied 1 at 439ms
 expect n1 chosen 1 at 439ms

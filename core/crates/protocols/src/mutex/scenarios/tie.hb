@@ -14,9 +14,12 @@ set algorithm ricart-agrawala
 at 100ms tell n1 n2 enter
 end 400ms
 
-when ask of n1 say "n1 and n2 ask at the same time, with the same number."
-when reply of n1 say "n1's number is not lower than n2's: it permits." "And n2 permits n1, for the same reason."
-when enter say "{node} enters."
-at 390ms say "Both were inside at once." "Of equal numbers one must win: that is what the names are for."
+when ask of n1 say "n1 and n2 ask at the same time, with the same number." # run: both 016f9016f9 3c0163c016
+when reply of n1 say "n1's number is not lower than n2's: it permits." "And n2 permits n1, for the same reason." # run: buggy 016f9016f9
+when enter say "{node} enters." # run: buggy 016f9016f9
+at 390ms say "Both were inside at once." "Of equal numbers one must win: that is what the names are for." # run: buggy 016f9016f9
+when defer of n1 say "The timestamps are equal, so the lower name wins: n1 defers n2." # run: fixed 3c0163c016
+when enter of n1 say "n1 enters while n2 waits." # run: fixed 3c0163c016
+when enter of n2 say "n1 has left and sent its permission, so n2 enters." # run: fixed 3c0163c016
 
 expect violated one inside at a time

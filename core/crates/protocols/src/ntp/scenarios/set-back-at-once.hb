@@ -18,12 +18,12 @@ at 0s step n2 by 300ms
 at 110ms c1 time
 at 180ms c1 time
 at 820ms c1 time
-at 225ms say "The clock is right at once, and shows 300 ms for the second time." "c1 has asked twice. The second answer is earlier than the first."
+at 225ms say "The clock is right at once, and shows 300 ms for the second time." "c1 has asked twice. The second answer is earlier than the first." # run: this bbf5ad9b7d
 end 900ms
 
-when step of n2 say "n2's clock is 300 ms fast."
-when sample of n2 say "n2 has asked n1: 300 ms. More than 128 is set at once."
-when answer of c1 again say "n2 says that it is {value}."
+when step of n2 say "n2's clock is 300 ms fast." # run: this bbf5ade15a
+when sample of n2 say "n2 has asked n1: 300 ms. More than 128 is set at once." # run: this bbf5a8bb8e
+when answer of c1 again say "n2 says that it is {value}." # run: this bbf5a8bb8e
 
 expect n2 offset -300ms at 150ms
 expect n2 correction step -300ms at 150ms

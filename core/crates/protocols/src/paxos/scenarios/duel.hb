@@ -23,12 +23,12 @@ at 90ms c2 propose Y
 at 2300ms pause n2 for 300ms
 end 3300ms
 
-when prepare of n1 say "{node} wants X, and asks for promises in ballot {term}." "n1 and n2 do not hear each other. Each needs n3."
-when prepare of n2 say "{node} wants Y, and asks in ballot {term}, which is higher." "n3 promises it, and with that it promises to refuse whatever is lower."
-when refuse of n3 say "{node} refuses n1's “accept”: it has promised a higher ballot." "n1 does not wait. It asks again, in a ballot that is higher still."
-when abandon of n2 say "Now {node} is refused, and outbids in turn. So it goes on." "Nobody is wrong, and nobody wins: each new “prepare” comes just before the other's “accept”."
-when pause say "{node} stops for a moment." "That is all that a back-off is: one of them waits."
-when chosen say "{node} has n3 to itself for one round: X is chosen in ballot {term}." "Waits drawn at random fall out of step by themselves. A leader is a proposer that others leave alone."
+when prepare of n1 say "{node} wants X, and asks for promises in ballot {term}." "n1 and n2 do not hear each other. Each needs n3." # run: this f955f83a8f
+when prepare of n2 say "{node} wants Y, and asks in ballot {term}, which is higher." "n3 promises it, and with that it promises to refuse whatever is lower." # run: this f955f38791
+when refuse of n3 say "{node} refuses n1's “accept”: it has promised a higher ballot." "n1 does not wait. It asks again, in a ballot that is higher still." # run: this f955f38791
+when abandon of n2 say "Now {node} is refused, and outbids in turn. So it goes on." "Nobody is wrong, and nobody wins: each new “prepare” comes just before the other's “accept”." # run: this f955f38791
+when pause say "{node} stops for a moment." "That is all that a back-off is: one of them waits." # run: this f955ff955f
+when chosen say "{node} has n3 to itself for one round: X is chosen in ballot {term}." "Waits drawn at random fall out of step by themselves. A leader is a proposer that others leave alone." # run: this f955ff955f
 
 expect answered 0 at 2299ms
 expect n1 chosen unknown at 2299ms

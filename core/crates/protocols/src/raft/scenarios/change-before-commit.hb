@@ -31,11 +31,14 @@ at 2700ms heal
 at 3300ms timeout n1
 end 4s
 
-when change of n1 say "n1 leads four machines and adds n5. Then the network splits." "Only n1 and n5 know of the five. Nothing of it is committed."
-when leader of n2 say "n2 leads term {term} of the four; n3 and n4 voted for it." "It has committed nothing in its term. Is it safe to change the members now?"
-when change of n2 say "n2 removes n1: two of the three that are left make it so." "n2 and n3 have it. n4 has not heard of it."
-when crash say "n2 dies, the network is whole again." "n1 counts five members. n4 and n5 know of nothing newer than n1 does."
-at 3370ms say "n4, n5 and itself are three of five: n1 leads term 3." "What n2 and n3 have committed is overwritten."
+when change of n1 say "n1 leads four machines and adds n5. Then the network splits." "Only n1 and n5 know of the five. Nothing of it is committed." # run: both a217e51f55 041fe5fc9f
+when leader of n2 say "n2 leads term {term} of the four; n3 and n4 voted for it." "It has committed nothing in its term. Is it safe to change the members now?" # run: both a217eb1d0e 041feab623
+when change of n2 say "n2 removes n1: two of the three that are left make it so." "n2 and n3 have it. n4 has not heard of it." # run: buggy a217e3d630
+when crash say "n2 dies, the network is whole again." "n1 counts five members. n4 and n5 know of nothing newer than n1 does." # run: buggy a217e39e7e
+at 3370ms say "n4, n5 and itself are three of five: n1 leads term 3." "What n2 and n3 have committed is overwritten." # run: buggy a217ea217e
+at 1705ms say "n2 is asked to remove n1, but does not start the change." "A leader must first commit an entry of its own term, and n2 cannot reach a majority." # run: fixed 041feb2c77
+when crash say "n2 dies, and the network heals." # run: fixed 041fea2c72
+at 3370ms say "n1 leads term 3. n2 committed nothing, so nothing committed is lost." # run: fixed 041fe041fe
 
 expect n1 members n1 n2 n3 n4 n5 at 1300ms
 expect n5 members n1 n2 n3 n4 n5 at 1300ms

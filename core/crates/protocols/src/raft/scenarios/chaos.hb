@@ -15,11 +15,11 @@ client c2 every 170ms append x or get x
 chaos intensity=8 keep-majority from 400ms until 3s
 end 4400ms
 
-when leader say "{node} leads. From now on, chaos strikes." "Crashes, partitions, pauses, clocks, disks, links: drawn from the seed, inside what Raft tolerates."
-when partition say "The network falls apart, and heals again." "More than half are always left together: so it was asked for."
-when crash say "{node} loses power. What it had not synced may be gone."
-when exit say "{node} ends itself: its disk cannot be trusted."
-at 3600ms say "Chaos ends. A majority is up and connected." "Within two elections the clients are served again."
+when leader say "{node} leads. From now on, chaos strikes." "Crashes, partitions, pauses, clocks, disks, links: drawn from the seed, inside what Raft tolerates." # run: this ad098dce93
+when partition say "The network falls apart, and heals again." "More than half are always left together: so it was asked for." # run: this ad098d4267
+when crash say "{node} loses power. What it had not synced may be gone." # run: this ad09857ab3
+when exit say "{node} ends itself: its disk cannot be trusted." # run: this ad0980829e
+at 3600ms say "Chaos ends. A majority is up and connected." "Within two elections the clients are served again." # run: this ad098ad098
 
 expect linearizable
 expect leader

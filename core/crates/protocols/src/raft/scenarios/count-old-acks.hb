@@ -28,10 +28,11 @@ when append of n1: cut n1->n5
 at 1010ms deliver n2->n1 stored #1
 end 1200ms
 
-when leader of n1 say "{node} leads term {term} and reaches only n2, which stores two entries." "n2's answer, “stored up to 2”, gets stuck in the network."
-when leader of n5 say "{node} leads term {term} on the other side of the cut." "Three of five are on its side, so its writes count."
-when truncate of n2 say "The network is whole: what n1 and n2 had is overwritten." "n2 keeps one entry, of term 3. Its old answer is still under way."
-when append of n1 say "n1 leads term 4 and takes a write, entry 2. It reaches only n3." "Now the old answer arrives: n2 has stored up to 2. That was true in term 2."
+when leader of n1 say "{node} leads term {term} and reaches only n2, which stores two entries." "n2's answer, “stored up to 2”, gets stuck in the network." # run: both 548185ff72 45f873ef60
+when leader of n5 say "{node} leads term {term} on the other side of the cut." "Three of five are on its side, so its writes count." # run: both 5481869599 45f87b33c2
+when truncate of n2 say "The network is whole: what n1 and n2 had is overwritten." "n2 keeps one entry, of term 3. Its old answer is still under way." # run: both 548188dd1e 45f8784bf7
+when append of n1 say "n1 leads term 4 and takes a write, entry 2. It reaches only n3." "Now the old answer arrives: n2 has stored up to 2. That was true in term 2." # run: both 54818e3ff1 45f876cf3e
+at 1060ms say "n1 ignores the old answer, so entry 2 is not committed." "Only acknowledgements from the current term count, and the entry is on two of five nodes." # run: fixed 45f8745f87
 
 expect n1 term 2 at 240ms
 expect n2 log 1 1 at 240ms

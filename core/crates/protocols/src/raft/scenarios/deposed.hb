@@ -17,10 +17,10 @@ at 401ms cut n4--n3
 at 402ms cut n4--n5
 at 403ms cut n5--n1
 at 404ms cut n5--n2
-when leader of n1 say "{node} leads term {term}. Then links fail: n4 reaches only n2, n5 only n3." "n1, n2 and n3 still reach each other. That is a majority, and enough to go on."
-when election of n4 say "{node} hears no leader and asks for votes. Only n2 hears it." "It cannot win. But its higher term infects n2, and through n2 the leader."
-when step-down say "{node} sees a higher term and steps down. It was a good leader." "Someone is elected, and soon the next higher term arrives."
-at 2500ms say "It never ends. With pre-vote, who cannot win only asks." "Add a line to the text: set pre-vote on. Then n1 stays the leader."
+when leader of n1 say "{node} leads term {term}. Then links fail: n4 reaches only n2, n5 only n3." "n1, n2 and n3 still reach each other. That is a majority, and enough to go on." # run: this 31bad08a84
+when election of n4 say "{node} hears no leader and asks for votes. Only n2 hears it." "It cannot win. But its higher term infects n2, and through n2 the leader." # run: this 31bad31bad
+when step-down say "{node} sees a higher term and steps down. It was a good leader." "Someone is elected, and soon the next higher term arrives." # run: this 31bad31bad
+at 2500ms say "It never ends. With pre-vote, who cannot win only asks." "Add a line to the text: set pre-vote on. Then n1 stays the leader." # run: this 31bad31bad
 end 4s
 
 never n4 state leader

@@ -11,7 +11,7 @@ seed 5
 latency 20ms..40ms
 client c1 every 80ms put x or get x
 
-at 300ms say "Five machines, and every one of them may lose its power." "Crash three of them, and bring them back. Nothing that a client was told may be lost, and the clients must get on."
+at 300ms say "Five machines, and every one of them may lose its power." "Crash three of them, and bring them back. Nothing that a client was told may be lost, and the clients must get on." # run: similar 8ec6fe0780
 end 4s
 
 goal "Crash three and keep the data" answered 10 after 3 crash

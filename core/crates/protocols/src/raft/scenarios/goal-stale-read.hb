@@ -14,7 +14,8 @@ client c1 at n1 every 250ms get x
 client c2 at n4 every 250ms put x
 
 at 20ms timeout n1
-at 300ms say "n1 leads. c1 reads at n1, c2 writes. Reads ask nobody: that rule is off." "Can you make c1 read a value that was overwritten before it asked? Cut, pause, crash: all is allowed."
+at 300ms say "n1 leads. c1 reads at n1, c2 writes. Reads ask nobody: that rule is off." "Can you make c1 read a value that was overwritten before it asked? Cut, pause, crash: all is allowed." # run: similar 587ae96a1f
+at 300ms say "n1 leads, c1 reads at n1, and c2 writes." "A read now needs a majority. Try to make c1 read a stale value anyway." # run: fixed 845a5845a5
 end 4s
 
 goal "Make a stale leader serve a read" violated linearizable

@@ -23,9 +23,11 @@ at 1500ms c1 put x 2
 at 2s timeout n1
 end 2500ms
 
-when joint say "n3 goes over from n1, n2, n3 to n3, n4, n5. n1 and n2 are cut off." "Until that is done both trios must agree: two of the old and two of the new."
-at 900ms say "n3 counts three of all five, and takes the change for committed." "Of the old trio it has only itself."
-when leader of n1 say "n1 and n2 know nothing of it: two of three, and n1 leads term {term}." "It lacks what n3 has told a client."
+when joint say "n3 goes over from n1, n2, n3 to n3, n4, n5. n1 and n2 are cut off." "Until that is done both trios must agree: two of the old and two of the new." # run: both 988f9ccf23 72cc661705
+at 900ms say "n3 counts three of all five, and takes the change for committed." "Of the old trio it has only itself." # run: buggy 988f9ccf23
+when leader of n1 say "n1 and n2 know nothing of it: two of three, and n1 leads term {term}." "It lacks what n3 has told a client." # run: buggy 988f9988f9
+at 900ms say "n3 cannot commit the change without n1 or n2." "A joint configuration needs a majority of the old members and a majority of the new." # run: fixed 72cc661705
+when leader of n1 say "n1 leads term {term} with the vote of n2." "n3 has committed nothing since the partition, so n1 has every committed entry." # run: fixed 72cc672cc6
 
 expect n3 members n3 n4 n5 at 1400ms
 expect n1 members n1 n2 n3

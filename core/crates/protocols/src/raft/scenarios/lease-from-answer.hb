@@ -25,9 +25,10 @@ at 601ms cut n1->n3
 at 1050ms c2 put x new
 at 1185ms c3 get x
 end 1400ms
-when cut say "n1 hears only n2 now, and what n2 answers takes 300 ms." "Each answer renews n1's lease. From when?"
-when leader of n3 say "{node} leads term {term}: n2 has heard no leader for 400 ms, and votes." "n1's last heartbeat is that old. Its answer has only just arrived at n1."
-when read of n1 say "n1 counts its lease from that answer on, and still reads by it." "It must count from when the heartbeat left: n2's patience began no later."
+when cut say "n1 hears only n2 now, and what n2 answers takes 300 ms." "Each answer renews n1's lease. From when?" # run: both 41d6ce63c3 6b37b3ce34
+when leader of n3 say "{node} leads term {term}: n2 has heard no leader for 400 ms, and votes." "n1's last heartbeat is that old. Its answer has only just arrived at n1." # run: both 41d6c228fb 6b37b85495
+when read of n1 say "n1 counts its lease from that answer on, and still reads by it." "It must count from when the heartbeat left: n2's patience began no later." # run: buggy 41d6c41d6c
+at 1240ms say "n1's lease is over, so it does not answer c3's read." "n1 counts the lease from when it sent the heartbeat, not from when the reply arrived." # run: fixed 6b37b6b37b
 expect leader n3 at 1040ms
 expect n1 state leader at 1240ms
 expect violated linearizable

@@ -21,11 +21,11 @@ at 900ms heal
 at 950ms timeout n3
 end 1500ms
 
-when partition say "n3 is cut off. n1 and n2 go on: two of three are enough."
-when answer say "The write is committed: n1 and n2 have it on disk." "Raft keeps that promise as long as what is on a disk stays there."
-when wipe say "{node} gets a new, empty disk." "This is outside what Raft tolerates: who forgets what it acknowledged must not vote."
-when restart of n2 say "{node} starts again, as if it had never been there." "Its vote and its log are gone, and nobody knows."
-when leader of n3 say "{node} leads term {term}, with the vote of n2. Neither has the write."
+when partition say "n3 is cut off. n1 and n2 go on: two of three are enough." # run: this f0364c8b2b
+when answer say "The write is committed: n1 and n2 have it on disk." "Raft keeps that promise as long as what is on a disk stays there." # run: this f0364fdc61
+when wipe say "{node} gets a new, empty disk." "This is outside what Raft tolerates: who forgets what it acknowledged must not vote." # run: this f036416e1f
+when restart of n2 say "{node} starts again, as if it had never been there." "Its vote and its log are gone, and nobody knows." # run: this f03643735c
+when leader of n3 say "{node} leads term {term}, with the vote of n2. Neither has the write." # run: this f0364f0364
 
 expect answered 1 at 600ms
 expect committed 1 at 600ms

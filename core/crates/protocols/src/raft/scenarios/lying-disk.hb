@@ -21,11 +21,11 @@ at 900ms heal
 at 950ms timeout n3
 end 1500ms
 
-when partition say "n3 is cut off. n1 and n2 go on: two of three are enough."
-when disk say "From now on the disk of {node} says “synced” and keeps all in a cache." "Drives without power-loss protection do that, and hosts that ignore flushes."
-when answer say "The client is told that its write is done." "Two disks have said that they hold it. One of them does."
-when crash of n2 say "Power is cut: the cache of n2 is empty."
-when leader of n3 say "{node} leads term {term}, with the vote of n2. Neither has the write."
+when partition say "n3 is cut off. n1 and n2 go on: two of three are enough." # run: this 5e002c8b2b
+when disk say "From now on the disk of {node} says “synced” and keeps all in a cache." "Drives without power-loss protection do that, and hosts that ignore flushes." # run: this 5e002cbe88
+when answer say "The client is told that its write is done." "Two disks have said that they hold it. One of them does." # run: this 5e00207d2d
+when crash of n2 say "Power is cut: the cache of n2 is empty." # run: this 5e002bb6e1
+when leader of n3 say "{node} leads term {term}, with the vote of n2. Neither has the write." # run: this 5e0025e002
 
 expect answered 1 at 600ms
 expect n2 log 1 at 690ms

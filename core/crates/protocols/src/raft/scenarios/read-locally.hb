@@ -21,8 +21,9 @@ at 580ms c2 put x new
 at 800ms c1 get x
 end 1s
 
-when leader of n3 say "{node} leads term {term} on the other side of the cut." "n1 does not know. Nobody can tell it."
-when read of n1 say "{node} believes that it leads, and answers from its own memory." "It should have asked a majority first. It would have waited in vain, and said nothing."
+when leader of n3 say "{node} leads term {term} on the other side of the cut." "n1 does not know. Nobody can tell it." # run: both a9d2bb2f68 bd19e28929
+when read of n1 say "{node} believes that it leads, and answers from its own memory." "It should have asked a majority first. It would have waited in vain, and said nothing." # run: buggy a9d2ba9d2b
+at 835ms say "n1 cannot reach a majority, so it does not answer c1's read." "c1 has to wait, but it never sees the old value." # run: fixed bd19ebd19e
 
 expect leader n1 at 400ms
 expect n1 state leader at 900ms

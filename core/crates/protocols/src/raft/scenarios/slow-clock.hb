@@ -24,10 +24,10 @@ at 1120ms c2 put x new
 at 1280ms c3 get x
 end 1500ms
 
-when drift say "n1's clock runs at half speed. The servers were told to expect 1%." "No rule is off here. What the servers rely on is not true."
-when partition say "The leader is cut off. Its lease has a while to run, by its own clock." "On the other side the election timeout is over much sooner."
-when leader of n2 say "{node} leads term {term} while n1 still counts on its lease." "c2 writes here, then c3 reads at n1."
-when read of n1 say "n1 answers what was true before, and cannot know it." "A read index asks a majority and needs no clock: set reads index."
+when drift say "n1's clock runs at half speed. The servers were told to expect 1%." "No rule is off here. What the servers rely on is not true." # run: this ea031ae9fe
+when partition say "The leader is cut off. Its lease has a while to run, by its own clock." "On the other side the election timeout is over much sooner." # run: this ea03157ef3
+when leader of n2 say "{node} leads term {term} while n1 still counts on its lease." "c2 writes here, then c3 reads at n1." # run: this ea03157ef3
+when read of n1 say "n1 answers what was true before, and cannot know it." "A read index asks a majority and needs no clock: set reads index." # run: this ea031ea031
 
 expect leader n2 at 1040ms
 expect n1 state leader at 1340ms

@@ -28,10 +28,13 @@ at 1500ms cut n1--n3
 at 1900ms timeout n1
 end 2500ms
 
-at 10ms say "n1 was alone. It adds n2, then n3." "Each change is an entry of the log."
-when snapshot say "n1 writes its state down, without the members." "The entries that added n2 and n3 are gone from its disk."
-when restart say "n1 starts again and believes that it is alone." "Meanwhile n2 and n3 go on: two of three."
-at 1905ms say "A majority of one: n1 leads, and needs nobody." "It lacks what the others have committed."
+at 10ms say "n1 was alone. It adds n2, then n3." "Each change is an entry of the log." # run: both 760ca2f5e0 978d4d56f2
+when snapshot say "n1 writes its state down, without the members." "The entries that added n2 and n3 are gone from its disk." # run: buggy 760ca08653
+when restart say "n1 starts again and believes that it is alone." "Meanwhile n2 and n3 go on: two of three." # run: buggy 760cac3a64
+at 1905ms say "A majority of one: n1 leads, and needs nobody." "It lacks what the others have committed." # run: buggy 760ca760ca
+when snapshot say "n1 takes a snapshot that includes the list of members." # run: fixed 978d426c8c
+when restart say "n1 restarts and knows that the cluster has three members." # run: fixed 978d437170
+at 1905ms say "n1 is cut off and cannot win an election on its own." "n2 remains the only leader." # run: fixed 978d4978d4
 
 expect n1 members n1 n2 n3 at 1240ms
 expect n1 members n1 at 1399ms

@@ -26,11 +26,14 @@ at 1150ms timeout n2
 at 2500ms c1 get x
 end 3s
 
-when commit say "c1 appends “a” to x. It is committed, and the answer is lost." "c1 will ask again. The session knows that this was done."
-when snapshot say "{node} writes its state down, without the clients' sessions." "x = a is there. Who asked for it is not."
-when restart say "n2 starts from its snapshot." "The log before it is gone."
-when append of n2 say "c1 asks n2, the new leader, again: nobody remembers." "The same command is taken for a new one."
-at 2500ms say "What does x say?"
+when commit say "c1 appends “a” to x. It is committed, and the answer is lost." "c1 will ask again. The session knows that this was done." # run: both 65c9a239fc 7387bea9aa
+when snapshot say "{node} writes its state down, without the clients' sessions." "x = a is there. Who asked for it is not." # run: buggy 65c9a28628
+when restart say "n2 starts from its snapshot." "The log before it is gone." # run: both 65c9a12f23 7387baf1aa
+when append of n2 say "c1 asks n2, the new leader, again: nobody remembers." "The same command is taken for a new one." # run: buggy 65c9ae78b1
+at 2500ms say "What does x say?" # run: buggy 65c9a65c9a
+when snapshot say "{node} takes a snapshot that includes the client sessions." # run: fixed 7387b23dab
+when answer of c1 say "c1 retries at n2, which recognises the command as already done." # run: fixed 7387bfeca8
+at 2620ms say "c1 reads x = a. The append was applied exactly once." # run: fixed 7387b7387b
 
 expect n2 x a at 1500ms
 expect n2 x aa

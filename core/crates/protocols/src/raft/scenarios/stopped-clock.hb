@@ -24,11 +24,11 @@ at 1150ms c2 put x new
 at 1370ms c3 get x
 end 1600ms
 
-when leader of n1 say "{node} leads and reads by lease: it asks nobody while its clock allows it." "The others promised 400 ms without an election, counted by their own clocks."
-when suspend say "n1's machine is suspended, and its clock with it." "A virtual machine on its way to another host, say. For the others 800 ms pass."
-when leader of n2 say "{node} leads term {term}. c2 writes here." "For n1 no time has passed."
-when resume say "n1 goes on. By its clock its lease still runs." "A pause would not do this: a clock that runs on tells of it."
-when read of n1 say "n1 answers what was true before, and cannot know it." "Who reads by lease relies on a clock that never stands still."
+when leader of n1 say "{node} leads and reads by lease: it asks nobody while its clock allows it." "The others promised 400 ms without an election, counted by their own clocks." # run: this 989002e3b0
+when suspend say "n1's machine is suspended, and its clock with it." "A virtual machine on its way to another host, say. For the others 800 ms pass." # run: this 98900798dc
+when leader of n2 say "{node} leads term {term}. c2 writes here." "For n1 no time has passed." # run: this 98900798dc
+when resume say "n1 goes on. By its clock its lease still runs." "A pause would not do this: a clock that runs on tells of it." # run: this 98900c7e35
+when read of n1 say "n1 answers what was true before, and cannot know it." "Who reads by lease relies on a clock that never stands still." # run: this 9890098900
 
 expect n1 state leader at 1500ms
 expect violated linearizable

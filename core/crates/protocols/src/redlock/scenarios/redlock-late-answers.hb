@@ -20,10 +20,12 @@ at 60ms pause c1 for 900ms
 at 700ms c2 edit file two
 end 2s
 
-when request of c1 say "c1 asks all five for the lock."
-when pause of c1 say "The answers are under way. c1 stands still, and they wait for it."
-when hold of c2 say "At all five the lock has run out. c2 has it."
-when hold of c1 say "c1 wakes up, finds five yeses, and counts from now: two holders." "The answers are as old as the pause was long. That time has to be taken off."
+when request of c1 say "c1 asks all five for the lock." # run: both 46b7d9a5bf b3377bfd79
+when pause of c1 say "The answers are under way. c1 stands still, and they wait for it." # run: both 46b7d664f7 b3377460f7
+when hold of c2 say "At all five the lock has run out. c2 has it." # run: both 46b7d46b7d b3377b3377
+when hold of c1 say "c1 wakes up, finds five yeses, and counts from now: two holders." "The answers are as old as the pause was long. That time has to be taken off." # run: buggy 46b7d46b7d
+when resume of c1 say "c1 wakes up and finds five grants, but it does not take the lock." "It subtracts the time since it asked, and nothing is left of the 500 ms." # run: fixed b3377b3377
+when answer of c2 say "c2 finishes its write as the only holder." # run: fixed b3377b3377
 
 expect violated one holder at a time
 expect violated no update is lost

@@ -23,9 +23,12 @@ at 310ms restart n2
 at 350ms c2 edit file two
 end 1500ms
 
-when hold of c1 say "n1 and n2 said yes: c1 has the lock."
-when kill of n2 say "n2's process dies and starts again. Its locks were in memory."
-when hold of c2 say "n2 says yes again, and n3 does: c2 has a majority, too." "A majority holds only as long as nobody in it forgets."
+when hold of c1 say "n1 and n2 said yes: c1 has the lock." # run: both 65a044f13b 63837c196e
+when kill of n2 say "n2's process dies and starts again. Its locks were in memory." # run: buggy 65a049fdd0
+when hold of c2 say "n2 says yes again, and n3 does: c2 has a majority, too." "A majority holds only as long as nobody in it forgets." # run: buggy 65a0465a04
+when kill of n2 say "n2's process dies and restarts. Its locks are on disk." # run: fixed 638376fbf0
+when fail of c2 say "n2 still holds c1's lock, so c2 does not get a majority." # run: fixed 6383763837
+when hold of c2 say "c1 has released the lock, and now c2 gets it." # run: fixed 6383763837
 
 expect violated one holder at a time
 expect violated no update is lost

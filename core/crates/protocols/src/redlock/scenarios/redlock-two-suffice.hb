@@ -24,8 +24,10 @@ at 50ms c1 edit file one
 at 100ms c2 edit file two
 end 1500ms
 
-when hold of c1 say "c1 reaches two of five, and takes that for the lock."
-when hold of c2 say "c2 reaches the other three. Nobody has said no to anybody." "Two majorities have a machine in common. Two minorities need not."
+when hold of c1 say "c1 reaches two of five, and takes that for the lock." # run: buggy 05a4c05a4c
+when hold of c2 say "c2 reaches the other three. Nobody has said no to anybody." "Two majorities have a machine in common. Two minorities need not." # run: buggy 05a4c05a4c
+when hold of c2 say "c2 reaches three of five instances and gets the lock." "c1 reached only two, which is not a majority." # run: fixed 54d6554d65
+when hold of c1 say "c1 gets the lock after c2 has released it." # run: fixed 54d6554d65
 
 expect violated one holder at a time
 expect violated no update is lost

@@ -20,10 +20,13 @@ at 165ms crash n1
 at 200ms restart n1
 end 500ms
 
-when execute say "n1 adds 1 in memory, and answers while the disk is still busy."
-when answer say "c1 is told that it is done."
-when crash say "The power fails before the disk has it."
-when restart say "n1 is back, and its counter says 0." "No retry will mend that: c1 has its answer."
+when execute say "n1 adds 1 in memory, and answers while the disk is still busy." # run: buggy 0fd7195b11
+when answer say "c1 is told that it is done." # run: buggy 0fd7195b11
+when crash say "The power fails before the disk has it." # run: buggy 0fd71dbb7c
+when restart say "n1 is back, and its counter says 0." "No retry will mend that: c1 has its answer." # run: buggy 0fd710fd71
+when execute say "n1 adds 1, and waits for its disk before it answers." # run: fixed dc73a5b015
+when crash say "The power fails before the disk has the update." "c1 has no answer, so it will retry." # run: fixed dc73ac3ea9
+when answer say "The retry succeeds, and the counter says 1." # run: fixed dc73adc73a
 
 expect n1 counter 0
 expect answered 1

@@ -34,12 +34,12 @@ at 100ms c6 add 1
 at 600ms restart n3
 end 1200ms
 
-when request of c1 say "The same six silences. But now a client that hears nothing asks again."
-when retry of c1 say "All six ask again, in the same words: add 1."
-when execute of n5 again say "{node} adds 1."
-when answer of c5 say "c5 has an answer: 2. It asked for 1." "n5 had done it, and only the answer got lost. It cannot tell a retry from a new wish."
-when execute of n4 say "n4 wakes up, and finds both requests. So does n2."
-at 1100ms say "The counters: 1, 2, 1, 2, 2, 2. All have an answer, four too much." "Asking until there is an answer means: at least once."
+when request of c1 say "The same six silences. But now a client that hears nothing asks again." # run: this e35c23dab0
+when retry of c1 say "All six ask again, in the same words: add 1." # run: this e35c23dab0
+when execute of n5 again say "{node} adds 1." # run: this e35c23dab0
+when answer of c5 say "c5 has an answer: 2. It asked for 1." "n5 had done it, and only the answer got lost. It cannot tell a retry from a new wish." # run: this e35c23dab0
+when execute of n4 say "n4 wakes up, and finds both requests. So does n2." # run: this e35c2e35c2
+at 1100ms say "The counters: 1, 2, 1, 2, 2, 2. All have an answer, four too much." "Asking until there is an answer means: at least once." # run: this e35c2e35c2
 
 expect answered 6
 expect n1 counter 1

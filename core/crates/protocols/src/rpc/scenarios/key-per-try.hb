@@ -19,10 +19,12 @@ drop n1->c1 reply #1
 at 100ms c1 add 1
 end 600ms
 
-when execute say "n1 adds 1, and notes the key that came with it."
-when lost say "Its answer gets lost."
-when retry say "c1 asks again. But its library makes a new key for every try."
-when answer say "It says 2. A key must belong to the wish, not to the message."
+when execute say "n1 adds 1, and notes the key that came with it." # run: both a1314a1314 321d0321d0
+when lost say "Its answer gets lost." # run: both a1314a1314 321d0321d0
+when retry say "c1 asks again. But its library makes a new key for every try." # run: buggy a1314a1314
+when answer say "It says 2. A key must belong to the wish, not to the message." # run: buggy a1314a1314
+when retry say "c1 retries with the same idempotency key." # run: fixed 321d0321d0
+when answer say "n1 repeats its first answer, and the counter stays at 1." "There is one key for each operation, not for each attempt." # run: fixed 321d0321d0
 
 expect n1 counter 2
 expect answered 1

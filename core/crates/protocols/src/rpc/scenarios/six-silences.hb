@@ -32,12 +32,12 @@ at 100ms c5 add 1
 at 100ms c6 add 1
 end 1s
 
-when request of c1 say "Six clients ask six servers to add 1. Each has a server to itself."
-at 200ms say "A request is lost, one waits in a queue, n3 is dead, n4 stands still." "n5 and n6 have added 1. One answer is lost, the other will be late."
-at 300ms say "No client has an answer. Should it ask again?" ask "How many of the six will have added 1 in the end?" "Two" "Four" "Six"
-when timeout of c1 say "All six stop waiting, at the same moment. They have seen the same." "A wish, a clock, and no answer: nothing in it says which of the six it was."
-when execute of n4 say "n4 wakes up and adds 1 for c4. Nobody waits for it any more." "What a client has given up may still happen."
-at 800ms say "The counters say 0, 1, 0, 1, 1 and 1. None of the clients knows its own." bears out "Four"
+when request of c1 say "Six clients ask six servers to add 1. Each has a server to itself." # run: this 1f5371f537
+at 200ms say "A request is lost, one waits in a queue, n3 is dead, n4 stands still." "n5 and n6 have added 1. One answer is lost, the other will be late." # run: this 1f5371f537
+at 300ms say "No client has an answer. Should it ask again?" ask "How many of the six will have added 1 in the end?" "Two" "Four" "Six" # run: this 1f5371f537
+when timeout of c1 say "All six stop waiting, at the same moment. They have seen the same." "A wish, a clock, and no answer: nothing in it says which of the six it was." # run: this 1f5371f537
+when execute of n4 say "n4 wakes up and adds 1 for c4. Nobody waits for it any more." "What a client has given up may still happen." # run: this 1f5371f537
+at 800ms say "The counters say 0, 1, 0, 1, 1 and 1. None of the clients knows its own." bears out "Four" # run: this 1f5371f537
 
 expect answered 0
 expect n5 counter 1 at 200ms

@@ -21,11 +21,14 @@ at 200ms crash n1
 at 250ms restart n1
 end 600ms
 
-when execute say "n1 adds 1 on its disk, and notes the key in memory."
-when crash say "Its answer is lost, and then n1 loses power."
-when restart say "n1 is back: the counter is on disk, the keys are gone."
-when retry say "c1 asks again, with the key of its first try."
-when answer say "The counter says 2. The table must last as long as what it protects."
+when execute say "n1 adds 1 on its disk, and notes the key in memory." # run: buggy a317741dcd
+when crash say "Its answer is lost, and then n1 loses power." # run: both a3177dda90 6208608446
+when restart say "n1 is back: the counter is on disk, the keys are gone." # run: buggy a3177a3177
+when retry say "c1 asks again, with the key of its first try." # run: both a3177a3177 6208662086
+when answer say "The counter says 2. The table must last as long as what it protects." # run: buggy a3177a3177
+when execute say "n1 adds 1, and stores the idempotency key on disk with the counter." # run: fixed 62086321d0
+when restart say "n1 restarts with both the counter and the key." # run: fixed 6208662086
+when answer say "n1 repeats its first answer, and the counter stays at 1." "The deduplication table is as durable as the data." # run: fixed 6208662086
 
 expect n1 counter 2
 expect answered 1

@@ -20,11 +20,14 @@ at 150ms crash n1
 at 200ms restart n1
 end 700ms
 
-when execute say "n1 writes two records: the counter is 1, and the key of who wanted it."
-when crash say "The power fails between the one and the other."
-when restart say "n1 is back. The effect is on its disk, the key is not."
-when retry say "c1 asks again."
-when answer say "The counter says 2. An effect and its key have to be one record."
+when execute say "n1 writes two records: the counter is 1, and the key of who wanted it." # run: buggy 972fb168fd
+when crash say "The power fails between the one and the other." # run: buggy 972fbc52c7
+when restart say "n1 is back. The effect is on its disk, the key is not." # run: buggy 972fb972fb
+when retry say "c1 asks again." # run: both 972fb972fb 29d7529d75
+when answer say "The counter says 2. An effect and its key have to be one record." # run: buggy 972fb972fb
+when execute say "n1 writes the new counter and the idempotency key as one record." # run: fixed 29d7535f9f
+when crash say "The power fails during the write." "The disk keeps either the whole record or none of it." # run: fixed 29d7549f95
+when answer say "The counter says 1. The request was applied exactly once." # run: fixed 29d7529d75
 
 expect n1 counter 2
 expect answered 1

@@ -35,11 +35,11 @@ at 100ms c6 add 1
 at 600ms restart n3
 end 1200ms
 
-when request of c1 say "The same again, but each wish has a key, and a retry has the same one."
-when retry of c1 say "All six ask again, each with the key of its first try."
-when repeat of n5 say "{node} knows the key. It adds nothing, and repeats its first answer." "Beside the counter its disk holds, for each client, the last key and its answer."
-when execute of n3 say "n3 is back. It finds no such key on its disk, so this is new to it."
-at 1100ms say "All counters say 1, and every client knows it." "Messages are still lost and sent twice. Only the effect is had exactly once."
+when request of c1 say "The same again, but each wish has a key, and a retry has the same one." # run: this 849a0e16c6
+when retry of c1 say "All six ask again, each with the key of its first try." # run: this 849a0e16c6
+when repeat of n5 say "{node} knows the key. It adds nothing, and repeats its first answer." "Beside the counter its disk holds, for each client, the last key and its answer." # run: this 849a0e16c6
+when execute of n3 say "n3 is back. It finds no such key on its disk, so this is new to it." # run: this 849a0849a0
+at 1100ms say "All counters say 1, and every client knows it." "Messages are still lost and sent twice. Only the effect is had exactly once." # run: this 849a0849a0
 
 expect answered 6
 expect n1 counter 1

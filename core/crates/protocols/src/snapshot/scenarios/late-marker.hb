@@ -14,10 +14,14 @@ at 100ms tell n1 snapshot
 at 110ms tell n1 transfer n2 10
 end 400ms
 
-when record of n1 say "n1 records {value}. Its marker it means to send in a moment."
-when transfer say "First it sends {value} to n2."
-when record of n2 say "The marker comes after the money: n2 records {value}."
-when total say "The snapshot shows {value} of 200." "The 10 are counted twice: received before the cut, sent after it. No such state can ever be."
+when record of n1 say "n1 records {value}. Its marker it means to send in a moment." # run: buggy 7a6374a631
+when transfer say "First it sends {value} to n2." # run: buggy 7a6377a637
+when record of n2 say "The marker comes after the money: n2 records {value}." # run: buggy 7a6377a637
+when total say "The snapshot shows {value} of 200." "The 10 are counted twice: received before the cut, sent after it. No such state can ever be." # run: buggy 7a6377a637
+when record of n1 say "n1 records {value} and sends its marker at once." # run: fixed 88ffb92b80
+when transfer say "n1 sends {value} to n2, behind the marker." # run: fixed 88ffb88ffb
+when record of n2 say "The marker arrives before the money, and n2 records {value}." # run: fixed 88ffb88ffb
+when total say "The snapshot shows {value} of 200." "The transfer is neither sent nor received in the snapshot, so it is counted once." # run: fixed 88ffb88ffb
 
 expect n1 total 210
 expect violated the cut is consistent

@@ -14,10 +14,12 @@ at 100ms tell n2 transfer n1 10
 at 110ms tell n1 snapshot
 end 400ms
 
-when transfer say "n2 sends {value} to {to}."
-when snapshot say "n1 records its account, and sends its markers."
-when receive say "The {value} arrive, sent before the cut and received after it."
-when total say "The snapshot shows {value} of 300." "What was on its way is in no account. The state of a system is that of its channels, too."
+when transfer say "n2 sends {value} to {to}." # run: both 2aafa0878b 8cf3142a78
+when snapshot say "n1 records its account, and sends its markers." # run: both 2aafa2aafa 8cf318cf31
+when receive say "The {value} arrive, sent before the cut and received after it." # run: buggy 2aafa2aafa
+when total say "The snapshot shows {value} of 300." "What was on its way is in no account. The state of a system is that of its channels, too." # run: buggy 2aafa2aafa
+when receive say "The {value} arrive before n2's marker, so n1 records them as in flight." # run: fixed 8cf318cf31
+when total say "The snapshot shows {value} of 300." "It includes the money in the channels as well as the balances." # run: fixed 8cf318cf31
 
 expect n1 total 290
 expect violated what is recorded was there
