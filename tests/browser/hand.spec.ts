@@ -161,6 +161,7 @@ test("who listens hears each thing once", async ({ page }) => {
   await openPage(page, "./#half-decides");
   await player(page).evaluate((element: Player) => element.pause());
   await expect(page.getByRole("button", { name: "Crash n1", exact: true })).toBeVisible();
+  await page.getByText("The scenario's own tests").click();
   const due = page.getByRole("listitem").filter({ hasText: "expect violated a majority" });
   await expect(due).toHaveText(/^[^,]*not due yet\s*$/);
 });

@@ -2,7 +2,13 @@
 // digests are pinned in the files, to which the Rust tests hold the native build. Its captions
 // are all seen, and what it expects is met.
 import { expect, test } from "vitest";
-import { CATALOGUE, digest, HORIZON_US, loadEngine, PINNED_DIGESTS } from "../../scripts/lib/engine.mjs";
+import {
+  CATALOGUE,
+  digest,
+  HORIZON_US,
+  loadEngine,
+  PINNED_DIGESTS,
+} from "../../scripts/lib/engine.mjs";
 import type { CheckView } from "../../web/engine/interface.js";
 
 test("every scenario of the catalogue has a native digest", () => {
@@ -22,6 +28,7 @@ const Engine = await loadEngine();
 /** What `advance` comes to at a violation. */
 const VIOLATED = 1;
 
+// The player shows them in turn, but an image or a film can only show the last.
 test("no caption is hidden by another of the same instant", () => {
   const hidden = CATALOGUE.filter(({ text }) => {
     const engine = new Engine(text);

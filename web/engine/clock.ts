@@ -1,4 +1,5 @@
-// From time on screen to virtual time: pace, quiet stretches, holds, reduced motion. Asks for
+// From time on screen to virtual time: pace, quiet stretches, holds, time to read, reduced
+// motion. Asks for
 // frames only while something can move, and never decides what happens in the run.
 
 /** What `advance` of the world came to; the numbers are the engine's. */
@@ -23,6 +24,24 @@ export interface World {
   stepChange(): boolean;
 }
 
+/** The captions, as far as the clock waits for them. */
+export interface Reader {
+  /** How much longer the caption on screen has to stay, ms. */
+  readonly unreadMs: number;
+  /** Whether another caption is ready, so that the run must not go on. */
+  readonly isBehind: boolean;
+  /** Whether captions that have fallen due have not been shown yet. */
+  readonly hasQueue: boolean;
+  /** Counts time on screen. */
+  read(ms: number): void;
+  /** Goes on to the next caption. */
+  turn(): void;
+  /** Advances the world, but not past a caption that has to wait. */
+  play(until: number): Reached;
+  /** Takes the captions that have fallen due since the world was moved by other means. */
+  catchUp(withViolation: boolean): void;
+}
+
 /** Frames and timeouts; a test puts its own here. */
 export interface Screen {
   requestFrame(callback: (nowMs: number) => void): number;
@@ -43,6 +62,9 @@ export interface Listener {
 
 const LONGEST_FRAME_MS = 100;
 const REDUCED_STEP_MS = 1200;
+const WAIT_SLICE_MS = 200;
+/** Up to this multiple of the default pace captions get their full time; beyond it they speed up. */
+const FULL_READING_UP_TO = 4;
 const QUIET_WORTH_S = 4;
 const QUIET_LOOK_S = 60;
 const QUIET_STOP_BEFORE_S = 0.5;
@@ -57,10 +79,15 @@ export class Clock {
   paceUs = 50_000;
   /** Whether quiet stretches pass faster. */
   skipsQuiet = true;
+  /** The pace that suits the run, in the unit of `paceUs`. */
+  defaultPaceUs = 50_000;
+  /** Whether the run waits until each caption has been up long enough to read. */
+  waitsForCaptions = true;
 
   readonly #world: World;
   readonly #screen: Screen;
   readonly #listener: Listener;
+  readonly #reader: Reader | undefined;
   readonly #holds = new Set<string>();
   #playing = false;
   #visible = true;
@@ -68,11 +95,14 @@ export class Clock {
   #frame: number | undefined;
   #timeout: number | undefined;
   #lastMs: number | undefined;
+  /** A stop that takes effect once the captions before it have been shown. */
+  #lateStop: Reached | undefined;
   #quietEnd = 0;
   #quietSinceMs = 0;
   #quietCheckedMs = -QUIET_RECHECK_MS;
 
-  constructor(world: World, screen: Screen, listener: Listener) {
+  constructor(world: World, screen: Screen, listener: Listener, reader?: Reader) {
+    this.#reader = reader;
     this.#world = world;
     this.#screen = screen;
     this.#listener = listener;
@@ -91,7 +121,12 @@ export class Clock {
 
   /** Whether another instant follows soon. */
   get moves(): boolean {
-    return this.#playing && this.#holds.size === 0;
+    return this.#playing && this.#holds.size === 0 && !this.waiting;
+  }
+
+  /** Whether the run stands still so that a caption can be read. */
+  get waiting(): boolean {
+    return this.#playing && (this.#reader?.isBehind ?? false);
   }
 
   /** Whether a quiet stretch is being passed. */
@@ -154,6 +189,7 @@ export class Clock {
   /** Takes the world's cursor as the instant shown: after a seek, a step or an edit. */
   follow(): void {
     this.now = this.#world.time();
+    this.#lateStop = undefined;
     this.#quietEnd = 0;
     this.#quietCheckedMs = -QUIET_RECHECK_MS;
   }
@@ -172,7 +208,11 @@ export class Clock {
   #run(): void {
     const runs = this.#playing && this.#visible && this.#holds.size === 0;
     if (!runs || this.#frame !== undefined || this.#timeout !== undefined) return;
-    if (this.#reduced) {
+    if (this.waiting || (this.#reduced && this.#unreadMs > REDUCED_STEP_MS)) {
+      this.#lastMs = undefined;
+      const ms = Math.min(WAIT_SLICE_MS, this.#unreadMs);
+      this.#timeout = this.#screen.setTimeout(() => this.#waited(), ms);
+    } else if (this.#reduced) {
       this.#timeout = this.#screen.setTimeout(() => this.#step(), REDUCED_STEP_MS);
     } else {
       this.#frame = this.#screen.requestFrame((nowMs) => this.#tick(nowMs));
@@ -187,45 +227,91 @@ export class Clock {
     this.#lastMs = undefined;
   }
 
+  /** How much faster than usual captions are read. */
+  get #readingSpeed(): number {
+    return Math.max(1, this.paceUs / (FULL_READING_UP_TO * this.defaultPaceUs));
+  }
+
+  /** Screen time that the caption still needs, ms. */
+  get #unreadMs(): number {
+    return this.waitsForCaptions ? (this.#reader?.unreadMs ?? 0) / this.#readingSpeed : 0;
+  }
+
+  #read(screenMs: number): void {
+    this.#reader?.read(this.waitsForCaptions ? screenMs * this.#readingSpeed : Infinity);
+  }
+
+  /** A slice of waiting has passed. No frames are requested while the run waits. */
+  #waited(): void {
+    this.#timeout = undefined;
+    this.#read(WAIT_SLICE_MS);
+    if (this.waiting && this.#unreadMs === 0) {
+      this.#reader?.turn();
+      if (this.#lateStop !== undefined && !this.waiting) {
+        this.#stop(this.#lateStop);
+        return;
+      }
+      this.#listener.onState();
+    }
+    this.#run();
+  }
+
   #step(): void {
     this.#timeout = undefined;
+    this.#read(REDUCED_STEP_MS);
     const went = this.#world.stepChange();
     this.follow();
+    this.#reader?.catchUp(true);
     this.#listener.onFrame(true);
-    if (went) this.#run();
-    else this.#stop(Reached.End);
+    if (went || !this.#stopOnceTold(Reached.End)) this.#run();
   }
 
   #tick(nowMs: number): void {
     this.#frame = undefined;
     const passedMs = Math.min(LONGEST_FRAME_MS, Math.max(0, nowMs - (this.#lastMs ?? nowMs)));
     this.#lastMs = nowMs;
+    this.#lateStop = undefined;
+    this.#read(passedMs);
     const wasQuiet = this.quiet;
     const target = this.now + (passedMs / 1000) * this.paceUs * this.#factor(nowMs);
     if (this.#world.nextTime() <= target) {
-      const stopped = this.#advance(Math.floor(target));
+      const until = Math.floor(target);
+      const stopped = this.#arrive(until, this.#reader?.play(until) ?? this.#world.advance(until));
       if (stopped) return;
       this.#listener.onFrame(true);
     } else {
       this.now = target;
       this.#listener.onFrame(false);
     }
-    if (this.quiet !== wasQuiet) this.#listener.onState();
+    if (this.quiet !== wasQuiet || this.waiting) this.#listener.onState();
     this.#run();
   }
 
-  /** Advances the world; true when it stopped the clock. */
-  #advance(until: number): boolean {
+  #advance(until: number): void {
     const reached = this.#world.advance(until);
+    this.#reader?.catchUp(reached === Reached.Violation);
+    this.#arrive(until, reached);
+  }
+
+  /** The world has been advanced; true when that stopped the clock. */
+  #arrive(until: number, reached: Reached): boolean {
     this.now = reached === Reached.Until ? until : this.#world.time();
-    if (reached === Reached.Violation || reached === Reached.End) {
-      this.#stop(reached);
-      return true;
-    }
-    return false;
+    const stops = reached === Reached.Violation || reached === Reached.End;
+    return stops && this.#stopOnceTold(reached);
+  }
+
+  /** Stops now and returns true, unless captions are still to be shown. */
+  #stopOnceTold(reached: Reached): boolean {
+    const isLate = this.#playing && (this.#reader?.hasQueue ?? false);
+    if (isLate) this.#lateStop = reached;
+    else this.#stop(reached);
+    return !isLate;
   }
 
   #stop(reached: Reached): void {
+    this.#lateStop = undefined;
+    // The reader has time until the run is started again.
+    this.#read(Infinity);
     this.#playing = false;
     this.#rest();
     this.#listener.onStop(reached);

@@ -29,6 +29,13 @@ function exported() {
       if (state.fails) throw new WebAssembly.RuntimeError("unreachable");
       return this.#now;
     }
+    beats() {
+      return { total: 0, position: 0, spoken: [] };
+    }
+    lines() {
+      return [];
+    }
+    violation(): undefined {}
     head(): number {
       return this.#now;
     }

@@ -6,6 +6,8 @@ import type { Edit, Engine, Violation } from "./interface.js";
 import { Clock, Reached } from "./clock.js";
 import type { Screen, World } from "./clock.js";
 import { Engine as Simulator, guarded, Refused } from "./engine.js";
+import { Narrator } from "./narrator.js";
+import type { Headline } from "./narrator.js";
 import { defaultPace } from "../shared/format.js";
 
 /** What a session tells its owner. */
@@ -25,6 +27,7 @@ export interface SessionListener {
 /** A run being watched. */
 export class Session {
   readonly clock: Clock;
+  readonly narrator: Narrator;
   /** It was recorded elsewhere: it can be watched, not changed. */
   readonly recorded: boolean;
   /** Why the engine stopped, when it did. */
@@ -37,6 +40,8 @@ export class Session {
 
   readonly #listener: SessionListener;
   #engine: Engine;
+  /** The times of the `at` lines in order, and the revision that they were read from. */
+  #lineTimes: { revision: number; times: number[] } | undefined;
 
   /** Of a text; or of a recording of its run, which is then watched and not played. */
   constructor(text: string, screen: Screen, listener: SessionListener, recording?: Engine) {
@@ -44,13 +49,28 @@ export class Session {
     this.#engine = recording ?? guarded(() => new Simulator(text));
     this.recorded = recording !== undefined;
     this.lastText = text;
-    this.clock = new Clock(this.#world(), screen, {
-      onFrame: (happened) => listener.frame(happened),
-      onState: () => listener.state(),
-      onStop: (reached) => this.#onStop(reached),
+    const world = this.#world();
+    this.narrator = new Narrator({
+      time: () => world.time(),
+      advance: (until) => world.advance(until),
+      seek: (time) => this.read((engine) => engine.seek(time)),
+      beats: () => this.read((engine) => engine.beats().spoken) ?? [],
+      violation: () => this.read((engine) => engine.violation()),
     });
+    this.clock = new Clock(
+      world,
+      screen,
+      {
+        onFrame: (happened) => listener.frame(happened),
+        onState: () => listener.state(),
+        onStop: (reached) => this.#onStop(reached),
+      },
+      this.narrator,
+    );
     const description = guarded(() => this.#engine.describe());
     this.clock.paceUs = defaultPace(description.median_flight);
+    this.clock.defaultPaceUs = this.clock.paceUs;
+    this.narrator.reset();
   }
 
   /** Reads from the engine; when the engine has failed, what was asked for is missing. */
@@ -95,6 +115,8 @@ export class Session {
     this.revision += 1;
     this.remember(before, edit);
     // On to the line itself, so that what was done is seen at once.
+    this.narrator.reset();
+    this.narrator.read(Infinity);
     this.clock.advanceTo(edit.at);
     this.#listener.jumped();
     return { edit, rewrites };
@@ -108,6 +130,12 @@ export class Session {
     const target = Math.max(0, Math.min(Math.floor(timeUs), end));
     this.read((engine) => engine.seek(target));
     this.moved();
+  }
+
+  /** Goes to an instant and shows the first of its headlines that `pick` accepts. */
+  seekHeadline(timeUs: number, pick: (headline: Headline) => boolean): void {
+    this.read((engine) => engine.seek(timeUs));
+    this.moved(pick);
   }
 
   step(): void {
@@ -152,7 +180,12 @@ export class Session {
       // A ghost that fades in the rack is a change, too; and nothing comes after the end.
       nextTime: () =>
         this.read((engine) =>
-          Math.min(engine.next_time(), engine.fades(), engine.end() ?? Infinity),
+          Math.min(
+            engine.next_time(),
+            engine.fades(),
+            this.#nextLine(engine),
+            engine.end() ?? Infinity,
+          ),
         ) ?? Infinity,
       advance: (until) => this.read((engine) => engine.advance(until)) ?? Reached.End,
       quietUntil: (limit) => this.read((engine) => engine.quiet_until(limit)) ?? 0,
@@ -160,9 +193,21 @@ export class Session {
     };
   }
 
+  /** The time of the next `at` line. A caption falls due then, although it is no event. */
+  #nextLine(engine: Engine): number {
+    const { revision } = this;
+    if (this.#lineTimes?.revision !== revision) {
+      const times = engine.lines().flatMap(({ at }) => at ?? []);
+      this.#lineTimes = { revision, times: times.toSorted((a, b) => a - b) };
+    }
+    const now = engine.time();
+    return this.#lineTimes.times.find((time) => time > now) ?? Infinity;
+  }
+
   /** Another instant, or another text: nothing may glide. */
-  protected moved(): void {
+  protected moved(pick?: (headline: Headline) => boolean): void {
     this.clock.follow();
+    this.narrator.reset(pick);
     this.#listener.jumped();
   }
 

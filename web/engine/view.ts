@@ -3,7 +3,6 @@
 
 import type {
   ActionView,
-  Beat,
   Beats,
   CheckView,
   Description,
@@ -22,6 +21,8 @@ export interface View {
   readonly beats: Beats;
   readonly actions: readonly ActionView[];
   readonly violation: Violation | undefined;
+  /** Whether the headline is the statement of the violation. */
+  readonly showsViolation: boolean;
   readonly goals: readonly GoalView[];
   readonly events: number;
   readonly ended: boolean;
@@ -37,17 +38,13 @@ export function readView(session: Session, before: View | undefined): View | und
       description: before?.text === text ? before.description : engine.describe(),
       lines: engine.lines(),
       checks: engine.checks(),
-      beats: engine.beats(),
+      beats: session.narrator.told(engine.beats()),
+      showsViolation: session.narrator.showsViolation,
       actions: engine.actions(),
       violation: violation !== undefined && violation.time <= engine.time() ? violation : undefined,
       goals: /^\s*goal\s/m.test(text) ? engine.goals() : [],
       events: engine.events(),
-      ended: engine.ended(),
+      ended: engine.ended() && !session.clock.waiting,
     };
   });
-}
-
-/** The caption of the moment: what has been spoken last. */
-export function lastBeat(view: View): Beat | undefined {
-  return view.beats.spoken.at(-1);
 }

@@ -4,7 +4,6 @@ import { Toast } from "./dialogs/toast.js";
 import { ActionBar } from "./input/actions.js";
 import { Pointer } from "./input/pointer.js";
 import type { PointerHost } from "./input/pointer.js";
-import { CaptionKeeper } from "./panels/caption.js";
 import { Counters } from "./panels/counters.js";
 import { Questions } from "./panels/question.js";
 import { ScriptPane } from "./panels/script.js";
@@ -19,7 +18,6 @@ export interface Parts {
   readonly bar: ActionBar;
   readonly toast: Toast;
   readonly pointer: Pointer;
-  readonly caption: CaptionKeeper;
   readonly views: Views;
   readonly questions: Questions;
   readonly counters: Counters;
@@ -36,7 +34,6 @@ export function createParts(host: PointerHost & ViewsHost): Parts {
     bar: new ActionBar(),
     toast: new Toast(() => host.requestUpdate()),
     pointer: new Pointer(host),
-    caption: new CaptionKeeper(),
     views: new Views(host),
     questions: new Questions(),
     counters: new Counters(host),

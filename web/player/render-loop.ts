@@ -109,6 +109,7 @@ export class RenderLoop {
       host.requestUpdate();
       return;
     }
+    session.narrator.showsSecondLine = this.#parts.talk === undefined;
     const before = this.view;
     this.view = readView(session, before) ?? this.view;
     const nodes = this.view?.description.nodes;

@@ -9,6 +9,7 @@ import type { Fork } from "./compare/fork.js";
 import { headerTemplate } from "./dialogs/header.js";
 import type { Overlays } from "./dialogs/overlays.js";
 import type { Tools } from "./input/tools.js";
+import { captionOf } from "./panels/caption.js";
 import { checksTemplate } from "./panels/checks.js";
 import { goalsTemplate } from "./panels/goals.js";
 import { questionTemplate } from "./panels/question.js";
@@ -62,13 +63,7 @@ function stageState(host: TemplateHost, parts: Parts, state: TemplateState): Sta
   const stopped = session?.stopped ?? state.failure;
   const playing = clock?.playing ?? false;
   const asked = questions.open;
-  const { caption, under, violated } = parts.caption.now(
-    view,
-    clock?.now ?? 0,
-    playing && asked === undefined,
-    performance.now(),
-    view ? questions.verdict(view.beats) : "",
-  );
+  const { caption, under, violated } = captionOf(view, view ? questions.verdict(view.beats) : "");
   const empty = state.suggestions.length > 0 && (session?.empty ?? true) && stopped === "";
   const headline = stopped === "" ? caption : texts.engineStoppedHeadline;
   return {

@@ -270,6 +270,8 @@ export const eventsAndVerdict = (events: number, verdict: string) =>
 export const unmetCount = (count: number) => `${amount(count)} not met`;
 export const violatedCount = (count: number) => `${amount(count)} violated`;
 export const unknownCount = (count: number) => `${amount(count)} unknown`;
+export const expectationsMet = (met: number, all: number) =>
+  `The scenario's own tests: ${met} of ${all} passed so far`;
 export const asThisTextExpects = (detail: string) => `${detail}, as this text expects`;
 
 // Clients
@@ -400,6 +402,7 @@ export const helpCommands = "all commands, by name";
 export const helpHelp = "this list";
 export const keysOnlyInThePlayer = "Keys act only while the focus is in the player.";
 export const singleLetterKeys = "Single-letter keys";
+export const waitForCaptions = "Wait until each caption can be read";
 export const passQuietFaster = "Pass quiet stretches faster";
 export const signsExplained =
   "Colour is the term, ballot or epoch, and its number is printed as well. The shape of a message is its kind. The fill of a cell says how safe it is. The ring around a node runs out while it waits; whose ring is empty acts.";
@@ -878,6 +881,8 @@ export const noLeaderFor = (leader: string, span: string) =>
 export const stageHelp =
   "Click a node, a message or a link. Drag across the stage to cut the network.";
 export const guessFirst = "Your guess first: the clock holds.";
+export const waitingForReader =
+  "The run waits while you read. The arrow beside the caption skips ahead.";
 export const quietHelpStage =
   "≫ Nothing but heartbeats and timers ahead: that passes up to 20 times faster.";
 export const watchedHelp = (watched: string) => `${watched} Click a node to see what it knows.`;

@@ -11,6 +11,8 @@ export interface Moment {
   readonly beats: Beats;
   readonly checks: readonly CheckView[];
   readonly violation: Violation | undefined;
+  /** Whether the headline is the statement of the violation. */
+  readonly showsViolation: boolean;
   readonly ended: boolean;
   /** When the text's faults strike, virtual µs. */
   readonly flags: readonly number[];
@@ -24,10 +26,11 @@ export function readMoment(session: Session, views: readonly View[]): Moment | u
   const withText = views.includes("script");
   return session.read((engine) => ({
     description: engine.describe(),
-    beats: engine.beats(),
+    beats: session.narrator.told(engine.beats()),
+    showsViolation: session.narrator.showsViolation,
     checks: engine.checks(),
     violation: engine.violation(),
-    ended: engine.ended(),
+    ended: engine.ended() && !session.clock.waiting,
     flags: engine.flags().map(({ time }) => time),
     text: withText ? engine.text() : "",
     lines: withText ? engine.lines() : [],

@@ -3,7 +3,7 @@
 import * as texts from "#texts";
 import PICTURE_STYLE from "../generated/picture.css?inline";
 import { playground } from "../shared/addresses.js";
-import { CaptionKeeper } from "../player/panels/caption.js";
+import { captionOf } from "../player/panels/caption.js";
 import type { Clock } from "../engine/clock.js";
 import { Controller } from "../player/controller.js";
 import { Refused } from "../engine/guard.js";
@@ -53,7 +53,6 @@ class SmallPlayer implements Player, PaneHost, BarHost {
   readonly #stage: StagePane;
   readonly #bar: Bar;
   readonly #panes = new Map<View, Pane>();
-  readonly #caption = new CaptionKeeper();
   readonly #surroundings: Surroundings;
   readonly #theme: HostTheme;
   #settings: Settings | undefined;
@@ -224,6 +223,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
   #look(): void {
     this.#lookedMs = performance.now();
     if (this.session === undefined) return;
+    this.session.narrator.showsSecondLine = this.#views.includes("story");
     this.#moment = readMoment(this.session, this.#views) ?? this.#moment;
     for (const pane of this.#panes.values()) pane.look();
     if (this.#moment) this.controller.report(this.#moment);
@@ -276,12 +276,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     if (moment && story)
       words.showStory(this.#section("story"), moment, (timeUs) => this.seek(timeUs));
     if (moment && script) words.showScript(this.#section("script"), moment, time);
-    const { caption, violated } = this.#caption.now(
-      moment,
-      time,
-      this.controller.playing,
-      performance.now(),
-    );
+    const { caption, violated } = captionOf(moment);
     const { theme = "auto", controls } = this.#settings ?? {};
     const refused = this.#refused;
     const poster = refused || !this.#shown;

@@ -180,6 +180,17 @@ function helpTemplate(host: Host): TemplateResult {
       />
       ${texts.passQuietFaster}
     </label>
+    <label class="switch">
+      <input
+        type="checkbox"
+        .checked=${host.clock?.waitsForCaptions ?? true}
+        @change=${(event: Event) => {
+          if (host.clock && event.target instanceof HTMLInputElement)
+            host.clock.waitsForCaptions = event.target.checked;
+        }}
+      />
+      ${texts.waitForCaptions}
+    </label>
     <div class="dialog-tools">
       <button class="button" @click=${() => host.overlays.openDialog("signs")}>
         ${texts.whatTheSignsMean}

@@ -3,6 +3,8 @@
 
 import * as texts from "#texts";
 import { applyPalette, GIFEncoder, quantize } from "gifenc";
+import type { Beat } from "../../engine/interface.js";
+import { readingMs } from "../../engine/narrator.js";
 import type { Camera, Appearance } from "./image.js";
 import { painted } from "./image.js";
 
@@ -28,6 +30,36 @@ export function lengthOf(frames: number): number {
   return (frames * FRAME_MS) / 1000;
 }
 
+/** One picture of a film and how long it stays, ms. */
+export interface Shot {
+  readonly timeUs: number;
+  readonly delayMs: number;
+}
+
+/** The frames with one more for each caption that falls between them. The last frame of each
+ * caption stays until the caption has been up long enough to read. */
+export function shotsOf(
+  frames: readonly number[],
+  captions: readonly Pick<Beat, "time" | "text">[],
+): Shot[] {
+  const [from = 0] = frames;
+  const to = frames.at(-1) ?? from;
+  const due = captions.map(({ time }) => time).filter((time) => time > from && time < to);
+  const times = [...new Set([...frames, ...due])].toSorted((a, b) => a - b);
+  const captionAt = (timeUs: number) => captions.findLast(({ time }) => time <= timeUs);
+  let shownMs = 0;
+  return times.map((timeUs, place) => {
+    const [caption, nextUs] = [captionAt(timeUs), times[place + 1]];
+    if (nextUs !== undefined && captionAt(nextUs) === caption) {
+      shownMs += FRAME_MS;
+      return { timeUs, delayMs: FRAME_MS };
+    }
+    const unreadMs = caption ? readingMs(caption.text) - shownMs : 0;
+    shownMs = 0;
+    return { timeUs, delayMs: Math.max(nextUs === undefined ? LAST_MS : FRAME_MS, unreadMs) };
+  });
+}
+
 /** A film, as it is made. */
 export class Film {
   /** Frames that are done. */
@@ -49,11 +81,12 @@ export class Film {
   ): Promise<Blob | undefined> {
     const canvas = document.createElement("canvas");
     const gif = GIFEncoder();
-    for (const timeUs of this.frames) {
+    const captions = camera.captions(this.frames.at(-1) ?? 0);
+    for (const { timeUs, delayMs } of shotsOf(this.frames, captions)) {
       await painted(camera.still(timeUs, appearance, "stage", 2), 1, canvas);
       if (this.#stopped) return undefined;
-      this.#write(gif, canvas, timeUs === this.frames.at(-1));
-      this.done += 1;
+      this.#write(gif, canvas, delayMs);
+      if (this.frames.includes(timeUs)) this.done += 1;
       progress();
       // The page draws and listens between two frames: "Stop" is heard.
       await new Promise((resolve) => {
@@ -64,14 +97,14 @@ export class Film {
     return new Blob([gif.bytes()], { type: "image/gif" });
   }
 
-  #write(gif: ReturnType<typeof GIFEncoder>, canvas: HTMLCanvasElement, last: boolean): void {
+  #write(gif: ReturnType<typeof GIFEncoder>, canvas: HTMLCanvasElement, delayMs: number): void {
     const { width, height } = canvas;
     const pixels = canvas.getContext("2d")?.getImageData(0, 0, width, height).data;
     if (pixels === undefined) throw new Error(texts.noCanvas);
     const palette = quantize(pixels, COLOURS);
     gif.writeFrame(applyPalette(pixels, palette), width, height, {
       palette,
-      delay: last ? LAST_MS : FRAME_MS,
+      delay: delayMs,
     });
   }
 }

@@ -3,7 +3,7 @@
 
 import * as texts from "#texts";
 import { guarded } from "../../engine/engine.js";
-import type { Engine, EngineClass } from "../../engine/interface.js";
+import type { Beat, Engine, EngineClass } from "../../engine/interface.js";
 import { applyPlaces } from "../../engine/places.js";
 import type { Moved } from "../../engine/places.js";
 
@@ -44,6 +44,14 @@ export class Camera {
     svg.style.setProperty("--hb-mono", appearance.mono);
     svg.querySelector("style")?.prepend(appearance.fonts);
     return svg;
+  }
+
+  /** The captions that have fallen due by an instant. */
+  captions(timeUs: number): Beat[] {
+    return guarded(() => {
+      this.#engine.seek(timeUs);
+      return this.#engine.beats().spoken;
+    });
   }
 
   /** Ends it. */

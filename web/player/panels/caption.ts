@@ -1,14 +1,13 @@
-// The caption of the moment. While the run plays each one stays long enough to be read; at
-// rest it is the one that belongs to the instant.
+// The words over the stage: the latest caption that has been shown, or the violation.
 
 import type { Beat, Description, Violation } from "../../engine/interface.js";
-
-const STAYS_MS = 2500;
 
 /** What captions come from. */
 export interface Told {
   readonly beats: { readonly spoken: readonly Beat[] };
   readonly violation: Pick<Violation, "time" | "statement" | "cause"> | undefined;
+  /** Whether the headline is the statement of the violation. */
+  readonly showsViolation: boolean;
   readonly description: Pick<Description, "title" | "subtitle">;
 }
 
@@ -20,40 +19,15 @@ export interface CaptionText {
   readonly violated: boolean;
 }
 
-/** Remembers since when a caption is shown. */
-export class CaptionKeeper {
-  #shown: Beat | undefined;
-  #sinceMs = 0;
-
-  /** What to show of this view, with the clock at `timeUs`. */
-  now(
-    view: Told | undefined,
-    timeUs: number,
-    playing: boolean,
-    nowMs: number,
-    toTheGuess = "",
-  ): CaptionText {
-    const beat = view?.beats.spoken.at(-1);
-    // Where the story goes on after it, it is told on. What it says at that very instant stands
-    // below a statement without a cause, and alone as soon as the run has gone on.
-    const violation = view?.violation;
-    const late = violation && beat ? beat.time - violation.time : -1;
-    if (violation && (late < 0 || (late === 0 && timeUs - violation.time < 1))) {
-      const below = violation.cause || (late === 0 ? (beat?.text ?? "") : "");
-      return {
-        caption: violation.statement,
-        under: `${toTheGuess} ${below}`.trim(),
-        violated: true,
-      };
-    }
-    const other = beat?.time !== this.#shown?.time || beat?.text !== this.#shown?.text;
-    const early = playing && this.#shown !== undefined && nowMs - this.#sinceMs < STAYS_MS;
-    if (other && !early) {
-      this.#shown = beat;
-      this.#sinceMs = nowMs;
-    }
-    const { title = "", subtitle = "" } = view?.description ?? {};
-    const { text = title || subtitle, under = "" } = this.#shown ?? {};
-    return { caption: text, under: `${toTheGuess} ${under}`.trim(), violated: false };
+/** What to show of this view. `toTheGuess` says how the reader's prediction turned out. */
+export function captionOf(view: Told | undefined, toTheGuess = ""): CaptionText {
+  const beat = view?.beats.spoken.at(-1);
+  if (view?.violation && view.showsViolation) {
+    const { statement, cause, time } = view.violation;
+    const below = cause || (beat?.time === time ? beat.text : "");
+    return { caption: statement, under: `${toTheGuess} ${below}`.trim(), violated: true };
   }
+  const { title = "", subtitle = "" } = view?.description ?? {};
+  const { text = title || subtitle, under = "" } = beat ?? {};
+  return { caption: text, under: `${toTheGuess} ${under}`.trim(), violated: false };
 }

@@ -28,10 +28,28 @@ export function checksTemplate(host: Host, folded: unknown): TemplateResult {
           </button>`
     }
     <ul>
-      ${checks.map((check) => checkTemplate(host, check))}
+      ${checks.filter((check) => !isQuietTest(check)).map((check) => checkTemplate(host, check))}
     </ul>
-    ${folded}
+    ${testsTemplate(host, checks)} ${folded}
   </section>`;
+}
+
+/** An `expect` line is a test of the scenario. It is only listed among the checks when it fails. */
+const isTest = (check: CheckView): boolean =>
+  check.formal === "" && check.plain.startsWith("expect ");
+const isQuietTest = (check: CheckView): boolean =>
+  isTest(check) && (check.state === "holds" || check.state === "pending");
+
+function testsTemplate(host: Host, checks: readonly CheckView[]): TemplateResult | typeof nothing {
+  const quiet = checks.filter(isQuietTest);
+  if (quiet.length === 0) return nothing;
+  const met = quiet.filter(({ state }) => state === "holds").length;
+  return html`<details class="tests">
+    <summary>${texts.expectationsMet(met, checks.filter(isTest).length)}</summary>
+    <ul>
+      ${quiet.map((check) => checkTemplate(host, check))}
+    </ul>
+  </details>`;
 }
 
 /** What is violated first, then as the protocol lists them. */

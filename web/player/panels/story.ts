@@ -12,10 +12,7 @@ const AHEAD_MS = 1500;
 
 /** When something was said up to the cursor, a violation's statement too. */
 function told(session: LiveSession): number[] {
-  const spoken = session.read((engine) => engine.beats())?.spoken ?? [];
-  const violation = session.read((engine) => engine.violation());
-  const times = spoken.map(({ time }) => time);
-  return violation ? [...times, violation.time] : times;
+  return session.narrator.headlines().map(({ time }) => time);
 }
 
 /** When something is said next, before `limit`; the cursor stays. */
@@ -39,15 +36,19 @@ function nextTold(session: LiveSession, limit: number): number | undefined {
 /** To the caption before (-1) or after (1) the one that is shown; false when none follows. */
 export function stepToBeat(session: LiveSession, direction: 1 | -1): boolean {
   session.clock.settle();
-  if (direction > 0) {
+  const { narrator } = session;
+  const headlines = narrator.headlines();
+  const place = headlines.findIndex(({ key }) => key === narrator.shown?.key);
+  const known = place + direction < 0 ? undefined : headlines[place + direction];
+  if (known) {
+    session.seekHeadline(known.time, ({ key }) => key === known.key);
+  } else if (direction < 0) {
+    session.seek(0);
+  } else {
     const next = nextTold(session, Infinity);
-    if (next !== undefined) session.seek(next);
-    return next !== undefined;
+    if (next === undefined) return false;
+    session.seekHeadline(next, ({ time }) => time === next);
   }
-  // Of several at one instant only the last is seen.
-  const times = told(session);
-  const shown = Math.max(...times);
-  session.seek(Math.max(0, ...times.filter((time) => time < shown)));
   return true;
 }
 

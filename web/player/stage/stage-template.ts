@@ -130,6 +130,7 @@ function helpText(host: Host, state: StageState): string | TemplateResult {
   if (host.view?.ended && !host.clock?.playing)
     return texts.runEndsAt(`${((host.clock?.now ?? 0) / 1_000_000).toFixed(3)} s`);
   if (state.question) return texts.guessFirst;
+  if (host.clock?.waiting) return texts.waitingForReader;
   if (host.session?.recorded && !state.violated) return texts.watchedHelp(texts.recordedRunWatched);
   if (host.clock?.quiet && !state.waits) return texts.quietHelpStage;
   const broke = host.view?.violation?.time ?? NaN;
@@ -189,7 +190,7 @@ function storyTemplate(host: Host): TemplateResult | typeof nothing {
     <button
       class="icon-button tiny"
       aria-label=${texts.nextCaption}
-      ?disabled=${beats.position >= beats.total}
+      ?disabled=${beats.position >= beats.total && !host.session?.narrator.hasQueue}
       @click=${() => host.story(1)}
     >
       ${icons.right}

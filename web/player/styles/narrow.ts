@@ -73,7 +73,20 @@ export const narrowStyles = css`
       font-size: 13px;
       line-height: 18px;
     }
-    .story,
+    /* In the corner that a ring of nodes leaves free, opposite the hints. */
+    .story {
+      inset: 90px auto auto -16px;
+      gap: 0;
+      font-size: 12px;
+    }
+    .story .icon-button.tiny {
+      width: 44px;
+      height: 44px;
+    }
+    .story span {
+      margin-inline: -10px;
+      pointer-events: none;
+    }
     .help-line {
       display: none;
     }

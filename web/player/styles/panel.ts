@@ -192,7 +192,7 @@ export const panelStyles = css`
     scrollbar-width: thin;
   }
   /* Room to read in. */
-  .checks:has(:is(.transcript, .counters)[open]) {
+  .checks:has(:is(.transcript, .counters, .tests)[open]) {
     max-height: 60svh;
   }
   .checks .panel-head {
@@ -330,12 +330,16 @@ export const panelStyles = css`
     line-height: 16px;
   }
   .transcript,
-  .counters {
+  .counters,
+  .tests {
     padding: 6px 20px 0;
     color: var(--hb-ink-2);
     font-size: 13px;
   }
-  :is(.transcript, .counters) summary {
+  .tests ul {
+    margin-inline: -20px;
+  }
+  :is(.transcript, .counters, .tests) summary {
     min-height: 24px;
     cursor: pointer;
   }

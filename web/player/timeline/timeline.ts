@@ -1,6 +1,7 @@
 // The timeline: the space-time diagram in small, on one canvas. Shows what the run was, where
 // the playhead stands and what lies ahead. Reads the run; only the hand on it moves time.
 
+import * as texts from "#texts";
 import type { FlagView, Watching, Violation } from "../../engine/interface.js";
 import { tickStep, tickText } from "../../shared/ticks.js";
 import { hatch, drawFlag, drawLane, drawOperation } from "./lanes.js";
@@ -53,6 +54,7 @@ export interface Operation {
 }
 
 const SPANS_S = [1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 40, 50, 60, 80, 100, 120, 150, 200];
+const LABEL_GAP_PX = 12;
 const AHEAD_ALPHA = 0.35;
 const WIDEST_PITCH = 13;
 const NEAREST_DOTS_PX = 4;
@@ -451,20 +453,6 @@ export class Timeline {
         height: bottom - this.#frame.top + 7,
       };
       hatch(cx, area, { colour: palette.bad, alpha: 0.45, gap: 7 });
-      if (this.#frame.roomy) {
-        cx.fillStyle = palette.bad;
-        cx.font = `600 12px ${palette.sans}`;
-        cx.textBaseline = "middle";
-        const text = violation.check;
-        const left = x + 12 + cx.measureText(text).width > this.#size.width;
-        const at = left ? x - 12 : x + 12;
-        cx.textAlign = left ? "right" : "left";
-        // Flags' poles end at it, as links do at the words on the stage.
-        cx.strokeStyle = palette.bg;
-        cx.lineWidth = 3;
-        cx.strokeText(text, at, top + 1);
-        cx.fillText(text, at, top + 1);
-      }
     }
     const x = this.#x(now);
     cx.strokeStyle = cx.fillStyle = broken ? palette.bad : palette.ink;
@@ -479,5 +467,31 @@ export class Timeline {
     cx.strokeStyle = palette.bg;
     cx.lineWidth = 2;
     cx.stroke();
+    if (broken && this.#frame.roomy) this.#drawViolationLabel(cx, palette, violation, x);
+  }
+
+  /** Names the violated check beside its instant, clear of the playhead's knob. */
+  #drawViolationLabel(
+    cx: CanvasRenderingContext2D,
+    palette: Palette,
+    violation: Violation,
+    knobX: number,
+  ): void {
+    const text = texts.violatedStatement(violation.check);
+    cx.font = `600 12px ${palette.sans}`;
+    const { width } = cx.measureText(text);
+    const at = this.#x(violation.time);
+    // The playhead never stands before the violation, so the room at its left is free.
+    const before = at - LABEL_GAP_PX - width;
+    const isKnobInTheWay = knobX < at + width + 2 * LABEL_GAP_PX;
+    const after = (isKnobInTheWay ? knobX : at) + LABEL_GAP_PX;
+    const left = before >= this.#frame.left ? before : after;
+    // The poles of flags end at it.
+    cx.fillStyle = palette.bg;
+    cx.fillRect(left - 3, this.#frame.knob - 6, width + 6, 13);
+    cx.fillStyle = palette.bad;
+    cx.textAlign = "left";
+    cx.textBaseline = "middle";
+    cx.fillText(text, left, this.#frame.knob + 1);
   }
 }

@@ -1,0 +1,167 @@
+// Which caption is on screen, and whether the clock has to wait for its reader. The engine knows
+// which captions have fallen due; this shows them one at a time, so that none is skipped.
+
+import { Reached } from "./clock.js";
+import type { Reader } from "./clock.js";
+import type { Beat, Beats, Violation } from "./interface.js";
+
+const NOTICE_MS = 600;
+const LETTER_MS = 33;
+/** The least for any caption, and enough for one whose line has been read before. */
+const SHORTEST_MS = 1500;
+
+/** The run, as far as the narrator needs it. Times are virtual µs. */
+export interface Narrated {
+  time(): number;
+  advance(until: number): Reached;
+  seek(time: number): void;
+  /** The captions that have fallen due up to the cursor. */
+  beats(): readonly Beat[];
+  /** The first violation up to the cursor. */
+  violation(): Pick<Violation, "time" | "statement"> | undefined;
+}
+
+/** One headline: a caption, or the statement of the violation. */
+export interface Headline {
+  readonly key: string;
+  readonly time: number;
+  readonly beat?: Beat;
+  readonly statement?: string;
+}
+
+const keyOf = ({ time, line, text }: Beat): string => `${time} ${line} ${text}`;
+
+/** How long it takes to read these words, ms. */
+export function readingMs(words: string): number {
+  return Math.max(SHORTEST_MS, NOTICE_MS + LETTER_MS * words.length);
+}
+
+export class Narrator implements Reader {
+  /** Whether a caption's second line is on screen, and so has to be read. */
+  showsSecondLine = true;
+  unreadMs = 0;
+
+  readonly #run: Narrated;
+  #shown: Headline | undefined;
+  /** Headlines that have fallen due and wait for their turn. */
+  #queue: Headline[] = [];
+  /** The keys of all headlines that have been shown or queued. */
+  #known = new Set<string>();
+  #linesRead = new Set<number>();
+  /** The run stands just before a headline. */
+  #isNextDue = false;
+
+  constructor(run: Narrated) {
+    this.#run = run;
+  }
+
+  get shown(): Headline | undefined {
+    return this.#shown;
+  }
+
+  get hasQueue(): boolean {
+    return this.#queue.length > 0;
+  }
+
+  get isBehind(): boolean {
+    return this.hasQueue || this.#isNextDue;
+  }
+
+  /** Whether the headline is the statement of the violation. */
+  get showsViolation(): boolean {
+    return this.#shown?.statement !== undefined;
+  }
+
+  /** All headlines up to the cursor. A violation follows the captions of its own instant. */
+  headlines(withViolation = true): Headline[] {
+    const keys = new Set<string>();
+    const all: Headline[] = this.#run
+      .beats()
+      .map((beat) => ({ key: keyOf(beat), time: beat.time, beat }))
+      // The same words at the same instant are shown once.
+      .filter(({ key }) => !keys.has(key) && keys.add(key));
+    const violation = withViolation ? this.#run.violation() : undefined;
+    if (violation === undefined) return all;
+    const { time, statement } = violation;
+    const place = all.findLastIndex((headline) => headline.time <= time) + 1;
+    return all.toSpliced(place, 0, { key: `${time} violation`, time, statement });
+  }
+
+  /** The engine's captions without those that still wait for their turn. */
+  told(beats: Beats): Beats {
+    const queued = new Set(this.#queue.map(({ key }) => key));
+    const spoken = beats.spoken.filter((beat) => !queued.has(keyOf(beat)));
+    // Each line counts once; the notice of an edit has no line.
+    const lines = new Set(spoken.map(({ line }) => line).filter((line) => line > 0));
+    return { total: beats.total, position: Math.min(lines.size, beats.total), spoken };
+  }
+
+  /** After a jump or an edit: shows the first headline that `pick` accepts and queues the rest.
+   * Without it the latest is shown, except that a run begins with its first. */
+  reset(pick?: (headline: Headline) => boolean): void {
+    const all = this.headlines();
+    const picked = pick ? all.findIndex(pick) : this.#run.time() === 0 ? 0 : -1;
+    const place = picked < 0 ? all.length - 1 : picked;
+    this.#known = new Set(all.map(({ key }) => key));
+    this.#queue = all.slice(place + 1);
+    this.#isNextDue = false;
+    if (all[place]?.key === this.#shown?.key) return;
+    this.#linesRead = new Set();
+    this.#show(all[place]);
+  }
+
+  read(ms: number): void {
+    this.unreadMs = Math.max(0, this.unreadMs - ms);
+  }
+
+  turn(): void {
+    this.#isNextDue = false;
+    if (this.hasQueue) this.#show(this.#queue.shift());
+  }
+
+  play(until: number): Reached {
+    const from = this.#run.time();
+    let reached = this.#run.advance(until);
+    const fresh = this.#fresh(reached === Reached.Violation);
+    const [first] = fresh;
+    if (first === undefined) return reached;
+    // The picture must not run ahead of its caption, so the run goes back if it has.
+    if (this.unreadMs > 0 && first.time > from) {
+      this.#run.seek(first.time - 1);
+      this.#isNextDue = true;
+      return Reached.Budget;
+    }
+    if (fresh.length > 1 && this.#run.time() > Math.max(from, first.time)) {
+      this.#run.seek(Math.max(from, first.time - 1));
+      reached = this.#run.advance(Math.max(from, first.time));
+      if (reached === Reached.Until) reached = Reached.Budget;
+    }
+    this.catchUp(reached === Reached.Violation);
+    return reached;
+  }
+
+  catchUp(withViolation: boolean): void {
+    const fresh = this.#fresh(withViolation);
+    if (fresh.length === 0) return;
+    for (const { key } of fresh) this.#known.add(key);
+    this.#queue.push(...fresh);
+    if (this.unreadMs === 0) this.turn();
+  }
+
+  #fresh(withViolation: boolean): Headline[] {
+    return this.headlines(withViolation).filter(({ key }) => !this.#known.has(key));
+  }
+
+  #show(headline: Headline | undefined): void {
+    this.#shown = headline;
+    const beat = headline?.beat;
+    if (beat === undefined) {
+      // The title is not waited for.
+      this.unreadMs = headline?.statement === undefined ? 0 : readingMs(headline.statement);
+      return;
+    }
+    const words = this.showsSecondLine ? beat.text + beat.under : beat.text;
+    this.unreadMs = this.#linesRead.has(beat.line) ? SHORTEST_MS : readingMs(words);
+    this.#linesRead.add(beat.line);
+  }
+}
