@@ -26,8 +26,8 @@ impl Module {
     }
 
     /// Who handles the messages of this declared name; empty if that cannot be told.
-    pub fn of_message(&self, name: &str) -> Vec<Place> {
-        let Some(kind) = self.message_rows.get(name) else { return Vec::new() };
+    pub fn of_message(&self, name: &str, position: usize) -> Vec<Place> {
+        let Some(kind) = self.messages.variant(name, position) else { return Vec::new() };
         let message = self.types.get("Message").cloned().unwrap_or_default();
         let own = format!("{message}::");
         let entries = self.entries(&["on_message"]);
@@ -96,8 +96,8 @@ impl Module {
     }
 
     /// The lines that emit the event of this declared name.
-    pub fn of_event(&self, name: &str) -> Vec<Place> {
-        let Some(variant) = self.event_rows.get(name) else { return Vec::new() };
+    pub fn of_event(&self, name: &str, position: usize) -> Vec<Place> {
+        let Some(variant) = self.events.variant(name, position) else { return Vec::new() };
         let event = format!("Event::{variant}");
         let mut found = Vec::new();
         for (place, function) in self.functions.iter().enumerate() {

@@ -108,8 +108,8 @@ fn of_protocol(root: &Path, declaration: &Declaration) -> Result<Source, String>
 fn of_folder(root: &Path, folder: &Path, declaration: &Declaration) -> Result<Source, String> {
     let module = Module::read(root, folder)?;
     let mut kept = Kept { module: &module, source: Source::default(), places: BTreeMap::new() };
-    for Named { name } in &declaration.messages {
-        let handlers = kept.keep(module.of_message(name));
+    for (position, Named { name }) in declaration.messages.iter().enumerate() {
+        let handlers = kept.keep(module.of_message(name, position));
         kept.source.messages.insert(name.clone(), handlers);
     }
     let timer = module.types.get("Timer").cloned().unwrap_or_default();
@@ -121,8 +121,8 @@ fn of_folder(root: &Path, folder: &Path, declaration: &Declaration) -> Result<So
         let handlers = kept.keep(module.of_input(names));
         kept.source.entries.insert(input.into(), handlers);
     }
-    for Named { name } in &declaration.events {
-        let lines = kept.keep(module.of_event(name));
+    for (position, Named { name }) in declaration.events.iter().enumerate() {
+        let lines = kept.keep(module.of_event(name, position));
         kept.source.marks.insert(name.clone(), lines);
     }
     let mut source = kept.source;

@@ -64,10 +64,10 @@ pub struct Module {
     pub types: BTreeMap<String, String>,
     /// The types in the variants of `nodes!`.
     pub actors: Vec<String>,
-    /// The variant of `Kind` for each declared name of a message.
-    pub message_rows: BTreeMap<String, String>,
-    /// The variant of `Event` for each declared name of an event.
-    pub event_rows: BTreeMap<String, String>,
+    /// The enum `Kind`.
+    pub messages: Table,
+    /// The enum `Event`.
+    pub events: Table,
     /// The patterns that decide a message's kind: the names in each, and the variant of `Kind`.
     pub kinds: Vec<(Vec<String>, String)>,
     /// The timer of the kit's client, such as "Timer::Retry".
@@ -144,21 +144,36 @@ fn type_name(of: &syn::Type) -> String {
     last_name(&path.path)
 }
 
-/// The declared name and the variant of each row of a table. The name is a row's first string.
-fn rows(table: &syn::ItemEnum) -> BTreeMap<String, String> {
-    #[derive(Default)]
-    struct FirstString(Option<String>);
-    impl Visit<'_> for FirstString {
-        fn visit_lit_str(&mut self, string: &syn::LitStr) {
-            self.0.get_or_insert_with(|| string.value());
-        }
+/// A table of the kit: each variant, with its declared name if that is a string literal.
+#[derive(Default)]
+pub struct Table(Vec<(String, Option<String>)>);
+
+impl Table {
+    fn of(table: &syn::ItemEnum) -> Table {
+        let row = |variant: &syn::Variant| {
+            let name = variant.discriminant.as_ref().and_then(|(_, row)| declared_name(row));
+            (variant.ident.to_string(), name)
+        };
+        Table(table.variants.iter().map(row).collect())
     }
-    let row = |variant: &syn::Variant| {
-        let mut name = FirstString::default();
-        name.visit_expr(&variant.discriminant.as_ref()?.1);
-        Some((name.0?, variant.ident.to_string()))
-    };
-    table.variants.iter().filter_map(row).collect()
+
+    /// The variant that is declared with this name at this position. The name comes first, because a
+    /// declaration can join several tables.
+    pub fn variant(&self, name: &str, position: usize) -> Option<&String> {
+        let named = self.0.iter().find(|(_, known)| known.as_deref() == Some(name));
+        let row = named.or(self.0.get(position).filter(|(_, known)| known.is_none()));
+        row.map(|(variant, _)| variant)
+    }
+}
+
+/// The first argument of a row such as `event("vote", ..)`.
+fn declared_name(row: &syn::Expr) -> Option<String> {
+    match row {
+        syn::Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(name), .. }) => Some(name.value()),
+        syn::Expr::Call(call) => declared_name(call.args.first()?),
+        syn::Expr::MethodCall(call) => declared_name(&call.receiver),
+        _ => None,
+    }
 }
 
 /// Collects the arms of `Wire::kind` that name a kind.
@@ -218,8 +233,8 @@ impl Reader<'_> {
                 let fields = table.variants.iter().flat_map(|variant| &variant.fields);
                 self.module.actors.extend(fields.map(|field| type_name(&field.ty)));
             }
-            "events" => self.module.event_rows.extend(rows(table)),
-            _ => self.module.message_rows.extend(rows(table)),
+            "events" => self.module.events = Table::of(table),
+            _ => self.module.messages = Table::of(table),
         }
         if name == "messages" {
             for syn::Variant { ident, .. } in &table.variants {
@@ -333,7 +348,10 @@ impl<'a> Visit<'a> for Body {
         let mut names = Names::default();
         names.visit_pat(&arm.pat);
         let only_call = only_call(&arm.body);
-        self.branches.push(Branch { names: names.0, line: arm.span().start().line, only_call });
+        // An empty arm lists what this node ignores.
+        if !matches!(&*arm.body, syn::Expr::Block(body) if body.block.stmts.is_empty()) {
+            self.branches.push(Branch { names: names.0, line: arm.span().start().line, only_call });
+        }
         // Not the pattern: naming an event there does not emit it.
         if let Some((_, guard)) = &arm.guard {
             self.visit_expr(guard);

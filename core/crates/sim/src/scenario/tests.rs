@@ -202,7 +202,7 @@ fn a_text_has_an_end() {
 /// tables are held against the parser in `reference`, its scenarios played by `happens-before test`.
 #[test]
 fn the_reference_is_true() {
-    let reference = include_str!("../../../docs/scenario.md");
+    let reference = include_str!("../../../../../docs/scenario.md");
     let blocks: Vec<&str> = reference.split("\n```lines\n").skip(1).collect();
     assert!(!blocks.is_empty());
     for line in blocks.iter().flat_map(|block| block.lines().take_while(|line| *line != "```")) {
