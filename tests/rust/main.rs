@@ -1,4 +1,10 @@
-//! Tests that cross rooms: properties of whole runs, through the public interface only.
+//! Integration tests: properties of whole runs, through the public interface only.
+
+extern crate alloc;
+// The tutorial's files expect to be at the root of a crate that has these two names.
+use happens_before::kit;
+#[path = "../tutorial/ids/mod.rs"]
+mod ids;
 
 mod allocations;
 mod bugs;
@@ -14,10 +20,12 @@ mod models;
 mod promises;
 mod recorded;
 mod reference;
+mod released_paths;
 mod services;
 mod shrink;
 mod sources;
 mod sweep;
 mod test_seeds;
 mod time;
+mod tutorial;
 mod world;
