@@ -98,3 +98,13 @@ test("Escape closes the text", async ({ browser }) => {
   await expect(panel).toBeHidden();
   await context.close();
 });
+
+test("a phone has the caption arrows", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await openPage(page, "./#money-in-flight");
+  await page.keyboard.press("Home");
+  for (const place of [1, 2, 3]) {
+    await page.getByRole("button", { name: "Next caption" }).click();
+    await expect(page.getByRole("group", { name: "Story" })).toHaveText(`${place} of 6`);
+  }
+});

@@ -24,6 +24,8 @@ end 20ms
 `;
 const ALL_OF_THEM = ["First.", "Second.", "Third.", "Fourth.", "Fifth.", "Last."];
 
+const ignore = (): void => undefined;
+
 function open(text: string) {
   let nowMs = 0;
   let next: { ms: number; isFrame: boolean; run: () => void } | undefined;
@@ -38,7 +40,6 @@ function open(text: string) {
     cancelFrame: cancel,
     clearTimeout: cancel,
   };
-  const ignore = (): void => undefined;
   const listener = {
     frame: ignore,
     jumped: ignore,

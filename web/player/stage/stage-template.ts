@@ -38,7 +38,7 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
           </p>
           <p class="under">${host.phone && help === state.waits ? help : state.under}</p>`,
       )}
-      ${storyTemplate(host)}
+      ${host.phone ? nothing : storyTemplate(host)}
     </div>
     <div
       class="picture"
@@ -83,6 +83,7 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
     </div>
     ${state.starts.length === 0 ? nothing : emptyTemplate(host, state.starts)}
     <div class="stage-foot">
+      ${host.phone && !state.question ? storyTemplate(host) : nothing}
       ${
         host.phone && host.mode !== "stage"
           ? html`<button class="button to-stage" @click=${() => host.show("stage")}>

@@ -124,7 +124,7 @@ export const dockStyles = css`
   /* Where it would stand: over the flag's own line, so that both can be compared. */
   .flag-ghost {
     position: absolute;
-    top: 12px;
+    top: 10px;
     bottom: 32px;
     border-left: 2px dashed var(--hb-ink);
   }

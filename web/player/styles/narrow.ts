@@ -73,18 +73,23 @@ export const narrowStyles = css`
       font-size: 13px;
       line-height: 18px;
     }
-    /* In the corner that a ring of nodes leaves free, opposite the hints. */
+    /* Before the actions, where a thumb reaches it and the picture never does. */
     .story {
-      inset: 90px auto auto -16px;
+      position: static;
+      flex: none;
       gap: 0;
+      margin-right: -2px;
       font-size: 12px;
+    }
+    .story ~ .actions {
+      padding-left: 4px;
     }
     .story .icon-button.tiny {
       width: 44px;
       height: 44px;
     }
     .story span {
-      margin-inline: -10px;
+      margin-inline: -12px;
       pointer-events: none;
     }
     .help-line {

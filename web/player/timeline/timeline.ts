@@ -58,7 +58,7 @@ const LABEL_GAP_PX = 12;
 const AHEAD_ALPHA = 0.35;
 const WIDEST_PITCH = 13;
 const NEAREST_DOTS_PX = 4;
-const ROOMY = { flags: 12, knob: 28, roomy: true };
+const ROOMY = { flags: 10, knob: 28, roomy: true };
 /** On a phone. */
 const TIGHT = { flags: 1, knob: 18, roomy: false };
 
@@ -488,10 +488,10 @@ export class Timeline {
     const left = before >= this.#frame.left ? before : after;
     // The poles of flags end at it.
     cx.fillStyle = palette.bg;
-    cx.fillRect(left - 3, this.#frame.knob - 6, width + 6, 13);
+    cx.fillRect(left - 3, this.#frame.knob - 4, width + 6, 12);
     cx.fillStyle = palette.bad;
     cx.textAlign = "left";
     cx.textBaseline = "middle";
-    cx.fillText(text, left, this.#frame.knob + 1);
+    cx.fillText(text, left, this.#frame.knob + 2);
   }
 }
