@@ -28,6 +28,7 @@ const Engine = await loadEngine();
 /** What `advance` comes to at a violation. */
 const VIOLATED = 1;
 
+// The player shows them in turn, but an image or a film can only show the last.
 test("no caption is hidden by another of the same instant", () => {
   const hidden = CATALOGUE.filter(({ text }) => {
     const engine = new Engine(text);

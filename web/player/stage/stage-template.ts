@@ -38,7 +38,7 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
           </p>
           <p class="under">${host.phone && help === state.waits ? help : state.under}</p>`,
       )}
-      ${storyTemplate(host)}
+      ${host.phone ? nothing : storyTemplate(host)}
     </div>
     <div
       class="picture"
@@ -83,6 +83,7 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
     </div>
     ${state.starts.length === 0 ? nothing : emptyTemplate(host, state.starts)}
     <div class="stage-foot">
+      ${host.phone && !state.question ? storyTemplate(host) : nothing}
       ${
         host.phone && host.mode !== "stage"
           ? html`<button class="button to-stage" @click=${() => host.show("stage")}>
@@ -130,6 +131,7 @@ function helpText(host: Host, state: StageState): string | TemplateResult {
   if (host.view?.ended && !host.clock?.playing)
     return texts.runEndsAt(`${((host.clock?.now ?? 0) / 1_000_000).toFixed(3)} s`);
   if (state.question) return texts.guessFirst;
+  if (host.clock?.waiting) return texts.waitingForReader;
   if (host.session?.recorded && !state.violated) return texts.watchedHelp(texts.recordedRunWatched);
   if (host.clock?.quiet && !state.waits) return texts.quietHelpStage;
   const broke = host.view?.violation?.time ?? NaN;
@@ -189,7 +191,7 @@ function storyTemplate(host: Host): TemplateResult | typeof nothing {
     <button
       class="icon-button tiny"
       aria-label=${texts.nextCaption}
-      ?disabled=${beats.position >= beats.total}
+      ?disabled=${beats.position >= beats.total && !host.session?.narrator.hasQueue}
       @click=${() => host.story(1)}
     >
       ${icons.right}
