@@ -243,15 +243,15 @@ mod tests {
     fn a_rule_names_each_of_its_reasons() {
         const RAFT: &str = "protocol raft\nnodes 3\nseed 7\nlatency 10ms\n";
         for (lines, name, reason) in [
-            ("at 900ms tell leader remove n2\n", "step-down", "it has no vote any more"),
-            ("at 900ms tell leader transfer n3\n", "election", "its leader told it to"),
+            ("at 900ms tell leader remove n2\n", "step-down", "is no longer a voter"),
+            ("at 900ms tell leader transfer n3\n", "election", "the leader told it to"),
             (
                 "client c1\nat 900ms c1 put x 1\nat 1s tell leader transfer n3\n\
                  at 1001ms tell n2 remove n1\n",
                 "busy",
-                "the leadership is handed over",
+                "a transfer is under way",
             ),
-            ("set check-quorum on\nat 900ms cut n2->n3\n", "ignore", "It leads, or"),
+            ("set check-quorum on\nat 900ms cut n2->n3\n", "ignore", "because it leads or"),
             (
                 "at 300ms partition n2 | n1 n3\nat 350ms tell n2 remove n1\n",
                 "give-up-change",
