@@ -6,7 +6,7 @@
 scenario "The same ID twice"
 protocol ids with bug reply-before-sync
 nodes 1
-seed 1
+seed 2
 latency 30ms
 disk 200ms
 set client-timeout 400ms
