@@ -47,7 +47,8 @@ fn packed(view: &StageView, layout: &Layout) -> Vec<f64> {
             Flight::Held => 2.0,
             Flight::Waits => 3.0 + before(view, m) as f64,
         };
-        out.extend([f64::from(m.id), f64::from(m.sign as u8), m.epoch as f64, m.number as f64]);
+        let number = if layout.numbers_messages { m.number } else { 0 };
+        out.extend([f64::from(m.id), f64::from(m.sign as u8), m.epoch as f64, number as f64]);
         out.extend([x0, y0, cx, cy, x1, y1]);
         out.extend([m.sent_us as f64, m.planned_us as f64, m.until_us as f64, flight]);
         messages += 1.0;

@@ -103,6 +103,8 @@ pub(super) struct Layout {
     pub detail: Detail,
     /// Servers stand in a grid, not in a ring.
     pub grid: bool,
+    /// Whether a message's sign shows its number. In a diagram its label says what it carries.
+    pub numbers_messages: bool,
     /// The time axis, if the nodes head the lanes of a space-time view.
     pub axis: Option<crate::diagram::Axis>,
     /// Empty until `settle` finds a partition that no straight wall can show.
@@ -162,6 +164,7 @@ impl Layout {
             voters: if voters == 0 { servers } else { voters },
             detail,
             grid: servers > 30,
+            numbers_messages: true,
             axis: None,
             regions: Regions::default(),
         };

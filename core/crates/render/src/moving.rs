@@ -80,7 +80,8 @@ pub(super) fn messages(pen: &mut Pen, view: &StageView, layout: &Layout) {
             pen.circle("hb-fl", at, 2.0);
         } else {
             let scale = if many > 60 { 0.7 } else { 1.0 };
-            signs::write(pen, m.sign as usize, at, scale, if many > 60 { 0 } else { m.number });
+            let number = if many <= 60 && layout.numbers_messages { m.number } else { 0 };
+            signs::write(pen, m.sign as usize, at, scale, number);
             if m.flight == Flight::Held {
                 signs::write(pen, signs::HELD, (at.0 + 12.0, at.1 - 12.0), 0.7, 0);
             }

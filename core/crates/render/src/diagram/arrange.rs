@@ -99,6 +99,7 @@ pub(super) fn layout(
         },
         grid: servers > RING_MAX,
         regions: crate::regions::Regions::default(),
+        numbers_messages: false,
         axis: main.map(|(_, grid)| grid.axis),
     };
     if main.is_none() {

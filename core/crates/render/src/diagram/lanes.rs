@@ -121,7 +121,7 @@ pub(super) fn draw(ink: &mut Ink, lanes: &Lanes, grid: &Grid, now_us: u64, is_ma
     let flying = arrows.iter().filter(|(arrow, _)| is_main && arrow.to.1 > now_us);
     ink.taken.extend(flying.map(|(_, (_, tip))| around(*tip, 16.0, 16.0)));
     for (chip, area) in unlabelled {
-        label_beside(ink, chip, *area);
+        label_beside(ink, chip, *area, grid);
     }
     band_labels(ink, of_bands);
     arrow_labels(ink, &arrows, is_crowded);
@@ -180,7 +180,7 @@ pub(super) fn bands<'a>(
         let class = if band.chip.is_wrong { "hb-wrong" } else { "hb-shade" };
         ink.pen.rect(class, centre(area), (area[2] - left, bottom - top), 0.0);
         if band.chip.fill == Fill::Faulty {
-            ink.hatch([left, top - 5.0, area[2], top + 2.0]);
+            ink.hatch([left, top - 3.0, area[2], top + 2.0]);
         }
         let heights =
             (0..((bottom - top) / 6.0) as u32).map(|step| top - 3.0 + 6.0 * f64::from(step));
@@ -260,7 +260,7 @@ fn label_inside(ink: &mut Ink, chip: &Chip, area: Area) -> bool {
     true
 }
 
-fn label_beside(ink: &mut Ink, chip: &Chip, area: Area) {
+fn label_beside(ink: &mut Ink, chip: &Chip, area: Area, grid: &Grid) {
     let style = match chip.fill {
         _ if chip.is_wrong => Style::BAD,
         Fill::Plain => Style::NOTE,
@@ -271,7 +271,9 @@ fn label_beside(ink: &mut Ink, chip: &Chip, area: Area) {
     if chip.fill == Fill::Plain {
         plate(ink, style, &chip.text, &[below, above]);
     } else {
-        plate(ink, style, &chip.text, &[(area[2] + half, y), (area[0] - half, y), above]);
+        // Between close lanes, a label above would seem to belong to the other lane.
+        let centres = [(area[2] + half, y), (area[0] - half, y), above];
+        plate(ink, style, &chip.text, &centres[..if grid.pitch < 34.0 { 2 } else { 3 }]);
     }
 }
 
@@ -311,6 +313,7 @@ fn arrow(
     ink.line(line, from, to);
     if arrow.lost_us.is_some() {
         signs::write(&mut ink.pen, signs::LOST, to, 0.7, 0);
+        ink.taken.push(around(to, 10.0, 10.0));
     } else if due_us <= now_us {
         ink.arrow_head(head, to, along);
     }

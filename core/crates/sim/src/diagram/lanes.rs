@@ -169,8 +169,24 @@ impl Lanes {
         let mut latest: Vec<_> = view.operations().iter().rev().take(OPERATIONS_MAX).collect();
         latest.reverse();
         let lane = |client| {
-            let own = latest.iter().filter(|operation| operation.id.client == client);
-            Lane::of(view, client).spans(own.map(|operation| bar(operation)))
+            // An operation that was queued behind another gets its bar when that one has ended.
+            let (mut bars, mut free_us) = (Vec::new(), 0);
+            let mut own = latest.iter().filter(|operation| operation.id.client == client);
+            while let Some(operation) = own.next() {
+                let mut span = bar(operation);
+                span.from_us = span.from_us.max(free_us).min(span.to_us.unwrap_or(u64::MAX));
+                free_us = operation.returned_us.unwrap_or(free_us);
+                let is_open = operation.returned_us.is_none() && !operation.given_up;
+                if is_open && own.clone().all(|later| later.returned_us.is_none()) {
+                    for queued in own.by_ref().take(2) {
+                        span.chip.text += &format!(", then {}", queued.request);
+                    }
+                    bars.push(span);
+                    break;
+                }
+                bars.push(span);
+            }
+            Lane::of(view, client).spans(bars)
         };
         Lanes::new("History", "each bar runs from request to reply").lanes(view.clients().map(lane))
     }

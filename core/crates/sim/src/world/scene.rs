@@ -283,7 +283,7 @@ impl<P: Protocol> Scene<'_, P> {
 
     /// "in 43 ms": from now until then, virtual µs.
     pub fn span(&self, until_us: u64) -> String {
-        match until_us.saturating_sub(self.kernel.now_us) {
+        match until_us.saturating_sub(self.now_us) {
             left_us @ 0..1_000 => format!("in {left_us} µs"),
             left_us => format!("in {} ms", left_us / 1_000),
         }
