@@ -55,7 +55,12 @@ fn message_signs(declaration: &Declaration, kinds: &[u8]) -> Vec<(Sign, String)>
 /// Flows the entries through the ink's bounds, and returns the height that they take.
 pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) -> f64 {
     let of_nodes = diagram.looks.iter().map(|look| &look.value);
-    let shown: Vec<&Chip> = diagram.panels.iter().flat_map(chips).chain(of_nodes).collect();
+    // A plot's lines are named where they end, so they are the last thing that an entry explains.
+    let (plots, others): (Vec<_>, Vec<_>) =
+        diagram.panels.iter().partition(|panel| matches!(panel, Panel::Plot(_)));
+    let of_plots = plots.into_iter().flat_map(chips);
+    let shown: Vec<&Chip> =
+        others.into_iter().flat_map(chips).chain(of_nodes).chain(of_plots).collect();
     // A swatch has the colour of the first thing on the stage that it explains.
     let swatch = |entry: &Chip| {
         let is_like =
