@@ -179,7 +179,7 @@ impl Host {
     }
 
     /// The sample that counts of a source, with its dispersion in µs.
-    fn chosen(&self, association: &Association) -> Option<(Sample, i64)> {
+    pub(super) fn chosen(&self, association: &Association) -> Option<(Sample, i64)> {
         if self.config.rules.is_on(Rule::ClockFilter) {
             association.filter.best_aged()
         } else {

@@ -83,7 +83,7 @@ messages! {
             number: u64,
             /// t1: the node's clock.
             origin: u64,
-        } = message("poll", Sign::Ask, "what time is it?"),
+        } = message("poll", Sign::Ask, "poll"),
         /// The source answers (mode 4).
         Stamps {
             /// Of the poll.
@@ -94,11 +94,11 @@ messages! {
             received: u64,
             /// t3: the source's clock now.
             transmitted: u64,
-        } = message("stamps", Sign::Carry, "three timestamps"),
+        } = message("stamps", Sign::Carry, "reply with t1 to t3"),
         /// A client asks.
-        Ask(RequestId, Call) = message("ask", Sign::Request, "client's request"),
+        Ask(RequestId, Call) = message("ask", Sign::Request, "request"),
         /// It is answered.
-        Told(RequestId, Answer) = message("told", Sign::Reply, "answer"),
+        Told(RequestId, Answer) = message("told", Sign::Reply, "reply"),
     }
 }
 

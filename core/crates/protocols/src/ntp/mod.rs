@@ -10,6 +10,7 @@ mod declare;
 mod filter;
 mod host;
 mod message;
+mod picture;
 mod rules;
 mod server;
 mod source;
@@ -128,6 +129,19 @@ impl Protocol for NetworkTime {
     /// Nobody stands in for another: a client's node must be up.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
+    }
+
+    fn diagram(view: &WorldView<NetworkTime>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(
+        view: &WorldView<NetworkTime>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
     }
 
     fn waits(scene: &WorldView<NetworkTime>) -> Vec<WhyNot> {
