@@ -10,9 +10,9 @@ use crate::kit::*;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Open {
     id: RequestId,
-    wish: Wish,
+    pub(super) wish: Wish,
     /// A read's timestamp, µs.
-    at: u64,
+    pub(super) at: u64,
     /// What servers have answered to a read.
     found: Vec<Found>,
     tries: u32,

@@ -20,11 +20,11 @@ messages! {
         /// Write a value to a key.
         Write(RequestId, Text, Text) = message("write", Sign::Request, "write"),
         /// It is written, with this timestamp.
-        Done(RequestId, u64) = message("done", Sign::Reply, "written"),
+        Done(RequestId, u64) = message("done", Sign::Reply, "reply"),
         /// Read these keys as they are at this timestamp.
-        Read(RequestId, Vec<Text>, u64) = message("read", Sign::Ask, "read at a timestamp"),
+        Read(RequestId, Vec<Text>, u64) = message("read", Sign::Ask, "read"),
         /// What they were.
-        Values(RequestId, Vec<Found>) = message("values", Sign::Reply, "values"),
+        Values(RequestId, Vec<Found>) = message("values", Sign::Reply, "reply"),
     }
 }
 

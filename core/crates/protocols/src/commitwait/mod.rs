@@ -12,6 +12,7 @@ mod check;
 mod client;
 mod declare;
 mod message;
+mod picture;
 mod random;
 mod rules;
 mod server;
@@ -91,6 +92,19 @@ impl Protocol for CommitWait {
     /// Nobody can stand in for the owner of a key.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
+    }
+
+    fn diagram(view: &WorldView<CommitWait>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(
+        view: &WorldView<CommitWait>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
     }
 
     fn why_not(scene: &WorldView<CommitWait>, question: Question) -> Vec<Reason> {

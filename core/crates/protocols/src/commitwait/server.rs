@@ -176,6 +176,11 @@ impl Server {
         self.readers.iter().any(|reader| reader.request == request)
     }
 
+    /// Whether a read with this timestamp is waiting here.
+    pub(super) fn holds_read_at(&self, stamp: u64) -> bool {
+        self.readers.iter().any(|reader| reader.at == stamp)
+    }
+
     fn is_waiting(&self) -> bool {
         !self.commits.is_empty() || !self.readers.is_empty()
     }
