@@ -11,12 +11,12 @@ use happens_before_primitives::clocks::Hlc;
 /// See the file's head. In memory only.
 #[derive(Clone, Debug, Hash)]
 pub struct Client {
-    home: NodeId,
+    pub(super) home: NodeId,
     patience: RetryPolicy,
     open: Option<(RequestId, Command)>,
     tries: u32,
     queue: Vec<(RequestId, Command)>,
-    seen: Vec<(Text, super::register::Context)>,
+    pub(super) seen: Vec<(Text, super::register::Context)>,
     /// The latest time that it has heard.
     time: Hlc,
 }

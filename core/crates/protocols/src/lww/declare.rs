@@ -68,7 +68,7 @@ const PROMISES: &[Promise] = &[
 ];
 
 pub(super) const DECLARATION: Declaration = Declaration {
-    title: "Last write wins",
+    title: "Write conflicts",
     source: "Kleppmann, Designing Data-Intensive Applications, chapter 8, figure 8-3; Kulkarni \
              and others 2014; Preguiça and others, Dotted Version Vectors, 2010",
     rack: "Registers",

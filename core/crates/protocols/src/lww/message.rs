@@ -16,11 +16,11 @@ messages! {
         /// Read a key.
         Get(RequestId, Text, Hlc) = message("get", Sign::Ask, "read"),
         /// It is written; this is known of the key now.
-        Done(RequestId, Text, Context, Hlc) = message("done", Sign::Reply, "written"),
+        Done(RequestId, Text, Context, Hlc) = message("done", Sign::Reply, "reply"),
         /// A key's values, and what they stand for.
-        Value(RequestId, Text, Option<Text>, Context, Hlc) = message("value", Sign::Reply, "value"),
+        Value(RequestId, Text, Option<Text>, Context, Hlc) = message("value", Sign::Reply, "reply"),
         /// What a replica stores under a key.
-        State(Text, Register, Hlc) = message("state", Sign::Carry, "state of a key"),
+        State(Text, Register, Hlc) = message("state", Sign::Carry, "replication"),
     }
 }
 

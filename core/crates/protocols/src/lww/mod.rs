@@ -8,6 +8,7 @@ mod check;
 mod client;
 mod declare;
 mod message;
+mod picture;
 mod register;
 mod rules;
 
@@ -279,6 +280,23 @@ impl Protocol for LastWriteWins {
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
         Command::parse(Op::of(call)?.row().name, &call.arguments, fresh)
+    }
+
+    fn diagram(view: &WorldView<LastWriteWins>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(
+        view: &WorldView<LastWriteWins>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
