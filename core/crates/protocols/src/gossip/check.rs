@@ -33,6 +33,11 @@ pub struct Told {
 }
 
 impl Told {
+    /// The updates, the highest stamp first, each with the number of nodes that have received it.
+    pub(super) fn latest(&self) -> impl Iterator<Item = (&Update, u16)> {
+        self.told.iter().rev().map(|(_, (update, nodes))| (update, self.servers.min(*nodes)))
+    }
+
     /// A node has this; what is wrong with that.
     fn has(&mut self, node: NodeId, update: &Update, found: &mut Vec<Violation>) {
         let wrong = |check: Invariant, text| check.violated_at(node, text);

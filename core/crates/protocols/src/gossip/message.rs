@@ -41,15 +41,15 @@ messages! {
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// Hot rumours for a partner. With `pull`, the partner replies with its own.
-        Push { updates: Updates, pull: bool } = message("push", Sign::Carry, "rumour"),
+        Push { updates: Updates, pull: bool } = message("push", Sign::Carry, "push"),
         /// Asks a partner for its hot rumours.
-        Pull = message("pull", Sign::Ask, "any news?"),
-        Tell(Updates) = message("tell", Sign::Carry, "rumour, asked for"),
+        Pull = message("pull", Sign::Ask, "pull"),
+        Tell(Updates) = message("tell", Sign::Carry, "pull reply"),
         /// For each rumour received, whether it was news.
-        Feedback(Rc<[(Stamp, bool)]>) = message("feedback", Sign::Stored, "news, or known"),
+        Feedback(Rc<[(Stamp, bool)]>) = message("feedback", Sign::Stored, "feedback"),
         /// Starts anti-entropy with all the updates that the sender has.
-        Compare(Updates) = message("compare", Sign::Ask, "all that I have"),
-        Differ(Updates) = message("differ", Sign::Carry, "what is newer"),
+        Compare(Updates) = message("compare", Sign::Ask, "anti-entropy"),
+        Differ(Updates) = message("differ", Sign::Carry, "anti-entropy reply"),
         Request(RequestId, Call) = message("request", Sign::Request, "request"),
         Reply(RequestId, Heard) = message("reply", Sign::Reply, "reply"),
     }

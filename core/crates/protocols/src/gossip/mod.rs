@@ -8,6 +8,7 @@
 mod check;
 mod declare;
 mod message;
+mod picture;
 mod rules;
 mod server;
 #[cfg(test)]
@@ -89,6 +90,18 @@ impl Protocol for Gossip {
             Op::Delete => Some(Call::Delete(key)),
             Op::Read => Some(Call::Read(key)),
         }
+    }
+
+    fn diagram(view: &WorldView<Gossip>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(view: &WorldView<Gossip>, _: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 
     fn waits(scene: &WorldView<Gossip>) -> Vec<WhyNot> {
