@@ -33,9 +33,9 @@ messages! {
     /// Between members. Every message carries the sender's view of all members.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
-        Heartbeat(Views) = message("heartbeat", Sign::Pulse, "I live"),
-        Ping(Views) = message("ping", Sign::Ask, "do you live?"),
-        Ack(Views) = message("ack", Sign::Grant, "I do"),
+        Heartbeat(Views) = message("heartbeat", Sign::Pulse, "heartbeat"),
+        Ping(Views) = message("ping", Sign::Ask, "ping"),
+        Ack(Views) = message("ack", Sign::Grant, "ack"),
     }
 }
 

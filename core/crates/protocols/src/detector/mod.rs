@@ -10,6 +10,7 @@ mod check;
 mod declare;
 mod member;
 mod message;
+mod picture;
 mod rules;
 #[cfg(test)]
 mod tests;
@@ -131,6 +132,14 @@ impl Protocol for Detector {
 
     fn request(_call: &OperationCall, _fresh: u64) -> Option<Order> {
         None
+    }
+
+    fn diagram(view: &WorldView<Detector>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(view: &WorldView<Detector>, _: NodeId, _: &[TraceEvent], history: &mut History) {
+        picture::observe(view, history);
     }
 
     fn waits(scene: &WorldView<Detector>) -> Vec<WhyNot> {

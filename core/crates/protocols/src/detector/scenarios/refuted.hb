@@ -21,7 +21,7 @@ end 2800ms
 when pause say "{node} stands still: a long garbage collection, say."
 when suspect say "{node} suspects {to}, and says so. It does not say “dead” yet."
 when refute say "n3 wakes up and hears of it. It lives, it says, in incarnation {index}." "It suspected all the others, too, when it woke. They refute that in the same way."
-when alive say "{node} hears of incarnation {index}. The suspicion is over."
+when alive say "{node} learns that {to} is alive in incarnation {index}, and stops suspecting it."
 when crash say "Now {node} loses power. It will be suspected, too, and will not answer."
 when dead say "Nobody has refuted that: {node} takes {to} off its list."
 
