@@ -48,8 +48,7 @@ impl<'a> Stage<'a> {
             r: spot.r,
             server: spot.server,
         });
-        let pairs =
-            self.placed.as_ref().map_or_else(|| stage::pairs(view, layout), |it| it.links(layout));
+        let pairs = self.placed.as_ref().map_or_else(|| stage::pairs(view, layout), Placed::links);
         let links = pairs.into_iter().map(|(a, b)| {
             let [(x0, y0), (cx, cy), (x1, y1)] = route::link(layout, a, b);
             let (a, b) = (view.nodes[a].name.clone(), view.nodes[b].name.clone());

@@ -206,7 +206,12 @@ fn ring(area: Area, servers: usize) -> Places {
     let margin = radius * 1.25 + if width > 400.0 { 50.0 } else { 16.0 };
     let horizontal = ((width / 2.0 - margin) / side.max(0.5)).min(vertical * 1.5);
     let (x, y) = (area[0] + width / 2.0, (top + bottom + (up - down) * vertical) / 2.0);
-    (units.iter().map(|(dx, dy)| (x + dx * horizontal, y + dy * vertical)).collect(), radius)
+    let centres: Vec<Point> =
+        units.iter().map(|(dx, dy)| (x + dx * horizontal, y + dy * vertical)).collect();
+    // In a low area, neighbours and their timers must still keep apart.
+    let gaps = centres.windows(2).map(|pair| crate::plane::distance(pair[0], pair[1]));
+    let radius = gaps.fold(radius, |radius, gap| radius.min(gap / 2.6));
+    (centres, radius)
 }
 
 fn grid([left, top, right, bottom]: Area, servers: usize) -> Places {

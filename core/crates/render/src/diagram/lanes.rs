@@ -93,6 +93,8 @@ pub(super) fn draw(ink: &mut Ink, lanes: &Lanes, grid: &Grid, now_us: u64, is_ma
         }
         bars.extend(spans(ink, lane, grid, y, now_us));
     }
+    let playhead = grid.axis.clamped(now_us);
+    ink.line("hb-mark", (playhead, grid.top), (playhead, grid.bottom));
     let stop = if has_points(lanes) || is_main { 0.0 } else { grid.bar() / 2.0 };
     let arrows = lanes.arrows.iter().filter(|it| it.from.0.max(it.to.0) < shown.len());
     let is_crowded = arrows.clone().filter(|it| it.from.1 >= grid.axis.from_us).count() > CROWD;

@@ -77,14 +77,17 @@ impl<'a> Placed<'a> {
     }
 
     /// The pairs of nodes whose link is drawn: the protocol's, and those with a fault.
-    pub fn links(&self, layout: &Layout) -> Vec<(usize, usize)> {
+    pub fn links(&self) -> Vec<(usize, usize)> {
         if self.main.is_some() {
             return Vec::new();
         }
         let own = self.diagram.links.iter().map(|&(a, b)| (usize::from(a), usize::from(b)));
         let all = own.chain(stage::marked(self.view)).map(|(a, b)| (a.min(b), a.max(b)));
         let mut links: Vec<_> = all.filter(|&(a, b)| a != b && b < self.view.nodes.len()).collect();
-        links.retain(|&(a, b)| !layout.regions.separate(a, b));
+        // The wall says that nothing crosses it.
+        let group =
+            |node: usize| self.view.groups.iter().position(|it| it.contains(&(node as u16)));
+        links.retain(|&(a, b)| group(a).zip(group(b)).is_none_or(|(a, b)| a == b));
         links.sort_unstable();
         links.dedup();
         links
@@ -105,7 +108,7 @@ impl<'a> Placed<'a> {
         }
         let is_space_time = self.main.is_some();
         if !is_space_time {
-            stage::links(&mut pen, view, layout, &self.links(layout));
+            stage::links(&mut pen, view, layout, &self.links());
             stage::link_troubles(&mut pen, view, layout);
         }
         groups.push(Group::of("ring", "links", "", &mut pen, String::new()));
