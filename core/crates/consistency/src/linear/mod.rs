@@ -7,7 +7,7 @@
 //! Assumed: intervals are closed, so what returns at the time another is called is concurrent
 //! with it; an operation that never returned may take effect at any time after its call, or
 //! never. Our own runs come here for what their witness does not explain
-//! ([`search`](fn@super::search)).
+//! (`happens_before::check::search`).
 
 mod hash;
 mod history;
