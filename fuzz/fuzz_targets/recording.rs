@@ -1,7 +1,7 @@
 //! Any text is a recording or gets an error, and a recording survives all that the player asks of it.
 #![no_main]
 
-use happens_before::picture::{self, Shape, spacetime};
+use happens_before::picture::{Shape, Stage, spacetime};
 use happens_before::recorded::{Recorded, Value};
 use happens_before::stamps::StampKind;
 use happens_before_fuzz::json;
@@ -62,9 +62,9 @@ fn play(recorded: &mut Recorded) {
     recorded.step_back();
     for (time_us, shape) in [(end_us / 2, Shape::Phone), (end_us, Shape::Wide)] {
         recorded.seek(time_us);
-        let stage = recorded.stage();
-        black_box(picture::picture(&stage, recorded.declaration(), shape));
-        black_box(picture::frame(&stage, shape));
+        let view = recorded.stage();
+        let stage = Stage::new(&view, recorded.declaration(), recorded.diagram(), shape);
+        black_box((stage.picture(), stage.frame(), stage.legend()));
         black_box((recorded.verdicts(), recorded.lines(), recorded.operations()));
     }
 }

@@ -11,14 +11,14 @@ mod shown;
 mod tools;
 
 use happens_before::declare::{Declaration, Family};
-use happens_before::picture::{self, Picture, Shape};
+use happens_before::picture::Shape;
 use happens_before::run::{Run, Stop};
 use happens_before::scenario::Diagnostic;
 use happens_before::view::{MovedNode, StageView, Status};
 use happens_before::world::Event;
 use js_sys::{Float64Array, Reflect};
 use objects::{Beats, CheckView, Description, ViolationView, object};
-use shown::Shown;
+use shown::{Instant, Shown};
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 use web_sys::Performance;
 
@@ -35,8 +35,6 @@ pub struct Engine {
     run: Run,
     shape: Shape,
     shown: Shown,
-    /// Messages and timers of the stage that was drawn last, packed.
-    moving: Vec<f64>,
     /// Nodes that a hand has put somewhere else.
     moved: Vec<MovedNode>,
 }
@@ -93,7 +91,6 @@ impl Engine {
             run,
             shape: Shape::Wide,
             shown: Shown::default(),
-            moving: Vec::new(),
             moved: Vec::new(),
         })
     }
@@ -246,32 +243,26 @@ impl Engine {
     #[must_use]
     pub fn picture(&mut self, shape: &str) -> JsValue {
         self.shape = shape_of(shape);
-        let stage = self.stage();
-        let picture: Picture = picture::picture(&stage, self.run.declaration(), self.shape);
-        self.moving = picture::frame(&stage, self.shape);
-        self.shown.takes(&picture, stage, self.run.declaration(), self.shape);
-        object(&picture)
+        self.shown.picture(self.instant(), self.shape)
     }
 
-    /// Whether `changed_groups` has moved nodes or resized a drawing since the last `picture`.
+    /// Whether `changed_groups` has found another arrangement than the last `picture` had.
     #[must_use]
     pub fn rearranged(&self) -> bool {
-        self.shown.is_rearranged(self.run.declaration(), self.shape)
+        self.shown.is_rearranged()
     }
 
     /// Groups that are not what the page has of them.
     #[must_use]
     pub fn changed_groups(&mut self) -> JsValue {
-        let stage = self.stage();
-        self.moving = picture::frame(&stage, self.shape);
-        self.shown.changes(stage, self.run.declaration(), self.shape)
+        self.shown.changes(self.instant(), self.shape)
     }
 
     /// Messages and timers as `picture` or `changed_groups` drew the stage last, packed: see
     /// `picture::frame`. To see a hundred nodes once is work enough for one frame.
     #[must_use]
     pub fn frame(&self) -> Float64Array {
-        Float64Array::from(self.moving.as_slice())
+        self.shown.frame()
     }
 
     /// Changes of what is shown of nodes, from the `from`-th on, packed.
@@ -309,8 +300,9 @@ impl Engine {
 
 impl Engine {
     /// The instant, with the nodes where a hand has put them.
-    fn stage(&self) -> StageView {
-        StageView { moved: self.moved.clone(), ..self.run.stage() }
+    fn instant(&self) -> Instant {
+        let view = StageView { moved: self.moved.clone(), ..self.run.stage() };
+        Instant { view, declaration: self.run.declaration(), diagram: Some(self.run.diagram()) }
     }
 }
 

@@ -3,10 +3,10 @@
 
 use super::{diagnostics, micros, pack_lanes, shape_of};
 use crate::objects::{CheckView, object};
-use crate::shown::Shown;
+use crate::shown::{Instant, Shown};
 use crate::tools::place_node;
 use happens_before::declare::Declaration;
-use happens_before::picture::{self, Picture, Shape, spacetime};
+use happens_before::picture::{Shape, spacetime};
 use happens_before::recorded::{Recorded, Value, Violated};
 use happens_before::run::{ActionView, Beat, Stop};
 use happens_before::scenario::Diagnostic;
@@ -367,10 +367,7 @@ impl Recording {
     #[must_use]
     pub fn picture(&mut self, shape: &str) -> JsValue {
         self.shape = shape_of(shape);
-        let (stage, declaration) = (self.stage(), self.recorded.declaration());
-        let picture: Picture = picture::picture(&stage, declaration, self.shape);
-        self.shown.takes(&picture, stage, declaration, self.shape);
-        object(&picture)
+        self.shown.picture(self.instant(), self.shape)
     }
 
     /// Puts a node somewhere else on the stage: thousandths of the drawing's width and height.
@@ -383,23 +380,28 @@ impl Recording {
         self.moved.clear();
     }
 
-    /// Whether `changed_groups` has moved nodes or resized a drawing since the last `picture`.
+    /// Whether `changed_groups` has found another arrangement than the last `picture` had.
     #[must_use]
     pub fn rearranged(&self) -> bool {
-        self.shown.is_rearranged(self.recorded.declaration(), self.shape)
+        self.shown.is_rearranged()
     }
 
     /// Groups that are not what the page has of them.
     #[must_use]
     pub fn changed_groups(&mut self) -> JsValue {
-        let (stage, declaration) = (self.stage(), self.recorded.declaration());
-        self.shown.changes(stage, declaration, self.shape)
+        self.shown.changes(self.instant(), self.shape)
     }
 
-    /// Messages and timers, packed: see `picture::frame`.
+    /// The legend's markup and size.
+    #[must_use]
+    pub fn key(&self) -> JsValue {
+        self.instant().legend()
+    }
+
+    /// Messages and timers as they were drawn last, packed: see `picture::frame`.
     #[must_use]
     pub fn frame(&self) -> Float64Array {
-        Float64Array::from(picture::frame(&self.stage(), self.shape).as_slice())
+        self.shown.frame()
     }
 
     /// Changes of what is shown of nodes, from the `from`-th on, packed.
@@ -438,7 +440,9 @@ impl Recording {
 
 impl Recording {
     /// The instant, with the nodes where a hand has put them.
-    fn stage(&self) -> StageView {
-        StageView { moved: self.moved.clone(), ..self.recorded.stage() }
+    fn instant(&self) -> Instant {
+        let Recording { recorded, moved, .. } = self;
+        let view = StageView { moved: moved.clone(), ..recorded.stage() };
+        Instant { view, declaration: recorded.declaration(), diagram: recorded.diagram().cloned() }
     }
 }

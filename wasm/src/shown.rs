@@ -1,70 +1,125 @@
-//! What the page has of the picture, so that it is given only what looks otherwise.
+//! Remembers what the page has of the picture, so that it is sent only what has changed.
 
 use crate::objects::object;
 use happens_before::declare::Declaration;
+use happens_before::diagram::Diagram;
 use happens_before::draw::StableHasher;
-use happens_before::picture::{self, Group, Picture, Places, Shape};
+use happens_before::picture::{Group, Picture, Places, Shape, Stage, StageLayout};
 use happens_before::view::StageView;
+use js_sys::Float64Array;
+use serde::Serialize;
+use std::collections::BTreeMap;
 use std::hash::Hasher;
 use wasm_bindgen::prelude::JsValue;
 
-/// See the file's head.
+/// Everything that one instant is drawn from.
+pub struct Instant {
+    pub view: StageView,
+    pub declaration: &'static Declaration,
+    /// None in a recording that has no diagram.
+    pub diagram: Option<Diagram>,
+}
+
+#[derive(Serialize)]
+struct WholePicture<'a> {
+    #[serde(flatten)]
+    picture: &'a Picture,
+    /// None for the ring and log table.
+    diagram: Option<DiagramView>,
+}
+
+#[derive(Serialize)]
+struct DiagramView {
+    area: [f64; 4],
+    is_space_time: bool,
+}
+
+#[derive(Serialize)]
+struct Legend {
+    svg: String,
+    width: f64,
+    height: f64,
+}
+
+impl Instant {
+    pub fn stage(&self, shape: Shape) -> Stage<'_> {
+        Stage::new(&self.view, self.declaration, self.diagram.as_ref(), shape)
+    }
+
+    /// The legend's markup and size.
+    pub fn legend(&self) -> JsValue {
+        let (svg, size) = self.stage(Shape::Phone).legend();
+        object(&Legend { svg, width: size.width, height: size.height })
+    }
+}
+
+/// What the page has of the picture.
 #[derive(Default)]
 pub struct Shown {
-    /// The stage that was drawn last.
-    stage: Option<StageView>,
-    /// By key, the hash of each group.
-    groups: Vec<(String, u64)>,
-    /// The geometry of the last whole picture.
-    places: Option<Places>,
+    /// The instant that was drawn last.
+    last: Option<(Instant, StageLayout)>,
+    /// The hash of each group, by drawing and key.
+    hashes: BTreeMap<(&'static str, String), u64>,
+    /// The geometry and the panels of the last whole picture.
+    arrangement: Option<(Places, Vec<(&'static str, String)>)>,
+    is_rearranged: bool,
+    /// The messages and timers of the last instant, packed.
+    frame: Vec<f64>,
 }
 
 impl Shown {
-    /// The page takes a whole picture.
-    pub fn takes(
-        &mut self,
-        picture: &Picture,
-        stage: StageView,
-        declaration: &Declaration,
-        shape: Shape,
-    ) {
-        self.places = Some(picture::places(&stage, declaration, shape));
-        let known = |group: &Group| (group.key.to_string(), hash(group));
-        self.groups = picture.groups.iter().map(known).collect();
-        self.stage = Some(stage);
+    /// A whole picture, which replaces everything that the page has.
+    pub fn picture(&mut self, instant: Instant, shape: Shape) -> JsValue {
+        let stage = instant.stage(shape);
+        let picture = stage.picture();
+        let is_space_time = stage.is_space_time();
+        let diagram = stage.nodes_area().map(|area| DiagramView { area, is_space_time });
+        self.hashes = picture.groups.iter().map(|group| (key(group), hash(group))).collect();
+        self.arrangement = Some((stage.places(), panels(&picture.groups)));
+        self.is_rearranged = false;
+        self.frame = stage.frame();
+        let layout = stage.into_layout();
+        self.last = Some((instant, layout));
+        object(&WholePicture { picture: &picture, diagram })
     }
 
-    /// Groups of this stage that are not what the page has of them; from now on it has these.
-    pub fn changes(
-        &mut self,
-        stage: StageView,
-        declaration: &'static Declaration,
-        shape: Shape,
-    ) -> JsValue {
-        let mut groups = match &self.stage {
-            Some(before) => picture::changes(before, &stage, declaration, shape),
-            None => picture::groups(&stage, declaration, shape),
+    /// The groups that differ from what the page has.
+    pub fn changes(&mut self, instant: Instant, shape: Shape) -> JsValue {
+        let stage = instant.stage(shape);
+        let mut groups = match &self.last {
+            Some((last, layout)) => stage.changes_since(&last.view, last.diagram.as_ref(), layout),
+            None => stage.groups(),
         };
-        self.stage = Some(stage);
-        groups.retain(|group| self.is_news(group));
+        self.is_rearranged = self.arrangement != Some((stage.places(), panels(&groups)));
+        self.frame = stage.frame();
+        let layout = stage.into_layout();
+        self.last = Some((instant, layout));
+        groups.retain(|group| {
+            let now = hash(group);
+            self.hashes.insert(key(group), now) != Some(now)
+        });
         object(&groups)
     }
 
-    /// Whether the stage that was drawn last has other places or sizes than the last whole picture.
-    pub fn is_rearranged(&self, declaration: &Declaration, shape: Shape) -> bool {
-        self.stage.as_ref().map(|stage| picture::places(stage, declaration, shape)) != self.places
+    /// Whether nodes have moved, a drawing has changed its size, or a panel has come or gone since
+    /// the last whole picture.
+    pub fn is_rearranged(&self) -> bool {
+        self.is_rearranged
     }
 
-    fn is_news(&mut self, group: &Group) -> bool {
-        let now = hash(group);
-        match self.groups.iter_mut().find(|(key, _)| *key == group.key) {
-            Some((_, known)) => std::mem::replace(known, now) != now,
-            None => {
-                self.groups.push((group.key.to_string(), now));
-                true
-            }
-        }
+    /// The messages and timers of the instant that was drawn last, packed.
+    pub fn frame(&self) -> Float64Array {
+        Float64Array::from(self.frame.as_slice())
     }
+}
+
+fn key(group: &Group) -> (&'static str, String) {
+    (group.drawing, group.key.clone())
+}
+
+/// The keys of the panels. A stage draws every panel each time, changed or not.
+fn panels(groups: &[Group]) -> Vec<(&'static str, String)> {
+    groups.iter().filter(|group| group.key.starts_with("panel:")).map(key).collect()
 }
 
 fn hash(group: &Group) -> u64 {

@@ -5,7 +5,7 @@ use crate::objects::object;
 use happens_before::export::{self, Still, View, Wrong};
 use happens_before::faults::{self, FAULTS, Fault};
 use happens_before::picture::spacetime::{self, Window};
-use happens_before::picture::{self, Theme};
+use happens_before::picture::{Stage, Theme};
 use happens_before::protocols::PROTOCOLS;
 use happens_before::recorded::record;
 use happens_before::run::{Edit, PLAY_US, Run, compare, words_of};
@@ -24,14 +24,6 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 struct Node<'a> {
     name: &'a str,
     fields: &'a [(String, String)],
-}
-
-/// What the signs mean, drawn.
-#[derive(Serialize)]
-struct Legend {
-    svg: String,
-    width: f64,
-    height: f64,
 }
 
 /// Notes where a hand has put a node.
@@ -111,7 +103,8 @@ impl Engine {
     pub fn poster(text: &str, time: f64, shape: &str) -> Result<String, JsValue> {
         let mut run = Run::new(text).map_err(|wrong| diagnostics(&wrong))?;
         run.seek(micros(time));
-        Ok(picture::poster(&run.stage(), run.declaration(), shape_of(shape)))
+        let (view, diagram) = (run.stage(), run.diagram());
+        Ok(Stage::new(&view, run.declaration(), Some(&diagram), shape_of(shape)).poster())
     }
 
     /// The run at its cursor as a picture that stands alone, in SVG. `view` is "stage" or
@@ -297,8 +290,7 @@ impl Engine {
     /// What the signs on stage mean, drawn: markup and size.
     #[must_use]
     pub fn key(&self) -> JsValue {
-        let (svg, size) = picture::legend(&self.run.stage(), self.run.declaration());
-        object(&Legend { svg, width: size.width, height: size.height })
+        self.instant().legend()
     }
 
     /// What can be done to all links and all nodes.

@@ -55,7 +55,7 @@ pub struct Still {
 
 /// The picture of a run at its cursor, as an SVG file.
 pub fn still(run: &Run, still: &Still) -> String {
-    let mut words = Words {
+    let words = Words {
         title: format!("{} at {}", name(run), seconds(run.time_us())),
         description: telling(run).join(" "),
         caption: caption(run),
@@ -68,9 +68,6 @@ pub fn still(run: &Run, still: &Still) -> String {
             let shape = if still.narrow { Shape::Phone } else { Shape::Wide };
             let diagram = run.diagram();
             let drawn = picture::Stage::new(&stage, run.declaration(), Some(&diagram), shape);
-            for panel in drawn.describe() {
-                words.description += &format!(" {panel}");
-            }
             drawn.document(&words, still.theme)
         }
         View::Spacetime => spacetime::document(&scene(run, &stage, still), &words, still.theme),

@@ -3,6 +3,8 @@
 
 use super::still::{listed, name};
 use crate::declare::Family;
+use crate::diagram::{Diagram, Look};
+use crate::picture::{Shape, Stage};
 use crate::run::{Outcome, Run, seconds};
 use crate::view::{NodeView, StageView, Status};
 use alloc::format;
@@ -18,8 +20,25 @@ const NAMED: usize = 12;
 pub fn telling(run: &Run) -> Vec<String> {
     let stage = run.stage();
     let head = format!("{}: {}, at {}.", name(run), run.subtitle(), seconds(run.time_us()));
-    let all = [head, who(run, &stage), network(&stage), lately(run), verdicts(run)];
+    let diagram = run.diagram();
+    let mut all = Vec::from([head, who(run, &stage), looks(&diagram, &stage), network(&stage)]);
+    all.extend(Stage::new(&stage, run.declaration(), Some(&diagram), Shape::Wide).describe());
+    all.extend([lately(run), verdicts(run)]);
     all.into_iter().filter(|paragraph| !paragraph.is_empty()).collect()
+}
+
+/// What the diagram writes on and beside the nodes: "n1: X, proposer, ballot 3."
+fn looks(diagram: &Diagram, stage: &StageView) -> String {
+    if diagram.looks.len() > NAMED {
+        return String::new();
+    }
+    let sentence = |look: &Look| {
+        let mut parts = Vec::from([&*look.value.text, &look.status, &look.note]);
+        parts.retain(|part| !part.is_empty());
+        let node = stage.nodes.get(usize::from(look.node)).filter(|_| !parts.is_empty())?;
+        Some(format!("{}: {}.", node.name, parts.join(", ")))
+    };
+    diagram.looks.iter().filter_map(sentence).collect::<Vec<String>>().join(" ")
 }
 
 fn capital(text: &str) -> String {

@@ -1,6 +1,7 @@
 //! The lines of a recording as data, in the words of `docs/trace.md`. What is not said is as
 //! it was. Holds no logic.
 
+use super::diagram::Json;
 use crate::declare::Declaration;
 use crate::run::{Beat, FlagView, LineView, Verdict};
 use alloc::string::String;
@@ -108,6 +109,9 @@ pub struct Change<'a> {
     /// Directed links with laws of their own, and these in words.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub laws: Option<Vec<(u16, u16, String)>>,
+    /// What has changed in the protocol's diagram.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub diagram: Option<Json>,
 }
 
 impl Change<'_> {

@@ -2,6 +2,7 @@
 //! `docs/trace.md`). `record` writes one, `Recorded` plays one: it can be watched, not changed,
 //! and needs no code of the protocol. Never parses JSON itself: whoever reads the file does.
 
+mod diagram;
 #[cfg(feature = "serde")]
 mod line;
 mod play;

@@ -2,7 +2,9 @@
 //! watched, not changed. Going back begins at the start again; nothing is computed but what
 //! the file says.
 
+use super::diagram::{Edit, is_drawable};
 use crate::declare::{Declaration, Family, Sign};
+use crate::diagram::Diagram;
 use crate::run::{
     Beat, Chronicle, FlagView, LineState, LineView, OperationState, OperationView, Outcome, Stop,
     Verdict, words,
@@ -35,7 +37,7 @@ impl InFlight {
 }
 
 /// What an event changes on stage.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(super) struct Changes {
     pub nodes: Vec<NodeChange>,
     pub flights: Vec<(u32, Vec<InFlight>)>,
@@ -44,6 +46,7 @@ pub(super) struct Changes {
     pub cuts: Option<Vec<(u16, u16)>>,
     pub clogs: Option<Vec<(u16, u16)>>,
     pub laws: Option<Vec<OwnLaw>>,
+    pub diagram: Option<Edit<Diagram>>,
 }
 
 /// What is different of a node; `Some(None)` takes something away.
@@ -127,6 +130,7 @@ pub struct Recorded {
     /// Events up to the cursor.
     applied: usize,
     stage: StageView,
+    diagram: Option<Diagram>,
     fields: Vec<Vec<(String, String)>>,
     flights: Vec<(u32, InFlight)>,
 }
@@ -181,6 +185,7 @@ impl Recorded {
                 accused: None,
                 moved: Vec::new(),
             },
+            diagram: None,
             fields: Vec::new(),
             flights: Vec::new(),
         };
@@ -213,6 +218,7 @@ impl Recorded {
         self.stage.laws.clear();
         self.fields = alloc::vec![Vec::new(); self.names.len()];
         self.flights.clear();
+        self.diagram = None;
         (self.now_us, self.applied) = (0, 0);
     }
 
@@ -329,6 +335,9 @@ impl Recorded {
         if let Some(laws) = &change.laws {
             self.stage.laws.clone_from(laws);
         }
+        if let Some(edit) = &change.diagram {
+            edit(self.diagram.get_or_insert_default());
+        }
         let now_us = self.now_us;
         self.flights.retain(|(_, copy)| copy.until_us >= now_us || copy.stays());
         true
@@ -413,6 +422,12 @@ impl Recorded {
             arrows: v.arrows.clone(),
         });
         stage
+    }
+
+    /// The protocol's diagram as of the last event before the cursor. There is none if the file has
+    /// none, or one that is too large to draw; `picture::Stage` then draws the ring and log table.
+    pub fn diagram(&self) -> Option<&Diagram> {
+        self.diagram.as_ref().filter(|diagram| is_drawable(diagram))
     }
 
     fn message(&self, id: u32, sent: u32, copy: InFlight) -> MessageView {

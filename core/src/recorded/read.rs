@@ -2,11 +2,13 @@
 //! file holds, the answer is a recording or a sentence about one line: never a panic, never a
 //! recording whose numbers lead nowhere. Fields that it does not know it passes over.
 
+use super::diagram::Part;
 use super::play::{Changes, InFlight, NodeChange, Recorded, Violated};
 use super::{FAMILIES, FATES, FORMAT, SAFETIES, SIGNS, STATUSES, VERSION};
 use crate::declare::{
     Check, Declaration, EventKind, FaultModel, LOG_CELLS, MessageKind, Role, State,
 };
+use crate::diagram::Diagram;
 use crate::faults::FAULTS;
 use crate::process::NodeId;
 use crate::run::{
@@ -45,7 +47,7 @@ pub struct Wrong {
     pub message: String,
 }
 
-type Read<T> = Result<T, String>;
+pub(super) type Read<T> = Result<T, String>;
 
 /// Most nodes that a file may have.
 const NODES_MAX: usize = 2_000;
@@ -436,6 +438,8 @@ fn change<V: Value>(recorded: &mut Recorded, now: &V, id: u64, what: What) -> Re
         let groups = groups.iter().map(|group| places(recorded, group));
         change.groups = Some(groups.collect::<Read<Vec<Vec<u16>>>>()?);
     }
+    let diagram = now.field("diagram").map(|diagram| Diagram::edit(&diagram)).transpose();
+    change.diagram = diagram.map_err(|error| format!("In the diagram, {error}"))?;
     change.cuts = links(recorded, now, "cuts")?;
     change.clogs = links(recorded, now, "clogs")?;
     if now.field("laws").is_some() {

@@ -1,8 +1,10 @@
 //! Writes a recording of a run, line by line: plays it from the start and says what each
 //! event changed on stage. Never changes the run but for its cursor.
 
+use super::diagram::{Json, Part};
 use super::line::{Change, End, EventLine, FlightChange, Header, NodeChange, ViolationLine};
 use super::{FORMAT, VERSION, family_word, fate_word, safety_word, status_word};
+use crate::diagram::Diagram;
 use crate::run::Run;
 use crate::view::{Flight, MessageView, NodeView, StageView, Status};
 use crate::world::{Event, NO_NODE, NONE, What};
@@ -40,6 +42,7 @@ type Copies = Vec<(u64, u64, &'static str)>;
 /// What has been written.
 struct Known {
     stage: StageView,
+    diagram: Diagram,
     fields: Vec<Vec<(String, String)>>,
     flights: BTreeMap<u32, Copies>,
 }
@@ -65,6 +68,7 @@ pub fn record(run: &mut Run, until_us: u64, extra: Option<Extra>, out: &mut dyn 
     }));
     let mut known = Known {
         stage: StageView { nodes: names.iter().map(|name| blank(name)).collect(), ..empty() },
+        diagram: Diagram::default(),
         fields: alloc::vec![Vec::new(); names.len()],
         flights: BTreeMap::new(),
     };
@@ -76,6 +80,7 @@ pub fn record(run: &mut Run, until_us: u64, extra: Option<Extra>, out: &mut dyn 
             let mut line = line_of(run, place, &names);
             if place + 1 == to {
                 line.now = core::mem::take(&mut change);
+                line.now.diagram = known.diagram_change(run);
             }
             out(&Line::Event(line));
         }
@@ -162,6 +167,12 @@ impl Known {
         change.flights = self.flown(run.all_events(), &now);
         self.stage = now;
         change
+    }
+
+    /// What has changed in the diagram since it was last written.
+    fn diagram_change(&mut self, run: &Run) -> Option<Json> {
+        let before = core::mem::replace(&mut self.diagram, run.diagram());
+        (self.diagram != before).then(|| self.diagram.since(&before))
     }
 
     /// Messages whose copies in flight are others than was said, those that have landed aside.

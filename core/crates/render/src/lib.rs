@@ -37,7 +37,7 @@ pub use sheet::{Theme, Words};
 pub use signs::{DOWN, HELD, LOST, Layer, PAUSED, Paint, SignDrawing, signs};
 pub use style::style;
 pub use svg::{document, poster};
-pub use whole::Stage;
+pub use whole::{Stage, StageLayout};
 
 use alloc::string::String;
 use alloc::vec::Vec;

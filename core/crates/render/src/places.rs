@@ -10,12 +10,24 @@ use alloc::vec::Vec;
 pub struct Places {
     drawings: [Size; 2],
     nodes: Vec<(Point, f64)>,
+    area: Option<[f64; 4]>,
 }
 
 impl crate::Stage<'_> {
     /// The geometry of its [`picture`](crate::Stage::picture), at much lower cost.
     pub fn places(&self) -> Places {
         let nodes = self.layout.spots.iter().map(|spot| (spot.at, spot.r)).collect();
-        Places { drawings: [self.layout.ring, self.layout.rack], nodes }
+        Places { drawings: [self.layout.ring, self.layout.rack], nodes, area: self.nodes_area() }
+    }
+
+    /// The part of a diagram's first drawing that belongs to the nodes and not to panels: left,
+    /// top, right and bottom. The ring and log table has none.
+    pub fn nodes_area(&self) -> Option<[f64; 4]> {
+        self.placed.as_ref().map(|_| self.layout.area)
+    }
+
+    /// Whether the nodes are at the starts of lanes, where they cannot be moved.
+    pub fn is_space_time(&self) -> bool {
+        self.layout.axis.is_some()
     }
 }

@@ -19,6 +19,9 @@ pub struct Stage<'a> {
     pub(crate) placed: Option<Placed<'a>>,
 }
 
+/// Where a [`Stage`] has placed everything.
+pub struct StageLayout(Layout);
+
 impl<'a> Stage<'a> {
     /// Lays out a view and the protocol's diagram of the same instant. Without a diagram, the
     /// picture is a ring beside the nodes' logs.
@@ -71,19 +74,43 @@ impl<'a> Stage<'a> {
 
     /// The groups that may differ from those of another instant of the same run.
     pub fn changes(&self, before: &Stage) -> Vec<Group> {
-        let (now, then) = (self.view, before.view);
-        let is_same = self.layout == before.layout
-            && (&then.accused, &then.ghosts, &then.groups)
-                == (&now.accused, &now.ghosts, &now.groups);
-        self.groups_since(Some(before).filter(|_| is_same))
+        self.changes_from(before.view, before.diagram, &before.layout)
     }
 
-    fn groups_since(&self, before: Option<&Stage>) -> Vec<Group> {
+    /// Keeps only the layout, for [`changes_since`](Stage::changes_since).
+    pub fn into_layout(self) -> StageLayout {
+        StageLayout(self.layout)
+    }
+
+    /// Like [`changes`](Stage::changes), without laying out the other instant again.
+    pub fn changes_since(
+        &self,
+        view: &StageView,
+        diagram: Option<&Diagram>,
+        layout: &StageLayout,
+    ) -> Vec<Group> {
+        self.changes_from(view, diagram, &layout.0)
+    }
+
+    fn changes_from(
+        &self,
+        then: &StageView,
+        diagram: Option<&Diagram>,
+        layout: &Layout,
+    ) -> Vec<Group> {
+        let now = self.view;
+        let is_same = self.layout == *layout
+            && (&then.accused, &then.ghosts, &then.groups)
+                == (&now.accused, &now.ghosts, &now.groups);
+        self.groups_since(Some((then, diagram)).filter(|_| is_same))
+    }
+
+    fn groups_since(&self, before: Option<(&StageView, Option<&Diagram>)>) -> Vec<Group> {
         if let Some(placed) = &self.placed {
-            let before = before.and_then(|before| before.placed.as_ref());
+            let before = before.and_then(|(view, diagram)| Some((view, diagram?)));
             return placed.groups(self.declaration, &self.layout, before);
         }
-        let before = before.map(|before| before.view);
+        let before = before.map(|(view, _)| view);
         let mut groups = stage::groups(self.view, &self.layout, before);
         groups.extend(rack::groups(
             self.view,

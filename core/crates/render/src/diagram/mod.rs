@@ -95,7 +95,7 @@ impl<'a> Placed<'a> {
         &self,
         declaration: &Declaration,
         layout: &Layout,
-        before: Option<&Placed>,
+        before: Option<(&StageView, &Diagram)>,
     ) -> Vec<Group> {
         let view = self.view;
         let (mut groups, mut pen) = (Vec::new(), Pen::default());
@@ -127,12 +127,13 @@ impl<'a> Placed<'a> {
         let key = if is_space_time { "panel:main" } else { "notes" };
         groups.push(Group::of("ring", key, "", &mut ink.pen, label));
 
+        let before = before.map(|(view, diagram)| (view, looks(view, diagram)));
         for (place, (node, look)) in view.nodes.iter().zip(&self.looks).enumerate() {
-            let is_same = |before: &Placed| {
-                before.view.nodes.get(place).is_some_and(|then| then.looks_like(node))
-                    && before.looks.get(place) == Some(look)
+            let is_same = |(view, looks): &(&StageView, Vec<Option<&Look>>)| {
+                view.nodes.get(place).is_some_and(|then| then.looks_like(node))
+                    && looks.get(place) == Some(look)
             };
-            if !before.is_some_and(is_same) {
+            if !before.as_ref().is_some_and(is_same) {
                 nodes::body(&mut pen, view, layout, place, &nodes::value(node, *look));
                 groups.push(Group::of(
                     "ring",
