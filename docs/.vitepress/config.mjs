@@ -19,6 +19,7 @@ const GUIDES = [
   item("Put a run into your docs", "/write"),
   item("Test your own system", "/build"),
   item("Write a protocol", "/tutorial"),
+  item("Draw your protocol", "/diagrams"),
 ];
 
 const SUBJECTS = [

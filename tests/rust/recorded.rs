@@ -4,6 +4,7 @@
 use happens_before::catalogue::{CATALOGUE, Entry};
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::random_text;
+use happens_before::picture::{Picture, Shape, Stage};
 use happens_before::recorded::{Recorded, Value, Wrong, record};
 use happens_before::run::{PLAY_US, Run};
 use happens_before::view::StageView;
@@ -45,6 +46,10 @@ fn written(text: &str) -> (Run, String) {
     (run, file)
 }
 
+fn picture(recorded: &Recorded, shape: Shape) -> Picture {
+    Stage::new(&recorded.stage(), recorded.declaration(), recorded.diagram(), shape).picture()
+}
+
 /// Two stages are the same; says where they are not, for a stage of a thousand nodes is long.
 fn assert_alike(left: &StageView, right: &StageView, what: &str) {
     for (left, right) in left.nodes.iter().zip(&right.nodes) {
@@ -76,6 +81,17 @@ fn compare(name: &str, text: &str, seed: u64) {
         assert_eq!(recorded.operations(), run.operations(), "{name} at {at_us} µs");
         assert_eq!(recorded.beats().0, run.beats().0, "{name} at {at_us} µs");
     }
+    // A diagram is recorded at events: it may show a clock, which also runs between them.
+    let events = recorded.all_events();
+    let of_events = events.iter().step_by(events.len() / 6 + 1).chain(events.last());
+    for at_us in of_events.map(|event| event.time_us).collect::<Vec<_>>() {
+        run.seek(at_us);
+        recorded.seek(at_us);
+        let (view, diagram) = (StageView { ghosts: Vec::new(), ..run.stage() }, run.diagram());
+        assert_eq!(recorded.diagram(), Some(&diagram), "{name} at {at_us} µs");
+        let live = Stage::new(&view, run.declaration(), Some(&diagram), Shape::Wide).picture();
+        assert_eq!(picture(&recorded, Shape::Wide), live, "{name} at {at_us} µs");
+    }
     recorded.seek(end_us);
     run.seek(end_us);
     assert_eq!(recorded.verdicts(), run.verdicts(), "{name}");
@@ -103,6 +119,12 @@ fn a_recording_of_the_whole_catalogue_shows_what_its_runs_show() {
     for entry in CATALOGUE.iter().filter(can_be_compared) {
         compare(entry.name, entry.text, 1);
     }
+}
+
+#[test]
+fn a_recording_has_the_diagram_of_its_protocol() {
+    let entry = CATALOGUE.iter().find(|entry| entry.name == "chosen-again").expect("exists");
+    compare(entry.name, entry.text, 1);
 }
 
 #[test]
@@ -149,11 +171,53 @@ fn what_is_wrong_with_a_file_is_said_with_its_line() {
         (7, "{\"id\":6,\"t\":-1,\"kind\":\"crash\"}", "whole number"),
         (7, "{\"id\":9,\"t\":0,\"kind\":\"crash\"}", "Event 6 is missing"),
         (7, r#"{"id":6,"t":0,"kind":"crash","now":{"flights":[{"id":6}]}}"#, "Flight 6 is not"),
+        (7, r#"{"id":6,"t":0,"kind":"crash","now":{"diagram":{"window":-1}}}"#, "“window” must"),
+        (7, r#"{"id":6,"t":0,"kind":"crash","now":{"diagram":{"looks":{"steps":[1]}}}}"#, "“at”"),
     ];
     for (place, line, part) in cases {
         let (at, message) = said(&with(place, line)).expect(line);
         assert!(at as usize == place + 1 && message.contains(part), "{line}: {at} {message}");
     }
+}
+
+#[test]
+fn a_diagram_takes_the_same_space_for_each_event_however_long_the_run() {
+    let bytes_per_event = |end: &str| {
+        let lines = "at 10ms partition n1 | n2 | n3\nclient c1 every 100ms propose X";
+        let (run, file) = written(&format!("protocol paxos\nnodes 3\n{lines}\nend {end}\n"));
+        let diagrams = file.lines().filter_map(|line| line.split_once("\"diagram\":"));
+        diagrams.map(|(_, diagram)| diagram.len()).sum::<usize>() / run.events().len()
+    };
+    let (short, long) = (bytes_per_event("2s"), bytes_per_event("20s"));
+    assert!(short > 0 && long < 2 * short, "{short} bytes, then {long}");
+}
+
+#[test]
+fn a_senseless_diagram_gives_a_harmless_picture() {
+    let (_, file) = written("protocol paxos\nnodes 3\nend 10ms\n");
+    let with = |diagram: &str| {
+        let event = format!(r#"{{"id":0,"t":0,"kind":"boot","now":{{"diagram":{diagram}}}}}"#);
+        let header = file.lines().next().expect("a header");
+        let recorded = read(&format!("{header}\n{event}")).expect("reads");
+        for shape in [Shape::Wide, Shape::Phone] {
+            picture(&recorded, shape);
+        }
+        recorded.diagram().is_some()
+    };
+    let senseless = r#"{"arrangement":"SpaceTime","delay_us":MAX,"window":MAX,"end_us":[0],
+        "links":[[0,999]],"kinds":[255],"legend":{"steps":[{"at":9,"edit":{}},{"at":9,"remove":9}]},
+        "looks":[{"node":999}],"panels":[{"Unknown":{}},
+        {"Lanes":{"lanes":[{"spans":[{"from_us":MAX,"to_us":[0]}],"points":[{"time_us":MAX}]}],
+            "arrows":[{"from":[0,0],"to":[9,MAX]},{"from":[0,MAX],"lost_us":[0]}]}},
+        {"Table":{"rows":[{"quorum":[65535],"rule_after":[65535],"votes":[{"have":9}]}]}},
+        {"Graph":{"vertices":[{}],"edges":[{},{"from":9}]}},
+        {"Gauge":{"parts":[[MAX,{},""],[MAX,{},""]]}},
+        {"Plot":{"series":[{"samples":[[MAX,"-9223372036854775808"],[0,1]]}]}}]}"#;
+    for number in ["0", "1", "\"18446744073709551615\""] {
+        assert!(with(&senseless.replace('\n', "").replace("MAX", number)));
+    }
+    let legend = vec!["{}"; 5_000].join(",");
+    assert!(!with(&format!(r#"{{"arrangement":"Ring","legend":[{legend}]}}"#)), "it is too large");
 }
 
 /// Bytes changed, lines left out, doubled or exchanged, files cut off: read or refused.
@@ -230,5 +294,6 @@ fn a_recording_of_an_earlier_version_can_be_read() {
     recorded.seek(u64::MAX);
     let violated = recorded.violation().expect("it was recorded for that");
     assert_eq!(violated.check, "Clients see one copy");
+    assert_eq!(recorded.diagram(), None);
     assert_eq!(recorded.stage().accused.map(|accused| accused.nodes), Some(vec![1]));
 }

@@ -49,7 +49,7 @@ fn the_scenario_fails_with_the_bug_and_holds_without_it() {
 #[test]
 fn the_picture_shows_the_nodes_and_the_violation() {
     let svg = still(&finished(SCENARIO), &Still::default());
-    for part in ["<svg", ">n1<", ">c1<", ">c2<", "handed out twice"] {
+    for part in ["<svg", ">n1<", ">c1<", ">c2<", ">reserved<", "handed out twice"] {
         assert!(svg.contains(part), "{part} is not in {svg}");
     }
 }

@@ -87,12 +87,7 @@ impl Engine {
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str) -> Result<Engine, JsValue> {
         let run = Run::new(text).map_err(|wrong| diagnostics(&wrong))?;
-        Ok(Engine {
-            run,
-            shape: Shape::Wide,
-            shown: Shown::default(),
-            moved: Vec::new(),
-        })
+        Ok(Engine { run, shape: Shape::Wide, shown: Shown::default(), moved: Vec::new() })
     }
 
     /// The text.
@@ -143,10 +138,10 @@ impl Engine {
         self.run.next_time().map_or(f64::INFINITY, |time_us| time_us as f64)
     }
 
-    /// When a ghost in the rack fades next; Infinity for never.
+    /// When the picture next changes without an event; Infinity for never.
     #[must_use]
     pub fn fades(&self) -> f64 {
-        self.run.fades_us().map_or(f64::INFINITY, |time_us| time_us as f64)
+        self.shown.next_change(self.run.time_us(), self.run.fades_us())
     }
 
     /// Plays on; 0 reached, 1 stopped at a violation, 2 ended, 3 budget of one call spent.

@@ -159,10 +159,10 @@ impl Recording {
         self.recorded.digest().into()
     }
 
-    /// A recording does not say what was lost: no ghosts.
+    /// When the picture next changes without an event; Infinity for never.
     #[must_use]
     pub fn fades(&self) -> f64 {
-        f64::INFINITY
+        self.shown.next_change(self.recorded.time_us(), None)
     }
 
     /// When the next event is due; Infinity for never.

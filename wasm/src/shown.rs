@@ -63,6 +63,7 @@ pub struct Shown {
     /// The geometry and the panels of the last whole picture.
     arrangement: Option<(Places, Vec<(&'static str, String)>)>,
     is_rearranged: bool,
+    is_diagram: bool,
     /// The messages and timers of the last instant, packed.
     frame: Vec<f64>,
 }
@@ -77,6 +78,7 @@ impl Shown {
         self.hashes = picture.groups.iter().map(|group| (key(group), hash(group))).collect();
         self.arrangement = Some((stage.places(), panels(&picture.groups)));
         self.is_rearranged = false;
+        self.is_diagram = diagram.is_some();
         self.frame = stage.frame();
         let layout = stage.into_layout();
         self.last = Some((instant, layout));
@@ -105,6 +107,13 @@ impl Shown {
     /// the last whole picture.
     pub fn is_rearranged(&self) -> bool {
         self.is_rearranged
+    }
+
+    /// When the picture next changes although nothing happens: a diagram's playhead and message
+    /// labels move all the time, and a lost cell of the log table fades at `fades_us`.
+    pub fn next_change(&self, now_us: u64, fades_us: Option<u64>) -> f64 {
+        let next_us = if self.is_diagram { Some(now_us.saturating_add(1)) } else { fades_us };
+        next_us.map_or(f64::INFINITY, |time_us| time_us as f64)
     }
 
     /// The messages and timers of the instant that was drawn last, packed.

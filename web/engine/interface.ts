@@ -19,7 +19,7 @@ export interface Watching {
   digest(): string;
   /** When the next step is due; Infinity for never. */
   next_time(): number;
-  /** When a ghost in the rack fades next; Infinity for never. */
+  /** When the picture next changes without an event; Infinity for never. */
   fades(): number;
   /** Plays on: 0 reached, 1 stopped at a violation, 2 the run has ended, 3 budget spent. */
   advance(until: number): number;
@@ -37,8 +37,10 @@ export interface Watching {
   picture(shape: string): Picture;
   /** Groups that are not as the page has them. */
   changed_groups(): Group[];
-  /** Whether `changed_groups` has moved nodes or resized a drawing since the last `picture`. */
+  /** Whether `changed_groups` has found another arrangement than the last `picture` had. */
   rearranged(): boolean;
+  /** The legend's markup and size. */
+  key(): { svg: string; width: number; height: number };
   frame(): Float64Array;
   lanes(from: number): Float64Array;
   /** Shrinks when history was cut: then read anew from 0. */
@@ -99,8 +101,6 @@ export interface Engine extends Watching {
   switched(protocol: string): Switched;
   /** What the run has cost up to the cursor; reads all events. */
   counts(): Counts;
-  /** What the signs on stage mean, drawn. */
-  key(): { svg: string; width: number; height: number } | undefined;
   network_menu(): Choice[];
   /** The text with this `chaos` line in the place of the one that it has, or without any. */
   with_chaos(line?: string): string;
@@ -482,10 +482,17 @@ export interface Picture {
     y1: number;
   }[];
   groups: Group[];
+  /** Only a protocol's own diagram has this; the ring and log table does not. */
+  diagram?: {
+    /** The part of the ring that belongs to the nodes. The rest is panels. */
+    area: [left: number, top: number, right: number, bottom: number];
+    /** The nodes are at the starts of lanes, and cannot be moved. */
+    is_space_time: boolean;
+  };
 }
 export interface Group {
   drawing: "ring" | "rack";
-  key: string /* "links", "walls", "node:n1", "row:n1", "head", "key" */;
+  key: string /* "links", "walls", "node:n1", "row:n1", "head", "panel:0", "key" */;
   svg: string;
   label: string; /* for a node: accessible name "n3, leader of term 1, running" */
 }

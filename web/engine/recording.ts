@@ -32,7 +32,6 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   link_menu: () => [],
   message_menu: () => [],
   network_menu: () => [],
-  key: () => undefined,
   switched: refuse,
   counts: refuse,
   with_chaos: refuse,

@@ -1,6 +1,7 @@
 // All styles of the player, in the order in which they build on each other.
 
 import { controlStyles } from "./styles/controls.js";
+import { diagramStyles } from "./styles/diagram.js";
 import { dockStyles } from "./styles/dock.js";
 import { frameStyles } from "./styles/frame.js";
 import { narrowStyles } from "./styles/narrow.js";
@@ -14,4 +15,5 @@ export const styles = [
   dockStyles,
   narrowStyles,
   frameStyles,
+  diagramStyles,
 ];

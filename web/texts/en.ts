@@ -877,6 +877,9 @@ export const noLeaderFor = (leader: string, span: string) =>
   `No ${leader} for over ${span}. Why not?`;
 export const stageHelp =
   "Click a node, a message or a link. Drag across the stage to cut the network.";
+export const diagramHelp =
+  "Click a node, a message or a link. Drag a line between the nodes to partition the network.";
+export const lanesHelp = "Time runs from left to right. Click a node or a message to act on it.";
 export const guessFirst = "Your guess first: the clock holds.";
 export const quietHelpStage =
   "≫ Nothing but heartbeats and timers ahead: that passes up to 20 times faster.";
@@ -901,6 +904,7 @@ export const previousCaption = "Previous caption";
 export const nextCaption = "Next caption";
 export const nothingMoreIsSaid = "Nothing more is said for long. Play on, or do something.";
 export const logs = "Logs";
+export const panels = "Panels";
 
 // Talk mode
 

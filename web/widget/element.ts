@@ -17,7 +17,7 @@ const NEAR = "200px";
 
 /** Enough until the player brings its own. */
 const STYLE = `:host{display:block}:host([hidden]){display:none}
-.box{height:var(--hb-height)}.box:has(.note,.refusal){height:auto}.box:has(>slot){overflow:auto}
+.box{height:calc(var(--hb-height) + var(--hb-extra-height,0px))}.box:has(.note,.refusal){height:auto}.box:has(>slot){overflow:auto}
 .note{margin:0 0 8px;padding:8px 12px;border:1px solid;border-radius:8px;font:14px/20px var(--hb-font,system-ui,sans-serif);overflow-wrap:anywhere}
 .note button{min-height:24px;font:inherit}`;
 

@@ -53,6 +53,8 @@ export interface Settings {
   readonly loop: boolean;
   readonly theme: Theme;
   readonly heightPx: number;
+  /** The tag has a `height`. Without one it may grow to fit a diagram. */
+  readonly hasHeight: boolean;
 }
 
 /** Reads the attributes. Throws `BadTag`. */
@@ -69,6 +71,7 @@ export function readSettings(attribute: (name: string) => string | null): Settin
     autoplay: attribute("autoplay") !== null,
     loop: attribute("loop") !== null,
     theme: oneOf("theme", THEMES, value("theme") ?? "auto"),
+    hasHeight: value("height") !== undefined,
     heightPx: Math.max(
       heightOf(value("height")) ?? (controls === "full" ? FULL_PX : heightFor(views)),
       views.has("stage") ? leastHeight(controls === "full" ? ["stage"] : [...views]) : 0,

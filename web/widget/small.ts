@@ -27,6 +27,8 @@ import { StagePane, stageMarkup } from "./stage-pane.js";
 import * as words from "./words.js";
 
 const LOOK_EVERY_MS = 100;
+/** What the default height leaves for the stage, below a caption and above the bar. */
+const STAGE_PX = 304;
 /** The way through a run without an end is so long at first, virtual µs. */
 const SPAN_US = 10_000_000;
 
@@ -77,6 +79,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
       sightChanged: () => this.clock?.setVisible(this.#surroundings.visible),
       sizeChanged: () => {
         this.#stage.layout();
+        this.#fitHeight();
         this.#draw();
       },
     });
@@ -140,6 +143,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#theme.set(settings.theme);
     this.#openPanes();
     this.#look();
+    this.#fitHeight();
   }
 
   seek(timeUs: number): void {
@@ -151,6 +155,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#closePanes();
     this.#theme.close();
     this.#surroundings.disconnect();
+    this.#tag.box.style.removeProperty("--hb-extra-height");
     this.#box.remove();
   }
 
@@ -197,6 +202,14 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#shown = true;
     this.#render();
     this.#stage.layout();
+    this.#fitHeight();
+  }
+
+  /** Makes a tag without a `height` as tall as its diagram needs. */
+  #fitHeight(): void {
+    const grows = this.#views.includes("stage") && !this.#settings?.hasHeight;
+    const extraPx = grows ? Math.max(0, this.#stage.wantedPx - STAGE_PX) : 0;
+    this.#tag.box.style.setProperty("--hb-extra-height", `${extraPx}px`);
   }
 
   // ---- What the run tells ------------------------------------------------------------------
@@ -210,6 +223,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
   #jumped(): void {
     this.#stage.forget();
     this.#refresh();
+    this.#fitHeight();
     this.#look();
     this.#draw();
   }

@@ -243,4 +243,21 @@ impl Protocol for Ids {
     fn request(call: &OperationCall, _fresh: u64) -> Option<Next> {
         Op::of(call).map(|Op::Next| Next)
     }
+
+    fn diagram(view: &WorldView<Ids>, _: &Past) -> Diagram {
+        let row = |id| {
+            let row = Row::new(view.name(id));
+            match view.process(id) {
+                Some(Node::Server(server)) => {
+                    row.cell(Chip::outlined(server.next)).cell(Chip::held(server.reserved))
+                }
+                _ => row.note("down"),
+            }
+        };
+        let numbers = Table::new("Numbers", "in memory").columns(["next", "reserved"]);
+        Diagram::new(Arrangement::Tiers)
+            .link(view.servers(), view.clients())
+            .panel(numbers.rows(view.servers().map(row)))
+            .panel(Lanes::history(view, |_| 1))
+    }
 }

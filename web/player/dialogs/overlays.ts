@@ -210,7 +210,9 @@ export class Overlays implements OverlayDoor {
       entries.unshift({ label: texts.sendACommand, note: "", ghost: "", run });
     }
     const move = (): void => this.#host.moveNode(name);
-    entries.push({ label: texts.move, note: "", ghost: "", about: texts.moveNodeHelp, run: move });
+    if (stage?.hasMovableNodes) {
+      entries.push({ label: texts.move, note: "", ghost: "", about: texts.moveNodeHelp, run: move });
+    }
     entries.push(...explainingEntries(this.#host, name));
     if (place?.server === true) {
       const run = (): void => this.openDialog("inspect", name);

@@ -34,10 +34,16 @@ export interface Cut {
 
 /** The cut that a drag from one point to another means. */
 export function cutBetween(picture: Picture, from: Point, to: Point): Cut {
-  const line = across({ from, to }, picture.ring.width, picture.ring.height);
+  const { width, height } = nodesRoom(picture);
+  const line = across({ from, to }, width, height);
   const [smaller, larger] = sidesOf(picture, line);
   const action = smaller.length === 0 ? "" : partitionAction(smaller, larger);
   return { line, smaller, larger, action };
+}
+
+/** The size of the ring without the panels that a diagram has beside and below the nodes. */
+function nodesRoom({ ring, diagram }: Picture): Picture["ring"] {
+  return diagram ? { width: diagram.area[2], height: diagram.area[3] } : ring;
 }
 
 /** The servers and clients on each side of a line. The side with fewer servers comes first. */
@@ -69,8 +75,9 @@ export function drawCut(ring: SVGSVGElement, picture: Picture, cut: Cut): void {
   }
   const total = picture.nodes.filter((node) => node.server).length;
   const end = from.x > to.x ? from : to;
-  const x = Math.min(picture.ring.width - 8, end.x - 4);
-  const y = Math.min(picture.ring.height - 40, Math.max(34, end.y));
+  const room = nodesRoom(picture);
+  const x = Math.min(room.width - 8, end.x - 4);
+  const y = Math.min(room.height - 40, Math.max(34, end.y));
   const upperIsLarger = isAbove(cut, picture);
   const counts = [cut.larger, cut.smaller].map((names) =>
     texts.countOf(countServers(picture, names), total),

@@ -122,7 +122,7 @@ export class Pointer {
     this.cancel();
     if (!dragged) {
       // A tap beside everything may be the beginning of a scroll; a long one is meant.
-      if (from.touch && from.hit.kind === "empty") return;
+      if (from.hit.kind === "panel" || (from.touch && from.hit.kind === "empty")) return;
       this.#openedByTouch = from.touch;
       this.#press(from.hit, { x: event.clientX, y: event.clientY });
     } else if (grabbed !== "") {
@@ -188,6 +188,7 @@ export class Pointer {
         break;
       case "wall-end":
       case "wall":
+      case "panel":
       case "empty":
         this.#host.overlays.openNetworkMenu(at);
         break;
@@ -200,6 +201,8 @@ export class Pointer {
     if (!from || !stage || from.id !== event.pointerId) return;
     const to = stage.toRing(event);
     const { hit } = from;
+    if (hit.kind === "panel" && !this.armed) return;
+    if (hit.kind === "node" && !stage.hasMovableNodes) return;
     if (hit.kind !== "node" && hit.kind !== "message") {
       this.#dragLine(stage, from, to);
       return;

@@ -19,6 +19,7 @@ export type Hit =
   | { kind: "link"; a: string; b: string }
   | { kind: "wall-end"; end: Point; other: Point }
   | { kind: "wall" }
+  | { kind: "panel" }
   | { kind: "empty" };
 
 /** The page's stage. */
@@ -86,6 +87,7 @@ export class LiveStage extends Stage {
     const message = this.#nearest(point, now);
     if (message) return { kind: "message", message };
     if (target instanceof Element && target.closest("[data-key=walls]")) return { kind: "wall" };
+    if (isOnPanel(picture, point)) return { kind: "panel" };
     let nearest: Hit = { kind: "empty" };
     let best = LINK_REACH;
     for (const link of picture.links) {
@@ -114,6 +116,11 @@ export class LiveStage extends Stage {
   /** The node that has the ring's tab stop. */
   get current(): string {
     return this.#current;
+  }
+
+  /** Whether the user can move nodes. At the starts of lanes they are fixed. */
+  get hasMovableNodes(): boolean {
+    return !this.picture?.diagram?.is_space_time;
   }
 
   /** Names of nodes, in order. */
@@ -163,6 +170,12 @@ export class LiveStage extends Stage {
     this.groups.get(`ring node:${name}`)?.setAttribute("tabindex", "0");
     this.#current = name;
   }
+}
+
+function isOnPanel({ diagram }: Picture, { x, y }: Point): boolean {
+  if (diagram === undefined) return false;
+  const [, , right, bottom] = diagram.area;
+  return diagram.is_space_time || x > right || y > bottom;
 }
 
 function centreOf(drawn: SVGCircleElement): Point {

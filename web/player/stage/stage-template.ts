@@ -55,16 +55,17 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
         <svg
           class="rack hb-picture"
           role="img"
-          aria-label=${texts.sideOfAllNodes(rackName(host))}
+          aria-label=${host.stage?.picture?.diagram ? texts.panels : texts.sideOfAllNodes(rackName(host))}
         ></svg>
+      </div>
+      <div class="diagram-hints">
+        <p>${texts.tapANode} ${texts.tapANodeWhy}</p>
+        ${hintButtons(host)}
       </div>
     </div>
     <div class="space-time" ?hidden=${host.mode !== "space-time"}></div>
     <div class="touch-hints" ?hidden=${host.mode !== "stage"}>
-      <button class="plain" @click=${() => host.overlays.openDialog("signs")}>
-        ${texts.signs}
-      </button>
-      <button class="plain" @click=${() => host.show("space-time")}>${texts.spaceTime}</button>
+      ${hintButtons(host)}
     </div>
     <div
       class="pages"
@@ -94,6 +95,14 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
       ${footTemplate(host, state)}
     </div>
   </section>`;
+}
+
+/** On a phone, the ways to the legend and to the space-time view. */
+function hintButtons(host: Host): TemplateResult {
+  return html`<button class="plain" @click=${() => host.overlays.openDialog("signs")}>
+      ${texts.signs}
+    </button>
+    <button class="plain" @click=${() => host.show("space-time")}>${texts.spaceTime}</button>`;
 }
 
 /** No run: four cards to start from. */
@@ -135,7 +144,9 @@ function helpText(host: Host, state: StageState): string | TemplateResult {
   const broke = host.view?.violation?.time ?? NaN;
   if (state.violated && Math.abs((host.clock?.now ?? 0) - broke) < 1)
     return texts.stoppedAtTheEvent;
-  return state.waits ?? texts.stageHelp;
+  const diagram = host.stage?.picture?.diagram;
+  if (diagram?.is_space_time) return state.waits ?? texts.lanesHelp;
+  return state.waits ?? (diagram ? texts.diagramHelp : texts.stageHelp);
 }
 
 function footTemplate(host: Host, state: StageState): TemplateResult {

@@ -7,6 +7,7 @@ import type { Moment } from "./canvas.js";
 import type { Message } from "./flight.js";
 import { NEAR } from "./distance.js";
 import type { Distance } from "./distance.js";
+import type { Fit } from "./fit.js";
 import { morphMarkup } from "./morph.js";
 import { readPalette } from "../../shared/palette.js";
 import type { Palette } from "../../shared/palette.js";
@@ -67,7 +68,7 @@ export class Stage {
     this.#late = [];
     this.elements.ring.replaceChildren();
     this.elements.rack.replaceChildren();
-    this.#setViewBoxes(picture);
+    this.#describeDrawings(picture);
     this.update(picture.groups);
   }
 
@@ -85,19 +86,40 @@ export class Stage {
     }
     this.canvas.forget();
     this.update(picture.groups);
+    this.#order(picture.groups);
     const resized = (["ring", "rack"] as const).some(
       (drawing) =>
         before[drawing].width !== picture[drawing].width ||
         before[drawing].height !== picture[drawing].height,
     );
-    if (resized) this.#setViewBoxes(picture);
+    if (resized) this.#describeDrawings(picture);
     if (resized || isTown(before) !== isTown(picture)) this.resize(this.#scale, this.#distance);
     return resized;
   }
 
-  #setViewBoxes({ ring, rack }: Picture): void {
+  /** Moves groups that are new to their place among the others. */
+  #order(groups: readonly Group[]): void {
+    const last = new Map<string, SVGGElement>();
+    for (const group of groups) {
+      const [before, g] = [last.get(group.drawing), this.#group(group)];
+      if (before && before.nextElementSibling !== g) before.after(g);
+      last.set(group.drawing, g);
+    }
+  }
+
+  #describeDrawings({ ring, rack, diagram }: Picture): void {
+    // The role "img" would hide the panels' own labels.
+    this.elements.rack.setAttribute("role", diagram ? "group" : "img");
     this.elements.ring.setAttribute("viewBox", `0 0 ${ring.width} ${ring.height}`);
     this.elements.rack.setAttribute("viewBox", `0 0 ${rack.width} ${rack.height}`);
+  }
+
+  /** Arranges the drawings of a diagram as `fit` says; without one, as the ring and log table. */
+  arrange(fit: Fit | undefined): void {
+    const { classList } = this.elements.box;
+    classList.toggle("wide", fit !== undefined && this.picture?.rack.width === 0);
+    classList.toggle("side-by-side", fit?.isSideBySide ?? false);
+    classList.toggle("scrolls", fit?.scrolls ?? false);
   }
 
   /** Fits the drawings to `scale` CSS px for each unit, seen from so far. */
@@ -117,7 +139,7 @@ export class Stage {
     canvas.style.width = `${picture.ring.width * scale}px`;
     canvas.style.height = `${picture.ring.height * scale}px`;
     this.elements.box.style.setProperty("--hb-scale", String(scale));
-    this.elements.box.classList.toggle("small", scale < KEY_NEEDS_SCALE);
+    this.elements.box.classList.toggle("small", !picture.diagram && scale < KEY_NEEDS_SCALE);
     for (const g of this.groups.values()) this.#keepReadable(g);
     this.canvas.resize(picture.ring.width, picture.ring.height, scale, isTown(picture), from);
   }
@@ -141,12 +163,16 @@ export class Stage {
     return groups.length > 0;
   }
 
-  /** Where the drawing shrinks, its words shrink no further than can be read. */
+  /** Where the drawing shrinks, its words shrink no further than can be read. A diagram has no room
+   * to spare, so there they keep their height but get narrower. */
   #keepReadable(g: SVGGElement): void {
     const least = this.#distance.textPx / this.#scale;
     for (const text of g.querySelectorAll<SVGTextContentElement>("text, tspan[font-size]")) {
       const size = Number(text.getAttribute("font-size") ?? NEAR.textPx);
       text.style.fontSize = size < least ? `${least}px` : "";
+      const isCondensed = size < least && this.picture?.diagram !== undefined;
+      text.style.scale = isCondensed ? `${size / least} 1` : "";
+      text.style.transformOrigin = isCondensed ? `${text.getAttribute("x") ?? 0}px 0` : "";
     }
   }
 
@@ -184,10 +210,16 @@ export class Stage {
     g.dataset["key"] = group.key;
     const node = /^node:(.+)$/.exec(group.key)?.[1];
     if (node !== undefined && group.drawing === "ring") this.makeNode(g, node);
+    if (group.key.startsWith("panel:")) g.setAttribute("role", "img");
     this.groups.set(key, g);
     this.elements[group.drawing].append(g);
     return g;
   }
+}
+
+/** The labels that may be announced. Those of logs and panels change too often. */
+export function nodeLabels(groups: readonly Group[]): string[] {
+  return groups.filter(({ key }) => key.startsWith("node:")).map(({ label }) => label);
 }
 
 function keyOf({ drawing, key }: Group): string {

@@ -2,16 +2,19 @@
 // they have taken in. Redraws when told to; never asks for a frame by itself.
 
 import SIGNS from "../../generated/signs.json";
-import type { FlagView } from "../../engine/interface.js";
+import type { FlagView, Picture } from "../../engine/interface.js";
 import { FAR, NEAR } from "./distance.js";
+import type { Distance } from "./distance.js";
 import type { Point } from "../../shared/geometry.js";
 import { applyPlaces, shareOf } from "../../engine/places.js";
 import type { Moved } from "../../engine/places.js";
 import type { Session } from "../../engine/session.js";
+import { fitDiagram, WIDE_STAGE_PX } from "./fit.js";
+import type { Room } from "./fit.js";
 import { LiveStage } from "./live-stage.js";
+import { nodeLabels } from "./stage.js";
 import { Timeline } from "../timeline/timeline.js";
 
-const WIDE_STAGE_PX = 700;
 const BETWEEN_DRAWINGS_PX = 8;
 const LARGEST_SCALE = 1.6;
 const SMALLEST_SCALE = 0.5;
@@ -101,23 +104,35 @@ export class Surface {
   layout(session: Session | undefined): void {
     this.timeline.resize(this.#line.clientWidth, this.#line.clientHeight);
     if (session === undefined) return;
-    const { clientWidth: width, clientHeight: height } = this.#box;
+    // The outer width, which does not change when a scroll bar appears.
+    const width = this.#box.offsetWidth;
     const shape = width >= WIDE_STAGE_PX ? "wide" : "phone";
     if (shape !== this.#drawn.shape) this.#shape(session, shape);
     const picture = this.stage.picture;
     if (picture === undefined) return;
-    const { ring, rack } = picture;
+    this.#host.toggleAttribute("data-diagram", picture.diagram !== undefined);
+    const room = { width, height: this.#box.clientHeight };
+    const from = this.#host.hasAttribute(TALK) ? FAR : NEAR;
+    const largest = from === FAR ? Infinity : LARGEST_SCALE;
+    const fit = picture.diagram && fitDiagram(picture, room, largest, from);
+    this.stage.arrange(fit);
+    const scale = fit?.scale ?? Math.min(this.#scaleOfLogs(picture, room), largest);
+    this.#resize(Math.max(SMALLEST_SCALE, scale), fit?.distance ?? from);
+  }
+
+  /** The scale at which the ring and log table fill a room. */
+  #scaleOfLogs({ ring, rack }: Picture, room: Room): number {
     const wanted =
-      shape === "wide"
+      this.#drawn.shape === "wide"
         ? {
             width: ring.width + BETWEEN_DRAWINGS_PX + rack.width,
             height: Math.max(ring.height, rack.height),
           }
         : { width: ring.width, height: ring.height + (this.#rackBelow ? rack.height : 0) };
-    const distance = this.#host.hasAttribute(TALK) ? FAR : NEAR;
-    const largest = distance === FAR ? Infinity : LARGEST_SCALE;
-    const fits = Math.min(width / wanted.width, height / wanted.height, largest);
-    const scale = Math.max(SMALLEST_SCALE, fits);
+    return Math.min(room.width / wanted.width, room.height / wanted.height);
+  }
+
+  #resize(scale: number, distance: Distance): void {
     if (Math.abs(scale - this.#drawn.scale) < 0.001 && distance === this.#drawn.distance) return;
     this.#drawn = { ...this.#drawn, scale, distance };
     this.stage.resize(scale, distance);
@@ -137,8 +152,7 @@ export class Surface {
     else this.stage.update(groups, mayWait);
     this.#takeFrame(session);
     session.read((engine) => this.timeline.take(engine, session.revision));
-    // What stands in the logs is nothing that a node becomes.
-    return groups.filter(({ drawing }) => drawing === "ring").flatMap(({ label }) => label || []);
+    return nodeLabels(groups);
   }
 
   /** Takes what need not be new in every frame. */

@@ -314,8 +314,9 @@ export const stageStyles = css`
   .grab-tool {
     pointer-events: none;
   }
-  /* A wall reaches into the corners; the menu has the same. */
-  .stage:has(.grab-tool, .hb-wall) :is(.touch-hints, .touch-hint) {
+  /* A partition reaches into the corners. The buttons have a background and can stay. */
+  .stage:has(.grab-tool) .touch-hints,
+  .stage:has(.grab-tool, .hb-wall) .touch-hint {
     visibility: hidden;
   }
   .grab-way {
