@@ -20,7 +20,10 @@ const FAULTY = `<text x="10" y="20" font-size="12">first</text>
   <text x="10" y="80" font-size="11">tiny</text>`;
 
 /** Runs in the page. Returns the faults of the catalogue's diagrams, and those of `faulty`. */
-async function inspect(player: WithSession, given: { scenarios: typeof CATALOGUE; faulty: string }) {
+async function inspect(
+  player: WithSession,
+  given: { scenarios: typeof CATALOGUE; faulty: string },
+) {
   const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");
   svg.classList.add("hb-picture");
   svg.style.cssText = "position: fixed; top: 0; left: 0; contain: strict; visibility: hidden";

@@ -8,7 +8,7 @@ const SHORT = { width: 390, height: 664 };
 test("a swipe turns from the cluster to its logs, and a dot turns back", async ({ browser }) => {
   const context = await browser.newContext({ viewport: SHORT, hasTouch: true, isMobile: true });
   const page = await context.newPage();
-  await openPage(page, "./#split-brain");
+  await openPage(page, "./#leader-dies");
   const pages = page.getByRole("group", { name: "Pages of the stage" });
   const [cluster, logs] = [pages.getByRole("button").first(), pages.getByRole("button").last()];
   await expect(cluster).toHaveAttribute("aria-current", "true");

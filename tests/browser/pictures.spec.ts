@@ -20,6 +20,7 @@ const MOMENTS: [name: string, timeUs: number][] = [
   ["leader-dies", 560_000],
   ["leader-dies", 1_730_000],
   ["forgotten-vote", 905_000],
+  ["chosen-again", 330_000],
   ["last-messenger", 120_000],
   ["split-brain", 1_500_000],
 ];
@@ -119,7 +120,7 @@ for (const [name, timeUs] of share(MOMENTS)) {
       .evaluate((element: Asked) =>
         element.session.read((engine) => engine.still("stage", "light", 0)),
       );
-    const size = await page.locator("svg[data-drawing=ring]").first().getAttribute("viewBox");
+    const size = await page.locator("svg.ring").first().getAttribute("viewBox");
     const moving = await partOf(page, file ?? "", { keys: ["timers", "messages"] });
     const [, , width, height] = (size ?? "").split(" ");
     const svg = moving

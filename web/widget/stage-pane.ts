@@ -15,9 +15,9 @@ const ROOM_FOR_BOTH_PX = 520;
 const LARGEST_SCALE = 1.4;
 const SMALLEST_SCALE = 0.5;
 /** The tag does not grow beyond this for a diagram; taller ones scroll. */
-const TALLEST_PX = 640;
+const TALLEST_PX = 600;
 /** Panels get taller as the run goes on, so the tag leaves room for that. */
-const SPARE_PX = { beside: 60, below: 100 };
+const SPARE_PX = 40;
 
 /** What stands in the box. */
 export const stageMarkup = (): string =>
@@ -120,7 +120,7 @@ export class StagePane {
     const arrangement = `${this.#shape} ${fit?.isSideBySide}`;
     if (arrangement === this.#arrangement) return;
     this.#arrangement = arrangement;
-    const spare = this.#shape === "wide" ? 0 : SPARE_PX[fit?.isSideBySide ? "beside" : "below"];
+    const spare = this.#shape === "wide" ? 0 : SPARE_PX;
     this.wantedPx = fit ? Math.min(fit.height + spare, TALLEST_PX) : 0;
   }
 

@@ -211,7 +211,13 @@ export class Overlays implements OverlayDoor {
     }
     const move = (): void => this.#host.moveNode(name);
     if (stage?.hasMovableNodes) {
-      entries.push({ label: texts.move, note: "", ghost: "", about: texts.moveNodeHelp, run: move });
+      entries.push({
+        label: texts.move,
+        note: "",
+        ghost: "",
+        about: texts.moveNodeHelp,
+        run: move,
+      });
     }
     entries.push(...explainingEntries(this.#host, name));
     if (place?.server === true) {

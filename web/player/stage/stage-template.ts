@@ -64,9 +64,7 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
       </div>
     </div>
     <div class="space-time" ?hidden=${host.mode !== "space-time"}></div>
-    <div class="touch-hints" ?hidden=${host.mode !== "stage"}>
-      ${hintButtons(host)}
-    </div>
+    <div class="touch-hints" ?hidden=${host.mode !== "stage"}>${hintButtons(host)}</div>
     <div
       class="pages"
       role="group"
