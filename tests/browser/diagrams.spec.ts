@@ -71,7 +71,7 @@ async function inspect(
   let diagrams = 0;
   for (const { name, text } of given.scenarios) {
     const engine = new Simulator(text);
-    // The ring and log table has its own tests, in look.spec.ts.
+    // The log table is not a diagram, and shortens long values on purpose.
     if (engine.picture("wide").diagram) {
       engine.seek(engine.end() ?? 10_000_000);
       for (const timeUs of new Set(engine.beats().spoken.map(({ time }) => time))) {

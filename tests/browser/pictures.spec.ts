@@ -20,9 +20,9 @@ const MOMENTS: [name: string, timeUs: number][] = [
   ["leader-dies", 560_000],
   ["leader-dies", 1_730_000],
   ["forgotten-vote", 905_000],
-  ["chosen-again", 330_000],
   ["last-messenger", 120_000],
   ["split-brain", 1_500_000],
+  ["chosen-again", 330_000],
 ];
 
 /** Compares what is on the page with a picture, which is drawn in its size. */

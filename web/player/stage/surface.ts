@@ -18,6 +18,8 @@ import { Timeline } from "../timeline/timeline.js";
 const BETWEEN_DRAWINGS_PX = 8;
 const LARGEST_SCALE = 1.6;
 const SMALLEST_SCALE = 0.5;
+/** A run beside another cannot be scrolled, so it is as tall as its diagram at this scale. */
+const TWIN_SCALE = 0.8;
 
 /** The attribute of a player in talk mode. */
 export const TALK = "data-talk";
@@ -114,7 +116,12 @@ export class Surface {
     const room = { width, height: this.#box.clientHeight };
     const from = this.#host.hasAttribute(TALK) ? FAR : NEAR;
     const largest = from === FAR ? Infinity : LARGEST_SCALE;
-    const fit = picture.diagram && fitDiagram(picture, room, largest, from);
+    const most = this.#host.hasAttribute("twin") ? TWIN_SCALE : largest;
+    const fit = picture.diagram && fitDiagram(picture, room, most, from);
+    if (fit)
+      this.#box
+        .closest<HTMLElement>(".frame")
+        ?.style.setProperty("--hb-twin-height", `${fit.height * TWIN_SCALE}px`);
     this.stage.arrange(fit);
     const scale = fit?.scale ?? Math.min(this.#scaleOfLogs(picture, room), largest);
     this.#resize(Math.max(SMALLEST_SCALE, scale), fit?.distance ?? from);
