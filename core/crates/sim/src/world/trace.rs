@@ -238,7 +238,7 @@ pub fn law_code(law: Law) -> (u8, u32) {
     }
 }
 
-/// The scenario's words for disk faults, indexed by [`disk_code`].
+/// The scenario's words for disk faults, indexed by `disk_code`.
 pub const DISK_WORDS: [&str; 7] = ["lies", "fails", "full", "tears", "slow", "corrupts", "sound"];
 
 /// The scenario's words for link settings, indexed by [`law_code`].
