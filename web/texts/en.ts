@@ -880,6 +880,9 @@ export const noLeaderFor = (leader: string, span: string) =>
   `No ${leader} for over ${span}. Why not?`;
 export const stageHelp =
   "Click a node, a message or a link. Drag across the stage to cut the network.";
+export const diagramHelp =
+  "Click a node, a message or a link. Drag a line between the nodes to partition the network.";
+export const lanesHelp = "Time runs from left to right. Click a node or a message to act on it.";
 export const guessFirst = "Your guess first: the clock holds.";
 export const waitingForReader =
   "The run waits while you read. The arrow beside the caption skips ahead.";
@@ -906,6 +909,7 @@ export const previousCaption = "Previous caption";
 export const nextCaption = "Next caption";
 export const nothingMoreIsSaid = "Nothing more is said for long. Play on, or do something.";
 export const logs = "Logs";
+export const panels = "Panels";
 
 // Talk mode
 
