@@ -71,16 +71,16 @@ async function inspect(
   let diagrams = 0;
   for (const { name, text } of given.scenarios) {
     const engine = new Simulator(text);
-    // The log table is not a diagram, and shortens long values on purpose.
-    if (engine.picture("wide").diagram) {
-      engine.seek(engine.end() ?? 10_000_000);
-      for (const timeUs of new Set(engine.beats().spoken.map(({ time }) => time))) {
-        engine.seek(timeUs);
-        for (const shape of ["wide", "phone"]) {
-          const found = faultsOfPicture(engine.picture(shape));
-          faults.push(...found.map((fault) => `${name} at ${timeUs} µs, ${shape}: ${fault}`));
-          diagrams += 1;
-        }
+    // The log table shortens long values on purpose.
+    const mayShorten = engine.picture("wide").diagram === undefined;
+    engine.seek(engine.end() ?? 10_000_000);
+    for (const timeUs of new Set(engine.beats().spoken.map(({ time }) => time))) {
+      engine.seek(timeUs);
+      for (const shape of ["wide", "phone"]) {
+        for (const fault of faultsOfPicture(engine.picture(shape)))
+          if (!(mayShorten && fault.endsWith("shortened")))
+            faults.push(`${name} at ${timeUs} µs, ${shape}: ${fault}`);
+        diagrams += 1;
       }
     }
     engine.free();
@@ -88,7 +88,7 @@ async function inspect(
   return { faults, diagrams, planted: faultsOf(given.faulty, { width: 200, height: 100 }) };
 }
 
-test("no diagram has overlapping, clipped, shortened or tiny text at any caption", async ({
+test("no picture has overlapping, clipped, shortened or tiny text at any caption", async ({
   page,
 }) => {
   await openPage(page);
@@ -105,7 +105,7 @@ test("no diagram has overlapping, clipped, shortened or tiny text at any caption
     '"short…" is shortened',
     '"tiny" is smaller than 12 px',
   ]);
-  expect(diagrams).toBeGreaterThan(20);
+  expect(diagrams).toBeGreaterThan(4 * CATALOGUE.length);
   expect(faults).toEqual([]);
 });
 

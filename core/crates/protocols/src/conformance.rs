@@ -173,7 +173,11 @@ fn every_bug_is_caught(folder: &Folder) {
     let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(folder.name).join("tests");
     let is_caught = |bug: &&str| match std::fs::read_to_string(tests.join(format!("bugs/{bug}.hb")))
     {
-        Ok(text) => exposes(&text, bug),
+        Ok(text) => {
+            let unmet: Vec<_> = play(&text).verdicts().into_iter().filter(|it| it.fails).collect();
+            assert_eq!(unmet, [], "tests/bugs/{bug}.hb");
+            exposes(&text, bug)
+        }
         Err(_) => scenarios(folder).any(|(entry, _)| exposes(entry.text, bug)),
     };
     let bugs = folder.declaration.bugs.iter().map(|bug| bug.name);

@@ -151,11 +151,12 @@ pub(super) fn write(
     view: &StageView,
     layout: &Layout,
     label: Option<&Label>,
+    taken: &[Area],
     i: usize,
 ) {
     let (node, spot) = (&view.nodes[i], &layout.spots[i]);
     if !spot.server {
-        return client(pen, view, layout, i);
+        return client(pen, view, layout, taken, i);
     }
     if layout.detail == Detail::Beside {
         let outer = spot.outer() + red_rings(view, layout, i);
@@ -208,7 +209,7 @@ pub(super) fn votes(pen: &mut Pen, votes: Votes, (x, y): Point) {
 }
 
 /// With a client: its last request, and how long it waits or what the answer was.
-fn client(pen: &mut Pen, view: &StageView, layout: &Layout, i: usize) {
+fn client(pen: &mut Pen, view: &StageView, layout: &Layout, taken: &[Area], i: usize) {
     let (node, spot) = (&view.nodes[i], &layout.spots[i]);
     if spot.r < 18.0 || node.state.is_empty() || node.status == Status::Down {
         return;
@@ -221,10 +222,13 @@ fn client(pen: &mut Pen, view: &StageView, layout: &Layout, i: usize) {
     let (x, anchor, room) = if let Some([left, _, right, _]) = slot {
         (spot.at.0, Anchor::Middle, right - left - 2.0)
     } else {
-        // As much of it as has room before the next server.
+        // As much of it as has room before the next server or its label.
         let beside = |other: &&Spot| other.server && (other.at.1 - base).abs() < other.r;
         let right = layout.spots.iter().filter(beside).map(|other| other.at.0 - other.r);
         let x = spot.at.0 - spot.r;
+        let is_in_line =
+            |area: &&Area| area[1] < base + 3.0 && area[3] > base - 10.0 && area[0] > x;
+        let right = right.chain(taken.iter().filter(is_in_line).map(|area| area[0]));
         (x, Anchor::Start, right.fold(layout.area[2], f64::min) - x)
     };
     let state = short_state(&node.state, (room / 7.3).max(1.0) as usize);

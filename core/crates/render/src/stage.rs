@@ -37,7 +37,7 @@ pub(super) fn groups(view: &StageView, layout: &Layout, before: Option<&StageVie
     let changed = |i: &usize| !super::is_still(view, before, *i);
     for i in clients.into_iter().chain(servers).filter(changed) {
         let node = &view.nodes[i];
-        self::node(&mut pen, view, layout, labels[i].as_ref(), i);
+        self::node(&mut pen, view, layout, labels[i].as_ref(), &taken, i);
         let label = super::words::node(node);
         groups.push(Group::of("ring", "node:", &node.name, &mut pen, label));
     }
@@ -181,14 +181,21 @@ pub(super) fn link_troubles(pen: &mut Pen, view: &StageView, layout: &Layout) {
 }
 
 /// One node: track, outline by role, text, badge, label, red rings.
-fn node(pen: &mut Pen, view: &StageView, layout: &Layout, label: Option<&Label>, i: usize) {
+fn node(
+    pen: &mut Pen,
+    view: &StageView,
+    layout: &Layout,
+    label: Option<&Label>,
+    taken: &[place::Area],
+    i: usize,
+) {
     let (node, spot) = (&view.nodes[i], &layout.spots[i]);
     pen.raw("<g class=\"").raw(epoch_class(node.epoch)).raw("\">");
     if layout.detail <= Detail::Number && spot.r < 16.0 || !spot.server && spot.r < 14.0 {
         // Too small to be read: the pointer tells.
         pen.raw("<title>").text(&super::words::node(node)).raw("</title>");
     }
-    labels::write(pen, view, layout, label, i);
+    labels::write(pen, view, layout, label, taken, i);
     body(pen, view, layout, i);
     let rings = labels::red_rings(view, layout, i);
     if rings > 0.0 {

@@ -171,12 +171,21 @@ impl<'a> Placed<'a> {
         let mut ink = Ink::new(area);
         let (title, subtitle) = panel.heading();
         let title = shorten(Style::TITLE, title, right - left);
-        ink.text(Style::TITLE, (left, top + 9.0), Anchor::Start, &title);
         if let Panel::Gauge(gauge) = panel {
             gauge::summary(&mut ink, gauge, area);
         }
-        let after_title = left + Style::TITLE.width(&title) + 10.0;
-        ink.text(Style::FAINT, (after_title, top + 9.5), Anchor::Start, subtitle);
+        // One text, so that the subtitle follows the title in a wider font too.
+        let end = left + Style::TITLE.width(&title);
+        let heading = [left, top + 1.0, end + 10.0 + Style::FAINT.width(subtitle), top + 17.0];
+        let has_subtitle = !subtitle.is_empty() && ink.is_free(heading);
+        ink.taken.push(if has_subtitle { heading } else { [left, heading[1], end, heading[3]] });
+        let at = (left, top + 14.0);
+        ink.pen.open_label("hb-title hb-fi", at, Style::TITLE.size, Anchor::Start).text(&title);
+        if has_subtitle {
+            ink.pen.open("tspan", "hb-note hb-f3").raw(" dx=\"10\" font-size=\"12\">");
+            ink.pen.text(subtitle).raw("</tspan>");
+        }
+        ink.pen.raw("</text>");
 
         let (body, now_us) = ([left, top + HEADING, right, bottom], self.view.time_us);
         match panel {
