@@ -81,9 +81,7 @@ pub fn named(name: &str) -> Option<String> {
         "events" => events(WORLD_EVENTS),
         "runs" => table(
             ["Comment", "The caption is true of"],
-            RUN_WORDS
-                .map(|(word, _, about)| [code(&format!("# run: {word}")), about.into()])
-                .into_iter(),
+            RUN_WORDS.map(|(word, _, about)| [code(&format!("# run: {word}")), about.into()]),
         ),
         "chaos" => chaos(),
         "faults" => table(

@@ -16,6 +16,7 @@ use serde::Serialize;
 /// One line, whichever.
 #[derive(Serialize)]
 #[serde(untagged)]
+#[allow(clippy::large_enum_variant, reason = "only one line exists at a time")]
 pub enum Line<'a> {
     /// The first.
     Header(Header<'a>),

@@ -57,7 +57,7 @@ impl Belief {
 }
 
 /// What the other members that are not down believe about one.
-fn beliefs<'a>(view: &'a View, subject: NodeId) -> impl Iterator<Item = (NodeId, Belief)> {
+fn beliefs(view: &View, subject: NodeId) -> impl Iterator<Item = (NodeId, Belief)> {
     let others = view.servers().filter(move |&id| id != subject);
     others.filter_map(move |id| Some((id, Belief::of(view.process(id)?, subject))))
 }
