@@ -70,11 +70,6 @@ const RUST = [
     ...ofEachProtocol("README.md"),
   ]),
   cargo("Rust lint", ["clippy", "--workspace", "--all-targets", ...PEERS, "--", ...DENY]),
-  // For a target without std, which proves that the core needs none.
-  cargo("lint of the core", [
-    ..."clippy --package happens-before --target thumbv7em-none-eabi --".split(" "),
-    ...DENY,
-  ]),
 ];
 
 const PAGE = [
@@ -123,6 +118,11 @@ const LIBRARIES = [
 ];
 
 const LONG = [
+  // For a target without std, which proves that the core needs none.
+  cargo("lint of the core", [
+    ..."clippy --package happens-before --target thumbv7em-none-eabi --".split(" "),
+    ...DENY,
+  ]),
   cargo("Rust documentation", ["doc", "--no-deps"], {
     RUSTDOCFLAGS: "--deny warnings",
   }),

@@ -1,12 +1,24 @@
 // Links that a code host cannot have, or has otherwise. Out of docs/: to the page of the runs, or to
 // files on the code host. And code that names a protocol or a run of the catalogue: to its page, and to
 // the run itself.
+import { readdirSync, readFileSync } from "node:fs";
 import { addresses } from "../../scripts/lib/addresses.mjs";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import { BASE } from "./relative.mjs";
 
 const { repository } = addresses();
 const RUNS = new Set(CATALOGUE.map(({ name }) => name));
+
+/** The reference page that includes a protocol's README, if a link leads to one. @param {string} href */
+function referencePage(href) {
+  const [, folder, anchor = ""] =
+    /^\.\.\/(core\/crates\/protocols\/src\/\w+)\/README\.md(#.*)?$/.exec(href) ?? [];
+  if (folder === undefined) return undefined;
+  // The folder's name may differ from the protocol's, which every scenario states.
+  const scenarios = new URL(`../../${folder}/scenarios/`, import.meta.url);
+  const text = readFileSync(new URL(readdirSync(scenarios)[0] ?? "", scenarios), "utf8");
+  return `protocols/${/^protocol (\S+)/m.exec(text)?.[1]}.md${anchor}`;
+}
 
 /** Where a piece of code leads. @param {string} code @param {string} before */
 function leads(code, before) {
@@ -29,7 +41,9 @@ export function links(markdown) {
         inside += token.nesting * Number(token.type.startsWith("link"));
         const href = token.type === "link_open" ? (token.attrGet("href") ?? "") : "";
         const up = /^(?:\.\.\/)+/.exec(href)?.[0] ?? "";
-        if (up.length / 3 === depth) {
+        const page = referencePage(href);
+        if (page !== undefined) token.attrSet("href", page);
+        else if (up.length / 3 === depth) {
           const rest = href.slice(up.length);
           token.attrSet("href", rest ? `${repository}/blob/main/${rest}` : `${BASE}../`);
           // With no repository to link to, the reader is told where the file is.

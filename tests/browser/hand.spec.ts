@@ -371,7 +371,7 @@ test("the signs are explained, on a phone too", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openAt(page, 660_000);
-  await expect(page.getByText("Tap a node")).toBeVisible();
+  await expect(page.getByText("Tap a node").filter({ visible: true })).toHaveCount(1);
   await page.getByRole("button", { name: "Signs" }).tap();
   const dialog = page.getByRole("dialog", { name: "What the signs mean" });
   for (const word of ["committed", "on disk", "heartbeat", "vote?"])

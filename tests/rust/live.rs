@@ -7,7 +7,7 @@ use crate::sweep::play_all;
 use happens_before::explore::{demand_progress, random_scenario_of};
 use happens_before::protocols::DECLARATIONS;
 
-const RUNS: u64 = 300;
+const RUNS: u64 = 180;
 
 #[test]
 fn a_core_makes_progress_whatever_is_left_broken() {

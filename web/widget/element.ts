@@ -54,7 +54,7 @@ const OTHER_ATTRIBUTES = ["controls", "view", "autoplay", "loop", "theme", "heig
  * @attr {boolean} autoplay - Plays by itself while it can be seen; not where less motion is wished for.
  * @attr {boolean} loop - Begins anew at the end.
  * @attr {"auto" | "light" | "dark"} [theme=auto] - Colours; `auto` goes by the text around the tag.
- * @attr {number} [height=400] - Height in pixels, for the stage at least 300 and more with other views beside it, for `full` 420; less for `history` alone, more for several views and for `full`.
+ * @attr {number} [height] - Height in pixels: at least 300 for the stage, more with other views beside it, and 420 for `full`. Without it the element is about 400 high, and grows to fit its views and diagram.
  *
  * @fires {CustomEvent<ReadyDetail>} ready - The run is there; again for another text, other `controls`, or when the tag comes back into the page.
  * @fires {CustomEvent<EventDetail>} event - A caption is spoken, or a node becomes something else.

@@ -53,22 +53,33 @@ pub struct Folder {
     pub readme: &'static str,
 }
 
+/// A table that is stored once. Every crate that uses a plain constant gets a copy of it, with all
+/// that it refers to.
+macro_rules! stored {
+    ($row:ty, &[$($value:expr),*]) => {{
+        static ROWS: [$row; [$(stringify!($value)),*].len()] = [$($value),*];
+        &ROWS
+    }};
+}
+
 macro_rules! register {
     ($($folder:ident::$protocol:ident $($explored:ident)?,)*) => {
         $(pub mod $folder;)*
 
         /// All built-in protocols.
-        pub const PROTOCOLS: &[Registered] = &[$(Registered::of::<$folder::$protocol>()),*];
+        pub const PROTOCOLS: &[Registered] =
+            stored!(Registered, &[$(Registered::of::<$folder::$protocol>()),*]);
 
         /// Their declarations, in the same order.
-        pub const DECLARATIONS: &[&declare::Declaration] = &[$($folder::$protocol::DECLARATION),*];
+        pub const DECLARATIONS: &[&declare::Declaration] =
+            stored!(&declare::Declaration, &[$($folder::$protocol::DECLARATION),*]);
 
         /// How to generate their random runs.
-        pub const PROFILES: &[Profile] = &[$(Profile {
+        pub const PROFILES: &[Profile] = stored!(Profile, &[$(Profile {
             declaration: $folder::$protocol::DECLARATION,
             random_runs: $folder::$protocol::RANDOM_RUNS,
             params: <ConfigOf<$folder::$protocol> as kit::Settings>::PARAMS,
-        }),*];
+        }),*]);
 
         /// Their folders.
         pub const FOLDERS: &[Folder] = &[$(Folder {

@@ -30,7 +30,7 @@ when choose of c3 say "c3 reads both as of {index} µs, between the two." # run:
 when answer of c3 say "c3: {value}" "It sees the later write and not the earlier one, which had been acknowledged." # run: buggy 6a1c06a1c0
 when stamp of n1 say "n1 gives c1's write timestamp {index} µs and starts its commit wait." # run: fixed d409758b86
 when stamp of n2 say "c2's write gets the earlier timestamp {index} µs." "c1 has no answer yet, so the two writes are concurrent and either order is correct." # run: fixed d40975c878
-when answer of c1 say "c1 gets its answer once its timestamp is in the past on every node." # run: fixed d4097d4097
+when answer of c1 say "c1 is answered once its timestamp has passed everywhere." # run: fixed d4097d4097
 when answer of c3 say "c3's snapshot shows y but not x." "That is correct, because the write to x had not finished when c3 began." # run: fixed d4097d4097
 
 expect c1 took 1.100ms

@@ -20,9 +20,9 @@ end 2800ms
 
 when pause say "{node} stands still: a long garbage collection, say." # run: this ce922ff18b
 when suspect say "{node} suspects {to}, and says so. It does not say “dead” yet." # run: this ce922ff18b
-when resume say "n3 wakes up and suspects the others, having heard nothing from them." "They are alive, so this suspicion is wrong too. A timeout cannot tell slow from dead." # run: this ce922ff18b
+when resume say "n3 wakes up. It has heard nothing, so it suspects the others." "They are alive, so this suspicion is wrong too. A timeout cannot tell slow from dead." # run: this ce922ff18b
 at 910ms say "n3 has heard that it is suspected, and answers with incarnation 2." "A higher incarnation number refutes a suspicion. The others refute n3's in the same way." # run: this ce922ff18b
-at 1010ms say "Everyone has heard of the new incarnations, and no suspicion is left." # run: this ce922ff18b
+at 1010ms say "The news has spread, and no suspicion is left." # run: this ce922ff18b
 when crash say "Now {node} loses power. It will be suspected, too, and will not answer." # run: this ce922ce922
 when dead say "Nobody has refuted that: {node} takes {to} off its list." # run: this ce922ce922
 

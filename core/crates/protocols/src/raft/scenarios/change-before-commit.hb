@@ -38,7 +38,7 @@ when crash say "n2 dies, the network is whole again." "n1 counts five members. n
 at 3370ms say "n4, n5 and itself are three of five: n1 leads term 3." "What n2 and n3 have committed is overwritten." # run: buggy a217ea217e
 at 1705ms say "n2 is asked to remove n1, but does not start the change." "A leader must first commit an entry of its own term, and n2 cannot reach a majority." # run: fixed 041feb2c77
 when crash say "n2 dies, and the network heals." # run: fixed 041fea2c72
-at 3370ms say "n1 leads term 3. n2 committed nothing, so nothing committed is lost." # run: fixed 041fe041fe
+at 3370ms say "n1 leads term 3. No committed entry is lost." # run: fixed 041fe041fe
 
 expect n1 members n1 n2 n3 n4 n5 at 1300ms
 expect n5 members n1 n2 n3 n4 n5 at 1300ms

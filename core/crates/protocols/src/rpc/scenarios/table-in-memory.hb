@@ -26,7 +26,7 @@ when crash say "Its answer is lost, and then n1 loses power." # run: both a3177d
 when restart say "n1 is back: the counter is on disk, the keys are gone." # run: buggy a3177a3177
 when retry say "c1 asks again, with the key of its first try." # run: both a3177a3177 6208662086
 when answer say "The counter says 2. The table must last as long as what it protects." # run: buggy a3177a3177
-when execute say "n1 adds 1, and stores the idempotency key on disk with the counter." # run: fixed 62086321d0
+when execute say "n1 adds 1, and stores the key on disk with the counter." # run: fixed 62086321d0
 when restart say "n1 restarts with both the counter and the key." # run: fixed 6208662086
 when answer say "n1 repeats its first answer, and the counter stays at 1." "The deduplication table is as durable as the data." # run: fixed 6208662086
 

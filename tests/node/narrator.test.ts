@@ -1,13 +1,13 @@
 // Playback with the real engine on a simulated screen: no caption is skipped.
 import { expect, test, vi } from "vitest";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
-import { stepToBeat } from "../player/panels/story.js";
-import { loadEngine } from "./engine.js";
-import { LiveSession } from "./live-session.js";
-import { readingMs } from "./narrator.js";
+import { stepToBeat } from "../../web/player/panels/story.js";
+import { loadEngine } from "../../web/engine/engine.js";
+import { LiveSession } from "../../web/engine/live-session.js";
+import { readingMs } from "../../web/engine/narrator.js";
 
-vi.mock("../generated/happens_before_bg.wasm?url", () => ({
-  default: new URL("../generated/happens_before_bg.wasm", import.meta.url).href,
+vi.mock("../../web/generated/happens_before_bg.wasm?url", () => ({
+  default: new URL("../../web/generated/happens_before_bg.wasm", import.meta.url).href,
 }));
 await loadEngine();
 
