@@ -75,21 +75,24 @@ impl Axis {
     }
 
     /// A time in the unit that suits the axis.
-    fn label(&self, time_us: u64, decimals: Option<usize>) -> String {
+    fn label(&self, time_us: u64, is_now: bool) -> String {
         let (unit_us, unit) = if self.to_us < 100_000 { (1e3, "ms") } else { (1e6, "s") };
         let number = time_us as f64 / unit_us;
-        match decimals {
-            Some(decimals) if unit == "s" => format!("{number:.decimals$} s"),
-            Some(_) => format!("{number:.1} ms"),
-            None if time_us == 0 => format!("0 {unit}"),
-            None => format!("{number}"),
+        // The present is rounded down, as the page's clock is.
+        match is_now {
+            true if unit == "s" => {
+                format!("{}.{:03} s", time_us / 1_000_000, time_us / 1_000 % 1_000)
+            }
+            true => format!("{}.{} ms", time_us / 1_000, time_us / 100 % 10),
+            false if time_us == 0 => format!("0 {unit}"),
+            false => format!("{number}"),
         }
     }
 
     /// Draws grid lines through an area, their labels below it, and the playhead.
     pub(super) fn draw(&self, ink: &mut Ink, [_, top, _, bottom]: Area, now_us: u64) {
         let (x, y) = (self.clamped(now_us), bottom + HEIGHT / 2.0 + 1.0);
-        let now = self.label(now_us, Some(3));
+        let now = self.label(now_us, true);
         let half = Style::MONO.width(&now) / 2.0 + 5.0;
         let flag = around((x.min(ink.bounds[2] - half), y), 2.0 * half, 17.0);
         ink.taken.push([flag[0] - 4.0, flag[1], flag[2] + 4.0, flag[3]]);
@@ -102,7 +105,7 @@ impl Axis {
         for tick in self.from_us.div_ceil(step_us)..=self.to_us / step_us {
             let x = self.x(tick * step_us);
             ink.line("hb-rule", (x, top), (x, bottom));
-            ink.text(Style::TICK, (x, y), Anchor::Middle, &self.label(tick * step_us, None));
+            ink.text(Style::TICK, (x, y), Anchor::Middle, &self.label(tick * step_us, false));
         }
         ink.line("hb-mark", (x, top), (x, bottom + 3.0));
         let at = super::ink::centre(flag);
