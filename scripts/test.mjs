@@ -82,13 +82,15 @@ const PAGE = [
   node("TypeScript format", "prettier/bin/prettier.cjs", ["--check", ...SOURCES]),
   node("TypeScript lint", "oxlint/bin/oxlint", ["--type-aware", "--deny-warnings"]),
   { name: "Python lint and types", run: pythonChecks, check: true },
-  node("unit tests", "vitest/vitest.mjs", ["run"]),
   SITE,
   SIZE,
   LIBRARY,
   node("package compatibility", "../tests/package/compat.mjs", []),
   { name: "browser tests", run: browserTests, check: true },
 ];
+
+/** Some of these run the command, so they would wait for cargo's lock beside the native tests. */
+const UNITS = node("unit tests", "vitest/vitest.mjs", ["run"]);
 
 const SWEEP = "run --quiet --release --bin happens-before -- sweep".split(" ");
 /** @param {string} name @param {...string} args @returns {Stage} */
@@ -208,13 +210,14 @@ function everything() {
     BROWSER_SETUP,
     ...PAGE,
     { name: "native tests", run: () => native?.(), check: true },
+    UNITS,
     ...(isLong ? [FIREFOX_SETUP, ...LONG] : []),
   ];
 }
 
 /** @param {string[]} wanted */
 function chosen(wanted) {
-  const all = [...RUST, ...PAGE, ...(isLong ? LONG : [])];
+  const all = [...RUST, ...PAGE, UNITS, ...(isLong ? LONG : [])];
   const found = all.filter(({ name }) =>
     wanted.some((word) => name.toLowerCase().includes(word.toLowerCase())),
   );

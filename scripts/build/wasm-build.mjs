@@ -16,13 +16,16 @@ export const CHECKER = { crate: "happens-before-checker", name: "checker" };
 export const TARGET_DIR = resolve(ROOT, process.env["CARGO_TARGET_DIR"] ?? "target");
 export const WASM_TARGET = "wasm32-unknown-unknown";
 const OUT = "web/generated";
-const XTASK = join(TARGET_DIR, "debug/xtask");
+/** The tool has its own folder, so that it does not wait for cargo's lock while the tests build. */
+const TOOL_DIR = join(TARGET_DIR, "xtask");
+const XTASK = join(TOOL_DIR, "debug/xtask");
 const WASM_OPT = "node_modules/binaryen/bin/wasm-opt";
 /** The pass of wasm-opt. rustc has optimised already, and higher levels take minutes. */
 const PASS = "-O1";
 
 /** Compiles the tool that runs wasm-bindgen. */
-export const buildTool = () => runAsync("cargo", ["build", "--quiet", "--package", "xtask"]);
+export const buildTool = () =>
+  runAsync("cargo", ["build", "--quiet", "--package", "xtask", "--target-dir", TOOL_DIR]);
 
 /** @param {Module} module */
 export function compile({ crate }) {

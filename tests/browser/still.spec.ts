@@ -61,7 +61,7 @@ for (const width of share([360, 390, 700, 900, 1100, 1280, 1440, 1920])) {
   });
 }
 
-test("fixed things stay where they are while the run plays", async ({ page }) => {
+test("fixed things stay where they are while the run plays", { tag: "@long" }, async ({ page }) => {
   await openPage(page);
   const places = () =>
     player(page).evaluate((element) => {

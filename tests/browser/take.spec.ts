@@ -110,42 +110,48 @@ test(
   },
 );
 
-test("one file plays from a disk, without a network", async ({ page, browser }, info) => {
-  await openDialog(page);
-  const digest = await page.locator("happens-before").evaluate((element: Player) => element.digest);
-  const { path } = await saved(page, "Save as HTML");
-  // The browser goes by the name.
-  const named = info.outputPath("run.html");
-  await copyFile(path, named);
+test(
+  "one file plays from a disk, without a network",
+  { tag: "@long" },
+  async ({ page, browser }, info) => {
+    await openDialog(page);
+    const digest = await page
+      .locator("happens-before")
+      .evaluate((element: Player) => element.digest);
+    const { path } = await saved(page, "Save as HTML");
+    // The browser goes by the name.
+    const named = info.outputPath("run.html");
+    await copyFile(path, named);
 
-  const context = await browser.newContext({ offline: true });
-  const alone = await context.newPage();
-  const errors: string[] = [];
-  alone.on("pageerror", ({ message }) => errors.push(message));
-  await openPage(alone, pathToFileURL(named).href);
-  const player = alone.locator("happens-before");
-  expect(await player.evaluate((element: Player) => element.digest)).toBe(digest);
-  await alone.getByRole("button", { name: "Play from here" }).click();
-  await alone.getByRole("button", { name: "Crash the leader" }).click();
-  await expect(alone.locator(".toast")).toContainText("crash leader at");
-  await alone.getByRole("button", { name: "Share this run" }).click();
-  await expect(dialog(alone).getByRole("button", { name: "Save as PNG" })).toBeVisible();
-  await expect(dialog(alone).getByRole("button", { name: "Copy the link" })).toHaveCount(0);
-  expect(errors).toEqual([]);
-  await context.close();
+    const context = await browser.newContext({ offline: true });
+    const alone = await context.newPage();
+    const errors: string[] = [];
+    alone.on("pageerror", ({ message }) => errors.push(message));
+    await openPage(alone, pathToFileURL(named).href);
+    const player = alone.locator("happens-before");
+    expect(await player.evaluate((element: Player) => element.digest)).toBe(digest);
+    await alone.getByRole("button", { name: "Play from here" }).click();
+    await alone.getByRole("button", { name: "Crash the leader" }).click();
+    await expect(alone.locator(".toast")).toContainText("crash leader at");
+    await alone.getByRole("button", { name: "Share this run" }).click();
+    await expect(dialog(alone).getByRole("button", { name: "Save as PNG" })).toBeVisible();
+    await expect(dialog(alone).getByRole("button", { name: "Copy the link" })).toHaveCount(0);
+    expect(errors).toEqual([]);
+    await context.close();
 
-  // The page that it came from takes it back.
-  await openPage(page, "./#split-vote");
-  const html = await readFile(named, "utf8");
-  await page.locator("happens-before").evaluate((element, content) => {
-    const carried = new DataTransfer();
-    carried.items.add(new File([content], "run.html", { type: "text/html" }));
-    element.dispatchEvent(new DragEvent("drop", { dataTransfer: carried, bubbles: true }));
-  }, html);
-  await expect
-    .poll(() => page.locator("happens-before").evaluate((element: Player) => element.scenario))
-    .toMatch(/^scenario "The leader dies"/);
-});
+    // The page that it came from takes it back.
+    await openPage(page, "./#split-vote");
+    const html = await readFile(named, "utf8");
+    await page.locator("happens-before").evaluate((element, content) => {
+      const carried = new DataTransfer();
+      carried.items.add(new File([content], "run.html", { type: "text/html" }));
+      element.dispatchEvent(new DragEvent("drop", { dataTransfer: carried, bubbles: true }));
+    }, html);
+    await expect
+      .poll(() => page.locator("happens-before").evaluate((element: Player) => element.scenario))
+      .toMatch(/^scenario "The leader dies"/);
+  },
+);
 
 test(
   "tags, a test and files for other tools; the tags are shown at work",

@@ -393,28 +393,30 @@ for (const [what, text] of Object.entries(BUSY)) {
   });
 }
 
-test("the end is told, however it was reached, and a run begins anew where it is to", async ({
-  page,
-}) => {
-  for (const controls of ["minimal", "full"]) {
-    await openHost(
-      page,
-      `<happens-before controls="${controls}" loop><pre>${RAFT}</pre></happens-before>`,
-    );
-    await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
-    const ends = await tagOf(page).evaluate(
-      (tag: Tag) =>
-        new Promise<number>((resolve) => {
-          tag.addEventListener("end", () => resolve(tag.time), { once: true });
-          tag.seek(2_000_000);
-        }),
-    );
-    expect(ends, controls).toBe(2_000_000);
-    await tagOf(page).evaluate((tag: Tag) => tag.seek(1_990_000));
-    await tagOf(page).evaluate((tag: Tag) => tag.play());
-    await expect.poll(() => timeOf(page), controls).toBeLessThan(1_900_000);
-  }
-});
+test(
+  "the end is told, however it was reached, and a run begins anew where it is to",
+  { tag: "@long" },
+  async ({ page }) => {
+    for (const controls of ["minimal", "full"]) {
+      await openHost(
+        page,
+        `<happens-before controls="${controls}" loop><pre>${RAFT}</pre></happens-before>`,
+      );
+      await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
+      const ends = await tagOf(page).evaluate(
+        (tag: Tag) =>
+          new Promise<number>((resolve) => {
+            tag.addEventListener("end", () => resolve(tag.time), { once: true });
+            tag.seek(2_000_000);
+          }),
+      );
+      expect(ends, controls).toBe(2_000_000);
+      await tagOf(page).evaluate((tag: Tag) => tag.seek(1_990_000));
+      await tagOf(page).evaluate((tag: Tag) => tag.play());
+      await expect.poll(() => timeOf(page), controls).toBeLessThan(1_900_000);
+    }
+  },
+);
 
 test("what is expected and not met is told before the end is", async ({ page }) => {
   for (const controls of ["minimal", "full"]) {
