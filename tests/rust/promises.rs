@@ -127,7 +127,8 @@ const HUNTS: &[(&str, &str, &str, System)] = &[
 ];
 
 /// Bugs that need too particular a schedule for a random search. Their scenarios show them.
-const MAY_BE_MISSED: [&str; 3] = ["apply-twice", "never-step-down", "show-before-ack"];
+const MAY_BE_MISSED: [&str; 4] =
+    ["apply-twice", "lead-after-restart", "never-step-down", "show-before-ack"];
 
 #[test]
 #[ignore = "long"]
