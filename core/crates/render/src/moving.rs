@@ -71,7 +71,7 @@ pub(super) fn messages(pen: &mut Pen, view: &StageView, layout: &Layout) {
         pen.raw("<g class=\"").raw(if m.epoch == 0 { "hb-ei" } else { epoch_class(m.epoch) });
         pen.raw("\">");
         let lost = m.flight == Flight::Lost && view.time_us >= m.until_us;
-        if many <= 300 {
+        if many <= 300 && !lost {
             tail(pen, &way, u);
         }
         if lost {
