@@ -39,7 +39,7 @@ impl Config {
 /// Its only timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
 }
 

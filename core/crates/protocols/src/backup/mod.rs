@@ -32,13 +32,13 @@ pub struct PrimaryBackup;
 /// The timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A backup's patience with a silent primary.
+    /// A backup has not heard from the primary in time.
     Patience,
     /// The others have had time to answer.
     Answers,
     /// A primary's next heartbeat.
     Heartbeat,
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
 }
 

@@ -30,7 +30,7 @@ pub struct Broadcast;
 /// The timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
     /// What others don't have is sent again.
     Resend,

@@ -47,13 +47,13 @@ pub struct Config {
     pub read_repair: bool,
     /// Whether replicas compare what they have.
     pub compares: bool,
-    /// A coordinator's patience with silent replicas, µs.
+    /// How long a coordinator waits for a replica, µs.
     pub silence_us: u64,
     /// Between two tries to hand hints over, µs.
     pub handoff_us: u64,
     /// Between two comparisons, µs.
     pub compare_us: u64,
-    /// A client's patience with one try, µs.
+    /// How long a client waits for one attempt, µs.
     pub retry_us: u64,
     /// A client's tries.
     pub tries: u32,
@@ -97,13 +97,13 @@ impl Config {
 /// Its timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A coordinator's patience with silent replicas.
+    /// A replica has not answered the coordinator in time.
     Patience,
     /// Hints are handed over.
     Handoff,
     /// Replicas compare what they have.
     Compare,
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
 }
 

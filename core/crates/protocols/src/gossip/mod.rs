@@ -31,7 +31,7 @@ pub struct Gossip;
 pub enum Timer {
     /// Its next round.
     Round,
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
 }
 

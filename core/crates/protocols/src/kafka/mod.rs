@@ -52,7 +52,7 @@ pub struct Config {
     pub unclean: bool,
     /// Whether records count when they are on disk; Kafka has them count in memory.
     pub flush: bool,
-    /// The clients' patience.
+    /// The clients' retry policy.
     pub patience: RetryPolicy,
     /// For each client the node it speaks to first.
     pub first_servers: Vec<Option<NodeId>>,
@@ -78,7 +78,7 @@ pub enum Timer {
     Fetch,
     /// The high-water mark goes to disk.
     Checkpoint,
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
 }
 

@@ -40,7 +40,7 @@ pub struct Config {
     pub raft: Rc<raft::Config>,
     /// For each client the server it speaks to first.
     pub first_servers: Vec<Option<NodeId>>,
-    /// A client's patience with one try, µs.
+    /// How long a client waits for one attempt, µs.
     pub retry_us: u64,
     /// Its tries.
     pub tries: u32,
@@ -75,7 +75,7 @@ pub enum Timer {
     Raft(raft::Timer),
     /// A leader's: the next lease ends.
     Expire,
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
     /// A client has worked long enough.
     Work,

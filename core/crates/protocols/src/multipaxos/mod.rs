@@ -47,7 +47,7 @@ pub struct Config {
     pub lease_us: u64,
     /// How much faster a clock may run than another, ppm.
     pub drift_ppm: u64,
-    /// The clients' patience.
+    /// The clients' retry policy.
     pub patience: RetryPolicy,
     /// For each client the server it speaks to first.
     pub first_servers: Vec<Option<NodeId>>,
@@ -71,11 +71,11 @@ impl Config {
 /// Multi-Paxos' timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A server's patience with a silent leader.
+    /// The election timeout.
     Election,
     /// A leader's next heartbeat.
     Heartbeat,
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
 }
 

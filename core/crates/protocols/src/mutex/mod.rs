@@ -32,7 +32,7 @@ pub struct Mutex;
 /// The timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
     /// A process has been inside for long enough.
     Leave,

@@ -40,9 +40,9 @@ impl Config {
 /// Paxos' timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A proposer's patience with a ballot, or its back-off.
+    /// A ballot's timeout, or the proposer's back-off.
     Round,
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
 }
 

@@ -48,15 +48,15 @@ pub struct Raft;
 /// Raft's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A server's patience with a silent leader.
+    /// The election timeout.
     Election,
     /// A leader's next heartbeat.
     Heartbeat,
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
     /// When a leader must have heard a majority again (dissertation §6.2).
     Quorum,
-    /// A leader's patience with the server it hands over to (dissertation §3.10).
+    /// The timeout of a leadership transfer (dissertation §3.10).
     Transfer,
 }
 

@@ -31,7 +31,7 @@ pub struct Redlock;
 /// A client's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// Its patience.
+    /// A client's retry timeout.
     Retry,
     /// It has worked long enough.
     Work,

@@ -30,7 +30,7 @@ pub struct Snapshot;
 /// The timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A client's patience.
+    /// A client's retry timeout.
     Retry,
     /// A wrong branch does what it has put off.
     PutOff,
