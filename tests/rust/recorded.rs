@@ -351,3 +351,45 @@ fn a_recording_with_a_former_check_name_still_shows_its_violation() {
     let verdict = verdicts.iter().find(|verdict| verdict.plain == former).expect("its verdict");
     assert_eq!((verdict.outcome, verdict.expected), (happens_before::run::Outcome::Violated, true));
 }
+
+/// Every string anywhere in a JSON value.
+fn strings(value: &serde_json::Value) -> Vec<&str> {
+    match value {
+        serde_json::Value::String(text) => vec![text],
+        serde_json::Value::Array(items) => items.iter().flat_map(strings).collect(),
+        serde_json::Value::Object(fields) => fields.values().flat_map(strings).collect(),
+        _ => Vec::new(),
+    }
+}
+
+#[test]
+fn the_recordings_of_5bf15d32_open_with_all_their_events_and_diagrams() {
+    for file in [
+        include_str!("../compat/stored-5bf15d32/chord-lookup.jsonl"),
+        include_str!("../compat/stored-5bf15d32/write-skew.jsonl"),
+    ] {
+        let parse = |line| serde_json::from_str(line).expect("JSON");
+        let lines: Vec<serde_json::Value> = file.lines().map(parse).collect();
+        let [_header, events @ .., end] = lines.as_slice() else { panic!("too few lines") };
+        let mut recorded = read(file).expect("a recording");
+        let title = recorded.title().to_string();
+        assert_eq!(recorded.all_events().len(), events.len(), "{title}");
+        assert_eq!(end["digest"], recorded.digest(), "{title}");
+
+        let mut compared = 0;
+        for (id, event) in events.iter().enumerate() {
+            // A recording opens after the events of time 0.
+            assert!(recorded.events() > id || recorded.step(), "{title} ends before event {id}");
+            let diagram = format!("{:?}", recorded.diagram());
+            for text in strings(&event["now"]["diagram"]) {
+                assert!(diagram.contains(text), "{title}: event {id} lost {text}");
+                compared += 1;
+            }
+        }
+        assert!(compared > 0, "{title} has no diagram");
+
+        recorded.seek(recorded.end_us());
+        let verdicts = serde_json::to_value(recorded.verdicts()).expect("JSON");
+        assert_eq!(verdicts, end["verdicts"], "{title}");
+    }
+}
