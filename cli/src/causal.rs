@@ -1,8 +1,8 @@
 //! `causal FILE`: what happened before what in a log with vector clocks.
 
 use crate::check::files;
-use crate::file::{is_same, is_standard};
-use crate::output::out_line;
+use crate::file::{is_same, is_standard, warn_if_standard};
+use crate::output::{out_line, warn_ignored};
 use crate::status::Status;
 use happens_before_histories::causal::{Options, Report, causal_files, recorded_files};
 use happens_before_histories::{Files, one_line};
@@ -29,7 +29,7 @@ pub struct Arguments {
     #[arg(long, value_name = "LABEL")]
     execution: Option<String>,
     /// Show how two events are related. Name an event as host#n, counting from 1.
-    #[arg(long, num_args = 2, value_names = ["A", "B"], action = clap::ArgAction::Set)]
+    #[arg(long, num_args = 2, value_names = ["A", "B"])]
     relation: Option<Vec<String>>,
     /// Write the log as a recording that the playground can play.
     #[arg(long, value_name = "FILE")]
@@ -42,15 +42,21 @@ pub struct Arguments {
 /// Reads a log and tells of it.
 pub fn run(arguments: &Arguments) -> Status {
     let Some(files) = files::log(&arguments.files) else { return Status::Unreadable };
-    if let Some(trace) = &arguments.trace
-        && (is_standard(trace) || files.first_lines().any(|(log, _)| is_same(log.as_ref(), trace)))
-    {
-        eprintln!("error: --trace needs a file other than the log or standard output");
-        return Status::Unreadable;
+    if let Some(trace) = &arguments.trace {
+        let is_overwritten = |log: &Path| !is_standard(log) && is_same(log, trace);
+        if files.first_lines().any(|(log, _)| is_overwritten(log.as_ref())) {
+            eprintln!("error: --trace needs a file other than the log");
+            return Status::Unreadable;
+        }
+        warn_if_standard("--trace", trace);
     }
     let relation = match arguments.relation.as_deref() {
         Some([a, b]) => Some((a.clone(), b.clone())),
-        _ => None,
+        Some(_) => {
+            warn_ignored("--relation", "it is given more than once; ask about one pair at a time");
+            None
+        }
+        None => None,
     };
     let options = Options {
         parser: arguments.parser.clone(),
@@ -61,6 +67,9 @@ pub fn run(arguments: &Arguments) -> Status {
     let Some(report) = read(&files, &options, arguments.trace.as_deref()) else {
         return Status::Unreadable;
     };
+    if arguments.delimiter.is_some() && report.executions == [""] {
+        warn_ignored("--delimiter", "it does not split this log into executions");
+    }
     if arguments.json {
         let starts = files.first_lines().map(|(name, first_line)| Start { name, first_line });
         let files = if starts.len() > 1 { starts.collect() } else { Vec::new() };

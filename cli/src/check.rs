@@ -2,7 +2,7 @@
 
 pub mod files;
 
-use crate::output::{counted, out_line};
+use crate::output::{counted, out_line, warn_ignored};
 use crate::status::Status;
 use clap::ValueEnum;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -80,12 +80,11 @@ pub fn run(arguments: &Arguments) -> Status {
         ..Options::default()
     };
     match check_files(&files, &options, workload) {
-        Ok(report) if arguments.budget.is_some() && !report.may_search() => {
-            let model = report.model;
-            eprintln!("error: --budget does not apply: {model} is checked without a search");
-            Status::Unreadable
-        }
         Ok(mut report) => {
+            report.ignored_options().for_each(|ignored| eprintln!("warning: {ignored}"));
+            if arguments.budget.is_some() && !report.may_search() {
+                warn_ignored("--budget", &format!("{} is checked without a search", report.model));
+            }
             let chosen =
                 arguments.files.iter().any(|path| path.is_dir()).then(|| files.locate(1).0);
             let chosen = chosen.map(|name| format!("the history is {}", one_line(name)));

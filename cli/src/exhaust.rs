@@ -85,17 +85,26 @@ struct Report {
 }
 
 impl Limits {
-    /// Whether the command line has any of them.
-    pub fn are_given(&self) -> bool {
-        let counts = [self.requests, self.retries, self.campaigns, self.beats, self.crashes];
-        let switches = [self.split_sync, self.no_symmetry, self.keep_inert, self.json];
-        counts.iter().any(Option::is_some)
-            || switches.contains(&true)
-            || self.from.is_some()
-            || self.terms.is_some()
-            || self.duplicates.is_some()
-            || self.depth.is_some()
-            || self.states.is_some()
+    /// Whether the command line asks for another search than the default one.
+    pub fn differ_from_defaults(&self) -> bool {
+        self.from.is_some() || self.bounds() != Bounds::default()
+    }
+
+    /// The flags on the command line that can be given without changing the default search.
+    pub fn given_flags(&self) -> impl Iterator<Item = &'static str> {
+        let flags = [
+            ("--terms", self.terms.is_some()),
+            ("--requests", self.requests.is_some()),
+            ("--retries", self.retries.is_some()),
+            ("--campaigns", self.campaigns.is_some()),
+            ("--beats", self.beats.is_some()),
+            ("--crashes", self.crashes.is_some()),
+            ("--duplicates", self.duplicates.is_some()),
+            ("--depth", self.depth.is_some()),
+            ("--states", self.states.is_some()),
+            ("--json", self.json),
+        ];
+        flags.into_iter().filter_map(|(flag, is_given)| is_given.then_some(flag))
     }
 
     fn bounds(&self) -> Bounds {

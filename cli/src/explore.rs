@@ -4,7 +4,7 @@
 
 use crate::exhaust;
 use crate::input;
-use crate::output::{counted, out};
+use crate::output::{counted, out, warn_ignored};
 use crate::play;
 use crate::progress::Progress;
 use crate::seeds::{Seeds, Source, Wanted, seeds};
@@ -14,7 +14,6 @@ use happens_before::explore::{Extent, Hit, NoShrink, Proposal, Shrink, judge_run
 use happens_before::run::{Run, Verdict, why_unjudged};
 use happens_before::scenario::check_called;
 use happens_before_test::{link, link_note, parallel};
-use std::num::NonZeroUsize;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -35,7 +34,7 @@ pub struct Arguments {
     /// The number of threads for a random search, which does not affect the result [default: all
     /// cores]
     #[arg(long, value_name = "NUMBER")]
-    threads: Option<NonZeroUsize>,
+    threads: Option<usize>,
     #[command(flatten)]
     bounds: exhaust::Limits,
 }
@@ -68,17 +67,20 @@ pub fn run(arguments: &Arguments) -> Status {
     let wanted = &arguments.wanted;
     if let (Some(file), None, None) = (&wanted.file, &wanted.chaos, arguments.seeds) {
         if arguments.threads.is_some() {
-            eprintln!("error: --threads applies only to a random search: add --seeds or --chaos.");
-            return Status::Unreadable;
+            warn_ignored("--threads", "only a random search (--seeds or --chaos) uses threads");
         }
+        wanted.warn_of_ignored_flags();
         return exhaust::run(file, arguments.check.as_deref(), &arguments.bounds);
     }
-    if arguments.bounds.are_given() {
+    if arguments.bounds.differ_from_defaults() {
         eprintln!(
-            "error: bounds and --json apply only to an exhaustive search: give a file, without \
-             --seeds or --chaos."
+            "error: bounds apply only to an exhaustive search: give a file, without --seeds or \
+             --chaos."
         );
         return Status::Unreadable;
+    }
+    for flag in arguments.bounds.given_flags() {
+        warn_ignored(flag, "it applies only to an exhaustive search");
     }
     let source = match arguments.wanted.source() {
         Ok(source) => source,
@@ -149,9 +151,12 @@ fn range(arguments: &Arguments) -> Seeds {
 }
 
 /// All cores, or as many as asked for.
-pub fn threads(wanted: Option<NonZeroUsize>) -> usize {
+pub fn threads(wanted: Option<usize>) -> usize {
     let cores = parallel::cores();
-    wanted.map_or(cores, usize::from).min(4 * cores)
+    if wanted == Some(0) {
+        eprintln!("warning: --threads 0 is treated as 1, because the work needs a thread");
+    }
+    wanted.unwrap_or(cores).clamp(1, 4 * cores)
 }
 
 /// The lowest failing seed, whoever finds it first; a scenario's own comes before all. Counts the

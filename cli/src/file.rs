@@ -67,6 +67,13 @@ pub fn is_same(one: &Path, other: &Path) -> bool {
     matches!((one.canonicalize(), other.canonicalize()), (Ok(one), Ok(other)) if one == other)
 }
 
+/// Warns if a flag that needs a file was given `-`, which elsewhere means a standard stream.
+pub fn warn_if_standard(flag: &str, path: &Path) {
+    if is_standard(path) {
+        eprintln!("warning: {flag} cannot use standard output, so it writes a file named -");
+    }
+}
+
 impl TextFile {
     /// Reads a file, or standard input for `-`.
     pub fn open(path: &Path, limit: Limit) -> io::Result<TextFile> {

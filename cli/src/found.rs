@@ -2,7 +2,7 @@
 //! finished piece, so that a sweep that was stopped goes on, and the files of several shards
 //! make one when they are put behind one another.
 
-use crate::file::{Limit, is_standard};
+use crate::file::{Limit, warn_if_standard};
 use crate::seeds::{Seeds, Shard};
 use happens_before::explore::Tally;
 use serde::{Deserialize, Serialize};
@@ -91,10 +91,7 @@ impl Notes {
         let of = fingerprint(text);
         let Some(path) = path else { return Some(Notes { of, known: Vec::new(), file: None }) };
         let complain = |error| eprintln!("error: cannot use {}: {error}", path.display());
-        if is_standard(path) {
-            complain(Error::other("--resume needs a file"));
-            return None;
-        }
+        warn_if_standard("--resume", path);
         let file = OpenOptions::new().read(true).append(true).create(true).open(path);
         let mut file = file.map_err(complain).ok()?;
         let bytes = Limit::RESUME.read(&file).map_err(complain).ok()?;

@@ -2,7 +2,7 @@
 //! promised where, is decided in the library.
 
 use crate::input;
-use crate::output::{counted, out};
+use crate::output::{counted, out, warn_ignored};
 use crate::play::print_json;
 use crate::seeds::{Seeds, seeds};
 use crate::status::Status;
@@ -24,7 +24,7 @@ pub struct Arguments {
     #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "0..200")]
     seeds: Seeds,
     /// Only print the first seed's scenario for this system model, such as "partial crash-stop".
-    #[arg(long, value_name = "WORDS", conflicts_with = "json")]
+    #[arg(long, value_name = "WORDS")]
     print: Option<String>,
     /// Print the result as JSON.
     #[arg(long)]
@@ -47,6 +47,9 @@ pub fn run(arguments: &Arguments) -> Status {
     let settings = lines.join("\n");
     let seeds = arguments.seeds.from..arguments.seeds.to;
     if let Some(words) = &arguments.print {
+        if arguments.json {
+            warn_ignored("--json", "--print only prints a scenario");
+        }
         let named = SYSTEMS.iter().find(|s| format!("{} {}", s.timing, s.failures) == *words);
         let Some(system) = named else {
             eprintln!("error: unknown system model “{words}”. For example: partial crash-stop.");

@@ -31,6 +31,11 @@ macro_rules! out {
 
 pub(crate) use {out, out_line};
 
+/// Warns that a flag has no effect. Released command lines must keep working, so it is no error.
+pub fn warn_ignored(flag: &str, why: &str) {
+    eprintln!("warning: {flag} is ignored, because {why}");
+}
+
 /// "1 run", "2 runs".
 pub fn counted(number: u64, thing: &str) -> String {
     format!("{number} {thing}{}", if number == 1 { "" } else { "s" })

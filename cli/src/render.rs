@@ -2,7 +2,7 @@
 
 use crate::file::{is_same, is_standard};
 use crate::input;
-use crate::output::out;
+use crate::output::{out, warn_ignored};
 use crate::play;
 use crate::status::Status;
 use happens_before::export::{self, Still, still, telling, telling_instant};
@@ -82,10 +82,11 @@ pub fn time_of(word: &str) -> Result<u64, String> {
 /// Plays texts and draws instants of them.
 pub fn run(arguments: &Arguments) -> Status {
     let Arguments { files, at, output, .. } = arguments;
-    if let Some(why) = misplaced_flag(arguments) {
-        eprintln!("error: {why}");
+    if files.iter().any(|file| is_same(file, output)) {
+        eprintln!("error: --output would overwrite the scenario");
         return Status::Unreadable;
     }
+    warn_of_ignored_flags(arguments);
     let several = files.len() * at.len().max(1) > 1;
     let folder = output.is_dir() || is_of_folder(output, several);
     if several && !folder {
@@ -119,22 +120,14 @@ pub fn run(arguments: &Arguments) -> Status {
             && let Some(late) = at.iter().find(|instant| instant.time_us > end_us)
         {
             let (word, end) = (&late.word, seconds(end_us));
-            let why = format!("--at {word} is after the end of {}, at {end}", file.display());
-            // Scenarios of different lengths can share their instants.
-            if files.len() == 1 {
-                eprintln!("error: {why}");
-                return Status::Unreadable;
-            }
-            eprintln!("warning: {why}; its end is drawn instead");
+            let file = file.display();
+            eprintln!(
+                "warning: --at {word} is after the end of {file}, at {end}; its end is drawn instead"
+            );
         }
         if at.is_empty() {
             worst = worst.max(play::seek(&mut run, None, file.display()));
-            let instant_us = telling_instant(&mut run);
-            if arguments.since.is_some_and(|since_us| since_us >= instant_us) {
-                let (file, instant) = (file.display(), seconds(instant_us));
-                eprintln!("error: --since must be before the instant drawn, {instant} in {file}");
-                return Status::Unreadable;
-            }
+            telling_instant(&mut run);
             worst = worst.max(write(&path(""), &drawn(&run, arguments)));
         }
         for instant in at {
@@ -146,21 +139,16 @@ pub fn run(arguments: &Arguments) -> Status {
     worst
 }
 
-/// Why one of the flags cannot apply, if that is so.
-fn misplaced_flag(arguments: &Arguments) -> Option<&'static str> {
-    let Arguments { files, at, view, since, theme, narrow, output } = arguments;
+fn warn_of_ignored_flags(arguments: &Arguments) {
+    let Arguments { view, since, theme, narrow, .. } = arguments;
     if since.is_some() && !matches!(view, View::Spacetime) {
-        Some("--since applies only to --view spacetime")
-    } else if since.is_some_and(|since_us| at.iter().any(|it| it.time_us <= since_us)) {
-        Some("--since must be before --at")
-    } else if *narrow && !matches!(view, View::Stage) {
-        Some("--narrow applies only to --view stage")
-    } else if theme.is_some() && matches!(view, View::Words) {
-        Some("--theme does not apply to --view words")
-    } else if files.iter().any(|file| is_same(file, output)) {
-        Some("--output would overwrite the scenario")
-    } else {
-        None
+        warn_ignored("--since", "it applies only to --view spacetime");
+    }
+    if *narrow && !matches!(view, View::Stage) {
+        warn_ignored("--narrow", "it applies only to --view stage");
+    }
+    if theme.is_some() && matches!(view, View::Words) {
+        warn_ignored("--theme", "--view words has no colours");
     }
 }
 
@@ -196,6 +184,11 @@ fn drawn(run: &Run, arguments: &Arguments) -> String {
         Theme::Dark => picture::Theme::Dark,
     };
     let (narrow, since_us) = (arguments.narrow, arguments.since);
+    let is_too_late = since_us.is_some_and(|since_us| since_us >= run.time_us());
+    if is_too_late && matches!(arguments.view, View::Spacetime) {
+        let instant = seconds(run.time_us());
+        warn_ignored("--since", &format!("it is not before the instant drawn, {instant}"));
+    }
     still(run, &Still { view, theme, narrow, since_us, ..Still::default() })
 }
 

@@ -1,9 +1,9 @@
 //! `run FILE`: the story of a run as text, then what holds.
 
 use crate::export::limit_vectors;
-use crate::file::{is_same, is_standard};
+use crate::file::{is_same, is_standard, warn_if_standard};
 use crate::input;
-use crate::output::{out, out_line, plain};
+use crate::output::{out, out_line, plain, warn_ignored};
 use crate::play::{self, Report};
 use crate::status::Status;
 use crate::story::{Happening, Moment, story};
@@ -31,7 +31,7 @@ pub struct Arguments {
     trace: Option<PathBuf>,
     /// Instead of the summary, print every event of every process with its timestamp: lamport,
     /// vector (entries in node order) or hlc.
-    #[arg(long, value_name = "KIND", value_parser = kind_of, conflicts_with = "json")]
+    #[arg(long, value_name = "KIND", value_parser = kind_of)]
     stamps: Option<StampKind>,
 }
 
@@ -41,14 +41,18 @@ fn kind_of(word: &str) -> Result<StampKind, String> {
 
 /// Plays a text and tells what happened.
 pub fn run(arguments: &Arguments) -> Status {
-    if let Some(path) = &arguments.trace
-        && (is_standard(path) || is_same(path, &arguments.file))
-    {
-        eprintln!(
-            "error: --trace needs a file other than the scenario. To print a recording, use \
-             `export --as json`."
-        );
-        return Status::Unreadable;
+    if let Some(path) = &arguments.trace {
+        if !is_standard(&arguments.file) && is_same(path, &arguments.file) {
+            eprintln!(
+                "error: --trace needs a file other than the scenario. To print a recording, use \
+                 `export --as json`."
+            );
+            return Status::Unreadable;
+        }
+        warn_if_standard("--trace", path);
+    }
+    if arguments.json && arguments.stamps.is_some() {
+        warn_ignored("--stamps", "the JSON report has no timestamps");
     }
     let mut run = match input::load(&arguments.file) {
         Ok(run) => run,
@@ -58,7 +62,7 @@ pub fn run(arguments: &Arguments) -> Status {
     if report.cut_short {
         eprintln!("warning: {}: {}", arguments.file.display(), play::cut_short_at(run.time_us()));
     }
-    if arguments.stamps.is_none() {
+    if arguments.json || arguments.stamps.is_none() {
         report.story = story(&run);
     }
     if let Some(path) = &arguments.trace

@@ -1,6 +1,7 @@
 //! Which seeds to play, and the text of each. Never plays one.
 
 use crate::input;
+use crate::output::warn_ignored;
 use crate::status::Status;
 use happens_before::declare::Declaration;
 use happens_before::explore::{
@@ -83,12 +84,11 @@ pub struct Wanted {
     pub catalogue: bool,
     /// Switch on a random set of bugs in each built-in scenario. Checks may then be violated, but
     /// nothing may panic and the independent checkers must agree.
-    #[arg(long, requires = "catalogue", conflicts_with_all = ["file", "bug", "live", "protocol"])]
+    #[arg(long, requires = "catalogue")]
     pub any_rules: bool,
     /// Add random faults to the scenario, with the options of a `chaos` line: "intensity=5 crash
     /// partition".
     #[arg(long, value_name = "WORDS", requires = "file", num_args = 0..=1, default_missing_value = "")]
-    #[arg(conflicts_with_all = ["catalogue", "any_rules", "bug", "live", "protocol"])]
     pub chaos: Option<String>,
 }
 
@@ -105,6 +105,7 @@ pub enum Source {
 impl Wanted {
     /// The source. If there is something wrong, that is printed on standard error.
     pub fn source(&self) -> Result<Source, Status> {
+        self.warn_of_ignored_flags();
         match &self.file {
             None if self.catalogue => Ok(Source::Catalogue { any_rules: self.any_rules }),
             Some(file) => {
@@ -112,6 +113,16 @@ impl Wanted {
                 text.map(Source::Text).ok_or(Status::Unreadable)
             }
             None => self.random().ok_or(Status::Unreadable),
+        }
+    }
+
+    /// Clap does not enforce `requires` when the required argument conflicts with a given one.
+    pub fn warn_of_ignored_flags(&self) {
+        if self.any_rules && !self.catalogue {
+            warn_ignored("--any-rules", "it applies only to --catalogue");
+        }
+        if self.chaos.is_some() && self.file.is_none() {
+            warn_ignored("--chaos", "it adds faults only to a scenario file");
         }
     }
 

@@ -5,7 +5,7 @@
 use crate::explore::{shrink, threads};
 use crate::found::{Failure, Found, Notes};
 use crate::input;
-use crate::output::{counted, out};
+use crate::output::{counted, out, warn_ignored};
 use crate::play::print_json;
 use crate::progress::Progress;
 use crate::seeds::{ALL, Seeds, Shard, Source, Wanted, seeds, shard};
@@ -18,7 +18,6 @@ use happens_before_test::{link, link_note, parallel};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Write;
-use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -44,7 +43,7 @@ pub struct Arguments {
     shard: Option<Shard>,
     /// The number of threads [default: all cores]
     #[arg(long, value_name = "NUMBER")]
-    threads: Option<NonZeroUsize>,
+    threads: Option<usize>,
     /// Save progress in this file, so that the same command can continue where it stopped.
     /// Concatenate the shard files to get the full result.
     #[arg(long, value_name = "FILE", conflicts_with = "first")]
@@ -53,7 +52,7 @@ pub struct Arguments {
     #[arg(long)]
     no_shrink: bool,
     /// Only print the scenarios, without playing them.
-    #[arg(long, conflicts_with_all = ["first", "threads", "resume", "no_shrink", "json"])]
+    #[arg(long)]
     print: bool,
     /// Print the result as JSON.
     #[arg(long)]
@@ -84,10 +83,22 @@ pub fn run(arguments: &Arguments) -> Status {
     let Seeds { from, to } = arguments.seeds;
     let shard = arguments.shard.unwrap_or(ALL);
     if shard.which > to - from {
-        eprintln!("error: shard {}/{} gets none of the seeds {from}..{to}", shard.which, shard.of);
-        return Status::Unreadable;
+        let Shard { which, of } = shard;
+        eprintln!(
+            "warning: shard {which}/{of} gets none of the seeds {from}..{to}, so nothing is run"
+        );
     }
     if arguments.print {
+        let unused = [
+            ("--first", arguments.first),
+            ("--threads", arguments.threads.is_some()),
+            ("--resume", arguments.resume.is_some()),
+            ("--no-shrink", arguments.no_shrink),
+            ("--json", arguments.json),
+        ];
+        for (flag, _) in unused.into_iter().filter(|(_, is_given)| *is_given) {
+            warn_ignored(flag, "--print only prints the scenarios");
+        }
         let texts = arguments.seeds.of_shard(arguments.seeds, shard).map(|seed| source.text(seed));
         texts.for_each(|text| out!("{text}"));
         return Status::Holds;
@@ -95,11 +106,12 @@ pub fn run(arguments: &Arguments) -> Status {
     let Some(notes) = Notes::open(arguments.resume.as_deref(), &source.text(from)) else {
         return Status::Unreadable;
     };
-    let Some(mut found) = play_all(shard, &source, arguments, notes) else {
+    let threads = threads(arguments.threads);
+    let Some(mut found) = play_all(shard, &source, arguments, notes, threads) else {
         return Status::Unreadable;
     };
     if !arguments.no_shrink {
-        shrink_some(&mut found, &source, threads(arguments.threads));
+        shrink_some(&mut found, &source, threads);
     }
     let planted = !arguments.wanted.bug.is_empty() || arguments.wanted.any_rules;
     // A handful of random runs need not reach everything.
@@ -136,7 +148,13 @@ pub fn run(arguments: &Arguments) -> Status {
 }
 
 /// Threads take the next piece until none is left; none if the notes cannot be written.
-fn play_all(shard: Shard, source: &Source, arguments: &Arguments, notes: Notes) -> Option<Found> {
+fn play_all(
+    shard: Shard,
+    source: &Source,
+    arguments: &Arguments,
+    notes: Notes,
+    threads: usize,
+) -> Option<Found> {
     let whole = arguments.seeds;
     let runs = (whole.to - whole.from).saturating_sub(shard.which - 1).div_ceil(shard.of);
     let pieces = Mutex::new(whole.chunks());
@@ -178,7 +196,7 @@ fn play_all(shard: Shard, source: &Source, arguments: &Arguments, notes: Notes) 
             all.0.merge(mine);
         }
     };
-    parallel::on_threads(threads(arguments.threads), work);
+    parallel::on_threads(threads, work);
     let (mut found, ..) = all.into_inner().ok()?;
     found.sort();
     (!broken.into_inner()).then_some(found)
@@ -217,7 +235,8 @@ fn play(seed: u64, source: &Source, arguments: &Arguments, found: &mut Found) {
     match judge_run(&text, Extent::of_seed(seed, source.is_random())) {
         Ok(report) => {
             found.tally.merge(&report.tally);
-            let may_be = arguments.wanted.any_rules && report.disagreements.is_empty();
+            let has_random_bugs = matches!(source, Source::Catalogue { any_rules: true });
+            let may_be = has_random_bugs && report.disagreements.is_empty();
             if !report.holds() && !may_be {
                 let check = check_of(&text, &report);
                 found.failures.push(failure(seed, &report, check, arguments));

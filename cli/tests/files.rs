@@ -194,33 +194,63 @@ fn a_limit_that_is_not_reached_is_no_failure() {
 }
 
 #[test]
-fn a_flag_that_cannot_apply_is_an_error() {
+fn a_flag_that_cannot_apply_gets_a_warning_and_changes_nothing() {
+    let place = folder(
+        "ignored-flags",
+        &[("a.hb", GOOD), ("bad.hb", "protocol raft\nend 1s\nnever leader\n")],
+    );
+    for (line, ignored, code) in [
+        ("run @a.hb --json", "--stamps lamport", HOLDS),
+        ("render @a.hb", "--since 1s", HOLDS),
+        ("render @a.hb --view spacetime --at 1s", "--since 1500ms", HOLDS),
+        ("render @a.hb --view spacetime", "--since 9s", HOLDS),
+        ("render @a.hb --view spacetime", "--narrow", HOLDS),
+        ("render @a.hb --view words", "--theme dark", HOLDS),
+        ("sweep --seeds 0..1 --print", "--json", HOLDS),
+        ("sweep --seeds 0..1 --print", "--first", HOLDS),
+        ("sweep --seeds 0..1 --print", "--threads 2", HOLDS),
+        ("sweep --seeds 0..1 --print", "--resume @a.hb", HOLDS),
+        ("sweep --seeds 0..1 --print", "--no-shrink", HOLDS),
+        ("sweep --seeds 0..1 --print --catalogue", "--chaos crash", HOLDS),
+        ("sweep --seeds 0..1 --print --protocol paxos", "--chaos crash", HOLDS),
+        ("sweep @a.hb --seeds 0..1", "--any-rules", HOLDS),
+        ("explore @a.hb --depth 1", "--threads 2", UNKNOWN),
+        ("explore @a.hb --depth 1", "--any-rules", UNKNOWN),
+        ("explore @a.hb --seeds 0..1", "--json", HOLDS),
+        ("explore @a.hb --seeds 0..1", "--crashes 0", HOLDS),
+        ("explore @bad.hb --seeds 0..1", "--json", VIOLATED),
+        ("reference raft", "--check", HOLDS),
+    ] {
+        let said = call_in(&place, &format!("{line} {ignored}"));
+        let flag = ignored.split(' ').next().expect("a flag");
+        assert!(
+            said.err.contains(&format!("warning: {flag} is ignored, because")),
+            "{line} {ignored}"
+        );
+        assert_eq!((said.code, said.out), (code, call_in(&place, line).out), "{line} {ignored}");
+    }
+    for (line, code, warning) in [
+        ("render @a.hb --at 9s", HOLDS, "its end is drawn instead"),
+        ("sweep @a.hb --seeds 0..1 --threads 0", HOLDS, "--threads 0 is treated as 1"),
+        ("sweep @a.hb --seeds 0..1 --shard 2/2", HOLDS, "gets none of the seeds"),
+        ("sweep @bad.hb --seeds 0..1 --no-shrink --any-rules", VIOLATED, "--any-rules is ignored"),
+    ] {
+        assert_says(&call_in(&place, line), code, warning);
+    }
+    let models = call(&["models", "raft", "--print", "partial crash-stop", "--json"], "");
+    assert_says(&models, HOLDS, "--json is ignored");
+}
+
+#[test]
+fn a_flag_that_would_destroy_a_file_or_cannot_be_honoured_is_an_error() {
     let place = folder("flags", &[("a.hb", GOOD)]);
     for (line, flag) in [
-        ("run @a.hb --json --stamps lamport", "--stamps"),
-        ("run @a.hb --trace -", "--trace"),
         ("run @a.hb --trace @a.hb", "--trace"),
-        ("render @a.hb --since 1s", "--since"),
-        ("render @a.hb --view spacetime --at 1s --since 1500ms", "--since"),
-        ("render @a.hb --view spacetime --since 9s", "--since"),
-        ("render @a.hb --view spacetime --narrow", "--narrow"),
-        ("render @a.hb --view words --theme dark", "--theme"),
-        ("render @a.hb --at 9s", "--at"),
         ("render @a.hb -o @a.hb", "--output"),
-        ("sweep --seeds 0..1 --print --json", "--json"),
-        ("sweep --seeds 0..1 --threads 0", "--threads"),
-        ("sweep --seeds 0..1 --shard 2/2", "shard"),
-        ("sweep --seeds 0..1 --catalogue --chaos crash", "--chaos"),
-        ("sweep --seeds 0..1 --protocol paxos --chaos crash", "--chaos"),
-        ("sweep @a.hb --seeds 0..1 --any-rules", "--any-rules"),
         ("sweep --seeds 0..1 --resume @a.hb", "not a sweep's resume file"),
-        ("explore @a.hb --threads 2", "--threads"),
-        ("explore @a.hb --seeds 0..1 --json", "--json"),
-        ("explore @a.hb --seeds 0..1 --crashes 0", "bounds"),
+        ("explore @a.hb --seeds 0..1 --crashes 1", "bounds"),
         ("compare @a.hb --seeds 0..18446744073709551615", "seeds"),
-        ("models raft --print any --json", "--json"),
         ("embed @a.hb --source @a.hb", "--markdown"),
-        ("reference raft --check", "--check"),
     ] {
         assert_says(&call_in(&place, line), UNREADABLE, flag);
     }

@@ -120,7 +120,7 @@ fn causal_names_the_file_and_line_that_it_does_not_recognise() {
 }
 
 #[test]
-fn a_flag_that_cannot_apply_is_an_error() {
+fn a_flag_that_cannot_apply_gets_a_warning() {
     let history = |function: &str, value: &str, read: &str| {
         format!(
             "[0 :invoke :{function} {value}]\n[0 :ok :{function} {value}]\n\
@@ -140,16 +140,29 @@ fn a_flag_that_cannot_apply_is_an_error() {
     let here = folder("flags", &files);
     for unsearched in ["set", "echo", "set --model set-full --consistency linearizable"] {
         expect(&here, &format!("check {unsearched}"), 0, "");
-        expect(&here, &format!("check {unsearched} --budget 99"), 3, "--budget does not apply");
-        expect(&here, &format!("check {unsearched} --every-key"), 3, "--every-key does not apply");
+        expect(
+            &here,
+            &format!("check {unsearched} --budget 99"),
+            0,
+            "warning: --budget is ignored",
+        );
+        expect(
+            &here,
+            &format!("check {unsearched} --every-key"),
+            0,
+            "warning: --every-key is ignored",
+        );
+        expect(&here, &format!("check {unsearched} --init 1"), 0, "warning: --init is ignored");
     }
     for searched in ["register", "counter", "set --model set --consistency linearizable"] {
         expect(&here, &format!("check {searched} --budget 99"), 0, "");
     }
     expect(&here, "check txn --budget 9999", 1, "impossible");
+    expect(&here, "causal log --delimiter ^---$", 0, "warning: --delimiter is ignored");
+    expect(&here, "causal log log --delimiter ^---$", 3, "the delimiter matches nothing");
     expect(&here, "causal log --trace log", 3, "--trace needs a file");
-    expect(&here, "causal log --trace -", 3, "--trace needs a file");
-    expect(&here, "causal log --relation a#1 a#1 --relation a#1 a#1", 3, "multiple times");
+    expect(&here, "causal log --trace -", 0, "writes a file named -");
+    expect(&here, "causal log --relation a#1 a#1 --relation a#1 a#1", 0, "--relation is ignored");
 }
 
 #[test]

@@ -48,7 +48,9 @@ impl Asked {
         let of_test = of_test.filter(|it| subject.knows(*it) && options.consistency.is_none());
         let consistency = options.consistency.or(of_test).unwrap_or_else(|| subject.usual(events));
         let init = start(options.init.as_deref(), subject, events);
-        check_options(options, subject, consistency, &init).map_err(|it| Unreadable::new(1, it))?;
+        check_options(subject, consistency, &init).map_err(|it| Unreadable::new(1, it))?;
+        let ignored = ignored_options(options, subject, consistency, &init);
+        let init = if subject.has_start() { init } else { Value::Nil };
 
         let guessed = |given: bool| if given { "" } else { " (guessed)" };
         let by =
@@ -62,6 +64,7 @@ impl Asked {
         if subject.has_start() && (subject != Subject::Model(Model::Bank) || is_init_given) {
             assumed.push(format!("initial value {init}{}", guessed(is_init_given)));
         }
+        assumed.extend(ignored);
         assumed.append(&mut reading.assumed);
         let Options { steps, bytes, explanation_steps, .. } = *options;
         let (budget, unit) = (Budget { steps, bytes, explanation_steps }, reading.unit());
@@ -107,41 +110,51 @@ fn guess(events: &[Event], origin: &Origin) -> Result<Subject, Unreadable> {
     })
 }
 
-/// Refuses options that cannot apply to this history.
-fn check_options(
-    options: &Options,
-    subject: Subject,
-    consistency: Consistency,
-    init: &Value,
-) -> Result<(), String> {
+/// Refuses options that ask a question which cannot be answered.
+fn check_options(subject: Subject, consistency: Consistency, init: &Value) -> Result<(), String> {
     let (name, asked) = (subject.name(), consistency.name());
     if !subject.knows(consistency) {
         let known = Consistency::all().filter(|it| subject.knows(*it)).map(Consistency::name);
         let known = known.collect::<Vec<_>>().join(", ");
         return Err(format!("{name} cannot be checked for {asked}; choose from {known}"));
     }
-    if *init != Value::Nil && !subject.has_start() {
-        return Err(format!("--init does not apply: {name} has no initial value to set"));
-    }
     let is_amount = matches!(subject, Subject::Model(Model::Bank | Model::Counter));
     if is_amount && !matches!(init, Value::Nil | Value::Int(_)) {
         return Err(format!("--init must be an integer for {name}, but is {init}"));
+    }
+    Ok(())
+}
+
+/// How the assumption begins that `--init` has no effect.
+pub const INIT_IGNORED: &str = "--init is ignored";
+/// The same for `--every-key`.
+pub const EVERY_KEY_IGNORED: &str = "--every-key is ignored";
+
+/// A phrase for each option that cannot affect the verdict on this history.
+fn ignored_options(
+    options: &Options,
+    subject: Subject,
+    consistency: Consistency,
+    init: &Value,
+) -> Vec<String> {
+    let (name, asked) = (subject.name(), consistency.name());
+    let mut ignored = Vec::new();
+    if *init != Value::Nil && !subject.has_start() {
+        ignored.push(format!("{INIT_IGNORED}, because {name} has no initial value to set"));
     }
     let is_whole = matches!(consistency, Consistency::Isolation(_) | Consistency::Views(_))
         || matches!(
             subject,
             Subject::Model(Model::MultiRegister) | Subject::Workload(Workload::Etcd)
         );
-    if options.every_key && is_whole {
-        return Err(format!(
-            "--every-key does not apply: {name} is checked for {asked} as a whole"
-        ));
-    }
     let is_counted = consistency == Consistency::Tally || subject == Subject::Model(Model::SetFull);
-    if options.every_key && is_counted {
-        return Err(format!("--every-key does not apply: the check of {name} never stops early"));
+    if options.every_key && is_whole {
+        ignored
+            .push(format!("{EVERY_KEY_IGNORED}, because {name} is checked for {asked} as a whole"));
+    } else if options.every_key && is_counted {
+        ignored.push(format!("{EVERY_KEY_IGNORED}, because the check of {name} never stops early"));
     }
-    Ok(())
+    ignored
 }
 
 /// What the object holds at first. It is given as EDN; a bare word is a string, unless the history

@@ -4,7 +4,7 @@ use crate::files::{Files, Part};
 use crate::formats::{Format, Unreadable};
 use crate::inquiry::Inquiry;
 use crate::models::{Consistency, Cycle, Found, Judgement, Model, Verdict, Workload};
-use crate::question::{Asked, Source};
+use crate::question::{Asked, EVERY_KEY_IGNORED, INIT_IGNORED, Source};
 use crate::text::one_line;
 use happens_before_consistency::linear::Budget;
 use serde::Serialize;
@@ -105,6 +105,12 @@ impl Report {
         let is_counted =
             self.consistency == Consistency::Tally.name() || self.model == Model::SetFull.name();
         !is_counted || self.model == Model::Counter.name()
+    }
+
+    /// The phrases in `assumed` that say which options had no effect, and why.
+    pub fn ignored_options(&self) -> impl Iterator<Item = &str> {
+        let phrases = self.assumed.iter().map(String::as_str);
+        phrases.filter(|it| it.starts_with(INIT_IGNORED) || it.starts_with(EVERY_KEY_IGNORED))
     }
 
     /// The verdict as a heading: not linearizable; possible under snapshot isolation.

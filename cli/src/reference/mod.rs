@@ -9,7 +9,7 @@ mod table;
 
 use crate::file::Limit;
 use crate::input;
-use crate::output::{out, out_line};
+use crate::output::{out, out_line, warn_ignored};
 use crate::play;
 use crate::status::Status;
 use happens_before::declare::Declaration;
@@ -27,7 +27,7 @@ pub struct Arguments {
     #[arg(long, value_name = "FILE", num_args = 1..)]
     update: Vec<PathBuf>,
     /// Only list the files whose tables are out of date, and exit with 1 if there are any.
-    #[arg(long, requires = "update", conflicts_with_all = ["protocol", "pages", "json"])]
+    #[arg(long, requires = "update")]
     check: bool,
     /// Write one Markdown page per protocol into this folder, with its scenarios as fenced blocks.
     #[arg(long, value_name = "FOLDER", conflicts_with = "update")]
@@ -39,6 +39,10 @@ pub struct Arguments {
 
 /// Tells what there is to know.
 pub fn run(arguments: &Arguments) -> Status {
+    // Clap does not enforce `requires` when the required argument conflicts with a given one.
+    if arguments.check && arguments.update.is_empty() {
+        warn_ignored("--check", "it applies only to --update");
+    }
     if let Some(folder) = &arguments.pages {
         return pages(folder);
     }

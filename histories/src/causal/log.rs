@@ -102,6 +102,7 @@ impl Grammar {
         text: &str,
         parser: Option<&str>,
         delimiter: Option<&str>,
+        is_only_file: bool,
     ) -> Result<(Grammar, usize), Unreadable> {
         let (mut grammar, from) = match parser {
             Some(parser) => (Grammar::in_lines(parser, None, [1, 1])?, 0),
@@ -118,7 +119,8 @@ impl Grammar {
         if let Some(source) = given.or_else(|| grammar.usual_delimiter(log)) {
             let wrong = |why| Unreadable::new(1, format!("the delimiter: {why}"));
             let delimiter = compile(source).map_err(wrong)?;
-            if given.is_some() && !delimiter.is_match(log) {
+            // This file's events would be missing from the executions of the other files.
+            if given.is_some() && !is_only_file && !delimiter.is_match(log) {
                 return Err(Unreadable::new(1, "the delimiter matches nothing in this log"));
             }
             (grammar.delimiter, grammar.is_appended) =
@@ -173,11 +175,12 @@ pub fn read(
     text: &str,
     lines_before: usize,
     (parser, delimiter): (Option<&str>, Option<&str>),
+    is_only_file: bool,
     meter: &mut Meter,
 ) -> Result<Vec<Execution>, Unreadable> {
     let mut counter = Lines { text, at: 0, line: lines_before + 1 };
     let placed = |error: Unreadable| Unreadable { line: error.line + lines_before, ..error };
-    let (grammar, from) = Grammar::of(text, parser, delimiter).map_err(placed)?;
+    let (grammar, from) = Grammar::of(text, parser, delimiter, is_only_file).map_err(placed)?;
     let (mut executions, mut labels) = (Vec::new(), BTreeSet::new());
     for (label, begin, end) in pieces(text, from, grammar.delimiter.as_ref()).map_err(placed)? {
         let line = counter.line_of(begin);

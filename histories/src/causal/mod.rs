@@ -206,14 +206,19 @@ pub fn looks_so(text: &str) -> bool {
 }
 
 /// The executions in one file.
-fn read(part: &Part, options: &Options, meter: &mut Meter) -> Result<Vec<Execution>, Unreadable> {
+fn read(
+    part: &Part,
+    options: &Options,
+    is_only_file: bool,
+    meter: &mut Meter,
+) -> Result<Vec<Execution>, Unreadable> {
     limits::check_input(part.text.len())?;
     let text = &*plain(part.text);
     let given = (options.parser.as_deref(), options.delimiter.as_deref());
     if given == (None, None) && part.lines_before == 0 && raft::looks_so(text) {
         return Ok(vec![raft::read(text)?]);
     }
-    log::read(text, part.lines_before, given, meter)
+    log::read(text, part.lines_before, given, is_only_file, meter)
 }
 
 /// All executions of a log, and the place of the one that is meant. Executions with the same label
@@ -222,7 +227,7 @@ fn executions(parts: &[Part], options: &Options) -> Result<(Vec<Execution>, usiz
     let (mut executions, mut meter) = (Vec::<Execution>::new(), Meter::default());
     let mut places = BTreeMap::new();
     for part in parts {
-        for execution in read(part, options, &mut meter)? {
+        for execution in read(part, options, parts.len() == 1, &mut meter)? {
             let place = *places.entry(execution.label.clone()).or_insert(executions.len());
             match executions.get_mut(place) {
                 Some(known) => known.absorb(execution),

@@ -171,10 +171,7 @@ fn a_clock_that_the_parser_skips_is_an_error() {
                   be lost";
     unreadable(&format!("{LOG}cut off\nb {{\"a\":1,"), 12, reason);
     let options = Options { delimiter: Some("^---$".to_string()), ..Options::default() };
-    assert_eq!(
-        causal(LOG, &options).unwrap_err().reason,
-        "the delimiter matches nothing in this log"
-    );
+    assert_eq!(causal(LOG, &options).unwrap().executions, [""]);
 }
 
 const GOVECTOR_HEADER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";

@@ -99,15 +99,20 @@ fn a_history_in_which_nothing_succeeded_is_unknown() {
 }
 
 #[test]
-fn an_option_that_cannot_apply_is_an_error() {
-    let reason = |text: &str, options: &Options| check(text, options).unwrap_err().reason;
-    let init = Options { init: Some("x".to_string()), ..Options::default() };
+fn an_option_that_cannot_apply_is_ignored_and_the_report_says_so() {
+    let options = Options { init: Some("x".to_string()), every_key: true, ..Options::default() };
     let append = edn(&[(0, "txn", "[[:append 1 1]]", "[[:append 1 1]]")]);
-    assert!(reason(&append, &init).starts_with("--init does not apply"));
+    let report = check(&append, &options).unwrap();
+    assert_eq!((report.verdict, report.init.as_str()), ("ok", "nil"));
+    let flags: Vec<_> = report.ignored_options().filter_map(|it| it.split(' ').next()).collect();
+    assert_eq!(flags, ["--init", "--every-key"]);
+}
+
+#[test]
+fn an_initial_amount_that_is_not_an_integer_is_an_error() {
+    let init = Options { init: Some("x".to_string()), ..Options::default() };
     let counter = edn(&[(0, "add", "1", "1"), (0, "read", "nil", "1")]);
-    assert!(reason(&counter, &init).starts_with("--init must be an integer"));
-    let every_key = Options { every_key: true, ..Options::default() };
-    assert!(reason(&append, &every_key).starts_with("--every-key does not apply"));
+    assert!(check(&counter, &init).unwrap_err().reason.starts_with("--init must be an integer"));
 }
 
 #[test]
