@@ -1,0 +1,2 @@
+protocol raft
+at 1s explode n1

@@ -1,0 +1,2 @@
+protocol raft
+nodes 2

@@ -1,0 +1,5 @@
+protocol raft
+nodes 3
+end 2s
+
+never leader
