@@ -8,6 +8,7 @@ use happens_before::explore::exhaust::{
     Bounds, Count, NoSearch, Outcome, Search, Unfit, begin, retell,
 };
 use happens_before::protocols::DECLARATIONS;
+use happens_before::run::former_check_name;
 use happens_before::scenario::parse;
 use serde::Serialize;
 use std::path::Path;
@@ -76,6 +77,8 @@ struct Report {
     waiting: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
     check: Option<&'static str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    former_name: Option<&'static str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     statement: Option<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -192,6 +195,7 @@ fn tell(search: &dyn Search, text: &str, small: Option<String>, json: bool) -> S
             depth: count.depth,
             waiting: count.waiting,
             check,
+            former_name: check.and_then(former_check_name),
             statement: way.map(|way| way.statement.clone()),
             way: way.map_or(Vec::new(), |way| way.steps.clone()),
             text: small,

@@ -28,6 +28,7 @@ mod play;
 mod progress;
 mod quorum;
 mod reference;
+mod renamed;
 mod render;
 mod run;
 mod seeds;

@@ -34,6 +34,7 @@ pub struct Arguments {
 #[derive(Serialize)]
 struct Summary {
     status: Status,
+    #[serde(serialize_with = "crate::renamed::with_former_names")]
     rows: Vec<Row>,
 }
 

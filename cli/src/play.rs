@@ -33,6 +33,7 @@ pub struct Report {
     pub digest: String,
     /// Empty until `run` fills it in: `test` does not need it.
     pub story: Vec<Moment>,
+    #[serde(serialize_with = "crate::renamed::with_former_names")]
     pub verdicts: Vec<Verdict>,
     pub goals: Vec<GoalView>,
     pub without_effect: Vec<IdleLine>,

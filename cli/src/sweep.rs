@@ -71,6 +71,7 @@ struct Summary {
     exercised: BTreeMap<&'static str, BTreeMap<String, u64>>,
     missing: Vec<String>,
     unknown: Vec<u64>,
+    #[serde(serialize_with = "crate::renamed::with_former_names")]
     failures: Vec<Failure>,
 }
 

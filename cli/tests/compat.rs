@@ -1,7 +1,9 @@
 //! Files stored with a release (`tests/compat/`) still open and give the same results.
 
 use happens_before::catalogue::{self, FILES};
-use happens_before::run::Run;
+use happens_before::protocols;
+use happens_before::run::{Run, former_check_name};
+use happens_before::scenario::check_called;
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -106,4 +108,51 @@ fn a_stored_sweep_resumes_without_running_its_seeds_again() {
     for key in ["runs", "steps", "events", "status"] {
         assert_eq!(resumed[key], fresh[key], "{key}");
     }
+}
+
+/// The JSON that the command prints, whatever its exit code.
+fn json(command: &mut Command) -> Value {
+    let output = command.arg("--json").output().expect("the command starts");
+    serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{command:?}: {output:?}"))
+}
+
+#[test]
+fn every_released_check_is_reported_under_its_name_or_with_it() {
+    let names = read("check-names-2084938.tsv");
+    for row in names.lines() {
+        let (protocol, name) = row.split_once('\t').expect("two columns");
+        let declaration = protocols::find(protocol).expect(protocol).declaration;
+        let current = declaration.checks[check_called(declaration, name).expect(row)].plain;
+        assert_eq!(former_check_name(current).unwrap_or(current), name, "{protocol}");
+    }
+    assert!(names.lines().count() > 51);
+}
+
+#[test]
+fn json_gives_the_former_name_of_a_renamed_check() {
+    let (current, former) = ("Committed entries survive", "Committed stays committed");
+    let former_name = |items: &Value, key: &str, name: &str| {
+        let item = items.as_array().expect("a list").iter().find(|item| item[key] == name);
+        item.expect(name).get("former_name").cloned()
+    };
+    let run = json(command().arg("run").arg(stored("stored/stored.hb")));
+    assert_eq!(former_name(&run["verdicts"], "plain", current), Some(former.into()));
+    assert_eq!(former_name(&run["verdicts"], "plain", "One leader per term"), None);
+    assert_eq!(json(command().args(["reference", "raft"]))["former_names"][current], former);
+
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR"));
+    let figure_8 = folder.join("figure-8.hb");
+    fs::write(&figure_8, read("scenarios/figure-8.hb").replace("expect ", "# ")).expect("a file");
+    let sweep = json(command().arg("sweep").arg(figure_8).args(["--seeds", "2..3", "--no-shrink"]));
+    assert_eq!(former_name(&sweep["failures"], "check", current), Some(former.into()));
+
+    let (current, former) = ("Chosen values are on disk", "Chosen is on disk");
+    let models = json(command().args(["models", "paxos", "--seeds", "0..1"]));
+    assert_eq!(former_name(&models["rows"], "promise", current), Some(former.into()));
+
+    let paxos = folder.join("paxos-with-bug.hb");
+    fs::write(&paxos, "protocol paxos with bug answer-before-sync\nnodes 3\n").expect("a file");
+    let explored =
+        json(command().arg("explore").arg(paxos).args(["--split-sync", "--check", former]));
+    assert_eq!([&explored["check"], &explored["former_name"]], [current, former]);
 }

@@ -1,7 +1,7 @@
 //! Objects that cross to the page: names as TypeScript knows them.
 
 use happens_before::declare::{Declaration, Order};
-use happens_before::run::{Beat, Outcome, Run, Verdict};
+use happens_before::run::{Beat, Outcome, Run, Verdict, former_check_name};
 use happens_before::scenario::check_words;
 use happens_before_maelstrom::Blame;
 use serde::Serialize;
@@ -61,6 +61,8 @@ impl Description<'_> {
 #[derive(Serialize)]
 pub struct CheckView {
     plain: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    former_name: Option<&'static str>,
     formal: String,
     state: &'static str,
     detail: String,
@@ -73,6 +75,7 @@ impl CheckView {
     /// Of a verdict.
     pub fn of(verdict: Verdict) -> CheckView {
         CheckView {
+            former_name: former_check_name(&verdict.plain),
             plain: verdict.plain,
             formal: verdict.formal,
             state: match verdict.outcome {
@@ -121,6 +124,8 @@ pub struct ViolationView {
     time: f64,
     event: u32,
     check: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    former_name: Option<&'static str>,
     statement: String,
     cause: String,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -152,6 +157,7 @@ impl ViolationView {
             time: violation.time_us as f64,
             event: violation.event,
             check: check.plain,
+            former_name: former_check_name(check.plain),
             statement: violation.statement.clone(),
             cause: cause.sentence,
             cause_time: cause.time_us.map(|time_us| time_us as f64),

@@ -24,6 +24,8 @@ export interface VerdictDetail {
   readonly time: number;
   /** Its plain name: "One leader per term". */
   readonly check: string;
+  /** The name that the check had before it was renamed; missing if it never was. */
+  readonly former_name?: string | undefined;
   readonly state: CheckView["state"];
 }
 

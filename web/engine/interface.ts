@@ -498,6 +498,8 @@ export interface LineView {
 }
 export interface CheckView {
   plain: string;
+  /** The name that the check had before it was renamed; missing if it never was. */
+  former_name?: string | undefined;
   formal: string;
   state: "holds" | "violated" | "unknown" | "pending";
   detail: string /* "violated at 1.318 s", "18 operations" */;
@@ -568,6 +570,8 @@ export interface Violation {
   time: number;
   event: number;
   check: string;
+  /** The name that the check had before it was renamed; missing if it never was. */
+  former_name?: string | undefined;
   statement: string /* "Two leaders in term 2: n1 and n4." */;
   cause: string;
   cause_time?: number | undefined;

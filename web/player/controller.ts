@@ -337,9 +337,14 @@ export class Controller {
         this.announcer.announce(text);
         this.#view.tell("event", { time, text });
       }
-      for (const { plain, state } of now.checks)
+      for (const { plain, former_name, state } of now.checks)
         if (before.checks.every((old) => old.plain !== plain || old.state !== state))
-          this.#view.tell("verdict", { time: this.time, check: plain, state });
+          this.#view.tell("verdict", {
+            time: this.time,
+            check: plain,
+            state,
+            ...(former_name === undefined ? {} : { former_name }),
+          });
     }
     // A screen reader also hears the caption at which a run opens, or to which it goes back.
     if (current && current.time !== before?.beats.spoken.at(-1)?.time)

@@ -13,7 +13,10 @@ use crate::output::{out, out_line, warn_ignored};
 use crate::play;
 use crate::status::Status;
 use happens_before::declare::Declaration;
+use happens_before::run::former_check_name;
 use happens_before_maelstrom::DECLARATIONS;
+use serde::Serialize;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 /// What to tell, and where to.
@@ -35,6 +38,24 @@ pub struct Arguments {
     /// Print the result as JSON.
     #[arg(long, conflicts_with_all = ["update", "pages"])]
     json: bool,
+}
+
+/// A protocol as JSON.
+#[derive(Serialize)]
+struct Json {
+    #[serde(flatten)]
+    declaration: &'static Declaration,
+    /// The former name of each renamed check, by its current name.
+    former_names: BTreeMap<&'static str, &'static str>,
+}
+
+impl Json {
+    fn of(declaration: &'static Declaration) -> Json {
+        let names = declaration.checks.iter().map(|check| check.plain);
+        let former_names =
+            names.filter_map(|name| Some((name, former_check_name(name)?))).collect();
+        Json { declaration, former_names }
+    }
 }
 
 /// Tells what there is to know.
@@ -62,7 +83,7 @@ pub fn run(arguments: &Arguments) -> Status {
         return Status::Unreadable;
     };
     if arguments.json {
-        return play::print_json(declaration);
+        return play::print_json(&Json::of(declaration));
     }
     out!("{}", protocol::page(declaration, false));
     Status::Holds

@@ -1,0 +1,50 @@
+//! JSON output gives the former name of a renamed check too, for scripts that compare names.
+
+use crate::found::Failure;
+use happens_before::explore::Row;
+use happens_before::run::{Verdict, former_check_name};
+use serde::{Serialize, Serializer};
+
+/// A part of a report that is about one check.
+pub trait AboutCheck: Serialize {
+    /// The check's plain name.
+    fn check(&self) -> &str;
+}
+
+impl AboutCheck for Verdict {
+    fn check(&self) -> &str {
+        &self.plain
+    }
+}
+
+impl AboutCheck for Failure {
+    fn check(&self) -> &str {
+        &self.check
+    }
+}
+
+impl AboutCheck for Row {
+    fn check(&self) -> &str {
+        &self.promise
+    }
+}
+
+#[derive(Serialize)]
+struct WithFormerName<'a, T> {
+    #[serde(flatten)]
+    item: &'a T,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    former_name: Option<&'static str>,
+}
+
+/// For `serialize_with`: adds the key `former_name` to each item whose check was renamed.
+pub fn with_former_names<S: Serializer>(
+    items: &[impl AboutCheck],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(
+        items
+            .iter()
+            .map(|item| WithFormerName { item, former_name: former_check_name(item.check()) }),
+    )
+}

@@ -1,0 +1,62 @@
+//! The names that renamed checks had in earlier output. The scenario parser has its own table of
+//! these names, without capitals and punctuation.
+
+/// Each current name with the former one, exactly as reports print them.
+const RENAMED: &[(&str, &str)] = &[
+    ("Committed entries survive", "Committed stays committed"),
+    ("All servers apply the same commands", "Everyone applies the same"),
+    ("Acknowledged writes are on disk", "Acknowledged is on disk"),
+    ("Terms and indexes never decrease", "No server goes back while it runs"),
+    ("Only a proposed value is chosen", "Only what was proposed"),
+    ("Later ballots keep the chosen value", "Above what is chosen, the same value"),
+    ("Chosen values are on disk", "Chosen is on disk"),
+    ("Replies match their requests", "Clients hear what they said"),
+    ("Acknowledged writes are not lost", "Acknowledged is not lost"),
+    ("Epochs never decrease", "Epochs never go back"),
+    ("Replicas agree on committed records", "Replicas agree below the mark"),
+    ("In-sync replicas have every commit", "Committed is on all in sync"),
+    ("The high-water mark never decreases", "The mark never goes back"),
+    ("A replica's tag never decreases", "Replicas never go back"),
+    ("Returned values are on a majority", "Answered is on a majority of disks"),
+    ("Fencing tokens are unique", "No token twice"),
+    ("Fencing tokens increase", "Tokens rise"),
+    ("Stale lock holders cannot write", "No older holder writes after a newer"),
+    ("The store keeps its highest token", "The highest token never goes back"),
+    ("Answered operations took effect", "What is answered has taken effect"),
+    ("Each client gets its own reply", "An answer is one's own"),
+    ("No value is made up", "Nobody knows what nobody told"),
+    ("One value per timestamp", "One stamp, one value"),
+    ("Newer values are never replaced", "No node goes back"),
+    ("Deleted keys stay deleted", "What is dead stays dead"),
+    ("Every crashed node is suspected", "Who is down is suspected by all"),
+    ("No live node is suspected", "Nobody who lives is suspected"),
+    ("No live node is declared dead", "Nobody who lives is taken for dead"),
+    ("Only suspects are declared dead", "Only a suspect is taken for dead"),
+    ("Dead members stay dead", "Who is dead stays dead"),
+    ("Each sender's order is kept", "By sender in the order of sending"),
+    ("Causes are delivered first", "After what caused it"),
+    ("Missed messages are sent again", "Whoever lacks it gets it again"),
+    ("One node in the critical section", "One inside at a time"),
+    ("Granted in timestamp order", "Granted in the order of the stamps"),
+    ("The recorded state really existed", "What is recorded was there"),
+    ("Causes have smaller timestamps", "A cause has the smaller stamp"),
+    ("Timestamps detect concurrency", "Stamps tell order from concurrency"),
+    ("Timestamps stay near the wall clock", "Stamps stay near the wall clock"),
+    ("A server's timestamps increase", "A server's timestamps only rise"),
+    ("The interval contains the true time", "The interval holds the true time"),
+    ("Acknowledged writes survive", "What was answered stays"),
+    ("Each write is applied once", "A write is done once"),
+    ("A write beats what its client read", "A write stands above what its client saw"),
+    ("Unseen writes are not overwritten", "Only what was seen is replaced"),
+    ("Same updates, same value", "Equal knowledge gives equal values"),
+    ("Offset error is at most half the delay", "An offset is wrong by half the delay at most"),
+    ("Durations are measured correctly", "A duration is what has passed"),
+    ("Clocks agree once synchronised", "After an exchange clocks agree"),
+    ("Acknowledged writes are on W disks", "Acknowledged is on W disks"),
+    ("Replicas converge through anti-entropy", "Replicas that compared agree"),
+];
+
+/// The name that a built-in check had before it was renamed, given its current plain name.
+pub fn former_check_name(plain: &str) -> Option<&'static str> {
+    RENAMED.iter().find(|(current, _)| *current == plain).map(|(_, former)| *former)
+}

@@ -1,0 +1,21 @@
+// A program that compares the names of checks can still find a renamed check by its former name.
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { Run } from "../../web/package/run.js";
+
+test("a verdict has a former name only if its check was renamed", async () => {
+  const { verdicts } = await Run.from("protocol raft\nend 1s\n");
+  const named = (name: string) => verdicts.find(({ plain }) => plain === name);
+  expect(named("Committed entries survive")?.former_name).toBe("Committed stays committed");
+  expect(named("One leader per term")).toBeDefined();
+  expect(named("One leader per term")).not.toHaveProperty("former_name");
+});
+
+test("a violation has the former name of its check", async () => {
+  const run = await Run.from(readFileSync("tests/compat/scenarios/figure-8.hb", "utf8"));
+  expect(run.advance()).toBe("violated");
+  expect(run.violation).toMatchObject({
+    check: "Committed entries survive",
+    former_name: "Committed stays committed",
+  });
+});
