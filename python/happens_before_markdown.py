@@ -30,8 +30,9 @@ class HappensBefore(Extension):
     """The extension."""
 
     def __init__(self, **settings):
+        command = str(COMMAND) if COMMAND.is_file() else "happens-before"
         self.config = {
-            "command": [str(COMMAND), "Another command than the one in this package"],
+            "command": [command, "Another command than the one in this package"],
             "lab": ["", "Address of a page of Happens-Before: every block gets a link to it"],
         }
         super().__init__(**settings)

@@ -13,13 +13,38 @@ PLAYER = _HERE / "player"
 COMMAND = _HERE / ("happens-before.exe" if os.name == "nt" else "happens-before")
 """The native command."""
 
+_TRIED = "HAPPENS_BEFORE_TRIED"
+"""Lists the commands on the PATH that launchers have already passed this call on to."""
+
+
+def _command_on_path() -> str:
+    """Finds the next `happens-before` on the PATH, or exits if there is none.
+
+    It may be a launcher like this one, or this very one. Each is therefore tried only once, so that
+    launchers cannot call each other forever.
+    """
+    tried = [path for path in os.environ.get(_TRIED, "").split(os.pathsep) if path]
+    for folder in os.get_exec_path():
+        found = os.path.abspath(os.path.join(folder, COMMAND.name))
+        if found not in tried and os.path.isfile(found) and os.access(found, os.X_OK):
+            os.environ[_TRIED] = os.pathsep.join([*tried, found])
+            return found
+    print(
+        "error: this package was installed without the happens-before command, and there is none "
+        "on the PATH. Install a wheel from a release, or install the command separately.",
+        file=sys.stderr,
+    )
+    sys.exit(3)
+
 
 def main() -> None:
     """Runs the command with this process's arguments, and tells it where the playground is."""
-    os.environ.setdefault("HAPPENS_BEFORE_PLAYGROUND", str(PLAYER))
-    arguments = [str(COMMAND), *sys.argv[1:]]
+    if PLAYER.is_dir():
+        os.environ.setdefault("HAPPENS_BEFORE_PLAYGROUND", str(PLAYER))
+    command = str(COMMAND) if COMMAND.is_file() else _command_on_path()
+    arguments = [command, *sys.argv[1:]]
     if os.name != "nt":
-        os.execv(COMMAND, arguments)
+        os.execv(command, arguments)
     # Windows cannot replace a process.
     try:
         sys.exit(subprocess.call(arguments))
