@@ -1,0 +1,2 @@
+import { HappensBefore } from "./widget/element.js";
+export { HappensBefore };
