@@ -25,7 +25,7 @@ runs:
     - if: steps.cache.outputs.cache-hit != 'true'
       shell: bash
       working-directory: ${{ github.action_path }}
-      run: cargo install --locked --path cli --root "$RUNNER_TEMP/happens-before"
+      run: cargo install --locked --profile quick --path cli --root "$RUNNER_TEMP/happens-before"
     # The problem matcher turns each error into an annotation on its line.
     - shell: bash
       env:

@@ -1,6 +1,7 @@
 // How the site is built: the page and the player as two entries of one build, every address
-// relative, so that dist/ works below any path of any static file server.
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
+// relative, so that dist/ works below any path of any static file server. The mode `player`
+// builds only the widget and its frame, for `npm run build:player`.
+import { appendFileSync, readFileSync } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
@@ -8,6 +9,7 @@ import { addressConstants } from "./scripts/lib/addresses.mjs";
 import { coursePlugin } from "./scripts/build/course/plugin.js";
 import { buildServiceWorker } from "./scripts/build/offline.mjs";
 import { litWithoutGlobals } from "./scripts/build/lit.mjs";
+import { withoutMissingEngines } from "./scripts/build/missing-engines.mjs";
 import { oneFilePage } from "./scripts/build/one-file.mjs";
 import { poster } from "./scripts/build/poster.mjs";
 import { thumbnails } from "./scripts/build/thumbnails.mjs";
@@ -41,21 +43,10 @@ function posterPlugin(): Plugin {
   };
 }
 
-/** The gallery's pictures, as `stills/NAME.svg` beside the page. */
+/** The gallery's pictures, as `stills/NAME.svg` beside the page. `npm start` draws them on request. */
 function thumbnailsPlugin(): Plugin {
   return {
     name: "thumbnails",
-    configureServer(server) {
-      const made = thumbnails();
-      const answer = async (address: string, response: ServerResponse): Promise<void> => {
-        const still = (await made).find(({ name }) => `/${name}.svg` === address);
-        response.statusCode = still ? 200 : 404;
-        response.setHeader("content-type", "image/svg+xml").end(still?.svg);
-      };
-      server.middlewares.use("/stills/", (request, response) => {
-        void answer(request.url ?? "", response);
-      });
-    },
     async generateBundle() {
       for (const { name, svg } of await thumbnails())
         this.emitFile({ type: "asset", fileName: `stills/${name}.svg`, source: svg });
@@ -134,31 +125,35 @@ function offlinePlugin(): Plugin {
   return { name: "offline", apply: "build", closeBundle: buildServiceWorker };
 }
 
-export default defineConfig({
-  root: "web",
-  base: "./",
-  define: addressConstants(),
-  plugins: [
-    texts(),
-    litWithoutGlobals(),
-    coursePlugin(),
-    posterPlugin(),
-    thumbnailsPlugin(),
-    loaderPlugin(),
-    oneFilePlugin(),
-    licencesPlugin(),
-    offlinePlugin(),
-  ],
-  worker: { format: "es", plugins: () => [texts()] },
-  build: {
-    outDir: "../dist",
-    emptyOutDir: true,
-    target: "es2022",
-    assetsInlineLimit: 0,
-    license: { fileName: LICENCES },
-    rolldownOptions: {
-      input: { index: PAGE, frame: FRAME, ...(existsSync(PLAYER) ? { player: PLAYER } : {}) },
-      preserveEntrySignatures: "exports-only",
+/** The plug-ins that the workers need too. */
+const shared = (): Plugin[] => [withoutMissingEngines(), texts()];
+
+export default defineConfig(({ mode }) => {
+  const hasSite = mode !== "player";
+  return {
+    root: "web",
+    base: "./",
+    define: addressConstants(),
+    plugins: [
+      ...shared(),
+      litWithoutGlobals(),
+      loaderPlugin(),
+      oneFilePlugin(),
+      licencesPlugin(),
+      ...(hasSite ? [coursePlugin(), posterPlugin(), thumbnailsPlugin(), offlinePlugin()] : []),
+    ],
+    worker: { format: "es", plugins: shared },
+    build: {
+      outDir: "../dist",
+      emptyOutDir: true,
+      copyPublicDir: hasSite,
+      target: "es2022",
+      assetsInlineLimit: 0,
+      license: { fileName: LICENCES },
+      rolldownOptions: {
+        input: { ...(hasSite ? { index: PAGE } : {}), frame: FRAME, player: PLAYER },
+        preserveEntrySignatures: "exports-only",
+      },
     },
-  },
+  };
 });

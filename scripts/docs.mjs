@@ -3,7 +3,8 @@
 // `npm run build`, which empties dist/, it has to run again.
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { GENERATE, LIBRARY, SETUP, SITE } from "./lib/setup.mjs";
+import { GENERATE, LIBRARY, SITE } from "./build/steps.mjs";
+import { PACKAGES, TOOLCHAIN } from "./lib/setup.mjs";
 import { fresh, stamp } from "./lib/stamp.mjs";
 import { run, runNode, runStages } from "./lib/stages.mjs";
 
@@ -80,5 +81,5 @@ export const DOCS = [
 
 if (process.argv[1]?.endsWith("docs.mjs")) {
   const page = existsSync("dist/embed.js") ? [] : [...GENERATE, SITE];
-  await runStages([...SETUP, ...page, ...DOCS]);
+  await runStages([...new Set([TOOLCHAIN, ...page, PACKAGES, ...DOCS])]);
 }

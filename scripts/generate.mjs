@@ -1,5 +1,5 @@
 // Makes web/generated/ anew where its sources have changed, setting up what is missing.
-import { GENERATE, SETUP } from "./lib/setup.mjs";
+import { GENERATE } from "./build/steps.mjs";
 import { runStages } from "./lib/stages.mjs";
 
-await runStages([...SETUP, ...GENERATE]);
+await runStages(GENERATE);

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeReleaseFiles } from "./build/release-files.mjs";
-import { GENERATE, LIBRARY, SETUP, SITE } from "./lib/setup.mjs";
+import { GENERATE, LIBRARY, SITE } from "./build/steps.mjs";
 import { Failure, runStages } from "./lib/stages.mjs";
 import { TARGET_DIR } from "./build/wasm-build.mjs";
 
@@ -18,7 +18,6 @@ function checkVersions() {
 
 await runStages([
   { name: "versions", run: checkVersions },
-  ...SETUP,
   ...GENERATE,
   SITE,
   LIBRARY,

@@ -1,42 +1,58 @@
-// `npm start`: sets up what is missing, builds the engine and serves the page, printing its
-// address. `npm start -- --port 8000` chooses the port. The history checker is built while the page
-// is already served, and wasm-opt is left out: neither is needed for the first screen.
-import { ENGINE_STAGES, SETUP } from "./lib/setup.mjs";
-import { runStages } from "./lib/stages.mjs";
-import { bind, CHECKER, compile } from "./build/wasm-build.mjs";
+// `npm start`: sets up what is missing, builds the small engine and serves the page, printing its
+// address. The other engines are built while the page is served; wasm-opt is left out.
+// `--port 8000` chooses the port.
+// `npm run start:protocol -- NAME` serves one protocol and compiles it again after each edit. It
+// builds the other engines only if the page asks for them.
+import { parseArgs } from "node:util";
+import { FIRST_SCREEN, firstScreen } from "./build/steps.mjs";
+import { protocolNamed } from "./lib/protocols.mjs";
+import { commandLine, Failure, runStages } from "./lib/stages.mjs";
 
-await runStages([...SETUP, ...ENGINE_STAGES]);
+const USAGE = "npm start [-- --port PORT], or npm run start:protocol -- NAME [--port PORT]";
 
-const checker = compile(CHECKER)
-  .then(() => bind(CHECKER))
-  .then(
-    () => console.log("The history checker is ready."),
-    (error) => console.error(`The history checker could not be built: ${String(error)}`),
-  );
+const { port, protocol } = commandLine(USAGE, () => {
+  const { values, positionals } = parseArgs({
+    options: { port: { type: "string", default: "5173" }, protocol: { type: "boolean" } },
+    allowPositionals: true,
+    // Whatever else a command line has given so far is still ignored.
+    strict: false,
+  });
+  if (!/^\d{1,5}$/.test(String(values.port))) throw new Failure("--port needs a number.");
+  const [name] = positionals;
+  if (values.protocol && name === undefined) throw new Failure("Name a protocol.");
+  return {
+    port: Number(values.port),
+    protocol: values.protocol ? protocolNamed(name ?? "") : undefined,
+  };
+});
 
-/** @type {import("vite").Plugin} */
-const waitForChecker = {
-  name: "wait-for-checker",
-  enforce: "pre",
-  // Not in `resolveId`: Vite's scan for dependencies would wait there, and the first screen with it.
-  async load(id) {
-    if (/histories\/(?:module|worker)\.ts/.test(id)) await checker;
-    return undefined;
-  },
-};
+await runStages(firstScreen(protocol ? [protocol.name] : FIRST_SCREEN));
 
+// These need the npm packages and the generated files.
 const { createServer } = await import("vite");
-const option = process.argv.indexOf("--port");
-const port = option < 0 ? 5173 : Number(process.argv[option + 1]);
-const screen =
+const { Background } = await import("./serve/background.mjs");
+const { buildingPlugin } = await import("./serve/building.mjs");
+const { watchPlugin } = await import("./serve/watch.mjs");
+const { readCatalogue } = await import("./lib/engine.mjs");
+
+const background = new Background();
+const address = protocol ? `#${readCatalogue().find(({ hero }) => hero)?.name}` : "";
+const hasScreen =
   process.platform === "darwin" ||
   process.platform === "win32" ||
   Boolean(process.env["DISPLAY"] ?? process.env["WAYLAND_DISPLAY"]);
 const server = await createServer({
-  plugins: [waitForChecker],
-  server: { port, open: screen && !process.env["CI"] },
+  plugins: [buildingPlugin(background), watchPlugin(background, protocol)],
+  server: {
+    port,
+    open: hasScreen && !process.env["CI"] && `/${address}`,
+    // A file that the background build writes must not reload a page that is in use.
+    watch: { ignored: ["**/web/generated/**"] },
+  },
 });
 await server.listen();
 console.log("\nHappens-Before is running at");
 server.printUrls();
+if (protocol) console.log(`\n  ${protocol.name}: ${server.resolvedUrls?.local[0]}${address}`);
 server.bindCLIShortcuts({ print: true });
+if (!protocol) background.start();

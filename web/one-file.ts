@@ -4,9 +4,11 @@
 import * as texts from "#texts";
 import "./site/page.css";
 import { HappensBefore } from "./player/player.js";
+import { doWithoutSmallEngine } from "./engine/builds.js";
 import type { Opening } from "./engine/opening.js";
 import { unpackPlaces } from "./engine/places.js";
 
+if (document.querySelector("script[data-build=full_engine]")) doWithoutSmallEngine();
 customElements.define("happens-before", HappensBefore);
 
 const player = document.querySelector<HappensBefore>("happens-before");

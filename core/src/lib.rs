@@ -19,6 +19,27 @@
 //! To write a protocol of your own, start with the [`kit`] and the tutorial "Write a protocol"
 //! (`docs/tutorial.md`). The crate `happens-before-test` runs it under faults from `cargo test`.
 //!
+//! # Features
+//!
+//! By default, and also with `default-features = false` alone, every protocol is built. To compile
+//! only what you use, turn the default features off and `select` on:
+//!
+//! ```toml
+//! happens-before = { git = "GIT_URL", default-features = false, features = ["select", "raft"] }
+//! ```
+//!
+//! | Feature | Effect |
+//! |---|---|
+//! | `select` | Leaves out the protocols and the catalogue, except what the features below ask for |
+//! | `raft`, `paxos`, `primary-backup`, … | That protocol, by its name in scenarios, and any that it is built on |
+//! | `all-protocols` | Every protocol |
+//! | `catalogue` | The scenarios of the protocols that are built |
+//! | `whole` (default) | `all-protocols` and `catalogue` |
+//! | `serde` | `Serialize` for views and results, and `Deserialize` for recordings |
+//!
+//! Cargo joins the features of all crates in a build. So a library should name the protocols that it
+//! needs, and leave `select` to the application.
+//!
 //! # Vector clocks tell cause from concurrency
 //!
 //! ```

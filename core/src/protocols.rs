@@ -2,8 +2,6 @@
 
 pub use crate::world::Registered;
 pub use happens_before_protocols::common::{channel, epoch_log, files};
-#[doc(hidden)]
-pub use happens_before_protocols::engines;
 pub use happens_before_protocols::kit::{client, unit as errand};
 pub use happens_before_protocols::{
     DECLARATIONS, FOLDERS, Folder, PROFILES, PROTOCOLS, Profile, find, profile,

@@ -1,25 +1,29 @@
 // Builds the native command for this machine into bin/PLATFORM/, where the npm and Python packages
-// take it from. `node scripts/build/command.mjs [RUST_TARGET]` builds only that.
+// take it from. `node scripts/build/command.mjs [RUST_TARGET]` builds only that, fully
+// optimised, for a release.
 import { copyFileSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ROOT, run, runStages } from "../lib/stages.mjs";
-import { SETUP } from "../lib/setup.mjs";
+import { ROOT, run, runAsync, runStages } from "../lib/stages.mjs";
+import { TOOLCHAIN } from "../lib/setup.mjs";
 import { TARGET_DIR } from "./wasm-build.mjs";
 
 const NAME = process.platform === "win32" ? "happens-before.exe" : "happens-before";
+const FOLDER = join(ROOT, "bin", `${process.platform}-${process.arch}`);
+/** Where the built command is. */
+export const COMMAND = join(FOLDER, NAME);
 
-/** @param {string} [target] Another target for the same platform, such as a static one. */
-export function buildCommand(target) {
+/** @param {"quick" | "release"} profile
+ * @param {string} [target] Another target for the same platform, such as a static one. */
+export async function buildCommand(profile, target) {
   if (target) run("rustup", ["target", "add", target]);
-  const how = ["--locked", "--release", ...(target ? ["--target", target] : [])];
-  run("cargo", ["build", "--package", "happens-before-cli", ...how]);
-  const folder = join(ROOT, "bin", `${process.platform}-${process.arch}`);
-  mkdirSync(folder, { recursive: true });
-  copyFileSync(join(TARGET_DIR, target ?? "", "release", NAME), join(folder, NAME));
+  const how = ["--locked", "--profile", profile, ...(target ? ["--target", target] : [])];
+  await runAsync("cargo", ["build", "--package", "happens-before-cli", ...how]);
+  mkdirSync(FOLDER, { recursive: true });
+  copyFileSync(join(TARGET_DIR, target ?? "", profile, NAME), COMMAND);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const [toolchain] = SETUP;
-  await runStages([toolchain, { name: "command", run: () => buildCommand(process.argv[2]) }]);
+  const build = () => buildCommand("release", process.argv[2]);
+  await runStages([TOOLCHAIN, { name: "command", run: build }]);
 }

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { addressConstants } from "../lib/addresses.mjs";
+import { withoutMissingEngines } from "./missing-engines.mjs";
 import { texts } from "./texts.mjs";
 
 const WEB = fileURLToPath(new URL("../../web", import.meta.url));
@@ -38,8 +39,8 @@ export async function oneFilePage() {
     mode: "one-file",
     define: addressConstants(),
     logLevel: "error",
-    plugins: [engineInThePage(), texts()],
-    worker: { format: "es", plugins: () => [texts()] },
+    plugins: [withoutMissingEngines(), engineInThePage(), texts()],
+    worker: { format: "es", plugins: () => [withoutMissingEngines(), texts()] },
     build: {
       write: false,
       target: "es2022",

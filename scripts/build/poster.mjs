@@ -1,7 +1,8 @@
 // The picture that the page shows before the engine has loaded: the hero scenario at its first
 // caption, drawn by the same engine. The player opens the scenario at that instant.
 import { readFileSync } from "node:fs";
-import { CATALOGUE, HORIZON_US, loadEngine } from "../lib/engine.mjs";
+import { loadBuild } from "../lib/builds.mjs";
+import { HORIZON_US, readCatalogue } from "../lib/engine.mjs";
 
 const STYLE = new URL("../../web/generated/picture.css", import.meta.url);
 
@@ -10,15 +11,14 @@ const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
 
 /** What the page shows before the player runs, as HTML, and the instant in virtual µs. */
 export async function poster() {
-  const Engine = await loadEngine();
-  const hero = CATALOGUE.find((entry) => entry.hero);
+  const { Engine } = await loadBuild("happens_before");
+  const hero = readCatalogue().find((entry) => entry.hero);
   if (!hero) throw new Error("no scenario of the catalogue is the hero");
   const engine = new Engine(hero.text);
   engine.seek(engine.end() ?? HORIZON_US);
   /** @type {{ time: number, text: string, under: string }[]} */
   const spoken = engine.beats().spoken;
-  if (!spoken[0]) throw new Error("the hero scenario has no caption");
-  const { time: timeUs, text: caption, under } = spoken[0];
+  const { time: timeUs, text: caption, under } = spoken[0] ?? { time: 0, text: "", under: "" };
   engine.seek(timeUs);
   /** @type {{ label: string }[]} */
   const actions = engine.actions();

@@ -82,10 +82,8 @@ async function addCounters(bytes) {
   return module.emitBinary();
 }
 
-/** Builds the module, unless it is up to date. */
-export async function buildQuickJs() {
-  const mark = stamp([SOURCE, "scripts/build/quickjs.mjs", "node_modules/binaryen/package.json"]);
-  if (fresh(FOLDER, mark, [MODULE, VERSION])) return;
+const mark = stamp([SOURCE, "scripts/build/quickjs.mjs", "node_modules/binaryen/package.json"]);
+if (!fresh(FOLDER, mark, [MODULE, VERSION])) {
   const bytes = await addCounters(readFileSync(SOURCE));
   const { version } = JSON.parse(readFileSync("node_modules/quickjs-wasi/package.json", "utf8"));
   const hash = createHash("sha256").update(bytes).digest("hex").slice(0, 8);

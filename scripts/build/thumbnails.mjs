@@ -27,17 +27,21 @@ export function tellingInstant(engine) {
   return spoken[Math.floor((spoken.length - 1) / 2)]?.time ?? 0;
 }
 
+/** A scenario's still. @param {import("../lib/builds.mjs").Bindings["Engine"]} Engine
+ * @param {string} text */
+export function thumbnail(Engine, text) {
+  const style = readFileSync(STYLE, "utf8").replaceAll(THEMES, "") + CARD;
+  const engine = new Engine(text);
+  const instant = tellingInstant(engine);
+  engine.free();
+  const ring = Engine.poster(text, instant, "phone").split("</svg>", 1)[0] ?? "";
+  const svg = ring.replace("<svg ", '<svg xmlns="http://www.w3.org/2000/svg" ');
+  return `${svg.replace(">", `><style>${style}</style>`)}</svg>\n`;
+}
+
 /** Name and drawing of each scenario's still.
  * @returns {Promise<{ name: string, svg: string }[]>} */
 export async function thumbnails(scenarios = CATALOGUE) {
-  const { Engine, classFor } = await loadBuilds();
-  const style = readFileSync(STYLE, "utf8").replaceAll(THEMES, "") + CARD;
-  return scenarios.map(({ name, text }) => {
-    const engine = new Engine(text);
-    const instant = tellingInstant(engine);
-    engine.free();
-    const ring = classFor(text).poster(text, instant, "phone").split("</svg>", 1)[0] ?? "";
-    const svg = ring.replace("<svg ", '<svg xmlns="http://www.w3.org/2000/svg" ');
-    return { name, svg: `${svg.replace(">", `><style>${style}</style>`)}</svg>\n` };
-  });
+  const { classFor } = await loadBuilds();
+  return scenarios.map(({ name, text }) => ({ name, svg: thumbnail(classFor(text), text) }));
 }

@@ -1,119 +1,92 @@
 // Builds the WebAssembly modules into web/generated/: cargo, wasm-bindgen and one pass of
 // wasm-opt. A step is skipped when its input has not changed.
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
-import { loadBuilds } from "../lib/builds.mjs";
 import { ROOT, runAsync } from "../lib/stages.mjs";
-import { stamp } from "../lib/stamp.mjs";
-import { languageReference, protocolList } from "./playground.mjs";
+import { unlessFresh } from "../lib/stamp.mjs";
 
 /** @typedef {{ crate: string, name: string }} Module */
 
-/** The simulator, once for each share of the protocols. @type {Module[]} */
-export const ENGINES = [
-  { crate: "happens-before-wasm", name: "happens_before" },
-  { crate: "happens-before-wasm-second", name: "second_engine" },
-  { crate: "happens-before-wasm-third", name: "third_engine" },
-  { crate: "happens-before-wasm-nodes", name: "nodes_engine" },
-];
-/** The core's constants. Only the build uses it. @type {Module} */
-export const ASSETS = { crate: "happens-before-assets", name: "assets" };
+/** The small engine, with only the protocols that its build names. @type {Module} */
+export const FIRST = { crate: "happens-before-wasm-first", name: "happens_before" };
+/** The engine with every built-in protocol. @type {Module} */
+export const FULL = { crate: "happens-before-wasm", name: "full_engine" };
+/** The engine for users' own nodes. @type {Module} */
+export const NODES = { crate: "happens-before-wasm-nodes", name: "nodes_engine" };
 /** The history checker. @type {Module} */
 export const CHECKER = { crate: "happens-before-checker", name: "checker" };
 
 export const TARGET_DIR = resolve(ROOT, process.env["CARGO_TARGET_DIR"] ?? "target");
 export const WASM_TARGET = "wasm32-unknown-unknown";
-const OUT = "web/generated";
+export const OUT = "web/generated";
 /** The tool has its own folder, so that it does not wait for cargo's lock while the tests build. */
 const TOOL_DIR = join(TARGET_DIR, "xtask");
-const XTASK = join(TOOL_DIR, "debug/xtask");
+export const XTASK = join(TOOL_DIR, "debug/xtask");
 const WASM_OPT = "node_modules/binaryen/bin/wasm-opt";
 /** The pass of wasm-opt. rustc has optimised already, and higher levels take minutes. */
 const PASS = "-O1";
 
 /** Compiles the tool that runs wasm-bindgen. */
-export const buildTool = () =>
-  runAsync("cargo", ["build", "--quiet", "--package", "xtask", "--target-dir", TOOL_DIR]);
+export function buildTool() {
+  // The tests set these for their own builds, which must not make this one start again.
+  const settings = ["opt-level=0", "debug=false"].flatMap((it) => [
+    "--config",
+    `profile.dev.${it}`,
+  ]);
+  const where = ["--package", "xtask", "--target-dir", TOOL_DIR];
+  return runAsync("cargo", ["build", "--quiet", ...where, ...settings]);
+}
 
-/** @param {...Module} modules */
-export function compile(...modules) {
+/** @param {Module[]} modules @param {string[]} [protocols] For the small engine. */
+export function compile(modules, protocols = []) {
   // Panic messages name source files; they should not name the builder's home folder.
   const home = process.env["CARGO_HOME"] ?? join(homedir(), ".cargo");
   const flags = JSON.stringify([`--remap-path-prefix=${home}=cargo`]);
   const config = `target.${WASM_TARGET}.rustflags=${flags}`;
   const how = ["--target", WASM_TARGET, "--profile", "wasm", "--config", config];
   const packages = modules.flatMap(({ crate }) => ["--package", crate]);
-  return runAsync("cargo", ["build", ...packages, ...how]);
+  const features = protocols.flatMap((name) => ["--features", `happens-before/${name}`]);
+  return runAsync("cargo", ["build", ...packages, ...features, ...how]);
 }
+
+/** The module as the compiler left it. @param {Module} module */
+export const compiled = ({ crate }) =>
+  join(TARGET_DIR, WASM_TARGET, "wasm", `${crate.replaceAll("-", "_")}.wasm`);
+
+/** The module as the page loads it. @param {Module} module */
+export const shipped = ({ name }) => `${OUT}/${name}_bg.wasm`;
+
+/** @param {Module} module @param {string} step */
+const stampOf = ({ name }, step) => `${OUT}/.${name}.${step}.stamp`;
 
 /**
  * Runs a step unless it has been run for the same compiled module and the same recipe.
  * @param {Module} module @param {string} step @param {() => Promise<void>} body
  */
-async function once({ crate, name }, step, body) {
-  const file = `${OUT}/.${name}.${step}.stamp`;
-  const mark = stamp([compiled(crate), "scripts/build/wasm-build.mjs", "xtask/src/main.rs"]);
-  const isDone = existsSync(file) && readFileSync(file, "utf8") === mark;
-  if (isDone && existsSync(`${OUT}/${name}_bg.wasm`)) return;
-  rmSync(file, { force: true });
-  await body();
-  writeFileSync(file, mark);
+function once(module, step, body) {
+  if (!existsSync(shipped(module))) rmSync(stampOf(module, step), { force: true });
+  const inputs = [compiled(module), "scripts/build/wasm-build.mjs", "xtask/src/main.rs"];
+  return unlessFresh(stampOf(module, step), inputs, body);
 }
-
-/** @param {string} crate */
-const compiled = (crate) =>
-  join(TARGET_DIR, WASM_TARGET, "wasm", `${crate.replaceAll("-", "_")}.wasm`);
 
 /** Writes the module and its JavaScript and TypeScript bindings. @param {Module} module */
 export function bind(module) {
   mkdirSync(OUT, { recursive: true });
   return once(module, "bindgen", async () => {
-    rmSync(`${OUT}/.${module.name}.opt.stamp`, { force: true });
-    await runAsync(XTASK, ["bindgen", compiled(module.crate), module.name, OUT]);
+    rmSync(stampOf(module, "opt"), { force: true });
+    await runAsync(XTASK, ["bindgen", compiled(module), module.name, OUT]);
   });
 }
 
 /** @param {Module} module */
 export function optimize(module) {
-  return once(module, "opt", () => wasmOpt(`${OUT}/${module.name}_bg.wasm`));
+  return once(module, "opt", () => wasmOpt(shipped(module)));
 }
 
-/** Optimises a file in place. @param {string} file */
-export const wasmOpt = (file) =>
-  runAsync(process.execPath, [WASM_OPT, PASS, "--strip-debug", file, "--output", file]);
-
-/** Writes what the page needs of the core without the engine: the catalogue and its digests,
- * the drawings' symbols and style, the playground's lists, and the source of each protocol's handlers. */
-export async function writeAssets() {
-  /** @type {typeof import("../../web/generated/assets.js")} */
-  const engine = await import(new URL(`../../${OUT}/${ASSETS.name}.js`, import.meta.url).href);
-  engine.initSync({ module: readFileSync(`${OUT}/${ASSETS.name}_bg.wasm`) });
-  const { Engine, buildOf } = await loadBuilds();
-  /** @type {{ name: string, text: string, hero: boolean }[]} */
-  const entries = engine.catalogue();
-  /** @type {{ path: string, keywords: string }[]} */
-  const scenarios = engine.scenario_files();
-  const catalogue = entries.map((entry, place) => ({
-    ...entry,
-    keywords: scenarios[place]?.keywords ?? "",
-  }));
-  const files = {
-    catalogue,
-    "scenario-paths": Object.fromEntries(
-      entries.map(({ name }, place) => [name, scenarios[place]?.path]),
-    ),
-    hero: catalogue.find(({ hero }) => hero),
-    signs: engine.symbols(),
-    spacetime: engine.spacetime_measures(),
-    declarations: engine.declarations(),
-    protocols: protocolList(Engine, engine.declarations(), catalogue),
-    builds: buildOf,
-    language: languageReference(),
-  };
-  for (const [name, value] of Object.entries(files))
-    writeFileSync(`${OUT}/${name}.json`, JSON.stringify(value));
-  writeFileSync(`${OUT}/digests.txt`, engine.pinned_digests());
-  writeFileSync(`${OUT}/picture.css`, engine.picture_style());
-  await runAsync(XTASK, ["sources", `${OUT}/declarations.json`, `${OUT}/source`]);
+/** Optimises a file, which other steps can read meanwhile. @param {string} file */
+export async function wasmOpt(file) {
+  const result = `${file}.optimised`;
+  await runAsync(process.execPath, [WASM_OPT, PASS, "--strip-debug", file, "--output", result]);
+  renameSync(result, file);
 }

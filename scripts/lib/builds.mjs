@@ -1,32 +1,33 @@
-// All builds of the engine under Node, behind one class that picks by the scenario's protocol.
-import { readFileSync } from "node:fs";
+// The builds of the engine under Node, from web/generated/.
+import { readFileSync, statSync } from "node:fs";
+
+/** @typedef {typeof import("../../web/generated/happens_before.js")} Bindings */
 
 /** @param {string} name */
-async function load(name) {
-  const generated = (/** @type {string} */ end) =>
-    new URL(`../../web/generated/${name}${end}`, import.meta.url);
-  /** @type {typeof import("../../web/generated/happens_before.js")} */
-  const { initSync, Engine } = await import(generated(".js").href);
-  initSync({ module: readFileSync(generated("_bg.wasm")) });
-  return Engine;
+export const generated = (name) => new URL(`../../web/generated/${name}`, import.meta.url);
+
+/** Starts one build. A build that has changed since the last call is loaded again.
+ * @param {string} name @returns {Promise<Bindings>} */
+export async function loadBuild(name) {
+  const module = generated(`${name}_bg.wasm`);
+  /** @type {Bindings} */
+  const bindings = await import(`${generated(`${name}.js`).href}?${statSync(module).mtimeMs}`);
+  bindings.initSync({ module: readFileSync(module) });
+  return bindings;
 }
 
+/** The protocol that a scenario names. @param {string} text */
+export const protocolOf = (text) => /^\s*protocol\s+([\w-]+)/m.exec(text)?.[1] ?? "";
+
+/** All builds behind one class, which picks by the scenario's protocol as the page does. */
 export async function loadBuilds() {
-  const first = await load("happens_before");
-  const others = {
-    second_engine: await load("second_engine"),
-    third_engine: await load("third_engine"),
-    // It has no sandbox here, so it reads scenarios but runs no programs.
-    nodes_engine: await load("nodes_engine"),
-  };
-  const classes = new Map(Object.entries(others));
-  /** The build of each protocol that is not in the first. @type {Record<string, string>} */
-  const buildOf = {};
-  for (const [name, build] of classes)
-    for (const protocol of build.own_protocols()) buildOf[protocol] = name;
+  const { Engine: first } = await loadBuild("happens_before");
+  const { Engine: full } = await loadBuild("full_engine");
+  // It has no sandbox here, so it reads scenarios but runs no programs.
+  const { Engine: nodes } = await loadBuild("nodes_engine");
   /** @param {string} text */
   const classFor = (text) =>
-    classes.get(buildOf[/^\s*protocol\s+([\w-]+)/m.exec(text)?.[1] ?? ""] ?? "") ?? first;
-  const Engine = new Proxy(first, { construct: (_, [text]) => new (classFor(text))(text) });
-  return { Engine, classFor, buildOf };
+    [first, nodes].find((build) => build.own_protocols().includes(protocolOf(text))) ?? full;
+  const Engine = new Proxy(full, { construct: (_, [text]) => new (classFor(text))(text) });
+  return { Engine, classFor };
 }

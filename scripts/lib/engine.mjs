@@ -1,6 +1,6 @@
 // The engine under Node: the same wasm module that the page loads.
 import { readFileSync } from "node:fs";
-import { loadBuilds } from "./builds.mjs";
+import { generated, loadBuilds } from "./builds.mjs";
 
 /** How far a text without an end is played: virtual µs. */
 export const HORIZON_US = 10_000_000;
@@ -8,21 +8,23 @@ export const HORIZON_US = 10_000_000;
 const GO_ON = [1, 3];
 
 /** @param {string} name */
-const generated = (name) =>
-  readFileSync(new URL(`../../web/generated/${name}`, import.meta.url), "utf8");
+const read = (name) => readFileSync(generated(name), "utf8");
 
-/** The scenarios that come with the page.
- * @type {{ tab: string, name: string, title: string, about: string, keywords: string, text: string, hero: boolean }[]} */
-export const CATALOGUE = JSON.parse(generated("catalogue.json"));
+/** The scenarios that come with the page, as they were last generated.
+ * @returns {{ tab: string, name: string, title: string, about: string, keywords: string, text: string, hero: boolean }[]} */
+export const readCatalogue = () => JSON.parse(read("catalogue.json"));
+
+export const CATALOGUE = readCatalogue();
 
 /** Each scenario's file by its name, from the root of the repository. @type {Record<string, string>} */
-export const SCENARIO_PATHS = JSON.parse(generated("scenario-paths.json"));
+export const SCENARIO_PATHS = JSON.parse(read("scenario-paths.json"));
 
 /** The digest that is pinned in each scenario's file, by the scenario's name. */
 export const PINNED_DIGESTS = new Map(
-  [...generated("digests.txt").matchAll(/^([a-z0-9-]+) ([0-9a-f]{16})$/gm)].map(
-    ([, name, pinned]) => [name, pinned],
-  ),
+  [...read("digests.txt").matchAll(/^([a-z0-9-]+) ([0-9a-f]{16})$/gm)].map(([, name, pinned]) => [
+    name,
+    pinned,
+  ]),
 );
 
 /** Loads the module and gives its class Engine. */

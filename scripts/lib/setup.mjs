@@ -3,18 +3,7 @@
 // does nothing when all is there. Imports nothing but Node itself, for it runs before `npm ci`.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fresh, stamp } from "./stamp.mjs";
-import { Failure, output, run, runNode } from "./stages.mjs";
-import { buildQuickJs } from "../build/quickjs.mjs";
-import {
-  ASSETS,
-  bind,
-  buildTool,
-  CHECKER,
-  compile,
-  ENGINES,
-  optimize,
-  writeAssets,
-} from "../build/wasm-build.mjs";
+import { Failure, output, run } from "./stages.mjs";
 
 /** @typedef {import("./stages.mjs").Stage} Stage */
 
@@ -145,60 +134,14 @@ async function firefox() {
   console.log(`Firefox: ${found}`);
 }
 
-/** @type {[Stage, Stage]} */
-export const SETUP = [
-  { name: "Rust toolchain", run: rust },
-  { name: "npm packages", run: packages },
-];
+/** @type {Stage} */
+export const TOOLCHAIN = { name: "Rust toolchain", run: rust };
+
+/** @type {Stage} */
+export const PACKAGES = { name: "npm packages", run: packages };
 
 /** @type {Stage} */
 export const BROWSER_SETUP = { name: "Chromium", run: chromium };
 
 /** @type {Stage} */
 export const FIREFOX_SETUP = { name: "Firefox", run: firefox };
-
-/** What the first screen needs in web/generated/. @type {Stage[]} */
-export const ENGINE_STAGES = [
-  {
-    name: "engine",
-    run: async () => {
-      await Promise.all([compile(...ENGINES, ASSETS), buildTool()]);
-      await Promise.all([...ENGINES, ASSETS].map(bind));
-      await writeAssets();
-    },
-  },
-  { name: "fonts", run: () => runNode("scripts/build/fonts.mjs", []) },
-  { name: "JavaScript sandbox", run: buildQuickJs },
-];
-
-/** All of web/generated/, as it is shipped. @type {Stage[]} */
-export const GENERATE = [
-  ...ENGINE_STAGES,
-  {
-    name: "history checker and wasm-opt",
-    run: async () => {
-      const checker = compile(CHECKER)
-        .then(() => bind(CHECKER))
-        .then(() => optimize(CHECKER));
-      await Promise.all([...ENGINES.map(optimize), checker]);
-    },
-  },
-];
-
-/** The static site in dist/. @type {Stage} */
-export const SITE = {
-  name: "site",
-  run: () => runNode("node_modules/vite/bin/vite.js", ["build"]),
-};
-
-/** @type {Stage} */
-export const SIZE = { name: "size", run: () => runNode("scripts/build/size.mjs", []), check: true };
-
-/** The npm package in package/, from the site and whatever commands are in bin/. @type {Stage} */
-export const LIBRARY = {
-  name: "npm package",
-  run: () => {
-    runNode("scripts/build/library.mjs", []);
-    runNode("scripts/build/assemble.mjs", []);
-  },
-};

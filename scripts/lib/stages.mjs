@@ -18,7 +18,7 @@ export class Failure extends Error {}
 
 /**
  * Runs a command in the repository, its output going straight to the terminal.
- * @param {string} command @param {string[]} args @param {Record<string, string>} [env]
+ * @param {string} command @param {string[]} args @param {Record<string, string | undefined>} [env]
  */
 export function run(command, args, env = {}) {
   const { status, error, signal } = spawnSync(command, args, {
@@ -55,31 +55,53 @@ export function runAsync(command, args) {
 }
 
 /**
- * Starts a command that works beside the next stages, with what these leave of the processor. What
- * it gives waits for the end and shows what the command has said.
- * @param {string} command @param {string[]} args @returns {() => Promise<void>}
+ * Two stages: one starts the work, and the other waits for it. Stages between them run meanwhile.
+ * @param {string} name @param {() => Promise<void>} work @returns {[Stage, Stage]}
  */
-export function beside(command, args) {
+export function inBackground(name, work) {
+  /** @type {Promise<void> | undefined} */
+  let done;
+  const begin = () => {
+    done = work();
+    // The second stage reports a failure.
+    done.catch(() => {});
+  };
+  return [
+    { name: `${name} begins`, run: begin },
+    { name, run: () => done },
+  ];
+}
+
+/**
+ * Starts a script that works beside the next stages, with what these leave of the processor. The
+ * result waits for its end, shows what it has printed, and returns what it passed to `process.send`.
+ * @template Message
+ * @param {string[]} args @param {Record<string, string>} env
+ * @returns {() => Promise<Message | undefined>}
+ */
+export function beside(args, env) {
   const folder = mkdtempSync(join(tmpdir(), "happens-before-"));
   const said = join(folder, "said");
   const file = openSync(said, "w");
-  const child = spawn(command, args, { cwd: ROOT, stdio: ["ignore", file, file] });
+  const child = spawn(process.execPath, args, {
+    cwd: ROOT,
+    env: { ...process.env, ...env },
+    stdio: ["ignore", file, file, "ipc"],
+  });
   closeSync(file);
   if (child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
   const stop = () => void child.kill();
   process.once("exit", stop);
-  /** @type {Promise<number | null>} */
-  const ended = new Promise((resolve, reject) => {
-    child.once("error", reject).once("close", resolve);
-  });
-  // Whoever waits is told, and that may be later.
-  ended.catch(() => {});
+  /** @type {Message | undefined} */
+  let message;
+  child.once("message", (/** @type {Message} */ sent) => (message = sent));
+  const ended = new Promise((resolve) => child.once("error", resolve).once("close", resolve));
   return async () => {
-    const status = await ended;
+    await ended;
     process.off("exit", stop);
     process.stdout.write(readFileSync(said));
     rmSync(folder, { recursive: true });
-    if (status !== 0) throw new Failure(`${[command, ...args].join(" ")} failed (${status})`);
+    return message;
   };
 }
 
@@ -111,7 +133,7 @@ const seconds = (since) => `${((performance.now() - since) / 1000).toFixed(1)} s
  * What to say of an error: a failure explains itself, anything else is a fault of ours.
  * @param {unknown} error
  */
-function explain(error) {
+export function explain(error) {
   if (error instanceof Failure) return error.message;
   return error instanceof Error ? error.stack : String(error);
 }
@@ -146,5 +168,18 @@ export async function runStages(stages) {
     // Once more at the end, where a log that was cut still has it.
     console.error(`FAILED: ${failed.join("\nFAILED: ")}`);
     process.exit(1);
+  }
+}
+
+/**
+ * Reads a command line. If it is wrong, says why and ends the process.
+ * @template T @param {string} usage @param {() => T} read @returns {T}
+ */
+export function commandLine(usage, read) {
+  try {
+    return read();
+  } catch (error) {
+    console.error(`${error instanceof Error ? error.message : String(error)}\nUsage: ${usage}`);
+    return process.exit(1);
   }
 }

@@ -1,7 +1,7 @@
 // Tells whether generated files are still those of their inputs, by content: times of
 // modification lie after a checkout.
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 
 /**
  * A mark of the content of these files.
@@ -24,4 +24,16 @@ export function fresh(folder, mark, outputs) {
     readFileSync(file, "utf8") === mark &&
     outputs.every((output) => existsSync(output))
   );
+}
+
+/**
+ * Runs a step, unless the stamp in `file` says that it has been run for the same inputs.
+ * @param {string} file @param {string[]} inputs @param {() => Promise<void>} step
+ */
+export async function unlessFresh(file, inputs, step) {
+  const mark = stamp(inputs);
+  if (existsSync(file) && readFileSync(file, "utf8") === mark) return;
+  rmSync(file, { force: true });
+  await step();
+  writeFileSync(file, mark);
 }

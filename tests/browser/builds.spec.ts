@@ -1,19 +1,18 @@
 // The engine comes in several builds, and a scenario's `protocol` line decides which one is fetched.
+import { once } from "node:events";
+import { createServer } from "node:http";
 import { pathToFileURL } from "node:url";
-import { expect, test, type Page } from "@playwright/test";
-import { loadBuilds } from "../../scripts/lib/builds.mjs";
+import { expect, test, type Page, type Route } from "@playwright/test";
 import { CATALOGUE, digest } from "../../scripts/lib/engine.mjs";
 import { openPage, type Player } from "./player.js";
 import { digestOf, openHost, type Tag } from "./tag.js";
 
-const { buildOf } = await loadBuilds();
-const QUEUE_BUILD = new RegExp(`/${buildOf["queue"]}_bg[^/]*\\.wasm$`);
-const BULLY_BUILD = new RegExp(`/${buildOf["bully"]}_bg[^/]*\\.wasm$`);
+const FULL_BUILD = /\/full_engine_bg[^/]*\.wasm$/;
 const FIRST_BUILD = /\/happens_before_bg[^/]*\.wasm$/;
 
 const WORK_QUEUE = CATALOGUE.find(({ name }) => name === "work-queue")?.text ?? "";
 const QUEUE = "protocol queue\nnodes 2\nclient c1 every 300ms publish job\nend 1s\n";
-const BULLY = "protocol bully\nend 1s\n";
+const RAFT = "protocol raft\nend 1s\n";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
@@ -40,7 +39,7 @@ test("a build is fetched only for its protocols, and edits and undo cross builds
     await expect.poll(() => digestOf(page)).not.toBe("");
     await player(page).evaluate((element: Tag) => element.seek(1_000_000));
     await expect.poll(() => digestOf(page)).toBe(await digest(QUEUE));
-    expect(fetched.splice(0), controls).toEqual([expect.stringMatching(QUEUE_BUILD)]);
+    expect(fetched.splice(0), controls).toEqual([expect.stringMatching(FULL_BUILD)]);
     expect(complaints).toEqual([]);
   }
 
@@ -48,22 +47,22 @@ test("a build is fetched only for its protocols, and edits and undo cross builds
   await page.evaluate(() => (location.hash = "#work-queue"));
   await expectRunOf(page, WORK_QUEUE);
   await page.keyboard.press("t");
-  await page.getByRole("textbox", { name: "Scenario source" }).fill(BULLY);
-  await expectRunOf(page, BULLY);
+  await page.getByRole("textbox", { name: "Scenario source" }).fill(RAFT);
+  await expectRunOf(page, RAFT);
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Undo" }).click();
   await expectRunOf(page, WORK_QUEUE);
-  const builds = [FIRST_BUILD, QUEUE_BUILD, BULLY_BUILD];
+  const builds = [FIRST_BUILD, FULL_BUILD];
   expect(fetched).toEqual(builds.map((build) => expect.stringMatching(build)));
 });
 
 test("a failed download of another build can be tried again @long", async ({ page }) => {
   await openPage(page, "./");
-  await page.route(QUEUE_BUILD, (route) => route.abort());
+  await page.route(FULL_BUILD, (route) => route.abort());
   await page.evaluate(() => (location.hash = "#work-queue"));
   await expect(page.locator(".under")).toContainText("Could not download the engine");
   expect(await scenario(page)).toBe(WORK_QUEUE);
-  await page.unroute(QUEUE_BUILD);
+  await page.unroute(FULL_BUILD);
   await page.getByRole("button", { name: "Try again" }).click();
   await expectRunOf(page, WORK_QUEUE);
 });
@@ -80,5 +79,73 @@ test("one file holds the build that its scenario needs @long", async ({ page, br
   const alone = await context.newPage();
   await openPage(alone, pathToFileURL(path).href);
   await expectRunOf(alone, WORK_QUEUE);
+  // The full engine stands in for the small one.
+  await alone.keyboard.press("t");
+  await alone.getByRole("textbox", { name: "Scenario source" }).fill(RAFT);
+  await expectRunOf(alone, RAFT);
   await context.close();
+});
+
+test("a tag shows its picture, and its progress, while the engine arrives", async ({ page }) => {
+  // Only a real server can send half a file.
+  let module = Buffer.alloc(0);
+  let sendRest: (() => void) | undefined;
+  const server = createServer((_request, response) => {
+    const half = Math.ceil(module.length / 2);
+    response.writeHead(200, {
+      "content-type": "application/wasm",
+      "access-control-allow-origin": "*",
+    });
+    response.write(module.subarray(0, half));
+    sendRest = () => response.end(module.subarray(half));
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const address = server.address();
+  const url = `http://127.0.0.1:${typeof address === "object" ? address?.port : ""}/engine`;
+  await page.route(FULL_BUILD, async (route) => {
+    module = Buffer.from(await (await route.fetch()).body());
+    await route.continue({ url });
+  });
+
+  const picture =
+    '<img alt="The queue" width="300" height="200" src="data:image/svg+xml,<svg xmlns=%22http://www.w3.org/2000/svg%22/>">';
+  await openHost(page, `<happens-before>${picture}<pre>${QUEUE}</pre></happens-before>`);
+  const progress = page.getByRole("progressbar", { name: "Loading the engine" });
+  await expect(progress).toBeVisible();
+  await expect(progress).toHaveAttribute("value", "50");
+  await expect(page.getByRole("img", { name: "The queue" })).toBeVisible();
+  sendRest?.();
+  await expect.poll(() => digestOf(page)).not.toBe("");
+  await expect(progress).toHaveCount(0);
+  server.close();
+});
+
+test("the playground names the scenario that it waits for, and hides the last picture", async ({
+  page,
+}) => {
+  const held: Route[] = [];
+  await page.route(FULL_BUILD, (route) => void held.push(route));
+  await openPage(page, "./");
+  await page.evaluate(() => (location.hash = "#work-queue"));
+  await expect(page.getByRole("progressbar", { name: "Loading the engine" })).toBeVisible();
+  const title = CATALOGUE.find(({ name }) => name === "work-queue")?.title ?? "";
+  await expect(page.locator("h1 .title")).toHaveText(title);
+  await expect(page.locator(".ring")).toBeHidden();
+  await held[0]?.continue();
+  await expectRunOf(page, WORK_QUEUE);
+  await expect(page.locator(".ring")).toBeVisible();
+  await expect(page.getByRole("progressbar", { name: "Loading the engine" })).toHaveCount(0);
+});
+
+test("from the first screen, the editor completes and suggests every protocol", async ({
+  page,
+}) => {
+  await openPage(page, "./");
+  await page.keyboard.press("t");
+  const source = page.getByRole("textbox", { name: "Scenario source" });
+  await source.fill("protocol ");
+  await source.pressSequentially("gos");
+  await expect(page.getByRole("option", { name: /^gossip/ })).toBeVisible();
+  await source.fill("protocol paxso\n");
+  await expect(page.getByText(/Did you mean .?paxos/).first()).toBeVisible();
 });

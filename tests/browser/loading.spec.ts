@@ -9,6 +9,7 @@ interface Inside extends Player {
 }
 
 const ENGINE = /happens_before_bg.*\.wasm$/;
+const ANY_ENGINE = /_bg.*\.wasm$/;
 const HERO = CATALOGUE.find(({ hero }) => hero)?.text ?? "";
 
 const playerOf = (page: Page) => page.locator("happens-before");
@@ -40,7 +41,7 @@ test("the poster is shown, and commands wait in order, until the engine has load
   await expect(page.locator(".still-picture.wide")).toBeHidden();
 });
 
-test("the page fetches one engine once, also for another protocol and for workers", async ({
+test("the page fetches one engine once, also for another scenario and for workers", async ({
   page,
 }) => {
   const modules: string[] = [];
@@ -48,8 +49,8 @@ test("the page fetches one engine once, also for another protocol and for worker
     if (request.url().endsWith(".wasm")) modules.push(request.url());
   });
   await openPage(page);
-  await page.evaluate(() => (location.hash = "#echo-retry"));
-  await expect.poll(() => scenarioOf(page)).toContain("protocol echo");
+  await page.evaluate(() => (location.hash = "#forgotten-vote"));
+  await expect.poll(() => scenarioOf(page)).toContain("with bug forget-vote");
   const worker = page.waitForEvent("worker");
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("find a seed");
@@ -98,11 +99,11 @@ test("the view that was asked for last is shown, though another comes later @lon
 
 for (const retry of ["button", "address"])
   test(`a failed download of the engine is tried again by the ${retry} @long`, async ({ page }) => {
-    await page.route(ENGINE, (route) => route.abort());
+    await page.route(ANY_ENGINE, (route) => route.abort());
     await page.goto("./#echo-retry");
     await expect(page.getByText("The engine could not be downloaded")).toBeVisible();
     await expect.poll(() => scenarioOf(page)).toContain("protocol echo");
-    await page.unroute(ENGINE);
+    await page.unroute(ANY_ENGINE);
     if (retry === "button") await page.getByRole("button", { name: "Try again" }).click();
     else await page.evaluate(() => (location.hash = "#forgotten-vote"));
     await expect(page.getByRole("button", { name: /^n1, / })).toBeVisible();

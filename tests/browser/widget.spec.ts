@@ -494,7 +494,7 @@ test("what is written in the tag last is what it plays @long", async ({ page }) 
 
 test("a tag that has gone before its engine came does not play @long", async ({ page }) => {
   const held: Route[] = [];
-  await page.route(/happens_before_bg.*\.wasm$/, (route) => void held.push(route));
+  await page.route(/full_engine_bg.*\.wasm$/, (route) => void held.push(route));
   const echo = "protocol echo\nclient c1\nat 1ms c1 echo x\nend 100ms\n";
   const tags = ["minimal", "none", "full"].map(
     (controls) =>

@@ -5,7 +5,7 @@ import { ROOT, runStages } from "../../scripts/lib/stages.mjs";
 import { checkCargo, checkNpm, checkPip } from "./jobs.mjs";
 
 const url = pathToFileURL(ROOT).href.replace(/\/$/, "");
-const command = ["--locked", "--git", url, "happens-before-cli"];
+const command = ["--locked", "--profile", "quick", "--git", url, "happens-before-cli"];
 const wanted = process.argv.slice(2);
 
 await runStages(

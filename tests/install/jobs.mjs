@@ -21,16 +21,14 @@ const STALE_READ = `{:process 0 :type :invoke :f :write :value 1}
 `;
 
 /** A user's environment: nothing of `npm run` is in it. What is tested here is the way to an
- * install, so Rust is compiled without optimisation, into a folder that is kept between runs. */
+ * install, so the protocols are compiled without optimisation, into a folder that is kept between runs. */
 const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name))),
   CARGO_TARGET_DIR: join(TARGET_DIR, "installs"),
   CARGO_INCREMENTAL: "0",
   CARGO_PROFILE_DEV_DEBUG: "0",
   CARGO_PROFILE_DEV_OPT_LEVEL: "0",
-  CARGO_PROFILE_RELEASE_OPT_LEVEL: "0",
-  CARGO_PROFILE_RELEASE_LTO: "off",
-  CARGO_PROFILE_RELEASE_CODEGEN_UNITS: "16",
+  CARGO_PROFILE_QUICK_OPT_LEVEL: "0",
 };
 
 export const scratch = mkdtempSync(join(tmpdir(), "happens-before-installs-"));

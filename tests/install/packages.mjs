@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildCommand } from "../../scripts/build/command.mjs";
 import { CRATES, writeReleaseFiles } from "../../scripts/build/release-files.mjs";
-import { LIBRARY } from "../../scripts/lib/setup.mjs";
+import { LIBRARY } from "../../scripts/build/steps.mjs";
 import { ROOT, run, runStages } from "../../scripts/lib/stages.mjs";
 import { checkCargo, checkNpm, checkPip, scratch } from "./jobs.mjs";
 
@@ -28,12 +28,12 @@ function checkCrates() {
     "--config",
     `patch.crates-io.${crate}.path=${JSON.stringify(unpacked(crate))}`,
   ]);
-  const command = ["--path", unpacked("happens-before-cli")];
+  const command = ["--profile", "quick", "--path", unpacked("happens-before-cli")];
   checkCargo({ dependency: `"${version}"`, command, config });
 }
 
 await runStages([
-  { name: "command", run: () => buildCommand() },
+  { name: "command", run: () => buildCommand("quick") },
   LIBRARY,
   { name: "files of a release", run: () => writeReleaseFiles(files, version) },
   { name: "npm", run: () => checkNpm(fileEnding(".tgz")), check: true },

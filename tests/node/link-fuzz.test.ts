@@ -5,7 +5,7 @@ import { deflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { BadLink, packFragment, unpackFragment } from "../../web/player/export/share.js";
 
-const SEED = Number(process.env["FUZZ_SEED"] ?? 1);
+const SEED = Number(process.env["FUZZ_SEED"] ?? process.env["HAPPENS_BEFORE_FIRST_SEED"] ?? 1);
 const SECONDS = Number(process.env["FUZZ_SECONDS"] ?? 0);
 const QUICK_RUNS = 300;
 const LONGEST_TEXT = 400_000;

@@ -1,6 +1,6 @@
 // JavaScript nodes from the scenario's text to a verdict: the engine together with the sandbox.
 import { expect, test } from "vitest";
-import { BUILDS } from "../../web/engine/builds.js";
+import { exportsOf } from "../../web/engine/builds.js";
 import { starterFor } from "../../web/player/code/starters.js";
 import { Run } from "../../web/package/run.js";
 
@@ -99,7 +99,7 @@ test("a search finds a failing seed and shrinks its faults", async () => {
   const lines = "set workload broadcast\nchaos intensity=3 partition until 3s\nend 7s";
   const text = scenario(lines, broadcast("send"));
   await Run.from(text);
-  const explorer = new BUILDS.nodes_engine.Explorer(text);
+  const explorer = new (exportsOf("nodes_engine").Explorer)(text);
   expect(explorer.begin(explorer.search(1, 20))).toBe(true);
   while (!explorer.shrink(20)?.over);
   expect(explorer.text()).not.toContain("chaos");
@@ -110,7 +110,7 @@ test("a search finds a failing seed and shrinks its faults", async () => {
 test("a recording plays with its bodies and logs", async () => {
   const text = scenario("set workload broadcast\nat 1ms c1 broadcast 77", broadcast("send"));
   await Run.from(text);
-  const { Engine, Recording } = BUILDS.nodes_engine;
+  const { Engine, Recording } = exportsOf("nodes_engine");
   const run = new Engine(text);
   run.seek(100_000);
   const recording = new Recording(run.exported("recording"));
@@ -121,7 +121,8 @@ test("a recording plays with its bodies and logs", async () => {
 
 test("each workload's starter code is correct on one node, and only echo's on several", async () => {
   const first = await Run.from(starterFor("echo"));
-  const { unit } = new BUILDS.nodes_engine.Engine(first.text).declaration().parameters[0] ?? {};
+  const { unit } =
+    new (exportsOf("nodes_engine").Engine)(first.text).declaration().parameters[0] ?? {};
   const workloads = typeof unit === "object" ? unit.Choice : [];
   expect(workloads).toHaveLength(10);
   for (const workload of workloads) {

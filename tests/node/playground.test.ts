@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { passesTrial, starter } from "../../scripts/build/starters.mjs";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
-import { Engine, loadAllEngines, Refused } from "../../web/engine/engine.js";
+import { Engine, loadAllProtocols, loadEngine, Refused } from "../../web/engine/engine.js";
 import type { Declaration, ProtocolEntry } from "../../web/engine/interface.js";
 import { withoutRemovedNodes } from "../../web/player/playground/removed-nodes.js";
 import {
@@ -14,7 +14,7 @@ import {
 } from "../../web/player/playground/setting-lines.js";
 import { sample } from "../sample.js";
 
-await loadAllEngines();
+await Promise.all([loadEngine(), loadAllProtocols()]);
 
 const PROTOCOLS: ProtocolEntry[] = JSON.parse(readFileSync("web/generated/protocols.json", "utf8"));
 const FIVE = ["n1", "n2", "n3", "n4", "n5", "c1"];

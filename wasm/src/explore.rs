@@ -3,10 +3,9 @@
 
 use super::{diagnostics, micros};
 use crate::objects::object;
-use crate::protocols::KNOWN;
+use crate::protocols::{DECLARATIONS, KNOWN};
 use happens_before::explore::{Shrink, violates_with};
 use happens_before::scenario::{Scenario, parse, set_seed};
-use happens_before_maelstrom::DECLARATIONS;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// A scenario being explored.

@@ -57,11 +57,3 @@ pub fn set_sandbox(sandbox: Sandbox) {
 pub fn summary_of(engine: &Engine) -> JsValue {
     maelstrom::summary(engine.run.world()).map_or(JsValue::UNDEFINED, |summary| object(&summary))
 }
-
-/// The scenarios that a challenge such as `3d` tests a program with. They have no program yet.
-#[wasm_bindgen]
-#[must_use]
-pub fn challenge_scenarios(name: &str) -> Vec<String> {
-    let tests = maelstrom::Challenge::named(name).map_or(&[][..], |challenge| challenge.tests);
-    tests.iter().map(maelstrom::Options::scenario).collect()
-}

@@ -3,6 +3,7 @@
 use happens_before::declare::{Declaration, Order};
 use happens_before::run::{Beat, Outcome, Run, Verdict, former_check_name};
 use happens_before::scenario::check_words;
+#[cfg(feature = "nodes")]
 use happens_before_maelstrom::Blame;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -132,6 +133,7 @@ pub struct ViolationView {
     cause_time: Option<f64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     repair: Option<Repair>,
+    #[cfg(feature = "nodes")]
     #[serde(skip_serializing_if = "Option::is_none")]
     blame: Option<Blame>,
     expected: bool,
@@ -162,6 +164,7 @@ impl ViolationView {
             cause: cause.sentence,
             cause_time: cause.time_us.map(|time_us| time_us as f64),
             repair,
+            #[cfg(feature = "nodes")]
             blame: Blame::of(violation).filter(|_| declaration.has_guests()),
             expected,
         })

@@ -3,7 +3,7 @@
 use super::{Engine, diagnostics, micros, shape_of};
 use crate::cited;
 use crate::objects::object;
-use crate::protocols::{self, KNOWN};
+use crate::protocols::{self, DECLARATIONS, KNOWN};
 use happens_before::export::{self, Still, View, Wrong};
 use happens_before::faults::{self, FAULTS, Fault};
 use happens_before::picture::spacetime::{self, Window};
@@ -12,11 +12,10 @@ use happens_before::recorded::record;
 use happens_before::run::{Edit, PLAY_US, Run, compare, words_of};
 use happens_before::scenario::ast::ChaosKind;
 use happens_before::scenario::{
-    CHAOS, NEVER_DRAWN, completions, freeze_chaos, remove_line, set_chaos, set_seed, switch,
+    CHAOS, NEVER_DRAWN, completions, freeze_chaos, parse, remove_line, set_chaos, set_seed, switch,
 };
 use happens_before::stamps::StampKind;
 use happens_before::view::{MovedNode, StageView};
-use happens_before_maelstrom::DECLARATIONS;
 use js_sys::{Float64Array, Uint32Array};
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
@@ -254,14 +253,15 @@ impl Engine {
         self.run.without_bug(bug)
     }
 
-    /// The text under another protocol, and which of its lines are comments there and why:
+    /// A scenario under another protocol, and which of its lines are comments there and why:
     /// `{ text, aside: [{ line, why }] }`.
     ///
     /// # Errors
     /// What keeps it from running there.
-    pub fn switched(&self, protocol: &str) -> Result<JsValue, JsValue> {
-        let other = DECLARATIONS.iter().find(|other| other.name == protocol).ok_or(Vec::new());
-        let switched = other.and_then(|it| switch(self.run.text(), self.run.declaration(), it));
+    pub fn switched(text: &str, protocol: &str) -> Result<JsValue, JsValue> {
+        let find = |name: &str| DECLARATIONS.iter().find(|it| it.name == name).ok_or(Vec::new());
+        let switched = parse(text, DECLARATIONS)
+            .and_then(|scenario| switch(text, find(scenario.protocol())?, find(protocol)?));
         switched.map(|other| object(&other)).map_err(|wrong| diagnostics(&wrong))
     }
 

@@ -1,20 +1,11 @@
-// The engine comes in four builds, each with its share of the protocols. A scenario's `protocol` line
-// decides which one it needs.
+// The engine comes in three builds: a small one for the first screen, a full one, and one for users'
+// own nodes. A scenario's `protocol` line decides which one it needs.
 
-import buildOf from "../generated/builds.json";
+import list from "../generated/builds.json";
 import * as firstExports from "../generated/happens_before.js";
-import * as nodesExports from "../generated/nodes_engine.js";
-import * as secondExports from "../generated/second_engine.js";
-import * as thirdExports from "../generated/third_engine.js";
 import type { Engine, EngineClass, ExplorerClass, RecordingClass, Summary } from "./interface.js";
 
-export const BUILD_NAMES = [
-  "happens_before",
-  "second_engine",
-  "third_engine",
-  "nodes_engine",
-] as const;
-export type BuildName = (typeof BUILD_NAMES)[number];
+export type BuildName = "happens_before" | "full_engine" | "nodes_engine";
 
 /** What a build exports. Its classes can be used once it has been initialised. */
 export interface Build {
@@ -26,25 +17,50 @@ export interface Build {
   take_panic_message(): string | undefined;
 }
 
-export const BUILDS: Readonly<Record<BuildName, Build>> = {
-  happens_before: firstExports,
-  second_engine: secondExports,
-  third_engine: thirdExports,
-  nodes_engine: nodesExports,
-};
+/** The size of each build's module. A player that was built with only some protocols lacks builds. */
+export const BUILD_BYTES: Readonly<Partial<Record<BuildName, number>>> = list.bytes;
 
-/** Starts a build. The one for users' own nodes also gets its sandbox, which is downloaded now. */
-export async function startBuild(name: BuildName, module: WebAssembly.Module): Promise<void> {
-  await BUILDS[name].default({ module_or_path: module });
-  if (name !== "nodes_engine") return;
-  const { loadSandbox } = await import("./sandbox/index.js");
-  nodesExports.set_sandbox(await loadSandbox());
+let firstProtocols: readonly string[] | undefined = list.firstProtocols;
+let nodesExports: typeof import("../generated/nodes_engine.js") | undefined;
+const imported = new Map<BuildName, Build>([["happens_before", firstExports]]);
+
+/** The exports of a build that has been imported. */
+export function exportsOf(name: BuildName): Build {
+  const build = imported.get(name);
+  if (build === undefined) throw new Error(`${name} has not been loaded`);
+  return build;
 }
 
-/** The build for a scenario. The first one also reports a missing or unknown protocol. */
+/** Imports a build's bindings. Only those of the small one are part of the first screen. */
+export async function importBuild(name: BuildName): Promise<void> {
+  if (name === "full_engine") imported.set(name, await import("../generated/full_engine.js"));
+  if (name !== "nodes_engine") return;
+  nodesExports = await import("../generated/nodes_engine.js");
+  imported.set(name, nodesExports);
+}
+
+/** Starts a build. The one for users' own nodes also gets its sandbox, which is downloaded now. */
+export async function startBuild(name: BuildName, module: WebAssembly.Module): Promise<Build> {
+  await importBuild(name);
+  await exportsOf(name).default({ module_or_path: module });
+  if (name === "nodes_engine") {
+    const { loadSandbox } = await import("./sandbox/index.js");
+    nodesExports?.set_sandbox(await loadSandbox());
+  }
+  return exportsOf(name);
+}
+
+/** The build for a scenario. The full one also reports an unknown protocol, as it knows them all. */
 export function buildFor(text: string): BuildName {
-  const protocol = /^\s*protocol\s+([\w-]+)/m.exec(text)?.[1] ?? "";
-  return BUILD_NAMES.find((name) => name === Reflect.get(buildOf, protocol)) ?? "happens_before";
+  const protocol = /^\s*protocol\s+([\w-]+)/m.exec(text)?.[1];
+  const isInFirst = firstProtocols && (protocol === undefined || firstProtocols.includes(protocol));
+  const name = protocol === "maelstrom" ? "nodes_engine" : "full_engine";
+  return !isInFirst && name in BUILD_BYTES ? name : "happens_before";
+}
+
+/** For a page that holds only the full engine: it runs the small one's protocols too. */
+export function doWithoutSmallEngine(): void {
+  firstProtocols = undefined;
 }
 
 /** Whether a scenario's nodes run the user's own program. */
@@ -52,5 +68,7 @@ export const runsProgram = (text: string): boolean => buildFor(text) === "nodes_
 
 /** The figures of a test of the user's own nodes. Other runs have none. */
 export function summaryOf(engine: Engine): Summary | undefined {
-  return engine instanceof nodesExports.Engine ? nodesExports.summary_of(engine) : undefined;
+  return nodesExports && engine instanceof nodesExports.Engine
+    ? nodesExports.summary_of(engine)
+    : undefined;
 }

@@ -1,54 +1,55 @@
 // Loads the builds of the engine as scenarios need them, once for all players of a page.
 
 import * as texts from "#texts";
+import fullUrl from "../generated/full_engine_bg.wasm?url";
 import firstUrl from "../generated/happens_before_bg.wasm?url";
 import nodesUrl from "../generated/nodes_engine_bg.wasm?url";
-import secondUrl from "../generated/second_engine_bg.wasm?url";
-import thirdUrl from "../generated/third_engine_bg.wasm?url";
-import { BUILD_NAMES, buildFor, BUILDS, startBuild } from "./builds.js";
+import { BUILD_BYTES, buildFor, exportsOf, importBuild, startBuild } from "./builds.js";
 import type { BuildName } from "./builds.js";
+import { reportDownload } from "./downloads.js";
 import { reportPanicsOf } from "./guard.js";
-import type { Engine as Simulation, EngineClass, RecordingClass } from "./interface.js";
-import { compileModule, moduleWithoutNetwork } from "./wasm-module.js";
+import type { Engine as Simulation, EngineClass } from "./interface.js";
+import { compileModule } from "./wasm-module.js";
+import { whenBuilt } from "./when-built.js";
 
-export { summaryOf } from "./builds.js";
+export { buildFor, summaryOf } from "./builds.js";
+export { watchDownloads } from "./downloads.js";
 export { guarded, Refused, Stopped } from "./guard.js";
 
 export const WASM_URLS: Readonly<Record<BuildName, string>> = {
   happens_before: firstUrl,
-  second_engine: secondUrl,
-  third_engine: thirdUrl,
+  full_engine: fullUrl,
   nodes_engine: nodesUrl,
 };
+
+/** The builds that know the declarations of all protocols. */
+const ALL_KNOWING: readonly BuildName[] = ["full_engine", "nodes_engine"];
 
 const loading = new Map<BuildName, Promise<WebAssembly.Module>>();
 const loaded = new Set<BuildName>();
 
-/** Runs a scenario, once `loadEngine` has resolved for it. Static methods use any loaded build. */
-export const Engine: EngineClass = new Proxy(BUILDS.happens_before.Engine, {
-  construct: (_, [text]: [string]) => new BUILDS[buildFor(text)].Engine(text),
+/** Runs a scenario, once `loadEngine` has resolved for it. Static methods use the loaded build that
+ * knows the most protocols. */
+export const Engine: EngineClass = new Proxy(exportsOf("happens_before").Engine, {
+  construct: (_, [text]: [string]) => new (exportsOf(buildFor(text)).Engine)(text),
   get: (_, key): unknown => {
-    const name = key === "prototype" ? undefined : BUILD_NAMES.find((it) => loaded.has(it));
-    return Reflect.get(BUILDS[name ?? "happens_before"].Engine, key);
+    const name = key === "prototype" ? undefined : ALL_KNOWING.find((it) => loaded.has(it));
+    return Reflect.get(exportsOf(name ?? "happens_before").Engine, key);
   },
 });
-
-/** Replays a recorded run, once `loadEngine()` has resolved. */
-export const Recording: RecordingClass = BUILDS.happens_before.Recording;
 
 /** Fetches, compiles and starts the build for a scenario. Resolves to the compiled module, which
  * workers can share. After a failure the next call tries again. */
 export function loadEngine(text = ""): Promise<WebAssembly.Module> {
-  return load(buildFor(text));
+  return loadBuild(buildFor(text));
 }
 
-/** Loads the builds of all built-in protocols, for callers that cannot wait when a scenario changes
- * its protocol. */
-export async function loadAllEngines(): Promise<void> {
-  await Promise.all(BUILD_NAMES.filter((name) => name !== "nodes_engine").map(load));
+/** Loads the build that knows every protocol of this page. */
+export function loadAllProtocols(): Promise<WebAssembly.Module> {
+  return loadBuild("full_engine" in BUILD_BYTES ? "full_engine" : "happens_before");
 }
 
-function load(name: BuildName): Promise<WebAssembly.Module> {
+export function loadBuild(name: BuildName): Promise<WebAssembly.Module> {
   const module =
     loading.get(name) ??
     start(name).catch((error: unknown) => {
@@ -60,27 +61,18 @@ function load(name: BuildName): Promise<WebAssembly.Module> {
 }
 
 async function start(name: BuildName): Promise<WebAssembly.Module> {
-  const module = await compileModule(WASM_URLS[name]);
-  await startBuild(name, module);
-  started(name);
-  return module;
-}
-
-function started(name: BuildName): void {
-  loaded.add(name);
-  reportPanicsOf(BUILDS[name]);
-}
-
-/** Starts the build for a scenario from its file without waiting. Works only under Node. */
-export function loadEngineSync(text: string): EngineClass {
-  const name = buildFor(text);
-  if (!loaded.has(name)) {
-    const module = moduleWithoutNetwork(WASM_URLS[name]);
-    if (module === undefined) throw new Error(texts.pluginsNeedNode);
-    BUILDS[name].initSync({ module });
-    started(name);
+  if (name !== "happens_before") await whenBuilt();
+  const download = reportDownload(name, BUILD_BYTES[name] ?? 0);
+  try {
+    // `startBuild` imports the bindings too, and fails if they cannot be had.
+    importBuild(name).catch(() => undefined);
+    const module = await compileModule(WASM_URLS[name], download.received);
+    reportPanicsOf(await startBuild(name, module));
+    loaded.add(name);
+    return module;
+  } finally {
+    download.end();
   }
-  return BUILDS[name].Engine;
 }
 
 /** Whether the build for a scenario can be used. */
@@ -98,10 +90,11 @@ export function isAnyEngineLoaded(): boolean {
 export function edited(
   run: Simulation,
   text: string,
-  create = (scenario: string): Simulation => new Engine(scenario),
+  create: (scenario: string) => Simulation,
+  buildOf: (scenario: string) => BuildName = buildFor,
 ): Simulation {
-  const name = buildFor(text);
-  if (name === buildFor(run.text())) {
+  const name = buildOf(text);
+  if (name === buildOf(run.text())) {
     run.edit(text);
     return run;
   }

@@ -103,8 +103,6 @@ export interface Engine extends Watching {
   menu(node: string): Choice[];
   link_menu(a: string, b: string): Choice[];
   message_menu(id: number): Choice[];
-  /** The text under another protocol; throws `Diagnostic[]` where it cannot run. */
-  switched(protocol: string): Switched;
   /** What the run has cost up to the cursor; reads all events. */
   counts(): Counts;
   /** The parameters that can change during the run, with their values at the cursor. */
@@ -257,6 +255,8 @@ export interface EngineClass {
   random_seed(most: number): number;
   /** Names of all protocols. */
   protocols(): string[];
+  /** A scenario under another protocol; throws `Diagnostic[]` where it cannot run. */
+  switched(text: string, protocol: string): Switched;
   /** A scenario with another program for its nodes. */
   with_program(text: string, source: string): string;
   /** A scenario as HTML for a page: the tag, a picture of an instant, its words, a link and the

@@ -3,7 +3,8 @@
 
 import * as texts from "#texts";
 import type { Diagnostic, Engine, Watching } from "./interface.js";
-import { guarded, loadEngine, Recording, Refused } from "./engine.js";
+import { buildFor, exportsOf } from "./builds.js";
+import { guarded, loadEngine, Refused } from "./engine.js";
 
 function refuse(): never {
   const wrong: Diagnostic = {
@@ -37,7 +38,6 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   link_menu: () => [],
   message_menu: () => [],
   network_menu: () => [],
-  switched: refuse,
   counts: refuse,
   live_parameters: () => [],
   measurements: () => undefined,
@@ -71,6 +71,7 @@ const LONGEST_BYTES = 256 * 1024 * 1024;
 export async function readRecording(file: File): Promise<Engine> {
   if (file.size > LONGEST_BYTES) throw new Error(texts.fileTooLarge(file.name));
   const [content] = await Promise.all([file.text(), loadEngine()]);
+  const { Recording } = exportsOf(buildFor(""));
   try {
     return Object.assign(
       guarded(() => new Recording(content)),

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from "vitest";
-import { BUILDS } from "./builds.js";
+import { exportsOf } from "./builds.js";
 import { reportPanicsOf } from "./guard.js";
 import type { Diagnostic } from "./interface.js";
 
@@ -16,7 +16,7 @@ const state = vi.hoisted(() => ({
 // An engine that knows its text and its time, and fails when the test says so.
 vi.mock("../generated/happens_before.js", () => exported());
 // Loading a real build does this.
-reportPanicsOf(BUILDS.happens_before);
+reportPanicsOf(exportsOf("happens_before"));
 
 function exported() {
   class Engine {

@@ -7,8 +7,11 @@ const WASM_TYPE = "application/wasm";
 /** The module could not be downloaded; trying again may help. */
 export class NotFetched extends Error {}
 
-/** Compiles the module while it downloads. */
-export async function compileModule(url: string): Promise<WebAssembly.Module> {
+/** Compiles the module while it downloads, and reports how many of its bytes have arrived. */
+export async function compileModule(
+  url: string,
+  received?: (bytes: number) => void,
+): Promise<WebAssembly.Module> {
   if (typeof WebAssembly !== "object") throw new Error(texts.noWebAssembly);
   const local = moduleWithoutNetwork(url);
   if (local) {
@@ -19,6 +22,8 @@ export async function compileModule(url: string): Promise<WebAssembly.Module> {
   try {
     const response = await fetch(url, { credentials: "same-origin" });
     if (!response.ok) throw new NotFetched(texts.engineNotFetched(response.status));
+    // A broken download is reported below.
+    if (received) countBytes(response.clone(), received).catch(() => undefined);
     // Streaming compilation insists on the right type, which not every static server sends.
     if (response.headers.get("content-type") === WASM_TYPE)
       return await WebAssembly.compileStreaming(response);
@@ -26,6 +31,16 @@ export async function compileModule(url: string): Promise<WebAssembly.Module> {
   } catch (error: unknown) {
     // This is how a broken connection is reported, before or during the download.
     throw error instanceof TypeError ? new NotFetched(error.message, { cause: error }) : error;
+  }
+}
+
+async function countBytes({ body }: Response, received: (bytes: number) => void): Promise<void> {
+  const reader = body?.getReader();
+  for (let bytes = 0; ;) {
+    const chunk = await reader?.read();
+    if (chunk?.value === undefined) return;
+    bytes += chunk.value.length;
+    received(bytes);
   }
 }
 

@@ -14,6 +14,7 @@ import type {
   Unreadable,
 } from "./interface.js";
 import { compileModule } from "../engine/wasm-module.js";
+import { whenBuilt } from "../engine/when-built.js";
 import { Job } from "./job.js";
 import type { Answer, Request } from "./job.js";
 import { Rows } from "./rows.js";
@@ -158,6 +159,7 @@ export class Check {
 }
 
 async function hire(): Promise<Hand> {
+  await whenBuilt();
   const { checker, init, wasmUrl } = await import("./module.js");
   const module = await compileModule(wasmUrl);
   try {

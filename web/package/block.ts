@@ -3,7 +3,8 @@
 // Node, while a site is built.
 
 import * as texts from "#texts";
-import { guarded, loadEngineSync, Refused } from "../engine/engine.js";
+import { guarded, Refused } from "../engine/guard.js";
+import { loadEngineSync } from "./sync-engine.js";
 
 /** The name of a block of ours. */
 const NAME = "happens-before";

@@ -137,11 +137,11 @@ export class Run {
    * scenario is invalid. */
   static async from(text: string): Promise<Run> {
     checkText("text", text);
-    const engine = await import("../engine/engine.js");
-    await Promise.all([engine.loadAllEngines(), engine.loadEngine(text)]);
-    Run.#edited = engine.edited;
+    const engine = await import("./run-engine.js");
+    await engine.load(text);
+    Run.#edited = engine.edit;
     Run.#summaryOf = engine.summaryOf;
-    return new Run(asked(() => new engine.Engine(text)));
+    return new Run(asked(() => engine.create(text)));
   }
 
   /** The scenario, including the lines that `act` has added. */

@@ -1,21 +1,19 @@
-// Loads the engine for one player, and renders what the player shows until it has one.
+// Loads the engine for one player, and renders what the player shows while an engine is loading.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { LitElement, TemplateResult } from "lit";
-import { loadEngine } from "../engine/engine.js";
+import { buildFor, loadEngine, watchDownloads } from "../engine/engine.js";
+import type { Downloads } from "../engine/downloads.js";
 import { NotFetched } from "../engine/wasm-module.js";
 
-/** After this long the player says that the engine is still loading. */
-const SLOW_LOAD_MS = 1500;
-
-type LoaderHost = LitElement & { readonly scenario: string };
+type LoaderHost = LitElement & { readonly scenario: string; readonly lab: boolean };
 
 export class EngineLoader {
   readonly #host: LoaderHost;
   readonly #onLoaded: () => void;
   #isLoading = false;
-  #isSlow = false;
+  #downloads: Downloads = new Map();
   #hasEngine = false;
   /** Why there is no engine; empty unless the last attempt failed. */
   #failure = "";
@@ -26,15 +24,21 @@ export class EngineLoader {
   constructor(host: LoaderHost, onLoaded: () => void) {
     this.#host = host;
     this.#onLoaded = onLoaded;
+    let stop: (() => void) | undefined;
+    host.addController({
+      hostConnected: () => {
+        stop = watchDownloads((downloads) => {
+          this.#downloads = downloads;
+          host.requestUpdate();
+        });
+      },
+      hostDisconnected: () => stop?.(),
+    });
   }
 
   async load(): Promise<void> {
     if (this.#isLoading) return;
     this.#isLoading = true;
-    const slow = window.setTimeout(() => {
-      this.#isSlow = true;
-      this.#host.requestUpdate();
-    }, SLOW_LOAD_MS);
     try {
       await loadEngine(this.#host.scenario);
       this.#hasEngine = true;
@@ -45,8 +49,6 @@ export class EngineLoader {
       this.#mayRetry = error instanceof NotFetched;
       this.#failure = this.#mayRetry ? texts.engineUnavailable : texts.stillOnly;
     }
-    window.clearTimeout(slow);
-    this.#isSlow = false;
     this.#isLoading = false;
     this.#host.requestUpdate();
     if (this.#failure !== "") return;
@@ -70,7 +72,16 @@ export class EngineLoader {
     }
     // The page's poster stays until there is an engine to draw the run.
     if (this.#hasEngine || !this.#host.querySelector(":scope > .still")) return undefined;
-    const note = html`<div class="loading" role="status">${texts.loadingTheEngine}</div>`;
-    return html`<slot></slot>${this.#isSlow ? note : nothing}`;
+    return html`<slot></slot>`;
+  }
+
+  /** The progress of the engine that the scenario waits for. The playground shows that of any. */
+  progress(): TemplateResult | typeof nothing {
+    const { scenario, lab } = this.#host;
+    const [download] = [...this.#downloads].filter(([name]) => lab || name === buildFor(scenario));
+    if (download === undefined) return nothing;
+    return html`<label class="loading">
+      ${texts.loadingTheEngine} <progress max="100" value=${download[1] ?? nothing}></progress>
+    </label>`;
   }
 }

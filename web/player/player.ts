@@ -2,7 +2,7 @@
 // done in `engine-loader.ts`, `opener.ts`, `render-loop.ts`, `template.ts` and the folders below.
 
 import * as texts from "#texts";
-import { LitElement } from "lit";
+import { html, LitElement } from "lit";
 import type { PropertyValues, TemplateResult } from "lit";
 import type { Clock } from "../engine/clock.js";
 import type { CheckView, Engine } from "../engine/interface.js";
@@ -335,16 +335,17 @@ export class HappensBefore extends LitElement implements Host {
   }
 
   protected override render(): TemplateResult {
-    return (
+    const content =
       this.#loader.placeholder() ??
       playerTemplate(this, this.#parts, {
+        scenario: this.scenario,
         failure: this.#opener.failure,
         retry: () => this.#opener.open(this.scenario, this.controller.opening),
         suggestions: this.#opener.suggestions,
         fromHere: this.#fromHere,
         guess: (answer) => this.#guess(answer),
-      })
-    );
+      });
+    return html`${content}${this.#loader.progress()}`;
   }
 
   #engineLoaded(): void {

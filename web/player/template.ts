@@ -3,6 +3,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
+import { isEngineLoaded } from "../engine/engine.js";
 import type { CatalogueEntry } from "../engine/interface.js";
 import * as icons from "../shared/icons.js";
 import type { Fork } from "./compare/fork.js";
@@ -29,6 +30,8 @@ export interface TemplateHost extends DockHost {
 
 /** The state that the element keeps to itself. */
 export interface TemplateState {
+  /** The scenario that is open, or waits for its engine. */
+  readonly scenario: string;
   /** Why the engine failed before there was a session; empty if it did not. */
   readonly failure: string;
   /** Opens the scenario again after that failure. */
@@ -50,9 +53,9 @@ export function playerTemplate(
   const classes = ["frame", host.phone && "phone", host.panelOpen && "panel-open", isWon && "won"];
   const stage = stageState(host, parts, state);
   return html`<div class=${classes.filter(Boolean).join(" ")} tabindex="-1" lang=${texts.language}>
-    ${host.guide?.outline?.() ?? nothing} ${host.lab ? headerTemplate(host) : nothing}
-    ${stageTemplate(host, stage)} ${host.fork.template()}
-    ${host.lab || host.panel ? panelTemplate(host, parts) : nothing}
+    ${host.guide?.outline?.() ?? nothing}
+    ${host.lab ? headerTemplate(host, state.scenario) : nothing} ${stageTemplate(host, stage)}
+    ${host.fork.template()} ${host.lab || host.panel ? panelTemplate(host, parts) : nothing}
     ${dockTemplate(host, parts.surface?.timeline.spanUs ?? 0, host.tools?.flags.template() ?? nothing)}
     ${parts.toast.template(host)}
     <div class="announcer unseen" aria-live="polite"></div>
@@ -75,6 +78,7 @@ function stageState(host: TemplateHost, parts: Parts, state: TemplateState): Sta
     caption: empty ? texts.nothingToRunYet : headline,
     under: stopped === "" ? (asked?.question ?? under) : stopped,
     question: asked && questionTemplate(asked, state.guess),
+    awaitsEngine: !session && stopped === "" && !isEngineLoaded(state.scenario),
     violated: violated && stopped === "",
     won: parts.goals.isWon,
     finish: finishTemplate(host, parts.goals),

@@ -20,6 +20,8 @@ customElements.define("happens-before", HappensBefore);
 
 const player = document.querySelector<HappensBefore>("happens-before");
 if (player) openLab(player);
+if (import.meta.env.MODE === "development")
+  void import("../dev/building.js").then(({ follow }) => follow());
 
 function openLab(lab: HappensBefore): void {
   const browserHistory = new BrowserHistory(lab);

@@ -1,9 +1,10 @@
 // What the site reads from a scenario's text without the engine.
 
+import { titleIn } from "../shared/scenario-title.js";
 import * as texts from "../texts/site.js";
 
 export function titleOf(scenario: string): string {
-  return /^\s*scenario\s+"([^"]*)"/m.exec(scenario)?.[1] ?? texts.untitledScenario;
+  return titleIn(scenario) ?? texts.untitledScenario;
 }
 
 /** The protocol and its bugs, such as "raft with bug forget-vote". */

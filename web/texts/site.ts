@@ -38,3 +38,11 @@ export const playlistIsFull = (most: number) =>
 export const pageNotLoaded = "This page could not be loaded. Check your connection.";
 export const loadAgain = "Try again";
 export const noSuchLesson = (name: string) => `The course has no lesson called “${name}”.`;
+
+// Under `npm start`, while the first screen is served and the rest is not built yet.
+export const stillBuilding =
+  "Still building the other protocols, JavaScript nodes and the history checker. They will work here without a reload.";
+export const waitingForBuild =
+  "This needs the other protocols, JavaScript nodes or the history checker, which are still being built. It will open when they are ready.";
+export const buildFailed =
+  "The other protocols, JavaScript nodes and the history checker could not be built. The terminal that runs npm start says why.";

@@ -7,6 +7,7 @@ import * as texts from "#texts";
 import type { CheckView } from "../engine/interface.js";
 import type { Controller } from "../player/controller.js";
 import type { Told } from "../engine/events.js";
+import { LOADING_STYLE, loadWithProgress } from "./loading.js";
 import type { Player, Tag } from "./player.js";
 import { BadTag, readSettings, withSeed } from "./settings.js";
 import type { Controls, Settings } from "./settings.js";
@@ -19,7 +20,8 @@ const NEAR = "200px";
 const STYLE = `:host{display:block}:host([hidden]){display:none}
 .box{height:calc(var(--hb-height) + var(--hb-extra-height,0px))}.box:has(.note,.refusal){height:auto}.box:has(>slot){overflow:auto}
 .note{margin:0 0 8px;padding:8px 12px;border:1px solid;border-radius:8px;font:14px/20px var(--hb-font,system-ui,sans-serif);overflow-wrap:anywhere}
-.note button{min-height:24px;font:inherit}`;
+.note button{min-height:24px;font:inherit}
+${LOADING_STYLE}`;
 
 /** What the events of the tag carry. */
 export type HappensBeforeEventMap = { [K in keyof Told]: CustomEvent<Told[K]> };
@@ -339,7 +341,7 @@ export class HappensBefore extends Base {
   async #load(controls: Controls, turn: number): Promise<void> {
     try {
       const [text, make] = await Promise.all([
-        this.#readText().then(withEngine),
+        this.#readText().then((read) => loadWithProgress(read, this.#box)),
         playerFor(controls),
       ]);
       if (turn !== this.#turn) return;
@@ -443,12 +445,6 @@ function tell<K extends keyof Told>(tag: HTMLElement, name: K, detail: Told[K]):
 async function playerFor(controls: Controls): Promise<(tag: Tag) => Player> {
   if (controls === "full") return (await import("./full.js")).makeFull;
   return (await import("./small.js")).makeSmall;
-}
-
-/** Returns the scenario once the engine for it has loaded. */
-async function withEngine(text: string): Promise<string> {
-  await (await import("../engine/engine.js")).loadEngine(text);
-  return text;
 }
 
 declare global {

@@ -1,13 +1,18 @@
-//! The steps of the page's build that need Rust libraries; `scripts/build/wasm-build.mjs` calls them.
+//! The steps of the page's build that need Rust libraries; the scripts in `scripts/build/` call them.
 //! wasm-bindgen is used as a library, so `Cargo.lock` pins its version and nobody has to install it.
 
+mod catalogue;
 mod sources;
 
 use std::path::Path;
 use std::process::ExitCode;
 use wasm_bindgen_cli_support::Bindgen;
 
-const USAGE: &str = "usage: xtask bindgen MODULE NAME FOLDER | xtask sources DECLARATIONS FOLDER";
+const USAGE: &str = "usage: xtask bindgen MODULE NAME FOLDER | xtask sources DECLARATIONS FOLDER | \
+                     xtask catalogue";
+
+/// The folder of all protocols, from the root of the repository.
+const PROTOCOLS: &str = "core/crates/protocols/src";
 
 /// Writes `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm`.
 fn bindgen(module: &Path, name: &str, folder: &Path) -> Result<(), String> {
@@ -26,6 +31,7 @@ fn main() -> ExitCode {
         ["sources", declarations, folder] => {
             sources::write(Path::new(declarations), Path::new(folder))
         }
+        ["catalogue"] => catalogue::print().map_err(|error| error.to_string()),
         _ => Err(USAGE.into()),
     };
     match done {

@@ -27,7 +27,8 @@ const NODES_MOST: u16 = 100;
 
 /// The chaotic run of this seed: every text of the catalogue in turn, every intensity in turn.
 pub fn chaos_scenario(seed: u64, bugs: &[String]) -> Scenario {
-    let many = CATALOGUE.len() as u64;
+    // The features may leave the catalogue empty.
+    let many = CATALOGUE.len().max(1) as u64;
     let mut dice = Rng::new(seed, Purpose::Generate, 100);
     // A town of a thousand takes as long as all others together: the next one instead.
     let from = (seed % many) as usize;

@@ -33,6 +33,18 @@ pub fn world_among(text: &str, known: &[Registered]) -> Result<World, Vec<Diagno
     Ok(world_of(&scenario, protocol))
 }
 
+/// Explains an unknown protocol in a build whose features select only some.
+pub(super) fn mention_selection(mut errors: Vec<Diagnostic>) -> Vec<Diagnostic> {
+    if happens_before_protocols::IS_SELECTION {
+        for error in errors.iter_mut().filter(|it| it.message.starts_with("unknown protocol")) {
+            error.hint = "This build has only the protocols that it selects. Check the name, and \
+                          turn on the feature of that name in `happens-before`."
+                .into();
+        }
+    }
+    errors
+}
+
 /// The world of a checked text, its nodes booted.
 pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
     let names = names_of(scenario, protocol.declaration);

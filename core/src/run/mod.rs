@@ -148,7 +148,7 @@ impl Run {
     /// # Errors
     /// Everything that is wrong with the text.
     pub fn new(text: &str) -> Result<Run, Vec<Diagnostic>> {
-        Run::among(text, PROTOCOLS)
+        Run::among(text, PROTOCOLS).map_err(build::mention_selection)
     }
 
     /// A run of a text that names one of these protocols, of this crate or of any other.

@@ -5,7 +5,13 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import { Engine as Simulator, guarded, loadEngine, Refused } from "../../engine/engine.js";
+import {
+  Engine as Simulator,
+  guarded,
+  loadAllProtocols,
+  loadEngine,
+  Refused,
+} from "../../engine/engine.js";
 import { clockText } from "../../shared/format.js";
 import type { Host, Other } from "../host.js";
 import type { CheckView, Counts, Measurements, Switched } from "../../engine/interface.js";
@@ -81,9 +87,11 @@ export class Protocols {
       return host.requestUpdate();
     }
     const used = await this.#add(host, session.text, undefined);
-    for (const { name } of comparable(own, PROTOCOLS, used)) {
+    const hasOthers = await loadAllProtocols().then(Boolean, () => false);
+    if (!hasOthers) host.say(texts.protocolNotFetched);
+    for (const { name } of hasOthers ? comparable(own, PROTOCOLS, used) : []) {
       if (this.#stopped) return;
-      const switched = trySwitch(() => session.read((engine) => engine.switched(name)));
+      const switched = trySwitch(() => guarded(() => Simulator.switched(session.text, name)));
       if (switched) await this.#add(host, switched.text, switched);
     }
     this.#over = true;

@@ -6,12 +6,13 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Entry, Host } from "../host.js";
 import * as icons from "../../shared/icons.js";
+import { titleIn } from "../../shared/scenario-title.js";
 import { newScenarioButton } from "../playground/buttons.js";
 import { otherView, viewSwitch } from "../views.js";
 
-export function headerTemplate(host: Host): TemplateResult {
+export function headerTemplate(host: Host, scenario: string): TemplateResult {
   const description = host.view?.description;
-  const title = description?.title ?? "";
+  const title = description?.title ?? titleIn(scenario) ?? "";
   const recorded = host.session?.recorded ?? false;
   return html`<header class="head">
     ${

@@ -24,6 +24,7 @@ import { SideList, sidesOf } from "../input/partition.js";
 import { isClient, requestEntriesOf } from "../playground/operations.js";
 import { messageName } from "../../shared/quantities.js";
 import { SelfTest } from "./self-test.js";
+import { whenBuilt } from "../../engine/when-built.js";
 import type { Protocols } from "../compare/protocols.js";
 import type { ExportDialog } from "../export/export-dialog.js";
 
@@ -41,7 +42,10 @@ const CHANGING: readonly DialogKind[] = [
 const EXPLAINING: readonly DialogKind[] = ["event", "why-not", "inspect"];
 /** Dialogs whose code is fetched when they are first opened, and that keep no state once closed. */
 const FETCHED: Partial<Record<DialogKind, (host: Host, subject: string) => Promise<DialogBody>>> = {
-  new: async (host) => new (await import("../playground/new-scenario.js")).NewScenario(host),
+  new: async (host) => {
+    await whenBuilt();
+    return new (await import("../playground/new-scenario.js")).NewScenario(host);
+  },
   settings: async (host) => new (await import("../playground/settings.js")).Settings(host),
   parameters: async (host) => new (await import("../load/controls.js")).Controls(host),
   traces: async (host) => new (await import("../load/traces.js")).Traces(host),
@@ -203,6 +207,7 @@ export class Overlays implements OverlayDoor {
   }
 
   async #playOthers(): Promise<void> {
+    await whenBuilt();
     const { Protocols } = await import("../compare/protocols.js");
     const protocols = new Protocols();
     this.#protocols = protocols;

@@ -13,30 +13,31 @@ const WORDS = {
 };
 
 /** What is offered at the end of a text. */
-function offered(doc: string, explicit: boolean, found: Completions | undefined = WORDS) {
+async function offered(doc: string, explicit: boolean, found: Completions | undefined = WORDS) {
   const asked: string[] = [];
-  const source = completionSource((text, prefix) => {
+  const source = completionSource(async (text, prefix) => {
     asked.push(text, prefix);
     return found;
   });
-  const result = source(new CompletionContext(EditorState.create({ doc }), doc.length, explicit));
-  if (result instanceof Promise) throw new Error("it answers at once");
+  const result = await source(
+    new CompletionContext(EditorState.create({ doc }), doc.length, explicit),
+  );
   return { asked, from: result?.from, words: result?.options.map(({ label }) => label) };
 }
 
-test("the engine is asked with the whole text and the beginning of the line", () => {
-  const { asked, from, words } = offered("nodes 5\nat 1s c", false);
+test("the engine is asked with the whole text and the beginning of the line", async () => {
+  const { asked, from, words } = await offered("nodes 5\nat 1s c", false);
   expect(asked).toEqual(["nodes 5\nat 1s c", "at 1s c"]);
   expect([from, words]).toEqual([14, ["crash", "cut"]]);
 });
 
-test("nobody is interrupted before a word begins or after it is complete", () => {
-  expect(offered("at 1s ", false).words).toBeUndefined();
-  expect(offered("at 1s cut", false).words).toBeUndefined();
-  expect(offered("at 1s ", true).words).toEqual(["crash", "cut"]);
-  expect(offered("at 1s c", true, { from: 6, words: [] }).words).toEqual([]);
+test("nobody is interrupted before a word begins or after it is complete", async () => {
+  expect((await offered("at 1s ", false)).words).toBeUndefined();
+  expect((await offered("at 1s cut", false)).words).toBeUndefined();
+  expect((await offered("at 1s ", true)).words).toEqual(["crash", "cut"]);
+  expect((await offered("at 1s c", true, { from: 6, words: [] })).words).toEqual([]);
 });
 
-test("the engine counts characters, the editor halves of some", () => {
-  expect(offered("# 𝟛𝟛 cr", false).from).toBe("# 𝟛𝟛 c".length);
+test("the engine counts characters, the editor halves of some", async () => {
+  expect((await offered("# 𝟛𝟛 cr", false)).from).toBe("# 𝟛𝟛 c".length);
 });

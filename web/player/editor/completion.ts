@@ -4,14 +4,14 @@ import type { Completion, CompletionContext, CompletionSource } from "@codemirro
 import type { Completions } from "../../engine/interface.js";
 
 /** Asks what could stand at the end of `prefix`, the beginning of a line of a text. */
-type Ask = (text: string, prefix: string) => Completions | undefined;
+type Ask = (text: string, prefix: string) => Promise<Completions | undefined>;
 
 /** A source for CodeMirror. While somebody types it speaks only of a word that has begun. */
 export function completionSource(ask: Ask): CompletionSource {
-  return ({ state, pos, explicit }: CompletionContext) => {
+  return async ({ state, pos, explicit }: CompletionContext) => {
     const line = state.doc.lineAt(pos);
     const prefix = line.text.slice(0, pos - line.from);
-    const found = ask(state.doc.toString(), prefix);
+    const found = await ask(state.doc.toString(), prefix);
     if (found === undefined) return null;
     const before = Array.from(prefix).slice(0, found.from).join("").length;
     const typed = prefix.slice(before);

@@ -9,6 +9,7 @@ import {
   guarded,
   isAnyEngineLoaded,
   isEngineLoaded,
+  loadAllProtocols,
   loadEngine,
   Refused,
 } from "../../engine/engine.js";
@@ -209,8 +210,10 @@ export class Draft {
   }
 }
 
-function completions(text: string, prefix: string): Completions | undefined {
+async function completions(text: string, prefix: string): Promise<Completions | undefined> {
   try {
+    // The small engine knows only its own protocols.
+    if (/^\s*protocol\s+[\w-]*$/.test(prefix)) await loadAllProtocols().catch(() => undefined);
     return isAnyEngineLoaded() ? guarded(() => Engine.completions(text, prefix)) : undefined;
   } catch (error: unknown) {
     console.error("happens-before: completion failed", error);

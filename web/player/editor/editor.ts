@@ -24,7 +24,7 @@ export interface EditorListener {
   /** The focus is elsewhere, or nowhere. */
   blurred(to: EventTarget | null): void;
   /** What could stand at the end of the beginning of a line. */
-  complete(text: string, prefix: string): Completions | undefined;
+  complete(text: string, prefix: string): Promise<Completions | undefined>;
 }
 
 /** An open editor. */

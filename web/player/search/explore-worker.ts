@@ -1,6 +1,7 @@
 // A worker of the search: gets the compiled engine and the text, then answers request by request.
 
-import { buildFor, BUILDS, startBuild } from "../../engine/builds.js";
+import { startBuild } from "../../engine/builds.js";
+import type { BuildName } from "../../engine/builds.js";
 import { answer } from "./explore-job.js";
 import type { Request } from "./explore-job.js";
 import { guarded, reportPanicsOf } from "../../engine/guard.js";
@@ -8,6 +9,7 @@ import type { Explorer } from "../../engine/interface.js";
 
 /** The first message; all others are requests. */
 export interface Beginning {
+  readonly build: BuildName;
   readonly module: WebAssembly.Module;
   readonly text: string;
 }
@@ -27,9 +29,7 @@ async function handle(message: Beginning | Request): Promise<object> {
     return guarded(() => answer(own, message));
   }
   if ("kind" in message) throw new Error("The worker has no engine.");
-  const name = buildFor(message.text);
-  const build = BUILDS[name];
-  await startBuild(name, message.module);
+  const build = await startBuild(message.build, message.module);
   reportPanicsOf(build);
   explorer = new build.Explorer(message.text);
   return {};

@@ -2,7 +2,7 @@
 // itself, in slices.
 
 import * as texts from "#texts";
-import { buildFor, BUILDS, runsProgram } from "../../engine/builds.js";
+import { buildFor, exportsOf, runsProgram } from "../../engine/builds.js";
 import { guarded, loadEngine } from "../../engine/engine.js";
 import { answer } from "./explore-job.js";
 import type { Answer, Request } from "./explore-job.js";
@@ -23,7 +23,7 @@ const PAGE_SLICE_MS = 10;
 
 /** The page itself; between two slices it draws and listens. */
 function pageSearcher(text: string): Searcher {
-  const explorer = new BUILDS[buildFor(text)].Explorer(text);
+  const explorer = new (exportsOf(buildFor(text)).Explorer)(text);
   return {
     sliceMs: PAGE_SLICE_MS,
     ask: (request) =>
@@ -43,7 +43,7 @@ function pageSearcher(text: string): Searcher {
 /** Workers for a text, one core left to the page; without workers, the page itself. */
 export async function startWorkerPool(text: string): Promise<Searcher[]> {
   try {
-    const beginning: Beginning = { module: await loadEngine(text), text };
+    const beginning: Beginning = { build: buildFor(text), module: await loadEngine(text), text };
     const { default: url } = await import("./explore-worker.ts?worker&url");
     const [first, start] = await firstWorker<Beginning | Request, Answer>(url, beginning);
     const more = Math.max(1, (navigator.hardwareConcurrency || 2) - 1) - 1;

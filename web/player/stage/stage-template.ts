@@ -14,6 +14,8 @@ export interface StageState {
   readonly under: string;
   /** What can be guessed, in the place of the actions. */
   readonly question: TemplateResult | undefined;
+  /** The picture is still that of the previous scenario, so it is hidden. */
+  readonly awaitsEngine: boolean;
   /** The caption states the violation. */
   readonly violated: boolean;
   /** The reader has reached a goal, which may have been to cause the violation. */
@@ -35,7 +37,7 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
   const help = helpText(host, state);
   const look = state.won ? "stage won" : violated ? "stage violated" : "stage";
   const verdict = state.won ? texts.wonHeadline : texts.violatedWord;
-  return html`<section class=${look} aria-label=${texts.stage}>
+  return html`<section class=${look} aria-busy=${state.awaitsEngine} aria-label=${texts.stage}>
     <div class="caption-box">
       ${keyed(
         state.caption,

@@ -14,8 +14,8 @@ export const frameStyles = css`
     font-variant-numeric: tabular-nums;
     -webkit-text-size-adjust: 100%;
     --hb-head: 56px;
-    /* The height that the page's own header leaves. */
-    --hb-screen: calc(100svh - var(--hb-site-head, 0px));
+    /* The height that the page's own header, and any strip above it, leave. */
+    --hb-screen: calc(100svh - var(--hb-site-head, 0px) - var(--hb-strip, 0px));
   }
   :host([site]) {
     --hb-head: 44px;

@@ -117,12 +117,36 @@ export const stageStyles = css`
     border-bottom: 1px solid var(--hb-line);
     font-weight: 560;
   }
+  .stage[aria-busy="true"] > * {
+    visibility: hidden;
+  }
+  /* It appears late, so that a quick load does not flash. */
   .loading {
-    position: fixed;
-    inset: auto 0 0;
-    padding: 12px 28px;
-    color: var(--hb-ink-3);
+    position: absolute;
+    z-index: 5;
+    top: 50%;
+    left: 50%;
+    translate: -50% -50%;
+    display: flex;
+    gap: 10px;
+    align-items: center;
+    padding: 8px 14px;
+    border: 1px solid var(--hb-ink-3);
+    border-radius: 8px;
+    background: var(--hb-bg);
+    color: var(--hb-ink);
     font-size: 13px;
+    white-space: nowrap;
+    animation: 0.3s step-end late;
+  }
+  .loading progress {
+    width: 96px;
+    accent-color: var(--hb-ink);
+  }
+  @keyframes late {
+    from {
+      visibility: hidden;
+    }
   }
   .caption-box {
     position: absolute;

@@ -6,6 +6,7 @@ import type { CatalogueEntry } from "../../engine/interface.js";
 import type { GoalTemplates, Guide, Link } from "../../player/guide.js";
 import { whenFetched } from "../../player/lazy.js";
 import type { HappensBefore } from "../../player/player.js";
+import { titleIn } from "../../shared/scenario-title.js";
 import * as texts from "../../texts/site.js";
 import { loadLibrary } from "../course/load.js";
 import { siteLinks } from "../footer.js";
@@ -51,7 +52,9 @@ export class Overview implements Guide {
   content(goals: GoalTemplates): TemplateResult {
     const { view, session } = this.#lab;
     return html`${this.#entry ? html`<p class="eyebrow">${this.#entry.tab}</p>` : nothing}
-      <h2 class="guide-title">${view?.description.title || texts.untitledScenario}</h2>
+      <h2 class="guide-title">
+        ${view?.description.title || titleIn(this.#lab.scenario) || texts.untitledScenario}
+      </h2>
       <p class="guide-text">${this.summary}</p>
       ${goals.section()} ${linksTemplate(texts.lessonsOnThis, this.#lessons)}
       ${linksTemplate(texts.termsInThis, this.#terms)}

@@ -5,15 +5,13 @@
 mod handlers;
 mod module;
 
+use crate::PROTOCOLS;
 use handlers::Place;
 use module::{Module, children};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-
-/// The folder of all protocols.
-const PROTOCOLS: &str = "core/crates/protocols/src";
 
 /// The page's word for each input other than messages and timers, and the names of its handler in
 /// `Actor` and `Process`.

@@ -20,9 +20,9 @@ use std::{format, println};
 macro_rules! tests {
     ($($folder:ident::$protocol:ident $($explored:ident)?,)*) => {
         $(mod $folder {
-            tests!($folder: names_resolve is_documented scenarios_pass_with_their_digests
-                random_runs_hold every_bug_is_caught no_subset_of_bugs_panics
-                diagrams_depend_only_on_the_instant);
+            tests!($folder: names_resolve is_documented has_its_features
+                scenarios_pass_with_their_digests random_runs_hold every_bug_is_caught
+                no_subset_of_bugs_panics diagrams_depend_only_on_the_instant);
         })*
     };
     ($folder:ident: $($test:ident)*) => {
@@ -127,6 +127,22 @@ fn is_documented(folder: &Folder) {
     for (entry, file) in scenarios(folder) {
         assert!(!file.keywords.is_empty(), "{} has no keywords", entry.name);
     }
+}
+
+/// Users select the protocol by its name in scenarios, and the build script looks for its folder's.
+fn has_its_features(folder: &Folder) {
+    let require = |file: &str, manifest: &str, start: &str, example: &str| {
+        let is_there = manifest.lines().any(|line| line.starts_with(start));
+        assert!(is_there, "add the feature `{start}{example}` to {file}");
+    };
+    let (name, own) = (folder.declaration.name, include_str!("../Cargo.toml"));
+    require("core/crates/protocols/Cargo.toml", own, &format!("{} = [", folder.name), "]");
+    if name != folder.name {
+        let alias = format!("{name} = [\"{}\"]", folder.name);
+        require("core/crates/protocols/Cargo.toml", own, &alias, "");
+    }
+    let forwarded = format!("{name} = [\"happens-before-protocols/{name}\"]");
+    require("core/Cargo.toml", include_str!("../../../Cargo.toml"), &forwarded, "");
 }
 
 fn scenarios_pass_with_their_digests(folder: &Folder) {

@@ -1,22 +1,21 @@
 //! The built-in protocols, and the [`kit`] that they are written with.
 //!
-//! Each protocol is one folder with its code, scenarios, tests and documentation, and one line in
-//! `registry.rs`.
+//! Each protocol is one folder with its code, scenarios, tests and documentation, one line in
+//! `registry.rs` and a feature. All are built unless the feature `select` is on.
 #![no_std]
 #![forbid(unsafe_code)]
+// Shared code is unused when the protocols that need it are left out.
+#![cfg_attr(not(all_protocols), allow(dead_code, unused_imports, unused_macros))]
 extern crate alloc;
 #[cfg(test)]
 extern crate std;
 
-#[macro_use]
-mod registry;
+include!(concat!(env!("OUT_DIR"), "/with_protocols.rs"));
 
 pub mod catalogue;
 pub mod common;
 #[cfg(test)]
 mod conformance;
-#[doc(hidden)]
-pub mod engines;
 pub mod kit;
 mod released;
 #[cfg(test)]
@@ -61,7 +60,7 @@ pub struct Folder {
 /// that it refers to.
 macro_rules! stored {
     ($row:ty, &[$($value:expr),*]) => {{
-        static ROWS: [$row; [$(stringify!($value)),*].len()] = [$($value),*];
+        static ROWS: [$row; <[&str]>::len(&[$(stringify!($value)),*])] = [$($value),*];
         &ROWS
     }};
 }
@@ -70,7 +69,7 @@ macro_rules! register {
     ($($folder:ident::$protocol:ident $($explored:ident)?,)*) => {
         $(pub mod $folder;)*
 
-        /// All built-in protocols.
+        /// The built-in protocols: all of them, or those that the features select.
         pub const PROTOCOLS: &[Registered] =
             stored!(Registered, &[$(Registered::of::<$folder::$protocol>()),*]);
 
@@ -95,6 +94,9 @@ macro_rules! register {
     };
 }
 with_protocols!(register);
+
+/// Whether the features have left any built-in protocol out of [`PROTOCOLS`].
+pub const IS_SELECTION: bool = cfg!(not(all_protocols));
 
 /// The protocol of this name.
 pub fn find(name: &str) -> Option<&'static Registered> {

@@ -1,10 +1,9 @@
-//! The list of built-in protocols. Everything else that needs the list is derived from it.
+//! The list of built-in protocols. Everything else that needs the list is derived from it: the
+//! build script reads this file, and keeps the protocols that the features ask for.
 
 /// Calls a macro with every built-in protocol, as `folder::Type`. A protocol that implements
 /// `Explored` is marked `explored`.
-#[doc(hidden)]
-#[macro_export]
-macro_rules! with_protocols {
+macro_rules! registry {
     ($callback:ident) => {
         $callback! {
             raft::Raft explored,

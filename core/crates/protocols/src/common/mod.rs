@@ -10,6 +10,8 @@ pub(crate) mod explore_testing;
 pub mod files;
 pub(crate) mod lead_up;
 pub(crate) mod local_read;
+#[cfg(test)]
+pub(crate) mod lock_testing;
 pub(crate) mod log_table;
 pub(crate) mod numbered;
 #[cfg(test)]

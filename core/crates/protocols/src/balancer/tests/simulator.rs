@@ -136,6 +136,7 @@ fn a_measurement_is_judged_at_each_sample_even_if_nothing_happens() {
 }
 
 #[test]
+#[cfg(protocol = "echo")]
 fn a_protocol_that_measures_nothing_meets_no_such_expectation() {
     for line in ["expect goodput >= 0", "always errors = 0", "never p99 > 1s"] {
         let failure = failure(&format!("protocol echo\nend 1s\n{line}\n"));

@@ -13,5 +13,5 @@ pub(crate) mod service;
 pub(crate) mod tally;
 pub(crate) mod theory;
 
-#[cfg(test)]
+#[cfg(all(test, protocol = "echo"))]
 mod tests;

@@ -1,36 +1,8 @@
 //! What is promised, under faults.
 
-use super::{catalogue, play, violated};
-use crate::declare::CheckKind;
-use crate::scenario::parse;
-use alloc::string::String;
-use alloc::vec::Vec;
-use happens_before::catalogue::CATALOGUE;
-use happens_before::explore::{System, Trial, is_promised};
-use happens_before::protocols::{DECLARATIONS, find};
-use happens_before::run::Run;
-
-/// Violations of what is promised, and answers.
-fn broken(text: &str) -> (Vec<String>, usize) {
-    let run = play(text);
-    let scenario = parse(text, DECLARATIONS).expect("parses");
-    let promised = |check: u8| is_promised(&scenario, run.declaration(), usize::from(check));
-    let found = run.violations().iter().filter(|v| promised(v.check));
-    let answers = run.world().members.judged().answers as usize;
-    (found.map(|violation| violation.statement.clone()).collect(), answers)
-}
-
-fn tries(protocol: &str, lines: &str, system: System, seeds: u64) -> usize {
-    let mut answers = 0;
-    for seed in 0..seeds {
-        let trial = Trial { protocol, lines, bugs: &[], system, nodes: (3, 5) };
-        let text = trial.text(seed);
-        let (found, answered) = broken(&text);
-        assert!(found.is_empty(), "{found:#?} in\n{text}");
-        answers += answered;
-    }
-    answers
-}
+use super::{catalogue, play};
+use crate::common::lock_testing::{assert_every_check_fails_in_a_scenario, tries};
+use happens_before::explore::System;
 
 #[test]
 #[ignore = "long"]
@@ -55,31 +27,8 @@ fn compare_and_set_needs_no_locks() {
 }
 
 #[test]
-#[ignore = "long"]
-fn redlock_holds_while_clocks_behave() {
-    let answers = tries("redlock", "set clock monotonic", System::Calm, 12);
-    assert!(answers > 300, "{answers}");
-}
-
-/// Every check of both rooms is violated by some scenario, but for assertions.
-#[test]
 fn every_check_can_fail() {
-    for protocol in ["lock", "redlock"] {
-        let mut seen: Vec<&str> = Vec::new();
-        for entry in CATALOGUE {
-            let run = Run::new(entry.text).expect(entry.name);
-            if run.declaration().name == protocol {
-                seen.extend(violated(&play(entry.text)));
-            }
-        }
-        for check in find(protocol).expect(protocol).declaration.checks {
-            assert!(
-                seen.contains(&check.formal) || check.kind() == CheckKind::Assertions,
-                "{}",
-                check.plain
-            );
-        }
-    }
+    assert_every_check_fails_in_a_scenario("lock");
 }
 
 /// The lock of a dead client is free again by itself where there are leases, and never else.

@@ -1,7 +1,11 @@
 //! Redlock by the cases of the argument about it.
 
+mod explanations;
+
+use crate::common::lock_testing::{assert_every_check_fails_in_a_scenario, tries};
 use alloc::vec::Vec;
 use happens_before::catalogue::CATALOGUE;
+use happens_before::explore::System;
 use happens_before::run::Run;
 
 fn violated(text: &str) -> Vec<&'static str> {
@@ -41,4 +45,16 @@ fn who_writes_again_looks_at_the_time_again() {
 fn a_pause_passes_every_check_but_the_stores() {
     assert_eq!(violated(text("redlock-pause")), ["No lost update", "Linearizable"]);
     assert!(violated(text("redlock-compared")).is_empty());
+}
+
+#[test]
+#[ignore = "long"]
+fn redlock_holds_while_clocks_behave() {
+    let answers = tries("redlock", "set clock monotonic", System::Calm, 12);
+    assert!(answers > 300, "{answers}");
+}
+
+#[test]
+fn every_check_can_fail() {
+    assert_every_check_fails_in_a_scenario("redlock");
 }

@@ -1,5 +1,5 @@
-//! Collects `src/*/scenarios/*.hb` into the catalogue. A file begins with a header of comments,
-//! which is not part of the scenario that users see:
+//! Reads `src/*/scenarios/*.hb`, for the crate's catalogue and, in `xtask`, for the page's. A file
+//! begins with a header of comments, which is not part of the scenario that users see:
 //!
 //! ```text
 //! # chapter: Networks
@@ -14,44 +14,35 @@
 
 use std::collections::BTreeMap;
 use std::error::Error;
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::ExitCode;
-use std::{env, fs};
 
 const KEYS: [&str; 5] = ["chapter", "position", "summary", "keywords", "digest"];
 
-struct Scenario {
-    folder: String,
-    name: String,
-    chapter: String,
+/// A scenario's file.
+pub struct Scenario {
+    pub folder: String,
+    pub name: String,
+    pub chapter: String,
     position: u32,
-    title: String,
-    summary: String,
-    keywords: String,
-    digest: String,
-    text: String,
+    pub title: String,
+    pub summary: String,
+    pub keywords: String,
+    pub digest: String,
+    pub text: String,
 }
 
-fn main() -> ExitCode {
-    match generate() {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("{error}");
-            ExitCode::FAILURE
-        }
-    }
-}
-
-fn generate() -> Result<(), Box<dyn Error>> {
-    // A new protocol changes the registry, so its folder is noticed too.
-    println!("cargo::rerun-if-changed=src/registry.rs");
+/// The scenarios in the folders of `protocols`, in the order in which they are offered.
+pub fn collect(protocols: &Path, folders: &[&str]) -> Result<Vec<Scenario>, Box<dyn Error>> {
+    let mut folders = folders.to_vec();
+    folders.sort_unstable();
     let mut scenarios = Vec::new();
-    for folder in children(Path::new("src"))? {
+    for folder in folders {
+        let folder = protocols.join(folder);
         let files = folder.join("scenarios");
         if !files.is_dir() {
             continue;
         }
-        println!("cargo::rerun-if-changed={}", files.display());
         for file in children(&files)? {
             if file.extension().is_some_and(|extension| extension == "hb") {
                 let scenario = read(&folder, &file);
@@ -61,29 +52,11 @@ fn generate() -> Result<(), Box<dyn Error>> {
     }
     scenarios.sort_by_key(|scenario| scenario.position);
     let mut chapters = BTreeMap::new();
-    for (place, scenario) in scenarios.iter().enumerate() {
-        chapters.entry(scenario.chapter.clone()).or_insert(place);
+    for (index, scenario) in scenarios.iter().enumerate() {
+        chapters.entry(scenario.chapter.clone()).or_insert(index);
     }
     scenarios.sort_by_key(|scenario| chapters[&scenario.chapter]);
-
-    let (mut entries, mut files) = (String::new(), String::new());
-    for (place, scenario) in scenarios.iter().enumerate() {
-        let Scenario { folder, name, chapter, title, summary, keywords, digest, text, .. } =
-            scenario;
-        entries += &format!(
-            "Entry {{ tab: {chapter:?}, name: {name:?}, title: {title:?}, about: {summary:?}, \
-             text: {text:?}, hero: {} }},\n",
-            place == 0
-        );
-        files += &format!(
-            "File {{ name: {name:?}, folder: {folder:?}, keywords: {keywords:?}, \
-             digest: {digest:?} }},\n"
-        );
-    }
-    let out = PathBuf::from(env::var("OUT_DIR")?);
-    fs::write(out.join("entries.rs"), format!("[{entries}]"))?;
-    fs::write(out.join("files.rs"), format!("[{files}]"))?;
-    Ok(())
+    Ok(scenarios)
 }
 
 fn children(folder: &Path) -> std::io::Result<Vec<PathBuf>> {

@@ -1,0 +1,67 @@
+// The stages of the build, from the sources to web/generated/, the site and the npm package.
+import { PACKAGES, TOOLCHAIN } from "../lib/setup.mjs";
+import { inBackground, runAsync, runNode } from "../lib/stages.mjs";
+import { writeCatalogue, writeConstants, writeEngineList, writeProtocolData } from "./assets.mjs";
+import { bind, buildTool, CHECKER, compile, FIRST, FULL, NODES, optimize } from "./wasm-build.mjs";
+
+/** @typedef {import("../lib/stages.mjs").Stage} Stage */
+
+/** The protocols of the site's first screen, and so of its small engine. */
+export const FIRST_SCREEN = ["raft"];
+const ENGINES = [FIRST, FULL, NODES];
+const LATER = [FULL, NODES, CHECKER];
+
+/** Builds the small engine and the data that needs no other. It uses no npm package.
+ * @param {string[]} protocols */
+export async function buildFirstScreen(protocols) {
+  await Promise.all([compile([FIRST], protocols), buildTool()]);
+  await bind(FIRST);
+  await Promise.all([writeConstants(), writeCatalogue(), writeEngineList(ENGINES)]);
+}
+
+export const buildSandbox = () => runAsync(process.execPath, ["scripts/build/quickjs.mjs"]);
+
+/** Builds what the first screen does not need.
+ * @param {(module: import("./wasm-build.mjs").Module) => Promise<void>} [finish] A last step for each module. */
+export async function buildRest(finish = async () => {}) {
+  await Promise.all([compile(LATER), buildSandbox(), finish(FIRST)]);
+  await Promise.all(
+    LATER.map(async (module) => {
+      await bind(module);
+      await Promise.all([finish(module), module === FULL ? writeProtocolData(FULL) : undefined]);
+    }),
+  );
+  await writeEngineList(ENGINES);
+}
+
+/** From a fresh clone to what the first screen needs. Cargo works while npm installs.
+ * @param {string[]} protocols @returns {Stage[]} */
+export function firstScreen(protocols) {
+  const [begin, end] = inBackground("small engine", () => buildFirstScreen(protocols));
+  const fonts = { name: "fonts", run: () => runNode("scripts/build/fonts.mjs", []) };
+  return [TOOLCHAIN, begin, PACKAGES, fonts, end];
+}
+
+/** From a fresh clone to all of web/generated/, as it is shipped. @type {Stage[]} */
+export const GENERATE = [
+  ...firstScreen(FIRST_SCREEN),
+  { name: "other engines, history checker and wasm-opt", run: () => buildRest(optimize) },
+];
+
+/** The static site in dist/. @type {Stage} */
+export const SITE = {
+  name: "site",
+  run: () => runNode("node_modules/vite/bin/vite.js", ["build"]),
+};
+
+/** @type {Stage} */
+export const SIZE = { name: "size", run: () => runNode("scripts/build/size.mjs", []) };
+
+/** The npm package in package/, from the site and whatever commands are in bin/. @type {Stage} */
+export const LIBRARY = {
+  name: "npm package",
+  run: () => {
+    runNode("scripts/build/library.mjs", []);
+    runNode("scripts/build/assemble.mjs", []);
+  },
+};

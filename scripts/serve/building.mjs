@@ -1,0 +1,54 @@
+// The Vite plug-in that serves the page while parts of it are still being built. The page's side is
+// web/dev/building.ts.
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { normalizePath } from "vite";
+import { thumbnail } from "../build/thumbnails.mjs";
+import { FIRST, FULL } from "../build/wasm-build.mjs";
+import { loadBuild, protocolOf } from "../lib/builds.mjs";
+import { readCatalogue } from "../lib/engine.mjs";
+
+/** @typedef {import("./background.mjs").Background} Background */
+
+/** Draws a scenario's picture for the gallery, if an engine that can run it is there.
+ * @param {Background} background @param {string} text */
+async function still(background, text) {
+  const { Engine } = await loadBuild(FIRST.name);
+  if (Engine.own_protocols().includes(protocolOf(text))) return thumbnail(Engine, text);
+  if (background.state !== "built") return undefined;
+  return thumbnail((await loadBuild(FULL.name)).Engine, text);
+}
+
+/** @param {Background} background @returns {import("vite").Plugin} */
+export function buildingPlugin(background) {
+  return {
+    name: "building",
+    enforce: "pre",
+    // The page names some generated files before they exist, and fetches them only afterwards.
+    resolveId(source, importer, options) {
+      if (importer === undefined || !/^\.[./]*\/generated\//.test(source)) return undefined;
+      const id = normalizePath(resolve(dirname(importer), source));
+      if (existsSync(id.replace(/\?.*/, ""))) return undefined;
+      // Vite's scan for dependencies skips an id that begins like this.
+      return "scan" in options && options.scan ? `\0${id}` : id;
+    },
+    configureServer({ middlewares }) {
+      middlewares.use("/__build", (request, response) => {
+        if (request.url?.endsWith("?start")) background.start();
+        response.setHeader("cache-control", "no-store").setHeader("content-type", "text/plain");
+        response.end(background.state);
+      });
+      middlewares.use("/stills/", (request, response, next) => {
+        const file = request.url?.replace(/\?.*/, "");
+        const entry = readCatalogue().find(({ name }) => `/${name}.svg` === file);
+        const answer = (/** @type {string | undefined} */ svg) => {
+          response.statusCode = svg ? 200 : entry ? 503 : 404;
+          response.setHeader("cache-control", "no-store");
+          response.setHeader("content-type", "image/svg+xml").end(svg);
+        };
+        if (entry) still(background, entry.text).then(answer, next);
+        else answer(undefined);
+      });
+    },
+  };
+}

@@ -1,0 +1,218 @@
+// The parts of the tests, with their checks. docs/testing.md describes them.
+import { existsSync } from "node:fs";
+import { buildCommand, COMMAND } from "../build/command.mjs";
+import { GENERATE, LIBRARY, SITE, SIZE } from "../build/steps.mjs";
+import { allProtocols, PROTOCOLS } from "../lib/protocols.mjs";
+import { BROWSER_SETUP, FIREFOX_SETUP, PACKAGES, TOOLCHAIN } from "../lib/setup.mjs";
+import { Failure, run, runNode } from "../lib/stages.mjs";
+import { browserTests } from "./browser-tests.mjs";
+import { pythonChecks } from "./python-checks.mjs";
+
+/** @typedef {import("../lib/stages.mjs").Stage} Stage */
+/** @typedef {import("./runner.mjs").Part} Part */
+/** @typedef {import("../lib/protocols.mjs").Protocol} Protocol */
+
+/** @param {string} name @param {string} words @param {Record<string, string>} [env] @returns {Stage} */
+const cargo = (name, words, env) => ({ name, run: () => run("cargo", words.split(" "), env) });
+/** @param {string} name @param {string} file @param {...string} args @returns {Stage} */
+const node = (name, file, ...args) => ({ name, run: () => runNode(file, args) });
+
+/** What the formatter looks at; `npm run format` formats it. */
+const SOURCES = ["bin", "web", "scripts", "tests", "*.ts", "docs/course/**/*.js"];
+const TSC = "node_modules/typescript/bin/tsc";
+const DENY = "-- --deny warnings";
+
+/** Leaves out what needs other projects' implementations, and the further copies of the engine. */
+const WITHOUT_PEERS = ["bench", "guests", "wasm-first", "wasm-nodes"]
+  .map((name) => `--exclude happens-before-${name}`)
+  .join(" ");
+
+/** The file of this name in each protocol's folder. @param {string} name */
+const ofEachProtocol = (name) =>
+  allProtocols()
+    .map(({ folder }) => `${PROTOCOLS}/${folder}/${name}`)
+    .filter((file) => existsSync(file));
+
+/** Runs a check for every protocol, and names all that fail. @param {(protocol: Protocol) => void} check */
+function forEachProtocol(check) {
+  const failed = allProtocols().filter((protocol) => {
+    console.log(`\n${protocol.name}`);
+    try {
+      check(protocol);
+      return false;
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error;
+      console.error(error.message);
+      return true;
+    }
+  });
+  if (failed.length > 0)
+    throw new Failure(`failed for ${failed.map(({ name }) => name).join(", ")}`);
+}
+
+const FIRST_SEED = Number(process.env["HAPPENS_BEFORE_FIRST_SEED"] ?? 0);
+/** @param {number} count */
+const seeds = (count) => `${FIRST_SEED}..${FIRST_SEED + count}`;
+/** @param {number} count @param {...string} args */
+const sweep = (count, ...args) => run(COMMAND, ["sweep", ...args, "--seeds", seeds(count)]);
+
+const BUILT_SITE = [...GENERATE, SITE];
+const BUILT_PACKAGE = [...BUILT_SITE, LIBRARY];
+/** @type {Stage} */
+const BUILT_COMMAND = { name: "command", run: () => buildCommand("quick") };
+
+/** The parts of `npm test`. @type {Part[]} */
+export const SHORT_PARTS = [
+  {
+    // Commands that name no package use the workspace's default members, so they share one build.
+    name: "rust",
+    needs: [TOOLCHAIN],
+    runsBeside: true,
+    checks: [
+      {
+        name: "Rust format",
+        run: () => {
+          run("cargo", ["fmt", "--all", "--check"]);
+          // rustfmt does not follow the modules that the registry's macro declares.
+          run("rustfmt", ["--check", ...ofEachProtocol("mod.rs")]);
+        },
+      },
+      cargo("Rust tests", "test --no-fail-fast --tests"),
+      cargo(
+        "scenarios of the documentation",
+        `run --quiet --bin happens-before -- test --skip-programs docs README.md ${ofEachProtocol("README.md").join(" ")}`,
+      ),
+      cargo("Rust lint", `clippy --workspace --all-targets ${WITHOUT_PEERS} ${DENY}`),
+      node("manifests that select protocols, and released ones", "tests/selection/manifests.mjs"),
+    ],
+  },
+  {
+    name: "scripts",
+    needs: GENERATE,
+    checks: [
+      node("TypeScript types: page", TSC, "--project", "tsconfig.json"),
+      node("TypeScript types: tools and tests", TSC, "--project", "tsconfig.node.json"),
+      node("TypeScript format", "node_modules/prettier/bin/prettier.cjs", "--check", ...SOURCES),
+      node("TypeScript lint", "node_modules/oxlint/bin/oxlint", "--type-aware", "--deny-warnings"),
+      { name: "Python lint and types", run: pythonChecks },
+    ],
+  },
+  {
+    name: "package",
+    needs: BUILT_PACKAGE,
+    checks: [
+      SIZE,
+      node("package compatibility", "tests/package/compat.mjs"),
+      node("package declarations", "tests/package/declarations.mjs"),
+    ],
+  },
+  {
+    name: "browser",
+    needs: [...BUILT_PACKAGE, BROWSER_SETUP],
+    checks: [{ name: "browser tests", run: browserTests }],
+  },
+  {
+    // Some of these run the command, so they would wait for cargo's lock beside the Rust tests.
+    name: "units",
+    needs: GENERATE,
+    waits: true,
+    checks: [node("unit tests", "node_modules/vitest/vitest.mjs", "run")],
+  },
+];
+
+/** What `npm run test:all` adds. @type {Part[]} */
+export const LONG_PARTS = [
+  {
+    name: "long-rust",
+    needs: [TOOLCHAIN],
+    waits: true,
+    checks: [
+      // Exhaustive exploration, Raft's features mixed, members that come and go, a million broken files.
+      cargo("long tests", "test --no-fail-fast --tests -- --ignored"),
+      cargo("examples in the Rust documentation", "test --no-fail-fast --doc"),
+      cargo("Rust documentation", "doc --no-deps", { RUSTDOCFLAGS: "--deny warnings" }),
+      // For a target without std, which proves that the core needs none.
+      cargo(
+        "lint of the core",
+        `clippy --package happens-before --target thumbv7em-none-eabi ${DENY}`,
+      ),
+    ],
+  },
+  {
+    name: "sweeps",
+    needs: [TOOLCHAIN, BUILT_COMMAND],
+    checks: [
+      {
+        name: "sweep of every protocol",
+        run: () => forEachProtocol(({ name }) => sweep(5000, "--protocol", name)),
+      },
+      { name: "liveness", run: () => sweep(2000, "--live") },
+      { name: "chaos over the catalogue", run: () => sweep(20_000, "--catalogue") },
+      { name: "chaos under any rules", run: () => sweep(5000, "--catalogue", "--any-rules") },
+    ],
+  },
+  {
+    name: "peers",
+    needs: [TOOLCHAIN],
+    waits: true,
+    checks: [
+      cargo("lint with the peers", `clippy --workspace --all-targets ${DENY}`),
+      cargo("benchmarks, once", "test --package happens-before-bench"),
+      cargo("guests under chaos", "test --package happens-before-guests", {
+        HAPPENS_BEFORE_SEEDS: seeds(2000),
+      }),
+    ],
+  },
+  {
+    name: "firefox",
+    needs: [...BUILT_PACKAGE, FIREFOX_SETUP],
+    checks: [
+      node("core paths in Firefox", "tests/firefox/paths.mjs"),
+      node("catalogue in Firefox", "tests/firefox/digests.mjs"),
+      node("JavaScript nodes in Firefox", "tests/firefox/own-node.mjs"),
+    ],
+  },
+  {
+    name: "docs",
+    needs: [...BUILT_PACKAGE, BROWSER_SETUP],
+    checks: [
+      node("site of the documentation", "scripts/docs.mjs"),
+      {
+        name: "site of the documentation in the browser",
+        run: () =>
+          run(process.execPath, ["node_modules/@playwright/test/cli.js", "test"], {
+            HAPPENS_BEFORE_TESTS: "tests/docs",
+          }),
+      },
+      node("runs in mdBook, VitePress, Docusaurus and MkDocs", "tests/docs/sites.mjs"),
+      node("GitHub Action", "tests/action.mjs"),
+    ],
+  },
+  {
+    name: "installs",
+    needs: [...BUILT_PACKAGE, BROWSER_SETUP],
+    checks: [
+      node("npm package, installed", "tests/package/check.mjs"),
+      node("installs from packages", "tests/install/packages.mjs"),
+      node("installs from git", "tests/install/git.mjs"),
+    ],
+  },
+  {
+    // This part comes last, because it leaves other protocols in the small engine.
+    name: "selection",
+    needs: [TOOLCHAIN, PACKAGES, BROWSER_SETUP],
+    waits: true,
+    checks: [
+      { name: "each protocol alone", run: () => forEachProtocol(testAlone) },
+      node("npm run start:protocol", "tests/selection/start.mjs"),
+      node("npm run build:player", "tests/selection/player.mjs"),
+    ],
+  },
+];
+
+/** As `npm run test:protocol` does. The part `rust` has played all seeds already.
+ * @param {Protocol} protocol */
+function testAlone({ name }) {
+  const usual = { HAPPENS_BEFORE_ALL: undefined, CARGO_PROFILE_DEV_OPT_LEVEL: undefined };
+  run(process.execPath, ["scripts/test-protocol.mjs", name], usual);
+}
