@@ -2,6 +2,7 @@
 // digests are pinned in the files, to which the Rust tests hold the native build. Its captions
 // are all seen, and what it expects is met.
 import { expect, test } from "vitest";
+import { loadBuild, protocolOf } from "../../scripts/lib/builds.mjs";
 import {
   CATALOGUE,
   digest,
@@ -31,7 +32,7 @@ const VIOLATED = 1;
 
 // The player shows them in turn, but an image or a film can only show the last.
 test("no caption is hidden by another of the same instant", () => {
-  const hidden = sample(CATALOGUE).filter(({ text }) => {
+  const hidden = CATALOGUE.filter(({ text }) => {
     const engine = new Engine(text);
     const until = engine.end() ?? HORIZON_US;
     do engine.seek(until);
@@ -63,5 +64,16 @@ test("a violation that is expected is ticked off as it happens, and all else by 
       name,
     ).toEqual([]);
     engine.free();
+  }
+});
+
+test("the full engine gives the small engine's scenarios their digests too", async () => {
+  const { Engine: full } = await loadBuild("full_engine");
+  const { Engine: small } = await loadBuild("happens_before");
+  expect(small.own_protocols()).toEqual(["raft"]);
+  for (const { name, text } of sample(CATALOGUE.filter((it) => protocolOf(it.text) === "raft"))) {
+    const engine = new full(text);
+    engine.seek(engine.end() ?? HORIZON_US);
+    expect(engine.digest(), name).toBe(PINNED_DIGESTS.get(name));
   }
 });

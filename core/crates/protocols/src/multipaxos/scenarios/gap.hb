@@ -28,8 +28,7 @@ when chosen of n1 say "Slot {index} is chosen, because a majority has accepted i
 when gap say "Slot {index} is chosen, but the Accepts for slot 2 were lost." "Commands must be executed in order, so the gap blocks slot 3 and c3 has to wait." # run: this 1d54e5b3cb
 when crash say "{node} crashes before it can resend slot 2." "The command for slot 2 exists only on n1." # run: this 1d54e688bd
 when prepare of n2 say "{node} times out and starts phase 1 with ballot {term}." "It asks the acceptors what they have accepted from slot {index} onwards." # run: this 1d54e1d54e
-when take-over of n2 say "The promises report slot {index}, so n2 proposes it again." "That command may already be chosen, so the new leader must keep it." # run: this 1d54e1d54e
-when no-op of n2 say "n2 fills slot {index} with a no-op, which does nothing." "No one in the majority accepted slot 2, so it cannot have been chosen. Filling it unblocks slot 3." # run: this 1d54e1d54e
+when no-op of n2 say "n2 proposes slot 3 again, and fills slot {index} with a no-op." "Slot 3 may already be chosen, so it must stay. No one in the majority accepted slot 2, so it was not chosen." # run: this 1d54e1d54e
 when answer of c2 say "c3's command ran in slot 3, and c2's retry ran in slot 4." "Clients number their commands, so a retry is executed only once, even if it gets a second slot." # run: this 1d54e1d54e
 
 expect n1 applied 1 at 439ms

@@ -17,8 +17,7 @@ at 800ms c2 put y 2
 end 1800ms
 
 when vote say "{node} changes its vote to {to}." "Each server first votes for itself, then for the highest epoch, zxid and server number that it hears of." # run: this af70c31fc6
-when elected say "{node} wins the election, but it cannot broadcast yet." "It is only a prospective leader. It first has to take over from any earlier leader." # run: this af70c31fc6
-when new-epoch say "Discovery: {node} proposes epoch {term}." "A follower that accepts it promises to ignore earlier epochs, and reports how far its log goes." # run: this af70c31fc6
+when new-epoch say "Discovery: {node} wins the election and proposes epoch {term}." "It cannot broadcast yet. Followers first promise to ignore earlier epochs, and report how far their logs go." # run: this af70c31fc6
 when synced say "Synchronisation: {node} stores the leader's history." "It writes the history and its new current epoch as one record. This time, the history is empty." # run: this af70c31fc6
 when leader say "A majority is synchronised, so {node} leads epoch {term}." "Now the broadcast phase begins, and the servers start to accept requests." # run: this af70c31fc6
 when propose say "{node} proposes c1's write as zxid {term}:{index}." "A zxid is the leader's epoch and a counter. Followers log proposals in that order and acknowledge them." # run: this af70c36bde

@@ -20,8 +20,7 @@ end 3100ms
 
 when pause say "w1 pauses, and stops sending pings." "c1's next call will wait in w1's queue until c1 times out and tries w2." # run: this bd72cfecce
 when expire say "The leader expires w1's session and removes its znode." "To everyone else, w1 is now dead. But it is only slow." # run: this bd72cbd72c
-when resume say "w1 resumes, and serves the call that was waiting." "It still believes that it is registered. w2 has already served the same call, so calls should be idempotent." # run: this bd72cbd72c
-when expired say "Only now does w1 learn that its session has expired." "Removing a node from a registry does not stop it. w1 opens a new session and registers again." # run: this bd72cbd72c
+when expired say "w1 resumes and serves the call before it learns of the expiry." "Removing a node from a registry does not stop it. w2 served that call too, so calls should be idempotent." # run: this bd72cbd72c
 
 expect n3 znodes 1 at 2590ms
 expect w1 registered yes at 2590ms
