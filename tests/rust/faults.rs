@@ -162,7 +162,7 @@ fn judged(
 #[test]
 fn nodes_that_stand_do_nothing_and_slow_ones_take_their_time() {
     let seeds = crate::test_seeds::test_seeds(3 * RUNS);
-    let runs = seeds.end;
+    let runs = seeds.end - seeds.start;
     let seen = judged(seeds, str::to_string);
     // Few disks rot so that a node refuses to start.
     assert!(runs < 3 * RUNS || seen.contains_key("refusals to start"), "{seen:?}");
@@ -219,7 +219,7 @@ fn nothing_crosses_a_cut() {
             }
         }
     }
-    assert!(kept > 100 * seeds.end, "{kept}");
+    assert!(kept > 100 * (seeds.end - seeds.start), "{kept}");
 }
 
 fn parsed(text: &str) -> Scenario {
@@ -259,7 +259,7 @@ fn a_frozen_chaos_run_is_the_same_run() {
         frozen.finish();
         assert_eq!(frozen.digest(), case.played().digest(), "{}", case.name());
     }
-    assert!(actions as u64 > 20 * seeds.end, "only {actions} actions");
+    assert!(actions as u64 > 20 * (seeds.end - seeds.start), "only {actions} actions");
 }
 
 /// What chaos draws before an instant does not depend on where it stops.

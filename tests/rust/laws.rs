@@ -120,7 +120,7 @@ fn prefix_law() {
 
 #[test]
 fn clicks_equal_their_text() {
-    for seed in 100..100 + test_seeds(180).end {
+    for seed in test_seeds(180).map(|seed| seed + 100) {
         let mut case = Case::new(seed);
         let mut run = case.run();
         for _ in 0..case.pick(1, 6) {
@@ -140,7 +140,7 @@ fn clicks_equal_their_text() {
 
 #[test]
 fn seek_equals_a_fresh_run() {
-    for seed in 200..200 + test_seeds(120).end {
+    for seed in test_seeds(120).map(|seed| seed + 200) {
         let mut case = Case::new(seed);
         let mut run = case.run();
         for _ in 0..5 {
@@ -219,7 +219,8 @@ fn an_edit_of_the_past_is_a_fresh_run_of_the_text() {
             assert_eq!(run.verdicts(), other.verdicts(), "{what}");
         }
     }
-    let enough = edits > 2 * seeds.end && u64::from(quick) > seeds.end / 4;
+    let enough =
+        edits > 2 * (seeds.end - seeds.start) && u64::from(quick) > (seeds.end - seeds.start) / 4;
     assert!(enough, "{edits} edits, {quick} kept what was known ahead");
 }
 
@@ -245,7 +246,7 @@ fn two_runs_part_where_their_texts_do() {
         let digests = [&case.text, other.text()].map(|text| fresh(text, before).digest());
         assert_eq!(digests[0], digests[1], "{parting:?}, {}", case.name());
     }
-    assert!(parted > seeds.end / 2, "only {parted} actions did something");
+    assert!(parted > (seeds.end - seeds.start) / 2, "only {parted} actions did something");
 }
 
 #[test]
@@ -291,7 +292,7 @@ fn a_checkpoint_weighs_what_it_allocates() {
 
 #[test]
 fn stepping_back_undoes_stepping() {
-    for seed in 300..300 + test_seeds(120).end {
+    for seed in test_seeds(120).map(|seed| seed + 300) {
         let mut case = Case::new(seed);
         let mut run = case.run();
         run.seek(case.time());

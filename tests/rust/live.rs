@@ -12,7 +12,7 @@ const RUNS: u64 = 180;
 #[test]
 #[ignore = "long"]
 fn a_core_makes_progress_whatever_is_left_broken() {
-    let runs = crate::test_seeds::test_seeds(RUNS).end;
+    let runs = crate::test_seeds::test_runs(RUNS);
     let cores = progress_of("raft", runs);
     // Where a rotten disk keeps a server down for good, too few may be left.
     assert!(cores >= runs * 9 / 10, "{cores} cores in {runs} runs");
@@ -23,7 +23,7 @@ fn a_core_makes_progress_whatever_is_left_broken() {
 #[test]
 fn locks_registers_and_calls_are_served_by_a_core() {
     for protocol in ["lock", "abd", "rpc"] {
-        let runs = crate::test_seeds::test_seeds(RUNS / 5).end;
+        let runs = crate::test_seeds::test_runs(RUNS / 5);
         let cores = progress_of(protocol, runs);
         assert!(cores >= runs / 2, "{protocol}: {cores} cores in {runs} runs");
     }
@@ -31,7 +31,7 @@ fn locks_registers_and_calls_are_served_by_a_core() {
 
 #[test]
 fn a_kafka_core_has_the_controller_and_the_in_sync_replicas() {
-    let runs = crate::test_seeds::test_seeds(RUNS / 10).end;
+    let runs = crate::test_seeds::test_runs(RUNS / 10);
     assert!(progress_of("kafka", runs) >= runs / 2);
 }
 
@@ -39,7 +39,7 @@ fn a_kafka_core_has_the_controller_and_the_in_sync_replicas() {
 #[ignore = "long"]
 fn every_protocol_makes_the_progress_that_it_promises() {
     for declaration in DECLARATIONS {
-        progress_of(declaration.name, crate::test_seeds::test_seeds(RUNS / 10).end);
+        progress_of(declaration.name, crate::test_seeds::test_runs(RUNS / 10));
     }
 }
 
@@ -47,7 +47,7 @@ fn every_protocol_makes_the_progress_that_it_promises() {
 fn progress_of(protocol: &str, runs: u64) -> u64 {
     let text = |seed| demand_progress(random_scenario_of(protocol, seed, &[])).to_string();
     let mut cores = 0;
-    for (seed, report) in play_all(0..runs, text) {
+    for (seed, report) in play_all(crate::test_seeds::seeds_for(runs), text) {
         let next = seed + 1;
         assert!(
             report.holds() && !report.unknown,

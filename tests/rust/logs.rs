@@ -88,7 +88,10 @@ fn a_recorded_log_says_what_its_clocks_say() {
             }
         }
     }
-    assert!(words.len() == 4 && words.values().all(|&count| count > seeds.end), "{words:?}");
+    assert!(
+        words.len() == 4 && words.values().all(|&count| count > seeds.end - seeds.start),
+        "{words:?}"
+    );
 }
 
 #[test]

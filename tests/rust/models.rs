@@ -29,7 +29,7 @@ fn row<'a>(rows: &'a [Row], promise: &str) -> &'a Row {
 #[ignore = "long"]
 fn consensus_is_safe_in_every_system_and_live_where_messages_arrive() {
     for (protocol, settings) in [("raft", ""), ("paxos", "")] {
-        let rows = kept(protocol, settings, crate::test_seeds::test_seeds(24).end);
+        let rows = kept(protocol, settings, crate::test_seeds::test_runs(24));
         for row in rows.iter().filter(|row| row.promise != PROGRESS) {
             assert!(row.kept.iter().all(|kept| kept.promised), "{protocol}: {}", row.promise);
         }
@@ -42,7 +42,7 @@ fn consensus_is_safe_in_every_system_and_live_where_messages_arrive() {
 #[test]
 #[ignore = "long"]
 fn a_lease_is_promised_only_where_clocks_are() {
-    let rows = kept("raft", "set reads lease", crate::test_seeds::test_seeds(18).end);
+    let rows = kept("raft", "set reads lease", crate::test_seeds::test_runs(18));
     let promised: Vec<bool> =
         row(&rows, "Clients see one copy").kept.iter().map(|kept| kept.promised).collect();
     assert_eq!(promised, [true, true, false, false, false, false]);

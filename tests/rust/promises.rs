@@ -37,12 +37,12 @@ fn play(trial: &Trial, seed: u64) -> Given {
 }
 
 fn all(trial: &Trial, seeds: u64) -> Vec<Given> {
-    parallel::map(0..seeds, parallel::cores(), |seed| play(trial, seed))
+    parallel::map(crate::test_seeds::seeds_for(seeds), parallel::cores(), |seed| play(trial, seed))
 }
 
 fn runs() -> u64 {
     let wanted = std::env::var("HAPPENS_BEFORE_TRIALS").ok().and_then(|n| n.parse().ok());
-    wanted.unwrap_or(crate::test_seeds::test_seeds(RUNS).end)
+    wanted.unwrap_or(crate::test_seeds::test_runs(RUNS))
 }
 
 fn checks(protocol: &str) -> &'static [Check] {

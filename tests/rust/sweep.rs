@@ -44,7 +44,7 @@ fn a_sweep_does_not_miss_what_cannot_happen() {
 fn random_runs_hold_and_reach_everything() {
     let mut tally = Tally::default();
     let seeds = crate::test_seeds::test_seeds(RUNS);
-    let excused = if seeds.end < RUNS { TOO_RARE_FOR_THE_SHORT_RUN } else { &[] };
+    let excused = if seeds.end - seeds.start < RUNS { TOO_RARE_FOR_THE_SHORT_RUN } else { &[] };
     for (seed, report) in reports(seeds, &[]) {
         let next = seed + 1;
         assert!(

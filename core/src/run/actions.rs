@@ -214,7 +214,7 @@ mod tests {
     use super::*;
     use crate::catalogue::CATALOGUE;
     use crate::run::LineState;
-    use crate::test_seeds::test_seeds;
+    use crate::test_seeds::test_runs;
 
     /// The scenario at a part of its length, in thousandths.
     fn at(text: &str, part: u64) -> Run {
@@ -227,9 +227,7 @@ mod tests {
     fn what_the_bar_offers_has_an_effect() {
         let mut wrong = Vec::new();
         let entries = CATALOGUE.iter().enumerate();
-        for (place, entry) in
-            entries.filter(|(place, _)| test_seeds(9).contains(&(*place as u64 % 9)))
-        {
+        for (place, entry) in entries.filter(|(place, _)| *place as u64 % 9 < test_runs(9)) {
             let part = 100 + 377 * place as u64 % 800;
             for offered in at(entry.text, part).actions() {
                 if offered.action.starts_with('!') {

@@ -87,7 +87,10 @@ fn a_hundred_thousand_damaged_texts() {
             }
         }
     }
-    assert!(accepted > seeds.end / 20, "the damage is too great to reach deep: {accepted}");
+    assert!(
+        accepted > (seeds.end - seeds.start) / 20,
+        "the damage is too great to reach deep: {accepted}"
+    );
 }
 
 /// Everything wrong with a line in a text that is else right, one indented line for each:

@@ -121,7 +121,7 @@ fn when_the_faults_are_over_all_replicas_become_the_same() {
             kept += u64::from(has(0).is_some());
         }
     }
-    assert!(kept > seeds.end * 3 / 2, "only {kept} registers were written");
+    assert!(kept > (seeds.end - seeds.start) * 3 / 2, "only {kept} registers were written");
 }
 
 #[test]

@@ -58,7 +58,7 @@ fn random_runs_break_nothing_and_let_everybody_in() {
             entered += usize::from(enter.is_some());
         }
     }
-    assert!(entered as u64 > seeds.end * 20, "{entered}");
+    assert!(entered as u64 > (seeds.end - seeds.start) * 20, "{entered}");
 }
 
 #[test]

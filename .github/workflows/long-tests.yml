@@ -1,0 +1,33 @@
+# All tests, every night, with new seeds. Each part is a job of its own, and prints the command that
+# repeats it.
+name: Long tests
+on:
+  schedule:
+    - cron: "23 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+env:
+  CARGO_INCREMENTAL: "0"
+  CARGO_PROFILE_DEV_DEBUG: "0"
+jobs:
+  part:
+    strategy:
+      fail-fast: false
+      matrix:
+        parts:
+          - rust long-rust units
+          - scripts package browser firefox
+          - sweeps
+          - peers
+          - docs
+          - installs
+          - selection
+    runs-on: ubuntu-latest
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      - run: npm run test:all -- ${{ matrix.parts }} --new-seeds
