@@ -11,7 +11,7 @@ use crate::explore::exhaust::Explorer;
 
 macro_rules! export {
     ($($folder:ident::$protocol:ident $($explored:ident)?,)*) => {
-        pub use happens_before_protocols::{$($folder),*};
+        $(pub use happens_before_protocols::$folder;)*
 
         /// The protocols that can be explored exhaustively.
         pub const EXPLORERS: &[Explorer] = &[$($(export!($explored $folder::$protocol),)?)*];

@@ -109,6 +109,8 @@ async function act(page: Page, roll: (below: number) => number): Promise<string>
 /** What the page shows, and what its text comes to. */
 async function digests(page: Page, Engine: Awaited<ReturnType<typeof loadEngine>>) {
   const player = page.locator("happens-before").first();
+  // Another protocol may need another engine.
+  await expect(page.locator('.stage[aria-busy="true"]')).toHaveCount(0);
   const shown = await player.evaluate((element: Player) => {
     element.pause();
     // It may stand between two events of one instant.
@@ -147,7 +149,7 @@ async function handle(page: Page, seed: number): Promise<void> {
 }
 
 for (let seed = 1; seed <= HANDS; seed += 1)
-  test(`whatever hand ${seed} does, the page stands @long`, async ({ page }) => handle(page, seed));
+  test(`whatever hand ${seed} does, the page stands`, async ({ page }) => handle(page, seed));
 
 test("whatever many hands do, the page stands @long", async ({ browser, baseURL }) => {
   test.setTimeout(1_800_000);

@@ -116,33 +116,29 @@ for (const [colorScheme, viewport] of share([
   ["dark", PHONE],
 ] as const)) {
   const size = `${viewport.width} wide`;
-  test(
-    `axe finds nothing in any view: ${colorScheme}, ${size}`,
-    { tag: "@long" },
-    async ({ page }) => {
-      test.setTimeout(120_000);
-      await page.setViewportSize(viewport);
-      await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-      // The violation that this run has comes later: why is asked at the end.
-      await openPage(page, "./#forgotten-vote");
-      await page.locator("happens-before").evaluate((element: Player) => {
-        element.time = 700_000;
-      });
-      const found: unknown[] = [];
-      for (const { name, go, back } of SIGHTS) {
-        await go(page);
-        found.push(...(await complaints(page, name)));
-        await (back?.(page) ?? page.keyboard.press("Escape"));
-      }
-      await page.locator("happens-before").evaluate((element: Player) => {
-        element.time = 1_400_000;
-      });
-      await page.keyboard.press("y");
-      await expect(page.getByRole("dialog")).toContainText("Two leaders");
-      found.push(...(await complaints(page, "why")));
-      expect(found).toEqual([]);
-    },
-  );
+  test(`axe finds nothing in any view: ${colorScheme}, ${size}`, async ({ page }) => {
+    test.setTimeout(120_000);
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+    // The violation that this run has comes later: why is asked at the end.
+    await openPage(page, "./#forgotten-vote");
+    await page.locator("happens-before").evaluate((element: Player) => {
+      element.time = 700_000;
+    });
+    const found: unknown[] = [];
+    for (const { name, go, back } of SIGHTS) {
+      await go(page);
+      found.push(...(await complaints(page, name)));
+      await (back?.(page) ?? page.keyboard.press("Escape"));
+    }
+    await page.locator("happens-before").evaluate((element: Player) => {
+      element.time = 1_400_000;
+    });
+    await page.keyboard.press("y");
+    await expect(page.getByRole("dialog")).toContainText("Two leaders");
+    found.push(...(await complaints(page, "why")));
+    expect(found).toEqual([]);
+  });
 
   test(`axe finds nothing at home: ${colorScheme}, ${viewport.width} wide`, async ({ page }) => {
     await page.setViewportSize(viewport);

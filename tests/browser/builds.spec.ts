@@ -1,11 +1,13 @@
 // The engine comes in several builds, and a scenario's `protocol` line decides which one is fetched.
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { pathToFileURL } from "node:url";
 import { expect, test, type Page, type Route } from "@playwright/test";
+import sirv from "sirv";
 import { CATALOGUE, digest } from "../../scripts/lib/engine.mjs";
 import { openPage, type Player } from "./player.js";
-import { digestOf, openHost, type Tag } from "./tag.js";
+import { digestOf, FALLBACK, openHost, type Tag } from "./tag.js";
 
 const FULL_BUILD = /\/full_engine_bg[^/]*\.wasm$/;
 const FIRST_BUILD = /\/happens_before_bg[^/]*\.wasm$/;
@@ -56,7 +58,7 @@ test("a build is fetched only for its protocols, and edits and undo cross builds
   expect(fetched).toEqual(builds.map((build) => expect.stringMatching(build)));
 });
 
-test("a failed download of another build can be tried again @long", async ({ page }) => {
+test("a failed download of another build can be tried again", async ({ page }) => {
   await openPage(page, "./");
   await page.route(FULL_BUILD, (route) => route.abort());
   await page.evaluate(() => (location.hash = "#work-queue"));
@@ -67,7 +69,7 @@ test("a failed download of another build can be tried again @long", async ({ pag
   await expectRunOf(page, WORK_QUEUE);
 });
 
-test("one file holds the build that its scenario needs @long", async ({ page, browser }, info) => {
+test("one file holds the build that its scenario needs", async ({ page, browser }, info) => {
   await openPage(page, "./#work-queue");
   await page.getByRole("button", { name: "Share this run" }).click();
   const download = page.waitForEvent("download");
@@ -87,33 +89,29 @@ test("one file holds the build that its scenario needs @long", async ({ page, br
 });
 
 test("a tag shows its picture, and its progress, while the engine arrives", async ({ page }) => {
-  // Only a real server can send half a file.
-  let module = Buffer.alloc(0);
+  const tag = `<happens-before>${FALLBACK}<pre>${QUEUE}</pre></happens-before>`;
+  const site = sirv("dist", { dev: true });
   let sendRest: (() => void) | undefined;
-  const server = createServer((_request, response) => {
-    const half = Math.ceil(module.length / 2);
-    response.writeHead(200, {
-      "content-type": "application/wasm",
-      "access-control-allow-origin": "*",
-    });
-    response.write(module.subarray(0, half));
-    sendRest = () => response.end(module.subarray(half));
+  // Only a server of its own can send half a file.
+  const server = createServer((request, response) => {
+    if (request.url === "/") {
+      response.setHeader("content-type", "text/html; charset=utf-8");
+      response.end(`${tag}<script src="embed.js"></script>`);
+    } else if (FULL_BUILD.test(request.url ?? "")) {
+      const module = readFileSync(`dist${request.url}`);
+      const half = Math.ceil(module.length / 2);
+      response.setHeader("content-type", "application/wasm").write(module.subarray(0, half));
+      sendRest = () => response.end(module.subarray(half));
+    } else site(request, response);
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
   const address = server.address();
-  const url = `http://127.0.0.1:${typeof address === "object" ? address?.port : ""}/engine`;
-  await page.route(FULL_BUILD, async (route) => {
-    module = Buffer.from(await (await route.fetch()).body());
-    await route.continue({ url });
-  });
+  await page.goto(`http://127.0.0.1:${typeof address === "object" ? address?.port : ""}/`);
 
-  const picture =
-    '<img alt="The queue" width="300" height="200" src="data:image/svg+xml,<svg xmlns=%22http://www.w3.org/2000/svg%22/>">';
-  await openHost(page, `<happens-before>${picture}<pre>${QUEUE}</pre></happens-before>`);
   const progress = page.getByRole("progressbar", { name: "Loading the engine" });
   await expect(progress).toBeVisible();
   await expect(progress).toHaveAttribute("value", "50");
-  await expect(page.getByRole("img", { name: "The queue" })).toBeVisible();
+  await expect(page.getByRole("img", { name: "A still" })).toBeVisible();
   sendRest?.();
   await expect.poll(() => digestOf(page)).not.toBe("");
   await expect(progress).toHaveCount(0);

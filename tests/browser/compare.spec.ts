@@ -57,7 +57,7 @@ test("another protocol stands beside the run, in step, and where their clients p
   await expect(twin(page)).toHaveCount(0);
 });
 
-test("one mistake more: the same protocol beside the run", { tag: "@long" }, async ({ page }) => {
+test("one mistake more: the same protocol beside the run", async ({ page }) => {
   await openAt(page, 600_000);
   await command(page, "same faults");
   const dialog = page.getByRole("dialog", { name: "Compare" });
@@ -69,26 +69,22 @@ test("one mistake more: the same protocol beside the run", { tag: "@long" }, asy
     .toContain("protocol raft with bug forget-vote");
 });
 
-test(
-  "what a run costs is drawn over time, and stands in a table",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openAt(page, 1_000_000);
-    await command(page, "costs over time");
-    const panel = page.getByRole("complementary", { name: "Scenario and checks" });
-    const messages = panel.getByRole("img", {
-      name: /^Messages between servers: \d+ up to 1\.000 s/,
-    });
-    await expect(messages).toBeVisible();
-    for (const name of [/^Bytes/, /^Operations completed/, /^Time unavailable/])
-      await expect(panel.getByRole("img", { name })).toHaveCount(1);
-    await panel.getByText("Show as a table").click();
-    const last = panel.getByRole("table").getByRole("row").last();
-    await expect(last.getByRole("rowheader")).toHaveText(/^0\.\d{3} s$|^1\.000 s$/);
-    const cells = await last.getByRole("cell").allTextContents();
-    expect(Number(cells[0])).toBeGreaterThan(0);
-    // Earlier it was less.
-    await player(page).evaluate((element: Player) => (element.time = 200_000));
-    await expect(panel.getByRole("img", { name: /^Messages .* up to 0\.200 s/ })).toBeVisible();
-  },
-);
+test("what a run costs is drawn over time, and stands in a table", async ({ page }) => {
+  await openAt(page, 1_000_000);
+  await command(page, "costs over time");
+  const panel = page.getByRole("complementary", { name: "Scenario and checks" });
+  const messages = panel.getByRole("img", {
+    name: /^Messages between servers: \d+ up to 1\.000 s/,
+  });
+  await expect(messages).toBeVisible();
+  for (const name of [/^Bytes/, /^Operations completed/, /^Time unavailable/])
+    await expect(panel.getByRole("img", { name })).toHaveCount(1);
+  await panel.getByText("Show as a table").click();
+  const last = panel.getByRole("table").getByRole("row").last();
+  await expect(last.getByRole("rowheader")).toHaveText(/^0\.\d{3} s$|^1\.000 s$/);
+  const cells = await last.getByRole("cell").allTextContents();
+  expect(Number(cells[0])).toBeGreaterThan(0);
+  // Earlier it was less.
+  await player(page).evaluate((element: Player) => (element.time = 200_000));
+  await expect(panel.getByRole("img", { name: /^Messages .* up to 0\.200 s/ })).toBeVisible();
+});

@@ -78,7 +78,7 @@ test("on a phone, a challenge gives hints and a solution, and its violation is a
   await expect(challenge).toContainText("Challenge complete");
 });
 
-test("a scenario outside the course has hints too, and its source gives nothing away @long", async ({
+test("a scenario outside the course has hints too, and its source gives nothing away", async ({
   page,
 }) => {
   await openPage(page, "./");
@@ -111,7 +111,7 @@ test("the glossary finds a synonym and links to lessons and scenarios", async ({
   await expect(page.locator(".toast")).toContainText("no lesson called “nothing”");
 });
 
-test("axe finds nothing in a lesson or on a page", { tag: "@long" }, async ({ page }) => {
+test("axe finds nothing in a lesson or on a page", async ({ page }) => {
   const addresses = ["course/elections", "course", "scenarios/primary", "glossary", "about"];
   for (const address of [...addresses, "playlist"]) {
     await page.goto(`./#${address}`);

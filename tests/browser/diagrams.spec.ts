@@ -112,9 +112,7 @@ test("no picture has overlapping, clipped, shortened or tiny text at any caption
   expect(await player.evaluate(inspect, drawings)).toEqual([]);
 });
 
-test("screen readers reach the panels, and dragging across one does nothing @long", async ({
-  page,
-}) => {
+test("screen readers reach the panels, and dragging across one does nothing", async ({ page }) => {
   await openPage(page, "./#chosen-again");
   const player = page.locator("happens-before");
   const scenario = () => player.evaluate((element: Player) => element.scenario);

@@ -82,9 +82,7 @@ test.describe("a message in flight", () => {
     expect(await scenario(page)).toBe(before);
   });
 
-  test("is dropped off its way, and duplicated with a key or in the corner @long", async ({
-    page,
-  }) => {
+  test("is dropped off its way, and duplicated with a key or in the corner", async ({ page }) => {
     await openAt(page, FLYING_US);
     const before = await scenario(page);
     const { at, along } = await findMessage(page);
@@ -113,10 +111,7 @@ test.describe("a message in flight", () => {
 });
 
 test.describe("a node", () => {
-  test("is dragged; the run is the same, and a link shows it there @long", async ({
-    page,
-    context,
-  }) => {
+  test("is dragged; the run is the same, and a link shows it there", async ({ page, context }) => {
     await openAt(page, 660_000);
     const [before, was, from] = [
       await scenario(page),
@@ -157,7 +152,7 @@ test.describe("a node", () => {
     expect(await nodeAt(other, "n2")).toEqual(from);
   });
 
-  test("is moved by keyboard alone", { tag: "@long" }, async ({ page }) => {
+  test("is moved by keyboard alone", async ({ page }) => {
     await openAt(page, 660_000);
     const from = await nodeAt(page, "n4");
     const move = async () => {
@@ -180,7 +175,7 @@ test.describe("a node", () => {
     await expect(page.locator(`[data-node="n5"]`)).toBeFocused();
   });
 
-  test("is left where the arrows have put it by a press elsewhere @long", async ({ page }) => {
+  test("is left where the arrows have put it by a press elsewhere", async ({ page }) => {
     await openAt(page, 660_000);
     await page.keyboard.press("4");
     await page.getByRole("menuitem", { name: /^Move/ }).press("Enter");
@@ -192,7 +187,7 @@ test.describe("a node", () => {
     expect(await nodeAt(page, "n4")).toEqual(there);
   });
 
-  test("is dragged by a finger, and a message too", { tag: "@long" }, async ({ browser }) => {
+  test("is dragged by a finger, and a message too", async ({ browser }) => {
     const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
     const page = await context.newPage();
     await openAt(page, 440_000);
@@ -227,7 +222,7 @@ test.describe("a node", () => {
 });
 
 test.describe("a flag of the timeline", () => {
-  test("is dragged to another time, and only its line changes @long", async ({ page }) => {
+  test("is dragged to another time, and only its line changes", async ({ page }) => {
     await openAt(page, 660_000);
     const before = await scenario(page);
     const { x, y } = await centreOf(flag(page));
@@ -255,7 +250,7 @@ test.describe("a flag of the timeline", () => {
     expect(await player(page).evaluate((element: Player) => element.time)).toBe(900_000);
   });
 
-  test("is moved and taken out by keyboard alone", { tag: "@long" }, async ({ page }) => {
+  test("is moved and taken out by keyboard alone", async ({ page }) => {
     await openAt(page, 660_000);
     const before = await scenario(page);
     await flag(page).focus();
@@ -279,40 +274,36 @@ test.describe("a flag of the timeline", () => {
     expect(await scenario(page)).toBe(before.replace(/^at 900ms +crash leader\n/m, ""));
   });
 
-  test(
-    "on a phone is named, moved and taken out by taps, and dragged by a finger",
-    { tag: "@long" },
-    async ({ browser }) => {
-      const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
-      const page = await context.newPage();
-      await openAt(page, 660_000);
-      const before = await scenario(page);
-      await flag(page).tap();
-      const menu = page.getByRole("menu", { name: "crash leader at 0.900 s" });
-      await menu.getByRole("menuitem", { name: "Move in time" }).tap();
-      await page.getByRole("menuitem", { name: "100 ms earlier" }).tap();
-      expect(await added(page, before)).toEqual([
-        expect.stringMatching(/^at 800ms +crash leader$/),
-      ]);
-      await flag(page).tap();
-      await page.getByRole("menuitem", { name: "Remove this action" }).tap();
-      expect(await scenario(page)).not.toContain("crash leader\n");
-      await page.locator(".toast").getByRole("button", { name: "Undo" }).tap();
+  test("on a phone is named, moved and taken out by taps, and dragged by a finger", async ({
+    browser,
+  }) => {
+    const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
+    const page = await context.newPage();
+    await openAt(page, 660_000);
+    const before = await scenario(page);
+    await flag(page).tap();
+    const menu = page.getByRole("menu", { name: "crash leader at 0.900 s" });
+    await menu.getByRole("menuitem", { name: "Move in time" }).tap();
+    await page.getByRole("menuitem", { name: "100 ms earlier" }).tap();
+    expect(await added(page, before)).toEqual([expect.stringMatching(/^at 800ms +crash leader$/)]);
+    await flag(page).tap();
+    await page.getByRole("menuitem", { name: "Remove this action" }).tap();
+    expect(await scenario(page)).not.toContain("crash leader\n");
+    await page.locator(".toast").getByRole("button", { name: "Undo" }).tap();
 
-      const { x, y } = await centreOf(flag(page));
-      const cdp = await context.newCDPSession(page);
-      const touch = (type: "touchStart" | "touchMove" | "touchEnd", to: number) =>
-        cdp.send("Input.dispatchTouchEvent", {
-          type,
-          touchPoints: type === "touchEnd" ? [] : [{ x: to, y }],
-        });
-      await touch("touchStart", x);
-      for (let to = x; to > x - 50; to -= 10) await touch("touchMove", to);
-      await touch("touchEnd", x - 50);
-      await expect
-        .poll(() => added(page, before))
-        .toEqual([expect.stringMatching(/^at [56]\d\dms +crash leader$/)]);
-      await context.close();
-    },
-  );
+    const { x, y } = await centreOf(flag(page));
+    const cdp = await context.newCDPSession(page);
+    const touch = (type: "touchStart" | "touchMove" | "touchEnd", to: number) =>
+      cdp.send("Input.dispatchTouchEvent", {
+        type,
+        touchPoints: type === "touchEnd" ? [] : [{ x: to, y }],
+      });
+    await touch("touchStart", x);
+    for (let to = x; to > x - 50; to -= 10) await touch("touchMove", to);
+    await touch("touchEnd", x - 50);
+    await expect
+      .poll(() => added(page, before))
+      .toEqual([expect.stringMatching(/^at [56]\d\dms +crash leader$/)]);
+    await context.close();
+  });
 });

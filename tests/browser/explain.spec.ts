@@ -38,7 +38,7 @@ async function openAt(page: Page, timeUs: number) {
 
 const dialog = (page: Page, name: string) => page.getByRole("dialog", { name });
 
-test("an event says its rule, its handler's source, what it changed and what led to it @long", async ({
+test("an event says its rule, its handler's source, what it changed and what led to it", async ({
   page,
 }) => {
   await openAt(page, markOf("vote").timeUs);
@@ -72,24 +72,20 @@ test("an event says its rule, its handler's source, what it changed and what led
   expect(violations.map(({ id, nodes }) => [id, nodes[0]?.html])).toEqual([]);
 });
 
-test(
-  "a node says what its last step changed, a message why it was sent",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openAt(page, markOf("vote").timeUs);
-    await page.keyboard.press("2");
-    await page.getByRole("menuitem", { name: "Show its state…" }).click();
-    const knows = dialog(page, "State of n2");
-    await expect(knows.getByRole("region", { name: "What its last step changed" })).toBeVisible();
-    await knows.getByRole("button", { name: "Why?" }).click();
-    await expect(dialog(page, "Why this happened")).toContainText("n2");
-    await page.keyboard.press("Escape");
-    await page.keyboard.press("m");
-    await dialog(page, "Messages in flight").getByRole("button").nth(1).click();
-    await page.getByRole("menuitem", { name: "Why was it sent?" }).click();
-    await expect(dialog(page, "Why this happened")).toContainText("sends");
-  },
-);
+test("a node says what its last step changed, a message why it was sent", async ({ page }) => {
+  await openAt(page, markOf("vote").timeUs);
+  await page.keyboard.press("2");
+  await page.getByRole("menuitem", { name: "Show its state…" }).click();
+  const knows = dialog(page, "State of n2");
+  await expect(knows.getByRole("region", { name: "What its last step changed" })).toBeVisible();
+  await knows.getByRole("button", { name: "Why?" }).click();
+  await expect(dialog(page, "Why this happened")).toContainText("n2");
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("m");
+  await dialog(page, "Messages in flight").getByRole("button").nth(1).click();
+  await page.getByRole("menuitem", { name: "Why was it sent?" }).click();
+  await expect(dialog(page, "Why this happened")).toContainText("sends");
+});
 
 test("why not: no leader, and so no answer, each for its reasons", async ({ page }) => {
   const timeUs = 1_000_999;
@@ -111,7 +107,7 @@ test("why not: no leader, and so no answer, each for its reasons", async ({ page
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });
 
-test("no leader for long is said, with the way to why", { tag: "@long" }, async ({ page }) => {
+test("no leader for long is said, with the way to why", async ({ page }) => {
   await openAt(page, 1_000_000);
   const waits = page.getByRole("button", {
     name: /^There has been no leader for over .* Why not\?$/,

@@ -55,22 +55,18 @@ async function searchAndOpen(page: Page) {
 /** How many faults a text has. */
 const faults = (text: string) => text.match(/(crash|restart|partition|heal)\b/g)?.length ?? 0;
 
-test(
-  "a seed is found, its run shrunk and opened, and undo takes it back",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openSearch(page, BROKEN);
-    await searchAndOpen(page);
-    const small = await scenario(page);
-    expect(small).toContain("expect violated");
-    expect(faults(small)).toBeLessThan(faults(BROKEN));
-    await expect(page.locator(".toast")).toContainText(/shrunk from 13 to \d+/);
-    await page.locator(".toast").getByRole("button", { name: "Undo" }).click();
-    expect(await scenario(page)).toBe(BROKEN);
-  },
-);
+test("a seed is found, its run shrunk and opened, and undo takes it back", async ({ page }) => {
+  await openSearch(page, BROKEN);
+  await searchAndOpen(page);
+  const small = await scenario(page);
+  expect(small).toContain("expect violated");
+  expect(faults(small)).toBeLessThan(faults(BROKEN));
+  await expect(page.locator(".toast")).toContainText(/shrunk from 13 to \d+/);
+  await page.locator(".toast").getByRole("button", { name: "Undo" }).click();
+  expect(await scenario(page)).toBe(BROKEN);
+});
 
-test("correct code holds until the search is stopped", { tag: "@long" }, async ({ page }) => {
+test("correct code holds until the search is stopped", async ({ page }) => {
   await openSearch(page, BROKEN.replace(" with bug vote-for-anyone", ""));
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("combobox", { name: "Faults" }).selectOption({ index: 2 });
@@ -83,7 +79,7 @@ test("correct code holds until the search is stopped", { tag: "@long" }, async (
   await expect(dialog).toContainText("that is not a proof");
 });
 
-test("without workers the page searches by itself", { tag: "@long" }, async ({ page }) => {
+test("without workers the page searches by itself", async ({ page }) => {
   await page.addInitScript(() => Object.assign(window, { Worker: undefined }));
   await page.setViewportSize(PHONE);
   await openSearch(page, BROKEN);

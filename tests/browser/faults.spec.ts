@@ -48,7 +48,7 @@ test("the menu of a node writes what it says", async ({ page }) => {
   }
 });
 
-test("a fault says what it models, and when the protocol does not tolerate it @long", async ({
+test("a fault says what it models, and when the protocol does not tolerate it", async ({
   page,
 }) => {
   await openAt(page, 660_000);
@@ -65,7 +65,7 @@ test("a fault says what it models, and when the protocol does not tolerate it @l
   await expect(page.locator(".row.you .note")).toHaveText("not tolerated");
 });
 
-test("steps of a menu by keyboard, in and out", { tag: "@long" }, async ({ page }) => {
+test("steps of a menu by keyboard, in and out", async ({ page }) => {
   await openAt(page, 660_000);
   await page.keyboard.press("2");
   await expect(page.getByRole("menuitem").first()).toBeFocused();
@@ -81,7 +81,7 @@ test("steps of a menu by keyboard, in and out", { tag: "@long" }, async ({ page 
   await expect(page.getByRole("menu")).toBeHidden();
 });
 
-test("a link gets a law of its own and its own back", { tag: "@long" }, async ({ page }) => {
+test("a link gets a law of its own and its own back", async ({ page }) => {
   await openAt(page, 660_000);
   await page.keyboard.press("l");
   await page.getByRole("button", { name: "n1 – n2" }).click();
@@ -93,7 +93,7 @@ test("a link gets a law of its own and its own back", { tag: "@long" }, async ({
   expect(await scenario(page)).toContain("loss n1->n2 0%");
 });
 
-test("what is in force can be ended by menu", { tag: "@long" }, async ({ page }) => {
+test("what is in force can be ended by menu", async ({ page }) => {
   await openAt(page, 660_000);
   await apply(page, "slow n2 by 5ms", "drift n2 100ppm", "disk n2 full", "clog n1--n2");
   for (const [name, written] of [
@@ -108,20 +108,16 @@ test("what is in force can be ended by menu", { tag: "@long" }, async ({ page })
   }
 });
 
-test(
-  "a press beside everything opens what is for the whole network",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openAt(page, 660_000);
-    const ring = await page.locator(".ring-box").boundingBox();
-    if (!ring) throw new Error("there is no ring");
-    await page.mouse.click(ring.x + 20, ring.y + 20);
-    await choose(page, /^All links/, /^Deliver in order/);
-    expect(await scenario(page)).toContain("order fifo");
-  },
-);
+test("a press beside everything opens what is for the whole network", async ({ page }) => {
+  await openAt(page, 660_000);
+  const ring = await page.locator(".ring-box").boundingBox();
+  if (!ring) throw new Error("there is no ring");
+  await page.mouse.click(ring.x + 20, ring.y + 20);
+  await choose(page, /^All links/, /^Deliver in order/);
+  expect(await scenario(page)).toContain("order fifo");
+});
 
-test("every fault has a name in the palette", { tag: "@long" }, async ({ page }) => {
+test("every fault has a name in the palette", async ({ page }) => {
   await openAt(page, 660_000);
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("n4 corrupted");
@@ -130,51 +126,49 @@ test("every fault has a name in the palette", { tag: "@long" }, async ({ page })
   expect(await scenario(page)).toContain("disk n4 corrupts last");
 });
 
-test(
-  "chaos is let in from now on, changed, frozen into the same run, and sent away",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openAt(page, 660_000);
-    const before = await scenario(page);
-    const digest = () => player(page).evaluate((element: Player) => element.digest);
-    const past = await digest();
+test("chaos is let in from now on, changed, frozen into the same run, and sent away", async ({
+  page,
+}) => {
+  await openAt(page, 660_000);
+  const before = await scenario(page);
+  const digest = () => player(page).evaluate((element: Player) => element.digest);
+  const past = await digest();
+  await page.keyboard.press("n");
+  await choose(page, /chaos/);
+  const form = page.getByRole("dialog", { name: "Add chaos (random faults)" });
+  await form.getByRole("slider").fill("9");
+  await form.getByRole("checkbox", { name: /^crash/ }).check();
+  await form.getByRole("checkbox", { name: /^link/ }).check();
+  const line = "chaos intensity=9 crash link keep-majority from 661ms";
+  await expect(form.locator(".would")).toHaveText(line);
+  expect((await new AxeBuilder({ page }).include("happens-before").analyze()).violations).toEqual(
+    [],
+  );
+  await form.getByRole("button", { name: "Add chaos" }).click();
+  expect((await scenario(page)).split("\n")).toContain(line);
+  expect(await digest()).toBe(past);
+
+  const open = async () => {
     await page.keyboard.press("n");
     await choose(page, /chaos/);
-    const form = page.getByRole("dialog", { name: "Add chaos (random faults)" });
-    await form.getByRole("slider").fill("9");
-    await form.getByRole("checkbox", { name: /^crash/ }).check();
-    await form.getByRole("checkbox", { name: /^link/ }).check();
-    const line = "chaos intensity=9 crash link keep-majority from 661ms";
-    await expect(form.locator(".would")).toHaveText(line);
-    expect((await new AxeBuilder({ page }).include("happens-before").analyze()).violations).toEqual(
-      [],
-    );
-    await form.getByRole("button", { name: "Add chaos" }).click();
-    expect((await scenario(page)).split("\n")).toContain(line);
-    expect(await digest()).toBe(past);
+  };
+  await seek(page, 2_000_000);
+  const chaotic = await digest();
+  await open();
+  await form.getByRole("button", { name: "Write out the faults" }).click();
+  const frozen = await scenario(page);
+  expect(frozen).toContain(`# ${line}\nat `);
+  expect(frozen.split("\n").length).toBeGreaterThan(before.split("\n").length + 5);
+  expect(await digest()).toBe(chaotic);
+  await page.locator(".toast").getByRole("button", { name: "Undo" }).click();
+  expect((await scenario(page)).split("\n")).toContain(line);
 
-    const open = async () => {
-      await page.keyboard.press("n");
-      await choose(page, /chaos/);
-    };
-    await seek(page, 2_000_000);
-    const chaotic = await digest();
-    await open();
-    await form.getByRole("button", { name: "Write out the faults" }).click();
-    const frozen = await scenario(page);
-    expect(frozen).toContain(`# ${line}\nat `);
-    expect(frozen.split("\n").length).toBeGreaterThan(before.split("\n").length + 5);
-    expect(await digest()).toBe(chaotic);
-    await page.locator(".toast").getByRole("button", { name: "Undo" }).click();
-    expect((await scenario(page)).split("\n")).toContain(line);
+  await open();
+  await form.getByRole("button", { name: "Remove chaos" }).click();
+  expect(await scenario(page)).toBe(before);
+});
 
-    await open();
-    await form.getByRole("button", { name: "Remove chaos" }).click();
-    expect(await scenario(page)).toBe(before);
-  },
-);
-
-test("a line of the text tells what its fault models", { tag: "@long" }, async ({ page }) => {
+test("a line of the text tells what its fault models", async ({ page }) => {
   await openAt(page, 660_000);
   const line = page.locator(".row", { hasText: "crash leader" });
   await line.hover();
@@ -185,7 +179,7 @@ test("a line of the text tells what its fault models", { tag: "@long" }, async (
   await expect(page.locator(".told")).toContainText("Raft tolerates this fault.");
 });
 
-test("on a phone a sheet tells it under each entry", { tag: "@long" }, async ({ browser }) => {
+test("on a phone a sheet tells it under each entry", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openAt(page, 660_000);
@@ -202,7 +196,7 @@ test("on a phone a sheet tells it under each entry", { tag: "@long" }, async ({ 
   await context.close();
 });
 
-test("what is wrong with a node is drawn, said, and told when it is pointed at @long", async ({
+test("what is wrong with a node is drawn, said, and told when it is pointed at", async ({
   page,
 }) => {
   await openAt(page, 560_000);
@@ -222,7 +216,7 @@ test("what is wrong with a node is drawn, said, and told when it is pointed at @
   await expect(page.locator(".menu-now")).toContainText("n4, disk slow by 20ms");
 });
 
-test("a flag of the timeline tells what its fault models", { tag: "@long" }, async ({ page }) => {
+test("a flag of the timeline tells what its fault models", async ({ page }) => {
   await openAt(page, 560_000);
   const line = await page.locator(".timeline").boundingBox();
   if (!line) throw new Error("there is no timeline");

@@ -48,19 +48,15 @@ for (const viewport of share([WIDE, PHONE])) {
   });
 }
 
-test(
-  "the self-test plays the run twice, and the golden file agrees",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openPage(page);
-    await player(page).evaluate((element: Hand) => element.pause());
-    await page.keyboard.press("Control+k");
-    await page.keyboard.type("self-test");
-    await page.keyboard.press("Enter");
-    const dialog = page.getByRole("dialog");
-    await expect(dialog).toContainText("The run is the same every time.");
-    await expect(dialog.getByText("✓ matches")).toHaveCount(3);
-    const digest = await player(page).evaluate(digestOf);
-    await expect(dialog.getByText(digest)).toHaveCount(3);
-  },
-);
+test("the self-test plays the run twice, and the golden file agrees", async ({ page }) => {
+  await openPage(page);
+  await player(page).evaluate((element: Hand) => element.pause());
+  await page.keyboard.press("Control+k");
+  await page.keyboard.type("self-test");
+  await page.keyboard.press("Enter");
+  const dialog = page.getByRole("dialog");
+  await expect(dialog).toContainText("The run is the same every time.");
+  await expect(dialog.getByText("✓ matches")).toHaveCount(3);
+  const digest = await player(page).evaluate(digestOf);
+  await expect(dialog.getByText(digest)).toHaveCount(3);
+});

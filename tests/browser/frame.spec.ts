@@ -84,7 +84,7 @@ test("a page that the address does not name is not heard", async ({ page, baseUR
   expect(await time(page)).toBe(300_000);
 });
 
-test("a link that is damaged is told, and not played @long", async ({ page, baseURL }) => {
+test("a link that is damaged is told, and not played", async ({ page, baseURL }) => {
   await openHost(page, baseURL, { 1: "damaged" });
   await expect.poll(() => types(page)).toContain("resize");
   const errors = (await heard(page)).filter(({ type }) => type === "error");
@@ -93,13 +93,13 @@ test("a link that is damaged is told, and not played @long", async ({ page, base
   await expect(body).toHaveText(/^\s*This link is damaged: [^.]+\.\s*$/);
 });
 
-test("a text that cannot be read is told, and is no markup @long", async ({ page, baseURL }) => {
+test("a text that cannot be read is told, and is no markup", async ({ page, baseURL }) => {
   await openHost(page, baseURL, { text: "protocol <img src=x onerror=alert(1)>" });
   await expect.poll(() => types(page)).toContain("error");
   await expect(page.frameLocator("iframe").locator("img")).toHaveCount(0);
 });
 
-test("another address plays another run @long", async ({ page, baseURL }) => {
+test("another address plays another run", async ({ page, baseURL }) => {
   await openHost(page, baseURL, { at: "300ms" });
   await expect.poll(() => types(page)).toContain("ready");
   await page.locator("iframe").evaluate((frame: HTMLIFrameElement) => {

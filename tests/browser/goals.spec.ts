@@ -23,7 +23,7 @@ async function playToTheQuestion(page: Page) {
   return question;
 }
 
-test("a question holds the clock, and the run says what it bears out @long", async ({ page }) => {
+test("a question holds the clock, and the run says what it bears out", async ({ page }) => {
   const question = await playToTheQuestion(page);
   const held = await time(page);
   await expect(page.getByText("on hold", { exact: true })).toBeVisible();
@@ -42,7 +42,7 @@ test("a question holds the clock, and the run says what it bears out @long", asy
   await expect(question).toHaveCount(0);
 });
 
-test("whoever does not guess plays on @long", async ({ page }) => {
+test("whoever does not guess plays on", async ({ page }) => {
   const question = await playToTheQuestion(page);
   await question.getByRole("button", { name: "Continue" }).click();
   await expect(question).toHaveCount(0);

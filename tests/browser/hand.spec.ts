@@ -37,7 +37,7 @@ test("the run plays and a press on Pause stops it", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 });
 
-test("the story is told caption by caption, on and back, also where no fault lies between @long", async ({
+test("the story is told caption by caption, on and back, also where no fault lies between", async ({
   page,
 }) => {
   await openAt(page, 0);
@@ -75,7 +75,7 @@ test("crash by menu writes a line, undo takes it back", async ({ page }) => {
   await expect(page.locator(`[data-node="n1"]`)).not.toHaveAttribute("aria-label", /down/);
 });
 
-test("the first action writes what its ghost line says @long", async ({ page }) => {
+test("the first action writes what its ghost line says", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   const action = page.locator(".actions button").first();
@@ -85,7 +85,7 @@ test("the first action writes what its ghost line says @long", async ({ page }) 
   expect(await added(page, before)).toEqual([ghost]);
 });
 
-test("the bar does not change under the pointer @long", async ({ page }) => {
+test("the bar does not change under the pointer", async ({ page }) => {
   await openAt(page, 660_000);
   const first = page.locator(".actions button").first();
   const label = await first.textContent();
@@ -96,14 +96,14 @@ test("the bar does not change under the pointer @long", async ({ page }) => {
   await expect(first).not.toHaveText(label ?? "");
 });
 
-test("the bar goes on under a pointer that was only left there @long", async ({ page }) => {
+test("the bar goes on under a pointer that was only left there", async ({ page }) => {
   await openAt(page, 660_000);
   const first = page.locator(".actions button").first();
   await first.click();
   await expect(first).toHaveText(/^\s*Restart n3/);
 });
 
-test("a word that is typed leads to the next run that has it @long", async ({ page }) => {
+test("a word that is typed leads to the next run that has it", async ({ page }) => {
   await openPage(page);
   await page.getByRole("button", { name: /: open another scenario$/ }).click();
   await expect(page.getByRole("menuitem", { name: /^The leader dies/ })).toBeFocused();
@@ -111,7 +111,7 @@ test("a word that is typed leads to the next run that has it @long", async ({ pa
   await expect(page.getByRole("menuitem", { name: /^The Ricart-Agrawala/ })).toBeFocused();
 });
 
-test("keys are heard after a press on a button that goes with it @long", async ({ page }) => {
+test("keys are heard after a press on a button that goes with it", async ({ page }) => {
   await openAt(page, 700_000);
   const before = await scenario(page);
   await page.getByRole("button", { name: "Fork" }).click();
@@ -158,16 +158,17 @@ test("everything is done by keyboard alone", async ({ page }) => {
   ]);
 });
 
-test("who listens hears each thing once @long", async ({ page }) => {
+test("who listens hears each thing once", async ({ page }) => {
   await openPage(page, "./#half-decides");
   await player(page).evaluate((element: Player) => element.pause());
   await expect(page.getByRole("button", { name: "Crash n1", exact: true })).toBeVisible();
+  await page.getByRole("tab", { name: "Checks" }).click();
   await page.getByText("The scenario's own tests").click();
   const due = page.getByRole("listitem").filter({ hasText: "expect violated a majority" });
   await expect(due).toHaveText(/^[^,]*not due yet\s*$/);
 });
 
-test("a node's menu shows what it knows @long", async ({ page }) => {
+test("a node's menu shows what it knows", async ({ page }) => {
   await openAt(page, 660_000);
   await page.keyboard.press("2");
   await expect(page.getByRole("menuitem").first()).toBeFocused();
@@ -186,7 +187,7 @@ test("a message in flight is dropped by its name", async ({ page }) => {
   expect(await added(page, before)).toEqual([expect.stringMatching(/drop \w+->\w+ \w+ #\d+$/)]);
 });
 
-test("a link is cut in one direction @long", async ({ page }) => {
+test("a link is cut in one direction", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   await page.keyboard.press("l");
@@ -195,7 +196,7 @@ test("a link is cut in one direction @long", async ({ page }) => {
   expect(await added(page, before)).toEqual([expect.stringMatching(/cut n\d->n\d$/)]);
 });
 
-test("every command has a name in the palette @long", async ({ page }) => {
+test("every command has a name in the palette", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   await page.keyboard.press("Control+k");
@@ -204,7 +205,7 @@ test("every command has a name in the palette @long", async ({ page }) => {
   expect(await added(page, before)).toEqual([expect.stringMatching(/pause n4/)]);
 });
 
-test("single-letter keys can be switched off", { tag: "@long" }, async ({ page }) => {
+test("single-letter keys can be switched off", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   await page.keyboard.press("?");
@@ -240,7 +241,7 @@ test("a line dragged across the stage is a partition; Escape takes it back", asy
   ]);
 });
 
-test("a press on the wall heals @long", async ({ page }) => {
+test("a press on the wall heals", async ({ page }) => {
   await openAt(page, 660_000);
   await player(page).evaluate((element: Player & { apply(action: string): void }) =>
     element.apply("partition n3 n4 | n1 n2 n5"),
@@ -253,7 +254,7 @@ test("a press on the wall heals @long", async ({ page }) => {
   expect(await added(page, before)).toEqual([expect.stringMatching(/ heal$/)]);
 });
 
-test("nodes move into regions with their targets, and move back after healing @long", async ({
+test("nodes move into regions with their targets, and move back after healing", async ({
   page,
 }) => {
   await openAt(page, 660_000);
@@ -287,88 +288,76 @@ async function wallEnd(page: Page) {
   return { x: right.x + right.width / 2, y: right.y + right.height / 2 };
 }
 
-test(
-  "a wall's end is dragged to part other nodes; Escape takes it back",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openAt(page, 660_000);
-    const { x, y } = await wallEnd(page);
-    const before = await scenario(page);
-    const n2 = await centreOf(page, "n2");
-    const drag = async (to: number) => {
-      await page.mouse.move(x, y);
-      await page.mouse.down();
-      await page.mouse.move(x, (y + to) / 2);
-      await page.mouse.move(x, to);
-    };
-    await drag(n2.y - 40);
-    await expect(page.locator(".cut-count")).toHaveText(["2 of 5", "3 of 5"]);
-    await expect(page.locator(`.ring [data-key="walls"]`)).toBeHidden();
-    await page.keyboard.press("Escape");
-    await page.mouse.up();
-    expect(await scenario(page)).toBe(before);
-    await expect(page.locator(`.ring [data-key="walls"]`)).toBeVisible();
-    // Where the same nodes stand on each side there is nothing to write.
-    await drag(y - 30);
-    await page.mouse.up();
-    expect(await scenario(page)).toBe(before);
-    await drag(n2.y - 40);
-    await page.mouse.up();
-    expect(await added(page, before)).toEqual([
-      expect.stringMatching(/partition n1 n5 \| n2 n3 n4 c1$/),
-    ]);
-  },
-);
+test("a wall's end is dragged to part other nodes; Escape takes it back", async ({ page }) => {
+  await openAt(page, 660_000);
+  const { x, y } = await wallEnd(page);
+  const before = await scenario(page);
+  const n2 = await centreOf(page, "n2");
+  const drag = async (to: number) => {
+    await page.mouse.move(x, y);
+    await page.mouse.down();
+    await page.mouse.move(x, (y + to) / 2);
+    await page.mouse.move(x, to);
+  };
+  await drag(n2.y - 40);
+  await expect(page.locator(".cut-count")).toHaveText(["2 of 5", "3 of 5"]);
+  await expect(page.locator(`.ring [data-key="walls"]`)).toBeHidden();
+  await page.keyboard.press("Escape");
+  await page.mouse.up();
+  expect(await scenario(page)).toBe(before);
+  await expect(page.locator(`.ring [data-key="walls"]`)).toBeVisible();
+  // Where the same nodes stand on each side there is nothing to write.
+  await drag(y - 30);
+  await page.mouse.up();
+  expect(await scenario(page)).toBe(before);
+  await drag(n2.y - 40);
+  await page.mouse.up();
+  expect(await added(page, before)).toEqual([
+    expect.stringMatching(/partition n1 n5 \| n2 n3 n4 c1$/),
+  ]);
+});
 
-test(
-  "a finger drags a wall's end without arming anything",
-  { tag: "@long" },
-  async ({ browser }) => {
-    const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
-    const page = await context.newPage();
-    await openAt(page, 660_000);
-    const { x, y } = await wallEnd(page);
-    const before = await scenario(page);
-    const n2 = await centreOf(page, "n2");
-    const finger = await context.newCDPSession(page);
-    const touch = (type: "touchStart" | "touchMove" | "touchEnd", at?: number) =>
-      finger.send("Input.dispatchTouchEvent", {
-        type,
-        touchPoints: at === undefined ? [] : [{ x, y: at }],
-      });
-    await touch("touchStart", y);
-    await touch("touchMove", (y + n2.y) / 2);
-    await touch("touchMove", n2.y - 70);
-    await touch("touchEnd");
-    await expect
-      .poll(() => added(page, before))
-      .toEqual([expect.stringMatching(/partition n1 n5 \| n2 n3 n4 c1$/)]);
-    await context.close();
-  },
-);
+test("a finger drags a wall's end without arming anything", async ({ browser }) => {
+  const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
+  const page = await context.newPage();
+  await openAt(page, 660_000);
+  const { x, y } = await wallEnd(page);
+  const before = await scenario(page);
+  const n2 = await centreOf(page, "n2");
+  const finger = await context.newCDPSession(page);
+  const touch = (type: "touchStart" | "touchMove" | "touchEnd", at?: number) =>
+    finger.send("Input.dispatchTouchEvent", {
+      type,
+      touchPoints: at === undefined ? [] : [{ x, y: at }],
+    });
+  await touch("touchStart", y);
+  await touch("touchMove", (y + n2.y) / 2);
+  await touch("touchMove", n2.y - 70);
+  await touch("touchEnd");
+  await expect
+    .poll(() => added(page, before))
+    .toEqual([expect.stringMatching(/partition n1 n5 \| n2 n3 n4 c1$/)]);
+  await context.close();
+});
 
-test(
-  "the wall is moved by keyboard alone, from the sides as they are",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openAt(page, 660_000);
-    await wallEnd(page);
-    const before = await scenario(page);
-    await page.keyboard.press("n");
-    await page.getByRole("menuitem", { name: "Change the partition…" }).press("Enter");
-    const side = (node: string) =>
-      page.getByRole("group", { name: node }).getByRole("radio", { name: "Side A" });
-    await expect(side("n3")).toBeChecked();
-    await expect(side("n2")).not.toBeChecked();
-    await side("n2").press("Space");
-    await page.getByRole("button", { name: /^Partition: 3 of 5/ }).press("Enter");
-    expect(await added(page, before)).toEqual([
-      expect.stringMatching(/partition n1 n5 \| n2 n3 n4$/),
-    ]);
-  },
-);
+test("the wall is moved by keyboard alone, from the sides as they are", async ({ page }) => {
+  await openAt(page, 660_000);
+  await wallEnd(page);
+  const before = await scenario(page);
+  await page.keyboard.press("n");
+  await page.getByRole("menuitem", { name: "Change the partition…" }).press("Enter");
+  const side = (node: string) =>
+    page.getByRole("group", { name: node }).getByRole("radio", { name: "Side A" });
+  await expect(side("n3")).toBeChecked();
+  await expect(side("n2")).not.toBeChecked();
+  await side("n2").press("Space");
+  await page.getByRole("button", { name: /^Partition: 3 of 5/ }).press("Enter");
+  expect(await added(page, before)).toEqual([
+    expect.stringMatching(/partition n1 n5 \| n2 n3 n4$/),
+  ]);
+});
 
-test("the signs are explained, on a phone too @long", async ({ browser }) => {
+test("the signs are explained, on a phone too", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openAt(page, 660_000);
@@ -380,7 +369,7 @@ test("the signs are explained, on a phone too @long", async ({ browser }) => {
   await context.close();
 });
 
-test("a line with all nodes on one side writes nothing", { tag: "@long" }, async ({ page }) => {
+test("a line with all nodes on one side writes nothing", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   const { x, y } = await centreOf(page, "n1");
@@ -392,7 +381,7 @@ test("a line with all nodes on one side writes nothing", { tag: "@long" }, async
   expect(await scenario(page)).toBe(before);
 });
 
-test("time holds while a menu is open, and goes on after @long", async ({ page }) => {
+test("time holds while a menu is open, and goes on after", async ({ page }) => {
   await openPage(page);
   const start = await time(page);
   await expect.poll(() => time(page)).toBeGreaterThan(start);
@@ -422,15 +411,13 @@ test("a client's command is sent by form and its answer is listed", async ({ pag
   await expect(page.locator(".operations")).toContainText("put x 4242");
 });
 
-test("only clients are offered to send a command @long", async ({ page }) => {
+test("only clients are offered to send a command", async ({ page }) => {
   await openPage(page, "./#fencing-tokens");
   await page.keyboard.press("k");
   await expect(page.locator("select[name=sender] option")).toHaveText(["c1", "c2"]);
 });
 
-test("on a phone a tap opens a sheet and the list draws the partition @long", async ({
-  browser,
-}) => {
+test("on a phone a tap opens a sheet and the list draws the partition", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openAt(page, 660_000);

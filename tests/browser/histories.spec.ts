@@ -77,7 +77,7 @@ test("a dropped history that is wrong says which result, and why no order explai
   await expect(sheet(page)).toHaveCount(0);
 });
 
-test("what a short bar has no room for stands behind it @long", async ({ page }) => {
+test("what a short bar has no room for stands behind it", async ({ page }) => {
   await page.addInitScript(() => {
     const drawn: string[] = [];
     Object.assign(window, { drawn });
@@ -100,9 +100,7 @@ test("what a short bar has no room for stands behind it @long", async ({ page })
     .toContain("write(1000)");
 });
 
-test("one that is right has an order, and a key that is walked with keys @long", async ({
-  page,
-}) => {
+test("one that is right has an order, and a key that is walked with keys", async ({ page }) => {
   await openPage(page);
   await drop(page, RIGHT);
   await expect(title(page)).toHaveText("Linearizable");
@@ -128,24 +126,20 @@ test("one that is right has an order, and a key that is walked with keys @long",
   ]);
 });
 
-test(
-  "a spent budget is neither right nor wrong, and can be raised",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openPage(page);
-    await drop(page, HARD);
-    await expect(title(page)).toHaveText("Unknown: the checker could not decide", {
-      timeout: 60_000,
-    });
-    await expect(sheet(page).locator(".verdict")).toHaveClass(/unknown/);
-    await sheet(page).getByRole("button", { name: "Search five times longer" }).click();
-    await expect(title(page)).toHaveText("Searching for a valid order");
-    await expect(sheet(page).locator(".under")).toContainText(/2\d,\d{3},\d{3} steps/);
-    await sheet(page).getByRole("button", { name: "Stop" }).click();
-    await expect(title(page)).toHaveText("Unknown: the checker could not decide");
-    await expect(sheet(page).getByRole("button", { name: "Continue" })).toBeVisible();
-  },
-);
+test("a spent budget is neither right nor wrong, and can be raised", async ({ page }) => {
+  await openPage(page);
+  await drop(page, HARD);
+  await expect(title(page)).toHaveText("Unknown: the checker could not decide", {
+    timeout: 60_000,
+  });
+  await expect(sheet(page).locator(".verdict")).toHaveClass(/unknown/);
+  await sheet(page).getByRole("button", { name: "Search five times longer" }).click();
+  await expect(title(page)).toHaveText("Searching for a valid order");
+  await expect(sheet(page).locator(".under")).toContainText(/2\d,\d{3},\d{3} steps/);
+  await sheet(page).getByRole("button", { name: "Stop" }).click();
+  await expect(title(page)).toHaveText("Unknown: the checker could not decide");
+  await expect(sheet(page).getByRole("button", { name: "Continue" })).toBeVisible();
+});
 
 /** Two transactions, each of which has read what the other appended. */
 const CYCLE =
@@ -154,25 +148,23 @@ const CYCLE =
   back(0, "txn", "[[:append 1 1] [:r 2 [1]]]") +
   back(1, "txn", "[[:append 2 1] [:r 1 [1]]]");
 
-test(
-  "transactions that come before themselves are drawn, each arrow with its reason",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openPage(page);
-    await drop(page, CYCLE);
-    await expect(title(page)).toHaveText("Impossible under strict serializable");
-    const cycle = sheet(page).getByRole("region", { name: "Cycle" });
-    await expect(cycle).toContainText("G1c: each transaction must come before the next");
-    await expect(cycle).toContainText("T2 observed T1's append of 1 to 1");
-    const arrows = cycle.getByRole("group", { name: "Dependencies" }).getByRole("button");
-    await expect(arrows).toHaveCount(2);
-    await arrows.last().focus();
-    await expect(arrows.last()).toHaveAttribute("aria-pressed", "true");
-    await expect(cycle).toContainText("T1 observed T2's append of 1 to 2");
-  },
-);
+test("transactions that come before themselves are drawn, each arrow with its reason", async ({
+  page,
+}) => {
+  await openPage(page);
+  await drop(page, CYCLE);
+  await expect(title(page)).toHaveText("Impossible under strict serializable");
+  const cycle = sheet(page).getByRole("region", { name: "Cycle" });
+  await expect(cycle).toContainText("G1c: each transaction must come before the next");
+  await expect(cycle).toContainText("T2 observed T1's append of 1 to 1");
+  const arrows = cycle.getByRole("group", { name: "Dependencies" }).getByRole("button");
+  await expect(arrows).toHaveCount(2);
+  await arrows.last().focus();
+  await expect(arrows.last()).toHaveAttribute("aria-pressed", "true");
+  await expect(cycle).toContainText("T1 observed T2's append of 1 to 2");
+});
 
-test("writes that fit in no order are told case by case", { tag: "@long" }, async ({ page }) => {
+test("writes that fit in no order are told case by case", async ({ page }) => {
   const all = ["[[:w 1 1] [:w 2 1]]", "[[:w 1 2] [:w 2 2]]", "[[:r 1 1] [:r 2 2]]"];
   const lines = [call, back].flatMap((line) => all.map((ops, k) => line(k, "txn", ops)));
   await openPage(page);
@@ -185,22 +177,18 @@ test("writes that fit in no order are told case by case", { tag: "@long" }, asyn
 const keyed = (text: string, key: string) =>
   text.replaceAll(/:f :(\w+), :value ([^\n]*)\}/g, `:f :$1, :value [${key} $2]}`);
 
-test(
-  "where one key is wrong, those that are not decided can be decided",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openCheck(page);
-    const others = keyed(STALE, "2").replaceAll(":process ", ":process 9");
-    await drop(page, keyed(HARD, "1") + others, "keys.edn", "happens-before-history");
-    await expect(title(page)).toContainText("Not linearizable", { timeout: 25_000 });
-    await sheet(page).getByRole("button", { name: "Check 1 more key" }).click();
-    await expect(title(page)).toHaveText("Searching for a valid order");
-    await sheet(page).getByRole("button", { name: "Stop" }).click();
-    await expect(title(page)).toContainText("Not linearizable");
-  },
-);
+test("where one key is wrong, those that are not decided can be decided", async ({ page }) => {
+  await openCheck(page);
+  const others = keyed(STALE, "2").replaceAll(":process ", ":process 9");
+  await drop(page, keyed(HARD, "1") + others, "keys.edn", "happens-before-history");
+  await expect(title(page)).toContainText("Not linearizable", { timeout: 25_000 });
+  await sheet(page).getByRole("button", { name: "Check 1 more key" }).click();
+  await expect(title(page)).toHaveText("Searching for a valid order");
+  await sheet(page).getByRole("button", { name: "Stop" }).click();
+  await expect(title(page)).toContainText("Not linearizable");
+});
 
-test("a history without reads has nothing to check", { tag: "@long" }, async ({ page }) => {
+test("a history without reads has nothing to check", async ({ page }) => {
   await openPage(page);
   await drop(page, done(0, "write", "1"));
   await expect(title(page)).toHaveText("Nothing to check");
@@ -216,84 +204,74 @@ test("what cannot be read is told by its line, and the next file opens", async (
   await expect(title(page)).toHaveText("Linearizable");
 });
 
-test(
-  "the palette opens the check, and its examples can be tried",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openPage(page);
-    await page.keyboard.press("Control+k");
-    await page.keyboard.type("check a history");
-    await page.keyboard.press("Enter");
-    await expect(page).toHaveURL(/#history$/);
-    await sheet(page).getByRole("button", { name: "Example: a stale read" }).click();
-    await expect(title(page)).toContainText("Not linearizable");
-    await sheet(page).getByRole("button", { name: "Open another" }).waitFor();
-    await page.goBack();
-    await expect(page.locator("happens-before")).toBeVisible();
-  },
-);
+test("the palette opens the check, and its examples can be tried", async ({ page }) => {
+  await openPage(page);
+  await page.keyboard.press("Control+k");
+  await page.keyboard.type("check a history");
+  await page.keyboard.press("Enter");
+  await expect(page).toHaveURL(/#history$/);
+  await sheet(page).getByRole("button", { name: "Example: a stale read" }).click();
+  await expect(title(page)).toContainText("Not linearizable");
+  await sheet(page).getByRole("button", { name: "Open another" }).waitFor();
+  await page.goBack();
+  await expect(page.locator("happens-before")).toBeVisible();
+});
 
-test(
-  "what the clients of a run saw is a history, and leads back into the run",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openPage(page, "./#read-locally");
-    const player = page.locator("happens-before");
-    await player.evaluate((element: Player) => {
-      element.time = 1_000_000;
-    });
-    await page.keyboard.press("y");
-    await page.getByRole("dialog").getByRole("button", { name: "Show the client history" }).click();
-    await expect(title(page)).toHaveText('Not linearizable: get(x) returned "old" at event 7');
-    await expect(sheet(page).getByRole("region", { name: "Faults" })).toContainText("partition");
-    await sheet(page).getByRole("button", { name: "Show its messages in the run" }).click();
-    await expect(player).toBeVisible();
-    // At its return, with all that led to it.
-    await expect(player.locator(".spacetime-bar")).toContainText("c1: answer");
-    expect(await player.evaluate((element: Player) => element.time)).toBeGreaterThan(800_000);
-    // From a message that led to it and back to the operation.
-    await player.getByRole("application").focus();
-    await page.keyboard.press("ArrowLeft");
-    await expect(player.locator(".spacetime-bar")).toContainText("c1 receives reply");
-    await player.getByRole("button", { name: "Show operation" }).click();
-    await expect(sheet(page).locator(".operation h3")).toHaveText("get(x)");
-    // The axis is the run's own.
-    const timed = sheet(page).getByRole("button", { name: "By time" });
-    await expect(timed).toHaveAttribute("aria-pressed", "true");
-    await timed.click();
-    await expect(timed).toHaveAttribute("aria-pressed", "false");
-  },
-);
+test("what the clients of a run saw is a history, and leads back into the run", async ({
+  page,
+}) => {
+  await openPage(page, "./#read-locally");
+  const player = page.locator("happens-before");
+  await player.evaluate((element: Player) => {
+    element.time = 1_000_000;
+  });
+  await page.keyboard.press("y");
+  await page.getByRole("dialog").getByRole("button", { name: "Show the client history" }).click();
+  await expect(title(page)).toHaveText('Not linearizable: get(x) returned "old" at event 7');
+  await expect(sheet(page).getByRole("region", { name: "Faults" })).toContainText("partition");
+  await sheet(page).getByRole("button", { name: "Show its messages in the run" }).click();
+  await expect(player).toBeVisible();
+  // At its return, with all that led to it.
+  await expect(player.locator(".spacetime-bar")).toContainText("c1: answer");
+  expect(await player.evaluate((element: Player) => element.time)).toBeGreaterThan(800_000);
+  // From a message that led to it and back to the operation.
+  await player.getByRole("application").focus();
+  await page.keyboard.press("ArrowLeft");
+  await expect(player.locator(".spacetime-bar")).toContainText("c1 receives reply");
+  await player.getByRole("button", { name: "Show operation" }).click();
+  await expect(sheet(page).locator(".operation h3")).toHaveText("get(x)");
+  // The axis is the run's own.
+  const timed = sheet(page).getByRole("button", { name: "By time" });
+  await expect(timed).toHaveAttribute("aria-pressed", "true");
+  await timed.click();
+  await expect(timed).toHaveAttribute("aria-pressed", "false");
+});
 
-test(
-  "a history is read in another way when somebody says so",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openCheck(page);
-    await drop(page, STALE, "stale.edn", "happens-before-history");
-    await expect(title(page)).toContainText("Not linearizable");
-    const reading = sheet(page).getByRole("region", { name: "Input options" });
-    await expect(reading.getByLabel("Model").locator("option:checked")).toHaveText(
-      "detected: cas-register",
-    );
-    await reading.getByLabel("Consistency").selectOption("read-your-writes");
-    await expect(title(page)).toHaveText("Possible under read your writes");
-    await reading.getByLabel("Model").selectOption("set");
-    await expect(title(page)).toContainText("Could not read line 1 of");
-    await reading.getByLabel("Model").selectOption("register");
-    await expect(title(page)).toContainText("Not linearizable");
-    await expect(reading.getByLabel("Consistency").locator("option:checked")).toHaveText(
-      "detected: linearizable",
-    );
-  },
-);
+test("a history is read in another way when somebody says so", async ({ page }) => {
+  await openCheck(page);
+  await drop(page, STALE, "stale.edn", "happens-before-history");
+  await expect(title(page)).toContainText("Not linearizable");
+  const reading = sheet(page).getByRole("region", { name: "Input options" });
+  await expect(reading.getByLabel("Model").locator("option:checked")).toHaveText(
+    "detected: cas-register",
+  );
+  await reading.getByLabel("Consistency").selectOption("read-your-writes");
+  await expect(title(page)).toHaveText("Possible under read your writes");
+  await reading.getByLabel("Model").selectOption("set");
+  await expect(title(page)).toContainText("Could not read line 1 of");
+  await reading.getByLabel("Model").selectOption("register");
+  await expect(title(page)).toContainText("Not linearizable");
+  await expect(reading.getByLabel("Consistency").locator("option:checked")).toHaveText(
+    "detected: linearizable",
+  );
+});
 
 /** Two hosts, a message each way, then both go on. */
 const LOG =
   'begin\na {"a":1}\nhear\nb {"a":1,"b":1}\nanswer\nb {"a":1,"b":2}\n' +
   'hear too\na {"a":2,"b":2}\nalone\nb {"a":1,"b":3}\n';
 
-test("a log with vector clocks opens as a run", { tag: "@long" }, async ({ page }) => {
+test("a log with vector clocks opens as a run", async ({ page }) => {
   await openPage(page);
   await drop(page, LOG, "talk.log");
   const player = page.locator("happens-before");
@@ -315,25 +293,21 @@ test("a log with vector clocks opens as a run", { tag: "@long" }, async ({ page 
   await expect(diagram).toBeHidden();
 });
 
-test(
-  "a log that its parser does not fit can be given another one",
-  { tag: "@long" },
-  async ({ page }) => {
-    const other = LOG.replaceAll(/^(\w+) (\{.*\})$/gm, "$2 by $1");
-    await openCheck(page);
-    await drop(page, other, "talk.log", "happens-before-history");
-    await expect(title(page)).toHaveText("Could not read line 1 of talk.log");
-    await sheet(page)
-      .getByLabel(/^Parser/)
-      .fill("(?<event>.*)\\n(?<clock>{.*}) by (?<host>\\w+)");
-    await sheet(page).getByRole("button", { name: "Parse the log" }).click();
-    await expect(page.locator("happens-before .made-of")).toHaveText(
-      /^\s*Log · 2 nodes · recorded\s*$/,
-    );
-  },
-);
+test("a log that its parser does not fit can be given another one", async ({ page }) => {
+  const other = LOG.replaceAll(/^(\w+) (\{.*\})$/gm, "$2 by $1");
+  await openCheck(page);
+  await drop(page, other, "talk.log", "happens-before-history");
+  await expect(title(page)).toHaveText("Could not read line 1 of talk.log");
+  await sheet(page)
+    .getByLabel(/^Parser/)
+    .fill("(?<event>.*)\\n(?<clock>{.*}) by (?<host>\\w+)");
+  await sheet(page).getByRole("button", { name: "Parse the log" }).click();
+  await expect(page.locator("happens-before .made-of")).toHaveText(
+    /^\s*Log · 2 nodes · recorded\s*$/,
+  );
+});
 
-test("of several executions one is chosen", { tag: "@long" }, async ({ page }) => {
+test("of several executions one is chosen", async ({ page }) => {
   const head = "(?<event>.*)\\n(?<host>\\w+) (?<clock>{.*})\n== (?<trace>.*) ==\n";
   await openCheck(page);
   await drop(
@@ -347,7 +321,7 @@ test("of several executions one is chosen", { tag: "@long" }, async ({ page }) =
   await expect(page.locator("happens-before .title")).toContainText("storm");
 });
 
-test("a run is saved as other tools read it", { tag: "@long" }, async ({ page }) => {
+test("a run is saved as other tools read it", async ({ page }) => {
   await openPage(page, "./#read-locally");
   await page.locator("happens-before").evaluate((element: Player) => {
     element.time = 1_000_000;
@@ -370,14 +344,14 @@ test("a run is saved as other tools read it", { tag: "@long" }, async ({ page })
   }
 });
 
-test("without workers the page checks by itself @long", async ({ page }) => {
+test("without workers the page checks by itself", async ({ page }) => {
   await page.addInitScript(() => Object.assign(window, { Worker: undefined }));
   await openCheck(page);
   await drop(page, STALE, "stale.edn", "happens-before-history");
   await expect(title(page)).toContainText("Not linearizable");
 });
 
-test("a strict policy is kept", { tag: "@long" }, async ({ page, baseURL }) => {
+test("a strict policy is kept", async ({ page, baseURL }) => {
   const policy =
     "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self' 'unsafe-inline'";
   const complaints: string[] = [];
@@ -395,53 +369,47 @@ test("a strict policy is kept", { tag: "@long" }, async ({ page, baseURL }) => {
   expect(complaints).toEqual([]);
 });
 
-test(
-  "a hundred keys open on one, and all of them can be drawn",
-  { tag: "@long" },
-  async ({ page }) => {
-    let text = "";
-    for (let turn = 0; turn < 60; turn++)
-      for (let key = 0; key < 100; key++) {
-        const value = `"${turn}"`;
-        text += record("invoke", "put", key, value) + record("ok", "put", key, value);
-        const stale = key === 42 && turn === 50;
-        text += record("invoke", "get", key, "nil");
-        text += record("ok", "get", key, stale ? '"7"' : value);
-      }
-    await openCheck(page);
-    await drop(page, text, "keys.txt", "happens-before-history");
-    await expect(title(page)).toHaveText(/^Not linearizable: get\(42\) returned "7" at line \d+$/);
-    const keys = sheet(page).getByRole("region", { name: "Keys" });
-    await expect(keys.getByRole("button", { pressed: true })).toContainText("42");
-    await keys.getByRole("button", { name: "All" }).click();
-    await expect(keys.getByRole("button", { pressed: true })).toHaveText("All");
-    await canvas(page).focus();
-    await page.keyboard.press("ArrowRight");
-    await expect(said(page)).toContainText(/put\(42, "0"\)/);
-  },
-);
+test("a hundred keys open on one, and all of them can be drawn", async ({ page }) => {
+  let text = "";
+  for (let turn = 0; turn < 60; turn++)
+    for (let key = 0; key < 100; key++) {
+      const value = `"${turn}"`;
+      text += record("invoke", "put", key, value) + record("ok", "put", key, value);
+      const stale = key === 42 && turn === 50;
+      text += record("invoke", "get", key, "nil");
+      text += record("ok", "get", key, stale ? '"7"' : value);
+    }
+  await openCheck(page);
+  await drop(page, text, "keys.txt", "happens-before-history");
+  await expect(title(page)).toHaveText(/^Not linearizable: get\(42\) returned "7" at line \d+$/);
+  const keys = sheet(page).getByRole("region", { name: "Keys" });
+  await expect(keys.getByRole("button", { pressed: true })).toContainText("42");
+  await keys.getByRole("button", { name: "All" }).click();
+  await expect(keys.getByRole("button", { pressed: true })).toHaveText("All");
+  await canvas(page).focus();
+  await page.keyboard.press("ArrowRight");
+  await expect(said(page)).toContainText(/put\(42, "0"\)/);
+});
 
 for (const [colorScheme, viewport] of share(LOOKS)) {
-  test(
-    `axe finds nothing in a history: ${colorScheme}, ${viewport.width} wide`,
-    { tag: "@long" },
-    async ({ page }) => {
-      await page.setViewportSize(viewport);
-      await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-      await openCheck(page);
-      const find = async () => {
-        const { violations } = await new AxeBuilder({ page }).analyze();
-        return violations.map(({ id, nodes }) => ({ id, at: nodes.map(({ html }) => html) }));
-      };
-      expect(await find()).toEqual([]);
-      await drop(page, STALE, "stale.edn", "happens-before-history");
-      await expect(title(page)).toContainText("Not linearizable");
-      expect(await find()).toEqual([]);
-    },
-  );
+  test(`axe finds nothing in a history: ${colorScheme}, ${viewport.width} wide`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+    await openCheck(page);
+    const find = async () => {
+      const { violations } = await new AxeBuilder({ page }).analyze();
+      return violations.map(({ id, nodes }) => ({ id, at: nodes.map(({ html }) => html) }));
+    };
+    expect(await find()).toEqual([]);
+    await drop(page, STALE, "stale.edn", "happens-before-history");
+    await expect(title(page)).toContainText("Not linearizable");
+    expect(await find()).toEqual([]);
+  });
 }
 
-test("another file is checked while one is looked at @long", async ({ page }) => {
+test("another file is checked while one is looked at", async ({ page }) => {
   await openCheck(page);
   await drop(page, STALE, "stale.edn", "happens-before-history");
   await expect(title(page)).toContainText("Not linearizable");
@@ -455,7 +423,7 @@ test("another file is checked while one is looked at @long", async ({ page }) =>
   await expect(title(page)).toHaveText("Linearizable");
 });
 
-test("a check that is left before its code has come stays away @long", async ({ page }) => {
+test("a check that is left before its code has come stays away", async ({ page }) => {
   const held: Route[] = [];
   await page.route(/\/element-.*\.js$/, (route) => void held.push(route));
   await openPage(page);

@@ -24,7 +24,7 @@ async function kept(page: Page) {
     .toEqual({ text: scenario, timeUs: time, paceUs, mode, places: "", recording: "" });
 }
 
-test("a reload finds text, instant, pace and view again, at rest @long", async ({ page }) => {
+test("a reload finds text, instant, pace and view again, at rest", async ({ page }) => {
   await openPage(page);
   await page.keyboard.press("c");
   await expect(page.locator(".toast")).toContainText("crash leader at");
@@ -37,7 +37,7 @@ test("a reload finds text, instant, pace and view again, at rest @long", async (
   );
   await kept(page);
   const before = await state(page);
-  expect(before.scenario).toContain("crash leader\nat 900ms");
+  expect(before.scenario).toMatch(/^at (?!900ms)\d+ms crash leader$/m);
   await page.reload();
   await expect(page.getByRole("button", { name: "Play from here" })).toBeVisible();
   expect(await state(page)).toEqual(before);
@@ -70,22 +70,18 @@ test("another run is another entry of the history; edits and scrubbing are not",
   await expect(title(page)).toContainText("Fencing tokens");
 });
 
-test(
-  "a history whose state is no run opens what the address says",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openPage(page, "./#split-brain");
-    await page.evaluate(() => {
-      window.history.replaceState({ text: 7, timeUs: "soon" }, "");
-      // Nothing of this page may write over it.
-      window.history.replaceState = () => undefined;
-    });
-    await page.reload();
-    await expect(title(page)).toContainText("Split brain");
-  },
-);
+test("a history whose state is no run opens what the address says", async ({ page }) => {
+  await openPage(page, "./#split-brain");
+  await page.evaluate(() => {
+    window.history.replaceState({ text: 7, timeUs: "soon" }, "");
+    // Nothing of this page may write over it.
+    window.history.replaceState = () => undefined;
+  });
+  await page.reload();
+  await expect(title(page)).toContainText("Split brain");
+});
 
-test("of two addresses the later one counts, however long the first one takes @long", async ({
+test("of two addresses the later one counts, however long the first one takes", async ({
   page,
 }) => {
   const held: Route[] = [];

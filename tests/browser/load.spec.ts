@@ -77,7 +77,7 @@ test("a traced request is shown as collected and as it happened", async ({ page 
   );
 });
 
-test("on a phone the run plays on in real time behind the controls @long", async ({ page }) => {
+test("on a phone the run plays on in real time behind the controls", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openAt(page, BALANCER, 1_000_000);
   await player(page).evaluate((element: Player) => element.play());
@@ -94,7 +94,7 @@ test("on a phone the run plays on in real time behind the controls @long", async
   expect(await violationsOfAxe(page, "dialog")).toEqual([]);
 });
 
-test("traces are accessible, and measurements replace the counters @long", async ({ page }) => {
+test("traces are accessible, and measurements replace the counters", async ({ page }) => {
   await openAt(page, SHOP, 2_000_000);
   await button(page, "Traces").click();
   await expect(page.locator(".waterfalls svg")).toHaveCount(2);

@@ -63,7 +63,7 @@ test("the page fetches one engine once, also for another scenario and for worker
   expect(modules).toEqual([expect.stringMatching(ENGINE)]);
 });
 
-test("a server that does not know the type of a .wasm file will do @long", async ({ page }) => {
+test("a server that does not know the type of a .wasm file will do", async ({ page }) => {
   await page.route(ENGINE, async (route) =>
     route.fulfill({ response: await route.fetch(), contentType: "application/octet-stream" }),
   );
@@ -71,7 +71,7 @@ test("a server that does not know the type of a .wasm file will do @long", async
   await expect(page.getByRole("button", { name: /^n1, / })).toBeVisible();
 });
 
-test("a run that was to play while its engine came does so, however its link differs @long", async ({
+test("a run that was to play while its engine came does so, however its link differs", async ({
   page,
 }) => {
   const text = deflateRawSync(HERO).toString("base64url");
@@ -83,9 +83,7 @@ test("a run that was to play while its engine came does so, however its link dif
   await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
 });
 
-test("the view that was asked for last is shown, though another comes later @long", async ({
-  page,
-}) => {
+test("the view that was asked for last is shown, though another comes later", async ({ page }) => {
   const release = await openWithoutEngine(page);
   await playerOf(page).evaluate((player: Inside) => {
     player.show("space-time");
@@ -98,7 +96,7 @@ test("the view that was asked for last is shown, though another comes later @lon
 });
 
 for (const retry of ["button", "address"])
-  test(`a failed download of the engine is tried again by the ${retry} @long`, async ({ page }) => {
+  test(`a failed download of the engine is tried again by the ${retry}`, async ({ page }) => {
     await page.route(ANY_ENGINE, (route) => route.abort());
     await page.goto("./#echo-retry");
     await expect(page.getByText("The engine could not be downloaded")).toBeVisible();
@@ -109,7 +107,7 @@ for (const retry of ["button", "address"])
     await expect(page.getByRole("button", { name: /^n1, / })).toBeVisible();
   });
 
-test("a panic shows its message and place, and the scenario is kept @long", async ({ page }) => {
+test("a panic shows its message and place, and the scenario is kept", async ({ page }) => {
   await openPage(page);
   await playerOf(page).evaluate((player: Player) => player.apply("crash n2"));
   const scenario = await scenarioOf(page);
@@ -123,7 +121,7 @@ test("a panic shows its message and place, and the scenario is kept @long", asyn
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("another seed");
   await page.keyboard.press("Enter");
-  const message = /the system provides no random numbers.*wasm\/src\/lib\.rs:\d+/;
+  const message = /the system provides no random numbers.*wasm\/\S*src\/lib\.rs:\d+/;
   await expect(page.getByText(message).first()).toBeVisible();
   expect(await scenarioOf(page)).toBe(scenario);
   await page.locator(".actions .button.filled").click();

@@ -111,7 +111,7 @@ const SHORT_PHONE = { width: 390, height: 664 };
 const ZOOMED = { width: 640, height: 400 };
 
 for (const viewport of share([WIDE, SHORT, NARROW, PHONE, SHORT_PHONE, ZOOMED])) {
-  test(`nothing is too small or too wide: ${viewport.width}x${viewport.height} @long`, async ({
+  test(`nothing is too small or too wide: ${viewport.width}x${viewport.height}`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport);
@@ -144,7 +144,7 @@ function unreachable(page: Page, within: string) {
   });
 }
 
-test("at 400 % nothing is cut or covered, and only the page's height is scrolled @long", async ({
+test("at 400 % nothing is cut or covered, and only the page's height is scrolled", async ({
   page,
 }) => {
   // 1280x1024, zoomed in: WCAG 2.2, 1.4.10.
@@ -169,9 +169,7 @@ test("at 400 % nothing is cut or covered, and only the page's height is scrolled
   await narrow(".menu");
 });
 
-test("with reduced motion nothing starts by itself and no frames are drawn @long", async ({
-  page,
-}) => {
+test("with reduced motion nothing starts by itself and no frames are drawn", async ({ page }) => {
   // First, so that the count wraps the clock's own frames.
   await page.clock.install();
   await page.addInitScript(() => {
@@ -197,7 +195,7 @@ test("with reduced motion nothing starts by itself and no frames are drawn @long
   expect(await state()).toEqual(before);
 });
 
-test("the panel stands beside the stage from 1100 px on, below that it is a drawer @long", async ({
+test("the panel stands beside the stage from 1100 px on, below that it is a drawer", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1100, height: 800 });
@@ -227,9 +225,7 @@ test("a phone's first screen says what it is, what just happened and what can be
   await expect(page.locator(".actions button").first()).toBeInViewport({ ratio: 1 });
 });
 
-test("a message covers nothing that is said on the stage, and no button @long", async ({
-  page,
-}) => {
+test("a message covers nothing that is said on the stage, and no button", async ({ page }) => {
   await openPage(page);
   await page.locator("happens-before").evaluate((player: Player) => {
     player.pause();
@@ -327,7 +323,7 @@ test("on a phone, every caption of the catalogue fits above the picture", async 
 });
 
 for (const viewport of [PHONE, { width: 1000, height: 700 }])
-  test(`every title of the catalogue is shown whole: ${viewport.width} @long`, async ({ page }) => {
+  test(`every title of the catalogue is shown whole: ${viewport.width}`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await openPage(page);
     await page.locator("happens-before").evaluate((player: Player) => player.pause());
@@ -342,7 +338,7 @@ for (const viewport of [PHONE, { width: 1000, height: 700 }])
     expect(cut).toEqual([]);
   });
 
-test("what can be done now is offered in whole words, side by side @long", async ({ page }) => {
+test("what can be done now is offered in whole words, side by side", async ({ page }) => {
   await page.setViewportSize(WIDE);
   await openPage(page);
   for (const [name, us, label] of [

@@ -10,38 +10,37 @@ interface Manifest {
 
 test.use({ serviceWorkers: "allow" });
 
-test(
-  "the second visit works without a network: runs, views, gallery",
-  { tag: "@long" },
-  async ({ page, context }) => {
-    test.setTimeout(60_000);
-    await openPage(page);
-    await page.waitForFunction(async () => {
-      const { active } = await navigator.serviceWorker.ready;
-      return active?.state === "activated";
-    });
-    const scope = await page.evaluate(async () => (await navigator.serviceWorker.ready).scope);
-    expect(new URL(scope).pathname).toBe("/some/where/");
+test("the second visit works without a network: runs, views, gallery", async ({
+  page,
+  context,
+}) => {
+  test.setTimeout(60_000);
+  await openPage(page);
+  await page.waitForFunction(async () => {
+    const { active } = await navigator.serviceWorker.ready;
+    return active?.state === "activated";
+  });
+  const scope = await page.evaluate(async () => (await navigator.serviceWorker.ready).scope);
+  expect(new URL(scope).pathname).toBe("/some/where/");
 
-    await context.setOffline(true);
-    await page.close();
-    const again = await context.newPage();
-    await openPage(again);
-    await again.getByRole("button", { name: "Space-time" }).click();
-    await expect(again.locator(".space-time canvas").first()).toBeVisible();
-    await again.getByRole("navigation").getByRole("link", { name: "All scenarios" }).click();
-    await again.getByRole("searchbox").fill("fencing token");
-    const card = again.getByRole("link", { name: /^Tokens 33 and 34/ });
-    await card.scrollIntoViewIfNeeded();
-    await expect
-      .poll(() => card.locator("img").evaluate((image: HTMLImageElement) => image.naturalWidth))
-      .toBeGreaterThan(0);
-    await card.click();
-    await expect(again.getByRole("button", { name: /: open another scenario$/ })).toContainText(
-      "Tokens 33 and 34",
-    );
-  },
-);
+  await context.setOffline(true);
+  await page.close();
+  const again = await context.newPage();
+  await openPage(again);
+  await again.getByRole("button", { name: "Space-time" }).click();
+  await expect(again.locator(".space-time canvas").first()).toBeVisible();
+  await again.getByRole("navigation").getByRole("link", { name: "All scenarios" }).click();
+  await again.getByRole("searchbox").fill("fencing token");
+  const card = again.getByRole("link", { name: /^Fencing tokens/ });
+  await card.scrollIntoViewIfNeeded();
+  await expect
+    .poll(() => card.locator("img").evaluate((image: HTMLImageElement) => image.naturalWidth))
+    .toBeGreaterThan(0);
+  await card.click();
+  await expect(again.getByRole("button", { name: /: open another scenario$/ })).toContainText(
+    "Fencing tokens",
+  );
+});
 
 test("it can be installed: the manifest names icons that are there", async ({ page, baseURL }) => {
   await page.goto("./");

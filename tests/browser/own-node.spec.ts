@@ -75,7 +75,7 @@ test("half-typed code does not run, an exception marks its line, and output stay
   await expect(verdict(page)).toContainText("Look for an endless loop");
 });
 
-test("a program that is slow in every step leaves the page usable @long", async ({ page }) => {
+test("a program that is slow in every step leaves the page usable", async ({ page }) => {
   const slow = `const work = () => { for (let n = 0; n < 2e6; n++); };
 work();
 require("readline").createInterface({ input: process.stdin }).on("line", work);
@@ -89,10 +89,7 @@ ${GOSSIP}`;
   await expect(verdict(page)).toContainText("Press Run");
 });
 
-test("a link and a saved file open the same run, also offline @long", async ({
-  page,
-  browser,
-}, info) => {
+test("a link and a saved file open the same run, also offline", async ({ page, browser }, info) => {
   await openPage(page, "./#own-node");
   await open(page, CORRECT, END_US);
   await expect.poll(() => hasEnded(page)).toBe(true);
@@ -120,7 +117,7 @@ test("a link and a saved file open the same run, also offline @long", async ({
   await context.close();
 });
 
-test("the widget plays and rewinds a program under a strict policy @long", async ({ page }) => {
+test("the widget plays and rewinds a program under a strict policy", async ({ page }) => {
   const policy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' data:";
   const { digest } = await underNode(CORRECT);
   const escaped = CORRECT.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
@@ -137,9 +134,7 @@ test("the widget plays and rewinds a program under a strict policy @long", async
   }
 });
 
-test("a search in workers finds a seed that breaks a program, and shrinks it @long", async ({
-  page,
-}) => {
+test("a search in workers finds a seed that breaks a program, and shrinks it", async ({ page }) => {
   const lines = `${BROADCAST}\nchaos intensity=3 partition until 2s\nend 6s`;
   await openPage(page, "./#own-node");
   await open(page, scenarioWith(lines, GOSSIP.replace("retryRPC", "send")));
@@ -152,7 +147,7 @@ test("a search in workers finds a seed that breaks a program, and shrinks it @lo
   expect(await scenario(page)).not.toContain("chaos");
 });
 
-test("the digest is the same as under Node, also at each limit @long", async ({ page }) => {
+test("the digest is the same as under Node, also at each limit", async ({ page }) => {
   test.setTimeout(300_000);
   await openPage(page, "./#own-node");
   for (const { text, diagnosis } of PORTABLE_RUNS) {
@@ -165,7 +160,7 @@ test("the digest is the same as under Node, also at each limit @long", async ({ 
   }
 });
 
-test("the Code tab is accessible @long", async ({ page }) => {
+test("the Code tab is accessible", async ({ page }) => {
   await openPage(page, "./#own-node");
   await button(page, "Run").click();
   await expect(verdict(page)).toContainText("Every check holds.");

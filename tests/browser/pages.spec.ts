@@ -45,7 +45,7 @@ test("the gallery folds variants, and the way back finds a search again", async 
   await expect(page.getByRole("status")).toHaveText(`${CATALOGUE.length} scenarios`);
 });
 
-test("a page that could not be loaded can be tried again @long", async ({ page }) => {
+test("a page that could not be loaded can be tried again", async ({ page }) => {
   await page.route(/\/catalogue-.*\.js$/, (route) => route.abort());
   await page.goto("./#scenarios");
   await expect(page.getByRole("alert")).toContainText("could not be loaded");

@@ -5,9 +5,7 @@ import { openPage, PHONE, type Player } from "./player.js";
 
 const SHORT = { width: 390, height: 664 };
 
-test("a swipe turns from the cluster to its logs, and a dot turns back @long", async ({
-  browser,
-}) => {
+test("a swipe turns from the cluster to its logs, and a dot turns back", async ({ browser }) => {
   const context = await browser.newContext({ viewport: SHORT, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openPage(page, "./#leader-dies");
@@ -32,23 +30,19 @@ test("a swipe turns from the cluster to its logs, and a dot turns back @long", a
   await context.close();
 });
 
-test(
-  "one press leads into the space-time diagram and back",
-  { tag: "@long" },
-  async ({ browser }) => {
-    const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
-    const page = await context.newPage();
-    await openPage(page);
-    await page.getByRole("button", { name: "Space-time" }).tap();
-    await expect(page.locator(".space-time canvas").first()).toBeVisible();
-    await page.getByRole("button", { name: "Stage", exact: true }).tap();
-    await expect(page.locator(".space-time")).toBeHidden();
-    await expect(page.getByRole("group", { name: "Cluster" })).toBeVisible();
-    await context.close();
-  },
-);
+test("one press leads into the space-time diagram and back", async ({ browser }) => {
+  const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
+  const page = await context.newPage();
+  await openPage(page);
+  await page.getByRole("button", { name: "Space-time" }).tap();
+  await expect(page.locator(".space-time canvas").first()).toBeVisible();
+  await page.getByRole("button", { name: "Stage", exact: true }).tap();
+  await expect(page.locator(".space-time")).toBeHidden();
+  await expect(page.getByRole("group", { name: "Cluster" })).toBeVisible();
+  await context.close();
+});
 
-test("nothing is written over a node @long", async ({ page }) => {
+test("nothing is written over a node", async ({ page }) => {
   await page.setViewportSize(PHONE);
   for (const run of ["leader-dies", "three-for-three"]) {
     await openPage(page, `./#${run}`);
@@ -72,7 +66,7 @@ test("nothing is written over a node @long", async ({ page }) => {
   }
 });
 
-test("a tap on a node opens its menu, and chooses nothing in it @long", async ({ browser }) => {
+test("a tap on a node opens its menu, and chooses nothing in it", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openPage(page);
@@ -101,7 +95,7 @@ test("Escape closes the text", async ({ browser }) => {
   await context.close();
 });
 
-test("a phone has the caption arrows @long", async ({ page }) => {
+test("a phone has the caption arrows", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openPage(page, "./#money-in-flight");
   await page.keyboard.press("Home");

@@ -113,7 +113,7 @@ async function openAt(page: Page, name: string, timeUs: number) {
 }
 
 for (const [name, timeUs] of share(MOMENTS)) {
-  test(`${name} at ${timeUs / 1000} ms: messages and timers @long`, async ({ page }) => {
+  test(`${name} at ${timeUs / 1000} ms: messages and timers`, async ({ page }) => {
     await openAt(page, name, timeUs);
     const file = await page
       .locator("happens-before")
@@ -130,7 +130,7 @@ for (const [name, timeUs] of share(MOMENTS)) {
     await expectSame(page, "canvas.moving", svg);
   });
 
-  test(`${name} at ${timeUs / 1000} ms: the space-time diagram @long`, async ({ page }) => {
+  test(`${name} at ${timeUs / 1000} ms: the space-time diagram`, async ({ page }) => {
     await openAt(page, name, timeUs);
     await page
       .getByRole("group", { name: "View" })

@@ -110,7 +110,7 @@ test("undoing every edit brings the scenario's own address back", async ({ page 
   await expect(page).toHaveURL(/#forgotten-vote$/);
 });
 
-test("a phone reaches commands, a client's operations and the settings @long", async ({ page }) => {
+test("a phone reaches commands, a client's operations and the settings", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openAt(page, "protocol snapshot\nclient c1\n", 100_000);
   await page.locator(`[data-node="n2"] .target`).click();
@@ -125,7 +125,7 @@ test("a phone reaches commands, a client's operations and the settings @long", a
   await expect(button(page, "Settings")).toBeInViewport({ ratio: 1 });
 });
 
-test("the list of sides can cut off a client @long", async ({ page }) => {
+test("the list of sides can cut off a client", async ({ page }) => {
   await openAt(page, "protocol raft\nclient c1\n", 10_000);
   await page.keyboard.press("x");
   await page.getByRole("group", { name: "c1" }).getByRole("radio", { name: "Side B" }).check();
@@ -133,9 +133,7 @@ test("the list of sides can cut off a client @long", async ({ page }) => {
   expect(await scenario(page)).toContain("partition n3 c1 | n1 n2");
 });
 
-test("the arrows stop at a question, and the reference knows the protocol @long", async ({
-  page,
-}) => {
+test("the arrows stop at a question, and the reference knows the protocol", async ({ page }) => {
   const captions = `at 10ms say "Look." ask "Who wins?" "n1" "n2"\nat 1s say "Done." bears out "n1"`;
   await openAt(page, `protocol raft\n${captions}\n`, 0);
   await expect(page.getByRole("group", { name: "Captions" })).toHaveText("Start");

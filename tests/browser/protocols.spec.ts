@@ -29,26 +29,22 @@ test("what protocols cost stands side by side, this run's first", async ({ page 
   await expect(dialog.getByRole("cell", { name: "This run" })).toHaveCount(1);
 });
 
-test(
-  "a switch is a change of the text: undo takes it back to the letter",
-  { tag: "@long" },
-  async ({ page }) => {
-    const dialog = await openComparison(page);
-    const before = await scenario(page);
-    await dialog.getByRole("button", { name: "Switch to Primary-backup" }).click();
-    const after = await scenario(page);
-    expect(after).toContain("protocol primary-backup");
-    // The faults stay, the captions tell of the other run and stand aside.
-    for (const line of ["at 900ms crash leader", "at 1600ms restart all", "seed 2045"])
-      expect(after.split("\n")).toContain(line);
-    expect(after).toContain("# only raft: when crash again say");
-    await expect(page.getByRole("button", { name: "Primary-backup", exact: true })).toBeVisible();
-    await page.locator(".toast").getByRole("button", { name: "Undo" }).click();
-    expect(await scenario(page)).toBe(before);
-  },
-);
+test("a switch is a change of the text: undo takes it back to the letter", async ({ page }) => {
+  const dialog = await openComparison(page);
+  const before = await scenario(page);
+  await dialog.getByRole("button", { name: "Switch to Primary-backup" }).click();
+  const after = await scenario(page);
+  expect(after).toContain("protocol primary-backup");
+  // The faults stay, the captions tell of the other run and stand aside.
+  for (const line of ["at 900ms crash leader", "at 1600ms restart all", "seed 2045"])
+    expect(after.split("\n")).toContain(line);
+  expect(after).toContain("# only raft: when crash again say");
+  await expect(page.getByRole("button", { name: "Primary-backup", exact: true })).toBeVisible();
+  await page.locator(".toast").getByRole("button", { name: "Undo" }).click();
+  expect(await scenario(page)).toBe(before);
+});
 
-test("the comparison fits a phone", { tag: "@long" }, async ({ browser }) => {
+test("the comparison fits a phone", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openPage(page);
@@ -61,7 +57,7 @@ test("the comparison fits a phone", { tag: "@long" }, async ({ browser }) => {
   await context.close();
 });
 
-test("a partition's cost is shown for each protocol and side @long", async ({ page }) => {
+test("a partition's cost is shown for each protocol and side", async ({ page }) => {
   await openPage(page, "./#cap-side-by-side");
   await page.getByRole("button", { name: "Compare", exact: true }).click();
   const table = page.getByRole("region", { name: "During the partition" });

@@ -25,9 +25,7 @@ async function choose(page: Page, file: string | { name: string; content: string
   );
 }
 
-test("a recording plays up to its violation and can be watched like a run @long", async ({
-  page,
-}) => {
+test("a recording plays up to its violation and can be watched like a run", async ({ page }) => {
   await openPage(page);
   await choose(page, FILE);
   await expect(page.locator(".made-of")).toContainText("mistaken · 1 node · seed 0 · recorded");
@@ -57,7 +55,7 @@ test("a recording plays up to its violation and can be watched like a run @long"
   await expect.poll(() => time(page)).toBeGreaterThan(50_000);
 });
 
-test("a reload finds the recording where it was left", { tag: "@long" }, async ({ page }) => {
+test("a reload finds the recording where it was left", async ({ page }) => {
   await openPage(page);
   await choose(page, FILE);
   await expect(page.locator(".made-of")).toContainText("recorded");
@@ -76,30 +74,26 @@ test("a reload finds the recording where it was left", { tag: "@long" }, async (
   await expect(page.locator(".made-of")).not.toContainText("recorded");
 });
 
-test(
-  "whatever would change a recording is off and says why",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openPage(page);
-    await choose(page, FILE);
-    await expect(page.locator(".made-of")).toContainText("recorded");
-    const text = () => page.locator("happens-before").evaluate((player: Player) => player.scenario);
-    const before = await text();
-    await expect(page.getByRole("button", { name: "Try another seed" })).toBeDisabled();
-    await expect(page.getByRole("button", { name: "Share this run" })).toBeDisabled();
-    for (const key of ["x", "t"]) {
-      await page.keyboard.press(key);
-      await expect(page.locator(".toast")).toContainText("you can watch it but not change it");
-    }
-    await page.locator("happens-before").evaluate((player: Player & { apply(a: string): void }) => {
-      player.apply("crash n1");
-    });
-    expect(await text()).toBe(before);
-    await page.locator("[data-node='n1']").first().click();
-    await page.getByRole("menuitem", { name: "Node state" }).click();
-    await expect(page.locator("dialog")).toContainText("status");
-  },
-);
+test("whatever would change a recording is off and says why", async ({ page }) => {
+  await openPage(page);
+  await choose(page, FILE);
+  await expect(page.locator(".made-of")).toContainText("recorded");
+  const text = () => page.locator("happens-before").evaluate((player: Player) => player.scenario);
+  const before = await text();
+  await expect(page.getByRole("button", { name: "Try another seed" })).toBeDisabled();
+  await expect(page.getByRole("button", { name: "Share this run" })).toBeDisabled();
+  for (const key of ["x", "t"]) {
+    await page.keyboard.press(key);
+    await expect(page.locator(".toast")).toContainText("you can watch it but not change it");
+  }
+  await page.locator("happens-before").evaluate((player: Player & { apply(a: string): void }) => {
+    player.apply("crash n1");
+  });
+  expect(await text()).toBe(before);
+  await page.locator("[data-node='n1']").first().click();
+  await page.getByRole("menuitem", { name: "Show its state" }).click();
+  await expect(page.locator("dialog")).toContainText("status");
+});
 
 test("a dropped file opens, on a phone too", async ({ page }) => {
   await page.setViewportSize(PHONE);
@@ -115,27 +109,23 @@ test("a dropped file opens, on a phone too", async ({ page }) => {
     .toContain("protocol mistaken");
 });
 
-test(
-  "a file that is wrong is told by its line, and the run goes on",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openPage(page);
-    const digest = () => page.locator("happens-before").evaluate((player: Player) => player.digest);
-    await page.keyboard.press("Space");
-    const before = await digest();
-    await choose(page, { name: "notes.jsonl", content: '{"format":"notes"}\n' });
-    await expect(page.locator(".toast")).toContainText(
-      "notes.jsonl, line 1: This is not a recording",
-    );
-    const lines = readFileSync(FILE, "utf8").split("\n");
-    lines[5] = "{";
-    await choose(page, { name: "cut.jsonl", content: lines.join("\n") });
-    await expect(page.locator(".toast")).toContainText("cut.jsonl, line 6: This is not JSON.");
-    expect(await digest()).toBe(before);
-  },
-);
+test("a file that is wrong is told by its line, and the run goes on", async ({ page }) => {
+  await openPage(page);
+  const digest = () => page.locator("happens-before").evaluate((player: Player) => player.digest);
+  await page.keyboard.press("Space");
+  const before = await digest();
+  await choose(page, { name: "notes.jsonl", content: '{"format":"notes"}\n' });
+  await expect(page.locator(".toast")).toContainText(
+    "notes.jsonl, line 1: This is not a recording",
+  );
+  const lines = readFileSync(FILE, "utf8").split("\n");
+  lines[5] = "{";
+  await choose(page, { name: "cut.jsonl", content: lines.join("\n") });
+  await expect(page.locator(".toast")).toContainText("cut.jsonl, line 6: This is not JSON.");
+  expect(await digest()).toBe(before);
+});
 
-test("a run that is opened while a recording is read stays @long", async ({ page }) => {
+test("a run that is opened while a recording is read stays", async ({ page }) => {
   await openPage(page);
   const text = "protocol raft\nnodes 3\n";
   const shown = await page.locator("happens-before").evaluate(

@@ -57,7 +57,7 @@ test("one press shows the diagram of the same instant, another the stage", async
   await expect(diagram(page)).toBeVisible();
 });
 
-test("the run goes on in either view, and the actions of the bar write their lines @long", async ({
+test("the run goes on in either view, and the actions of the bar write their lines", async ({
   page,
 }) => {
   await openPage(page);
@@ -71,7 +71,7 @@ test("the run goes on in either view, and the actions of the bar write their lin
   await expect(diagram(page)).toBeVisible();
 });
 
-test("what the view needs is fetched when it is first opened @long", async ({ page }) => {
+test("what the view needs is fetched when it is first opened", async ({ page }) => {
   const asked: string[] = [];
   page.on("request", (request) => asked.push(request.url()));
   await openPage(page);
@@ -82,7 +82,7 @@ test("what the view needs is fetched when it is first opened @long", async ({ pa
   expect(asked.slice(before).some((url) => url.endsWith(".js"))).toBe(true);
 });
 
-test("keys choose an event, go along its lane and to the other end of a message @long", async ({
+test("keys choose an event, go along its lane and to the other end of a message", async ({
   page,
 }) => {
   await openAt(page, "first-election", 300_000);
@@ -109,91 +109,81 @@ test("keys choose an event, go along its lane and to the other end of a message 
   await expect(said(page)).toHaveText("");
 });
 
-test(
-  "of two events it says what the engine says: before, after or concurrent",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openAt(page, "first-election", 300_000);
-    await diagram(page).focus();
-    await page.keyboard.press("Enter");
-    await page.keyboard.press("Shift+Enter");
-    const words = new Set<string>();
-    const left = Array.from({ length: 5 }, () => "ArrowLeft");
-    const keys = [left, "ArrowUp", "ArrowDown", "ArrowDown", left, "ArrowUp", left, "ArrowDown"];
-    for (const key of keys.flat()) {
-      await page.keyboard.press(key);
-      const [a, b] = [await chosen(page, "first"), await chosen(page)];
-      if (a === b) continue;
-      const relation = await player(page).evaluate(
-        (element: Asked, [one = 0, other = 0]) =>
-          element.session.read((engine) => engine.relation(one, other)),
-        [a, b],
-      );
-      words.add(relation?.word ?? "");
-      await expect(said(page)).toHaveText(relation?.sentence ?? "?");
-    }
-    expect([...words]).toContain("after");
-    expect([...words]).toContain("concurrent");
-  },
-);
+test("of two events it says what the engine says: before, after or concurrent", async ({
+  page,
+}) => {
+  await openAt(page, "first-election", 300_000);
+  await diagram(page).focus();
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Shift+Enter");
+  const words = new Set<string>();
+  const left = Array.from({ length: 5 }, () => "ArrowLeft");
+  const keys = [left, "ArrowUp", "ArrowDown", "ArrowDown", left, "ArrowUp", left, "ArrowDown"];
+  for (const key of keys.flat()) {
+    await page.keyboard.press(key);
+    const [a, b] = [await chosen(page, "first"), await chosen(page)];
+    if (a === b) continue;
+    const relation = await player(page).evaluate(
+      (element: Asked, [one = 0, other = 0]) =>
+        element.session.read((engine) => engine.relation(one, other)),
+      [a, b],
+    );
+    words.add(relation?.word ?? "");
+    await expect(said(page)).toHaveText(relation?.sentence ?? "?");
+  }
+  expect([...words]).toContain("after");
+  expect([...words]).toContain("concurrent");
+});
 
-test(
-  "a pointer finds an event and chooses it; Shift adds a second one",
-  { tag: "@long" },
-  async ({ page }) => {
-    test.slow();
-    await openAt(page, "first-election", 300_000);
-    const box = await diagram(page).boundingBox();
-    if (box === null) throw new Error("no diagram");
-    /** Goes along a height of the diagram until an event is under the pointer. */
-    const find = async (height: number, from: number) => {
-      for (let x = from; x < box.width - 30; x += 6) {
-        for (let dy = -30; dy <= 30; dy += 10) {
-          await page.mouse.move(box.x + x, box.y + box.height * height + dy);
-          if ((await diagram(page).getAttribute("data-under")) === "event") return x;
-        }
+test("a pointer finds an event and chooses it; Shift adds a second one", async ({ page }) => {
+  test.slow();
+  await openAt(page, "first-election", 300_000);
+  const box = await diagram(page).boundingBox();
+  if (box === null) throw new Error("no diagram");
+  /** Goes along a height of the diagram until an event is under the pointer. */
+  const find = async (height: number, from: number) => {
+    for (let x = from; x < box.width - 30; x += 6) {
+      for (let dy = -30; dy <= 30; dy += 10) {
+        await page.mouse.move(box.x + x, box.y + box.height * height + dy);
+        if ((await diagram(page).getAttribute("data-under")) === "event") return x;
       }
-      throw new Error("no event found");
-    };
-    const x = await find(0.3, 200);
-    await page.mouse.down();
-    await page.mouse.up();
-    await expect(said(page)).toContainText("happened before it");
-    await find(0.6, x + 40);
-    await page.keyboard.down("Shift");
-    await page.mouse.down();
-    await page.mouse.up();
-    await page.keyboard.up("Shift");
-    await expect(said(page)).toContainText(/happened before|concurrent/);
-    expect(await chosen(page, "first")).not.toBe(await chosen(page));
-  },
-);
-
-test(
-  "stamps of three kinds stand in what is said of an event",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openAt(page, "first-election", 300_000);
-    await diagram(page).focus();
-    await page.keyboard.press("Enter");
-    const event = await chosen(page);
-    for (const [name, kind] of [
-      ["Lamport clocks", "lamport"],
-      ["Vector clocks", "vector"],
-      ["Hybrid clocks", "hlc"],
-    ] as const) {
-      await page.getByRole("combobox", { name: "Timestamps" }).selectOption({ label: name });
-      const stamp = await player(page).evaluate(
-        (element: Asked, [id, of]) => element.session.read((engine) => engine.stamp(of, id)) ?? "",
-        [event, kind] as const,
-      );
-      expect(stamp).not.toBe("");
-      await expect(said(page)).toContainText(stamp);
     }
-  },
-);
+    throw new Error("no event found");
+  };
+  const x = await find(0.3, 200);
+  await page.mouse.down();
+  await page.mouse.up();
+  await expect(said(page)).toContainText("happened before it");
+  await find(0.6, x + 40);
+  await page.keyboard.down("Shift");
+  await page.mouse.down();
+  await page.mouse.up();
+  await page.keyboard.up("Shift");
+  await expect(said(page)).toContainText(/happened before|concurrent/);
+  expect(await chosen(page, "first")).not.toBe(await chosen(page));
+});
 
-test("a snapshot of the bank is a cut through its lanes", { tag: "@long" }, async ({ page }) => {
+test("stamps of three kinds stand in what is said of an event", async ({ page }) => {
+  await openAt(page, "first-election", 300_000);
+  await diagram(page).focus();
+  await page.keyboard.press("Enter");
+  const event = await chosen(page);
+  for (const [name, kind] of [
+    ["Lamport clocks", "lamport"],
+    ["Vector clocks", "vector"],
+    ["Hybrid clocks", "hlc"],
+  ] as const) {
+    await page.getByRole("combobox", { name: "Timestamps" }).selectOption({ label: name });
+    const stamp = await player(page).evaluate(
+      (element: Asked, [id, of]) => element.session.read((engine) => engine.stamp(of, id)) ?? "",
+      [event, kind] as const,
+    );
+    expect(stamp).not.toBe("");
+    await expect(said(page)).toContainText(stamp);
+  }
+});
+
+test("a snapshot of the bank is a cut through its lanes", async ({ page }) => {
   await openAt(page, "money-in-flight", 400_000);
   const cuts = await player(page).evaluate(
     (element: Asked) => element.session.read((engine) => engine.cuts()) ?? [],
@@ -201,19 +191,15 @@ test("a snapshot of the bank is a cut through its lanes", { tag: "@long" }, asyn
   expect(cuts).toHaveLength(1);
 });
 
-test(
-  "time is moved in the row of times, and the run follows",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openAt(page, "first-election", 300_000);
-    const box = await diagram(page).boundingBox();
-    if (box === null) throw new Error("no diagram");
-    await page.mouse.click(box.x + 200, box.y + box.height - 8);
-    expect(await time(page)).toBeLessThan(300_000);
-  },
-);
+test("time is moved in the row of times, and the run follows", async ({ page }) => {
+  await openAt(page, "first-election", 300_000);
+  const box = await diagram(page).boundingBox();
+  if (box === null) throw new Error("no diagram");
+  await page.mouse.click(box.x + 200, box.y + box.height - 8);
+  expect(await time(page)).toBeLessThan(300_000);
+});
 
-test("at rest the view asks for no frames @long", async ({ page }) => {
+test("at rest the view asks for no frames", async ({ page }) => {
   await openAt(page, "first-election", 300_000);
   // Time is counted in frames of the test's own: the first let the view settle.
   const frames = await page.evaluate(
@@ -238,21 +224,19 @@ test("at rest the view asks for no frames @long", async ({ page }) => {
 });
 
 for (const [colorScheme, viewport] of share(LOOKS)) {
-  test(
-    `axe finds nothing in the diagram: ${colorScheme}, ${viewport.width} wide`,
-    { tag: "@long" },
-    async ({ page }) => {
-      await page.setViewportSize(viewport);
-      await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-      await openPage(page, "./#first-election");
-      await page.keyboard.press("v");
-      await expect(diagram(page)).toBeVisible();
-      await diagram(page).focus();
-      await page.keyboard.press("Enter");
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      expect(violations.map(({ id, nodes }) => ({ id, at: nodes.map((n) => n.html) }))).toEqual([]);
-      const scroll = await page.evaluate(() => document.documentElement.scrollWidth);
-      expect(scroll).toBeLessThanOrEqual(viewport.width);
-    },
-  );
+  test(`axe finds nothing in the diagram: ${colorScheme}, ${viewport.width} wide`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+    await openPage(page, "./#first-election");
+    await page.keyboard.press("v");
+    await expect(diagram(page)).toBeVisible();
+    await diagram(page).focus();
+    await page.keyboard.press("Enter");
+    const { violations } = await new AxeBuilder({ page }).analyze();
+    expect(violations.map(({ id, nodes }) => ({ id, at: nodes.map((n) => n.html) }))).toEqual([]);
+    const scroll = await page.evaluate(() => document.documentElement.scrollWidth);
+    expect(scroll).toBeLessThanOrEqual(viewport.width);
+  });
 }

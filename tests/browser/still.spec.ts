@@ -32,7 +32,7 @@ test("at rest no frame is asked for", async ({ page }) => {
   expect(await frames()).toBe(before);
 });
 
-test("with reduced motion play goes in steps of 1.2 s @long", async ({ page }) => {
+test("with reduced motion play goes in steps of 1.2 s", async ({ page }) => {
   await page.clock.install({ time: 0 });
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openPage(page);
@@ -53,7 +53,7 @@ test("with reduced motion play goes in steps of 1.2 s @long", async ({ page }) =
 });
 
 for (const width of share([360, 390, 700, 900, 1100, 1280, 1440, 1920])) {
-  test(`nothing scrolls sideways at ${width} @long`, async ({ page }) => {
+  test(`nothing scrolls sideways at ${width}`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
     await openPage(page);
     const scroll = await page.evaluate(() => document.documentElement.scrollWidth);
@@ -61,7 +61,7 @@ for (const width of share([360, 390, 700, 900, 1100, 1280, 1440, 1920])) {
   });
 }
 
-test("fixed things stay where they are while the run plays", { tag: "@long" }, async ({ page }) => {
+test("fixed things stay where they are while the run plays", async ({ page }) => {
   await openPage(page);
   const places = () =>
     player(page).evaluate((element) => {
@@ -79,7 +79,7 @@ test("fixed things stay where they are while the run plays", { tag: "@long" }, a
   expect(await places()).toEqual(before);
 });
 
-test("after a jump in time nothing fades in @long", async ({ page }) => {
+test("after a jump in time nothing fades in", async ({ page }) => {
   await openPage(page);
   const faded = await player(page).evaluate(async (element: Player) => {
     element.pause();
@@ -96,11 +96,7 @@ test("after a jump in time nothing fades in @long", async ({ page }) => {
   expect(faded).toBe(0);
 });
 
-test("the stage takes over from the still without a jump @long", async ({
-  page,
-  browser,
-  baseURL,
-}) => {
+test("the stage takes over from the still without a jump", async ({ page, browser, baseURL }) => {
   const context = await browser.newContext({ javaScriptEnabled: false });
   const still = await context.newPage();
   await still.goto(baseURL ?? "");
@@ -135,7 +131,7 @@ test("the player runs under a strict Content Security Policy", async ({ page }) 
   expect(refused).toEqual([]);
 });
 
-test("without WebAssembly the still stays and says so @long", async ({ page }) => {
+test("without WebAssembly the still stays and says so", async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, "WebAssembly"));
   await page.goto("./");
   await expect(page.getByText("WebAssembly is not allowed here")).toBeVisible();

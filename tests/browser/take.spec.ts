@@ -45,7 +45,7 @@ test("the moment is saved as SVG and PNG, in the theme shown", async ({ page }) 
   expect(bytes.readUInt32BE(16)).toBe(2 * 904);
 });
 
-test("a file can be read for as long as a slow browser needs @long", async ({ page }) => {
+test("a file can be read for as long as a slow browser needs", async ({ page }) => {
   await page.clock.install();
   await page.addInitScript(() => {
     const make = URL.createObjectURL.bind(URL);
@@ -65,7 +65,7 @@ test("a file can be read for as long as a slow browser needs @long", async ({ pa
   expect(await readable()).toBe(false);
 });
 
-test("the picture has its nodes where a hand has put them", { tag: "@long" }, async ({ page }) => {
+test("the picture has its nodes where a hand has put them", async ({ page }) => {
   const placeInFile = async () => {
     const { path } = await saved(page, "Save as SVG");
     const [, x = "", y = ""] =
@@ -87,97 +87,81 @@ test("the picture has its nodes where a hand has put them", { tag: "@long" }, as
   expect(after.y).toBeCloseTo(before.y, 0);
 });
 
-test(
-  "a span is saved as a GIF, and its making can be stopped",
-  { tag: "@long" },
-  async ({ page }) => {
-    // Frames are drawn as fast as the machine can: on a busy one they leave little to the test.
-    test.slow();
-    await openDialog(page);
-    const to = dialog(page).getByRole("spinbutton", { name: "To (s)" });
-    await to.fill("9");
-    await expect(dialog(page).getByRole("alert")).toContainText("can last up to 20 s");
-    await to.fill("0.2");
-    await expect(dialog(page).getByRole("alert")).toContainText("a later end time");
-    await to.fill("1.2");
-    await dialog(page).getByRole("button", { name: "Save as GIF" }).click();
-    await dialog(page).getByRole("button", { name: "Stop" }).click();
-    await expect(dialog(page)).toContainText("You stopped the export, so nothing was saved.");
-    await to.fill("0.568");
-    await expect(dialog(page)).toContainText("3 frames");
-    const gif = await saved(page, "Save as GIF");
-    expect((await readFile(gif.path)).subarray(0, 6).toString()).toBe("GIF89a");
-  },
-);
+test("a span is saved as a GIF, and its making can be stopped", async ({ page }) => {
+  // Frames are drawn as fast as the machine can: on a busy one they leave little to the test.
+  test.slow();
+  await openDialog(page);
+  const to = dialog(page).getByRole("spinbutton", { name: "To (s)" });
+  await to.fill("9");
+  await expect(dialog(page).getByRole("alert")).toContainText("can last up to 20 s");
+  await to.fill("0.2");
+  await expect(dialog(page).getByRole("alert")).toContainText("a later end time");
+  await to.fill("1.2");
+  await dialog(page).getByRole("button", { name: "Save as GIF" }).click();
+  await dialog(page).getByRole("button", { name: "Stop" }).click();
+  await expect(dialog(page)).toContainText("You stopped the export, so nothing was saved.");
+  await to.fill("0.568");
+  await expect(dialog(page)).toContainText("3 frames");
+  const gif = await saved(page, "Save as GIF");
+  expect((await readFile(gif.path)).subarray(0, 6).toString()).toBe("GIF89a");
+});
 
-test(
-  "one file plays from a disk, without a network",
-  { tag: "@long" },
-  async ({ page, browser }, info) => {
-    await openDialog(page);
-    const digest = await page
-      .locator("happens-before")
-      .evaluate((element: Player) => element.digest);
-    const { path } = await saved(page, "Save as HTML");
-    // The browser goes by the name.
-    const named = info.outputPath("run.html");
-    await copyFile(path, named);
+test("one file plays from a disk, without a network", async ({ page, browser }, info) => {
+  await openDialog(page);
+  const digest = await page.locator("happens-before").evaluate((element: Player) => element.digest);
+  const { path } = await saved(page, "Save as HTML");
+  // The browser goes by the name.
+  const named = info.outputPath("run.html");
+  await copyFile(path, named);
 
-    const context = await browser.newContext({ offline: true });
-    const alone = await context.newPage();
-    const errors: string[] = [];
-    alone.on("pageerror", ({ message }) => errors.push(message));
-    await openPage(alone, pathToFileURL(named).href);
-    const player = alone.locator("happens-before");
-    expect(await player.evaluate((element: Player) => element.digest)).toBe(digest);
-    await alone.getByRole("button", { name: "Play from here" }).click();
-    await alone.getByRole("button", { name: "Crash the leader" }).click();
-    await expect(alone.locator(".toast")).toContainText("crash leader at");
-    await alone.getByRole("button", { name: "Share this run" }).click();
-    await expect(dialog(alone).getByRole("button", { name: "Save as PNG" })).toBeVisible();
-    await expect(dialog(alone).getByRole("button", { name: "Copy the link" })).toHaveCount(0);
-    expect(errors).toEqual([]);
-    await context.close();
+  const context = await browser.newContext({ offline: true });
+  const alone = await context.newPage();
+  const errors: string[] = [];
+  alone.on("pageerror", ({ message }) => errors.push(message));
+  await openPage(alone, pathToFileURL(named).href);
+  const player = alone.locator("happens-before");
+  expect(await player.evaluate((element: Player) => element.digest)).toBe(digest);
+  await alone.getByRole("button", { name: "Play from here" }).click();
+  await alone.getByRole("button", { name: "Crash the leader" }).click();
+  await expect(alone.locator(".toast")).toContainText("crash leader at");
+  await alone.getByRole("button", { name: "Share this run" }).click();
+  await expect(dialog(alone).getByRole("button", { name: "Save as PNG" })).toBeVisible();
+  await expect(dialog(alone).getByRole("button", { name: "Copy the link" })).toHaveCount(0);
+  expect(errors).toEqual([]);
+  await context.close();
 
-    // The page that it came from takes it back.
-    await openPage(page, "./#split-vote");
-    const html = await readFile(named, "utf8");
-    await page.locator("happens-before").evaluate((element, content) => {
-      const carried = new DataTransfer();
-      carried.items.add(new File([content], "run.html", { type: "text/html" }));
-      element.dispatchEvent(new DragEvent("drop", { dataTransfer: carried, bubbles: true }));
-    }, html);
-    await expect
-      .poll(() => page.locator("happens-before").evaluate((element: Player) => element.scenario))
-      .toMatch(/^scenario "The leader dies"/);
-  },
-);
+  // The page that it came from takes it back.
+  await openPage(page, "./#split-vote");
+  const html = await readFile(named, "utf8");
+  await page.locator("happens-before").evaluate((element, content) => {
+    const carried = new DataTransfer();
+    carried.items.add(new File([content], "run.html", { type: "text/html" }));
+    element.dispatchEvent(new DragEvent("drop", { dataTransfer: carried, bubbles: true }));
+  }, html);
+  await expect
+    .poll(() => page.locator("happens-before").evaluate((element: Player) => element.scenario))
+    .toMatch(/^scenario "The leader dies"/);
+});
 
-test(
-  "tags, a test and files for other tools; the tags are shown at work",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openDialog(page);
-    const digest = await page
-      .locator("happens-before")
-      .evaluate((element: Player) => element.digest);
-    const code = dialog(page).getByRole("region", { name: "Code of the Rust test" });
-    await expect(code).toContainText("run.seek(560_000)");
-    await expect(code).toContainText(`assert_eq!(run.digest(), "${digest}"`);
-    await dialog(page).getByRole("button", { name: "Show a preview" }).click();
-    const frame = page.frameLocator("iframe[title='Preview of the embedded run']");
-    await expect(frame.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-    await expect(frame.getByRole("img", { name: /^n3, / })).toBeVisible();
+test("tags, a test and files for other tools; the tags are shown at work", async ({ page }) => {
+  await openDialog(page);
+  const digest = await page.locator("happens-before").evaluate((element: Player) => element.digest);
+  const code = dialog(page).getByRole("region", { name: "Code of the Rust test" });
+  await expect(code).toContainText("run.seek(560_000)");
+  await expect(code).toContainText(`assert_eq!(run.digest(), "${digest}"`);
+  await dialog(page).getByRole("button", { name: "Show a preview" }).click();
+  const frame = page.frameLocator("iframe[title='Preview of the embedded run']");
+  await expect(frame.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+  await expect(frame.getByRole("img", { name: /^n3, / })).toBeVisible();
 
-    const read = async (button: string) => readFile((await saved(page, button)).path, "utf8");
-    expect(await read("Mermaid diagram")).toMatch(/^sequenceDiagram/);
-    expect(await read("ShiViz log")).toMatch(/^\(\?<time>/);
-    expect(await read("Jepsen history")).toMatch(/:type :invoke/);
-    expect(await read("Save the scenario as a file")).toMatch(/^scenario "The leader dies"/);
-  },
-);
+  const read = async (button: string) => readFile((await saved(page, button)).path, "utf8");
+  expect(await read("Mermaid diagram")).toMatch(/^sequenceDiagram/);
+  expect(await read("ShiViz log")).toMatch(/^\(\?<time>/);
+  expect(await read("Jepsen history")).toMatch(/:type :invoke/);
+  expect(await read("Save the scenario as a file")).toMatch(/^scenario "The leader dies"/);
+});
 
-test("the palette leads there, too", { tag: "@long" }, async ({ page }) => {
+test("the palette leads there, too", async ({ page }) => {
   await openPage(page);
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("share");
@@ -185,7 +169,7 @@ test("the palette leads there, too", { tag: "@long" }, async ({ page }) => {
   await expect(dialog(page)).toBeVisible();
 });
 
-test("a caption that could not be gone to says so, and the next press goes there @long", async ({
+test("a caption that could not be gone to says so, and the next press goes there", async ({
   page,
 }) => {
   await openPage(page);
@@ -201,7 +185,7 @@ test("a caption that could not be gone to says so, and the next press goes there
   await expect(page.locator(".story span")).not.toHaveText(before ?? "");
 });
 
-test("what cannot be fetched leaves no empty dialog @long", async ({ page }) => {
+test("what cannot be fetched leaves no empty dialog", async ({ page }) => {
   await openPage(page);
   await page.route(/\/export-dialog-.*\.js$/, (route) => route.abort());
   await page.getByRole("button", { name: "Share this run" }).click();

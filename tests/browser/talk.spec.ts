@@ -26,7 +26,7 @@ function smallerThan(page: Page, least: number) {
   }, least);
 }
 
-test("the story is told on the whole screen with a remote @long", async ({ page }) => {
+test("the story is told on the whole screen with a remote", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page, "./#forgotten-vote");
   const before = await page.getByRole("region", { name: "Stage" }).boundingBox();
@@ -69,28 +69,22 @@ test("the story is told on the whole screen with a remote @long", async ({ page 
   expect(await page.getByRole("region", { name: "Stage" }).boundingBox()).toEqual(before);
 });
 
-test(
-  "the dock is there while the pointer moves, and for the keyboard",
-  { tag: "@long" },
-  async ({ page }) => {
-    await openPage(page);
-    await page.keyboard.press("f");
-    const dock = page.locator(".dock");
-    await expect(dock).toHaveCSS("opacity", "0");
-    await page.mouse.move(200, 200);
-    await page.mouse.move(240, 220);
-    await expect(dock).toHaveCSS("opacity", "1");
-    await dock.getByRole("button", { name: "Pause" }).click();
-    const stopped = await time(page);
-    await page.keyboard.press("Escape");
-    await expect(page.locator(".head")).toBeVisible();
-    expect(await time(page)).toBe(stopped);
-  },
-);
+test("the dock is there while the pointer moves, and for the keyboard", async ({ page }) => {
+  await openPage(page);
+  await page.keyboard.press("f");
+  const dock = page.locator(".dock");
+  await expect(dock).toHaveCSS("opacity", "0");
+  await page.mouse.move(200, 200);
+  await page.mouse.move(240, 220);
+  await expect(dock).toHaveCSS("opacity", "1");
+  await dock.getByRole("button", { name: "Pause" }).click();
+  const stopped = await time(page);
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".head")).toBeVisible();
+  expect(await time(page)).toBe(stopped);
+});
 
-test("who leaves before the screen is filled is not left on a filled screen @long", async ({
-  page,
-}) => {
+test("who leaves before the screen is filled is not left on a filled screen", async ({ page }) => {
   await page.addInitScript(() => {
     const own: () => Promise<void> = Reflect.get(Element.prototype, "requestFullscreen");
     Element.prototype.requestFullscreen = async function late(options) {

@@ -28,7 +28,7 @@ test("a text that parses is played to the same instant", async ({ page }) => {
   await expect(page.locator(`[data-node="n1"]`)).toHaveAttribute("aria-label", /down/);
 });
 
-test("a mistake is underlined and named, and the last good run stays @long", async ({ page }) => {
+test("a mistake is underlined and named, and the last good run stays", async ({ page }) => {
   const field = await openEditor(page);
   const before = await scenario(page);
   const digest = await player(page).evaluate((element: Player) => element.digest);
@@ -46,7 +46,7 @@ test("a mistake is underlined and named, and the last good run stays @long", asy
   await expect.poll(() => scenario(page)).toContain("partition n1 | n2");
 });
 
-test("an emptied text is no mistake: it offers runs, and undo brings the last one back @long", async ({
+test("an emptied text is no mistake: it offers runs, and undo brings the last one back", async ({
   page,
 }) => {
   const field = await openEditor(page);
@@ -67,52 +67,48 @@ test("an emptied text is no mistake: it offers runs, and undo brings the last on
   await expect(page.locator(".rows")).toContainText("crash leader");
 });
 
-test(
-  "what is possible at a place is offered, and Escape leaves",
-  { tag: "@long" },
-  async ({ page }) => {
-    const field = await openEditor(page);
-    const before = await scenario(page);
-    await page.keyboard.press("Control+End");
-    const offers = page.getByRole("listbox", { name: "Completions" });
-    const offer = (word: string) => offers.getByRole("option").filter({ hasText: word }).first();
-    await page.keyboard.type("at 500ms pau");
-    await offer("pause").click();
-    await page.keyboard.type(" le");
-    await expect(offer("old-leader")).toBeVisible();
-    // The list takes no keys in its first moment, lest it catch those of a quick typist.
-    await expect(async () => {
-      await page.keyboard.press("ArrowDown");
-      await expect(offer("old-leader")).toHaveAttribute("aria-selected", "true", { timeout: 10 });
-    }).toPass();
+test("what is possible at a place is offered, and Escape leaves", async ({ page }) => {
+  const field = await openEditor(page);
+  const before = await scenario(page);
+  await page.keyboard.press("Control+End");
+  const offers = page.getByRole("listbox", { name: "Completions" });
+  const offer = (word: string) => offers.getByRole("option").filter({ hasText: word }).first();
+  await page.keyboard.type("at 500ms pau");
+  await offer("pause").click();
+  await page.keyboard.type(" le");
+  await expect(offer("old-leader")).toBeVisible();
+  // The list takes no keys in its first moment, lest it catch those of a quick typist.
+  await expect(async () => {
+    await page.keyboard.press("ArrowDown");
+    await expect(offer("old-leader")).toHaveAttribute("aria-selected", "true", { timeout: 10 });
+  }).toPass();
+  await page.keyboard.press("Enter");
+  await expect.poll(() => scenario(page)).toBe(`${before}at 500ms pause old-leader`);
+  // What the text itself declares: parameters of its protocol, nodes, events.
+  for (const [line, word] of [
+    ["set el", "election-timeout"],
+    ["when cra", "crash"],
+    ["at 1s c1 pu", "put"],
+    ["expect one l", "leader per term"],
+  ] as const) {
     await page.keyboard.press("Enter");
-    await expect.poll(() => scenario(page)).toBe(`${before}at 500ms pause old-leader`);
-    // What the text itself declares: parameters of its protocol, nodes, events.
-    for (const [line, word] of [
-      ["set el", "election-timeout"],
-      ["when cra", "crash"],
-      ["at 1s c1 pu", "put"],
-      ["expect one l", "leader per term"],
-    ] as const) {
-      await page.keyboard.press("Enter");
-      await page.keyboard.type(line);
-      await expect(offer(word)).toBeVisible();
-      await page.keyboard.press("Escape");
-      await expect(offers).toBeHidden();
-      await expect(field).toBeFocused();
-      await page.keyboard.press("Shift+Home");
-      await page.keyboard.press("Backspace");
-    }
+    await page.keyboard.type(line);
+    await expect(offer(word)).toBeVisible();
     await page.keyboard.press("Escape");
-    await expect(field).toBeHidden();
-    await page.keyboard.press("t");
+    await expect(offers).toBeHidden();
     await expect(field).toBeFocused();
-    await page.keyboard.press("Tab");
-    await expect(field).toBeHidden();
-  },
-);
+    await page.keyboard.press("Shift+Home");
+    await page.keyboard.press("Backspace");
+  }
+  await page.keyboard.press("Escape");
+  await expect(field).toBeHidden();
+  await page.keyboard.press("t");
+  await expect(field).toBeFocused();
+  await page.keyboard.press("Tab");
+  await expect(field).toBeHidden();
+});
 
-test("nothing typed is lost @long", async ({ page }) => {
+test("nothing typed is lost", async ({ page }) => {
   const field = await openEditor(page);
   const before = await scenario(page);
   const typed = `${before}at 1800ms partion n1 | n2\n`;
@@ -131,13 +127,13 @@ test("nothing typed is lost @long", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Reopen it" })).toBeHidden();
 });
 
-test("the editor shows how far the run is", { tag: "@long" }, async ({ page }) => {
+test("the editor shows how far the run is", async ({ page }) => {
   const field = await openEditor(page);
   await expect(field.locator(".playhead")).toContainText("0.660 s");
   await expect(field.locator(".ahead").first()).toContainText("at 900ms");
 });
 
-test("what happened can be read as a list", { tag: "@long" }, async ({ page }) => {
+test("what happened can be read as a list", async ({ page }) => {
   await openPage(page);
   await player(page).evaluate((element: Player & { pause(): void }) => {
     element.pause();
@@ -154,7 +150,7 @@ test("what happened can be read as a list", { tag: "@long" }, async ({ page }) =
   expect(await time(page)).toBe(900_000);
 });
 
-test("a line's number and the timeline move time", { tag: "@long" }, async ({ page }) => {
+test("a line's number and the timeline move time", async ({ page }) => {
   await openPage(page);
   await player(page).evaluate((element: Player & { pause(): void }) => element.pause());
   await page.locator("button.number").first().click();
@@ -168,7 +164,7 @@ test("a line's number and the timeline move time", { tag: "@long" }, async ({ pa
   expect(await time(page)).toBe(0);
 });
 
-test("another text has another past, on the timeline too", { tag: "@long" }, async ({ page }) => {
+test("another text has another past, on the timeline too", async ({ page }) => {
   const field = await openEditor(page);
   const lanes = () =>
     player(page).evaluate((element: Player & { timeline?: { lanes: unknown } }) =>
@@ -187,7 +183,7 @@ test("another text has another past, on the timeline too", { tag: "@long" }, asy
   expect(shown).toBe(await lanes());
 });
 
-test("a draft with a mistake is set aside when something else changes the text @long", async ({
+test("a draft with a mistake is set aside when something else changes the text", async ({
   page,
 }) => {
   const field = await openEditor(page);
@@ -200,7 +196,7 @@ test("a draft with a mistake is set aside when something else changes the text @
   await expect(field).toContainText("partion");
 });
 
-test("a hand that only passes the timeline moves no time, nor does its other button @long", async ({
+test("a hand that only passes the timeline moves no time, nor does its other button", async ({
   page,
 }) => {
   await openPage(page);

@@ -28,7 +28,7 @@ async function playToViolation(page: Page) {
   await expect(page.getByRole("button", { name: "Why?" })).toBeVisible({ timeout: 20_000 });
 }
 
-test("the run stops at the event and says what is violated", { tag: "@long" }, async ({ page }) => {
+test("the run stops at the event and says what is violated", async ({ page }) => {
   await playToViolation(page);
   expect(await time(page)).toBe(violationTime());
   await expect(page.locator(".caption")).toContainText("Violated: Two leaders in term 2");
@@ -41,7 +41,7 @@ test("the run stops at the event and says what is violated", { tag: "@long" }, a
   expect(verdicts.find(({ plain }) => plain === "One leader per term")?.state).toBe("violated");
 });
 
-test("Why? names the cause and goes there @long", async ({ page }) => {
+test("Why? names the cause and goes there", async ({ page }) => {
   await playToViolation(page);
   await page.keyboard.press("y");
   const dialog = page.getByRole("dialog", { name: "Why?" });
@@ -50,14 +50,14 @@ test("Why? names the cause and goes there @long", async ({ page }) => {
   await expect.poll(() => time(page)).toBeLessThan(violationTime());
 });
 
-test("the run can go on", { tag: "@long" }, async ({ page }) => {
+test("the run can go on", async ({ page }) => {
   await playToViolation(page);
   const stopped = await time(page);
   await page.getByRole("button", { name: "Play on anyway" }).click();
   await expect.poll(() => time(page)).toBeGreaterThan(stopped);
 });
 
-test("the rule can be switched on again", { tag: "@long" }, async ({ page }) => {
+test("the rule can be switched on again", async ({ page }) => {
   await playToViolation(page);
   await page.getByRole("button", { name: /votes on disk/ }).click();
   const text = () => player(page).evaluate((element: Player) => element.scenario);

@@ -28,7 +28,7 @@ for (const controls of ["minimal", "full"]) {
     return complaints;
   };
 
-  test(`commands right after another text are for that: ${controls} @long`, async ({ page }) => {
+  test(`commands right after another text are for that: ${controls}`, async ({ page }) => {
     await open(page);
     const text = await tagOf(page).evaluate((tag: Tag, other) => {
       Reflect.set(tag, "scenario", other);
@@ -59,7 +59,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await textOf(page)).toContain("at 426ms crash n1\n");
   });
 
-  test(`commands for a scenario that is loading do not go to the next: ${controls} @long`, async ({
+  test(`commands for a scenario that is loading do not go to the next: ${controls}`, async ({
     page,
   }) => {
     await open(page);
@@ -79,7 +79,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await names(page)).toEqual(["error"]);
   });
 
-  test(`what cannot be done is told, whatever it is: ${controls} @long`, async ({ page }) => {
+  test(`what cannot be done is told, whatever it is: ${controls}`, async ({ page }) => {
     await open(page, 'at="500ms"');
     const errors = async () =>
       (await heard(page)).flatMap(([name, { message }]) => (name === "error" ? [message] : []));
@@ -102,7 +102,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await textOf(page)).not.toContain("crash n2");
   });
 
-  test(`a run that opens at its end is ready first: ${controls} @long`, async ({ page }) => {
+  test(`a run that opens at its end is ready first: ${controls}`, async ({ page }) => {
     await open(page, 'at="2s"');
     const detail = { time: 2_000_000, digest: await digest(RAFT) };
     await expect
@@ -113,7 +113,7 @@ for (const controls of ["minimal", "full"]) {
       ]);
   });
 
-  test(`a loop that rests can be stopped: ${controls} @long`, async ({ page }) => {
+  test(`a loop that rests can be stopped: ${controls}`, async ({ page }) => {
     await page.clock.install();
     await open(page, 'loop at="1990ms"');
     const ends = async () => (await names(page)).filter((name) => name === "end").length;
@@ -127,9 +127,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await timeOf(page)).toBe(2_000_000);
   });
 
-  test(`a run plays on, or stays paused, when it comes back: ${controls} @long`, async ({
-    page,
-  }) => {
+  test(`a run plays on, or stays paused, when it comes back: ${controls}`, async ({ page }) => {
     await open(page, "autoplay");
     for (const playing of [true, false]) {
       await tagOf(page).evaluate(async (tag: Tag, goesOn) => {
@@ -144,7 +142,7 @@ for (const controls of ["minimal", "full"]) {
     }
   });
 
-  test(`it plays on when it moves, and anew at its end: ${controls} @long`, async ({ page }) => {
+  test(`it plays on when it moves, and anew at its end: ${controls}`, async ({ page }) => {
     await open(page, 'at="2s"');
     await tagOf(page).evaluate((tag: Tag) => tag.play());
     await expect.poll(() => timeOf(page)).toBeLessThan(1_900_000);
@@ -152,9 +150,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await plays(page)).toBe(true);
   });
 
-  test(`paper is light, and the screen as it was afterwards: ${controls} @long`, async ({
-    page,
-  }) => {
+  test(`paper is light, and the screen as it was afterwards: ${controls}`, async ({ page }) => {
     await open(page, 'theme="dark"');
     const ink = (after: string) =>
       tagOf(page)
@@ -167,7 +163,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await ink("afterprint")).toBe("rgb(243, 240, 233)");
   });
 
-  test(`it stands on the ground that the page has now: ${controls} @long`, async ({ page }) => {
+  test(`it stands on the ground that the page has now: ${controls}`, async ({ page }) => {
     await open(page);
     await page.evaluate(() => document.body.setAttribute("style", "background: #111; color: #eee"));
     const ground = () =>
@@ -177,14 +173,14 @@ for (const controls of ["minimal", "full"]) {
     await expect.poll(ground).toBe("rgb(17, 17, 17)");
   });
 
-  test(`a phone's page does not get wider: ${controls} @long`, async ({ page }) => {
+  test(`a phone's page does not get wider: ${controls}`, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     await open(page, 'at="900ms"');
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   });
 }
 
-test("a run that opens far ahead is ready there @long", async ({ page }) => {
+test("a run that opens far ahead is ready there", async ({ page }) => {
   const text = RAFT.replace("end 2s", "end 900s");
   await openHost(page, `<happens-before at="600s"><pre>${text}</pre></happens-before>${LISTENS}`);
   await expect

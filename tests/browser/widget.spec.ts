@@ -37,7 +37,7 @@ test("plays under a strict policy, and leaves the page as it was", async ({ page
   expect(complaints).toEqual([]);
 });
 
-test("ten tags share one engine, and only the one in sight uses frames @long", async ({ page }) => {
+test("ten tags share one engine, and only the one in sight uses frames", async ({ page }) => {
   const engines: string[] = [];
   page.on("request", (request) => {
     if (request.url().endsWith(".wasm")) engines.push(request.url());
@@ -86,7 +86,7 @@ test("tags with different protocols and controls share one engine", async ({ pag
     if (request.url().endsWith(".wasm")) engines.push(request.url());
   });
   const tags = [
-    ["minimal", RAFT],
+    ["minimal", "protocol echo\nclient c1 every 100ms echo x\nend 2s\n"],
     ["full", "protocol primary-backup\nnodes 2\nclient c1 every 100ms put x\nend 2s\n"],
   ] as const;
   await openHost(
@@ -108,7 +108,7 @@ test("tags with different protocols and controls share one engine", async ({ pag
   expect(engines).toHaveLength(1);
 });
 
-test("nothing is fetched before the tag comes near; commands wait @long", async ({ page }) => {
+test("nothing is fetched before the tag comes near; commands wait", async ({ page }) => {
   const asked: string[] = [];
   page.on("request", (request) => asked.push(request.url()));
   await openHost(
@@ -123,7 +123,7 @@ test("nothing is fetched before the tag comes near; commands wait @long", async 
   await expect.poll(() => tagOf(page).evaluate((tag: Tag) => tag.scenario)).toContain("crash n2");
 });
 
-test("what stands between the tags is shown until the run plays @long", async ({ page }) => {
+test("what stands between the tags is shown until the run plays", async ({ page }) => {
   await openHost(page, `<happens-before>${FALLBACK}<pre>${RAFT}</pre></happens-before>`);
   await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
   const still = page.getByAltText("A still");
@@ -154,7 +154,7 @@ test("tells what happens, and plays what the engine plays elsewhere", async ({ p
 });
 
 for (const controls of ["minimal", "full"])
-  test(`what a node becomes is told: ${controls} @long`, async ({ page }) => {
+  test(`what a node becomes is told: ${controls}`, async ({ page }) => {
     const said = ['when crash say "One."', 'when crash say "Two."'].join("\n");
     const text = RAFT.replace("end 2s", `${said}\nat 900ms crash leader\nend 910ms`);
     const tag = `<happens-before at="890ms" controls="${controls}"><pre>${text}</pre></happens-before>`;
@@ -191,7 +191,7 @@ test("says what is wrong, with its place, and plays when it is mended", async ({
   expect(complaints).toEqual([]);
 });
 
-test("with all controls, too, a mistake is said where the run would be @long", async ({ page }) => {
+test("with all controls, too, a mistake is said where the run would be", async ({ page }) => {
   const broken = RAFT.replace("nodes 3", "nodes many");
   await openHost(page, `<happens-before controls="full"><pre>${broken}</pre></happens-before>`);
   await expect(tagOf(page).getByRole("alert")).toContainText("Line 3: nodes many");
@@ -201,7 +201,7 @@ test("with all controls, too, a mistake is said where the run would be @long", a
   await expect(tagOf(page).getByRole("alert")).toHaveCount(0);
 });
 
-test("a text refused again and again adds one sheet of styles @long", async ({ page }) => {
+test("a text refused again and again adds one sheet of styles", async ({ page }) => {
   await openHost(page, `<happens-before controls="full"><pre>protocol x1</pre></happens-before>`);
   const sheets = () =>
     tagOf(page).evaluate((tag) => tag.shadowRoot?.adoptedStyleSheets.length ?? 0);
@@ -232,7 +232,7 @@ const LATE: Record<string, [part: RegExp, tag: string, shown: string | RegExp]> 
   ],
 };
 for (const [what, [part, tag, shown]] of Object.entries(LATE))
-  test(`a tag without a network says so, and can be told to try again: ${what} @long`, async ({
+  test(`a tag without a network says so, and can be told to try again: ${what}`, async ({
     page,
   }) => {
     await page.route(part, (route) => route.abort());
@@ -246,7 +246,7 @@ for (const [what, [part, tag, shown]] of Object.entries(LATE))
     await expect(alert).toHaveCount(0);
   });
 
-test("only a picture of what is shown stays until the run plays @long", async ({ page }) => {
+test("only a picture of what is shown stays until the run plays", async ({ page }) => {
   await openHost(
     page,
     `<happens-before><div class="highlight"><pre>${RAFT}</pre></div></happens-before>
@@ -258,7 +258,7 @@ test("only a picture of what is shown stays until the run plays @long", async ({
   await expect(page.getByRole("link", { name: "The run" })).toBeHidden();
 });
 
-test("a run goes on where it was, elsewhere on the page and with other controls @long", async ({
+test("a run goes on where it was, elsewhere on the page and with other controls", async ({
   page,
 }) => {
   await openHost(page, `<happens-before><pre>${RAFT}</pre></happens-before><main></main>`);
@@ -282,7 +282,7 @@ test("a run goes on where it was, elsewhere on the page and with other controls 
   expect(await digestOf(page)).toBe(before);
 });
 
-test("with all controls, a press writes into the text, where that is asked for @long", async ({
+test("with all controls, a press writes into the text, where that is asked for", async ({
   page,
 }) => {
   const tag = `<happens-before controls="full" view="stage script"><pre>${RAFT}</pre></happens-before>`;
@@ -301,7 +301,7 @@ test("with all controls, a press writes into the text, where that is asked for @
   await expect(tagOf(page).locator(`.twin [data-node="n1"]`)).toBeVisible();
 });
 
-test("is light or dark as the text around it @long", async ({ page }) => {
+test("is light or dark as the text around it", async ({ page }) => {
   await openHost(page, `<happens-before><pre>${RAFT}</pre></happens-before>`);
   const ink = () =>
     tagOf(page)
@@ -342,7 +342,7 @@ const HOSTILE = [
 ];
 const ATTRIBUTES = ["scenario", "src", "seed", "at", "controls", "view", "theme", "height"];
 
-test("hostile content becomes neither markup nor a tab that hangs @long", async ({ page }) => {
+test("hostile content becomes neither markup nor a tab that hangs", async ({ page }) => {
   const thrown: string[] = [];
   page.on("pageerror", ({ message }) => thrown.push(message));
   await openHost(page, `<happens-before><pre>${RAFT}</pre></happens-before>`);
@@ -386,7 +386,7 @@ const BUSY = {
 ${'when append again say "{node} sends."\n'.repeat(300)}end 3600s\n`,
 };
 for (const [what, text] of Object.entries(BUSY)) {
-  test(`a run ${what} leaves the page room to breathe @long`, async ({ page }) => {
+  test(`a run ${what} leaves the page room to breathe`, async ({ page }) => {
     await openHost(
       page,
       `<button>Press</button><happens-before at="3600s"><pre>${text}</pre></happens-before>`,
@@ -397,32 +397,30 @@ for (const [what, text] of Object.entries(BUSY)) {
   });
 }
 
-test(
-  "the end is told, however it was reached, and a run begins anew where it is to",
-  { tag: "@long" },
-  async ({ page }) => {
-    for (const controls of ["minimal", "full"]) {
-      await openHost(
-        page,
-        `<happens-before controls="${controls}" loop><pre>${RAFT}</pre></happens-before>`,
-      );
-      await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
-      const ends = await tagOf(page).evaluate(
-        (tag: Tag) =>
-          new Promise<number>((resolve) => {
-            tag.addEventListener("end", () => resolve(tag.time), { once: true });
-            tag.seek(2_000_000);
-          }),
-      );
-      expect(ends, controls).toBe(2_000_000);
-      await tagOf(page).evaluate((tag: Tag) => tag.seek(1_990_000));
-      await tagOf(page).evaluate((tag: Tag) => tag.play());
-      await expect.poll(() => timeOf(page), controls).toBeLessThan(1_900_000);
-    }
-  },
-);
+test("the end is told, however it was reached, and a run begins anew where it is to", async ({
+  page,
+}) => {
+  for (const controls of ["minimal", "full"]) {
+    await openHost(
+      page,
+      `<happens-before controls="${controls}" loop><pre>${RAFT}</pre></happens-before>`,
+    );
+    await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
+    const ends = await tagOf(page).evaluate(
+      (tag: Tag) =>
+        new Promise<number>((resolve) => {
+          tag.addEventListener("end", () => resolve(tag.time), { once: true });
+          tag.seek(2_000_000);
+        }),
+    );
+    expect(ends, controls).toBe(2_000_000);
+    await tagOf(page).evaluate((tag: Tag) => tag.seek(1_990_000));
+    await tagOf(page).evaluate((tag: Tag) => tag.play());
+    await expect.poll(() => timeOf(page), controls).toBeLessThan(1_900_000);
+  }
+});
 
-test("what is expected and not met is told before the end is @long", async ({ page }) => {
+test("what is expected and not met is told before the end is", async ({ page }) => {
   for (const controls of ["minimal", "full"]) {
     await openHost(
       page,
@@ -449,7 +447,7 @@ test("what is expected and not met is told before the end is @long", async ({ pa
 const OTHER = RAFT.replace("A short run", "Another run").replace("seed 7", "seed 8");
 const textOf = (page: Page) => tagOf(page).evaluate((tag: Tag) => tag.scenario);
 
-test("what is written in the tag last is what it plays @long", async ({ page }) => {
+test("what is written in the tag last is what it plays", async ({ page }) => {
   await openHost(page, `<happens-before><pre>${RAFT}</pre></happens-before>`);
   await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
   // Another text is on its way when the tag is changed once more.
@@ -492,7 +490,7 @@ test("what is written in the tag last is what it plays @long", async ({ page }) 
   await expect.poll(() => textOf(page)).toBe(RAFT);
 });
 
-test("a tag that has gone before its engine came does not play @long", async ({ page }) => {
+test("a tag that has gone before its engine came does not play", async ({ page }) => {
   const held: Route[] = [];
   await page.route(/full_engine_bg.*\.wasm$/, (route) => void held.push(route));
   const echo = "protocol echo\nclient c1\nat 1ms c1 echo x\nend 100ms\n";
@@ -518,14 +516,14 @@ test("a tag that has gone before its engine came does not play @long", async ({ 
   expect(await told).toEqual([1]);
 });
 
-test("a run that was left at its end plays again @long", async ({ page }) => {
+test("a run that was left at its end plays again", async ({ page }) => {
   await openHost(page, `<happens-before at="2s"><pre>${RAFT}</pre></happens-before>`);
   await tagOf(page).getByRole("button", { name: "Play again" }).click();
   await expect.poll(() => timeOf(page)).toBeLessThan(1_900_000);
   await expect(tagOf(page).getByRole("button", { name: "Pause" })).toBeVisible();
 });
 
-test("the way to the lab leads to the run, however fast the press @long", async ({ page }) => {
+test("the way to the lab leads to the run, however fast the press", async ({ page }) => {
   const held: Route[] = [];
   await page.route(/\/share-.*\.js$/, (route) => void held.push(route));
   await openHost(page, `<happens-before at="900ms"><pre>${RAFT}</pre></happens-before>`);
@@ -538,7 +536,7 @@ test("the way to the lab leads to the run, however fast the press @long", async 
 });
 
 for (const controls of ["minimal", "full"])
-  test(`becomes dark with a page that goes by the system: ${controls} @long`, async ({ page }) => {
+  test(`becomes dark with a page that goes by the system: ${controls}`, async ({ page }) => {
     await openHost(
       page,
       `<meta name="color-scheme" content="light dark"><happens-before controls="${controls}"><pre>${RAFT}</pre></happens-before>`,

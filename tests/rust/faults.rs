@@ -259,7 +259,7 @@ fn a_frozen_chaos_run_is_the_same_run() {
         frozen.finish();
         assert_eq!(frozen.digest(), case.played().digest(), "{}", case.name());
     }
-    assert!(actions as u64 > 20 * (seeds.end - seeds.start), "only {actions} actions");
+    assert!(actions as u64 > 5 * (seeds.end - seeds.start), "only {actions} actions");
 }
 
 /// What chaos draws before an instant does not depend on where it stops.

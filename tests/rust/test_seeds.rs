@@ -6,7 +6,7 @@ extern crate std;
 use std::env::var_os;
 
 /// `npm test` plays one seed in this many.
-const SHARE: u64 = 9;
+const SHARE: u64 = 3;
 
 /// How many of `all` runs to play: all of them when `HAPPENS_BEFORE_ALL` is set, else a share.
 pub fn test_runs(all: u64) -> u64 {

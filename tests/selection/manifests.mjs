@@ -24,7 +24,10 @@ function inCrate(name, command, dependencies, source) {
     "--target-dir",
     join(FOLDER, "target"),
   ];
-  run("cargo", [command, "--quiet", ...where], { CARGO_PROFILE_DEV_OPT_LEVEL: "0" });
+  run("cargo", [command, "--quiet", ...where], {
+    CARGO_PROFILE_DEV_OPT_LEVEL: "0",
+    RUSTFLAGS: "--deny warnings",
+  });
 }
 
 const none = () =>

@@ -509,6 +509,6 @@ export const stageStyles = css`
   }
   /* At a violation the others are short, and this one says which rule was off. */
   .actions:has(> :nth-child(4)) .bad ~ .button span {
-    max-width: 38ch;
+    max-width: 41ch;
   }
 `;

@@ -158,11 +158,15 @@ fn scenarios_pass_with_their_digests(folder: &Folder) {
         }
         assert_eq!(run.without_effect(), [], "{name}: lines without effect");
         assert_eq!(run.unspoken(), [0u32; 0], "{name}: captions that are never shown");
-        assert_eq!(
-            run.digest().to_string(),
-            file.digest,
-            "{name} now gives other events. If that is intended, raise the protocol's version and \
-             run `cargo run -- test --update core/crates/protocols/src/{}`",
+        let (digest, Declaration { name: protocol, version, .. }) =
+            (run.digest(), folder.declaration);
+        assert!(
+            digest == file.digest,
+            "{name}.hb gives other events than its header pins. If the protocol was meant to change, \
+             raise its version. Then put this line into the header:\n\n\
+             # digest: {digest} (world {}, {protocol} {version})\n\n\
+             For many files, run `cargo run -- test --update core/crates/protocols/src/{}`",
+            crate::world::VERSION,
             folder.name
         );
     }
