@@ -10,12 +10,16 @@ import { readCatalogue } from "../lib/engine.mjs";
 
 /** @typedef {import("./background.mjs").Background} Background */
 
-/** Draws a scenario's picture for the gallery, if an engine that can run it is there.
+const PLACEHOLDER =
+  '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 390 288"><text x="195" y="150" ' +
+  'text-anchor="middle" font-family="sans-serif" font-size="20" fill="gray">Not built yet</text></svg>';
+
+/** Draws a scenario's picture for the gallery, or a placeholder until its engine is there.
  * @param {Background} background @param {string} text */
 async function still(background, text) {
   const { Engine } = await loadBuild(FIRST.name);
   if (Engine.own_protocols().includes(protocolOf(text))) return thumbnail(Engine, text);
-  if (background.state !== "built") return undefined;
+  if (background.state !== "built") return PLACEHOLDER;
   return thumbnail((await loadBuild(FULL.name)).Engine, text);
 }
 
@@ -41,13 +45,11 @@ export function buildingPlugin(background) {
       middlewares.use("/stills/", (request, response, next) => {
         const file = request.url?.replace(/\?.*/, "");
         const entry = readCatalogue().find(({ name }) => `/${name}.svg` === file);
-        const answer = (/** @type {string | undefined} */ svg) => {
-          response.statusCode = svg ? 200 : entry ? 503 : 404;
-          response.setHeader("cache-control", "no-store");
+        response.setHeader("cache-control", "no-store");
+        const send = (/** @type {string} */ svg) =>
           response.setHeader("content-type", "image/svg+xml").end(svg);
-        };
-        if (entry) still(background, entry.text).then(answer, next);
-        else answer(undefined);
+        if (entry) still(background, entry.text).then(send, next);
+        else response.writeHead(404).end();
       });
     },
   };

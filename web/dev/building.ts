@@ -38,10 +38,10 @@ function show(state: BuildState): void {
   if (!note.isConnected) document.body.prepend(note);
 }
 
-/** The gallery's pictures that the server could not draw yet. */
+/** Some of the gallery's pictures may be placeholders. */
 function reloadStills(): void {
   for (const image of document.querySelectorAll<HTMLImageElement>('img[src*="stills/"]'))
-    if (image.complete && image.naturalWidth === 0) image.src = `${image.src}?built`;
+    image.src = `${image.src}?built`;
 }
 
 async function poll(): Promise<BuildState> {
