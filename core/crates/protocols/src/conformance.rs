@@ -22,7 +22,8 @@ macro_rules! tests {
         $(mod $folder {
             tests!($folder: names_resolve is_documented has_its_features
                 scenarios_pass_with_their_digests random_runs_hold every_bug_is_caught
-                no_subset_of_bugs_panics diagrams_depend_only_on_the_instant);
+                random_runs_fit_every_size no_subset_of_bugs_panics
+                diagrams_depend_only_on_the_instant);
         })*
     };
     ($folder:ident: $($test:ident)*) => {
@@ -179,6 +180,19 @@ fn random_runs_hold(folder: &Folder) {
         let report = report.unwrap_or_else(|errors| panic!("seed {seed}: {errors:?}"));
         assert!(report.tally.steps > 0, "seed {seed}: nothing ran in\n{text}");
         assert!(report.holds(), "seed {seed}: {:?} in\n{text}", report.violations);
+    }
+}
+
+/// A random scenario names no node that is not there, however small the cluster is.
+fn random_runs_fit_every_size(folder: &Folder) {
+    let Declaration { name: protocol, nodes: (least, most), .. } = *folder.declaration;
+    for size in (least..=most.min(least + 2)).map(u64::from) {
+        for seed in test_seeds(60) {
+            let nodes = (size, size);
+            let text =
+                Trial { protocol, lines: "", bugs: &[], system: System::Wild, nodes }.text(seed);
+            assert_eq!(parse(&text, DECLARATIONS).err(), None, "seed {seed}:\n{text}");
+        }
     }
 }
 

@@ -111,6 +111,7 @@ fn random_runs_find_every_bug() {
 
 /// Each model admits an anomaly that the one above it rules out, in the same workload.
 #[test]
+#[cfg(all(protocol = "abd", protocol = "causalstore"))]
 fn each_step_down_the_ladder_violates_one_more_model() {
     const MODELS: [&str; 4] =
         ["Linearizable", "Sequential consistency", "Causal consistency", "Read your writes"];

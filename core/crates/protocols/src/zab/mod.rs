@@ -101,6 +101,10 @@ impl Protocol for Zab {
     fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
         const STEPS: &[&str] = &["new-epoch", "accept-epoch", "synced", "leader", "propose"];
         shape_random_run(draft, 240 * latency_us, rng);
+        // These faults name two servers.
+        if draft.get("nodes") == Some("1") {
+            return;
+        }
         for _ in 0..rng.between(0, 3) {
             let (step, server) = (rng.pick(STEPS), rng.between(1, 2));
             let fault = rng.pick(&["crash n1", "crash n2", "partition n1 | n2", "crash leader"]);

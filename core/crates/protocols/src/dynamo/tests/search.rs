@@ -75,6 +75,7 @@ fn random_runs_find_it_too() {
 }
 
 #[test]
+#[cfg(protocol = "abd")]
 fn the_same_days_are_linearizable_where_readers_write() {
     for seed in 0..40 {
         let run = play(&a_plain_day("abd", seed));

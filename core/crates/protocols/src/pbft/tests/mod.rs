@@ -145,6 +145,7 @@ fn chaos_draws_every_manner_but_never_too_many_traitors() {
 }
 
 #[test]
+#[cfg(protocol = "raft")]
 fn the_lie_that_breaks_raft_leaves_pbft_correct() {
     let raft = play(include_str!("../../raft/scenarios/raft-lying-leader.hb"));
     assert_eq!(violated(&raft), ["Linearizable"]);
