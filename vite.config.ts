@@ -13,6 +13,7 @@ import { withoutMissingEngines } from "./scripts/build/missing-engines.mjs";
 import { oneFilePage } from "./scripts/build/one-file.mjs";
 import { poster } from "./scripts/build/poster.mjs";
 import { thumbnails } from "./scripts/build/thumbnails.mjs";
+import { WORKER } from "./scripts/build/worker.mjs";
 import { texts } from "./scripts/build/texts.mjs";
 
 const PAGE = fileURLToPath(new URL("web/index.html", import.meta.url));
@@ -89,7 +90,9 @@ function oneFilePlugin(): Plugin {
     name: "one-file",
     configureServer(server) {
       server.middlewares.use("/one-file.html", (_request, response) => {
-        void answerOneFile(response);
+        answerOneFile(response).catch((error: unknown) =>
+          response.writeHead(500).end(String(error)),
+        );
       });
     },
     async generateBundle() {
@@ -142,7 +145,7 @@ export default defineConfig(({ mode }) => {
       licencesPlugin(),
       ...(hasSite ? [coursePlugin(), posterPlugin(), thumbnailsPlugin(), offlinePlugin()] : []),
     ],
-    worker: { format: "es", plugins: shared },
+    worker: { ...WORKER, plugins: shared },
     build: {
       outDir: "../dist",
       emptyOutDir: true,

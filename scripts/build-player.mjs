@@ -3,7 +3,12 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { writeCatalogue, writeEngineList, writeProtocolData } from "./build/assets.mjs";
+import {
+  writeCatalogue,
+  writeEngineList,
+  writeFirstSources,
+  writeProtocolList,
+} from "./build/assets.mjs";
 import { buildSandbox, FIRST_SCREEN, firstScreen } from "./build/steps.mjs";
 import { bind, compile, FIRST, NODES, optimize } from "./build/wasm-build.mjs";
 import { protocolNamed } from "./lib/protocols.mjs";
@@ -47,7 +52,11 @@ async function finishEngines() {
     await Promise.all([compile([NODES], protocols).then(() => bind(NODES)), buildSandbox()]);
   const engines = hasNodes ? [FIRST, NODES] : [FIRST];
   await writeCatalogue({ isAlone: true });
-  await Promise.all([...engines.map(optimize), writeProtocolData(FIRST)]);
+  await Promise.all([
+    ...engines.map(optimize),
+    writeProtocolList(FIRST),
+    writeFirstSources({ isAlone: true }),
+  ]);
   await writeEngineList(engines);
 }
 

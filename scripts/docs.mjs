@@ -4,7 +4,6 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GENERATE, LIBRARY, SITE } from "./build/steps.mjs";
-import { PACKAGES, TOOLCHAIN } from "./lib/setup.mjs";
 import { fresh, stamp } from "./lib/stamp.mjs";
 import { run, runNode, runStages } from "./lib/stages.mjs";
 
@@ -80,6 +79,6 @@ export const DOCS = [
 ];
 
 if (process.argv[1]?.endsWith("docs.mjs")) {
-  const page = existsSync("dist/embed.js") ? [] : [...GENERATE, SITE];
-  await runStages([...new Set([TOOLCHAIN, ...page, PACKAGES, ...DOCS])]);
+  const page = existsSync("dist/embed.js") ? [] : [SITE];
+  await runStages([...GENERATE, ...page, ...DOCS]);
 }

@@ -5,6 +5,7 @@
 // builds the other engines only if the page asks for them.
 import { parseArgs } from "node:util";
 import { FIRST_SCREEN, firstScreen } from "./build/steps.mjs";
+import { protocolOf } from "./lib/builds.mjs";
 import { protocolNamed } from "./lib/protocols.mjs";
 import { commandLine, Failure, runStages } from "./lib/stages.mjs";
 
@@ -36,7 +37,9 @@ const { watchPlugin } = await import("./serve/watch.mjs");
 const { readCatalogue } = await import("./lib/engine.mjs");
 
 const background = new Background();
-const address = protocol ? `#${readCatalogue().find(({ hero }) => hero)?.name}` : "";
+// The small engine may also have a protocol that this one is built on.
+const scenario = readCatalogue().find(({ text }) => protocolOf(text) === protocol?.name);
+const address = scenario ? `#${scenario.name}` : "";
 const hasScreen =
   process.platform === "darwin" ||
   process.platform === "win32" ||

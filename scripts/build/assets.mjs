@@ -3,11 +3,11 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadBuild, protocolOf } from "../lib/builds.mjs";
-import { PROTOCOLS } from "../lib/protocols.mjs";
+import { allProtocols, PROTOCOLS } from "../lib/protocols.mjs";
 import { Failure, ROOT, runAsync } from "../lib/stages.mjs";
 import { unlessFresh } from "../lib/stamp.mjs";
 import { languageReference } from "./playground.mjs";
-import { compiled, FIRST, OUT, shipped, XTASK } from "./wasm-build.mjs";
+import { compiled, FIRST, FULL, OUT, shipped, XTASK } from "./wasm-build.mjs";
 
 /** @typedef {import("./wasm-build.mjs").Module} Module */
 
@@ -61,14 +61,16 @@ export async function writeConstants() {
   writeFileSync(`${OUT}/picture.css`, bindings.picture_style());
 }
 
-/** Tells the page which engines it has, and how many bytes each is, or 0 until it is built.
+/** Tells the page which protocols and engines it has. An engine has 0 bytes until it is built.
  * @param {Module[]} engines */
 export async function writeEngineList(engines) {
   const sizes = engines.map((it) => [
     it.name,
     existsSync(shipped(it)) ? statSync(shipped(it)).size : 0,
   ]);
-  writeJson("builds", { firstProtocols: await firstProtocols(), bytes: Object.fromEntries(sizes) });
+  const first = await firstProtocols();
+  const builtIn = engines.includes(FULL) ? allProtocols().map(({ name }) => name) : first;
+  writeJson("builds", { firstProtocols: first, builtIn, bytes: Object.fromEntries(sizes) });
 }
 
 /** @param {string} folder @param {RegExp} pattern */
@@ -78,24 +80,49 @@ const filesIn = (folder, pattern) =>
     .map((name) => join(folder, name))
     .toSorted();
 
-/** Writes what the page knows of each of an engine's protocols: its declaration, its entry under
- * "New scenario", and the source of its handlers. @param {Module} engine */
-export async function writeProtocolData(engine) {
-  const declarations = `${OUT}/declarations.json`;
-  writeJson("declarations", (await loadBuild(engine.name)).declarations());
-  // In a process of its own: the trial runs would keep a running server from answering.
-  const list = () => runAsync(process.execPath, ["scripts/build/protocol-list.mjs", engine.name]);
-  const listScripts = ["protocol-list", "playground", "starters"].map(
+/** Writes the entries of an engine's protocols under "New scenario". @param {Module} engine */
+export function writeProtocolList(engine) {
+  const scripts = ["protocol-list", "playground", "starters"].map(
     (it) => `scripts/build/${it}.mjs`,
   );
-  const listInputs = [compiled(engine), `${OUT}/catalogue.json`, ...listScripts];
-  const sources = async () => {
-    rmSync(`${OUT}/source`, { recursive: true, force: true });
-    await runAsync(XTASK, ["sources", declarations, `${OUT}/source`]);
-  };
-  const sourceInputs = [declarations, ...filesIn("xtask/src", /\.rs$/)];
-  await Promise.all([
-    unlessFresh(`${OUT}/.protocols.stamp`, [...listInputs, ...filesIn(PROTOCOLS, /\.md$/)], list),
-    unlessFresh(`${OUT}/.source.stamp`, [...sourceInputs, ...filesIn(PROTOCOLS, /\.rs$/)], sources),
-  ]);
+  const inputs = [
+    compiled(engine),
+    `${OUT}/catalogue.json`,
+    ...scripts,
+    ...filesIn(PROTOCOLS, /\.md$/),
+  ];
+  // In a process of its own: the trial runs would keep a running server from answering.
+  return unlessFresh(`${OUT}/.protocols.stamp`, inputs, () =>
+    runAsync(process.execPath, ["scripts/build/protocol-list.mjs", engine.name]),
+  );
+}
+
+const SOURCES = `${OUT}/source`;
+const SOURCES_STAMP = `${OUT}/.source.stamp`;
+
+/**
+ * Writes the source of the handlers of the small engine's protocols. Any other protocol gets an empty
+ * file until its own is written, because Vite lists the folder only once.
+ * @param {{ isAlone?: boolean }} [options] `isAlone` leaves no file of another protocol.
+ */
+export async function writeFirstSources({ isAlone = false } = {}) {
+  if (isAlone)
+    for (const path of [SOURCES, SOURCES_STAMP]) rmSync(path, { recursive: true, force: true });
+  writeJson("first-declarations", (await loadBuild(FIRST.name)).declarations());
+  await runAsync(XTASK, ["sources", `${OUT}/first-declarations.json`, SOURCES]);
+  for (const { name } of isAlone ? [] : allProtocols()) {
+    if (existsSync(`${SOURCES}/${name}.json`)) continue;
+    writeJson(`source/${name}`, null);
+    rmSync(SOURCES_STAMP, { force: true });
+  }
+}
+
+/** Writes the declarations of all protocols, and the source of their handlers. */
+export async function writeAllSources() {
+  const declarations = `${OUT}/declarations.json`;
+  writeJson("declarations", (await loadBuild(FULL.name)).declarations());
+  const inputs = [declarations, ...filesIn("xtask/src", /\.rs$/), ...filesIn(PROTOCOLS, /\.rs$/)];
+  await unlessFresh(SOURCES_STAMP, inputs, () =>
+    runAsync(XTASK, ["sources", declarations, SOURCES]),
+  );
 }

@@ -9,6 +9,7 @@ import { litWithoutGlobals } from "./lit.mjs";
 import { manifest } from "./manifest.mjs";
 import { ROOT, runNode } from "../lib/stages.mjs";
 import { texts } from "./texts.mjs";
+import { WORKER } from "./worker.mjs";
 
 const DIST = join(ROOT, "dist");
 /** The element with `Run`, and plug-ins of documentation tools. */
@@ -40,7 +41,7 @@ async function scripts(folder, names, inline) {
     define: addressConstants(),
     logLevel: "warn",
     plugins: [litWithoutGlobals(), plainImports, texts()],
-    worker: { format: "es", plugins: () => [texts()] },
+    worker: { ...WORKER, plugins: () => [texts()] },
     build: {
       outDir: join(DIST, folder),
       emptyOutDir: false,

@@ -15,8 +15,10 @@ export function withoutMissingEngines() {
     resolveId(source) {
       const file = /\/generated\/(full_engine|nodes_engine|quickjs)/.exec(source)?.[1];
       const engine = file === "quickjs" ? "nodes_engine" : file;
-      return engine === undefined || engine in bytes ? undefined : EMPTY;
+      return engine === undefined || engine in bytes
+        ? undefined
+        : EMPTY + source.replaceAll(/\W/g, "-");
     },
-    load: (id) => (id === EMPTY ? 'export default "";' : undefined),
+    load: (id) => (id.startsWith(EMPTY) ? 'export default "";' : undefined),
   };
 }

@@ -6,6 +6,7 @@ import { build } from "vite";
 import { addressConstants } from "../lib/addresses.mjs";
 import { withoutMissingEngines } from "./missing-engines.mjs";
 import { texts } from "./texts.mjs";
+import { WORKER } from "./worker.mjs";
 
 const WEB = fileURLToPath(new URL("../../web", import.meta.url));
 const ENGINE = "\0engine-of-the-page";
@@ -40,7 +41,7 @@ export async function oneFilePage() {
     define: addressConstants(),
     logLevel: "error",
     plugins: [withoutMissingEngines(), engineInThePage(), texts()],
-    worker: { format: "es", plugins: () => [withoutMissingEngines(), texts()] },
+    worker: { ...WORKER, plugins: () => [withoutMissingEngines(), texts()] },
     build: {
       write: false,
       target: "es2022",

@@ -1,7 +1,14 @@
 // The stages of the build, from the sources to web/generated/, the site and the npm package.
 import { PACKAGES, TOOLCHAIN } from "../lib/setup.mjs";
 import { inBackground, runAsync, runNode } from "../lib/stages.mjs";
-import { writeCatalogue, writeConstants, writeEngineList, writeProtocolData } from "./assets.mjs";
+import {
+  writeAllSources,
+  writeCatalogue,
+  writeConstants,
+  writeEngineList,
+  writeFirstSources,
+  writeProtocolList,
+} from "./assets.mjs";
 import { bind, buildTool, CHECKER, compile, FIRST, FULL, NODES, optimize } from "./wasm-build.mjs";
 
 /** @typedef {import("../lib/stages.mjs").Stage} Stage */
@@ -16,7 +23,12 @@ const LATER = [FULL, NODES, CHECKER];
 export async function buildFirstScreen(protocols) {
   await Promise.all([compile([FIRST], protocols), buildTool()]);
   await bind(FIRST);
-  await Promise.all([writeConstants(), writeCatalogue(), writeEngineList(ENGINES)]);
+  await Promise.all([
+    writeConstants(),
+    writeCatalogue(),
+    writeEngineList(ENGINES),
+    writeFirstSources(),
+  ]);
 }
 
 export const buildSandbox = () => runAsync(process.execPath, ["scripts/build/quickjs.mjs"]);
@@ -28,7 +40,8 @@ export async function buildRest(finish = async () => {}) {
   await Promise.all(
     LATER.map(async (module) => {
       await bind(module);
-      await Promise.all([finish(module), module === FULL ? writeProtocolData(FULL) : undefined]);
+      const data = module === FULL ? [writeProtocolList(FULL), writeAllSources()] : [];
+      await Promise.all([finish(module), ...data]);
     }),
   );
   await writeEngineList(ENGINES);

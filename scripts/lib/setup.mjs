@@ -3,7 +3,7 @@
 // does nothing when all is there. Imports nothing but Node itself, for it runs before `npm ci`.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fresh, stamp } from "./stamp.mjs";
-import { Failure, output, run } from "./stages.mjs";
+import { Failure, output, run, runAsync } from "./stages.mjs";
 
 /** @typedef {import("./stages.mjs").Stage} Stage */
 
@@ -66,7 +66,7 @@ function rust() {
   ]);
 }
 
-function packages() {
+async function packages() {
   const mark = stamp(["package-lock.json"]);
   if (fresh("node_modules", mark, ["node_modules/vite/package.json"])) {
     console.log("The npm packages match package-lock.json");
@@ -75,8 +75,7 @@ function packages() {
   const npm = process.env["npm_execpath"];
   // During an install from git, the environment holds the options of the user's own `npm install`.
   const ci = ["ci", "--include=dev", "--no-global", "--ignore-scripts", "--prefix", "."];
-  if (npm) run(process.execPath, [npm, ...ci]);
-  else run("npm", ci);
+  await (npm ? runAsync(process.execPath, [npm, ...ci]) : runAsync("npm", ci));
   mkdirSync("node_modules", { recursive: true });
   writeFileSync("node_modules/.stamp", mark);
 }

@@ -103,6 +103,7 @@ export const SHORT_PARTS = [
     checks: [
       SIZE,
       node("package compatibility", "tests/package/compat.mjs"),
+      node("workers of the package", "tests/package/workers.mjs"),
       node("package declarations", "tests/package/declarations.mjs"),
     ],
   },

@@ -15,25 +15,29 @@ const IS_CHILD = "HAPPENS_BEFORE_TEST_PART";
 /** @param {Stage} check @param {string} word */
 const matches = (check, word) => check.name.toLowerCase().includes(word.toLowerCase());
 
-/** The parts with these names, and of the others the checks whose name contains one of the other words.
- * @param {Part[]} parts @param {string[]} words @returns {Part[]} */
+/** The parts with these names. Any other word chooses the checks whose name contains it, or else the
+ * stages of the set-up. @param {Part[]} parts @param {string[]} words @returns {Part[]} */
 export function choose(parts, words) {
   if (words.length === 0) return parts;
   const names = parts.map(({ name }) => name);
   const others = words.filter((word) => !names.includes(word));
-  const unknown = others.find(
-    (word) => !parts.some((it) => it.checks.some((check) => matches(check, word))),
-  );
-  if (unknown !== undefined) {
+  const checks = parts.flatMap((part) => part.checks);
+  const needs = parts.flatMap((part) => part.needs);
+  const stages = others.flatMap((word) => {
+    const found = [checks, needs].map((some) => some.filter((stage) => matches(stage, word)));
+    const first = found.find((some) => some.length > 0);
+    if (first) return first;
     throw new Failure(
-      `No part or check is called “${unknown}”. The parts are: ${names.join(", ")}. ` +
+      `No part or check is called “${word}”. The parts are: ${names.join(", ")}. ` +
         "--list shows their checks, and npm run test:all has more.",
     );
-  }
-  /** @param {Part} part */
+  });
+  /** @param {Part} part @returns {Part[]} */
   const narrowed = (part) => {
-    const checks = part.checks.filter((check) => others.some((word) => matches(check, word)));
-    return checks.length > 0 ? [{ ...part, checks, runsBeside: false }] : [];
+    const own = part.checks.filter((check) => stages.includes(check));
+    if (own.length > 0) return [{ ...part, checks: own, runsBeside: false }];
+    const last = part.needs.findLastIndex((stage) => stages.includes(stage));
+    return last < 0 ? [] : [{ name: part.name, needs: part.needs.slice(0, last + 1), checks: [] }];
   };
   return parts.flatMap((part) => (words.includes(part.name) ? [part] : narrowed(part)));
 }

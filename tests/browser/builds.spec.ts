@@ -147,3 +147,12 @@ test("from the first screen, the editor completes and suggests every protocol", 
   await source.fill("protocol paxso\n");
   await expect(page.getByText(/Did you mean .?paxos/).first()).toBeVisible();
 });
+
+test("from the first screen, the palette finds a new scenario by any protocol", async ({
+  page,
+}) => {
+  await openPage(page, "./");
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox", { name: "Command" }).fill("nakamoto");
+  await expect(page.getByRole("option", { name: /^New scenario/ })).toBeVisible();
+});

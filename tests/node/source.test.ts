@@ -9,7 +9,7 @@ import type { Handled } from "../../web/engine/interface.js";
 import { sample } from "../sample.js";
 
 const Engine = await loadEngine();
-const known: string[] = Engine.protocols().filter((name: string) => name !== "maelstrom");
+const known: string[] = Engine.own_protocols();
 const protocols = sample(known.toSorted());
 
 const told = (of: Partial<Handled>): Handled => ({

@@ -19,6 +19,7 @@ test("the scheduled workflow runs every part", () => {
 test("a word chooses a part, or else the checks that contain it", () => {
   expect(names("browser")).toEqual(["browser tests"]);
   expect(names("units", "format")).toEqual(["Rust format", "TypeScript format", "unit tests"]);
+  expect(choose(SHORT_PARTS, ["site"])[0]?.needs.at(-1)?.name).toBe("site");
   expect(() => names("lint", "sweeps")).toThrow("No part or check is called “sweeps”");
 });
 

@@ -43,6 +43,11 @@ try {
 
   await page.goto(address);
   await plays("protocol bully");
+  // Whether or not this can be made yet, the server goes on.
+  await fetch(new URL("one-file.html", address));
+  assert.equal(await (await fetch(new URL("__build", address))).text(), "idle");
+  const source = await fetch(new URL("generated/source/bully.json", address));
+  assert.ok((await source.json()).functions.length > 0);
   printed = "";
 
   const reloaded = page.waitForEvent("load");

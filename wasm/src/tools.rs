@@ -90,13 +90,6 @@ impl Engine {
         object(self.run.declaration())
     }
 
-    /// Names of all protocols.
-    #[must_use]
-    pub fn protocols() -> JsValue {
-        let names: Vec<&str> = DECLARATIONS.iter().map(|known| known.name).collect();
-        object(&names)
-    }
-
     /// Names of the protocols that this build can run.
     #[must_use]
     pub fn own_protocols() -> JsValue {

@@ -20,6 +20,9 @@ export interface Build {
 /** The size of each build's module. A player that was built with only some protocols lacks builds. */
 export const BUILD_BYTES: Readonly<Partial<Record<BuildName, number>>> = list.bytes;
 
+/** The built-in protocols of this page, known before their engine has loaded. */
+export const PROTOCOL_NAMES: readonly string[] = list.builtIn;
+
 let firstProtocols: readonly string[] | undefined = list.firstProtocols;
 let nodesExports: typeof import("../generated/nodes_engine.js") | undefined;
 const imported = new Map<BuildName, Build>([["happens_before", firstExports]]);

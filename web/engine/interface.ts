@@ -253,8 +253,6 @@ export interface EngineClass {
   version(): string;
   /** A new seed from 1 to `most`. */
   random_seed(most: number): number;
-  /** Names of all protocols. */
-  protocols(): string[];
   /** A scenario under another protocol; throws `Diagnostic[]` where it cannot run. */
   switched(text: string, protocol: string): Switched;
   /** A scenario with another program for its nodes. */

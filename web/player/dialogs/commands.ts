@@ -6,7 +6,7 @@ import type { TemplateResult } from "lit";
 import { loadActions } from "../input/actions.js";
 import type { Entry, Host } from "../host.js";
 import { whenFetched } from "../lazy.js";
-import { Engine as Simulator } from "../../engine/engine.js";
+import { PROTOCOL_NAMES } from "../../engine/builds.js";
 import type { Choice, Engine } from "../../engine/interface.js";
 import { flatEntries, putBackEntry } from "./menus.js";
 import { neighbourPace } from "../../shared/quantities.js";
@@ -46,7 +46,7 @@ function openStarter(host: Host): void {
 /** All commands that make sense now. */
 export function paletteEntries(host: Host): Entry[] {
   const clock = host.clock;
-  const protocolNames = Simulator.protocols().join(" ");
+  const protocolNames = PROTOCOL_NAMES.join(" ");
   const entries: Entry[] = (host.view?.actions ?? []).map(({ label, action, key }) => ({
     label,
     note: action.startsWith("!") ? key : action,

@@ -3,10 +3,10 @@
 
 import type { TemplateResult } from "lit";
 import type { Host } from "../host.js";
-import { whenBuilt } from "../../engine/when-built.js";
 import { eventTemplate } from "./event.js";
 import type { Fetched } from "./event.js";
 import { inspectTemplate } from "./inspect.js";
+import { loadSource } from "./source-files.js";
 import { explainStyles } from "./styles.js";
 import { whyNotTemplate } from "./why-not.js";
 
@@ -27,8 +27,6 @@ export class Explanation {
   async fetchSource(): Promise<void> {
     const protocol = this.#host.view?.description.protocol.name ?? "";
     try {
-      await whenBuilt();
-      const { loadSource } = await import("./source-files.js");
       this.#source =
         (await loadSource(protocol)) ?? (this.#host.session?.runsProgram ? "program" : "missing");
     } catch (error: unknown) {

@@ -7,6 +7,7 @@ import { buildFor } from "../../engine/builds.js";
 import { WASM_URLS } from "../../engine/engine.js";
 import { packPlaces } from "../../engine/places.js";
 import type { Moved } from "../../engine/places.js";
+import { whenBuilt } from "../../engine/when-built.js";
 import quickJsUrl from "../../generated/quickjs.wasm?url";
 import { escaped } from "./snippets.js";
 import { dataUrl } from "./appearance.js";
@@ -26,6 +27,7 @@ const PROGRAM_LINE = /^[ \t]*\|/m;
 
 /** The file. Fetches what it is made of. */
 export async function oneFile(run: Enclosed): Promise<Blob> {
+  await whenBuilt();
   const [page, engine, quickJs] = await Promise.all([
     fetched(siteFile("one-file.html")).then((response) => response.text()),
     packedModule(WASM_URLS[buildFor(run.text)]),
