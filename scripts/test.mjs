@@ -43,7 +43,9 @@ if (values.list) {
 } else {
   const chosen = commandLine(USAGE, () => choose(parts, positionals));
   if (firstSeed !== undefined) {
-    const again = `npm run ${values.all ? "test:all" : "test"} -- ${[...positionals, "--first-seed", firstSeed].join(" ")}`;
+    const words = positionals.map((word) => (word.includes(" ") ? `"${word}"` : word));
+    const args = [...words, "--first-seed", firstSeed].join(" ");
+    const again = `npm run ${values.all ? "test:all" : "test"} -- ${args}`;
     const note = `Random tests begin at seed ${firstSeed}. To repeat this run: ${again}`;
     console.log(note);
     process.once("exit", () => console.log(note));

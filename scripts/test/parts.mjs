@@ -27,6 +27,21 @@ const WITHOUT_PEERS = ["bench", "guests", "wasm-first", "wasm-nodes"]
   .map((name) => `--exclude happens-before-${name}`)
   .join(" ");
 
+/** The crates whose long unit tests need a fully optimised build. */
+const LIBRARIES = [
+  "",
+  "-primitives",
+  "-consistency",
+  "-sim",
+  "-render",
+  "-protocols",
+  "-histories",
+  "-maelstrom",
+  "-test",
+]
+  .map((name) => `--package happens-before${name}`)
+  .join(" ");
+
 /** The file of this name in each protocol's folder. @param {string} name */
 const ofEachProtocol = (name) =>
   allProtocols()
@@ -129,7 +144,8 @@ export const LONG_PARTS = [
     waits: true,
     checks: [
       // Exhaustive exploration, Raft's features mixed, members that come and go, a million broken files.
-      cargo("long tests", "test --no-fail-fast --tests -- --ignored"),
+      cargo("long tests", `test --no-fail-fast --release ${LIBRARIES} --lib -- --ignored`),
+      cargo("long integration tests", "test --no-fail-fast --test * --bins -- --ignored"),
       cargo("examples in the Rust documentation", "test --no-fail-fast --doc"),
       cargo("Rust documentation", "doc --no-deps", { RUSTDOCFLAGS: "--deny warnings" }),
       // For a target without std, which proves that the core needs none.

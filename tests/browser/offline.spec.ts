@@ -31,7 +31,7 @@ test("the second visit works without a network: runs, views, gallery", async ({
   await expect(again.locator(".space-time canvas").first()).toBeVisible();
   await again.getByRole("navigation").getByRole("link", { name: "All scenarios" }).click();
   await again.getByRole("searchbox").fill("fencing token");
-  const card = again.getByRole("link", { name: /^Fencing tokens/ });
+  const card = again.locator('a.card[href="#fencing-tokens"]');
   await card.scrollIntoViewIfNeeded();
   await expect
     .poll(() => card.locator("img").evaluate((image: HTMLImageElement) => image.naturalWidth))

@@ -32,9 +32,10 @@ async function replay(page, text, expected) {
 
 process.exitCode = await inFirefox(async (page) => {
   let wrong = 0;
+  // One visit plays them all: each new one would compile the engines again.
+  await page.goto(SITE);
+  await page.waitForFunction(`${PLAYER}?.digest`);
   for (const { name, text } of CATALOGUE) {
-    await page.goto(SITE);
-    await page.waitForFunction(`${PLAYER}?.digest`);
     const expected = PINNED_DIGESTS.get(name) ?? "none";
     const digest = await replay(page, text, expected);
     wrong += digest === expected ? 0 : 1;

@@ -29,6 +29,8 @@ const env = {
   CARGO_PROFILE_DEV_DEBUG: "0",
   CARGO_PROFILE_DEV_OPT_LEVEL: "0",
   CARGO_PROFILE_QUICK_OPT_LEVEL: "0",
+  // A packed crate has no profile of ours.
+  CARGO_PROFILE_RELEASE_OPT_LEVEL: "0",
 };
 
 export const scratch = mkdtempSync(join(tmpdir(), "happens-before-installs-"));

@@ -19,7 +19,9 @@ function checkCrates() {
   for (const crate of CRATES) {
     run("tar", ["-xzf", `${unpacked(crate)}.crate`, "-C", files]);
     const read = (name) => readFileSync(join(unpacked(crate), name), "utf8");
-    assert.ok(read("README.md").startsWith(`# ${crate}\n`), crate);
+    // That crate's README is also its protocol's reference page.
+    const title = crate === "happens-before-maelstrom" ? "Maelstrom" : crate;
+    assert.ok(read("README.md").startsWith(`# ${title}\n`), crate);
     assert.match(read("LICENSE-MIT"), /Permission is hereby granted/, crate);
     assert.match(read("LICENSE-APACHE"), /Apache License/, crate);
   }
@@ -28,7 +30,7 @@ function checkCrates() {
     "--config",
     `patch.crates-io.${crate}.path=${JSON.stringify(unpacked(crate))}`,
   ]);
-  const command = ["--profile", "quick", "--path", unpacked("happens-before-cli")];
+  const command = ["--path", unpacked("happens-before-cli")];
   checkCargo({ dependency: `"${version}"`, command, config });
 }
 

@@ -44,6 +44,10 @@ impl Case {
 struct Monitor {
     up: Vec<bool>,
     stopped: Vec<bool>,
+    /// The process has ended, but its machine is on and refuses connections.
+    refuses: Vec<bool>,
+    /// The events that sent a message.
+    sent: Vec<u32>,
     cuts: Vec<(NodeId, NodeId)>,
     clogs: Vec<(NodeId, NodeId)>,
     slow_us: Vec<u64>,
@@ -61,6 +65,8 @@ impl Monitor {
         Monitor {
             up: vec![false; nodes],
             stopped: vec![false; nodes],
+            refuses: vec![false; nodes],
+            sent: Vec::new(),
             cuts: Vec::new(),
             clogs: Vec::new(),
             slow_us: vec![0; nodes],
@@ -83,6 +89,7 @@ impl Monitor {
             What::Crash | What::Kill | What::Exit => {
                 assert!(self.up[node], "{event:?} of a node that is down, {what}");
                 (self.up[node], self.stopped[node]) = (false, false);
+                self.refuses[node] = event.what != What::Crash;
                 self.handled_us[node] = None;
                 self.count("stops");
             }
@@ -97,7 +104,7 @@ impl Monitor {
             }
             What::Clog if event.a == 1 => self.clogs.push((event.node, event.peer)),
             What::Clog => self.clogs.retain(|clog| *clog != (event.node, event.peer)),
-            What::Send => self.sends(event, what),
+            What::Send => self.sends(id, event, what),
             What::Receive => self.receives(id, event, what),
             What::Timer | What::Durable | What::Failed => self.handles(event, what),
             _ => {}
@@ -117,8 +124,14 @@ impl Monitor {
         self.handled_us[node] = (self.slow_us[node] > 0).then_some(event.time_us);
     }
 
-    fn sends(&mut self, event: &Event, what: &str) {
+    fn sends(&mut self, id: u32, event: &Event, what: &str) {
         let node = event.node.index();
+        // No handler causes a refusal: the refused message does.
+        let is_refusal = self.sent.binary_search(&event.cause).is_ok();
+        self.sent.push(id);
+        if !self.up[node] && self.refuses[node] && is_refusal {
+            return self.count("refused connections");
+        }
         assert!(self.up[node] && !self.stopped[node], "{event:?} from a node that stands, {what}");
     }
 
@@ -167,6 +180,14 @@ fn nodes_that_stand_do_nothing_and_slow_ones_take_their_time() {
     // Few disks rot so that a node refuses to start.
     assert!(runs < 3 * RUNS || seen.contains_key("refusals to start"), "{seen:?}");
     assert!(seen["stops"] > runs && seen["slow handlers"] > runs, "{seen:?}");
+}
+
+#[test]
+fn the_machine_of_a_killed_process_refuses_connections() {
+    let text = "protocol balancer\nclient c1\nat 500ms kill b1\nend 1s\n";
+    assert!(judged(0..1, |_| text.to_string())["refused connections"] > 0);
+    let crashed = judged(0..1, |_| text.replace("kill", "crash"));
+    assert!(!crashed.contains_key("refused connections"), "{crashed:?}");
 }
 
 #[test]
