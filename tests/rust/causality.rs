@@ -45,8 +45,8 @@ impl Meant {
                 event.what,
                 What::Send | What::Mark | What::Answer | What::GiveUp | What::Exit
             );
-            if begins {
-                let sent = (event.what == What::Receive).then(|| {
+            if begins || is_refusal(trace, event) {
+                let sent = receives(trace, event).then(|| {
                     assert_eq!(trace[event.cause as usize].what, What::Send);
                     meant.step[event.cause as usize].expect("a sending is a process's")
                 });
@@ -102,6 +102,17 @@ impl Meant {
     }
 }
 
+/// The machine of a killed process answers a message itself, in a step of its own.
+fn is_refusal(trace: &[Event], event: &Event) -> bool {
+    let cause = trace.get(event.cause as usize);
+    event.what == What::Send
+        && cause.is_some_and(|it| it.what == What::Send && it.node != event.node)
+}
+
+fn receives(trace: &[Event], event: &Event) -> bool {
+    event.what == What::Receive || is_refusal(trace, event)
+}
+
 /// The messages really lead from a to b.
 fn assert_way(trace: &[Event], meant: &Meant, a: usize, b: usize, way: &[Hop]) {
     let step = |event: u32| meant.step[event as usize].expect("a process's");
@@ -109,7 +120,7 @@ fn assert_way(trace: &[Event], meant: &Meant, a: usize, b: usize, way: &[Hop]) {
     let mut here = a;
     for hop in way {
         let [send, receive] = [hop.send, hop.receive].map(|event| &trace[event as usize]);
-        assert_eq!((send.what, receive.what), (What::Send, What::Receive));
+        assert!(send.what == What::Send && receives(trace, receive), "{send:?}, {receive:?}");
         assert_eq!(receive.cause, hop.send);
         assert_eq!(node(here), send.node);
         assert!(here <= step(hop.send), "it leaves when it can");
