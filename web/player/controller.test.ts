@@ -1,9 +1,10 @@
 // The controller with the real engine, and a view that only takes notes.
 import { expect, test, vi } from "vitest";
 import { Controller, type PlayerView } from "./controller.js";
-import { Engine, loadEngine } from "../engine/engine.js";
+import { Engine, loadAllProtocols, loadEngine } from "../engine/engine.js";
 
-await loadEngine();
+// The full engine reports an unknown protocol.
+await Promise.all([loadEngine(), loadAllProtocols()]);
 
 const RAFT = "protocol raft\nnodes 3\nend 2s\n";
 const OTHER = "protocol raft\nnodes 5\nend 2s\n";
