@@ -8,7 +8,7 @@ use crate::play::{self, Report};
 use crate::status::Status;
 use crate::story::{Happening, Moment, story};
 use happens_before::recorded::{Extra, record_sampled};
-use happens_before::run::{Outcome, Run, Verdict, seconds, words_of};
+use happens_before::run::{Run, Verdict, VerdictStatus, seconds, words_of};
 use happens_before::stamps::{StampKind, Stamps};
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -216,20 +216,18 @@ fn line_of(moment: &Moment) -> String {
 }
 
 fn judge(verdict: &Verdict) -> String {
-    let word = match verdict.outcome {
-        Outcome::Holds => "holds",
-        Outcome::Violated if verdict.expected => "expected",
-        Outcome::Violated => "VIOLATED",
-        Outcome::Unknown => "unknown",
-        Outcome::Pending => "not due",
+    let word = match verdict.status() {
+        VerdictStatus::Violated if verdict.expected => "expected",
+        VerdictStatus::Violated => "VIOLATED",
+        status => status.word(),
     };
     let formal = match verdict.formal.as_str() {
         "" => String::new(),
         formal => format!(" ({formal})"),
     };
-    let detail = match verdict.detail.as_str() {
+    let detail = match verdict.reason() {
         "" => String::new(),
         detail => format!(": {detail}"),
     };
-    format!("{word:>9}  {}{formal}{detail}\n", verdict.plain)
+    format!("{word:>10}  {}{formal}{detail}\n", verdict.plain)
 }

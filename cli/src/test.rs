@@ -14,6 +14,7 @@ use crate::sources::{self, Found, collect};
 use crate::status::Status;
 use happens_before::declare::Declaration;
 use happens_before::export::{Wrong, played};
+use happens_before::run::VerdictStatus;
 use happens_before::run::{Outcome, Run, Verdict};
 use happens_before::scenario::{Diagnostic, RunNote, parse};
 use happens_before_maelstrom::DECLARATIONS;
@@ -274,7 +275,7 @@ fn placer(scenario: &Expanded, played: &str) -> impl Fn(u32, String) -> Problem 
 fn problems(report: &Report, scenario: &Expanded, played: &str) -> Vec<Problem> {
     let at = placer(scenario, played);
     let detailed = |it: &Verdict| at(it.line, format!("{}: {}", it.plain, it.detail));
-    let open = |verdict: &&Verdict| verdict.outcome == Outcome::Pending && !report.cut_short;
+    let open = |verdict: &&Verdict| verdict.status() == VerdictStatus::NotDue && !report.cut_short;
     let open = report.verdicts.iter().filter(open);
     let open =
         open.map(|it| at(it.line, format!("{}: the run ends before this is decided", it.plain)));

@@ -123,8 +123,7 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent) -> Report {
         if !judge.is_empty() {
             judge.after(&events, &world);
             // Only lines count here: a violated check that is not promised does not end the run.
-            let verdicts = judge.verdicts(world.kernel.now_us, &world);
-            broken = verdicts.iter().any(|verdict| verdict.line > 0 && verdict.fails);
+            broken = judge.has_failed_line(&world);
         }
         if let Some(twin) = &mut twin {
             disagreements.extend(compare(twin, &world, &events));

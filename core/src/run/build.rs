@@ -84,7 +84,15 @@ pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
         let parameters = parameters_at(scenario, protocol.declaration, Some(name));
         members.configure(id, &Setup { parameters, ..setup.clone() });
     }
-    World::new(kernel, members, script, names.into(), &logs)
+    let mut world = World::new(kernel, members, script, names.into(), &logs);
+    world.set_end(final_judgement_us(scenario, protocol.declaration));
+    world
+}
+
+/// When the checks make their final judgement. Guest nodes can get input from outside the script,
+/// so their world cannot know which step is the last.
+pub(super) fn final_judgement_us(scenario: &Scenario, declaration: &Declaration) -> u64 {
+    if declaration.has_guests() { u64::MAX } else { scenario.end_us().unwrap_or(super::PLAY_US) }
 }
 
 fn fresh_node(name: Name, role: Role) -> Node {

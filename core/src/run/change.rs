@@ -3,6 +3,7 @@
 //! so is played anew from the start.
 
 use super::Run;
+use super::build::final_judgement_us;
 use super::judge::Judge;
 use super::story::Story;
 use crate::scenario::ast::{Kind, Scenario};
@@ -93,6 +94,20 @@ impl Run {
             .min(when_triggers_differ(old, script, &self.trace))
             .min(when_fates_differ(old, script, &self.world, &self.trace))
             .min(beyond_end)
+            .min(self.when_final_judgements_differ(scenario))
+    }
+
+    /// A violation that the final judgement has found moves with the end.
+    fn when_final_judgements_differ(&self, scenario: &Scenario) -> u64 {
+        let [old_us, new_us] =
+            [&self.scenario, scenario].map(|it| final_judgement_us(it, self.protocol.declaration));
+        if old_us == new_us {
+            return u64::MAX;
+        }
+        let from_end = &self.trace[self.trace.partition_point(|event| event.time_us < old_us)..];
+        let mut at_end = from_end.iter().take_while(|event| event.time_us == old_us);
+        let may_have_found = at_end.any(|event| event.what == What::Violated);
+        if may_have_found { old_us.min(new_us + 1) } else { new_us + 1 }
     }
 
     /// Another text at the same instant. What was played before the first line that differs
@@ -142,8 +157,11 @@ impl Run {
         self.drawn.take();
         self.ghosts.forget_from(events as u32);
         self.checkpoints.forget_from(from_us);
-        self.checkpoints.worlds().for_each(|world| world.set_script(script.clone()));
-        self.world.set_script(script);
+        let end_us = final_judgement_us(&self.scenario, self.protocol.declaration);
+        for world in self.checkpoints.worlds().chain([&mut self.world]) {
+            world.set_script(script.clone());
+            world.set_end(end_us);
+        }
         self.head_us = self.head_us.min(from_us - 1);
         self.now_us = self.now_us.min(self.head_us);
         self.look_again();

@@ -1,8 +1,10 @@
 //! Whether a run does what its text expects. Looks at the world between steps; decides each
 //! expectation once and remembers when.
 
-use super::properties::{breaks, holds, instead, is_comparison, matches, shown, total, undecided};
+use super::properties::{breaks, holds, instead, is_comparison, matches, no_verdict, shown, total};
 use super::unjudged::{judged_with, unjudged};
+use super::verdict::{Outcome, Verdict, describe};
+use crate::check::Judgement;
 use crate::declare::CheckKind;
 use crate::declare::{Conditional, Declaration};
 use crate::measure::{INTERVALS, SAMPLE_US};
@@ -12,40 +14,6 @@ use crate::scenario::{Total, check_index};
 use crate::world::{Event, Raised, World, find, raised_by};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-
-/// How something stands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub enum Outcome {
-    /// So far, or for good.
-    Holds,
-    /// It does not hold.
-    Violated,
-    /// The budget of a search ran out, or what the text sets leaves it unjudged.
-    Unknown,
-    /// Its time has not come.
-    Pending,
-}
-
-/// A check or an expectation, judged.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub struct Verdict {
-    /// In plain words.
-    pub plain: String,
-    /// The formal name, empty for an expectation.
-    pub formal: String,
-    /// How it stands.
-    pub outcome: Outcome,
-    /// "violated at 1.318 s", "18 operations", "not due yet".
-    pub detail: String,
-    /// A violation that the text itself expects.
-    pub expected: bool,
-    /// Its line in the text, from 1; 0 for none.
-    pub line: u32,
-    /// Whether this alone makes a run fail.
-    pub fails: bool,
-}
 
 /// A goal, and how it stands.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,6 +39,8 @@ struct Item {
     windows: Vec<u64>,
     /// Why it is not met, found when that was decided; of a check that is not judged, why not.
     missing: String,
+    /// For a line about a check that had no verdict when the line was due: why not, and when.
+    no_verdict: NoVerdict,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -116,14 +86,16 @@ impl What {
 
 /// What has been decided of each expectation and when, and the deadlines that are open.
 #[derive(Clone, Debug, Default)]
-pub struct Progress(Vec<(Decided, Vec<u64>)>);
+pub struct Progress(Vec<(Decided, Vec<u64>, NoVerdict)>);
+
+type NoVerdict = Option<(Judgement, u64)>;
 
 type Decided = Option<(bool, u64)>;
 
 impl Progress {
     /// About how many bytes it owns on the heap.
     pub fn weight(&self) -> usize {
-        let windows = self.0.iter().map(|(_, windows)| size_of_val(&**windows));
+        let windows = self.0.iter().map(|(_, windows, _)| size_of_val(&**windows));
         size_of_val(&*self.0) + windows.sum::<usize>()
     }
 }
@@ -183,7 +155,8 @@ impl Judge {
                 }
             }
             let line = place as u32 + 1;
-            items.push(Item { line, what, words, decided: None, windows: Vec::new(), missing });
+            let (decided, windows, no_verdict) = (None, Vec::new(), None);
+            items.push(Item { line, what, words, decided, windows, missing, no_verdict });
         }
         Judge { declaration, items, unjudged }
     }
@@ -200,14 +173,14 @@ impl Judge {
 
     /// How far it is, to go on from there later.
     pub fn progress(&self) -> Progress {
-        let of = |item: &Item| (item.decided, item.windows.clone());
+        let of = |item: &Item| (item.decided, item.windows.clone(), item.no_verdict.clone());
         Progress(self.items.iter().map(of).collect())
     }
 
     /// Goes on from there.
     pub fn resume(&mut self, progress: &Progress) {
-        for (item, (decided, windows)) in self.items.iter_mut().zip(&progress.0) {
-            (item.decided, item.windows) = (*decided, windows.clone());
+        for (item, state) in self.items.iter_mut().zip(&progress.0) {
+            (item.decided, item.windows, item.no_verdict) = state.clone();
         }
     }
 
@@ -227,15 +200,15 @@ impl Judge {
 
     fn decide_due(&mut self, next_us: u64, world: &World) {
         for item in &mut self.items {
-            if item.decided.is_some() {
+            if item.decided.is_some() || item.no_verdict.is_some() {
                 continue;
             }
             match &item.what {
                 What::At(property, time_us)
                     if *time_us < next_us
-                        && let Some(why) = undecided(property, world) =>
+                        && let Some(why) = no_verdict(property, *time_us, world) =>
                 {
-                    (item.what, item.missing) = (What::Unjudged, why);
+                    item.no_verdict = Some((why, *time_us));
                 }
                 What::At(property, time_us) if *time_us < next_us => {
                     let met = holds(property, 0, *time_us, world);
@@ -243,9 +216,15 @@ impl Judge {
                     item.missing =
                         if met { String::new() } else { instead(property, *time_us, world) };
                 }
-                What::Within(..) => {
+                What::Within(property, ..) => {
                     let late = item.windows.iter().find(|&&deadline_us| deadline_us < next_us);
                     if let Some(&late) = late {
+                        item.no_verdict = no_verdict(property, late, world)
+                            .filter(|why| !matches!(why, Judgement::TooEarly(_)))
+                            .map(|why| (why, late));
+                        if item.no_verdict.is_some() {
+                            continue;
+                        }
                         item.decided = Some((false, late));
                         if item.what.is_progress() {
                             item.missing = super::stall::missing(world);
@@ -264,7 +243,7 @@ impl Judge {
 
     fn look(&mut self, events: &[Event], now_us: u64, world: &World) {
         for item in &mut self.items {
-            if item.decided.is_some() {
+            if item.decided.is_some() || item.no_verdict.is_some() {
                 continue;
             }
             match &item.what {
@@ -294,8 +273,10 @@ impl Judge {
                     };
                     let seen = events.iter().filter(happens).count();
                     item.windows.extend(core::iter::repeat_n(now_us + span_us, seen));
-                    let waits =
-                        |deadline_us: &u64| !holds(property, deadline_us - span_us, now_us, world);
+                    let waits = |deadline_us: &u64| {
+                        !holds(property, deadline_us - span_us, now_us, world)
+                            || no_verdict(property, now_us, world).is_some()
+                    };
                     if !item.windows.is_empty() {
                         item.windows.retain(waits);
                     }
@@ -314,7 +295,8 @@ impl Judge {
                     let only_counts = *property == Property::Answered(0);
                     let is_safe = only_counts || world.violations().is_empty();
                     let is_met = || {
-                        holds(property, 0, now_us, world) && undecided(property, world).is_none()
+                        holds(property, 0, now_us, world)
+                            && no_verdict(property, now_us, world).is_none()
                     };
                     if enough && is_safe && is_met() {
                         item.decided = Some((true, now_us));
@@ -328,7 +310,7 @@ impl Judge {
     /// The run is over: decides the rest, but for what was still to happen when it ended.
     pub fn finish(&mut self, now_us: u64, world: &World) {
         for item in &mut self.items {
-            if item.decided.is_some() {
+            if item.decided.is_some() || item.no_verdict.is_some() {
                 continue;
             }
             let result = match &item.what {
@@ -338,8 +320,10 @@ impl Judge {
                         if met { String::new() } else { instead(property, now_us, world) };
                     met
                 }
-                What::Always(property, _) if let Some(why) = undecided(property, world) => {
-                    (item.what, item.missing) = (What::Unjudged, why);
+                What::Always(property, _)
+                    if let Some(why) = no_verdict(property, now_us, world) =>
+                {
+                    item.no_verdict = Some((why, now_us));
                     continue;
                 }
                 What::At(..) => false, // the run is over before its time
@@ -369,17 +353,49 @@ impl Judge {
         }
     }
 
-    /// How all stands at `now_us`, when `world` is the world.
+    /// Whether a line of the scenario has failed, which is cheaper to ask than all verdicts.
+    pub(crate) fn has_failed_line(&self, world: &World) -> bool {
+        self.items.iter().any(|item| match item.what.check(self.declaration) {
+            Some(check) if self.is_a_check(item) => {
+                violated(check, None, world).is_some() && !self.expects(check)
+            }
+            _ => matches!(item.decided, Some((false, _))),
+        })
+    }
+
+    /// Why the scenario's settings switch this check off, if they do.
+    fn why_off(&self, check: usize, world: &World) -> Option<String> {
+        let formal = self.declaration.checks[check].formal;
+        let conditional = self.unjudged.iter().find(|one| one.check == formal);
+        let applies = world.members.applies(check as u8);
+        let other = || (!applies).then(|| "it does not apply to these settings".to_string());
+        conditional.map(|one| judged_with(one)).or_else(other)
+    }
+
+    /// A check that is switched off is news only if the scenario asks for it.
+    fn is_listed(&self, check: usize, world: &World) -> bool {
+        self.why_off(check, world).is_none()
+            || self.expecting(check).is_some()
+            || world.members.applies(check as u8) && violated(check, None, world).is_some()
+    }
+
+    /// The checks that [`verdicts`](Judge::verdicts) leaves out because they are switched off.
+    pub(crate) fn switched_off(&self, world: &World) -> Vec<Verdict> {
+        let checks = self.declaration.checks.iter().enumerate();
+        let off = checks.filter(|&(check, _)| !self.is_listed(check, world));
+        let verdicts = off.filter_map(|(check, declared)| {
+            let (outcome, detail) =
+                describe(Judgement::NotJudged(self.why_off(check, world)?), false);
+            let (plain, formal) = (declared.plain.to_string(), declared.formal.to_string());
+            Some(Verdict { plain, formal, outcome, detail, expected: false, line: 0, fails: false })
+        });
+        verdicts.collect()
+    }
+
+    /// The verdicts at `now_us` on the checks, then on the scenario's expectations.
     pub fn verdicts(&self, now_us: u64, world: &World) -> Vec<Verdict> {
-        let checks = (0..self.declaration.checks.len()).filter_map(|check| {
-            let verdict = self.of_check(check, world);
-            (world.members.applies(check as u8) || verdict.line > 0).then_some(verdict)
-        });
-        // What is not judged is news only where the text asks for it.
-        let checks = checks.filter(|verdict| {
-            let is_out = self.unjudged.iter().any(|one| one.check == verdict.formal);
-            !is_out || verdict.line > 0 || verdict.outcome == Outcome::Violated
-        });
+        let checks = (0..self.declaration.checks.len()).filter(|&it| self.is_listed(it, world));
+        let checks = checks.map(|check| self.of_check(check, now_us, world));
         // The protocol's own assumptions are news only when one is broken.
         let checks = checks.filter(|v| {
             CheckKind::of(&v.formal) != CheckKind::Assertions || v.outcome == Outcome::Violated
@@ -408,37 +424,30 @@ impl Judge {
         self.items.iter().any(|item| matches!(item.what, What::Violated(c, _) if c == check))
     }
 
-    fn of_check(&self, check: usize, world: &World) -> Verdict {
-        let declared = &self.declaration.checks[check];
-        let violation = world.violations().iter().find(|v| usize::from(v.check) == check);
-        let judged = world.members.judged();
-        let linearizable = declared.kind() == CheckKind::Linearizability;
-        let line_of = |item: &&Item| {
+    /// The line that expects this check to hold at the end.
+    fn expecting(&self, check: usize) -> Option<&Item> {
+        self.items.iter().find(|item| {
             matches!(&item.what, What::Finally(Property::Check(name))
                 if check_index(self.declaration, name) == Some(check))
-        };
+        })
+    }
+
+    fn of_check(&self, check: usize, now_us: u64, world: &World) -> Verdict {
+        let declared = &self.declaration.checks[check];
+        let violation = world.violations().iter().find(|v| usize::from(v.check) == check);
+        let expecting = self.expecting(check);
         let (outcome, detail) = match violation {
             Some(violation) => {
                 let at = super::look::seconds(violation.time_us);
                 (Outcome::Violated, alloc::format!("violated at {at}"))
             }
-            None if let Some(why) = world.members.undecided(check as u8) => {
-                (Outcome::Unknown, alloc::format!("unknown: {why}"))
-            }
-            None if linearizable && judged.unknown => (
-                Outcome::Unknown,
-                alloc::format!(
-                    "unknown: the search budget ran out after {} operations",
-                    judged.answers
-                ),
-            ),
-            None if linearizable => {
-                let plural = if judged.answers == 1 { "" } else { "s" };
-                (Outcome::Holds, alloc::format!("{} operation{plural}", judged.answers))
-            }
             None => match self.unjudged.iter().find(|one| one.check == declared.formal) {
                 Some(one) => (Outcome::Unknown, judged_with(one)),
-                None => (Outcome::Holds, String::new()),
+                None => {
+                    let decided = expecting.and_then(|item| item.decided);
+                    let is_due = decided.is_some_and(|(_, at_us)| at_us <= now_us);
+                    describe(world.judgement(check as u8, now_us), is_due)
+                }
             },
         };
         let expected = self.expects(check);
@@ -448,7 +457,7 @@ impl Judge {
             outcome,
             detail,
             expected,
-            line: self.items.iter().find(line_of).map_or(0, |item| item.line),
+            line: expecting.map_or(0, |item| item.line),
             fails: outcome == Outcome::Violated && !expected,
         }
     }
@@ -470,6 +479,11 @@ impl Judge {
                 let at = super::look::seconds(at_us);
                 let why = if item.missing.is_empty() { "" } else { ": " };
                 (Outcome::Violated, alloc::format!("not met at {at}{why}{}", item.missing))
+            }
+            None if let Some((why, at_us)) = &item.no_verdict
+                && *at_us <= now_us =>
+            {
+                describe(why.clone(), true)
             }
             None if item.what == What::Unjudged => (Outcome::Unknown, item.missing.clone()),
             None => (Outcome::Pending, "not due yet".to_string()),

@@ -37,6 +37,7 @@ mod tell;
 #[cfg(test)]
 mod tests;
 mod unjudged;
+mod verdict;
 mod warnings;
 mod why_not;
 mod yielding;
@@ -54,7 +55,7 @@ pub use cones::{Chronicle, Link, Order};
 pub use counts::{Counts, KindCount, Path};
 pub use cuts::Cut;
 pub use former_names::former_check_name;
-pub use judge::{GoalView, Outcome, Verdict};
+pub use judge::GoalView;
 pub use look::{OperationState, OperationView, seconds};
 pub use measurements::Measurements;
 pub use menus::Choice;
@@ -62,6 +63,7 @@ pub use story::{Beat, Deed, FlagView, LineState, LineView};
 pub(crate) use tell::with_text;
 pub use tell::{words, words_of};
 pub use unjudged::why_unjudged;
+pub use verdict::{Outcome, Verdict, VerdictStatus};
 pub use yielding::StepGuard;
 
 use crate::check::Violation;
@@ -515,6 +517,12 @@ impl Run {
     /// Whether each check and each expectation of the text holds, as known at the cursor.
     pub fn verdicts(&self) -> Vec<Verdict> {
         self.judge.verdicts(self.now_us, &self.world)
+    }
+
+    /// The checks that the scenario's settings switch off, which [`verdicts`](Run::verdicts) leaves
+    /// out. None of them is judged.
+    pub fn switched_off(&self) -> Vec<Verdict> {
+        self.judge.switched_off(&self.world)
     }
 
     /// What the text sets as goals, and which of them are reached, as far as the cursor.

@@ -1,6 +1,7 @@
 //! Whether a property such as `leader` or `goodput > 250` holds of the world at one instant.
 
 use super::inspect::status_word;
+use crate::check::Judgement;
 use crate::declare::Family;
 use crate::process::NodeId;
 use crate::scenario::ast::{Name, Property};
@@ -124,13 +125,13 @@ fn field_of(id: NodeId, field: &str, world: &World) -> Option<String> {
     fields.into_iter().find(|(name, _)| name == field).map(|(_, text)| text)
 }
 
-/// Why a check of guest nodes has no verdict yet. Most are judged only when the clients finish.
-pub(super) fn undecided(property: &Property, world: &World) -> Option<String> {
-    let declaration = world.members.declaration();
-    let (Property::Check(name), true) = (property, declaration.has_guests()) else { return None };
-    let check = check_index(declaration, name)?;
-    world
-        .members
-        .undecided(check as u8)
-        .filter(|_| !world.violations().iter().any(|it| usize::from(it.check) == check))
+/// Why the check that a property names neither holds nor is violated at `now_us`.
+pub(super) fn no_verdict(property: &Property, now_us: u64, world: &World) -> Option<Judgement> {
+    let Property::Check(name) = property else { return None };
+    let check = check_index(world.members.declaration(), name)? as u8;
+    if world.violations().iter().any(|violation| violation.check == check) {
+        return None;
+    }
+    Some(world.judgement(check, now_us))
+        .filter(|judgement| !matches!(judgement, Judgement::Holds(_) | Judgement::Unreported))
 }

@@ -3,14 +3,15 @@
 use crate::test_seeds::test_seeds;
 use crate::testing::{play, violated};
 use happens_before::catalogue::{CATALOGUE, Entry, FILES, File};
-use happens_before::declare::{CheckKind, Declaration, Given, Unit};
+use happens_before::check::Judgement;
+use happens_before::declare::{Check, CheckKind, Declaration, Given, Unit};
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::{Extent, System, Trial, judge_run, random_text_of};
 use happens_before::faults::FAULTS;
 use happens_before::picture::{Shape, Stage};
 use happens_before::protocols::{DECLARATIONS, FOLDERS, Folder, profile};
 use happens_before::rng::Rng;
-use happens_before::run::{PLAY_US, Run};
+use happens_before::run::{PLAY_US, Run, why_unjudged};
 use happens_before::scenario::{parse, remove_bug};
 use std::path::Path;
 use std::string::{String, ToString};
@@ -22,7 +23,8 @@ macro_rules! tests {
         $(mod $folder {
             tests!($folder: names_resolve is_documented has_its_features
                 scenarios_pass_with_their_digests random_runs_hold every_bug_is_caught
-                random_runs_fit_every_size no_subset_of_bugs_panics
+                every_check_is_violated_in_some_run every_check_says_what_it_examined
+                readme_says_when_checks_are_not_judged random_runs_fit_every_size no_subset_of_bugs_panics
                 diagrams_depend_only_on_the_instant);
         })*
     };
@@ -221,6 +223,66 @@ fn every_bug_is_caught(folder: &Folder) {
     let bugs = folder.declaration.bugs.iter().map(|bug| bug.name);
     let missed: Vec<&str> = bugs.filter(|bug| !is_caught(bug)).collect();
     assert_eq!(missed, [""; 0], "no scenario shows a check catching these bugs");
+}
+
+/// The scenarios of the catalogue, and those in the folder's `tests/bugs` and `tests/checks`.
+fn scenarios_with_tests(folder: &Folder) -> Vec<String> {
+    let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(folder.name).join("tests");
+    let files = ["bugs", "checks"].into_iter().flat_map(|it| tests.join(it).read_dir()).flatten();
+    let read = files.map(|file| std::fs::read_to_string(file.expect("a file").path()));
+    let catalogue = scenarios(folder).map(|(entry, _)| entry.text.to_string());
+    catalogue.chain(read.map(|text| text.expect("a scenario"))).collect()
+}
+
+/// Every check but the one for assertions, with its place.
+fn checks(folder: &Folder) -> impl Iterator<Item = (u8, &'static Check)> + use<> {
+    let all = (0..).zip(folder.declaration.checks);
+    all.filter(|(_, check)| check.kind() != CheckKind::Assertions)
+}
+
+/// A check that cannot fail proves nothing. A scenario in `tests/checks` can show that it can.
+fn every_check_is_violated_in_some_run(folder: &Folder) {
+    let mut missing: Vec<&str> = checks(folder).map(|(_, check)| check.formal).collect();
+    for text in scenarios_with_tests(folder) {
+        let run = play(&text);
+        let unmet: Vec<_> = run.verdicts().into_iter().filter(|it| it.fails).collect();
+        assert_eq!(unmet, [], "in\n{text}");
+        let violated = violated(&run);
+        missing.retain(|check| !violated.contains(check));
+    }
+    assert_eq!(missing, [""; 0], "no scenario violates these checks");
+}
+
+/// Each check holds in some run, and never holds without naming what it examined.
+fn every_check_says_what_it_examined(folder: &Folder) {
+    let mut missing: Vec<&str> = checks(folder).map(|(_, check)| check.formal).collect();
+    for text in scenarios_with_tests(folder) {
+        let run = play(&text);
+        let violated = violated(&run);
+        for (place, check) in checks(folder).filter(|(_, it)| !violated.contains(&it.formal)) {
+            if why_unjudged(run.scenario(), run.declaration(), place.into()).is_some() {
+                continue;
+            }
+            match run.world().judgement(place, run.time_us()) {
+                Judgement::Unreported => panic!("{}: implement `Protocol::judgement`", check.plain),
+                Judgement::Holds(examined) => {
+                    assert_ne!(examined, "", "{} holds for nothing in\n{text}", check.plain);
+                    missing.retain(|formal| *formal != check.formal);
+                }
+                _ => {}
+            }
+        }
+    }
+    assert_eq!(missing, [""; 0], "these checks hold in no scenario");
+}
+
+fn readme_says_when_checks_are_not_judged(folder: &Folder) {
+    let heading = "\n## When a check is not judged\n";
+    let (_, rest) = folder.readme.split_once(heading).expect("README.md lacks that section");
+    let section = rest.split("\n## ").next().unwrap_or_default();
+    for (_, check) in checks(folder) {
+        assert!(section.contains(check.plain), "the section does not mention {:?}", check.plain);
+    }
 }
 
 /// A broken protocol may violate checks, but it must not panic, even outside its fault model.

@@ -9,7 +9,7 @@
 //! | Messages | [`messages!`], or [`message_kinds!`] if variants and kinds differ | `Kind::of(&message)` |
 //! | Events | [`events!`] | `cx.emit(Event::Vote, peer, term, index)` |
 //! | Node states | [`states!`] | `State::Leader.in_epoch(term)` |
-//! | Checks | [`checks!`] | `Invariant::OneLeader.violated_at(node, statement)` |
+//! | Checks | [`checks!`] | `Invariant::OneLeader.violated_at(node, statement)`; count cases in [`Examined`] for [`Protocol::judgement`] |
 //! | Bugs | [`rules!`] | `config.rules.is_on(Rule::VoteOnDisk)` |
 //! | Parameters | [`config!`], [`choices!`] | `Config::new(setup)` |
 //! | Client operations | [`operations!`] | `Op::of(call)` |
@@ -49,7 +49,7 @@ pub use crate::{
 };
 
 // The simulator's interface, under the field's standard names.
-pub use crate::check::{Check as Checker, Violation};
+pub use crate::check::{Check as Checker, Examined, Judgement, Violation};
 pub use crate::chunks::Chunked;
 pub use crate::declare::{
     Argument, Beyond as UntoleratedFault, Bug, COMMON_BEYOND as LOST_DISKS, Check as CheckInfo,

@@ -2,11 +2,13 @@
 //! the judgement of clients' histories, our own and those of other systems. Never changes what
 //! it looks at.
 
+mod judgement;
 mod live;
 mod tags;
 mod witness;
 
 pub use happens_before_consistency::{causal, linear, tallies, transactions};
+pub use judgement::{Examined, Judgement};
 pub(crate) use live::conflict;
 pub use live::{Verdict, search};
 pub use tags::{Tag, Tags};
@@ -58,6 +60,9 @@ impl Violation {
 /// The invariants of a protocol. Called after every handler for the node that was touched;
 /// each rule looks only at what may have changed, so that a step costs the same in a long run.
 /// What an invariant does not look at it leaves out.
+///
+/// A check that finds no violation holds only if
+/// [`Protocol::judgement`](crate::world::Protocol::judgement) says what it has examined.
 pub trait Check<P: Process>: Clone {
     /// For a cluster of so many servers.
     fn new(servers: u16) -> Self;

@@ -22,6 +22,7 @@ mod script;
 mod settings;
 mod trace;
 mod traffic;
+mod verdicts;
 mod whereabouts;
 
 pub use clock::{Clock, WALL_START_US, Wall};
@@ -138,6 +139,7 @@ pub struct World {
     commands: Vec<Command>,
     /// For each node that is down, whether its machine is too. Otherwise it refuses connections.
     is_powered_off: Vec<bool>,
+    ending: verdicts::Ending,
 }
 
 /// What became of a command that a `tell` line gave to one node.
@@ -175,6 +177,7 @@ impl World {
             triggers: (0, 0),
             commands: Vec::new(),
             is_powered_off: alloc::vec![false; nodes],
+            ending: verdicts::Ending::NEVER,
         };
         world.plan_fates();
         for (node, terms) in logs {
@@ -218,6 +221,7 @@ impl World {
             triggers: self.triggers,
             commands: self.commands.clone(),
             is_powered_off: self.is_powered_off.clone(),
+            ending: self.ending.clone(),
         })
     }
 
@@ -298,10 +302,14 @@ impl World {
     /// When the next step is due.
     pub fn next_time(&mut self) -> Option<u64> {
         let line = self.script.at.get(self.at).map(|line| line.time_us);
-        match (line, self.kernel.next_time()) {
-            (Some(line), Some(entry)) => Some(line.min(entry)),
-            (line, entry) => line.or(entry),
-        }
+        let next_us = earlier(line, self.kernel.next_time());
+        if self.is_past_end(next_us) { self.conclude().or(next_us) } else { next_us }
+    }
+
+    /// Whether the final judgement comes before a step at this time.
+    #[inline]
+    fn is_past_end(&self, next_us: Option<u64>) -> bool {
+        next_us.unwrap_or(u64::MAX) > self.ending.due_us
     }
 
     /// Handles the next line or queue entry; false when nothing is left.
@@ -309,7 +317,9 @@ impl World {
         let entry = self.kernel.next();
         let line = self.script.at.get(self.at).map(|line| line.time_us);
         self.kernel.cause = NONE;
+        let next_us = earlier(line, entry.map(|(entry_us, _)| entry_us));
         match (line, entry) {
+            _ if self.is_past_end(next_us) && self.conclude().is_some() => self.record_conclusion(),
             (Some(line_us), entry) if entry.is_none_or(|(entry_us, _)| line_us <= entry_us) => {
                 self.kernel.now_us = line_us;
                 let (script, place) = (self.script.clone(), self.at);
@@ -683,6 +693,14 @@ impl World {
             (event.sub, event.a, event.b) = (class as u8, rank, why as u32);
             self.kernel.emit(event);
         }
+    }
+}
+
+#[inline]
+fn earlier(one_us: Option<u64>, other_us: Option<u64>) -> Option<u64> {
+    match (one_us, other_us) {
+        (Some(one_us), Some(other_us)) => Some(one_us.min(other_us)),
+        _ => one_us.or(other_us),
     }
 }
 

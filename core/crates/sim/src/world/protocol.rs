@@ -7,7 +7,7 @@ use super::members::{Activity, Cast};
 use super::random_runs::RandomRuns;
 use super::scene::{Because, Question, Scene, WhyNot};
 use super::trace::{Event, EventId};
-use crate::check::{Check, Violation};
+use crate::check::{Check, Judgement, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
@@ -124,6 +124,30 @@ pub trait Protocol: 'static {
     ) -> bool {
         let _ = process;
         reached.len() >= usize::from(majority(servers))
+    }
+    /// What the invariant at this place of the declaration has judged so far, given that it has
+    /// found no violation. Count its cases with [`Examined`](crate::check::Examined). Without this
+    /// method, invariants are shown as not judged.
+    ///
+    /// The page calls it for every frame, so keep it cheap. The view has no events.
+    fn judgement(view: &Scene<'_, Self>, check: u8) -> Judgement
+    where
+        Self: Sized,
+    {
+        let _ = (view, check);
+        Judgement::Unreported
+    }
+    /// The same, once, after the run's last step. It may examine the whole history, and operations
+    /// that never ended. A scenario without an `end` line gets it after 10 s.
+    ///
+    /// # Errors
+    /// A violation of this check, which is recorded at the end's time. It must be one that no
+    /// continuation of the run could undo; anything else is [`Judgement::TooEarly`].
+    fn final_judgement(view: &Scene<'_, Self>, check: u8) -> Result<Judgement, Violation>
+    where
+        Self: Sized,
+    {
+        Ok(Self::judgement(view, check))
     }
     /// Why a violation came about: reads only the trace.
     fn explain(violation: &Violation, trace: &[Event], names: &[String]) -> Cause {
@@ -370,6 +394,23 @@ pub trait Members {
     fn applies(&self, check: u8) -> bool {
         let _ = check;
         true
+    }
+    /// See [`Protocol::judgement`].
+    fn judgement(&self, world: &World, check: u8, now_us: u64) -> Judgement {
+        let _ = (world, check, now_us);
+        Judgement::Unreported
+    }
+    /// See [`Protocol::final_judgement`].
+    ///
+    /// # Errors
+    /// A violation of the check.
+    fn final_judgement(
+        &self,
+        world: &World,
+        check: u8,
+        now_us: u64,
+    ) -> Result<Judgement, Violation> {
+        Ok(self.judgement(world, check, now_us))
     }
     /// See [`Protocol::load`].
     fn load(&mut self, scenario: &Scenario, kernel: &mut Kernel) {

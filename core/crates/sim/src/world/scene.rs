@@ -120,6 +120,11 @@ impl<'a, P: Protocol> Scene<'a, P> {
         &self.cast.config
     }
 
+    /// The parameters and rules of one node, with its own `set` lines.
+    pub fn config_of(&self, id: NodeId) -> &'a <P::Process as Process>::Config {
+        self.cast.config_of(id)
+    }
+
     /// The protocol's checker, which may know things that no node does.
     pub fn checker(&self) -> &'a P::Check {
         &self.cast.check
@@ -150,7 +155,7 @@ impl<'a, P: Protocol> Scene<'a, P> {
         &self.cast.history
     }
 
-    /// The first violation of each check so far. Only a diagram's view has them.
+    /// The first violation of each check so far. Only the views of diagrams and judgements have them.
     pub fn violations(&self) -> &'a [Violation] {
         self.violations
     }

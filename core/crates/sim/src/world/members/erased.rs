@@ -2,6 +2,7 @@
 
 use super::handler::guarded;
 use super::{Cast, emit_mark, variant};
+use crate::check::Judgement;
 use crate::check::{Check, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
@@ -329,6 +330,21 @@ impl<P: Protocol> Members for Cast<P> {
 
     fn applies(&self, check: u8) -> bool {
         self.check.applies(check)
+    }
+
+    fn judgement(&self, world: &World, check: u8, now_us: u64) -> Judgement {
+        let (view, violations) = (Scene::new(self, &world.kernel, &[]), world.violations());
+        P::judgement(&Scene { now_us, violations, ..view }, check)
+    }
+
+    fn final_judgement(
+        &self,
+        world: &World,
+        check: u8,
+        now_us: u64,
+    ) -> Result<Judgement, Violation> {
+        let (view, violations) = (Scene::new(self, &world.kernel, &[]), world.violations());
+        P::final_judgement(&Scene { now_us, violations, ..view }, check)
     }
 
     fn load(&mut self, scenario: &Scenario, kernel: &mut Kernel) {

@@ -39,6 +39,11 @@ impl Kernel {
 }
 
 impl<P: Protocol> Cast<P> {
+    /// A node's parameters and rules.
+    pub(in crate::world) fn config_of(&self, id: NodeId) -> &<P::Process as Process>::Config {
+        self.members[id.index()].config.as_ref().unwrap_or(&self.config)
+    }
+
     /// Gives an input to its handler, which leaves its effects in `fresh`.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub(super) fn dispatch(&mut self, kernel: &mut Kernel, id: NodeId, input: &Input) {

@@ -1,0 +1,112 @@
+//! The verdict on a check or an expectation.
+
+use crate::check::Judgement;
+use alloc::format;
+use alloc::string::{String, ToString};
+
+/// The result of a check or an expectation. [`Verdict::status`] tells more cases apart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub enum Outcome {
+    /// It holds, so far or for good.
+    Holds,
+    /// It does not hold.
+    Violated,
+    /// A search ran out of budget, or the scenario asks for a verdict that the run cannot give.
+    Unknown,
+    /// There is no result yet: an expectation is not due, or a check has had nothing to judge or
+    /// cannot tell yet.
+    Pending,
+}
+
+/// What a verdict says to its reader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum VerdictStatus {
+    /// It was checked, and it holds.
+    Holds,
+    /// It does not hold.
+    Violated,
+    /// A budget ran out, or it is too early to tell.
+    Unknown,
+    /// It does not apply to these settings, or nothing in the run exercised it.
+    NotJudged,
+    /// An expectation whose time has not come.
+    NotDue,
+}
+
+impl VerdictStatus {
+    /// Its name in the page, the command and JSON.
+    pub const fn word(self) -> &'static str {
+        match self {
+            VerdictStatus::Holds => "holds",
+            VerdictStatus::Violated => "violated",
+            VerdictStatus::Unknown => "unknown",
+            VerdictStatus::NotJudged => "not judged",
+            VerdictStatus::NotDue => "not due",
+        }
+    }
+}
+
+/// A check or an expectation, judged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Verdict {
+    /// In plain words.
+    pub plain: String,
+    /// The formal name, empty for an expectation.
+    pub formal: String,
+    /// Its result.
+    pub outcome: Outcome,
+    /// "violated at 1.318 s", "18 operations", "not judged: no reads so far", "not due yet".
+    pub detail: String,
+    /// A violation that the scenario itself expects.
+    pub expected: bool,
+    /// Its line in the scenario, from 1; 0 for none.
+    pub line: u32,
+    /// Whether this alone makes a run fail.
+    pub fails: bool,
+}
+
+// Callers build `Verdict` and recordings store it, so it can gain no field. The start of `detail`
+// carries the rest of the status.
+const NOT_JUDGED: &str = "not judged: ";
+const TOO_EARLY: &str = "too early to tell: ";
+const UNKNOWN: &str = "unknown: ";
+
+impl Verdict {
+    /// Tells apart what holds, is violated, is unknown, is not judged and is not due.
+    pub fn status(&self) -> VerdictStatus {
+        match self.outcome {
+            Outcome::Violated => VerdictStatus::Violated,
+            Outcome::Unknown => VerdictStatus::Unknown,
+            _ if self.detail.starts_with(NOT_JUDGED) => VerdictStatus::NotJudged,
+            Outcome::Holds => VerdictStatus::Holds,
+            Outcome::Pending if self.formal.is_empty() => VerdictStatus::NotDue,
+            Outcome::Pending => VerdictStatus::Unknown,
+        }
+    }
+
+    /// The [`detail`](Verdict::detail), for a place that shows the status beside it.
+    pub fn reason(&self) -> &str {
+        let without = |prefix: &str| self.detail.strip_prefix(prefix);
+        without(NOT_JUDGED).or_else(|| without(UNKNOWN)).unwrap_or(&self.detail)
+    }
+}
+
+/// The outcome and detail of a check without a violation. `is_demanded` says that the scenario
+/// expects it to hold by now.
+pub(super) fn describe(judgement: Judgement, is_demanded: bool) -> (Outcome, String) {
+    match judgement {
+        Judgement::Holds(examined) => (Outcome::Holds, examined),
+        Judgement::TooEarly(why) if is_demanded => (Outcome::Unknown, format!("{TOO_EARLY}{why}")),
+        Judgement::TooEarly(why) => (Outcome::Pending, format!("{TOO_EARLY}{why}")),
+        Judgement::Unknown(why) => (Outcome::Unknown, format!("{UNKNOWN}{why}")),
+        Judgement::NotJudged(why) => (Outcome::Pending, format!("{NOT_JUDGED}{why}")),
+        // Programs with checks of their own compare the outcome, which may well be right.
+        _ => {
+            let why = "it reports no violation, but does not say what it examined";
+            (Outcome::Holds, NOT_JUDGED.to_string() + why)
+        }
+    }
+}
