@@ -10,7 +10,7 @@ use crate::play::print_json;
 use crate::progress::Progress;
 use crate::seeds::{ALL, Seeds, Shard, Source, Wanted, seeds, shard};
 use crate::status::Status;
-use happens_before::explore::{Extent, HEADINGS, Report, Tally, judge_run};
+use happens_before::explore::{Extent, HANGING_DISK, HEADINGS, Report, Tally, judge_run};
 use happens_before::protocols::find;
 use happens_before::run::Run;
 use happens_before::scenario::{Span, check_called};
@@ -48,6 +48,9 @@ pub struct Arguments {
     /// Concatenate the shard files to get the full result.
     #[arg(long, value_name = "FILE", conflicts_with = "first")]
     resume: Option<PathBuf>,
+    /// Fail if an event or fault that was possible never happened in any run.
+    #[arg(long)]
+    require_coverage: bool,
     /// Do not shrink failing runs.
     #[arg(long)]
     no_shrink: bool,
@@ -104,7 +107,7 @@ pub fn run(arguments: &Arguments) -> Status {
         texts.for_each(|text| out!("{text}"));
         return Status::Holds;
     }
-    let Some(notes) = Notes::open(arguments.resume.as_deref(), &source.text(from)) else {
+    let Some(notes) = Notes::open(arguments.resume.as_deref(), &identity(&source, from)) else {
         return Status::Unreadable;
     };
     let threads = threads(arguments.threads);
@@ -118,8 +121,9 @@ pub fn run(arguments: &Arguments) -> Status {
     // A handful of random runs need not reach everything.
     let few = arguments.wanted.live && found.tally.runs < 100;
     let missing = if planted || few { Vec::new() } else { found.tally.missing() };
+    let lacks_coverage = arguments.require_coverage && !missing.is_empty();
     let status = match &found {
-        found if !found.failures.is_empty() || !missing.is_empty() => Status::Violated,
+        found if !found.failures.is_empty() || lacks_coverage => Status::Violated,
         found if !found.unknown.is_empty() => Status::Unknown,
         _ => Status::Holds,
     };
@@ -146,6 +150,14 @@ pub fn run(arguments: &Arguments) -> Status {
     }
     out!("{}", table(&summary, &found.tally));
     status
+}
+
+/// The text by which a resume file recognises its sweep: the first scenario. Released versions
+/// generated it without hanging disks, and their files must still match.
+fn identity(source: &Source, seed: u64) -> String {
+    let text = source.text(seed);
+    let is_random = matches!(source, Source::Random { .. });
+    text.split_inclusive('\n').filter(|line| !(is_random && line.contains(HANGING_DISK))).collect()
 }
 
 /// Threads take the next piece until none is left; none if the notes cannot be written.

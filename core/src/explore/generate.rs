@@ -3,6 +3,7 @@
 //! mistake. Stays inside the protocol's fault model: a violation found here is a real one. What
 //! differs between protocols is in their `RandomRuns`.
 
+use super::hanging_disks::add_hanging_disk;
 use super::trials::{System, Trial};
 use crate::declare::CheckKind;
 use crate::declare::{Declaration, Parameter, Unit};
@@ -75,7 +76,18 @@ pub fn random_text_of(protocol: &str, seed: u64, bugs: &[String]) -> String {
 /// The random run of this protocol and seed. One without a dialect has a trial in its declared
 /// fault model, its choices drawn.
 pub fn random_scenario_of(protocol: &str, seed: u64, bugs: &[String]) -> Scenario {
-    let Some(dialect) = Dialect::of(protocol) else { return trial(protocol, seed, bugs) };
+    let mut scenario = match Dialect::of(protocol) {
+        Some(dialect) => hinted(dialect, seed, bugs),
+        None => trial(protocol, seed, bugs),
+    };
+    if let Some(profile) = profile(protocol) {
+        add_hanging_disk(&mut scenario, profile.declaration, seed);
+    }
+    scenario
+}
+
+fn hinted(dialect: Dialect, seed: u64, bugs: &[String]) -> Scenario {
+    let protocol = dialect.declaration.name;
     let mut kinds = vec![
         Kind::Title(format!("Random run {seed}")),
         Kind::Protocol { name: protocol.to_string(), bugs: bugs.to_vec() },

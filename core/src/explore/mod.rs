@@ -5,6 +5,7 @@ mod catalogue;
 pub mod exhaust;
 mod freeze;
 mod generate;
+mod hanging_disks;
 mod live;
 mod models;
 mod names;
@@ -20,6 +21,8 @@ mod twin;
 pub use catalogue::{chaos_scenario, chaos_text, some_bugs};
 pub use freeze::{Frozen, freeze};
 pub use generate::{random_scenario, random_scenario_of, random_text, random_text_of};
+#[doc(hidden)]
+pub use hanging_disks::HANGING_DISK;
 pub use live::demand_progress;
 pub use models::{Kept, PROGRESS, Row, SYSTEMS, Words, survey, survey_with_unknown, system_text};
 pub use shrink::{NoShrink, Progress, Proposal, Shrink, Size, violates_under, violates_with};

@@ -1,0 +1,57 @@
+//! Adds a hanging disk to some random scenarios. `chaos` slows a sync by a few latencies at most,
+//! whereas a hang outlasts many timeouts while the node goes on sending and receiving.
+
+use super::trials::{is_promised, promised_under};
+use crate::declare::Declaration;
+use crate::draw::Purpose;
+use crate::faults::{of_action, tolerated};
+use crate::rng::Rng;
+use crate::scenario::ast::*;
+use alloc::string::ToString;
+use alloc::vec;
+
+/// The comment on each added line.
+pub const HANGING_DISK: &str = "the disk hangs";
+
+/// In one seed of five, makes a server's disk hang for up to a third of the run, if the protocol
+/// promises to tolerate that. Every hang is over before half of the run has passed.
+pub(super) fn add_hanging_disk(scenario: &mut Scenario, declaration: &Declaration, seed: u64) {
+    let mut rng = Rng::new(seed, Purpose::Generate, 26);
+    let Some(end_us) = scenario.end_us().filter(|_| rng.percent(20)) else { return };
+    let server = declaration.server(rng.between(1, scenario.nodes().into()) as u16 - 1);
+    let time_us = end_us * rng.between(1, 15) / 100;
+    let hang_us = end_us * rng.between(3, 30) / 100;
+    // Only a sync that begins within the span is slow.
+    let span_us = end_us / 20;
+    let action =
+        Action::Disk(Selector::Names(vec![server]), DiskFault::Slow(hang_us), Some(span_us));
+    let failures = scenario.failures().to_string();
+    let needs_no_timing = |check: usize| {
+        !is_promised(scenario, declaration, check)
+            || promised_under(scenario, declaration, check, "asynchronous", &failures)
+    };
+    let is_unbounded = matches!(scenario.timing(), None | Some(Timing::Asynchronous))
+        && (0..declaration.checks.len()).all(needs_no_timing);
+    if is_unbounded && of_action(&action).is_some_and(|it| tolerated(it, declaration, scenario)) {
+        let comment = Some(HANGING_DISK.to_string());
+        scenario.statements.push(Statement { kind: Kind::At { time_us, action }, comment });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::HANGING_DISK;
+    use crate::explore::random_text_of;
+
+    fn hangs(protocol: &str) -> usize {
+        (0..100).filter(|&seed| random_text_of(protocol, seed, &[]).contains(HANGING_DISK)).count()
+    }
+
+    #[test]
+    fn disks_hang_only_where_a_protocol_tolerates_it() {
+        for protocol in ["raft", "zab", "multipaxos", "kafka"] {
+            assert!((1..50).contains(&hangs(protocol)), "{protocol}");
+        }
+        assert_eq!(hangs("gossip"), 0);
+    }
+}
