@@ -6,7 +6,7 @@ use crate::output::{counted, out, warn_ignored};
 use crate::play::print_json;
 use crate::seeds::{Seeds, seeds};
 use crate::status::Status;
-use happens_before::explore::{Kept, Row, SYSTEMS, survey_with_unknown, system_text};
+use happens_before::explore::{Kept, Row, SYSTEMS, Survey, Words, system_text};
 use happens_before::protocols::find;
 use happens_before::scenario::Diagnostic;
 use serde::Serialize;
@@ -36,6 +36,8 @@ struct Summary {
     status: Status,
     #[serde(serialize_with = "crate::renamed::with_former_names")]
     rows: Vec<Row>,
+    /// Pairs of a guarantee and a system model under which no run judged it.
+    not_judged: Vec<(String, Words)>,
 }
 
 /// Plays the protocol in every system; fails if something that is promised there was broken.
@@ -64,10 +66,11 @@ pub fn run(arguments: &Arguments) -> Status {
             Err(wrong) => refuse(&wrong, &settings),
         };
     }
-    let (rows, unknown) = match survey_with_unknown(&arguments.protocol, &settings, seeds) {
-        Ok(surveyed) => surveyed,
-        Err(wrong) => return refuse(&wrong, &settings),
-    };
+    let Survey { rows, unknown, not_judged, .. } =
+        match Survey::of(&arguments.protocol, &settings, seeds) {
+            Ok(surveyed) => surveyed,
+            Err(wrong) => return refuse(&wrong, &settings),
+        };
     let failed = rows.iter().flat_map(|row| &row.kept).any(|kept| kept.promised && kept.broken > 0);
     let mut status = if failed { Status::Violated } else { Status::Holds };
     if unknown > 0 {
@@ -78,9 +81,9 @@ pub fn run(arguments: &Arguments) -> Status {
         status = status.max(Status::Unknown);
     }
     if arguments.json {
-        return print_json(&Summary { status, rows }).max(status);
+        return print_json(&Summary { status, rows, not_judged }).max(status);
     }
-    out!("{}", table(&rows));
+    out!("{}", table(&rows, &not_judged));
     status
 }
 
@@ -95,7 +98,7 @@ fn with_word(line: &str) -> String {
 }
 
 /// As Markdown: a column for each system.
-fn table(rows: &[Row]) -> String {
+fn table(rows: &[Row], not_judged: &[(String, Words)]) -> String {
     let mut out = String::from("| guarantee |");
     for system in SYSTEMS {
         let _ = write!(out, " {}, {} |", system.timing, system.failures);
@@ -104,7 +107,11 @@ fn table(rows: &[Row]) -> String {
     for row in rows {
         let _ = write!(out, "| {} |", row.promise);
         for kept in &row.kept {
-            let _ = write!(out, " {} |", cell(kept));
+            let is_it =
+                |(name, system): &(String, Words)| *name == row.promise && *system == kept.system;
+            let cell =
+                if not_judged.iter().any(is_it) { "not judged".to_string() } else { cell(kept) };
+            let _ = write!(out, " {cell} |");
         }
         out.push('\n');
     }

@@ -35,6 +35,9 @@ pub struct Report {
     pub story: Vec<Moment>,
     #[serde(serialize_with = "crate::renamed::with_former_names")]
     pub verdicts: Vec<Verdict>,
+    /// Checks that the scenario's settings switch off.
+    #[serde(serialize_with = "crate::renamed::with_former_names")]
+    pub switched_off: Vec<Verdict>,
     pub goals: Vec<GoalView>,
     pub without_effect: Vec<IdleLine>,
     /// Lines that do not do what they say. They fail nothing.
@@ -62,6 +65,7 @@ pub fn finish(run: &mut Run) -> Report {
         without_effect: run.without_effect().into_iter().map(idle).collect(),
         warnings: run.warnings().into_iter().map(idle).collect(),
         unspoken: run.unspoken(),
+        switched_off: run.switched_off(),
         goals: run.goals(),
         measurements: Measurements::of(run),
         verdicts,

@@ -1,4 +1,5 @@
-//! JSON output gives the former name of a renamed check too, for scripts that compare names.
+//! Keys that JSON output adds to the library's types: a verdict's status, and the former name of a
+//! renamed check, for scripts that compare names.
 
 use crate::found::Failure;
 use happens_before::explore::Row;
@@ -9,11 +10,19 @@ use serde::{Serialize, Serializer};
 pub trait AboutCheck: Serialize {
     /// The check's plain name.
     fn check(&self) -> &str;
+    /// A verdict's status, which tells more cases apart than its `outcome`.
+    fn status(&self) -> Option<&'static str> {
+        None
+    }
 }
 
 impl AboutCheck for Verdict {
     fn check(&self) -> &str {
         &self.plain
+    }
+
+    fn status(&self) -> Option<&'static str> {
+        Some(Verdict::status(self).word())
     }
 }
 
@@ -34,6 +43,8 @@ struct WithFormerName<'a, T> {
     #[serde(flatten)]
     item: &'a T,
     #[serde(skip_serializing_if = "Option::is_none")]
+    status: Option<&'static str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     former_name: Option<&'static str>,
 }
 
@@ -42,9 +53,9 @@ pub fn with_former_names<S: Serializer>(
     items: &[impl AboutCheck],
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
-    serializer.collect_seq(
-        items
-            .iter()
-            .map(|item| WithFormerName { item, former_name: former_check_name(item.check()) }),
-    )
+    serializer.collect_seq(items.iter().map(|item| WithFormerName {
+        item,
+        status: item.status(),
+        former_name: former_check_name(item.check()),
+    }))
 }

@@ -141,13 +141,15 @@ fn tell(report: &Report) -> String {
     if let Some(measurements) = &report.measurements {
         out += &format!("{}\n\n", measurements.summary());
     }
-    for verdict in &report.verdicts {
+    let (checks, lines): (Vec<_>, Vec<_>) =
+        report.verdicts.iter().partition(|it| !it.formal.is_empty());
+    for verdict in checks.into_iter().chain(&report.switched_off).chain(lines) {
         out += &judge(verdict);
     }
     for goal in &report.goals {
         out += &match goal.reached {
-            Some(at_us) => format!("{:>9}  {}, at {}\n", "reached", goal.text, seconds(at_us)),
-            None => format!("{:>9}  {}\n", "goal", goal.text),
+            Some(at_us) => format!("{:>10}  {}, at {}\n", "reached", goal.text, seconds(at_us)),
+            None => format!("{:>10}  {}\n", "goal", goal.text),
         };
     }
     for idle in &report.without_effect {

@@ -1,6 +1,5 @@
 //! `sweep`: plays one random run for each seed, or one text under many seeds, on all cores;
-//! tells what that exercised and which seeds fail. Fails as well when something that could
-//! have happened never did. What a run means is decided in the library.
+//! tells what that exercised and which seeds fail. What a run means is decided in the library.
 
 use crate::explore::{shrink, threads};
 use crate::found::{Failure, Found, Notes};
@@ -10,10 +9,13 @@ use crate::play::print_json;
 use crate::progress::Progress;
 use crate::seeds::{ALL, Seeds, Shard, Source, Wanted, seeds, shard};
 use crate::status::Status;
-use happens_before::explore::{Extent, HANGING_DISK, HEADINGS, Report, Tally, judge_run};
-use happens_before::protocols::find;
+use happens_before::explore::{
+    Extent, HANGING_DISK, HEADINGS, Report, Tally, ignored_expectations, judge_expectations,
+    judge_run,
+};
+use happens_before::protocols::{DECLARATIONS, find};
 use happens_before::run::Run;
-use happens_before::scenario::{Span, check_called};
+use happens_before::scenario::{Span, check_called, parse};
 use happens_before_test::{link, link_note, parallel};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -48,7 +50,10 @@ pub struct Arguments {
     /// Concatenate the shard files to get the full result.
     #[arg(long, value_name = "FILE", conflicts_with = "first")]
     resume: Option<PathBuf>,
-    /// Fail if an event or fault that was possible never happened in any run.
+    /// Judge the scenario's `expect` lines under every seed. Otherwise they are ignored.
+    #[arg(long)]
+    expect: bool,
+    /// Fail if a possible event or fault never happened, or if a check was never judged.
     #[arg(long)]
     require_coverage: bool,
     /// Do not shrink failing runs.
@@ -73,9 +78,18 @@ struct Summary {
     median_answered: u64,
     exercised: BTreeMap<&'static str, BTreeMap<String, u64>>,
     missing: Vec<String>,
+    never_judged: Vec<NeverJudged>,
     unknown: Vec<u64>,
     #[serde(serialize_with = "crate::renamed::with_former_names")]
     failures: Vec<Failure>,
+}
+
+/// A check about which the sweep has shown nothing.
+#[derive(Serialize)]
+struct NeverJudged {
+    check: String,
+    /// Why one of the runs gave no verdict.
+    reason: String,
 }
 
 /// Plays every seed; the worst counts.
@@ -99,6 +113,8 @@ pub fn run(arguments: &Arguments) -> Status {
             ("--resume", arguments.resume.is_some()),
             ("--no-shrink", arguments.no_shrink),
             ("--json", arguments.json),
+            ("--expect", arguments.expect),
+            ("--require-coverage", arguments.require_coverage),
         ];
         for (flag, _) in unused.into_iter().filter(|(_, is_given)| *is_given) {
             warn_ignored(flag, "--print only prints the scenarios");
@@ -107,7 +123,9 @@ pub fn run(arguments: &Arguments) -> Status {
         texts.for_each(|text| out!("{text}"));
         return Status::Holds;
     }
-    let Some(notes) = Notes::open(arguments.resume.as_deref(), &identity(&source, from)) else {
+    warn_of_expectations(&source, arguments);
+    let Some(notes) = Notes::open(arguments.resume.as_deref(), &identity(&source, arguments))
+    else {
         return Status::Unreadable;
     };
     let threads = threads(arguments.threads);
@@ -121,7 +139,10 @@ pub fn run(arguments: &Arguments) -> Status {
     // A handful of random runs need not reach everything.
     let few = arguments.wanted.live && found.tally.runs < 100;
     let missing = if planted || few { Vec::new() } else { found.tally.missing() };
-    let lacks_coverage = arguments.require_coverage && !missing.is_empty();
+    let never_judged: Vec<NeverJudged> = (found.tally.never_judged())
+        .map(|(check, it)| NeverJudged { check: check.to_string(), reason: it.reason.clone() })
+        .collect();
+    let lacks_coverage = arguments.require_coverage && missing.len() + never_judged.len() > 0;
     let status = match &found {
         found if !found.failures.is_empty() || lacks_coverage => Status::Violated,
         found if !found.unknown.is_empty() => Status::Unknown,
@@ -142,6 +163,7 @@ pub fn run(arguments: &Arguments) -> Status {
         median_answered,
         exercised: HEADINGS.iter().map(|heading| (*heading, named(heading))).collect(),
         missing,
+        never_judged,
         unknown: found.unknown,
         failures: found.failures,
     };
@@ -154,10 +176,33 @@ pub fn run(arguments: &Arguments) -> Status {
 
 /// The text by which a resume file recognises its sweep: the first scenario. Released versions
 /// generated it without hanging disks, and their files must still match.
-fn identity(source: &Source, seed: u64) -> String {
-    let text = source.text(seed);
+fn identity(source: &Source, arguments: &Arguments) -> String {
+    let text = source.text(arguments.seeds.from);
     let is_random = matches!(source, Source::Random { .. });
-    text.split_inclusive('\n').filter(|line| !(is_random && line.contains(HANGING_DISK))).collect()
+    let lines = text.split_inclusive('\n').filter(|it| !(is_random && it.contains(HANGING_DISK)));
+    lines.chain(judges_expectations(source, arguments).then_some("--expect")).collect()
+}
+
+fn judges_expectations(source: &Source, arguments: &Arguments) -> bool {
+    arguments.expect && matches!(source, Source::Text(_))
+}
+
+fn warn_of_expectations(source: &Source, arguments: &Arguments) {
+    match source {
+        Source::Text(text) if !arguments.expect => {
+            let ignored = parse(text, DECLARATIONS).map_or(0, |it| ignored_expectations(&it));
+            if ignored > 0 {
+                let lines = counted(ignored as u64, "`expect` line");
+                eprintln!(
+                    "warning: this sweep ignores the scenario's {lines}. Add --expect to judge \
+                     expectations under every seed."
+                );
+            }
+        }
+        Source::Text(_) => {}
+        _ if arguments.expect => warn_ignored("--expect", "it applies only to a scenario file"),
+        _ => {}
+    }
 }
 
 /// Threads take the next piece until none is left; none if the notes cannot be written.
@@ -245,7 +290,8 @@ fn shrink_some(found: &mut Found, source: &Source, threads: usize) {
 
 fn play(seed: u64, source: &Source, arguments: &Arguments, found: &mut Found) {
     let text = source.text(seed);
-    match judge_run(&text, Extent::of_seed(seed, source.is_random())) {
+    let judge = if judges_expectations(source, arguments) { judge_expectations } else { judge_run };
+    match judge(&text, Extent::of_seed(seed, source.is_random())) {
         Ok(report) => {
             found.tally.merge(&report.tally);
             let has_random_bugs = matches!(source, Source::Catalogue { any_rules: true });
@@ -374,8 +420,14 @@ fn table(summary: &Summary, tally: &Tally) -> String {
         let what = what.split(": ").map(label).collect::<Vec<&str>>().join(": ");
         let _ = writeln!(out, "\nnever exercised, although it was possible: {what}");
     }
+    for NeverJudged { check, reason } in &summary.never_judged {
+        let _ = writeln!(out, "\nnot judged in any run: {check} ({reason})");
+    }
     for seed in summary.unknown.iter().take(PRINTED) {
-        let _ = writeln!(out, "\nseed {seed}: undecided, because a budget ran out");
+        let _ = writeln!(
+            out,
+            "\nseed {seed}: unknown, because a budget ran out or the run ended too early"
+        );
     }
     let unknown = summary.unknown.len();
     let failing = summary.failures.len();

@@ -199,6 +199,11 @@ fn test(found: &Found, skips_programs: bool) -> Result {
             let unsolved = solutions::problems(&text, &run);
             result.problems.extend(unsolved.into_iter().map(|(line, why)| at(line, why)));
             result.notes.extend(report.warnings.iter().map(|it| at(it.line, it.why.clone())));
+            let is_vacuous = |it: &&Verdict| it.line > 0 && it.status() == VerdictStatus::NotJudged;
+            let vacuous = report.verdicts.iter().filter(is_vacuous);
+            result
+                .notes
+                .extend(vacuous.map(|it| at(it.line, format!("{}: {}", it.plain, it.detail))));
             if !found.is_named {
                 pinned(&mut result, scenario, &report.digest, run.declaration());
                 if text == scenario.text {

@@ -1,6 +1,6 @@
 //! Runs the regression cases in `tests/faults` of the repository.
 
-use regex::RegexBuilder;
+use fancy_regex::Regex;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -20,13 +20,10 @@ fn limited_command() -> Command {
     shell
 }
 
-/// Patterns are in Python's dialect. The regex crate writes `\Z` as `\z` and has no lookahead.
+/// Patterns are in Python's dialect, which writes `\z` as `\Z`.
 fn is_match(pattern: &str, output: &str) -> bool {
-    if let Some(forbidden) = pattern.strip_prefix(r"\A(?!").and_then(|it| it.strip_suffix(')')) {
-        return !is_match(&format!(r"\A{forbidden}"), output);
-    }
-    let regex = RegexBuilder::new(&pattern.replace(r"\Z", r"\z")).multi_line(true).build();
-    regex.expect("a valid pattern").is_match(output)
+    let regex = Regex::new(&format!("(?m){}", pattern.replace(r"\Z", r"\z")));
+    regex.expect("a valid pattern").is_match(output).expect("within the limit on backtracking")
 }
 
 /// What is wrong with the result of a case, if anything.
@@ -46,8 +43,14 @@ fn failure(arguments: &str, codes: &str, pattern: &str) -> Option<String> {
     Some(format!("{arguments}: {why}\n{output:.500}"))
 }
 
-/// These cases play a run until it reaches a limit.
-const SLOW_FILES: [&str; 2] = ["cut-short-export.hb", "append-memory.hb"];
+/// These cases play very long runs.
+const SLOW_FILES: &[&str] = &[
+    "cut-short-export.hb",
+    "append-memory.hb",
+    "crdt-ten-minutes.hb",
+    "causal-store-long.hb",
+    "wal-long.hb",
+];
 
 #[test]
 fn every_quick_case_gives_its_expected_result() {

@@ -48,6 +48,7 @@ const REFERENCE = [
   item("Testing real processes", "/maelstrom"),
   item("Recordings", "/trace"),
   item("Searching and comparing", "/exploring"),
+  item("Verdicts", "/verdicts"),
   item("Limits", "/limits"),
   item("What is tested", "/testing"),
 ];

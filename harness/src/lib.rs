@@ -75,6 +75,9 @@
 //!   next record possibly torn. `WriteId::NONE` waits for nothing.
 //! - **A check of one's own** is a closure over the world ([`Harness::always`]), or the
 //!   protocol's [`Check`](happens_before::check::Check) where it must see every effect.
+//! - **A check holds only if it says what it examined**, in
+//!   [`Protocol::judgement`](happens_before::world::Protocol::judgement). A check that no run judged
+//!   fails nothing, but gets a note. To require it, assert that [`Tally::never_judged`] is empty.
 //! - **Linearizability** is judged if the checks have a row made by `CheckInfo::linearizable`, as the
 //!   default ones do. `checks!` adds the row for panics and broken assumptions itself.
 //! - **A scenario of one's own** ([`Harness::scenario`]) is a text with its own faults and
@@ -102,7 +105,7 @@ mod sweep;
 
 pub use failure::{Failure, link, link_note};
 pub use happens_before;
-pub use happens_before::explore::Tally;
+pub use happens_before::explore::{CheckCounts, Tally};
 
 use guard::caught;
 use happens_before::declare::CheckKind;
@@ -121,7 +124,7 @@ use std::marker::PhantomData;
 use std::ops::{Range, RangeInclusive};
 use std::path::PathBuf;
 use std::time::Duration;
-use sweep::End;
+use sweep::{End, open_checks};
 
 /// Every so many runs one is played twice, and one has its whole history searched.
 const SHARE: u64 = 16;
@@ -268,7 +271,8 @@ impl<P: Protocol> Harness<P> {
         self
     }
 
-    /// Plays all seeds and gives what they exercised.
+    /// Plays all seeds and gives what they exercised. It prints a note for each check that no run
+    /// judged, or whose budget ran out in some; [`Tally::checks`] has the counts.
     ///
     /// # Panics
     /// With a report, at the first seed that fails, and when the text or the environment's seeds
@@ -282,7 +286,10 @@ impl<P: Protocol> Harness<P> {
             _ = std::io::stderr().write_all(said.as_bytes());
         };
         match self.sweep(&early) {
-            Ok(tally) => tally,
+            Ok(tally) => {
+                _ = std::io::stderr().write_all(open_checks(&self.name, &tally).as_bytes());
+                tally
+            }
             Err(failure) => panic!("\n{failure}"),
         }
     }

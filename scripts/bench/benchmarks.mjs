@@ -3,7 +3,7 @@
 // other results stay; `--write` measures nothing. Three names are not the binary's: `wasm`; `page`
 // (or one part, as `page/size`), which needs `npm run build` before; and `porcupine`, which needs
 // Go and is measured only when it is named. Results are in bench/results.json, as the measuring
-// programs say them.
+// programs say them. `--quick-build` compiles with the profile `quick`, which is enough for ratios.
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { cpus, totalmem } from "node:os";
@@ -14,7 +14,8 @@ import { Failure, output } from "../lib/stages.mjs";
 const RESULTS = "bench/results.json";
 const PAGE = "BENCHMARKS.md";
 const US = "happens-before";
-const BENCH = "run --quiet --release --package happens-before-bench -- --json";
+const PROFILE = process.argv.includes("--quick-build") ? "quick" : "release";
+const BENCH = `run --quiet --profile ${PROFILE} --package happens-before-bench -- --json`;
 
 /**
  * @typedef {{ workload: string, setting: string, subject: string, unit: string, median: number,
@@ -75,7 +76,7 @@ function measured(names, before) {
   const wanted = (/** @type {string} */ name) => names.length === 0 || names.includes(name);
   const rustc = output("rustc", ["--version"])?.split(" ")[1] ?? "?";
   const memory = Math.round(totalmem() / 2 ** 30);
-  const machine = `${cpus().length} cores of ${cpus()[0]?.model.trim()}, ${memory} GB, ${process.platform}, rustc ${rustc}, Node ${process.versions.node}`;
+  const machine = `${cpus().length} cores of ${cpus()[0]?.model.trim()}, ${memory} GB, ${process.platform}, rustc ${rustc}, Node ${process.versions.node}${PROFILE === "quick" ? ", profile `quick`" : ""}`;
   // First what fails most easily, so that it takes no long measurement with it.
   const scripts = [
     ...PAGE_SCRIPTS.filter((name) => wanted("page") || wanted(`page/${name}`)),
@@ -137,6 +138,15 @@ function growth(lines) {
     return `| ${setting} | ${number(median)} | ${exponent} | ${did}, \`${digest}\` |`;
   });
   return ["| | ns per event | exponent | |", "|---|---|---|---|", ...rows].join("\n");
+}
+
+/** One row for each protocol, from its two lines. @param {Line[]} lines */
+function scaling(lines) {
+  const rows = [...new Set(lines.map(({ setting }) => setting))].map((protocol) => {
+    const own = lines.filter(({ setting }) => setting === protocol);
+    return `| \`${protocol}\` | ${own.map(({ median }) => median.toFixed(1)).join(" | ")} | ${own[0]?.did} |`;
+  });
+  return ["| | time | memory | |", "|---|---|---|---|", ...rows].join("\n");
 }
 
 /** @param {Line} line */
@@ -259,6 +269,7 @@ function markdown({ machines, lines, page }) {
     requests: singles(lines, "requests"),
     nodes: growth(of(lines, "nodes")),
     fifo: growth(of(lines, "fifo")),
+    scaling: scaling(of(lines, "scaling")),
     length: growth(of(lines, "length")),
     ...(of(lines, "wasm").length > 0 ? { wasm: section("wasm", "ms") } : {}),
     histories: singles(
@@ -279,7 +290,7 @@ function markdown({ machines, lines, page }) {
   );
 }
 
-const names = process.argv.slice(2).filter((word) => word !== "--write");
+const names = process.argv.slice(2).filter((word) => !["--write", "--quick-build"].includes(word));
 /** @type {Results | undefined} */
 const before = existsSync(RESULTS) ? JSON.parse(readFileSync(RESULTS, "utf8")) : undefined;
 const results = process.argv.includes("--write") && before ? before : measured(names, before);

@@ -161,9 +161,14 @@ export const LONG_PARTS = [
     checks: [
       {
         name: "sweep of every protocol",
-        run: () => forEachProtocol(({ name }) => sweep(5000, "--protocol", name)),
+        run: () =>
+          forEachProtocol(({ name }) => sweep(5000, "--protocol", name, "--require-coverage")),
       },
-      { name: "liveness", run: () => sweep(2000, "--live") },
+      {
+        name: "liveness of every protocol",
+        run: () => forEachProtocol(({ name }) => sweep(1000, "--protocol", name, "--live")),
+      },
+      { name: "liveness of Raft", run: () => sweep(2000, "--live", "--require-coverage") },
       { name: "chaos over the catalogue", run: () => sweep(20_000, "--catalogue") },
       { name: "chaos under any rules", run: () => sweep(5000, "--catalogue", "--any-rules") },
     ],

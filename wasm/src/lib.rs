@@ -234,6 +234,12 @@ impl Engine {
         object(&views)
     }
 
+    /// The checks that the scenario's settings switch off.
+    #[must_use]
+    pub fn switched_off(&self) -> JsValue {
+        object(&self.run.switched_off().into_iter().map(CheckView::of).collect::<Vec<_>>())
+    }
+
     /// Captions.
     #[must_use]
     pub fn beats(&self) -> JsValue {

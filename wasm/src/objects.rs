@@ -66,6 +66,7 @@ pub struct CheckView {
     former_name: Option<&'static str>,
     formal: String,
     state: &'static str,
+    status: &'static str,
     detail: String,
     expected: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -77,6 +78,7 @@ impl CheckView {
     pub fn of(verdict: Verdict) -> CheckView {
         CheckView {
             former_name: former_check_name(&verdict.plain),
+            status: verdict.status().word(),
             plain: verdict.plain,
             formal: verdict.formal,
             state: match verdict.outcome {

@@ -30,6 +30,8 @@ export interface Watching {
   describe(): Description;
   lines(): LineView[];
   checks(): CheckView[];
+  /** The checks that the scenario's settings switch off. A recording does not know them. */
+  switched_off?(): CheckView[];
   beats(): Beats;
   actions(): ActionView[];
   /** The first violation at or before the cursor. */
@@ -494,12 +496,16 @@ export interface LineView {
   /** Why the protocol does not tolerate it; empty when it does. */
   beyond: string;
 }
+export type CheckStatus = "holds" | "violated" | "unknown" | "not judged" | "not due";
 export interface CheckView {
   plain: string;
   /** The name that the check had before it was renamed; missing if it never was. */
   former_name?: string | undefined;
   formal: string;
+  /** "pending" also stands for a check that is not judged, or for which it is too early. */
   state: "holds" | "violated" | "unknown" | "pending";
+  /** Tells those cases apart. The engine always gives it. */
+  status?: CheckStatus;
   detail: string /* "violated at 1.318 s", "18 operations" */;
   expected: boolean;
   line?: number | undefined;

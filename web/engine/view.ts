@@ -18,6 +18,7 @@ export interface View {
   readonly description: Description;
   readonly lines: readonly LineView[];
   readonly checks: readonly CheckView[];
+  readonly switchedOff: readonly CheckView[];
   readonly beats: Beats;
   readonly actions: readonly ActionView[];
   readonly violation: Violation | undefined;
@@ -40,6 +41,7 @@ export function readView(session: Session, before: View | undefined): View | und
       description: before?.text === text ? before.description : engine.describe(),
       lines: engine.lines(),
       checks: engine.checks(),
+      switchedOff: engine.switched_off?.() ?? [],
       beats: session.narrator.told(engine.beats()),
       showsViolation: session.narrator.showsViolation,
       actions: engine.actions(),

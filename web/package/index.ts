@@ -13,6 +13,7 @@ export type {
 export { Run, ScenarioError } from "./run.js";
 export type { EventKind, RunEvent, Stop } from "./run.js";
 export type {
+  CheckStatus,
   CheckView,
   Diagnostic,
   Edit,

@@ -337,14 +337,16 @@ export class Controller {
         this.announcer.announce(text);
         this.#view.tell("event", { time, text });
       }
-      for (const { plain, former_name, state } of now.checks)
-        if (before.checks.every((old) => old.plain !== plain || old.state !== state))
+      for (const check of now.checks) {
+        const { plain, former_name, state } = check;
+        if (before.checks.every((old) => old.plain !== plain || news(old) !== news(check)))
           this.#view.tell("verdict", {
             time: this.time,
             check: plain,
             state,
             ...(former_name === undefined ? {} : { former_name }),
           });
+      }
     }
     // A screen reader also hears the caption at which a run opens, or to which it goes back.
     if (current && current.time !== before?.beats.spoken.at(-1)?.time)
@@ -396,4 +398,10 @@ export class Controller {
       this.#loop();
     },
   };
+}
+
+/** What the `verdict` event reports changes of. Nearly every check starts as not judged and soon
+ * holds, and listeners do not expect an event for that. */
+function news({ formal, state }: CheckView): CheckView["state"] {
+  return formal !== "" && state === "pending" ? "holds" : state;
 }

@@ -6,10 +6,9 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import PICTURE_STYLE from "../generated/picture.css?inline";
-import { verdictText } from "./panels/checks.js";
+import { STATUS_ICONS, summaryOf } from "./panels/check-status.js";
 import { FAR } from "./stage/distance.js";
 import type { Host } from "./host.js";
-import * as icons from "../shared/icons.js";
 import { talkStyles } from "./styles/talk.js";
 import { TALK } from "./stage/surface.js";
 
@@ -66,11 +65,12 @@ export class Talk {
     const { view, guide } = this.#host;
     const checks = view?.checks ?? [];
     const bad = checks.some((check) => check.state === "violated");
+    const { text, status } = summaryOf(checks);
     return html`<div class="talk-state">
         <p class="talk-clock mono"><span class="clock-value"></span> s</p>
         <p class=${bad ? "talk-verdict violated-word" : "talk-verdict"}>
-          ${bad && !isWon ? icons.octagon : icons.tick}
-          ${isWon ? texts.wonBadge : verdictText(checks)}
+          ${STATUS_ICONS[isWon ? "holds" : bad ? "violated" : status]}
+          ${isWon ? texts.wonBadge : text}
         </p>
         ${guide?.place ? html`<p class="talk-place">${guide.place}</p>` : nothing}
       </div>

@@ -51,6 +51,7 @@ export const unknown = svg`<svg class="icon" width="18" height="18" viewBox="-10
   <circle r="8.5" fill="none" stroke="currentColor" stroke-width="1.6" stroke-dasharray="3.2 2.6" />
   <path d="M-2.5-2.1A2.5 2.5 0 1 1 0 .4V1.5M0 4.4V4.5" fill="none" stroke="currentColor" stroke-width="1.9" stroke-linecap="round" />
 </svg>`;
+export const notJudged = icon(16, stroke("M4.5 8H11.5"));
 export const pending = icon(
   16,
   svg`<circle cx="8" cy="8" r="3" fill="none" stroke="currentColor" stroke-width="1.8" />`,

@@ -272,7 +272,14 @@ export const checkedAfterEveryEvent = "Checks so far";
 export const findABreakingSeed = "Find a seed that violates a check";
 export const allHold = "checks pass";
 export const holdsSoFar = "holds so far";
-export const isUnknown = "undecided";
+export const someHold = (holding: number, all: number) =>
+  `${holding} ${holding === 1 ? "holds" : "hold"}, ${all - holding} not judged`;
+export const nothingJudged = "nothing judged yet";
+export const notJudged = "not judged";
+export const tooEarlyToTell = "too early to tell";
+export const withoutVerdict = (count: number) =>
+  `Why ${counted(count, "check has", "checks have")} no verdict`;
+export const isUnknown = "unknown";
 export const isViolated = "violated";
 export const notDueYet = "not due yet";
 export const showTheHistory = "Show the client history";
@@ -280,7 +287,7 @@ export const eventsAndVerdict = (events: number, verdict: string) =>
   `${counted(events, "event", "events")}, ${verdict}`;
 export const unmetCount = (count: number) => `${counted(count, "test", "tests")} failed`;
 export const violatedCount = (count: number) => `${amount(count)} violated`;
-export const unknownCount = (count: number) => `${amount(count)} undecided`;
+export const unknownCount = (count: number) => `${amount(count)} unknown`;
 export const expectationsMet = (met: number, all: number) =>
   `The scenario's own tests: ${met} of ${all} passed so far`;
 export const asThisTextExpects = (detail: string) => `${detail}, as the scenario expects`;

@@ -7,6 +7,7 @@ mod messages;
 mod raft;
 mod requests;
 mod runs;
+mod scaling;
 
 use crate::measure::Line;
 use std::path::PathBuf;
@@ -47,6 +48,7 @@ pub const ALL: &[Workload] = &[
     ("nodes", growth::nodes),
     ("fifo", growth::fifo),
     ("length", growth::length),
+    ("scaling", scaling::scaling),
     ("register-log", histories::register_log),
     ("kv-50-clients-ok", histories::kv_ok),
     ("kv-50-clients-bad", histories::kv_bad),

@@ -6,6 +6,7 @@
 use super::generate::random_scenario_of;
 use super::live::ask_for_progress;
 use super::sweep::{Extent, judge_run};
+use super::tally::Tally;
 use super::trials::{System, Trial, promised_under};
 use crate::declare::Declaration;
 use crate::draw::Purpose;
@@ -86,10 +87,44 @@ pub fn survey_with_unknown(
     settings: &str,
     seeds: core::ops::Range<u64>,
 ) -> Result<(Vec<Row>, u64), Vec<Diagnostic>> {
-    let mut unknown = 0;
-    let Some(declared) = DECLARATIONS.iter().find(|known| known.name == protocol) else {
-        return Ok((Vec::new(), 0));
-    };
+    Survey::of(protocol, settings, seeds).map(|survey| (survey.rows, survey.unknown))
+}
+
+/// Everything that a [`survey`] finds.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Survey {
+    /// One for each check, and one for progress.
+    pub rows: Vec<Row>,
+    /// How many runs reached a limit before they were decided.
+    pub unknown: u64,
+    /// The rows' names and the systems for which no run gave a verdict.
+    pub not_judged: Vec<(String, Words)>,
+}
+
+impl Survey {
+    /// See [`survey`].
+    ///
+    /// # Errors
+    /// What is wrong with the settings.
+    pub fn of(
+        protocol: &str,
+        settings: &str,
+        seeds: core::ops::Range<u64>,
+    ) -> Result<Survey, Vec<Diagnostic>> {
+        match DECLARATIONS.iter().find(|known| known.name == protocol) {
+            Some(declared) => play_survey(declared, settings, seeds),
+            None => Ok(Survey::default()),
+        }
+    }
+}
+
+fn play_survey(
+    declared: &'static Declaration,
+    settings: &str,
+    seeds: core::ops::Range<u64>,
+) -> Result<Survey, Vec<Diagnostic>> {
+    let (protocol, mut unknown, mut not_judged) = (declared.name, 0, Vec::new());
     let names = declared.checks.iter().map(|check| check.plain).chain([PROGRESS]);
     let mut rows: Vec<Row> =
         names.map(|name| Row { promise: name.to_string(), kept: Vec::new() }).collect();
@@ -101,10 +136,12 @@ pub fn survey_with_unknown(
                 first.get_or_insert(seed);
             }
         };
+        let mut tally = Tally::default();
         for seed in seeds.clone() {
             let text = system_text(protocol, settings, seed, system)?;
             let report = judge_run(&text, Extent::default()).unwrap_or_default();
             unknown += u64::from(report.unknown);
+            tally.merge(&report.tally);
             // A text that cannot be read shows nothing of any promise.
             let unread = report.digest.is_empty();
             for violation in report.violations.iter().chain(&report.beyond) {
@@ -121,12 +158,17 @@ pub fn survey_with_unknown(
             let unasked = row.promise == PROGRESS && declared.operations.is_empty();
             if !unasked && why_unjudged(&scenario, declared, place).is_none() {
                 row.kept.push(Kept { system, promised, broken, seed });
+                let is_unjudged = match &*row.promise {
+                    PROGRESS => broken == 0 && tally.times("faults", "heal core") == 0,
+                    name => tally.never_judged().any(|(check, _)| check == name),
+                };
+                not_judged.extend(is_unjudged.then(|| (row.promise.clone(), system)));
             }
         }
     }
     // Of what nobody judges nobody knows whether it was kept.
     rows.retain(|row| !row.kept.is_empty());
-    Ok((rows, unknown))
+    Ok(Survey { rows, unknown, not_judged })
 }
 
 /// Progress needs a time after which messages arrive (Fischer, Lynch and Paterson 1985): with it,

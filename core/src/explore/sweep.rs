@@ -5,10 +5,10 @@
 use super::tally::{Counter, Tally};
 use super::trials::is_promised;
 use super::twin::Twin;
-use crate::check::{Verdict, Violation};
+use crate::check::{Judgement, Verdict, Violation};
 use crate::declare::CheckKind;
 use crate::protocols::{DECLARATIONS, Registered, find, profile};
-use crate::run::{Judge, PLAY_US, world_of};
+use crate::run::{Judge, Outcome, PLAY_US, VerdictStatus, world_of};
 use crate::scenario::ast::{Expectation, Kind, Property, Scenario};
 use crate::scenario::{Diagnostic, parse};
 use crate::world::{Event, LineClass, What, World};
@@ -75,16 +75,31 @@ impl Report {
     }
 }
 
-/// Plays a text to its end or its first violation.
+/// Plays a text to its end or its first violation. It ignores `expect` lines, which are usually
+/// written for one seed; [`judge_expectations`] does not.
 ///
 /// # Errors
 /// What is wrong with the text.
 pub fn judge_run(text: &str, extent: Extent) -> Result<Report, Vec<Diagnostic>> {
+    judge(text, extent, false)
+}
+
+/// Like [`judge_run`], but the text's `expect` lines must be met too. A violation that the text
+/// expects is no failure.
+///
+/// # Errors
+/// What is wrong with the text.
+pub fn judge_expectations(text: &str, extent: Extent) -> Result<Report, Vec<Diagnostic>> {
+    judge(text, extent, true)
+}
+
+fn judge(text: &str, extent: Extent, expects: bool) -> Result<Report, Vec<Diagnostic>> {
     let scenario = parse(text, DECLARATIONS)?;
     let Some(protocol) = find(scenario.protocol()) else { return Err(Vec::new()) };
-    let mut report = play(&scenario, protocol, extent);
+    let play = |extent| play(&scenario, protocol, extent, expects);
+    let mut report = play(extent);
     if extent.twice {
-        let again = play(&scenario, protocol, Extent { twin: false, search: false, ..extent });
+        let again = play(Extent { twin: false, search: false, ..extent });
         if again.digest != report.digest {
             let both = format!(
                 "two runs of the same scenario differ: digest {}, then {}",
@@ -96,26 +111,28 @@ pub fn judge_run(text: &str, extent: Extent) -> Result<Report, Vec<Diagnostic>> 
     Ok(report)
 }
 
-fn play(scenario: &Scenario, protocol: &Registered, extent: Extent) -> Report {
+fn play(scenario: &Scenario, protocol: &Registered, extent: Extent, expects: bool) -> Report {
     let mut world = world_of(scenario, protocol);
-    let mut judge = Judge::new(&standing(scenario), protocol.declaration, &world);
+    let judged = if expects { scenario.clone() } else { without_expectations(scenario) };
+    let mut judge = Judge::new(&judged, protocol.declaration, &world);
     let mut counter = Counter::new(protocol.declaration);
     // The twin knows Raft's promises: it has nothing to say where they are not made.
     let hints = profile(protocol.declaration.name).and_then(|profile| profile.random_runs);
     let has_twin = extent.twin && hints.is_some_and(|hints| hints.reference_checker);
     let mut twin = has_twin.then(|| Twin::new(world.kernel.servers));
     let counts: Vec<bool> = (0..protocol.declaration.checks.len())
-        .map(|check| is_promised(scenario, protocol.declaration, check))
+        .map(|check| is_promised(scenario, protocol.declaration, check) && !judge.expects(check))
         .collect();
     // Where one copy is not promised nobody needs to know whether the clients saw one.
     let one_copy = protocol.declaration.checks.iter().zip(&counts);
     let one_copy =
         one_copy.filter(|(check, _)| check.kind() == CheckKind::Linearizability).any(|(_, &c)| c);
-    let counts = |violation: &&Violation| counts[usize::from(violation.check)];
+    let is_counted = |check: u8| counts[usize::from(check)];
+    let counts = |violation: &&Violation| is_counted(violation.check);
     let mut disagreements = Vec::new();
     let mut events: Vec<Event> = Vec::new();
     let end_us = scenario.end_us().unwrap_or(PLAY_US);
-    let mut broken = false;
+    let (mut broken, mut has_ended) = (false, false);
     let spent = loop {
         events.clear();
         events.append(&mut world.kernel.out);
@@ -135,10 +152,11 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent) -> Report {
         }
         let next_us = world.next_time().filter(|&next_us| next_us <= end_us);
         judge.before(next_us.unwrap_or(end_us + 1), &world);
-        match next_us {
-            Some(_) => world.step(),
-            None => break false,
-        };
+        has_ended = next_us.is_none();
+        if has_ended {
+            break false;
+        }
+        world.step();
     };
     if extent.search && one_copy && world.violations().is_empty() {
         // The protocol's own order explained every answer, or an online search did.
@@ -147,7 +165,18 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent) -> Report {
             disagreements.push("no order of operations explains the whole history".to_string());
         }
     }
-    let verdicts = judge.verdicts(world.kernel.now_us, &world);
+    if has_ended && expects {
+        judge.finish(end_us, &world);
+    }
+    let verdicts = judge.verdicts(if has_ended { end_us } else { world.kernel.now_us }, &world);
+    let is_open = |verdict: &crate::run::Verdict| {
+        verdict.outcome == Outcome::Unknown || verdict.status() == VerdictStatus::NotDue
+    };
+    let has_open_line = has_ended && expects && verdicts.iter().any(|v| v.line > 0 && is_open(v));
+    let is_unknown = |check: u8| {
+        is_counted(check) && matches!(world.last_judgement(check), Judgement::Unknown(_))
+    };
+    let has_unknown_check = (0..protocol.declaration.checks.len() as u8).any(is_unknown);
     let unmet = verdicts.into_iter().filter(|v| v.line > 0 && v.fails).map(|verdict| {
         // What is missing follows the words of a line that asks for progress.
         let why = verdict.detail.split_once(": ").map(|(_, why)| why);
@@ -159,25 +188,30 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent) -> Report {
         beyond: world.violations().iter().filter(|v| !counts(v)).cloned().collect(),
         broken: unmet.collect(),
         disagreements,
-        unknown: spent || one_copy && world.members.judged().unknown,
+        unknown: spent || has_unknown_check || has_open_line,
         tally: counter.finish(scenario, &world, extent.random),
     }
 }
 
-/// A sweep judges what must hold for every seed: not what a text expects of its own run, but
-/// that a core makes progress.
-fn standing(scenario: &Scenario) -> Scenario {
-    let mut standing = scenario.clone();
-    for statement in &mut standing.statements {
-        let lives = matches!(
-            &statement.kind,
-            Kind::Expect(Expectation::Within(Property::Progress, _, event)) if event.name == "core"
-        );
-        if matches!(statement.kind, Kind::Expect(_)) && !lives {
-            statement.kind = Kind::Blank;
-        }
+/// How many `expect` lines of a scenario [`judge_run`] ignores.
+pub fn ignored_expectations(scenario: &Scenario) -> usize {
+    scenario.lines().filter(|(_, kind)| is_ignored(kind)).count()
+}
+
+/// Of all expectations, only the progress of a healed core must hold for every seed.
+fn is_ignored(kind: &Kind) -> bool {
+    match kind {
+        Kind::Expect(Expectation::Within(Property::Progress, _, event)) => event.name != "core",
+        kind => matches!(kind, Kind::Expect(_)),
     }
-    standing
+}
+
+fn without_expectations(scenario: &Scenario) -> Scenario {
+    let mut scenario = scenario.clone();
+    for statement in scenario.statements.iter_mut().filter(|it| is_ignored(&it.kind)) {
+        statement.kind = Kind::Blank;
+    }
+    scenario
 }
 
 /// The twin looks at who was touched; what it finds the incremental checks must have found,
@@ -239,6 +273,36 @@ mod tests {
         assert_eq!(report.broken, ["always no leader"]);
         let text = text.replace("always no leader\n", "");
         assert!(judge_run(&text, Extent::default()).expect("parses").holds());
+    }
+
+    #[test]
+    fn expectations_are_judged_on_request() {
+        let judged = |lines: &str| {
+            let text = format!("protocol raft\nseed 3\nend 2s\n{lines}\n");
+            judge_expectations(&text, Extent::default()).expect("parses")
+        };
+        assert_eq!(judged("expect no leader").broken, ["expect no leader"]);
+        assert_eq!(judged("expect violated one leader per term").broken.len(), 1);
+        assert!(judged("expect leader").holds());
+        assert!(judged("at 1900ms crash leader\nexpect leader within 5s of crash").unknown);
+    }
+
+    #[test]
+    fn an_expected_violation_fails_only_where_expectations_are_ignored() {
+        let has_it = |entry: &&crate::catalogue::Entry| entry.text.contains("bug forget-vote");
+        let text = crate::catalogue::CATALOGUE.iter().find(has_it).expect("a scenario").text;
+        assert!(!judge_run(text, Extent::default()).expect("parses").holds());
+        assert!(judge_expectations(text, Extent::default()).expect("parses").holds());
+    }
+
+    #[test]
+    fn a_check_that_nothing_exercises_is_never_judged() {
+        let never = |text: &str| -> Vec<String> {
+            let tally = judge_run(text, Extent::default()).expect("parses").tally;
+            tally.never_judged().map(|(name, _)| name.to_string()).collect()
+        };
+        assert_eq!(never("protocol echo\nend 1s\n"), ["Replies match their requests"]);
+        assert_eq!(never("protocol echo\nclient c1 every 100ms echo\nend 1s\n"), [""; 0]);
     }
 
     #[test]

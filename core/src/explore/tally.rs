@@ -1,6 +1,7 @@
 //! What runs exercised, counted: a sweep that never crashed a node, or never saw a vote
-//! refused, has shown nothing about it, and must not pass. Reads events; decides nothing.
+//! refused, has shown nothing about it, and says so. Reads events; decides nothing.
 
+use super::check_counts::{self, CheckCounts};
 use crate::declare::CheckKind;
 use crate::declare::Declaration;
 use crate::scenario::ast::{Action, DiskFault, Fate, Kind, Law, Scenario};
@@ -9,7 +10,7 @@ use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// From so many random runs on, a count of 0 fails the sweep.
+/// From so many random runs on, a count of 0 is reported as missing.
 const JUDGED_FROM: u64 = 100;
 
 /// Events, by protocol, that only a fault outside the protocol's fault model can cause. Random runs
@@ -42,6 +43,9 @@ pub struct Tally {
     sizes: Vec<(u64, u64)>,
     /// By heading, then by name.
     rows: BTreeMap<String, BTreeMap<String, Count>>,
+    /// By the check's plain name. Resume files of release 0.1.0 lack them.
+    #[cfg_attr(feature = "serde", serde(default))]
+    checks: BTreeMap<String, CheckCounts>,
 }
 
 /// Headings of the table, in its order.
@@ -55,6 +59,9 @@ impl Tally {
         self.steps += other.steps;
         self.events += other.events;
         self.sizes.extend(&other.sizes);
+        for (name, counts) in &other.checks {
+            self.checks.entry(name.clone()).or_default().merge(counts);
+        }
         for (heading, rows) in &other.rows {
             for (name, count) in rows {
                 self.count(heading, name, *count);
@@ -83,6 +90,16 @@ impl Tally {
     pub fn times(&self, heading: &'static str, name: &str) -> u64 {
         let row = self.rows.get(heading).and_then(|rows| rows.get(name));
         row.map_or(0, |count| count.times)
+    }
+
+    /// Each check's plain name, with its verdicts.
+    pub fn checks(&self) -> impl Iterator<Item = (&str, &CheckCounts)> {
+        self.checks.iter().map(|(name, counts)| (name.as_str(), counts))
+    }
+
+    /// The checks that neither held nor were violated in any run.
+    pub fn never_judged(&self) -> impl Iterator<Item = (&str, &CheckCounts)> {
+        self.checks().filter(|(_, it)| it.runs() == self.runs && it.holds + it.violated == 0)
     }
 
     /// The median run: its steps, and its answered operations.
@@ -169,6 +186,8 @@ impl Counter {
             events: u64::from(world.kernel.events),
             ..Tally::default()
         };
+        let checks = check_counts::of_run(scenario, world);
+        tally.checks = checks.map(|(name, counts)| (name.to_string(), counts)).collect();
         let answered = operations(&mut tally, world, random);
         tally.sizes.push((tally.steps, answered));
         let declared = world.members.declaration();

@@ -5,7 +5,7 @@ use super::still::{listed, name};
 use crate::declare::Family;
 use crate::diagram::{Diagram, Look};
 use crate::picture::{Shape, Stage};
-use crate::run::{Outcome, Run, seconds};
+use crate::run::{Run, VerdictStatus, seconds};
 use crate::view::{NodeView, StageView, Status};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -153,7 +153,7 @@ fn verdicts(run: &Run) -> String {
     }
     let unmet = expected.iter().filter(|it| it.fails);
     told.extend(unmet.map(|it| format!("The line \"{}\" was {}.", it.plain, it.detail)));
-    let holds = checks.iter().filter(|it| it.outcome == Outcome::Holds).count();
+    let holds = checks.iter().filter(|it| it.status() == VerdictStatus::Holds).count();
     let checks = if holds == 1 { "check holds" } else { "checks hold" };
     if holds > 0 {
         told.push(format!("{holds} {checks} so far."));

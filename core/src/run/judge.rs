@@ -41,6 +41,8 @@ struct Item {
     missing: String,
     /// For a line about a check that had no verdict when the line was due: why not, and when.
     no_verdict: NoVerdict,
+    /// For `within`: whether its event has happened.
+    is_triggered: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -86,7 +88,7 @@ impl What {
 
 /// What has been decided of each expectation and when, and the deadlines that are open.
 #[derive(Clone, Debug, Default)]
-pub struct Progress(Vec<(Decided, Vec<u64>, NoVerdict)>);
+pub struct Progress(Vec<(Decided, Vec<u64>, NoVerdict, bool)>);
 
 type NoVerdict = Option<(Judgement, u64)>;
 
@@ -95,7 +97,7 @@ type Decided = Option<(bool, u64)>;
 impl Progress {
     /// About how many bytes it owns on the heap.
     pub fn weight(&self) -> usize {
-        let windows = self.0.iter().map(|(_, windows, _)| size_of_val(&**windows));
+        let windows = self.0.iter().map(|(_, windows, ..)| size_of_val(&**windows));
         size_of_val(&*self.0) + windows.sum::<usize>()
     }
 }
@@ -156,7 +158,17 @@ impl Judge {
             }
             let line = place as u32 + 1;
             let (decided, windows, no_verdict) = (None, Vec::new(), None);
-            items.push(Item { line, what, words, decided, windows, missing, no_verdict });
+            let is_triggered = false;
+            items.push(Item {
+                line,
+                what,
+                words,
+                decided,
+                windows,
+                missing,
+                no_verdict,
+                is_triggered,
+            });
         }
         Judge { declaration, items, unjudged }
     }
@@ -173,14 +185,16 @@ impl Judge {
 
     /// How far it is, to go on from there later.
     pub fn progress(&self) -> Progress {
-        let of = |item: &Item| (item.decided, item.windows.clone(), item.no_verdict.clone());
+        let of = |item: &Item| {
+            (item.decided, item.windows.clone(), item.no_verdict.clone(), item.is_triggered)
+        };
         Progress(self.items.iter().map(of).collect())
     }
 
     /// Goes on from there.
     pub fn resume(&mut self, progress: &Progress) {
         for (item, state) in self.items.iter_mut().zip(&progress.0) {
-            (item.decided, item.windows, item.no_verdict) = state.clone();
+            (item.decided, item.windows, item.no_verdict, item.is_triggered) = state.clone();
         }
     }
 
@@ -272,6 +286,7 @@ impl Judge {
                             && of.is_none_or(|of| of == event.node)
                     };
                     let seen = events.iter().filter(happens).count();
+                    item.is_triggered |= seen > 0;
                     item.windows.extend(core::iter::repeat_n(now_us + span_us, seen));
                     let waits = |deadline_us: &u64| {
                         !holds(property, deadline_us - span_us, now_us, world)
@@ -327,7 +342,17 @@ impl Judge {
                     continue;
                 }
                 What::At(..) => false, // the run is over before its time
-                What::Within(..) if !item.windows.is_empty() => continue,
+                What::Within(..) if !item.is_triggered => {
+                    let why = Judgement::not_judged("its event never happened");
+                    item.no_verdict = Some((why, now_us));
+                    continue;
+                }
+                What::Within(property, ..) if !item.windows.is_empty() => {
+                    let why = no_verdict(property, now_us, world);
+                    let why = why.filter(|why| matches!(why, Judgement::NotJudged(_)));
+                    item.no_verdict = why.map(|why| (why, now_us));
+                    continue;
+                }
                 What::Always(property @ Property::Field { node, field, .. }, _)
                     if item.windows.is_empty() =>
                 {
@@ -420,7 +445,8 @@ impl Judge {
         matches!(&item.what, What::Finally(property @ Property::Check(_)) if !is_comparison(property))
     }
 
-    fn expects(&self, check: usize) -> bool {
+    /// Whether the scenario expects this check to be violated.
+    pub(crate) fn expects(&self, check: usize) -> bool {
         self.items.iter().any(|item| matches!(item.what, What::Violated(c, _) if c == check))
     }
 

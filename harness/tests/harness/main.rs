@@ -4,6 +4,7 @@ mod auction;
 mod mistakes;
 mod store;
 mod tickets;
+mod verdicts;
 
 use happens_before_test::Harness;
 use happens_before_test::happens_before::protocols::raft::Raft;

@@ -244,6 +244,10 @@ impl Protocol for Ids {
         Op::of(call).map(|Op::Next| Next)
     }
 
+    fn judgement(view: &WorldView<Ids>, _check: u8) -> Judgement {
+        Judgement::of(view.checker().0.len() as u64, "ID", "IDs")
+    }
+
     fn diagram(view: &WorldView<Ids>, _: &Past) -> Diagram {
         let row = |id| {
             let row = Row::new(view.name(id));

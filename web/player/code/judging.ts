@@ -17,7 +17,9 @@ export function runToVerdict(session: Session, report?: (hasRunOut: boolean) => 
     const reached: Reached = engine.advance(engine.end() ?? engine.time() + STRIDE_US);
     if (engine.yielded()) return false;
     report?.(reached === Reached.Budget);
-    const isOpen = engine.checks().some(({ state }) => state === "unknown" || state === "pending");
+    const isOpen = engine
+      .checks()
+      .some(({ status }) => status === "unknown" || status === "not due");
     return reached !== Reached.Until || !isOpen || engine.time() >= HORIZON_US;
   });
 }

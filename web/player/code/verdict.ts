@@ -17,7 +17,7 @@ export function verdictTemplate(
   const { session, view } = host;
   if (session === undefined || view === undefined) return html``;
   const { violation, checks, ended } = view;
-  const open = checks.find(({ state }) => state !== "holds");
+  const open = checks.find(({ status }) => status !== "holds" && status !== "not judged");
   let verdict: TemplateResult = html`<p class="valid">
     ${icons.tick}<strong>${texts.everyCheckHolds}</strong>
   </p>`;

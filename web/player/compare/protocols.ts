@@ -17,6 +17,7 @@ import type { Host, Other } from "../host.js";
 import type { CheckView, Counts, Measurements, Switched } from "../../engine/interface.js";
 import PROTOCOLS from "../../generated/protocols.json";
 import { overallReadings } from "../load/measurements.js";
+import { isBroken, isTest, summaryOf } from "../panels/check-status.js";
 import { otherRule } from "./bugs.js";
 import { comparable } from "./comparable.js";
 import { partitionTable } from "./partition-table.js";
@@ -246,9 +247,9 @@ function perAnswer(count: number, { answered }: Counts): string {
 }
 
 function verdict(checks: readonly CheckView[]): string {
-  // What the text expects it expects of its own protocol: only checks are compared.
-  const violated = checks.filter(
-    ({ state, formal }) => state === "violated" && formal !== "",
-  ).length;
-  return violated === 0 ? texts.allHoldTick : texts.violatedCross(violated);
+  // The scenario's expectations were written for its own protocol, so only checks are compared.
+  const own = checks.filter((check) => !isTest(check));
+  const { text, status } = summaryOf(own);
+  if (status === "violated") return texts.violatedCross(own.filter(isBroken).length);
+  return text === texts.allHold ? texts.allHoldTick : text;
 }

@@ -11,7 +11,8 @@ import type { View } from "../../engine/view.js";
 import { clockText } from "../../shared/format.js";
 import * as icons from "../../shared/icons.js";
 import type { Host, Other } from "../host.js";
-import { checkMark, isTest, verdictText, violatedFirst } from "../panels/checks.js";
+import { isTest, summaryOf } from "../panels/check-status.js";
+import { checkMark, violatedFirst } from "../panels/checks.js";
 import { divergenceOf } from "./divergence.js";
 
 /** The player of the other run, as far as it is needed here. */
@@ -126,7 +127,7 @@ export class SideBySide {
     const isBad = checks.some((check) => check.state === "violated" && !isTest(check));
     const words = html`<strong>${title}</strong>
       <span class=${isBad ? "summary violated" : "summary"}
-        >${checks.length === 0 ? nothing : verdictText(checks.filter((check) => !isTest(check)))}</span
+        >${checks.length === 0 ? nothing : summaryOf(checks.filter((check) => !isTest(check))).text}</span
       >`;
     if (this.#host.root.host.clientWidth >= BOTH_RUNS_PX)
       return html`<h2 class="fork-title">${words}</h2>`;

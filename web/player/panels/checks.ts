@@ -5,15 +5,16 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { CheckView } from "../../engine/interface.js";
 import type { Host } from "../host.js";
-import * as icons from "../../shared/icons.js";
+import { isBroken, isTest, STATUS_ICONS, statusOf, statusText, summaryOf } from "./check-status.js";
 
 /** The lower part of the panel; below the checks what is folded up: costs, what happened. */
 export function checksTemplate(host: Host, folded: unknown): TemplateResult {
   const view = host.view;
   const checks = violatedFirst(view?.checks ?? []);
+  const own = checks.filter((check) => !isTest(check));
   const violated = checks.filter(isBroken).length;
   const summary =
-    view === undefined ? "" : texts.eventsAndVerdict(view.events, verdictText(checks));
+    view === undefined ? "" : texts.eventsAndVerdict(view.events, summaryOf(checks).text);
   return html`<section class="checks" aria-label=${texts.checks}>
     <div class="panel-head">
       <h2>${texts.checkedAfterEveryEvent}</h2>
@@ -28,14 +29,28 @@ export function checksTemplate(host: Host, folded: unknown): TemplateResult {
           </button>`
     }
     <ul>
-      ${checks.filter((check) => !isTest(check)).map((check) => checkTemplate(host, check))}
+      ${own.map((check) => checkTemplate(host, check))}
     </ul>
-    ${testsTemplate(host, checks)} ${folded}
+    ${reasonsTemplate([...own, ...(view?.switchedOff ?? [])])} ${testsTemplate(host, checks)}
+    ${folded}
   </section>`;
 }
 
-/** An `expect`, `always` or `never` line is a test of the scenario, not a check of the protocol. */
-export const isTest = (check: CheckView): boolean => check.formal === "";
+/** Why checks have no verdict, which has no room beside their names. */
+function reasonsTemplate(checks: readonly CheckView[]): TemplateResult | typeof nothing {
+  const open = checks.filter((check) => !["holds", "violated"].includes(statusOf(check)));
+  if (open.length === 0) return nothing;
+  return html`<details class="reasons">
+    <summary>${texts.withoutVerdict(open.length)}</summary>
+    <dl>
+      ${open.map(
+        ({ plain, detail }) =>
+          html`<dt>${plain}</dt>
+            <dd>${detail}</dd>`,
+      )}
+    </dl>
+  </details>`;
+}
 
 /** The scenario's tests are folded away below the checks, until one fails. */
 function testsTemplate(host: Host, checks: readonly CheckView[]): TemplateResult | typeof nothing {
@@ -55,39 +70,12 @@ export function violatedFirst(checks: readonly CheckView[]): readonly CheckView[
   return checks.toSorted((a, b) => Number(b.state === "violated") - Number(a.state === "violated"));
 }
 
-/** Violated by an event. An expectation, which has no formal name, is only not met. */
-const isBroken = (check: CheckView): boolean => check.state === "violated" && check.formal !== "";
-
-/** "all hold", "1 violated", "1 not met", "1 unknown". */
-export function verdictText(checks: readonly CheckView[]): string {
-  const count = (state: CheckView["state"]): number =>
-    checks.filter((check) => check.state === state).length;
-  const broken = checks.filter(isBroken).length;
-  if (broken > 0) return texts.violatedCount(broken);
-  if (count("violated") > 0) return texts.unmetCount(count("violated"));
-  if (count("unknown") > 0) return texts.unknownCount(count("unknown"));
-  return texts.allHold;
-}
-
-const MARKS = {
-  holds: icons.tick,
-  violated: icons.octagon,
-  unknown: icons.unknown,
-  pending: icons.pending,
-} as const;
-
-function stateText(state: CheckView["state"]): string {
-  if (state === "holds") return texts.holdsSoFar;
-  if (state === "pending") return texts.notDueYet;
-  return state === "violated" ? texts.isViolated : texts.isUnknown;
-}
-
 /** A check's symbol and name, with its state in words for screen readers. */
 export function checkMark(check: CheckView): TemplateResult {
-  const state = stateText(check.state);
+  const state = statusText(check);
   // What stands beside it may say just that.
   const unseen = noteOf(check) === state ? nothing : html`<span class="unseen">, ${state}</span>`;
-  return html`${MARKS[check.state]} <span class="check">${check.plain}${unseen}</span>`;
+  return html`${STATUS_ICONS[statusOf(check)]} <span class="check">${check.plain}${unseen}</span>`;
 }
 
 function checkTemplate(host: Host, check: CheckView): TemplateResult {
@@ -129,7 +117,8 @@ export function showsHistory(host: Host, check: { formal: string; state?: string
 }
 
 function noteOf(check: CheckView): string {
-  if (check.state === "pending") return check.detail || texts.notDueYet;
-  if (check.state === "unknown") return check.detail;
+  const status = statusOf(check);
+  if (status !== "holds" && status !== "violated")
+    return (isTest(check) && check.detail) || statusText(check);
   return [check.formal, check.detail].filter((part) => part !== "").join(", ");
 }

@@ -174,7 +174,7 @@ export const panelStyles = css`
     scrollbar-width: thin;
   }
   /* Room to read in. */
-  .checks:has(:is(.transcript, .counters, .tests)[open]) {
+  .checks:has(:is(.transcript, .counters, .tests, .reasons)[open]) {
     max-height: 60svh;
   }
   .checks .panel-head {
@@ -313,15 +313,23 @@ export const panelStyles = css`
   }
   .transcript,
   .counters,
+  .reasons,
   .tests {
     padding: 6px 20px 0;
     color: var(--hb-ink-2);
     font-size: 13px;
   }
+  .reasons dt {
+    margin-top: 4px;
+    color: var(--hb-ink);
+  }
+  .reasons dd {
+    margin: 0;
+  }
   .tests ul {
     margin-inline: -20px;
   }
-  :is(.transcript, .counters, .tests) summary {
+  :is(.transcript, .counters, .tests, .reasons) summary {
     min-height: 24px;
     cursor: pointer;
   }

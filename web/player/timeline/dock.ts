@@ -5,7 +5,7 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { clockText, PACES, spanText } from "../../shared/format.js";
-import { isTest, verdictText } from "../panels/checks.js";
+import { STATUS_ICONS, summaryOf } from "../panels/check-status.js";
 import { withoutSpoilers } from "../panels/script-lines.js";
 import type { Host } from "../host.js";
 import { runTools } from "../playground/buttons.js";
@@ -127,9 +127,9 @@ function isHeld({ currentTarget, pointerId }: PointerEvent): boolean {
 function verdictPeek(host: Host): TemplateResult | typeof nothing {
   const checks = host.view?.checks;
   if (checks === undefined) return nothing;
-  const bad = checks.some((check) => check.state === "violated" && !isTest(check));
-  return html`${bad ? icons.octagon : icons.tick}<span class=${bad ? "violated-word" : ""}
-      >${verdictText(checks)}</span
+  const { text, status } = summaryOf(checks);
+  return html`${STATUS_ICONS[status]}<span class=${status === "violated" ? "violated-word" : ""}
+      >${text}</span
     >`;
 }
 

@@ -13,7 +13,7 @@ use happens_before::protocols::{DECLARATIONS, FOLDERS, Folder, profile};
 use happens_before::rng::Rng;
 use happens_before::run::{PLAY_US, Run, why_unjudged};
 use happens_before::scenario::{parse, remove_bug};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::string::{String, ToString};
 use std::vec::Vec;
 use std::{format, println};
@@ -43,6 +43,10 @@ fn folder(name: &str) -> &'static Folder {
 
 fn scenarios(folder: &Folder) -> impl Iterator<Item = (&'static Entry, &'static File)> {
     CATALOGUE.iter().zip(FILES).filter(|(_, file)| file.folder == folder.name)
+}
+
+fn tests_of(folder: &Folder) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(folder.name).join("tests")
 }
 
 fn unique<'a>(what: &str, names: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
@@ -210,7 +214,7 @@ fn exposes(text: &str, bug: &str) -> bool {
 
 /// Each bug needs a scenario that exposes it: one of the catalogue, or `tests/bugs/BUG.hb`.
 fn every_bug_is_caught(folder: &Folder) {
-    let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(folder.name).join("tests");
+    let tests = tests_of(folder);
     let is_caught = |bug: &&str| match std::fs::read_to_string(tests.join(format!("bugs/{bug}.hb")))
     {
         Ok(text) => {
@@ -227,7 +231,7 @@ fn every_bug_is_caught(folder: &Folder) {
 
 /// The scenarios of the catalogue, and those in the folder's `tests/bugs` and `tests/checks`.
 fn scenarios_with_tests(folder: &Folder) -> Vec<String> {
-    let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(folder.name).join("tests");
+    let tests = tests_of(folder);
     let files = ["bugs", "checks"].into_iter().flat_map(|it| tests.join(it).read_dir()).flatten();
     let read = files.map(|file| std::fs::read_to_string(file.expect("a file").path()));
     let catalogue = scenarios(folder).map(|(entry, _)| entry.text.to_string());
@@ -256,7 +260,8 @@ fn every_check_is_violated_in_some_run(folder: &Folder) {
 /// Each check holds in some run, and never holds without naming what it examined.
 fn every_check_says_what_it_examined(folder: &Folder) {
     let mut missing: Vec<&str> = checks(folder).map(|(_, check)| check.formal).collect();
-    for text in scenarios_with_tests(folder) {
+    let random = (0..3).map(|seed| random_text_of(folder.declaration.name, seed, &[]));
+    for text in scenarios_with_tests(folder).into_iter().chain(random) {
         let run = play(&text);
         let violated = violated(&run);
         for (place, check) in checks(folder).filter(|(_, it)| !violated.contains(&it.formal)) {

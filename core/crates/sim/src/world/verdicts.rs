@@ -48,6 +48,13 @@ impl World {
         }
     }
 
+    /// The check's final judgement, or that at the last step if the run has stopped before its end.
+    pub fn last_judgement(&self, check: u8) -> Judgement {
+        let has_ended = !self.ending.judgements.is_empty();
+        let end_us = if has_ended { self.ending.end_us } else { 0 };
+        self.judgement(check, end_us.max(self.kernel.now_us))
+    }
+
     /// The judgement of a check that does not need the protocol's.
     fn simulator_judgement(&self, check: u8) -> Option<Judgement> {
         if !self.members.applies(check) {

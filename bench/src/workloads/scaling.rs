@@ -1,0 +1,56 @@
+//! For each protocol, what a run ten times as long costs in time and in memory.
+
+use super::How;
+use crate::measure::{Line, US, cpu_millis};
+use crate::memory::megabytes;
+use happens_before::protocols::{FOLDERS, Folder};
+use happens_before::run::Run;
+use happens_before::scenario::{Draft, Span};
+use std::path::Path;
+
+const FACTOR: u64 = 10;
+
+/// The protocol's `tests/steady.hb`, and the same with a later end.
+fn scenarios(folder: &Folder, how: &How) -> [String; 2] {
+    let protocols = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/crates/protocols/src");
+    let path = protocols.join(folder.name).join("tests/steady.hb");
+    let text = std::fs::read_to_string(&path)
+        .unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+    let end_us = start(&text).end_us().expect("an `end` line") / how.size(FACTOR, 1);
+    [end_us, FACTOR * end_us].map(|end_us| {
+        let mut draft = Draft::new(&text);
+        draft.put(format_args!("end {}", Span(end_us)));
+        draft.to_string()
+    })
+}
+
+fn start(text: &str) -> Run {
+    Run::new(text).unwrap_or_else(|errors| panic!("{errors:?} in\n{text}"))
+}
+
+/// Plays and judges a scenario as the command does, and gives the number of events.
+fn play(text: &str) -> usize {
+    let mut run = start(text);
+    let verdicts = run.finish();
+    assert!(run.ended(), "a limit stopped\n{text}");
+    let violated = verdicts.iter().find(|verdict| verdict.fails && !verdict.formal.is_empty());
+    assert_eq!(violated, None, "in\n{text}");
+    run.events().len()
+}
+
+fn lines(folder: &Folder, how: &How) -> [Line; 2] {
+    let [short, long] = scenarios(folder, how);
+    let millis = |text: &str| cpu_millis(|| play(text)).0;
+    let times = (0..how.size(1, 3)).map(|_| millis(&long) / millis(&short)).collect();
+    let [(short_mb, short_events), (long_mb, long_events)] =
+        [&short, &long].map(|text| megabytes(|| play(text)));
+    let line = |unit, ratios| Line {
+        did: format!("{short_events} and {long_events} events"),
+        ..Line::of("scaling", folder.declaration.name, US, unit, ratios)
+    };
+    [line("times the time", times), line("times the memory", vec![long_mb / short_mb])]
+}
+
+pub fn scaling(how: &How) -> Vec<Line> {
+    FOLDERS.iter().flat_map(|folder| lines(folder, how)).collect()
+}

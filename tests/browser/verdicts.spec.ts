@@ -1,0 +1,44 @@
+// The list of checks tells apart what holds from what is not judged.
+import { expect, test, type Page } from "@playwright/test";
+import { openPage, showTab, type Player } from "./player.js";
+
+async function showChecks(page: Page, scenario: string) {
+  await openPage(page);
+  const player = page.locator("happens-before");
+  await player.evaluate((element: Player, text) => {
+    element.scenario = text;
+  }, scenario);
+  await expect(page.getByText("The checks of this run").first()).toBeVisible();
+  await showTab(page, "checks");
+  const seek = (timeUs: number) =>
+    player.evaluate((element: Player, time) => {
+      element.pause();
+      element.time = time;
+    }, timeUs);
+  return { checks: page.getByRole("region", { name: "Checks" }), seek };
+}
+
+const TITLE = 'scenario "The checks of this run"';
+
+test("a check is not judged until the run has exercised it", async ({ page }) => {
+  const text = `${TITLE}\nprotocol echo\nclient c1\nat 500ms c1 echo 1\nend 1s\n`;
+  const { checks, seek } = await showChecks(page, text);
+  const row = checks.getByRole("listitem").filter({ hasText: "Replies match their requests" });
+  await seek(100_000);
+  await expect(row).toContainText("not judged");
+  await expect(checks).toContainText("nothing judged yet");
+  await checks.getByText("Why 1 check has no verdict").click();
+  await expect(checks.getByText("no operation has been answered")).toBeVisible();
+
+  await seek(900_000);
+  await expect(row).toContainText("holds so far");
+  await expect(checks).toContainText("checks pass");
+  await expect(checks.getByText("no verdict")).toHaveCount(0);
+});
+
+test("a check that the settings switch off names the setting", async ({ page }) => {
+  const text = `${TITLE}\nprotocol broadcast\nset order causal\nend 1s\n`;
+  const { checks } = await showChecks(page, text);
+  await checks.getByText("no verdict").click();
+  await expect(checks.getByText("only checked with set order total")).toBeVisible();
+});

@@ -1,0 +1,50 @@
+// The status of a check in words and as a symbol, and the summary of several.
+
+import * as texts from "#texts";
+import type { TemplateResult } from "lit";
+import type { CheckStatus, CheckView } from "../../engine/interface.js";
+import * as icons from "../../shared/icons.js";
+
+export const statusOf = ({ status, state }: CheckView): CheckStatus =>
+  status ?? (state === "pending" ? "not due" : state);
+
+/** An `expect`, `always` or `never` line is a test of the scenario, not a check of the protocol. */
+export const isTest = (check: CheckView): boolean => check.formal === "";
+
+/** Violated by an event. An expectation, which has no formal name, is only not met. */
+export const isBroken = (check: CheckView): boolean => check.state === "violated" && !isTest(check);
+
+export const STATUS_ICONS: Record<CheckStatus, TemplateResult> = {
+  holds: icons.tick,
+  violated: icons.octagon,
+  unknown: icons.unknown,
+  "not judged": icons.notJudged,
+  "not due": icons.pending,
+};
+
+export function statusText(check: CheckView): string {
+  const unknown = check.state === "pending" ? texts.tooEarlyToTell : texts.isUnknown;
+  return {
+    holds: texts.holdsSoFar,
+    violated: texts.isViolated,
+    unknown,
+    "not judged": texts.notJudged,
+    "not due": texts.notDueYet,
+  }[statusOf(check)];
+}
+
+/** The verdict on a run in a few words, and the status whose symbol goes with them. */
+export function summaryOf(all: readonly CheckView[]): { text: string; status: CheckStatus } {
+  const checks = all.filter((check) => !isTest(check));
+  const count = (among: readonly CheckView[], status: CheckStatus): number =>
+    among.filter((check) => statusOf(check) === status).length;
+  const [broken, unmet] = [count(checks, "violated"), count(all, "violated")];
+  if (broken > 0) return { text: texts.violatedCount(broken), status: "violated" };
+  if (unmet > 0) return { text: texts.unmetCount(unmet), status: "unknown" };
+  const unknown = count(all, "unknown");
+  if (unknown > 0) return { text: texts.unknownCount(unknown), status: "unknown" };
+  const holding = count(checks, "holds");
+  if (holding === 0) return { text: texts.nothingJudged, status: "not judged" };
+  const text = holding < checks.length ? texts.someHold(holding, checks.length) : texts.allHold;
+  return { text, status: "holds" };
+}
