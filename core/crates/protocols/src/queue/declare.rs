@@ -140,7 +140,7 @@ operations! {
             "Publishes a message with this routing key. Consumers always fail on the key poison."),
         Bind = operation(
             "bind", &[Argument::Key, Argument::Key],
-            "Binds a queue to a pattern: bind q1 star-orange-hash stands for *.orange.#."),
+            "Binds a queue to a pattern, as in bind q1 \"*.orange.#\"."),
         Rate = operation(
             "rate", &[Argument::Value], "Changes how many messages this client publishes per second."),
     }

@@ -1,6 +1,7 @@
 //! What clients ask for, what nodes send, and what they store.
 
 use super::declare::{Op, RATE_MAX};
+use super::routing::{normalised, pattern_text};
 use crate::kit::*;
 use core::fmt::{self, Display};
 
@@ -21,10 +22,9 @@ pub enum Request {
 impl Request {
     pub(super) fn parse(call: &OperationCall) -> Option<Request> {
         let word = |place: usize| call.arguments.get(place).filter(|it| it.len() <= KEY_BYTES_MAX);
-        let text = |place| word(place).map(|it| Text::from(it.as_str()));
         Some(match Op::of(call)? {
-            Op::Publish => Request::Publish(text(0)?),
-            Op::Bind => Request::Bind(text(0)?, text(1)?),
+            Op::Publish => Request::Publish(normalised(word(0)?)),
+            Op::Bind => Request::Bind(word(0)?.as_str().into(), normalised(word(1)?)),
             Op::Rate => Request::Rate(word(0)?.parse().ok().filter(|rate| *rate <= RATE_MAX)?),
         })
     }
@@ -33,8 +33,8 @@ impl Request {
 impl Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Request::Publish(key) => write!(f, "publish {key}"),
-            Request::Bind(queue, pattern) => write!(f, "bind {queue} {pattern}"),
+            Request::Publish(key) => write!(f, "publish {}", pattern_text(key)),
+            Request::Bind(queue, pattern) => write!(f, "bind {queue} {}", pattern_text(pattern)),
             Request::Rate(rate) => write!(f, "rate {rate}"),
         }
     }

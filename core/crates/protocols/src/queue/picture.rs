@@ -165,7 +165,7 @@ fn messages(view: &View) -> Table {
         let fate = ledger.fate(*number);
         let copies = fate.copies[..config.queues.into()].iter();
         Row::new(format!("m{number}"))
-            .cell(Chip::plain(key.split('-').collect::<Vec<_>>().join(".")))
+            .cell(Chip::plain(pattern_text(key)))
             .cells(copies.map(|copy| copy_chip(*copy, *number)))
             .note(if shows_confirm && fate.is_confirmed { "confirmed" } else { "" })
     };

@@ -1,6 +1,6 @@
 //! Routing keys and the bindings that match them.
 //!
-//! A scenario's words cannot contain `.`, `*` or `#`, so it spells them `-`, `star` and `hash`.
+//! A key or pattern is written as in AMQP, `*.orange.#`, or as one plain word, `star-orange-hash`.
 
 use super::declare::Config;
 use crate::kit::*;
@@ -27,19 +27,35 @@ pub(super) fn each_queue(queues: u8) -> impl Iterator<Item = u8> {
     (0..8).filter(move |queue| queues >> queue & 1 == 1)
 }
 
+/// The words of a key or pattern in either notation, with `*` and `#` for the wildcards.
+fn words(text: &str) -> impl Iterator<Item = &str> + Clone {
+    let is_amqp = text.contains(['.', '*', '#']);
+    text.split(if is_amqp { '.' } else { '-' }).map(move |word| match word {
+        ONE_WORD if !is_amqp => "*",
+        ANY_WORDS if !is_amqp => "#",
+        word => word,
+    })
+}
+
+/// The plain spelling if it means the same, so that both notations give the same run.
+pub(super) fn normalised(text: &str) -> Text {
+    let plain = text.replace('.', "-").replace('*', ONE_WORD).replace('#', ANY_WORDS);
+    if words(&plain).eq(words(text)) { plain.as_str().into() } else { text.into() }
+}
+
 pub(super) fn matches(pattern: &str, key: &str) -> bool {
-    let (mut pattern, mut key) = (pattern.split('-'), key.split('-'));
+    let (mut pattern, mut key) = (words(pattern), words(key));
     // After a mismatch, the latest `#` takes one more word and matching resumes behind it.
     let mut resume = None;
     loop {
         let wanted = pattern.next();
-        if wanted == Some(ANY_WORDS) {
+        if wanted == Some("#") {
             resume = Some((pattern.clone(), key.clone()));
             continue;
         }
         match (wanted, key.next()) {
             (None, None) => return true,
-            (Some(wanted), Some(word)) if wanted == ONE_WORD || wanted == word => {}
+            (Some(wanted), Some(word)) if wanted == "*" || wanted == word => {}
             _ => {
                 let Some((rest_of_pattern, rest_of_key)) = &mut resume else { return false };
                 if rest_of_key.next().is_none() {
@@ -51,12 +67,7 @@ pub(super) fn matches(pattern: &str, key: &str) -> bool {
     }
 }
 
-/// A pattern in the usual notation, such as `*.orange.#`.
+/// A key or pattern in the usual notation, such as `*.orange.#`.
 pub(super) fn pattern_text(pattern: &str) -> String {
-    let symbol = |word| match word {
-        ONE_WORD => "*",
-        ANY_WORDS => "#",
-        word => word,
-    };
-    pattern.split('-').map(symbol).collect::<Vec<_>>().join(".")
+    words(pattern).collect::<Vec<_>>().join(".")
 }

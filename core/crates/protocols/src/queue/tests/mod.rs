@@ -2,7 +2,7 @@
 
 use super::declare::{Event, Rule};
 use super::message::{Envelope, Record};
-use super::routing::matches;
+use super::routing::{matches, normalised};
 use super::{MessageQueue, Node, check::Ledger};
 use crate::check::tallies::{Add, Outcome, total_queue};
 use crate::kit::*;
@@ -39,6 +39,14 @@ fn topics_are_routed_as_in_the_rabbitmq_tutorial() {
         reached.sort_unstable();
         assert_eq!(reached, queues, "{key}");
     }
+}
+
+#[test]
+fn both_notations_mean_the_same() {
+    assert_eq!(&*normalised("*.orange.#"), "star-orange-hash");
+    let routes = |pattern, key| matches(&normalised(pattern), &normalised(key));
+    assert!(routes("*.orders", "us-east.orders") && routes("us-east.#", "us-east.a.b"));
+    assert!(routes("lone.star", "lone.star") && !routes("lone.star", "lone.wolf"));
 }
 
 #[test]
