@@ -203,6 +203,12 @@ impl Engine {
         self.run.has_yielded()
     }
 
+    /// The limit that keeps the run from going on, such as "the limit of 2000000 events".
+    #[must_use]
+    pub fn limit(&self) -> Option<String> {
+        self.run.limit().map(|limit| limit.to_string())
+    }
+
     /// One event on.
     #[must_use]
     pub fn step(&mut self) -> bool {

@@ -87,6 +87,8 @@ export interface Engine extends Watching {
   yield_to_page(): void;
   /** Whether the latest such call returned early. Repeating it goes on. */
   yielded(): boolean;
+  /** The limit that keeps the run from going on, such as "the limit of 2000000 events". */
+  limit(): string | undefined;
   /** The body of an event's message, or the lines that it logs. Empty except with users' own nodes. */
   event_text(event: number): string;
   /** Where this run and another of the same beginning part, as far as both are known. */

@@ -23,6 +23,7 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   advance_within: refuse,
   yield_to_page() {},
   yielded: () => false,
+  limit: () => undefined,
   event_text(this: Watching, event) {
     return this.said?.(event) ?? "";
   },

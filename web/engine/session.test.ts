@@ -6,6 +6,7 @@ import type { Diagnostic } from "./interface.js";
 const state = vi.hoisted(() => ({
   fails: false,
   end: undefined as number | undefined,
+  limit: undefined as string | undefined,
   parsed(text: string): string {
     const wrong: Diagnostic[] = [{ line: 1, column: 1, length: 3, message: "no", hint: "" }];
     if (text.startsWith("bad")) throw wrong;
@@ -55,7 +56,11 @@ function exported() {
     next_time(): number {
       return Infinity;
     }
+    limit(): string | undefined {
+      return state.limit;
+    }
     advance(until: number): number {
+      if (state.limit !== undefined) return 3;
       this.#now = Math.max(this.#now, Math.min(until, state.end ?? Infinity));
       return this.#now === state.end ? 2 : 0;
     }
@@ -147,6 +152,18 @@ describe("a session", () => {
     expect(told).toContain("ended");
     expect(session.clock.now).toBe(10_000);
     state.end = undefined;
+  });
+
+  test("stops playing at a limit, and names it", () => {
+    [state.end, state.limit] = [10_000, "the limit of 2000000 events"];
+    const frames: ((nowMs: number) => void)[] = [];
+    const requestFrame = (callback: (nowMs: number) => void) => frames.push(callback);
+    const session = new LiveSession("protocol raft\n", { ...screen, requestFrame }, listener);
+    session.clock.skipsQuiet = false;
+    session.clock.play();
+    for (let nowMs = 0; nowMs < 1000; nowMs += 50) frames.pop()?.(nowMs);
+    expect([session.clock.playing, session.time, session.limit]).toEqual([false, 0, state.limit]);
+    [state.end, state.limit] = [undefined, undefined];
   });
 
   test("scrubs to where a line would carry whole milliseconds", () => {

@@ -121,6 +121,11 @@ export class Session {
     return this.read((engine) => engine.time()) ?? this.clock.now;
   }
 
+  /** The limit at which the run has stopped, if the cursor is there. */
+  get limit(): string | undefined {
+    return this.read((engine) => engine.limit());
+  }
+
   /** On to the end of this millisecond, so that a line is written in whole ms: while playing
    * always, at rest only when nothing happens on the way. */
   protected settleForLine(): void {
@@ -293,7 +298,10 @@ export class Session {
             engine.end() ?? Infinity,
           ),
         ) ?? Infinity,
-      advance: (until) => this.read((engine) => engine.advance(until)) ?? Reached.End,
+      advance: (until) => {
+        const reached: Reached = this.read((engine) => engine.advance(until)) ?? Reached.End;
+        return reached === Reached.Budget && this.limit !== undefined ? Reached.End : reached;
+      },
       quietUntil: (limit) => this.read((engine) => engine.quiet_until(limit)) ?? 0,
       // Under heavy traffic a single event changes nothing that can be seen.
       stepChange: () =>

@@ -18,7 +18,7 @@ import type {
 const HORIZON_US = 10_000_000;
 
 /** Why `advance` returned: it reached the time, the last event violated a check, the scenario
- * ended, or the run reached its limit on events. */
+ * ended, or the run reached a limit, which `limit` then names. */
 export type Stop = "reached" | "violated" | "ended" | "full";
 
 // These are the numbers of `Engine::advance` in wasm/src.
@@ -162,6 +162,11 @@ export class Run {
   /** Whether the run has reached its end. */
   get ended(): boolean {
     return asked(() => this.#engine.ended());
+  }
+
+  /** The limit that keeps the run from going on, such as "the limit of 2000000 events". */
+  get limit(): string | undefined {
+    return asked(() => this.#engine.limit());
   }
 
   /** A hash of the run so far, as 16 hex digits. It is the same on every platform. */

@@ -394,6 +394,8 @@ export class Controller {
     },
     ended: () => {
       this.#view.state();
+      const limit = this.session?.limit;
+      if (limit !== undefined) return this.announcer.announce(texts.runStoppedAt(limit));
       this.announcer.announce(texts.runEndsAt(clockText(this.time)));
       this.#loop();
     },

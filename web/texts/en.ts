@@ -839,6 +839,7 @@ export const engineStoppedHeadline = "The engine stopped. Your scenario is safe.
 export const engineStoppedTextSafe = (reason: string) =>
   `The engine stopped: ${reason}. Your scenario is safe.`;
 export const violatedStatement = (statement: string) => `Violated: ${statement}`;
+export const runStoppedAt = (limit: string) => `The run stopped, because it reached ${limit}.`;
 export const runEndsAt = (time: string) => `The run ends at ${time}.`;
 export const goalReached = (goal: string) => `Goal reached: ${goal}`;
 export const themeOfTheSystem = "The theme now follows your system.";
@@ -1150,8 +1151,6 @@ export const verdictOfTheRun = "Verdict";
 export const everyCheckHolds = "Every check holds.";
 export const testFails = "The test fails.";
 export const noVerdict = "There is no verdict.";
-export const runReachedLimit =
-  "The run reached its limit on events, output or work before its end.";
 export const goToCodeLine = (line: number) => `Go to line ${line}`;
 export const showMessagesOfResult = "Show its messages";
 export const availabilityLabel = "Availability";

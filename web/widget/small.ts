@@ -290,7 +290,9 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     if (moment && story)
       words.showStory(this.#section("story"), moment, (timeUs) => this.seek(timeUs));
     if (moment && script) words.showScript(this.#section("script"), moment, time);
-    const { caption, violated } = captionOf(moment);
+    const { caption: usual, violated } = captionOf(moment);
+    const limit = violated ? undefined : this.session?.limit;
+    const caption = limit === undefined ? usual : texts.runStoppedAt(limit);
     const { theme = "auto", controls } = this.#settings ?? {};
     const refused = this.#refused;
     const poster = refused || !this.#shown;

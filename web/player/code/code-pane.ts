@@ -25,8 +25,6 @@ export class CodePane {
   #isEdited = false;
   /** Why the scenario could not take them. */
   #refusal = "";
-  /** Run has ended at a limit on the run's size. */
-  #hasRunOut = false;
 
   constructor(host: Host) {
     this.#host = host;
@@ -58,7 +56,7 @@ export class CodePane {
         ${
           isRunning || this.#isEdited
             ? html`<p role="status">${note}</p>`
-            : verdictTemplate(host, this.#hasRunOut, (line) => this.#editor?.goTo(line))
+            : verdictTemplate(host, (line) => this.#editor?.goTo(line))
         }
       </div>
     </section>`;
@@ -85,7 +83,6 @@ export class CodePane {
   #follow(editor: CodeEditor, text: string): void {
     const { source, lines } = programOf(text);
     const isAnother = source !== this.#source;
-    this.#hasRunOut &&= text === this.#text;
     this.#text = text;
     this.#source = source;
     if (isAnother && source.trimEnd() !== editor.source.trimEnd()) editor.source = source;
@@ -144,7 +141,7 @@ export class CodePane {
     const { session } = this.#host;
     if (session === undefined || this.#isEdited) return;
     if (session.stopped !== "") session.revive(session.lastText);
-    runToVerdict(session, (hasRunOut) => (this.#hasRunOut = hasRunOut));
+    runToVerdict(session);
   }
 }
 

@@ -7,16 +7,14 @@ import type { Session } from "../../engine/session.js";
 const HORIZON_US = 120_000_000;
 const STRIDE_US = 1_000_000;
 
-/** Runs from the start to the first violation, or until nothing is left to judge. `report` is told
- * whether the run has reached a limit on its size. */
-export function runToVerdict(session: Session, report?: (hasRunOut: boolean) => void): void {
+/** Runs from the start to the first violation, or until nothing is left to judge. */
+export function runToVerdict(session: Session): void {
   session.clock.pause();
   session.seek(0);
   session.compute((engine) => {
     if (engine.violation()) return true;
     const reached: Reached = engine.advance(engine.end() ?? engine.time() + STRIDE_US);
     if (engine.yielded()) return false;
-    report?.(reached === Reached.Budget);
     const isOpen = engine
       .checks()
       .some(({ status }) => status === "unknown" || status === "not due");

@@ -8,24 +8,21 @@ import type { Quantiles, Summary, Violation } from "../../engine/interface.js";
 import * as icons from "../../shared/icons.js";
 import type { Host } from "../host.js";
 
-/** `hasRunOut` says that the run has reached a limit on its size. */
-export function verdictTemplate(
-  host: Host,
-  hasRunOut: boolean,
-  goToLine: (line: number) => void,
-): TemplateResult {
+export function verdictTemplate(host: Host, goToLine: (line: number) => void): TemplateResult {
   const { session, view } = host;
   if (session === undefined || view === undefined) return html``;
   const { violation, checks, ended } = view;
+  const { limit } = session;
   const open = checks.find(({ status }) => status !== "holds" && status !== "not judged");
   let verdict: TemplateResult = html`<p class="valid">
     ${icons.tick}<strong>${texts.everyCheckHolds}</strong>
   </p>`;
   if (violation) verdict = violationTemplate(host, violation, goToLine);
-  else if (open && !ended && !hasRunOut) verdict = html`<p>${texts.pressRun}</p>`;
-  else if (open) {
-    const heading = open.state === "violated" ? texts.testFails : texts.noVerdict;
-    const why = hasRunOut ? texts.runReachedLimit : `${open.plain}: ${open.detail}.`;
+  else if (open && !ended && limit === undefined) verdict = html`<p>${texts.pressRun}</p>`;
+  else if (open || limit !== undefined) {
+    const heading = open?.state === "violated" ? texts.testFails : texts.noVerdict;
+    const why =
+      limit === undefined ? `${open?.plain}: ${open?.detail}.` : texts.runStoppedAt(limit);
     verdict = html`<p>
       ${icons.unknown}<span><strong>${heading}</strong> ${why}</span>
     </p>`;

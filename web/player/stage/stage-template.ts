@@ -144,6 +144,8 @@ function turnPage(event: Event, page: number): void {
 
 function helpText(host: Host, state: StageState): string | TemplateResult {
   if (state.help !== "" || state.starts.length > 0) return state.help;
+  const limit = host.session?.limit;
+  if (limit !== undefined) return texts.runStoppedAt(limit);
   if (host.view?.ended && !host.clock?.playing)
     return texts.runEndsAt(`${((host.clock?.now ?? 0) / 1_000_000).toFixed(3)} s`);
   if (state.question) return texts.guessFirst;
