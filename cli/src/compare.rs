@@ -4,12 +4,14 @@
 use crate::input;
 use crate::output::{counted, out};
 use crate::partition;
-use crate::play::print_json;
+use crate::play::{self, print_json};
 use crate::seeds::{Seeds, seeds};
 use crate::status::Status;
 use happens_before::explore::{Column, side_by_side};
 use happens_before::protocols::{Registered, find};
-use happens_before::run::Counts;
+use happens_before::run::{Counts, Run};
+use happens_before::scenario::set_seed;
+use happens_before::world::Limit;
 use serde::Serialize;
 use std::fmt::Write;
 use std::path::PathBuf;
@@ -63,9 +65,14 @@ pub fn run(arguments: &Arguments) -> Status {
             return Status::Unreadable;
         }
     };
-    for Column { title, unknown, .. } in columns.iter().filter(|column| column.unknown > 0) {
-        let runs = counted(u64::from(*unknown), "run");
-        eprintln!("warning: with {title}, {runs} reached the event limit or the search limit");
+    for column in columns.iter().filter(|column| column.unknown > 0) {
+        let (title, runs) = (&column.title, counted(u64::from(column.unknown), "run"));
+        match first_limit(&text, &column.protocol, &seeds) {
+            Some(limit) => eprintln!(
+                "warning: with {title}, {runs} got no verdict; the first to stop early reached {limit}"
+            ),
+            None => eprintln!("warning: with {title}, {runs} left a check undecided"),
+        }
     }
     let status = match columns.as_slice() {
         all if all.iter().any(|column| column.violated > 0) => Status::Violated,
@@ -80,19 +87,26 @@ pub fn run(arguments: &Arguments) -> Status {
     status
 }
 
+/// The first limit that a run under this protocol reaches. A column only counts such runs, so they
+/// are played again.
+fn first_limit(text: &str, protocol: &str, seeds: &[u64]) -> Option<Limit> {
+    let own = Run::new(text).ok()?;
+    let own_seed = [own.scenario().seed()];
+    let seeds = if seeds.is_empty() { &own_seed } else { seeds };
+    seeds.iter().find_map(|&seed| {
+        let seeded = Run::new(&set_seed(text, own.scenario(), seed)).ok()?;
+        let mut run = Run::new(&seeded.switched(protocol).ok()?.text).ok()?;
+        run.finish();
+        play::limit(&run)
+    })
+}
+
 /// The named protocols; none, and a complaint on standard error, if one is not known.
 fn protocols(names: &[String]) -> Option<Vec<&'static Registered>> {
     if names.is_empty() {
         return Some(USUAL.iter().filter_map(|name| find(name)).collect());
     }
-    let known = |name: &String| {
-        let found = find(name);
-        if found.is_none() {
-            input::complain_of_protocol(name);
-        }
-        found
-    };
-    names.iter().map(known).collect()
+    names.iter().map(|name| input::protocol(name)).collect()
 }
 
 /// A row of the table: its heading, and what stands in it.

@@ -14,8 +14,8 @@ use happens_before::explore::{Extent, Hit, NoShrink, Proposal, Shrink, judge_run
 use happens_before::run::{Run, Verdict, why_unjudged};
 use happens_before::scenario::check_called;
 use happens_before_test::{link, link_note, parallel};
+use std::collections::BTreeMap;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicU64, Ordering};
 
 /// What to break, and how.
 #[derive(clap::Args)]
@@ -47,8 +47,9 @@ enum Cause {
     Lines(Vec<String>),
 }
 
-/// A run reached a limit before it failed or was known to hold.
-struct Undecided;
+/// A run that neither failed nor is known to hold, with the limit that it reached, if any.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Undecided(Option<String>);
 
 /// A small text that fails.
 pub struct Small {
@@ -98,20 +99,21 @@ pub fn run(arguments: &Arguments) -> Status {
         }
     }
     let threads = threads(arguments.threads);
-    let undecided = AtomicU64::new(0);
+    let undecided = Mutex::default();
     let Some((seed, text, cause)) = find(arguments, &source, threads, &undecided) else {
         let Seeds { from, to } = range(arguments);
         eprintln!("no violation with seeds {from}..{to}");
-        let undecided = undecided.into_inner();
-        if undecided == 0 {
-            return Status::Holds;
+        let undecided = undecided.into_inner().unwrap_or_default();
+        for (Undecided(limit), runs) in &undecided {
+            let why = limit
+                .as_ref()
+                .map_or("left a check undecided".into(), |it| format!("reached {it}"));
+            eprintln!(
+                "warning: {} {why}, so a violation may have been missed",
+                counted(*runs, "run")
+            );
         }
-        let runs = counted(undecided, "run");
-        eprintln!(
-            "warning: {runs} reached a limit or left a check undecided, so a violation may have \
-             been missed"
-        );
-        return Status::Unknown;
+        return if undecided.is_empty() { Status::Holds } else { Status::Unknown };
     };
     let check = match cause {
         Cause::Check(check) => check,
@@ -165,11 +167,13 @@ fn find(
     arguments: &Arguments,
     source: &Source,
     threads: usize,
-    undecided: &AtomicU64,
+    undecided: &Mutex<BTreeMap<Undecided, u64>>,
 ) -> Option<(u64, String, Cause)> {
     let cause = |text: &str| {
-        cause(text, source, arguments.check.as_deref()).unwrap_or_else(|Undecided| {
-            undecided.fetch_add(1, Ordering::Relaxed);
+        cause(text, source, arguments.check.as_deref()).unwrap_or_else(|why| {
+            if let Ok(mut undecided) = undecided.lock() {
+                *undecided.entry(why).or_default() += 1;
+            }
             None
         })
     };
@@ -196,12 +200,16 @@ fn find(
 /// whatever `run` finds wrong with it. Of random texts only what is promised counts.
 fn cause(text: &str, source: &Source, check: Option<&str>) -> Result<Option<Cause>, Undecided> {
     if check.is_none() && matches!(source, Source::Text(_)) {
-        let mut run = Run::new(text).map_err(|_| Undecided)?;
+        let mut run = Run::new(text).map_err(|_| Undecided(None))?;
         let report = play::finish(&mut run);
         let is_known = report.status != Status::Unknown;
-        return if is_known { Ok(cause_of_run(&run, report.verdicts)) } else { Err(Undecided) };
+        return if is_known {
+            Ok(cause_of_run(&run, report.verdicts))
+        } else {
+            Err(Undecided(report.limit))
+        };
     }
-    let report = judge_run(text, Extent::default()).map_err(|_| Undecided)?;
+    let report = judge_run(text, Extent::default()).map_err(|_| Undecided(None))?;
     let is_clean = report.holds() && report.beyond.is_empty();
     let cause = match check {
         Some(check) => (!is_clean && Shrink::new(text, Some(check)).is_ok())
@@ -211,7 +219,8 @@ fn cause(text: &str, source: &Source, check: Option<&str>) -> Result<Option<Caus
             _ => (!report.broken.is_empty()).then_some(Cause::Lines(report.broken)),
         },
     };
-    if cause.is_none() && report.unknown { Err(Undecided) } else { Ok(cause) }
+    let limit = report.tally.limits().next().map(String::from);
+    if cause.is_none() && report.unknown { Err(Undecided(limit)) } else { Ok(cause) }
 }
 
 /// The first check that is violated and not expected to be, or else the lines that do not hold.

@@ -3,9 +3,10 @@
 use crate::file::{Limit, TextFile};
 use crate::status::Status;
 use happens_before::declare::Declaration;
+use happens_before::protocols::{Registered, find};
 use happens_before::recorded::FORMAT;
 use happens_before::run::Run;
-use happens_before::scenario::{Diagnostic, check_words, parse, suggest};
+use happens_before::scenario::{Diagnostic, Mode, check_words, parse, suggest, suggest_protocol};
 use happens_before_maelstrom::DECLARATIONS;
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -77,13 +78,27 @@ pub fn declaration_of(text: &str) -> Option<&'static Declaration> {
     DECLARATIONS.iter().find(|known| known.name == scenario.protocol()).copied()
 }
 
-/// That no protocol is called so, and which one may be meant.
+/// The built-in protocol with this name or alias. Prints an error if there is none.
+pub fn protocol(name: &str) -> Option<&'static Registered> {
+    let found = find(name);
+    if found.is_none() {
+        complain_of_protocol(name);
+    }
+    found
+}
+
+/// Says why a name cannot be used as a protocol's, and which one may be meant.
 pub fn complain_of_protocol(name: &str) {
     if name == happens_before_maelstrom::DECLARATION.name {
-        return eprintln!("error: {name} needs a program, so it has no random scenarios.");
+        eprintln!("error: {name} needs a program, so it has no random scenarios.");
+    } else if let Some(Mode { protocol, parameter, value, .. }) = Mode::named(name) {
+        eprintln!(
+            "error: {name} is the protocol {protocol} with “set {parameter} {value}”. Name \
+             {protocol} here, or write “protocol {name}” in a scenario file."
+        );
+    } else {
+        eprintln!("error: unknown protocol “{name}”. {}", suggest_protocol(name, DECLARATIONS));
     }
-    let names: Vec<&str> = DECLARATIONS.iter().map(|known| known.name).collect();
-    eprintln!("error: unknown protocol “{name}”. {}", suggest(name, &names));
 }
 
 /// That no check of these protocols is called so, and which one may be meant.

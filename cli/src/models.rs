@@ -7,7 +7,6 @@ use crate::play::print_json;
 use crate::seeds::{Seeds, seeds};
 use crate::status::Status;
 use happens_before::explore::{Kept, Row, SYSTEMS, Survey, Words, system_text};
-use happens_before::protocols::find;
 use happens_before::scenario::Diagnostic;
 use serde::Serialize;
 use std::fmt::Write;
@@ -42,10 +41,8 @@ struct Summary {
 
 /// Plays the protocol in every system; fails if something that is promised there was broken.
 pub fn run(arguments: &Arguments) -> Status {
-    if find(&arguments.protocol).is_none() {
-        input::complain_of_protocol(&arguments.protocol);
-        return Status::Unreadable;
-    }
+    let Some(protocol) = input::protocol(&arguments.protocol) else { return Status::Unreadable };
+    let protocol = protocol.declaration.name;
     let lines: Vec<String> = arguments.set.iter().map(|line| with_word(line)).collect();
     let settings = lines.join("\n");
     let seeds = arguments.seeds.from..arguments.seeds.to;
@@ -58,7 +55,7 @@ pub fn run(arguments: &Arguments) -> Status {
             eprintln!("error: unknown system model “{words}”. For example: partial crash-stop.");
             return Status::Unreadable;
         };
-        return match system_text(&arguments.protocol, &settings, seeds.start, *system) {
+        return match system_text(protocol, &settings, seeds.start, *system) {
             Ok(text) => {
                 out!("{text}");
                 Status::Holds
@@ -66,18 +63,16 @@ pub fn run(arguments: &Arguments) -> Status {
             Err(wrong) => refuse(&wrong, &settings),
         };
     }
-    let Survey { rows, unknown, not_judged, .. } =
-        match Survey::of(&arguments.protocol, &settings, seeds) {
+    let Survey { rows, unknown, not_judged, limits, .. } =
+        match Survey::of(protocol, &settings, seeds) {
             Ok(surveyed) => surveyed,
             Err(wrong) => return refuse(&wrong, &settings),
         };
     let failed = rows.iter().flat_map(|row| &row.kept).any(|kept| kept.promised && kept.broken > 0);
     let mut status = if failed { Status::Violated } else { Status::Holds };
     if unknown > 0 {
-        eprintln!(
-            "warning: {} reached the step limit or the search limit",
-            counted(unknown, "run")
-        );
+        eprintln!("warning: {} reached a limit or left a check unknown", counted(unknown, "run"));
+        limits.iter().for_each(|limit| eprintln!("warning: a run stopped at {limit}"));
         status = status.max(Status::Unknown);
     }
     if arguments.json {

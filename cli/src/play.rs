@@ -5,8 +5,9 @@ use crate::output::out_line;
 use crate::status::Status;
 use crate::story::Moment;
 use happens_before::run::{
-    EVENTS_MAX, GoalView, Measurements, Outcome, PLAY_US, Run, Stop, Verdict, seconds,
+    GoalView, Measurements, Outcome, PLAY_US, Run, STEPS_PER_CALL, Stop, Verdict, seconds,
 };
+use happens_before::world::Limit;
 use serde::Serialize;
 use std::fmt::Display;
 
@@ -27,8 +28,11 @@ pub struct Report {
     pub seed: String,
     pub status: Status,
     pub ended_us: u64,
-    /// It has more events than are played: what comes later nobody knows.
+    /// It reached a limit before its end.
     pub cut_short: bool,
+    /// That limit, such as "the limit of 2000000 events".
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<String>,
     pub events: u64,
     pub digest: String,
     /// Empty until `run` fills it in: `test` does not need it.
@@ -57,7 +61,8 @@ pub fn finish(run: &mut Run) -> Report {
         nodes: run.scenario().nodes(),
         seed: run.scenario().seed().to_string(),
         status: status(run, &verdicts),
-        cut_short: is_cut_short(run),
+        cut_short: limit(run).is_some(),
+        limit: limit(run).map(|limit| limit.to_string()),
         ended_us: run.time_us(),
         events: run.events().len() as u64,
         digest: run.digest(),
@@ -72,30 +77,31 @@ pub fn finish(run: &mut Run) -> Report {
     }
 }
 
-fn is_cut_short(run: &Run) -> bool {
-    run.time_us() < run.end_us().unwrap_or(PLAY_US)
+/// The limit that has kept a finished run from reaching its end.
+pub fn limit(run: &Run) -> Option<Limit> {
+    run.limit_before(run.end_us().unwrap_or(PLAY_US))
 }
 
-/// Says that a run reached the limit on events at this time.
-pub fn cut_short_at(time_us: u64) -> String {
-    let time = seconds(time_us);
-    format!("the run was cut short at {time}, because it reached the limit of {EVENTS_MAX} events")
+/// Says that a run reached a limit at this time.
+pub fn cut_short_at(time_us: u64, limit: impl Display) -> String {
+    format!("the run was cut short at {}, because it reached {limit}", seconds(time_us))
 }
 
-/// Plays a run to a time; without one, to its end or for 10 s. If it reaches the limit on events
-/// first, warns about the scenario `name` and returns `Unknown`.
+/// Plays a run to a time; without one, to its end or for 10 s. If it reaches a limit first, warns
+/// about the scenario `name` and returns `Unknown`.
 pub fn seek(run: &mut Run, time_us: Option<u64>, name: impl Display) -> Status {
     if run.seek(time_us.or(run.end_us()).unwrap_or(PLAY_US)) != Stop::Budget {
         return Status::Holds;
     }
-    eprintln!("warning: {name}: {}", cut_short_at(run.time_us()));
+    let limit = run.limit().unwrap_or(Limit::Steps(STEPS_PER_CALL));
+    eprintln!("warning: {name}: {}", cut_short_at(run.time_us(), limit));
     Status::Unknown
 }
 
 fn status(run: &Run, verdicts: &[Verdict]) -> Status {
     if verdicts.iter().any(|verdict| verdict.fails) {
         Status::Violated
-    } else if is_cut_short(run) || verdicts.iter().any(|v| v.outcome == Outcome::Unknown) {
+    } else if limit(run).is_some() || verdicts.iter().any(|v| v.outcome == Outcome::Unknown) {
         Status::Unknown
     } else {
         Status::Holds

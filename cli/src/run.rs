@@ -15,7 +15,7 @@ use std::fs::File;
 use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
-/// How many role changes, replies or membership changes in a row are printed one by one.
+/// How many role changes, replies, membership changes or exits in a row are printed one by one.
 const IN_A_ROW: usize = 20;
 
 /// What to play and how to tell it.
@@ -59,8 +59,9 @@ pub fn run(arguments: &Arguments) -> Status {
         Err(status) => return status,
     };
     let mut report = play::finish(&mut run);
-    if report.cut_short {
-        eprintln!("warning: {}: {}", arguments.file.display(), play::cut_short_at(run.time_us()));
+    if let Some(limit) = &report.limit {
+        let why = play::cut_short_at(run.time_us(), limit);
+        eprintln!("warning: {}: {why}", arguments.file.display());
     }
     if arguments.json || arguments.stamps.is_none() {
         report.story = story(&run);
@@ -136,7 +137,7 @@ fn tell(report: &Report) -> String {
     for stretch in report.story.chunk_by(|a, b| routine_kind(a).and(routine_kind(b)).is_some()) {
         out += &abridged(stretch);
     }
-    let end = if report.cut_short { "stopped at the event limit" } else { "the end" };
+    let end = report.limit.as_ref().map_or("the end".into(), |limit| format!("stopped at {limit}"));
     out += &format!("{:>9}  {end}, {} events\n\n", seconds(report.ended_us), report.events);
     if let Some(measurements) = &report.measurements {
         out += &format!("{}\n\n", measurements.summary());
@@ -171,6 +172,7 @@ fn routine_kind(moment: &Moment) -> Option<&'static str> {
         Happening::Role { .. } => Some("role changes"),
         Happening::Reply { .. } => Some("replies"),
         Happening::Membership { .. } => Some("membership changes"),
+        Happening::Exit { .. } => Some("exits"),
         _ => None,
     }
 }
@@ -210,6 +212,10 @@ fn line_of(moment: &Moment) -> String {
             format!("{client}: {request} -> no reply, the client gives up")
         }
         Happening::Membership { node, change } => format!("{node}: {change}"),
+        Happening::Exit { node, at_start, reason } => {
+            let what = if *at_start { "refuses to start" } else { "exits" };
+            format!("{node} {what}: {reason}")
+        }
         Happening::Violation { statement, cause } => {
             format!("VIOLATED: {statement} {cause}").trim_end().to_string()
         }

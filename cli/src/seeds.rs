@@ -127,10 +127,7 @@ impl Wanted {
     }
 
     fn random(&self) -> Option<Source> {
-        let Some(protocol) = find(&self.protocol) else {
-            input::complain_of_protocol(&self.protocol);
-            return None;
-        };
+        let protocol = input::protocol(&self.protocol)?;
         let known = protocol.declaration.bugs;
         for name in &self.bug {
             if !known.iter().any(|bug| bug.name == name) {
@@ -139,7 +136,7 @@ impl Wanted {
                 return None;
             }
         }
-        let (protocol, bugs) = (self.protocol.clone(), self.bug.clone());
+        let (protocol, bugs) = (protocol.declaration.name.to_string(), self.bug.clone());
         Some(Source::Random { protocol, bugs, live: self.live })
     }
 

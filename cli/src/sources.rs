@@ -1,6 +1,6 @@
 //! Finds the scenarios below a path: `.hb` files, fenced blocks and `<happens-before>` tags.
 
-use crate::file::{Limit, TextFile};
+use crate::file::{Limit, TextFile, is_standard};
 use crate::include::{Expanded, Unresolved, expand};
 use crate::input;
 use crate::markdown::{self, TooDeep};
@@ -27,6 +27,10 @@ pub fn collect(
     files: &mut Vec<PathBuf>,
     seen: &mut BTreeSet<PathBuf>,
 ) -> std::io::Result<()> {
+    if is_standard(path) {
+        files.extend(seen.insert(path.to_path_buf()).then(|| path.to_path_buf()));
+        return Ok(());
+    }
     if !path.is_dir() {
         // A file that was named is wanted, whatever it is called.
         std::fs::metadata(path)?;
@@ -97,7 +101,9 @@ pub fn scenarios(file: &Path, text: &str) -> Result<Vec<Found>, TooDeep> {
         };
         tagged(html).into_iter().filter_map(of).collect()
     };
-    Ok(if is_markdown(file) {
+    // Standard input has no extension. No line of a scenario begins like a fence.
+    let is_fence = |line: &str| ["```", "~~~"].iter().any(|it| line.trim_start().starts_with(it));
+    Ok(if is_markdown(file) || is_standard(file) && text.lines().any(is_fence) {
         let blocks = markdown::try_blocks(text)?;
         let has_tags = text.to_ascii_lowercase().contains("<happens-before");
         let mut all = if has_tags { in_tags(&markdown::html(text)) } else { Vec::new() };

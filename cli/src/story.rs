@@ -1,4 +1,5 @@
-//! The story of a run: actions, roles, client replies, membership changes, violations and captions.
+//! The story of a run: actions, roles, client replies, membership changes, exits, violations and
+//! captions.
 
 use happens_before::declare::Family;
 use happens_before::run::{Deed, Run};
@@ -38,6 +39,8 @@ pub enum Happening {
     Reply { client: String, request: String, reply: Option<String> },
     /// A node changed who belongs to the cluster, or tried to.
     Membership { node: String, change: String },
+    /// A process ended itself, or refused to start from its disk.
+    Exit { node: String, at_start: bool, reason: &'static str },
     /// A check failed, for this reason.
     Violation { statement: String, cause: String },
 }
@@ -58,6 +61,7 @@ pub fn story(run: &Run) -> Vec<Moment> {
     }
     story.extend(replies(run));
     story.extend(membership(run));
+    story.extend(exits(run));
     for violation in run.violations() {
         let cause = run.world().members.explain(violation, run.events(), run.names());
         let what =
@@ -108,6 +112,15 @@ fn replies(run: &Run) -> impl Iterator<Item = Moment> {
             reply: (event.what == What::Answer).then(|| shortened(&operation.answer)),
         };
         Some(Moment { time_us: event.time_us, what })
+    })
+}
+
+fn exits(run: &Run) -> impl Iterator<Item = Moment> {
+    let exits = (0..).zip(run.events()).filter(|(_, event)| event.what == What::Exit);
+    exits.filter_map(|(id, event)| {
+        let node = run.names().get(event.node.index())?.clone();
+        let (at_start, reason) = (event.sub == 1, run.world().exit_reason(id)?);
+        Some(Moment { time_us: event.time_us, what: Happening::Exit { node, at_start, reason } })
     })
 }
 

@@ -2,11 +2,11 @@
 //! documentation never lies. A scenario passes when everything in it is true: what must hold
 //! holds, every line has an effect, every caption is spoken, and a pinned run is still that run.
 
-use crate::file::TextFile;
+use crate::file::{TextFile, is_standard};
 use crate::guests;
 use crate::include::{Expanded, Origin};
 use crate::input;
-use crate::output::{out, out_line, plain};
+use crate::output::{out, out_line, plain, warn_ignored};
 use crate::pin::{self, Held, Renewal};
 use crate::play::{self, Report};
 use crate::solutions;
@@ -25,7 +25,8 @@ use std::path::PathBuf;
 /// Where to look and how to report.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// Files and folders to test. Hidden folders, node_modules and target are skipped.
+    /// Files and folders to test, or - for standard input. Hidden folders, node_modules and target
+    /// are skipped.
     #[arg(required = true)]
     paths: Vec<PathBuf>,
     /// Update each scenario's "# digest:" line, and pin each caption that has a "# run:" comment.
@@ -91,7 +92,9 @@ pub fn run(arguments: &Arguments) -> Status {
                 continue;
             }
         };
-        if arguments.update {
+        if arguments.update && is_standard(&file) {
+            warn_ignored("--update", "standard input cannot be rewritten");
+        } else if arguments.update {
             status = status.max(update(&source, &mut tested));
         }
         results.extend(tested);
@@ -293,7 +296,8 @@ fn problems(report: &Report, scenario: &Expanded, played: &str) -> Vec<Problem> 
     let is_unknown = report.status == Status::Unknown;
     let unknown = report.verdicts.iter().filter(|it| is_unknown && it.outcome == Outcome::Unknown);
     let unknown = unknown.map(detailed);
-    let spent = report.cut_short.then(|| at(0, play::cut_short_at(report.ended_us)));
+    let spent =
+        report.limit.as_ref().map(|limit| at(0, play::cut_short_at(report.ended_us, limit)));
     let mut problems: Vec<Problem> =
         failed.chain(open).chain(idle).chain(unspoken).chain(unknown).chain(spent).collect();
     problems.sort_by_key(|problem| problem.line);

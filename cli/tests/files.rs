@@ -175,8 +175,8 @@ fn a_command_that_reaches_a_limit_says_so() {
         ("export @a.hb --as jepsen --until 3000s", "cut short"),
         ("render @a.hb --at 3000s", "cut short"),
         ("embed @a.hb", "cut short"),
-        ("compare @a.hb --protocols raft", "reached the event limit"),
-        ("explore @a.hb --seeds 0..1", "reached a limit"),
+        ("compare @a.hb --protocols raft", "reached the limit of 2000000 events"),
+        ("explore @a.hb --seeds 0..1", "reached the limit of 2000000 events"),
         ("export @crowd.hb --as shiviz", "the log is cut at"),
     ] {
         assert_says(&call_in(&place, line), UNKNOWN, part);

@@ -436,7 +436,7 @@ impl<P: Protocol> Harness<P> {
     fn record(&self, failing: &Failing, seed: u64) -> Result<PathBuf, String> {
         let Found { check, statement, time_us, by } = failing.found.clone();
         if check == play::ENDS {
-            return Err("the run has too many events".to_string());
+            return Err("the run reached a limit".to_string());
         }
         let Ok(mut run) = Run::among(&failing.text, Self::KNOWN) else {
             return Err("the scenario cannot be parsed".to_string());

@@ -6,9 +6,9 @@ use crate::{Harness, Invariant};
 use happens_before::check;
 use happens_before::declare::CheckKind;
 use happens_before::explore::{Counter, Tally};
-use happens_before::run::{EVENTS_MAX, Outcome, PLAY_US, Run, seconds, words_of};
+use happens_before::run::{Outcome, PLAY_US, Run, seconds, words_of};
 use happens_before::scenario::Diagnostic;
-use happens_before::world::Protocol;
+use happens_before::world::{Limit, Protocol};
 
 /// Machine steps that the search of a whole history may take.
 const SEARCH_BUDGET: u64 = 2_000_000;
@@ -16,7 +16,7 @@ const SEARCH_BUDGET: u64 = 2_000_000;
 /// The name under which a run that cannot be repeated fails.
 pub const REPEATABLE: &str = "The same seed gives the same run";
 
-/// The name under which a run fails that has too many events.
+/// The name under which a run fails that reaches a limit.
 pub const ENDS: &str = "The run comes to its end";
 
 /// What went wrong in a run.
@@ -136,11 +136,14 @@ impl<P: Protocol> Harness<P> {
             if let Some(found) = self.broken(run) {
                 return Some(found);
             }
-            if run.next_time().is_none_or(|next_us| next_us > until_us) {
-                return None;
+            let is_over = run.next_time().is_none_or(|next_us| next_us > until_us);
+            // The limit on events only keeps a run from going on. Others may have dropped something.
+            let limit = if is_over { run.world().limit() } else { run.limit() };
+            if let Some(limit) = limit {
+                return Some(cut_off(run, limit, until_us));
             }
-            if run.all_events().len() >= EVENTS_MAX {
-                return Some(cut_off(run, until_us));
+            if is_over {
+                return None;
             }
             if self.invariants.is_empty() {
                 run.advance(until_us);
@@ -234,10 +237,10 @@ fn searched(run: &Run) -> Option<Found> {
 }
 
 /// What is said of a run that is full before its time is over: the rest has not been tested.
-fn cut_off(run: &Run, until_us: u64) -> Found {
+fn cut_off(run: &Run, limit: Limit, until_us: u64) -> Found {
     let last = words_of(run, run.events().len().saturating_sub(1) as u32);
     let statement = format!(
-        "The run reached the limit of {EVENTS_MAX} events at {} of {}. The last event was: \
+        "The run reached {limit} at {} of {}. The last event was: \
          {last}. Either the protocol is stuck in a loop, or the run is too long.",
         seconds(run.time_us()),
         seconds(until_us),

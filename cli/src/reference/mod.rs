@@ -14,6 +14,7 @@ use crate::play;
 use crate::status::Status;
 use happens_before::declare::Declaration;
 use happens_before::run::former_check_name;
+use happens_before::scenario::{Mode, protocol_of_alias};
 use happens_before_maelstrom::DECLARATIONS;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -78,7 +79,8 @@ pub fn run(arguments: &Arguments) -> Status {
         out!("{}", language::page());
         return Status::Holds;
     };
-    let Some(declaration) = DECLARATIONS.iter().find(|known| known.name == name) else {
+    let own = protocol_of_alias(name).or(Mode::named(name).map(|mode| mode.protocol));
+    let Some(declaration) = DECLARATIONS.iter().find(|it| it.name == own.unwrap_or(name)) else {
         input::complain_of_protocol(name);
         return Status::Unreadable;
     };

@@ -13,6 +13,7 @@ use happens_before::faults::FAULTS;
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::{Run, cite};
 use happens_before::scenario::ast::{Range, Scenario};
+use happens_before::scenario::{Mode, other_names};
 use happens_before::scenario::{check_words, parse};
 
 /// A run of the catalogue, read.
@@ -79,8 +80,14 @@ fn head(declaration: &Declaration) -> String {
         format!("\n\nBased on {}.", plain(source).trim_end_matches('.'))
     };
     let most = if least == most { String::new() } else { format!(" to {most}") };
+    let other = |name: &str| match Mode::named(name) {
+        Some(Mode { parameter, value, .. }) => format!("`{name}` (with `set {parameter} {value}`)"),
+        None => code(name),
+    };
+    let others = other_names(name).map(other).collect::<Vec<_>>().join(", ");
+    let others = if others.is_empty() { others } else { format!(" Its other names are {others}.") };
     format!(
-        "# {title}\n\n{about}{source}\n\nA scenario selects it with `protocol {name}`, with {least}{most} nodes.{colour}\n"
+        "# {title}\n\n{about}{source}\n\nA scenario selects it with `protocol {name}`, with {least}{most} nodes.{colour}{others}\n"
     )
 }
 

@@ -15,6 +15,7 @@ use crate::rng::Rng;
 use crate::run::why_unjudged;
 use crate::scenario::ast::*;
 use crate::scenario::{Diagnostic, parse};
+use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -100,6 +101,8 @@ pub struct Survey {
     pub unknown: u64,
     /// The rows' names and the systems for which no run gave a verdict.
     pub not_judged: Vec<(String, Words)>,
+    /// The limits that stopped runs, as [`Tally::limits`] names them.
+    pub limits: BTreeSet<String>,
 }
 
 impl Survey {
@@ -128,6 +131,7 @@ fn play_survey(
     let names = declared.checks.iter().map(|check| check.plain).chain([PROGRESS]);
     let mut rows: Vec<Row> =
         names.map(|name| Row { promise: name.to_string(), kept: Vec::new() }).collect();
+    let mut limits = BTreeSet::new();
     for system in SYSTEMS {
         let mut tried: Vec<(u64, Option<u64>)> = alloc::vec![(0, None); rows.len()];
         let mut broke = |row: usize, seed: u64| {
@@ -151,6 +155,7 @@ fn play_survey(
                 broke(declared.checks.len(), seed);
             }
         }
+        limits.extend(tally.limits().map(ToString::to_string));
         let text = system_text(protocol, settings, seeds.start, system)?;
         let scenario = parse(&text, DECLARATIONS).unwrap_or_default();
         for (place, (row, (broken, seed))) in rows.iter_mut().zip(tried).enumerate() {
@@ -168,7 +173,7 @@ fn play_survey(
     }
     // Of what nobody judges nobody knows whether it was kept.
     rows.retain(|row| !row.kept.is_empty());
-    Ok(Survey { rows, unknown, not_judged })
+    Ok(Survey { rows, unknown, not_judged, limits })
 }
 
 /// Progress needs a time after which messages arrive (Fischer, Lynch and Paterson 1985): with it,

@@ -21,7 +21,7 @@ pub struct Column {
     pub runs: u32,
     /// Runs that violate a check, unless the text expects that.
     pub violated: u32,
-    /// Runs that reached the event limit, or whose history could not be judged within the budget.
+    /// Runs that reached a limit, or whose history could not be judged within the budget.
     pub unknown: u32,
     /// Of all runs the medians, one number by itself.
     pub counts: Counts,
@@ -68,7 +68,7 @@ fn play(text: &str, column: &mut Column) -> Result<Counts, Vec<Diagnostic>> {
     let checks = || verdicts.iter().filter(|verdict| !verdict.formal.is_empty());
     column.runs += 1;
     column.violated += u32::from(checks().any(|verdict| verdict.fails));
-    let is_cut_short = run.time_us() < run.end_us().unwrap_or(PLAY_US);
+    let is_cut_short = run.limit_before(run.end_us().unwrap_or(PLAY_US)).is_some();
     let is_undecided = checks().any(|verdict| verdict.outcome == Outcome::Unknown);
     column.unknown += u32::from(is_cut_short || is_undecided);
     Ok(run.counts())

@@ -2,10 +2,11 @@
 //! refused, has shown nothing about it, and says so. Reads events; decides nothing.
 
 use super::check_counts::{self, CheckCounts};
+use super::sweep::STEPS_MAX;
 use crate::declare::CheckKind;
 use crate::declare::Declaration;
 use crate::scenario::ast::{Action, DiskFault, Fate, Kind, Law, Scenario};
-use crate::world::{Event, Loss, What, World};
+use crate::world::{Event, Limit, Loss, What, World};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -47,6 +48,9 @@ pub struct Tally {
     #[cfg_attr(feature = "serde", serde(default))]
     checks: BTreeMap<String, CheckCounts>,
 }
+
+/// How the name of a row begins that counts the runs which reached one limit.
+const STOPPED_AT: &str = "runs stopped at ";
 
 /// Headings of the table, in its order.
 pub const HEADINGS: &[&str] = &["operations", "events", "faults", "lost", "also"];
@@ -100,6 +104,11 @@ impl Tally {
     /// The checks that neither held nor were violated in any run.
     pub fn never_judged(&self) -> impl Iterator<Item = (&str, &CheckCounts)> {
         self.checks().filter(|(_, it)| it.runs() == self.runs && it.holds + it.violated == 0)
+    }
+
+    /// The limits at which runs have stopped, such as "the limit of 4 MB of appended text".
+    pub fn limits(&self) -> impl Iterator<Item = &str> {
+        self.rows("also").filter_map(|(name, _)| name.strip_prefix(STOPPED_AT))
     }
 
     /// The median run: its steps, and its answered operations.
@@ -209,6 +218,10 @@ impl Counter {
         let commits = commits && stores(world);
         tally.add("also", "committed entries", world.members.committed(), random && commits);
         tally.add("also", "checks violated", self.violated, false);
+        let steps = (world.kernel.steps >= STEPS_MAX).then_some(Limit::Steps(STEPS_MAX));
+        if let Some(limit) = world.limit().or(steps) {
+            tally.add("also", &alloc::format!("{STOPPED_AT}{limit}"), 1, false);
+        }
         tally
     }
 

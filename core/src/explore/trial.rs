@@ -103,7 +103,7 @@ pub(super) fn record(scenario: &Scenario, protocol: &Registered, until_us: u64) 
     let mut lines: Vec<Acted> = Vec::new();
     let mut overtaken = overtaken_from(0, &trace, &world);
     while let Some(next_us) = world.next_time().filter(|&next_us| next_us <= until_us) {
-        if trace.len() >= EVENTS_MAX {
+        if trace.len() >= EVENTS_MAX || world.is_overloaded() {
             break;
         }
         // At its time a line comes before all else.

@@ -70,9 +70,11 @@ use crate::check::Violation;
 use crate::declare::Declaration;
 use crate::protocols::{PROTOCOLS, Registered};
 use crate::scenario::ast::{Action, Scenario};
-use crate::scenario::{Diagnostic, Switched, insert_action, parse, parse_action, set_time, switch};
+use crate::scenario::{
+    Diagnostic, Switched, insert_action, parse, parse_action, protocol_of_alias, set_time, switch,
+};
 use crate::stamps::Stamps;
-use crate::world::{Event, What, World};
+use crate::world::{Event, Limit, What, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 pub(crate) use build::{parameters_at, parameters_of, world_of};
@@ -104,7 +106,7 @@ pub enum Stop {
     Violated,
     /// The text's end is reached.
     Ended,
-    /// So many steps are enough for one call, or the run has reached its limit on events or data.
+    /// So many steps are enough for one call, or the run has reached a [limit](Run::limit).
     Budget,
 }
 
@@ -302,6 +304,10 @@ impl Run {
                 return Stop::Violated;
             }
         }
+        // The last step may have dropped a message, so the end is not judged.
+        if self.world.is_overloaded() {
+            return Stop::Budget;
+        }
         self.now_us = self.now_us.max(until_us);
         if self.now_us >= self.head_us {
             self.judge.before(self.now_us + 1, &self.world);
@@ -311,7 +317,18 @@ impl Run {
         if self.ended() { Stop::Ended } else { Stop::Reached }
     }
 
-    /// Whether the run has reached the limit on events or on client data.
+    /// The limit that keeps the run from taking another step, if it has reached one at the cursor.
+    pub fn limit(&self) -> Option<Limit> {
+        self.world.limit().or(self.is_full().then_some(Limit::Events(EVENTS_MAX as u64)))
+    }
+
+    /// The limit that has kept [`finish`](Run::finish) from getting as far as `until_us`, if any.
+    pub fn limit_before(&self, until_us: u64) -> Option<Limit> {
+        let is_short = self.now_us < until_us || self.world.is_overloaded();
+        is_short.then(|| self.limit().unwrap_or(Limit::Steps(STEPS_PER_CALL)))
+    }
+
+    /// Whether the run may take no further step.
     fn is_full(&self) -> bool {
         self.world.kernel.events as usize >= EVENTS_MAX || self.world.is_overloaded()
     }
@@ -498,9 +515,9 @@ impl Run {
     /// # Errors
     /// What keeps it from running there; nothing is said of a protocol that is not known.
     pub fn switched(&self, protocol: &str) -> Result<Switched, Vec<Diagnostic>> {
-        let mut known = self.known.iter().map(|known| known.declaration);
-        let other = known.find(|other| other.name == protocol).ok_or(Vec::new())?;
-        switch(&self.text, self.declaration(), other)
+        let called = |name: &str| self.known.iter().find(|it| it.declaration.name == name);
+        let other = called(protocol).or_else(|| called(protocol_of_alias(protocol)?));
+        switch(&self.text, self.declaration(), other.ok_or(Vec::new())?.declaration)
     }
 
     fn parsed(&self, text: &str) -> Result<Scenario, Vec<Diagnostic>> {

@@ -5,7 +5,9 @@ use crate::check::Judgement;
 use crate::declare::Family;
 use crate::process::NodeId;
 use crate::scenario::ast::{Name, Property};
-use crate::scenario::{Comparison, Total, check_index, is_same_time, shorten};
+use crate::scenario::{
+    Comparison, MessageCount, Total, check_index, is_same_time, is_value, shorten,
+};
 use crate::view::Status;
 use crate::world::{World, find};
 use alloc::string::{String, ToString};
@@ -23,6 +25,9 @@ pub(super) fn holds(property: &Property, since_us: u64, now_us: u64, world: &Wor
             if let Some((compared, comparison)) = Total::compared_in(name) {
                 return total(compared, now_us, world).and_then(|it| comparison.holds_of(&it))
                     == Some(true);
+            }
+            if let Some((count, comparison)) = MessageCount::compared_in(name) {
+                return comparison.holds_of(&sent(count, world).to_string()) == Some(true);
             }
             let check = check_index(world.members.declaration(), name);
             !world.violations().iter().any(|v| Some(usize::from(v.check)) == check)
@@ -56,7 +61,9 @@ pub(super) fn breaks(property: &Property, wanted: bool, now_us: u64, world: &Wor
 pub(super) fn is_comparison(property: &Property) -> bool {
     match property {
         Property::Field { value, .. } => Comparison::parse(value).is_some(),
-        Property::Check(name) => Total::compared_in(name).is_some(),
+        Property::Check(name) => {
+            Total::compared_in(name).is_some() || MessageCount::compared_in(name).is_some()
+        }
         _ => false,
     }
 }
@@ -65,12 +72,18 @@ pub(super) fn is_comparison(property: &Property) -> bool {
 pub(super) fn matches(text: &str, wanted: &str) -> Option<bool> {
     match Comparison::parse(wanted) {
         Some(comparison) => comparison.holds_of(text),
-        None => Some(text == wanted || is_same_time(text, wanted)),
+        None => Some(is_value(text, wanted) || is_same_time(text, wanted)),
     }
 }
 
 fn answered(world: &World) -> u64 {
     world.members.judged().answers - world.members.refused()
+}
+
+fn sent(count: MessageCount, world: &World) -> u64 {
+    let kinds = world.members.declaration().messages;
+    let kind = count.kind.and_then(|name| kinds.iter().position(|kind| kind.name == name));
+    world.kernel.sent_in_all(kind.map(|place| place as u8))
 }
 
 /// A total as a scenario writes it; none for a measurement that has no value now.
@@ -97,6 +110,11 @@ pub(super) fn instead(property: &Property, now_us: u64, world: &World) -> String
             (None, Some(_)) => "there is nothing to measure at that time".to_string(),
             (None, None) => "this run has not measured any load".to_string(),
         };
+    }
+    if let Property::Check(name) = property
+        && let Some((count, _)) = MessageCount::compared_in(name)
+    {
+        return alloc::format!("the value is {}", sent(count, world));
     }
     let Property::Field { node, field, value } = property else { return String::new() };
     let Some(id) = find(world.names(), *node) else { return String::new() };

@@ -377,6 +377,11 @@ impl Story {
         self.sayings.iter().filter(is_hidden).map(|saying| saying.line)
     }
 
+    /// Whether the first `events` events have used up the limit on captions.
+    pub(super) fn is_full(&self, events: u32) -> bool {
+        self.beats.get(SPOKEN_MOST - 1).is_some_and(|beat| beat.event < events)
+    }
+
     /// Whether a caption is still waiting for its event.
     pub(super) fn awaits_an_event(&self) -> bool {
         self.sayings.iter().any(|saying| saying.first_us().is_none())

@@ -1,11 +1,14 @@
 //! Lines that are valid but do not do what they say: commands that a node ignores, parameters that
-//! the protocol overrules, chaos that draws nothing, incomplete operations, and hidden captions.
+//! the protocol overrules, load without a client, chaos that draws nothing or stops early,
+//! incomplete operations, and hidden captions.
 
 use super::Run;
 use crate::declare::Unit;
 use crate::faults::{self, FAULTS};
 use crate::scenario::ast::{Action, Chaos, ChaosKind, Kind, Name, OperationCall, Property, Value};
-use crate::scenario::{CHAOS, RUN_WORDS, RunNote, split_parameter};
+use crate::scenario::{
+    CHAOS, CHAOS_ACTIONS_MOST, RUN_WORDS, RunNote, SPOKEN_MOST, split_parameter,
+};
 use crate::world::{Command, LineClass, find};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -34,6 +37,8 @@ impl Run {
             };
             warnings.extend(why.map(|why| (line, why)));
         }
+        warnings.extend(self.load_without_client());
+        warnings.extend(self.too_many_captions());
         let hidden = self.story.hidden(self.world.kernel.events, self.now_us);
         warnings.extend(hidden.map(|line| (line, "written for another run".to_string())));
         for (line, statement) in (1..).zip(&self.scenario.statements) {
@@ -66,6 +71,39 @@ impl Run {
             Some((*line, format!("the command is ignored, because {node} {why}")))
         };
         lines.iter().filter_map(describe).collect()
+    }
+
+    /// Only clients generate load. The warning is on the first line that asks for some, or else on
+    /// the `protocol` line if there is load by default.
+    fn load_without_client(&self) -> Option<(u32, String)> {
+        let declaration = self.declaration();
+        let rate = declaration.parameters.iter().find(|parameter| parameter.name == "rate")?;
+        if declaration.roles.len() < 2 || !self.scenario.client_names(declaration).is_empty() {
+            return None;
+        }
+        let is_load = |name: &str, value: &Value| {
+            matches!(split_parameter(name).1, "rate" | "users") && *value != Value::Count(0)
+        };
+        let asks = self.scenario.lines().find(|(_, kind)| match kind {
+            Kind::Set { name, value } => is_load(name, value),
+            Kind::At { action, .. } | Kind::When { then: action, .. } => {
+                action.setting().is_some_and(|(_, name, value)| is_load(&name, &value))
+            }
+            _ => false,
+        });
+        let has_default = rate.default.0 > 0 && self.scenario.parameter(rate.name).is_none();
+        let protocol = self.scenario.lines().find(|(_, it)| matches!(it, Kind::Protocol { .. }));
+        let (line, _) = asks.or(protocol.filter(|_| has_default))?;
+        Some((line, "there is no client to generate the load; add the line “client c1”".into()))
+    }
+
+    fn too_many_captions(&self) -> Option<(u32, String)> {
+        let repeats =
+            |kind: &Kind| matches!(kind, Kind::When { again: true, then: Action::Say(_), .. });
+        let (line, _) = self.scenario.lines().find(|(_, kind)| repeats(kind))?;
+        self.story.is_full(self.world.kernel.events).then(|| {
+            (line, format!("the limit of {SPOKEN_MOST} captions is reached, so no more are shown"))
+        })
     }
 
     fn unused_value(&self, name: &str, value: &Value) -> Option<String> {
@@ -105,6 +143,13 @@ impl Run {
             ));
         }
         let mut drawn = self.world.script().at.iter().filter(|at| at.line == line);
+        if let Some(last) = drawn.clone().skip(CHAOS_ACTIONS_MOST - 1).last() {
+            return Some(format!(
+                "chaos reaches its limit of {CHAOS_ACTIONS_MOST} actions, and injects no faults \
+                 after {}",
+                super::seconds(last.time_us)
+            ));
+        }
         (!drawn.any(|at| faults::of_action(&at.action).is_some())).then(|| {
             "chaos injects no fault in this run; raise the intensity or give it more time"
                 .to_string()

@@ -340,6 +340,14 @@ fn clients_see_one_copy_only_where_that_is_promised() {
 }
 
 #[test]
+fn a_run_that_reaches_a_limit_fails_and_names_it() {
+    let test = test_of(0, "endless chain").chaos(0..=0, "").line("at 1s crash n1");
+    let test = test.line("when crash again: restart n1").line("when restart again: crash n1");
+    let failure = test.try_run().expect_err("the chain has no end");
+    assert!(failure.statement.contains("the limit of 1000 actions"), "{failure}");
+}
+
+#[test]
 #[ignore = "long"]
 fn a_run_that_never_gets_on_fails() {
     let failure = test_of(SPINS, "spins").chaos(0..=0, "").try_run().expect_err("time stands");

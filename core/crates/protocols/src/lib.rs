@@ -98,8 +98,9 @@ with_protocols!(register);
 /// Whether the features have left any built-in protocol out of [`PROTOCOLS`].
 pub const IS_SELECTION: bool = cfg!(not(all_protocols));
 
-/// The protocol of this name.
+/// The protocol of this name, which may be an alias such as `2pc`.
 pub fn find(name: &str) -> Option<&'static Registered> {
+    let name = scenario::protocol_of_alias(name).unwrap_or(name);
     PROTOCOLS.iter().find(|protocol| protocol.declaration.name == name)
 }
 

@@ -39,7 +39,8 @@ pub struct Parameter {
     pub default: (u64, u64),
     /// Smallest and largest value allowed. µs for durations.
     pub range: (u64, u64),
-    /// One sentence.
+    /// One sentence. If that of a count says "percent", "per second" or "parts per million", a
+    /// scenario may write the value with `%`, `/s` or `ppm`.
     pub about: &'static str,
 }
 

@@ -3,9 +3,11 @@
 use super::ast::*;
 use super::cursor::{Cursor, LARGEST, Mention, Offer};
 use super::diagnose::{Diagnostic, Place, nearest, suggest};
+use super::hints::UNKNOWN_ACTION;
 use super::lex::{Sort, Token};
 use super::network;
-use super::parse::{operation, setting};
+use super::parse::operation;
+use super::setting;
 use super::words::{self, ACTIONS, SELECTORS};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -26,6 +28,11 @@ pub(super) fn action(cursor: &mut Cursor) -> Read<Action> {
     cursor.offer(Offer::Action);
     let (word, place) = cursor.word("an action", "For example: crash n1")?;
     if let Some(client) = words::name(word) {
+        let next = cursor.word_ahead(0).unwrap_or_default();
+        if client.prefix == 'n' && words::form_of(ACTIONS, next).contains(" n") {
+            let message = "the action must come before the node.";
+            return Err(cursor.wrong(place, message, format!("Did you mean {next} {client}?")));
+        }
         cursor.mention(place, Mention::Client(client));
         return Ok(Action::Request(client, operation(cursor)?));
     }
@@ -67,7 +74,9 @@ pub(super) fn action(cursor: &mut Cursor) -> Read<Action> {
         }
         "timeout" => Ok(Action::Timeout(selector(cursor)?)),
         "adversary" => adversary(cursor),
-        "set" => setting(cursor, true).map(|(node, name, value)| Action::set(node, &name, &value)),
+        "set" => {
+            setting::read(cursor, true).map(|(node, name, value)| Action::set(node, &name, &value))
+        }
         "tell" => tell(cursor),
         "traitor" => traitor(cursor),
         "deliver" => Ok(Action::Deliver(message_name(cursor)?)),
@@ -77,7 +86,7 @@ pub(super) fn action(cursor: &mut Cursor) -> Read<Action> {
         }
         "say" => say(cursor),
         _ => {
-            let message = format!("unknown action “{word}”.");
+            let message = format!("{UNKNOWN_ACTION} “{word}”.");
             Err(cursor.wrong(place, message, suggest(word, &words::heads(ACTIONS))))
         }
     }

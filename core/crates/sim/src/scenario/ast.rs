@@ -30,7 +30,8 @@ pub enum Kind {
     Title(String),
     /// `protocol raft`, `protocol raft with bug forget-vote, double-vote`
     Protocol {
-        /// Name of the protocol.
+        /// Name of the protocol. A mode or a number of nodes that the line implies follows after a
+        /// space, so read it with [`Scenario::protocol`].
         name: String,
         /// Names of the bugs switched on.
         bugs: Vec<String>,
@@ -503,7 +504,7 @@ pub enum Reached {
 pub enum Property {
     /// `one leader per term`, `linearizable`: a check, by its plain name in lower case
     /// (`linearizable` is the word for the check of clients' histories). Also a comparison of
-    /// one of the run's totals, such as `answered < 3`.
+    /// one of the run's totals, such as `answered < 3` or `messages append <= 8`.
     Check(String),
     /// `leader`, `leader n3`
     Leader(Option<Name>),
@@ -521,7 +522,8 @@ pub enum Property {
         node: Name,
         /// Field of its inspection.
         field: String,
-        /// Words of the value, joined by one blank; or a comparison, such as `>= 3`.
+        /// Words of the value, joined by one blank; or a comparison, such as `>= 3`. A quoted value
+        /// keeps its quotes.
         value: String,
     },
 }

@@ -2,18 +2,17 @@
 //! one another (a node that is not there, a seed set twice). Never judges the form of a line.
 
 use super::ast::*;
+use super::comparison::MESSAGES;
 use super::cursor::Mention;
 use super::diagnose::{Diagnostic, Place, nearest, suggest};
-use super::print::Span;
+use super::protocol_names::{NODES, default_nodes, resolve, suggest_protocol};
 use super::words::{self, LINEARIZABLE, TRAITOR};
-use crate::declare::{Argument, Declaration, OrderArgument, Parameter, Unit, WORLD_EVENTS};
+use crate::declare::{Argument, Declaration, OrderArgument, WORLD_EVENTS};
 use crate::measure::Measure;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// Nodes when a text does not say.
-pub(super) const NODES: u16 = 3;
 /// Largest number of a client.
 pub(super) const CLIENTS_MOST: u16 = 100;
 
@@ -33,7 +32,7 @@ pub(super) struct Line {
 
 impl Line {
     pub(super) fn unreadable(source: &str) -> Line {
-        let first = source.split_whitespace().next().unwrap_or("");
+        let first = source.split_whitespace().next().unwrap_or("").trim_end_matches(':');
         Line {
             statement: Statement { kind: Kind::Blank, comment: None },
             head: Place { column: 1, length: 1 },
@@ -52,44 +51,41 @@ pub(super) struct Context<'a> {
 }
 
 /// Everything wrong with lines that each have the right form.
-pub(super) fn whole(lines: &[Line], protocols: &[&Declaration]) -> Vec<Diagnostic> {
+pub(super) fn whole(
+    lines: &[Line],
+    declaration: Option<&Declaration>,
+    protocols: &[&Declaration],
+) -> Vec<Diagnostic> {
     let mut wrong = Vec::new();
     duplicates(lines, &mut wrong);
     let broken = |word: &str| lines.iter().any(|l| l.unreadable.as_deref() == Some(word));
     let numbered = || (1u32..).zip(lines);
-    let protocol = numbered().find_map(|(number, line)| match &line.statement.kind {
-        Kind::Protocol { name, .. } => Some((number, line, name)),
-        _ => None,
-    });
-    let names: Vec<&str> = protocols.iter().map(|declaration| declaration.name).collect();
-    if protocol.is_none() && !broken("protocol") {
+    let has_protocol = lines.iter().any(|it| matches!(it.statement.kind, Kind::Protocol { .. }));
+    if !has_protocol && !broken("protocol") {
         let place = Place { column: 1, length: 1 };
-        let lines: Vec<String> = names.iter().map(|name| format!("protocol {name}")).collect();
-        let hint = format!("Add a line: {}.", lines.join(", or "));
+        let hint = match protocols {
+            [only] => format!("Add a line: protocol {}.", only.name),
+            _ => format!("Add a line: protocol NAME. {}", suggest_protocol("", protocols)),
+        };
         wrong.push(Diagnostic::new(1, place, "this scenario does not name a protocol.", hint));
     }
-    let declaration = protocol.and_then(|(_, _, name)| named(protocols, name));
     let nodes = lines.iter().find_map(|line| match line.statement.kind {
         Kind::Nodes(nodes) => Some(nodes),
         _ => None,
     });
-    if let (None, Some(declaration), Some((number, line, _))) = (nodes, declaration, protocol)
-        && !broken("nodes")
-    {
-        wrong.extend(nodes_in_range(declaration, NODES, number, line.head));
-    }
+    let nodes = nodes.unwrap_or(declaration.map_or(NODES, default_nodes));
     let clients = lines.iter().filter_map(|line| match line.statement.kind {
         Kind::Client { name, .. } => Some(name),
         _ => None,
     });
     let generated = declaration.into_iter().flat_map(|declaration| {
         let kinds = lines.iter().map(|line| &line.statement.kind);
-        super::program::generated_clients(declaration, nodes.unwrap_or(NODES), kinds)
+        super::program::generated_clients(declaration, nodes, kinds)
     });
     let clients = clients.chain(generated);
     let context = Context {
         declaration,
-        nodes: if broken("nodes") { None } else { Some(nodes.unwrap_or(NODES)) },
+        nodes: if broken("nodes") { None } else { Some(nodes) },
         clients: if broken("client") { None } else { Some(clients.collect()) },
         services: declaration.map_or(Vec::new(), |declaration| {
             super::services::named(declaration, lines.iter().map(|line| &line.statement.kind))
@@ -100,8 +96,14 @@ pub(super) fn whole(lines: &[Line], protocols: &[&Declaration]) -> Vec<Diagnosti
         wrong.extend(declaration.and_then(|it| super::program::judge(it, number, line)));
         for (place, mention) in &line.mentions {
             let found = match mention {
-                Mention::Protocol(name) if named(protocols, name).is_none() => {
-                    unknown("protocol", name, names.iter().copied(), number, *place)
+                Mention::Protocol(name) if resolve(name, protocols).is_none() => {
+                    let message = format!("unknown protocol “{name}”.");
+                    Some(Diagnostic::new(
+                        number,
+                        *place,
+                        message,
+                        suggest_protocol(name, protocols),
+                    ))
                 }
                 mention => judge(mention, &context, number, *place),
             };
@@ -112,10 +114,6 @@ pub(super) fn whole(lines: &[Line], protocols: &[&Declaration]) -> Vec<Diagnosti
         }
     }
     wrong
-}
-
-fn named<'a>(protocols: &[&'a Declaration], name: &str) -> Option<&'a Declaration> {
-    protocols.iter().find(|declaration| declaration.name == name).copied()
 }
 
 /// What may be said only once, as it stands behind "sets".
@@ -228,7 +226,12 @@ pub(super) fn judge(
         Mention::Nodes(nodes) => nodes_in_range(declaration, *nodes, line, place),
         Mention::Parameter(name) => {
             let known = declaration.parameters.iter().map(|parameter| parameter.name);
-            unknown("parameter", name, known, line, place)
+            let mut wrong = unknown("parameter", name, known, line, place)?;
+            let form = words::form_of(words::STATEMENTS, name);
+            if !form.is_empty() && !wrong.hint.starts_with("Did you mean") {
+                wrong.hint = format!("Write it without set. For example: {form}");
+            }
+            Some(wrong)
         }
         Mention::LiveParameter(name) if !declaration.is_live(name) => {
             declaration.parameters.iter().find(|parameter| parameter.name == name)?;
@@ -238,8 +241,7 @@ pub(super) fn judge(
         }
         Mention::Setting(name, value) => {
             let parameter = declaration.parameters.iter().find(|p| p.name == name)?;
-            let (message, hint) = setting(parameter, value)?;
-            Some(Diagnostic::new(line, place, message, hint))
+            super::setting::judge(parameter, value, line, place)
         }
         Mention::Event(name) => {
             let events = declaration.events.iter().chain(WORLD_EVENTS);
@@ -280,7 +282,7 @@ fn unknown<'a>(
     Some(Diagnostic::new(line, place, message, suggest(word, &known)))
 }
 
-fn nodes_in_range(
+pub(super) fn nodes_in_range(
     declaration: &Declaration,
     nodes: u16,
     line: u32,
@@ -291,50 +293,11 @@ fn nodes_in_range(
         return None;
     }
     let message = format!("{} cannot run with a node count of {nodes}.", declaration.title);
-    Some(Diagnostic::new(line, place, message, format!("Use {least} to {most} nodes.")))
-}
-
-fn setting(parameter: &Parameter, value: &Value) -> Option<(String, String)> {
-    let name = parameter.name;
-    let (least, most) = parameter.range;
-    let allowed = match parameter.unit {
-        Unit::Choice(words) => {
-            let Value::Word(word) = value else {
-                let hint = format!("Choose from: {}.", words.join(", "));
-                return Some((format!("{name} takes a word."), hint));
-            };
-            let known = words.contains(&word.as_str());
-            return (!known).then(|| {
-                (format!("“{word}” is not a valid value for {name}."), suggest(word, words))
-            });
-        }
-        Unit::Count => format!("{least} to {most}"),
-        _ => format!("{} to {}", Span(least), Span(most)),
+    let hint = match least == most {
+        true => format!("Write “nodes {least}”."),
+        false => format!("Use {least} to {most} nodes."),
     };
-    let low_high = match (parameter.unit, value) {
-        (Unit::Count, Value::Count(count)) => Ok((*count, *count)),
-        (Unit::Count, _) => Err("a plain number"),
-        (Unit::Duration, Value::Duration(range)) if range.low == range.high => {
-            Ok((range.low, range.high))
-        }
-        (_, Value::Count(count)) => {
-            let hint = format!("Did you mean {count}ms? The range is {allowed}.");
-            return Some((format!("{count} has no unit."), hint));
-        }
-        (Unit::Duration, _) => Err("a single duration, such as 75ms"),
-        (_, Value::Word(_)) => Err("a duration or a range, such as 150ms..300ms"),
-        (_, Value::Duration(range)) => Ok((range.low, range.high)),
-    };
-    match low_high {
-        Err(wanted) => {
-            Some((format!("{name} takes {wanted}."), format!("The range is {allowed}.")))
-        }
-        Ok((low, high)) if low < least || high > most => Some((
-            format!("{value} is out of range for {name}."),
-            format!("The range is {allowed}."),
-        )),
-        Ok(_) => None,
-    }
+    Some(Diagnostic::new(line, place, message, hint))
 }
 
 /// Whether a node is there, and is what it must be.
@@ -364,8 +327,17 @@ fn node(
     if !matches!(mention, Mention::Server(_)) {
         all.extend(clients.iter().take(12).map(Name::to_string));
     }
-    let possible = if all.is_empty() {
+    let is_client_name = declaration.roles.get(1).is_some_and(|role| role.prefix == name.prefix);
+    let possible = if all.is_empty() && is_client_name {
         format!("Add a line: client {name}")
+    } else if all.is_empty() {
+        "Operations need a client, such as “client c1”. Servers take commands with tell.".into()
+    } else if name.prefix == last.prefix && name > last && name.number <= declaration.nodes.1 {
+        format!(
+            "Choose from: {}. Or write: nodes {}",
+            all.join(", "),
+            name.number + 1 - first.number
+        )
     } else {
         format!("Choose from: {}.", all.join(", "))
     };
@@ -408,7 +380,15 @@ fn operation(
     let head = Place { length: call.name.chars().count() as u32, ..place };
     let Some(known) = declaration.operations.iter().find(|op| op.name == call.name) else {
         let known = declaration.operations.iter().map(|operation| operation.name);
-        return unknown("operation", &call.name, known, line, head);
+        let mut wrong = unknown("operation", &call.name, known, line, head)?;
+        if let Some(hint) = super::hints::command(&call.name, declaration) {
+            wrong.hint = hint;
+        } else if declaration.operations.is_empty() && declaration.is_live("rate") {
+            wrong.hint = "These clients generate their own requests. Write “client c1” and \
+                          “set rate 100/s”."
+                .to_string();
+        }
+        return Some(wrong);
     };
     let mut form = known.name.to_string();
     for argument in known.arguments {
@@ -489,6 +469,21 @@ fn check(declaration: &Declaration, name: &str, line: u32, place: Place) -> Opti
             format!("For example: {word} {example}"),
         ));
     }
+    let first = name.split(' ').next().unwrap_or_default();
+    let is_message = |word: &&str| declaration.messages.iter().any(|kind| kind.name == *word);
+    if let Some(node) = name.rsplit(' ').next().and_then(words::name)
+        && first == "leader"
+    {
+        let hint = format!("Did you mean leader {node}?");
+        return Some(Diagnostic::new(line, place, format!("unknown check “{name}”."), hint));
+    }
+    let is_compared = name.rsplit(' ').next().is_some_and(|it| it.starts_with(char::is_numeric));
+    if is_compared && (first == MESSAGES || first == "sent" || is_message(&first)) {
+        let kind = name.split(' ').find(is_message).map(|kind| format!(" {kind}"));
+        let hint = format!("For example: {MESSAGES}{} <= 10", kind.unwrap_or_default());
+        let message = "a count of messages needs the word “messages” and a comparison.";
+        return Some(Diagnostic::new(line, place, message, hint));
+    }
     let own: Vec<String> =
         declaration.checks.iter().map(|check| words::check_words(check.plain)).collect();
     let mut known: Vec<&str> = own.iter().map(String::as_str).collect();
@@ -499,6 +494,14 @@ fn check(declaration: &Declaration, name: &str, line: u32, place: Place) -> Opti
     let message = format!("unknown check “{name}”.");
     let hint = match nearest(name, &known) {
         Some(near) => format!("Did you mean {near}?"),
+        None if is_compared => {
+            let mut totals = alloc::vec!["answered", "refused", "committed", MESSAGES];
+            if declaration.is_live("rate") {
+                totals.extend(Measure::ALL.iter().map(|measure| measure.word()));
+            }
+            let totals = totals.join(", ");
+            format!("Compare a node's field, as in n1 term > 3, or one of these: {totals}.")
+        }
         None => suggest("", &known),
     };
     Some(Diagnostic::new(line, place, message, hint))

@@ -1,10 +1,12 @@
 //! Comparisons in properties: `n1 term > 3`, `n2 offset <= 5ms`, `answered < 10`. The syntax tree
 //! keeps them as canonical text, which this module both produces and evaluates.
 
-use super::cursor::Cursor;
+use super::cursor::{Cursor, Mention};
 use super::diagnose::Diagnostic;
-use super::lex::Sort;
+use super::lex::{Sort, lex};
+use super::print::Quoted;
 use super::quantity::magnitude;
+use super::units::Suffix;
 use crate::measure::Measure;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -27,6 +29,12 @@ const OPERATORS: &[(&str, &str)] = &[
     ("=", "="),
 ];
 
+/// The characters that an operator can begin with.
+pub(super) const OPERATOR_SIGNS: [char; 7] = ['<', '>', '=', '!', '≤', '≥', '≠'];
+
+/// The word that begins a [`MessageCount`].
+pub(super) const MESSAGES: &str = "messages";
+
 /// An operator and the value on its right.
 #[derive(Clone, Copy, Debug)]
 pub struct Comparison<'a> {
@@ -43,12 +51,14 @@ impl<'a> Comparison<'a> {
     }
 
     /// Whether it holds with this text on its left. None if the text cannot be compared: it is not
-    /// a number, or only one of the two is a time.
+    /// a number, or the two have different units.
     pub fn holds_of(&self, text: &str) -> Option<bool> {
-        let numbers = magnitude(text).zip(magnitude(self.operand));
+        let ((left, left_unit), (right, right_unit)) = (unitless(text), unitless(self.operand));
+        let numbers = magnitude(left).zip(magnitude(right));
         let numbers = numbers.filter(|(left, right)| left.1 == right.1 || right.0 == 0);
+        let numbers = numbers.filter(|_| right_unit.is_none() || right_unit == left_unit);
         let order = numbers.map(|(left, right)| left.0.cmp(&right.0));
-        let equal = order.map_or(text == self.operand, |order| order.is_eq());
+        let equal = order.map_or_else(|| is_value(text, self.operand), |order| order.is_eq());
         Some(match self.operator {
             "=" => equal,
             "!=" => !equal,
@@ -58,6 +68,19 @@ impl<'a> Comparison<'a> {
             _ => order?.is_ge(),
         })
     }
+}
+
+/// A number without its `%`, `/s` or `ppm`, and that unit.
+fn unitless(text: &str) -> (&str, Option<Suffix>) {
+    Suffix::split(text).map_or((text, None), |(number, unit)| (number, Some(unit)))
+}
+
+/// Whether a field's text is the value that a property names, with or without quotes.
+pub fn is_value(text: &str, value: &str) -> bool {
+    if !value.starts_with('"') {
+        return text == value;
+    }
+    lex(1, value).is_ok_and(|lexed| lexed.tokens.first().is_some_and(|it| it.content() == text))
 }
 
 /// Whether two texts are spellings of one time, such as `+1500ms` and `1.5s`.
@@ -95,6 +118,42 @@ impl Total {
     }
 }
 
+/// The number of messages sent so far: `messages`, or for one kind `messages append`.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct MessageCount<'a> {
+    /// The kind, as the protocol declares it.
+    pub kind: Option<&'a str>,
+}
+
+impl<'a> MessageCount<'a> {
+    pub(super) fn named(subject: &'a str) -> Option<Self> {
+        match subject.strip_prefix(MESSAGES)? {
+            "" => Some(MessageCount { kind: None }),
+            rest => {
+                let kind = rest.strip_prefix(' ').filter(|kind| !kind.contains(' '))?;
+                Some(MessageCount { kind: Some(kind) })
+            }
+        }
+    }
+
+    /// Reads the canonical form, `messages append < 3`.
+    pub fn compared_in(text: &'a str) -> Option<(Self, Comparison<'a>)> {
+        let (subject, rest) = text.split_at(text.find(OPERATOR_SIGNS)?);
+        Some((MessageCount::named(subject.trim_end())?, Comparison::parse(rest)?))
+    }
+}
+
+/// What a subject can be compared with.
+#[derive(Clone, Copy, PartialEq)]
+enum Operand {
+    /// A number, perhaps with this unit.
+    Number(Option<Suffix>),
+    Time,
+    /// A field can have any value.
+    Any,
+}
+
 /// A comparison as it was written.
 struct Written {
     subject: String,
@@ -102,90 +161,140 @@ struct Written {
     operand: String,
 }
 
-/// The comparison that the next `count` tokens make up, however they are spaced.
+/// The comparison that the next `count` tokens make up, however they are spaced. Its subject is
+/// whatever precedes the operator, which may be nothing or several words.
 fn written(cursor: &Cursor, count: usize) -> Option<Written> {
-    let (mut text, mut end) = (String::new(), None);
+    let (mut text, mut end, mut quoted) = (String::new(), None, None);
     for token in (0..count).filter_map(|k| cursor.ahead(k)) {
         match token.sort {
+            _ if quoted.is_some() => return None,
             Sort::Bar => text.push_str(" | "),
             Sort::Word | Sort::Equals => {
                 text.extend(end.filter(|end| *end < token.start).map(|_| ' '));
                 text.push_str(token.raw);
             }
+            Sort::Text => quoted = Some(Quoted(&token.content()).to_string()),
             _ => return None,
         }
         end = Some(token.end());
     }
-    let (subject, rest) = text.split_at(text.find([' ', '<', '>', '=', '!', '≤', '≥', '≠'])?);
-    let rest = rest.trim_start();
+    let (subject, rest) = text.split_at(text.find(OPERATOR_SIGNS)?);
     let (spelling, operator) = OPERATORS.iter().find(|(spelling, _)| rest.starts_with(spelling))?;
     let operand = rest.strip_prefix(spelling)?;
     // A protocol may show a value such as `<none>`.
     let is_literal = *spelling == "<" && operand.ends_with('>');
-    let operand = operand.split_whitespace().collect::<Vec<_>>().join(" ");
-    (!subject.is_empty() && !is_literal).then(|| Written {
-        subject: subject.to_string(),
-        operator,
-        operand,
-    })
+    let operand = match quoted {
+        Some(quoted) => operand.is_empty().then_some(quoted)?,
+        None => operand.split_whitespace().collect::<Vec<_>>().join(" "),
+    };
+    (!is_literal).then(|| Written { subject: subject.trim_end().to_string(), operator, operand })
 }
 
-/// Takes the `count` tokens of a comparison, and gives its canonical form.
+/// Takes the `count` tokens of a comparison, and gives its canonical form without the subject.
 fn take(
     cursor: &mut Cursor,
     count: usize,
     written: &Written,
-    total: Option<Total>,
+    wanted: Operand,
 ) -> Result<String, Diagnostic> {
     let Written { subject, operator, operand } = written;
     let last = cursor.ahead(count - 1).map_or(cursor.place(), |token| token.place);
     let place = cursor.place().to(last);
     let joined = match operand.split_once(' ') {
-        Some((number, unit)) if unit.starts_with(char::is_alphabetic) => format!("{number}{unit}"),
+        Some((number, unit)) if !unit.starts_with(|c: char| c.is_ascii_digit() || c == '.') => {
+            format!("{number}{unit}")
+        }
         _ => operand.clone(),
     };
-    let is_total = total.is_some();
-    let wants_time = matches!(total, Some(Total::Measured(measure)) if measure.is_duration());
-    let is_number =
-        magnitude(&joined).is_some_and(|(_, is_time)| !is_total || is_time == wants_time);
-    let takes_text = !is_total && matches!(*operator, "=" | "!=");
-    let is_text = operand.starts_with(|c: char| !"<>=!≤≥≠|".contains(c)) && !operand.ends_with('|');
+    let (number, unit) = unitless(&joined);
+    let is_number = magnitude(number).is_some_and(|(_, is_time)| match wanted {
+        Operand::Number(own) => !is_time && (unit.is_none() || unit == own),
+        Operand::Time => is_time,
+        Operand::Any => true,
+    });
+    let takes_text = wanted == Operand::Any && matches!(*operator, "=" | "!=");
+    let is_text = operand.starts_with(|c| c != '|' && !OPERATOR_SIGNS.contains(&c))
+        && !operand.ends_with('|');
     if !(is_number || takes_text && is_text) {
-        let wanted = match (takes_text, is_total) {
-            (true, _) => "a value",
-            _ if wants_time => "a time",
-            (_, true) => "a number",
-            _ => "a number or a time",
+        let (what, example) = match wanted {
+            _ if takes_text => ("a value", "3".to_string()),
+            Operand::Any => ("a number or a time", "3".to_string()),
+            Operand::Time => ("a time", "200ms".to_string()),
+            Operand::Number(None) if unit.is_none() => ("a number", "3".to_string()),
+            Operand::Number(own) => {
+                let (what, unit) = Suffix::describe(own);
+                (what, format!("90{unit}"))
+            }
         };
-        let message = format!("“{operator}” must be followed by {wanted}.");
-        let example = if wants_time { "200ms" } else { "3" };
-        return Err(cursor.wrong(
-            place,
-            message,
-            format!("For example: {subject} {operator} {example}"),
-        ));
+        let message = format!("“{operator}” must be followed by {what}.");
+        let hint = format!("For example: {subject} {operator} {example}");
+        return Err(cursor.wrong(place, message, hint));
     }
     (0..count).for_each(|_| cursor.skip());
     Ok(match *operator {
         "=" if takes_text => operand.clone(),
         _ if takes_text => format!("{operator} {operand}"),
-        _ => format!("{operator} {joined}"),
+        // A field's unit is known only when it is compared.
+        _ if wanted == Operand::Any => format!("{operator} {joined}"),
+        _ => format!("{operator} {number}"),
     })
 }
 
-/// Reads `term > 3` from the next `count` tokens as (field, value), if they are a comparison.
+/// Reads `term > 3` from the next `count` tokens as (field, value), if they are a comparison. A
+/// field whose name is in quotes has been read already.
 pub(super) fn of_field(
     cursor: &mut Cursor,
     count: usize,
+    quoted_field: Option<&str>,
 ) -> Result<Option<(String, String)>, Diagnostic> {
-    let Some(written) = written(cursor, count) else { return Ok(None) };
-    let value = take(cursor, count, &written, None)?;
+    let Some(mut written) = written(cursor, count) else { return Ok(None) };
+    match (quoted_field, written.subject.as_str()) {
+        (Some(field), "") => written.subject = field.to_string(),
+        (None, field) if !field.is_empty() && !field.contains(' ') => {}
+        _ => return Ok(None),
+    }
+    let value = take(cursor, count, &written, Operand::Any)?;
     Ok(Some((written.subject, value)))
 }
 
-/// Reads `answered < 3` from the next `count` tokens, if they are such a comparison.
+/// Reads `answered < 3` or `messages append < 3` from the next `count` tokens, if they are such a
+/// comparison.
 pub(super) fn of_total(cursor: &mut Cursor, count: usize) -> Result<Option<String>, Diagnostic> {
-    let Some(written) = written(cursor, count) else { return Ok(None) };
-    let Some(total) = Total::named(&written.subject) else { return Ok(None) };
-    Ok(Some(format!("{} {}", written.subject, take(cursor, count, &written, Some(total))?)))
+    let Some(mut written) = written(cursor, count) else { return Ok(None) };
+    let mut kind_token = cursor.ahead(1);
+    // `append messages` is as good as `messages append`. After a node's name, it is a field.
+    let before = written.subject.strip_suffix(MESSAGES).and_then(|it| it.strip_suffix(' '));
+    if let Some(kind) = before.filter(|word| super::name(word).is_none()) {
+        (written.subject, kind_token) = (format!("{MESSAGES} {kind}"), cursor.ahead(0));
+    }
+    let wanted = match (Total::named(&written.subject), MessageCount::named(&written.subject)) {
+        (Some(Total::Measured(measure)), _) if measure.is_duration() => Operand::Time,
+        (Some(Total::Measured(measure)), _) => Operand::Number(Suffix::of_measure(measure)),
+        (Some(_), _) => Operand::Number(None),
+        (None, Some(MessageCount { kind })) => {
+            if let Some((kind, token)) = kind.zip(kind_token) {
+                cursor.mention(token.place, Mention::Message(kind.to_string()));
+            }
+            Operand::Number(None)
+        }
+        (None, None) => return Ok(None),
+    };
+    Ok(Some(format!("{} {}", written.subject, take(cursor, count, &written, wanted)?)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn units_and_quotes_are_evaluated() {
+        let holds = |text, comparison| Comparison::parse(comparison).expect(text).holds_of(text);
+        assert_eq!(holds("63%", "> 50%"), Some(true));
+        assert_eq!(holds("63%", "> 70"), Some(false));
+        assert_eq!(holds("63", "> 50%"), None);
+        assert_eq!(holds("63/s", "> 50%"), None);
+        assert_eq!(holds("n1, n2", "!= \"n1, n2\""), Some(false));
+        assert!(is_value("> 3", "\"> 3\"") && is_value("a\"b", "\"a\\\"b\""));
+        assert!(!is_value("1:1", "\"1:10\""));
+    }
 }

@@ -2,11 +2,12 @@
 //! protocol that the text names. Never reads a line in another way than the parser does.
 
 use super::ast::{Kind, Name, Range};
-use super::check::NODES;
+use super::comparison::MESSAGES;
 use super::cursor::{Cursor, Offer};
 use super::lex::{Lexed, Sort, Token, lex};
 use super::parse::{kind, kind_of};
 use super::print::Span;
+use super::protocol_names::{NODES, default_nodes, resolve};
 use super::run_note::{RUN_WORDS, word_being_typed};
 use super::words::{self, ACTIONS, CHAOS, Form, LINEARIZABLE, SELECTORS, STATEMENTS};
 use crate::declare::{Declaration, Parameter, Unit, WORLD_EVENTS};
@@ -96,19 +97,20 @@ impl<'a> Around<'a> {
             clients: Vec::new(),
             settings: Vec::new(),
         };
+        let mut nodes = None;
         for line in text.lines().filter_map(kind_of) {
             match line {
                 Kind::Protocol { name, .. } => {
-                    let named = protocols.iter().find(|known| known.name == name);
-                    around.declaration = named.copied();
+                    around.declaration = resolve(&name, protocols).map(|(known, _)| known);
                 }
-                Kind::Nodes(nodes) => around.nodes = nodes,
+                Kind::Nodes(count) => nodes = Some(count),
                 Kind::Client { name, .. } => around.clients.push(name),
                 Kind::Set { .. } => around.settings.push(line),
                 _ => {}
             }
         }
         if let Some(declaration) = around.declaration {
+            around.nodes = nodes.unwrap_or(default_nodes(declaration));
             let (nodes, lines) = (around.nodes, around.settings.iter());
             around.clients.extend(super::program::generated_clients(declaration, nodes, lines));
         }
@@ -234,6 +236,7 @@ fn of_protocol(offer: &Offer, declaration: &Declaration, add: &mut impl FnMut(&s
             add("no leader", "No server is the leader.");
             add("committed", "At least this many log entries are committed.");
             add("answered", "At least this many operations have been answered.");
+            add(MESSAGES, "Compares the number of messages sent, in total or of one type.");
             add("progress", "An operation that began after the event has been answered.");
             checks("", declaration, add);
             // The protocols that measure their load are those that can change it.
@@ -313,6 +316,9 @@ mod tests {
         offers("at 1s cut n1->n2 ", &["append"]);
         offers("never n1 term ", &[">", "<="]);
         offers("expect answered ", &["<"]);
+        offers("expect ", &["messages"]);
+        offers("expect messages ", &["<", "append"]);
+        offers("always messages append ", &["<"]);
         offers("when ", &["leader", "crash", "commit"]);
         offers("when leader ", &["of", "again", "by", "say"]);
         offers("when leader of n1: ", &["crash"]);

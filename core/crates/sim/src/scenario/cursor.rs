@@ -2,7 +2,7 @@
 //! numbers, texts) and what to say when something else stands there. Also collects what the
 //! line mentions, for `check` to judge against a declaration. Never looks at another line.
 
-use super::ast::{Link, Name, OperationCall, OrderCall, Value};
+use super::ast::{Link, Name, OperationCall, OrderCall};
 use super::diagnose::{Diagnostic, Place};
 use super::lex::{Lexed, Sort, Token};
 use super::words;
@@ -24,7 +24,7 @@ pub(super) enum Mention {
     Parameter(String),
     /// A parameter that an action changes.
     LiveParameter(String),
-    Setting(String, Value),
+    Setting(String, super::setting::Written),
     Event(String),
     Message(String),
     Operation(OperationCall),

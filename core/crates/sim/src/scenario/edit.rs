@@ -67,7 +67,7 @@ pub(super) fn place_for(scenario: &Scenario, time_us: u64) -> u32 {
 }
 
 /// Puts a line so that it is number `line`, with the line ending of its neighbour.
-fn insert_line(text: &str, line: u32, content: &str) -> String {
+pub(super) fn insert_line(text: &str, line: u32, content: &str) -> String {
     let ending = ending_of(text);
     let above = text.split_inclusive('\n').take(line.saturating_sub(1) as usize);
     let at = above.map(str::len).sum();

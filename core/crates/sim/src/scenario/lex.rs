@@ -129,6 +129,12 @@ pub(super) fn lex(number: u32, line: &str) -> Result<Lexed<'_>, Diagnostic> {
     Ok(lexed)
 }
 
+/// Whether a line can contain this as one word, without quotes.
+pub(super) fn is_word(text: &str) -> bool {
+    let is_whole = |token: &Token| token.sort == Sort::Word && token.raw == text;
+    lex(1, text).is_ok_and(|lexed| lexed.tokens.first().is_some_and(is_whole))
+}
+
 /// Sort and number of characters of the token that begins here; at least one.
 fn token_at(chars: &[(usize, char)]) -> (Sort, usize) {
     let at = |k: usize| chars.get(k).map(|(_, c)| *c);
@@ -152,7 +158,9 @@ fn token_at(chars: &[(usize, char)]) -> (Sort, usize) {
         _ => {
             let goes_on = |k: usize| match at(k) {
                 None | Some('"' | '“' | '”' | '„' | '→' | '–' | '—' | '…') => false,
-                Some('|' | ':' | ',' | '=' | '#') => false,
+                // No action begins with a digit, so `1:1` is one word.
+                Some(':') => at(k + 1).is_some_and(|next| next.is_ascii_digit()),
+                Some('|' | ',' | '=' | '#') => false,
                 Some('-') => !matches!(at(k + 1), Some('>' | '-')),
                 Some('.') => at(k + 1) != Some('.'),
                 Some('/') => at(k + 1) != Some('/'),

@@ -11,6 +11,7 @@ mod diagnose;
 mod draft;
 mod edit;
 mod former_names;
+mod hints;
 mod lex;
 mod live;
 mod model;
@@ -18,6 +19,7 @@ mod network;
 mod parse;
 mod print;
 mod program;
+mod protocol_names;
 mod quantity;
 #[cfg(test)]
 mod random;
@@ -28,15 +30,19 @@ mod run_note;
 #[cfg(test)]
 mod sample;
 mod services;
+mod setting;
 mod switch;
 #[cfg(test)]
 mod tests;
+mod units;
 mod words;
 
 pub use ast::*;
+#[doc(hidden)]
+pub use chaos::CHAOS_ACTIONS_MOST;
 pub use chaos::{NEVER_DRAWN, expand};
 #[doc(hidden)]
-pub use comparison::{Comparison, Total, is_same_time};
+pub use comparison::{Comparison, MessageCount, Total, is_same_time, is_value};
 pub use complete::{Completion, Completions, completions};
 #[doc(hidden)]
 pub use diagnose::shorten;
@@ -49,6 +55,7 @@ pub use lex::LINE_BYTES_MOST;
 pub use parse::{LINES_MOST, SPOKEN_MOST, TEXT_BYTES_MOST, parse};
 pub use print::{Shift, Span};
 pub use program::set_program;
+pub use protocol_names::{Mode, other_names, protocol_of_alias, suggest_protocol};
 pub use quantity::span_us;
 pub use read::{ClientLine, split_parameter};
 pub use retime::{remove_line, set_time};

@@ -7,9 +7,13 @@ use super::check::{self, Line};
 use super::comparison;
 use super::cursor::{Cursor, LARGEST, Mention, Offer};
 use super::diagnose::{Diagnostic, Place, nearest, suggest};
+use super::hints::{self, UNKNOWN_KEYWORD};
 use super::lex::{Sort, lex};
 use super::model;
 use super::network;
+use super::print::{Quoted, is_plain_argument};
+use super::protocol_names::{self, ProtocolName};
+use super::setting;
 use super::words::{self, ACTIONS, STATEMENTS};
 use crate::declare::Declaration;
 use crate::measure::Measure;
@@ -63,13 +67,34 @@ pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Dia
             Line::unreadable(source)
         }));
     }
-    wrong.extend(check::whole(&lines, protocols));
+    let declaration = resolve_protocol(&mut lines, protocols);
+    if !wrong.is_empty() {
+        let sources: Vec<&str> = text.lines().take(LINES_MOST).collect();
+        hints::improve(&mut wrong, &sources, declaration);
+    }
+    wrong.extend(check::whole(&lines, declaration, protocols));
     if wrong.is_empty() {
         let statements = lines.into_iter().map(|line| line.statement).collect();
         return Ok(Scenario { statements });
     }
     wrong.sort_by_key(|d| (d.line, d.column));
     Err(wrong)
+}
+
+/// Finds the protocol, and stores its own name and what its line implies.
+fn resolve_protocol<'a>(
+    lines: &mut [Line],
+    protocols: &[&'a Declaration],
+) -> Option<&'a Declaration> {
+    let has_nodes = lines.iter().any(|line| matches!(line.statement.kind, Kind::Nodes(_)));
+    let name = lines.iter_mut().find_map(|line| match &mut line.statement.kind {
+        Kind::Protocol { name, .. } => Some(name),
+        _ => None,
+    })?;
+    let (declaration, mode) = protocol_names::resolve(name, protocols)?;
+    let nodes = (!has_nodes).then(|| protocol_names::default_nodes(declaration));
+    *name = ProtocolName::stored(declaration.name, mode, nodes);
+    Some(declaration)
 }
 
 /// What one line says by itself; none if it cannot be read.
@@ -110,6 +135,10 @@ pub(super) fn kind(cursor: &mut Cursor) -> Read<Kind> {
         return Err(cursor.wrong(place, message, "Begin each line of a comment with #."));
     }
     let (word, _) = cursor.word("a keyword", "For example: at 900ms crash n1")?;
+    if cursor.comes(Sort::Colon) && !words::form_of(STATEMENTS, word).is_empty() {
+        let hint = format!("For example: {}", words::form_of(STATEMENTS, word));
+        return Err(cursor.wrong(cursor.place(), format!("{word} takes no colon."), hint));
+    }
     match word {
         "scenario" => Ok(Kind::Title(cursor.text("a title")?.content())),
         "protocol" => protocol(cursor),
@@ -160,7 +189,7 @@ fn no_such_line(cursor: &Cursor, word: &str, place: Place) -> Diagnostic {
         return cursor.wrong(place, message, format!("For example: at 900ms {form}"));
     }
     let possible = words::heads(STATEMENTS);
-    let message = format!("unknown keyword “{word}”.");
+    let message = format!("{UNKNOWN_KEYWORD} “{word}”.");
     if nearest(word, &possible).is_none()
         && let Some(near) = nearest(word, &words::heads(ACTIONS))
     {
@@ -174,6 +203,12 @@ fn protocol(cursor: &mut Cursor) -> Read<Kind> {
     cursor.offer(Offer::Protocol);
     let (name, place) = cursor.word("a protocol name", "For example: protocol raft")?;
     cursor.mention(place, Mention::Protocol(name.to_string()));
+    let more = (0..4).map_while(|k| cursor.word_ahead(k)).take_while(|word| *word != "with");
+    let joined = more.fold(name.to_string(), |name, word| format!("{name}-{word}"));
+    if joined != name && protocol_names::is_built_in(&joined.to_ascii_lowercase()) {
+        let hint = format!("Did you mean {}?", joined.to_ascii_lowercase());
+        return Err(cursor.wrong(place, "a protocol's name is a single word.", hint));
+    }
     let mut bugs: Vec<String> = Vec::new();
     if !cursor.done() {
         cursor.keyword("with", "For example: protocol raft with bug NAME")?;
@@ -203,52 +238,8 @@ fn protocol(cursor: &mut Cursor) -> Read<Kind> {
 
 /// `heartbeat 75ms`, or for one node `n3 heartbeat 75ms`.
 fn set(cursor: &mut Cursor) -> Read<Kind> {
-    let (node, name, value) = setting(cursor, false)?;
+    let (node, name, value) = setting::read(cursor, false)?;
     Ok(Kind::Set { name: node.map_or(name.clone(), |node| format!("{node} {name}")), value })
-}
-
-/// What follows `set`: perhaps a node, then a parameter and its value. `is_live` is for an action.
-pub(super) fn setting(cursor: &mut Cursor, is_live: bool) -> Read<(Option<Name>, String, Value)> {
-    let parameter = || if is_live { Offer::LiveParameter } else { Offer::Parameter };
-    cursor.offer(parameter());
-    cursor.offer(Offer::Node);
-    // A parameter may itself look like a node's name; then its value follows at once.
-    let has_parameter =
-        cursor.word_ahead(1).is_some_and(|word| !word.starts_with(|c: char| c.is_ascii_digit()))
-            && (cursor.ahead(2).is_some() || cursor.gap != usize::MAX);
-    let is_for_one = has_parameter && cursor.word_ahead(0).and_then(words::name).is_some();
-    let node = if is_for_one { Some(cursor.node()?) } else { None };
-    cursor.offer(parameter());
-    let (name, place) = cursor.word("a parameter name", "For example: set NAME 75ms")?;
-    cursor.mention(place, Mention::Parameter(name.to_string()));
-    if is_live {
-        cursor.mention(place, Mention::LiveParameter(name.to_string()));
-    }
-    if let Some(other) = (0..8).find_map(|k| cursor.word_ahead(k + 1).and_then(words::name)) {
-        let message = "the node must come before the parameter.";
-        return Err(cursor.wrong(place, message, format!("For example: set {other} {name} VALUE")));
-    }
-    cursor.take(Sort::Equals);
-    if cursor.at_gap() {
-        cursor.offer(Offer::Setting(name.to_string()));
-    }
-    let first = cursor.place();
-    let plain = cursor.word_ahead(0).is_some_and(|w| w.bytes().all(|b| b.is_ascii_digit()));
-    let alone = cursor.ahead(1).is_none();
-    let begins = |word: &&str| word.starts_with(|c: char| c.is_ascii_lowercase());
-    let word = cursor.word_ahead(0).filter(|word| alone && begins(word));
-    // A plain number may be a count; whether its parameter is a time, the declaration knows.
-    let value = if plain && !cursor.time_goes_on() {
-        Value::Count(cursor.number("a value", 0, u64::MAX)?)
-    } else if let Some(word) = word {
-        let word = word.to_string();
-        cursor.skip();
-        Value::Word(word)
-    } else {
-        Value::Duration(cursor.range("a value", 0)?)
-    };
-    cursor.mention(first, Mention::Setting(name.to_string(), value.clone()));
-    Ok((node, name.to_string(), value))
 }
 
 fn client(cursor: &mut Cursor) -> Read<Kind> {
@@ -279,19 +270,36 @@ pub(super) fn operation(cursor: &mut Cursor) -> Read<OperationCall> {
     let mut arguments = Vec::new();
     let mut last = place;
     while !cursor.done() && cursor.word_ahead(0) != Some("or") {
-        let hint = "Use only letters, digits, _ and -.";
-        let place = cursor.place();
-        let fine = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
-        if !cursor.word_ahead(0).is_some_and(|word| word.chars().all(fine)) {
-            return Err(cursor.wanted("a key or value", hint));
-        }
-        let (word, _) = cursor.word("a key or value", hint)?;
-        arguments.push(word.to_string());
-        last = place;
+        last = cursor.place();
+        arguments.push(argument(cursor)?);
     }
     let call = OperationCall { name: name.to_string(), arguments };
     cursor.mention(place.to(last), Mention::Operation(call.clone()));
     Ok(call)
+}
+
+/// A key or value: `x`, `100`, `"*.orange.#"`.
+fn argument(cursor: &mut Cursor) -> Read<String> {
+    // Histories and their exports separate arguments by spaces, and answers list values
+    // with bars and commas.
+    const SYMBOLS: &str = "_-.*#:/@+=";
+    if let Some(word) = cursor.word_ahead(0).filter(|word| is_plain_argument(word)) {
+        cursor.skip();
+        return Ok(word.to_string());
+    }
+    if !cursor.comes(Sort::Text) {
+        let hint = "Use letters, digits, _ and -, or put it in double quotes: \"*.orange.#\".";
+        return Err(cursor.wanted("a key or value", hint));
+    }
+    let token = cursor.text("a key or value")?;
+    let content = token.content();
+    let message = match content.chars().find(|c| !c.is_alphanumeric() && !SYMBOLS.contains(*c)) {
+        None if !content.is_empty() => return Ok(content),
+        None => "a key or value cannot be empty.".to_string(),
+        Some(' ') => "a key or value cannot contain a space.".to_string(),
+        Some(other) => format!("a key or value cannot contain “{other}”."),
+    };
+    Err(cursor.wrong(token.place, message, format!("Use letters, digits and these: {SYMBOLS}")))
 }
 
 fn log(cursor: &mut Cursor) -> Read<Kind> {
@@ -448,17 +456,29 @@ fn field(cursor: &mut Cursor) -> Read<Property> {
         cursor.offer(Offer::Operator);
     }
     let hint = format!("For example: {node} term 2");
-    if let Some((field, value)) = comparison::of_field(cursor, property_length(cursor))? {
+    let quoted_field = cursor.comes(Sort::Text).then(|| cursor.text("a field")).transpose()?;
+    let quoted_field = quoted_field.map(|token| token.content());
+    let count = property_length(cursor);
+    if let Some((field, value)) = comparison::of_field(cursor, count, quoted_field.as_deref())? {
         return Ok(Property::Field { node, field, value });
     }
-    let (field, _) = cursor.word("a field of the node", &hint)?;
+    let field = match quoted_field {
+        Some(field) => field,
+        None => cursor.word("a field of the node", &hint)?.0.to_string(),
+    };
     cursor.offer(Offer::Operator);
+    if cursor.comes(Sort::Text) {
+        let value = Quoted(&cursor.text("a value")?.content()).to_string();
+        return Ok(Property::Field { node, field, value });
+    }
     let mut value: Vec<&str> = Vec::new();
     while value.is_empty() || !ends_property(cursor, 0) {
         let beside = !value.is_empty() && cursor.take(Sort::Bar);
-        value.push(if beside { "|" } else { cursor.word("a value", &hint)?.0 });
+        let has_symbol = !value.is_empty() && !cursor.comes(Sort::Word);
+        let hint = if has_symbol { "Put the whole value in double quotes." } else { &hint };
+        value.push(if beside { "|" } else { cursor.word("a value", hint)?.0 });
     }
-    Ok(Property::Field { node, field: field.to_string(), value: value.join(" ") })
+    Ok(Property::Field { node, field, value: value.join(" ") })
 }
 
 /// The words of a check, signs between them left out.
@@ -467,11 +487,17 @@ fn check_name(cursor: &mut Cursor) -> Read<String> {
     let mut last = first;
     let mut name = String::new();
     while !ends_property(cursor, 0) {
-        if cursor.take(Sort::Comma) || cursor.take(Sort::Colon) {
+        if cursor.take(Sort::Comma) || cursor.take(Sort::Colon) || cursor.take(Sort::Equals) {
             continue;
         }
         if cursor.at_gap() {
-            if comparison::Total::named(name.trim_start()).is_some() {
+            let subject = name.trim_start();
+            if subject == comparison::MESSAGES {
+                cursor.offer(Offer::Message);
+            }
+            if comparison::Total::named(subject).is_some()
+                || comparison::MessageCount::named(subject).is_some()
+            {
                 cursor.offer(Offer::Operator);
             }
             cursor.offer(Offer::Check(words::check_words(&name)));

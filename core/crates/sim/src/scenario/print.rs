@@ -3,6 +3,7 @@
 
 use super::action::SLEW_PPM;
 use super::ast::*;
+use super::protocol_names::ProtocolName;
 use super::words::CHAOS;
 use core::fmt::{Display, Formatter, Result, Write};
 
@@ -63,7 +64,7 @@ fn decimal(f: &mut Formatter, whole: u64, mut fraction: u64, mut digits: usize) 
 }
 
 /// A text in quotes.
-struct Quoted<'a>(&'a str);
+pub(super) struct Quoted<'a>(pub &'a str);
 
 impl Display for Quoted<'_> {
     fn fmt(&self, f: &mut Formatter) -> Result {
@@ -77,6 +78,12 @@ impl Display for Quoted<'_> {
         }
         f.write_char('"')
     }
+}
+
+/// Whether an operation's argument needs no quotes.
+pub(super) fn is_plain_argument(word: &str) -> bool {
+    let is_plain = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
+    !word.is_empty() && word != "or" && !word.contains("--") && word.chars().all(is_plain)
 }
 
 /// ` word` for each.
@@ -119,7 +126,7 @@ impl Display for Kind {
             Kind::Blank => Ok(()),
             Kind::Title(title) => write!(f, "scenario {}", Quoted(title)),
             Kind::Protocol { name, bugs } => {
-                write!(f, "protocol {name}")?;
+                write!(f, "protocol {}", ProtocolName(name).written())?;
                 if !bugs.is_empty() {
                     f.write_str(" with bug ")?;
                 }
@@ -456,7 +463,10 @@ impl Display for Link {
 impl Display for OperationCall {
     fn fmt(&self, f: &mut Formatter) -> Result {
         f.write_str(&self.name)?;
-        words(f, &self.arguments)
+        self.arguments.iter().try_for_each(|argument| match is_plain_argument(argument) {
+            true => write!(f, " {argument}"),
+            false => write!(f, " {}", Quoted(argument)),
+        })
     }
 }
 
@@ -513,7 +523,13 @@ impl Display for Property {
             Property::Progress => f.write_str("progress"),
             Property::Committed(least) => write!(f, "committed {least}"),
             Property::Answered(least) => write!(f, "answered {least}"),
-            Property::Field { node, field, value } => write!(f, "{node} {field} {value}"),
+            Property::Field { node, field, value } => {
+                let has_operator = field.contains(super::comparison::OPERATOR_SIGNS);
+                match super::lex::is_word(field) && !has_operator {
+                    true => write!(f, "{node} {field} {value}"),
+                    false => write!(f, "{node} {} {value}", Quoted(field)),
+                }
+            }
         }
     }
 }

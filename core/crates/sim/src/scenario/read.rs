@@ -2,7 +2,7 @@
 //! their numbers. Never judges; a scenario from `parse` has been judged.
 
 use super::ast::*;
-use super::check::NODES;
+use super::protocol_names::ProtocolName;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -48,13 +48,17 @@ impl Scenario {
         .unwrap_or("")
     }
 
-    /// Name of the protocol.
-    pub fn protocol(&self) -> &str {
-        self.find(|kind| match kind {
+    fn protocol_name(&self) -> ProtocolName<'_> {
+        let name = self.find(|kind| match kind {
             Kind::Protocol { name, .. } => Some(name.as_str()),
             _ => None,
-        })
-        .unwrap_or("")
+        });
+        ProtocolName(name.unwrap_or(""))
+    }
+
+    /// The protocol's own name, whichever name the scenario uses.
+    pub fn protocol(&self) -> &str {
+        self.protocol_name().own()
     }
 
     /// Names of the bugs switched on.
@@ -66,13 +70,13 @@ impl Scenario {
         .unwrap_or(&[])
     }
 
-    /// Number of servers; 3 unless said.
+    /// The number of servers. The default is 3, or the closest number that the protocol allows.
     pub fn nodes(&self) -> u16 {
         self.find(|kind| match kind {
             Kind::Nodes(nodes) => Some(*nodes),
             _ => None,
         })
-        .unwrap_or(NODES)
+        .unwrap_or_else(|| self.protocol_name().nodes())
     }
 
     /// The seed; 1 unless said.
@@ -142,12 +146,14 @@ impl Scenario {
         .unwrap_or(Range { low: 1_000, high: 3_000 })
     }
 
-    /// The value of a parameter, if the text sets it.
+    /// The value of a parameter, if the scenario sets it or names a [mode](super::Mode) that does.
     pub fn parameter(&self, wanted: &str) -> Option<Value> {
+        let implied = || self.protocol_name().mode().filter(|mode| mode.parameter == wanted);
         self.find(|kind| match kind {
             Kind::Set { name, value } if name == wanted => Some(value.clone()),
             _ => None,
         })
+        .or_else(|| Some(Value::Word(implied()?.value.into())))
     }
 
     /// The value of a parameter, if the text sets it for this node alone.

@@ -42,11 +42,17 @@ pub const STATEMENTS: &[Meaning] = &[
     means(
         "protocol",
         &["protocol raft", "protocol raft with bug forget-vote, forget-term"],
-        "The protocol to run. This line is required. `with bug` switches on the named bugs, each \
-         of which disables one safety rule.",
+        "The protocol to run, by [any of its names](#names-of-protocols). This is the only \
+         required line. `with bug` switches on the named bugs, each of which disables one safety rule.",
         "",
     ),
-    means("nodes", &["nodes 5"], "The number of servers.", "nodes 3"),
+    means(
+        "nodes",
+        &["nodes 5"],
+        "The number of servers. A protocol that cannot run with three defaults to the closest \
+         number that it allows.",
+        "nodes 3",
+    ),
     means("seed", &["seed 42"], "The seed for all random choices.", "seed 1"),
     means(
         "latency",
@@ -425,9 +431,10 @@ pub const PROPERTIES: &[Meaning] = &[
     ),
     means(
         "n1",
-        &["n1 term 2", "n1 log 1 1 2", "n1 x 1 | 2"],
+        &["n1 term 2", "n1 log 1 1 2", "n1 x 1 | 2", "n1 isr \"n1, n2\""],
         "A field of a node has this value. Fields have the names that the page's inspector \
-         shows. Separate concurrent values (siblings) with a vertical bar.",
+         shows. Separate concurrent values (siblings) with a vertical bar. Put a value in \
+         quotes if it has other punctuation, and a field if its name has a space.",
         "",
     ),
     means(
@@ -439,8 +446,15 @@ pub const PROPERTIES: &[Meaning] = &[
         "",
     ),
     means(
+        "messages",
+        &["messages <= 100", "messages vote-request = 4"],
+        "Compares the number of messages sent so far, in total or of one type. It includes messages \
+         to and from clients. A message counts once, even if it is lost or duplicated.",
+        "",
+    ),
+    means(
         "goodput",
-        &["goodput > 250", "p99 < 200ms"],
+        &["goodput > 250/s", "p99 < 200ms", "success-rate >= 99%"],
         "Compares a [measurement](#measurements) of a system under load with a number or a time.",
         "",
     ),
@@ -452,8 +466,8 @@ pub const PROPERTIES: &[Meaning] = &[
     ),
     means(
         "one leader per term",
-        &["one leader per term"],
-        "Any of the protocol's checks, by its name in lower case.",
+        &["one leader per term", "election safety"],
+        "Any of the protocol's checks, by its plain or its formal name.",
         "",
     ),
 ];
@@ -511,7 +525,7 @@ pub fn limits() -> Vec<Limit> {
 #[cfg(test)]
 mod tests {
     use super::super::action::SLEW_PPM;
-    use super::super::check::NODES;
+    use super::super::protocol_names::NODES;
     use super::super::sample::{LOADED, RAFT};
     use super::super::{parse, words};
     use super::*;

@@ -35,12 +35,19 @@ const fn parameter(name: &'static str, unit: Unit, low: u64, high: u64) -> Param
     Parameter { name, unit, default: (low, high), range: (1_000, 10_000_000), about: "" }
 }
 
-const RATE: Parameter = crate::declare::parameter("rate", Unit::Count, (5, 5), (0, 500), "");
+const RATE: Parameter =
+    crate::declare::parameter("rate", Unit::Count, (5, 5), (0, 500), "Requests per second.");
 const SERVICE_TIME: Parameter = parameter("service-time", Unit::Duration, 5_000, 5_000);
 
 /// The same with parameters that can change during a run, and one that cannot.
 pub static LOADED: Declaration = Declaration {
-    parameters: &[RATE, SERVICE_TIME, Parameter { name: "keys", ..RATE }],
+    parameters: &[
+        RATE,
+        SERVICE_TIME,
+        Parameter { name: "keys", about: "", ..RATE },
+        Parameter { name: "error-rate", range: (0, 100), about: "A percentage.", ..RATE },
+        choice("control", Unit::Choice(&["locking", "read-committed"]), ""),
+    ],
     orders: &[Order::setting(&RATE), Order::setting(&SERVICE_TIME)],
     ..RAFT
 };
@@ -154,6 +161,8 @@ pub const TEXTS: &[&str] = &[
     "protocol raft\nexpect leader\nexpect leader n2 at 3s\nexpect no leader at 10ms\nexpect committed 5\nexpect answered 10 at 4s\n\
      expect n1 term 2\nexpect n1 log 1 1 2 at 2s\nexpect one leader per term within 1s of heal\n\
      always same index, same term: same log\nnever n3 state leader\nalways acknowledged writes are on disk\n",
+    "protocol raft\nclient c1 every 1s put \"*.a.#\" \"or\" or get \"x\"\nexpect n1 zxid 1:1\nexpect n1 isr != \"n1, n2\" at 1s\n\
+     never n2 \"in flight\" > 50%\nexpect messages <= 10\nalways messages append < 5\nexpect success-rate > 99%\n",
     "\u{feff}scenario “Typographic”\r\nprotocol\u{a0}raft\r\nat 1s cut n1→n2\r\nat 2s cut n1—n3\r\nlatency 1ms…2ms\r\n",
     "",
     "\n\n   # only a comment\n#\nprotocol raft\n\n",

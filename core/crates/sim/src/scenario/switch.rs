@@ -5,10 +5,12 @@
 
 use super::ast::*;
 use super::chaos::expand;
-use super::diagnose::Diagnostic;
-use super::edit::freeze_chaos;
+use super::check::nodes_in_range;
+use super::diagnose::{Diagnostic, Place};
+use super::edit::{freeze_chaos, insert_line};
 use super::lex::lex;
 use super::parse::{self, parse};
+use super::protocol_names::default_nodes;
 use crate::declare::Declaration;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -41,7 +43,8 @@ pub struct Aside {
 }
 
 /// The text of a run of `from` for `to`, with as many lines: only a `chaos` line from which `to`
-/// would draw other faults, because it tolerates others, is written out.
+/// would draw other faults, because it tolerates others, is written out, and so is a default
+/// number of nodes that `to` does not share.
 ///
 /// # Errors
 /// What is wrong with the text, or the `nodes` on which `to` does not run.
@@ -53,6 +56,17 @@ pub fn switch(
     let scenario = parse(text, &[from])?;
     if from.name == to.name {
         return Ok(Switched { text: text.to_string(), aside: Vec::new() });
+    }
+    // The other protocol's default must not change the number of nodes.
+    let nodes = scenario.nodes();
+    let has_nodes = scenario.lines().any(|(_, kind)| matches!(kind, Kind::Nodes(_)));
+    if !has_nodes && nodes != default_nodes(to) {
+        let protocol = scenario.lines().find(|(_, kind)| matches!(kind, Kind::Protocol { .. }));
+        let (line, place) = (protocol.map_or(1, |(line, _)| line), Place { column: 1, length: 8 });
+        return match nodes_in_range(to, nodes, line, place) {
+            Some(wrong) => Err(alloc::vec![wrong]),
+            None => switch(&insert_line(text, line + 1, &format!("nodes {nodes}")), from, to),
+        };
     }
     let (switched, other) = switch_lines(text, &scenario, from, to)?;
     if expand(&scenario, from) == expand(&other, to) {
@@ -162,6 +176,7 @@ fn claim(kind: &Kind, mended: bool) -> Option<&'static str> {
     };
     let own = match property {
         Property::Field { field, .. } => field != "status",
+        Property::Check(name) => super::MessageCount::compared_in(name).is_some(),
         other => matches!(other, Property::Leader(Some(_)) | Property::Committed(_)),
     };
     own.then_some("This line is about the state of the other protocol's servers.")
@@ -336,6 +351,15 @@ mod tests {
         let wrong = switch("protocol raft\nnodes 1\n", &RAFT, &OTHER).expect_err("too few");
         assert_eq!(wrong[0].message, "other cannot run with a node count of 1.");
         assert!(switch("protocol raft\nnonsense\n", &RAFT, &OTHER).is_err());
+    }
+
+    #[test]
+    fn the_number_of_nodes_stays() {
+        let larger = Declaration { nodes: (4, 9), ..OTHER };
+        let switched = switch("protocol other\nat 1s crash n4\n", &larger, &RAFT).expect("it fits");
+        assert_eq!(switched.text, "protocol raft\nnodes 4\nat 1s crash n4\n");
+        let wrong = switch("protocol raft\n", &RAFT, &larger).expect_err("too few");
+        assert_eq!(wrong[0].message, "other cannot run with a node count of 3.");
     }
 
     #[test]

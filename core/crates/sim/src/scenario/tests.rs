@@ -39,6 +39,15 @@ fn canonical_forms() {
         ("when crash: say \"a\"", "when crash say \"a\""),
         ("expect Same index, same term: same log", "expect same index same term same log"),
         ("at 250us heal", "at 250us heal"),
+        ("expect n1 zxid 1:1", "expect n1 zxid 1:1"),
+        ("expect n1 zxid = “1:1” at 1s", "expect n1 zxid \"1:1\" at 1s"),
+        ("never n1 \"in flight\"!=\"a # b\"", "never n1 \"in flight\" != \"a # b\""),
+        ("client c1 every 1s put \"*.a.#\" \"b\"", "client c1 every 1s put \"*.a.#\" b"),
+        ("expect success-rate >= 99 %", "expect success-rate >= 99"),
+        ("expect goodput>100/s", "expect goodput > 100"),
+        ("always messages<=12", "always messages <= 12"),
+        ("expect append messages == 4 at 1s", "expect messages append = 4 at 1s"),
+        ("expect n1 messages > 4", "expect n1 messages > 4"),
         ("loss 0.50%", "loss 0.5%"),
         ("at 5ms drift n1 +500ppm", "at 5ms drift n1 500ppm"),
     ];
@@ -172,7 +181,8 @@ fn a_protocol_that_has_little() {
         let wrong = parse(text, &[&RAFT, &small]).err().unwrap_or_default();
         wrong.into_iter().map(|d| format!("{}:{} {}", d.line, d.column, d.message)).collect()
     };
-    assert_eq!(told("protocol echo\n"), ["1:1 Echo cannot run with a node count of 3."]);
+    assert_eq!(told("protocol echo\n"), [""; 0]);
+    assert_eq!(told("protocol echo\nnodes 3"), ["2:7 Echo cannot run with a node count of 3."]);
     let text = "protocol echo with bug x\nnodes 1\nlog n1 1\nclient c1\nat 1s crash n2\n";
     let expected = [
         "1:24 unknown bug “x”.",

@@ -157,7 +157,7 @@ pub(super) fn manners(declaration: &Declaration) -> Vec<&'static str> {
 /// The word for the check of clients' histories, whatever its plain name.
 pub const LINEARIZABLE: &str = "linearizable";
 
-/// Which declared check a text means; `check` indexes `Declaration::checks`.
+/// The place in `Declaration::checks` of the check with this plain, former or formal name.
 pub fn check_index(declaration: &Declaration, name: &str) -> Option<usize> {
     let meant = |check: &Check| {
         check_words(check.plain) == name
@@ -167,14 +167,13 @@ pub fn check_index(declaration: &Declaration, name: &str) -> Option<usize> {
         super::former_names::current(name).any(|current| check_words(check.plain) == current)
     };
     let checks = declaration.checks;
-    checks.iter().position(meant).or_else(|| checks.iter().position(renamed))
+    let formal = || checks.iter().position(|check| check_words(check.formal) == name);
+    checks.iter().position(meant).or_else(|| checks.iter().position(renamed)).or_else(formal)
 }
 
 /// Which declared check somebody asks for by its plain or its formal words, in any case.
 pub fn check_called(declaration: &Declaration, words: &str) -> Option<usize> {
-    let formal = |check: &Check| check.formal.eq_ignore_ascii_case(words);
     check_index(declaration, &check_words(words))
-        .or_else(|| declaration.checks.iter().position(formal))
 }
 
 /// The event that a text means: one of the protocol's or of the world's.

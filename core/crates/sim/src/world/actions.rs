@@ -240,6 +240,9 @@ impl World {
             What::Exit => EXIT,
             _ => KILL,
         };
+        if what == What::Exit {
+            self.exits.push((self.kernel.events, self.kernel.node(id).parting));
+        }
         let event = super::Event { sub: u8::from(refused), ..self.kernel.event(what, id) };
         self.fault(event, Some(raised));
     }

@@ -20,8 +20,8 @@ use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 use litemap::LiteMap;
 
-/// A paused node keeps at most so many things waiting; what comes then is lost.
-pub const INBOX_MAX: usize = 4_096;
+/// A run stops when a message arrives at a paused or slow node that has this many inputs waiting.
+pub const INBOX_MAX: usize = 65_536;
 
 /// The first setting of a timer has number 1.
 pub const ANY_SETTING: u32 = 0;
@@ -294,8 +294,8 @@ pub struct Kernel {
     pub raised: Vec<(Raised, NodeId)>,
     /// What checks have found in this step.
     pub(super) found: Vec<Violation>,
-    /// The clients' data has reached a memory limit.
-    pub(super) overloaded: bool,
+    /// The first limit that the run has reached.
+    pub(super) limit: Option<super::Limit>,
     pub(super) guest_work: u64,
     /// Orders that servers have been given or have waiting: which, and its arguments.
     pub orders: Vec<(u8, Rc<[u64]>)>,
@@ -338,7 +338,7 @@ impl Kernel {
             out: Vec::new(),
             raised: Vec::new(),
             found: Vec::new(),
-            overloaded: false,
+            limit: None,
             guest_work: 0,
             lapses: 0,
             digest: StableHasher::default(),

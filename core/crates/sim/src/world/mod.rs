@@ -11,6 +11,7 @@ mod flights;
 mod guests;
 mod kernel;
 mod lanes;
+mod limit;
 mod members;
 mod model;
 mod network;
@@ -30,6 +31,7 @@ pub use explored::{CommandOf, ConfigOf, Ends, Explored, MessageOf, ProcessOf, Re
 pub use kernel::{
     DiskState, INBOX_MAX, Input, Kernel, Node, Operation, Pending, Raised, TimerSlot,
 };
+pub use limit::Limit;
 pub use members::{ANSWER_BYTES_MAX, Activity, Cast};
 pub use model::Model;
 pub use network::{Flight, FlightFace, Held, Laws, Links, PlannedFate, Printed};
@@ -114,7 +116,7 @@ pub const GST: u8 = world_event("gst");
 #[doc(hidden)]
 pub const CORE: u8 = world_event("core");
 
-/// Triggers may not set off more than this at one instant: a chain of triggers must end.
+/// A run stops when `when` lines act more often than this at one instant, as in an endless chain.
 const TRIGGERS_PER_INSTANT: u32 = 1_000;
 
 /// A world in the middle of a run.
@@ -140,6 +142,8 @@ pub struct World {
     /// For each node that is down, whether its machine is too. Otherwise it refuses connections.
     is_powered_off: Vec<bool>,
     ending: verdicts::Ending,
+    /// Each `Exit` event, with the reason that the process gave.
+    exits: Vec<(EventId, &'static str)>,
 }
 
 /// What became of a command that a `tell` line gave to one node.
@@ -178,6 +182,7 @@ impl World {
             commands: Vec::new(),
             is_powered_off: alloc::vec![false; nodes],
             ending: verdicts::Ending::NEVER,
+            exits: Vec::new(),
         };
         world.plan_fates();
         for (node, terms) in logs {
@@ -222,6 +227,7 @@ impl World {
             commands: self.commands.clone(),
             is_powered_off: self.is_powered_off.clone(),
             ending: self.ending.clone(),
+            exits: self.exits.clone(),
         })
     }
 
@@ -239,6 +245,7 @@ impl World {
         size_of::<World>()
             + lists
             + size_of_val(&*self.commands)
+            + size_of_val(&*self.exits)
             + self.kernel.weight(&later.kernel)
             + self.members.weight(&*later.members)
     }
@@ -288,9 +295,21 @@ impl World {
         &self.violations
     }
 
-    /// Whether the clients' data has reached a memory limit, so that the run should stop.
+    /// Whether the run has reached a [limit](World::limit), so that it should stop.
     pub fn is_overloaded(&self) -> bool {
-        self.kernel.overloaded
+        self.kernel.limit.is_some()
+    }
+
+    /// The first limit that the run has reached. If it is stepped further, it may drop messages and
+    /// skip `when` lines.
+    pub fn limit(&self) -> Option<Limit> {
+        self.kernel.limit
+    }
+
+    /// Why the process exited or refused to start, given its `Exit` event.
+    pub fn exit_reason(&self, event: EventId) -> Option<&'static str> {
+        let place = self.exits.binary_search_by_key(&event, |(id, _)| *id).ok()?;
+        Some(self.exits[place].1)
     }
 
     /// The commands that `tell` lines have given so far.
@@ -401,7 +420,10 @@ impl World {
                 }
                 self.lose(slot, Loss::Down);
             }
-            None if receiver.inbox.len() >= INBOX_MAX => self.lose(slot, Loss::Full),
+            None if receiver.inbox.len() >= INBOX_MAX => {
+                self.kernel.stop_if(true, Limit::Inbox(INBOX_MAX as u64));
+                self.lose(slot, Loss::Full);
+            }
             None => {
                 self.kernel.land(slot);
                 self.arrive(to, Input::Message { from, payload, hash, face });
@@ -667,7 +689,9 @@ impl World {
                 if self.triggers.0 != now_us {
                     self.triggers = (now_us, 0);
                 }
-                if due && self.triggers.1 < TRIGGERS_PER_INSTANT {
+                let is_spent = self.triggers.1 >= TRIGGERS_PER_INSTANT;
+                self.kernel.stop_if(due && is_spent, Limit::Triggers(TRIGGERS_PER_INSTANT.into()));
+                if due && !is_spent {
                     self.triggers.1 += 1;
                     self.fired[rank] = true;
                     // The line may stop the node: what set it off has happened all the same.

@@ -277,8 +277,8 @@ pub struct PlannedFate {
     pub line: (u8, u32),
 }
 
-/// The network carries at most so many messages at once; what comes then is lost. A storm of
-/// duplicates ends here and not in the machine's memory.
+/// A run stops when more messages than this are in flight, so that a storm of messages cannot
+/// exhaust the memory. A larger cluster may have one message on every link.
 pub const FLIGHTS_MAX: usize = 65_536;
 
 /// Each draw about a message has a rank of its own, so none depends on whether another is made.
@@ -389,7 +389,9 @@ impl Kernel {
                 self.apply_fate(rank, &mut flight, &mut twice, plan.latency_us);
             }
         }
-        if self.flights.len() >= FLIGHTS_MAX {
+        let most = FLIGHTS_MAX.max(self.nodes.len().pow(2));
+        if self.flights.len() >= most {
+            self.stop_if(true, super::Limit::MessagesInFlight(most as u64));
             self.emit_loss(&flight, Loss::Full);
             return 0;
         }
@@ -536,6 +538,11 @@ impl Kernel {
     /// How many messages of a kind have been sent on a link.
     pub fn sent(&self, from: u16, to: u16, kind: u8) -> u32 {
         self.traffic.count(from, to, kind)
+    }
+
+    /// How many messages have been sent on all links: of one kind, or of all kinds.
+    pub fn sent_in_all(&self, kind: Option<u8>) -> u64 {
+        self.traffic.total(kind)
     }
 
     /// All that was sent, by link and kind: how many messages, and their bytes.

@@ -22,6 +22,8 @@ pub struct Traffic {
     /// A power of two of them, at most half in use.
     rows: Vec<Row>,
     used: usize,
+    /// The messages of each kind, over all links.
+    by_kind: Vec<u64>,
 }
 
 /// The key of a row tells so many nodes apart.
@@ -77,7 +79,9 @@ impl Traffic {
         if row.count == 0 {
             (row.key, row.draws) = (key, draws());
             self.used += 1;
+            self.by_kind.resize(self.by_kind.len().max(usize::from(kind) + 1), 0);
         }
+        self.by_kind[usize::from(kind)] += 1;
         row.count += 1;
         row.bytes += u64::from(bytes);
         (row.count, row.draws)
@@ -86,6 +90,14 @@ impl Traffic {
     /// How many messages of a kind have been sent on a link.
     pub fn count(&self, from: u16, to: u16, kind: u8) -> u32 {
         self.rows.get(self.place(key(from, to, kind))).map_or(0, |row| row.count)
+    }
+
+    /// How many messages have been sent on all links: of one kind, or of all kinds.
+    pub fn total(&self, kind: Option<u8>) -> u64 {
+        match kind {
+            Some(kind) => self.by_kind.get(usize::from(kind)).copied().unwrap_or(0),
+            None => self.by_kind.iter().sum(),
+        }
     }
 
     /// All of it, in no order that means anything: sender, receiver, kind; how many messages, and
@@ -98,7 +110,7 @@ impl Traffic {
 
     /// About how many bytes it owns on the heap.
     pub fn weight(&self) -> usize {
-        size_of_val(&*self.rows)
+        size_of_val(&*self.rows) + size_of_val(&*self.by_kind)
     }
 }
 
@@ -122,6 +134,9 @@ mod tests {
             let (count, draws) = traffic.add((NodeId(from), NodeId(to)), kind, step as u32, || own);
             assert_eq!((count, draws.of(0)), (sent.0, own.of(0)), "step {step}");
         }
+        let of_kind =
+            plain.iter().filter(|(key, _)| key.2 == 17).map(|(_, sent)| u64::from(sent.0));
+        assert_eq!((traffic.total(None), traffic.total(Some(17))), (20_000, of_kind.sum()));
         assert_eq!(traffic.iter().collect::<BTreeMap<_, _>>(), plain);
     }
 }

@@ -5,7 +5,7 @@ use super::{Cast, Kernel, MachineOf, Protocol, Raised};
 use crate::chunks::Chunked;
 use crate::machine::Machine;
 use crate::process::{Mark, NodeId};
-use crate::world::EventId;
+use crate::world::{EventId, Limit};
 use alloc::rc::Rc;
 
 /// A run stops when its programs have done this much counted work, or printed this many bytes.
@@ -76,8 +76,9 @@ impl<P: Protocol> Cast<P> {
         kernel.guest_work += activity.work_done;
         self.guests.work += activity.work;
         self.guests.output_bytes += activity.bytes;
-        kernel.overloaded |=
-            self.guests.work > WORK_MAX || self.guests.output_bytes > OUTPUT_BYTES_MAX;
+        kernel.stop_if(self.guests.work > WORK_MAX, Limit::ProgramWork(WORK_MAX));
+        let is_too_long = self.guests.output_bytes > OUTPUT_BYTES_MAX;
+        kernel.stop_if(is_too_long, Limit::ProgramOutputBytes(OUTPUT_BYTES_MAX));
         if let Some(log) = activity.log {
             self.guests.keep(kernel, log);
             super::emit_mark(kernel, id, Mark { event: 0, peer: None, epoch: 0, index: 0 });

@@ -7,6 +7,7 @@ use crate::declare::CheckKind;
 use crate::machine::{Edit, Machine};
 use crate::process::NodeId;
 use crate::scenario::shorten;
+use crate::world::Limit;
 use alloc::format;
 use alloc::string::String;
 
@@ -62,15 +63,18 @@ impl<P: Protocol> Cast<P> {
         if let Some(Edit::Appends(text)) = MachineOf::<P>::edit(command, None) {
             volume.appended += text.len() as u64;
         }
-        kernel.overloaded |= volume.requests > REQUEST_BYTES_MAX
-            || volume.appended > APPENDED_BYTES_MAX.0
-            || volume.appended * u64::from(kernel.servers) > APPENDED_BYTES_MAX.1;
+        let (on_one, on_all) = APPENDED_BYTES_MAX;
+        let replicated = volume.appended * u64::from(kernel.servers);
+        kernel.stop_if(volume.appended > on_one, Limit::AppendedBytes(on_one));
+        kernel.stop_if(replicated > on_all, Limit::ReplicatedBytes(on_all));
+        kernel.stop_if(volume.requests > REQUEST_BYTES_MAX, Limit::RequestBytes(REQUEST_BYTES_MAX));
     }
 
     /// Counts a snapshot against the limit. The simulated disk keeps compacted records for the checks.
     pub(super) fn count_snapshot(&mut self, kernel: &mut Kernel) {
         self.volume.snapshots += self.volume.appended;
-        kernel.overloaded |= self.volume.snapshots > SNAPSHOT_BYTES_MAX;
+        let is_exceeded = self.volume.snapshots > SNAPSHOT_BYTES_MAX;
+        kernel.stop_if(is_exceeded, Limit::SnapshotBytes(SNAPSHOT_BYTES_MAX));
     }
 
     /// The protocol's own order does not explain an answer: search for any order that does.

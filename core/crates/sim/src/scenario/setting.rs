@@ -1,0 +1,220 @@
+//! What follows `set`: reads a parameter's value, and judges it against the declaration.
+
+use super::ast::{Name, Value};
+use super::cursor::{Cursor, Mention, Offer};
+use super::diagnose::{Diagnostic, Place, suggest};
+use super::lex::Sort;
+use super::print::Span;
+use super::units::Suffix;
+use super::words;
+use crate::declare::{Parameter, Unit};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+type Read<T> = Result<T, Diagnostic>;
+
+/// A value as it was written. Only its parameter can tell whether it is right.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Written {
+    Plain(Value),
+    /// A whole number with a unit: `50%`.
+    WithSuffix(u64, Suffix),
+    /// Anything else, with its words joined by hyphens, and the reason why it is not a duration.
+    Other(String, Diagnostic),
+}
+
+/// Perhaps a node, then a parameter and its value. `is_live` is for an action.
+pub(super) fn read(cursor: &mut Cursor, is_live: bool) -> Read<(Option<Name>, String, Value)> {
+    let parameter = || if is_live { Offer::LiveParameter } else { Offer::Parameter };
+    cursor.offer(parameter());
+    cursor.offer(Offer::Node);
+    // A parameter may itself look like a node's name; then its value follows at once.
+    let has_parameter =
+        cursor.word_ahead(1).is_some_and(|word| !word.starts_with(|c: char| c.is_ascii_digit()))
+            && (cursor.ahead(2).is_some() || cursor.gap != usize::MAX);
+    let is_for_one = has_parameter && cursor.word_ahead(0).and_then(words::name).is_some();
+    let node = if is_for_one { Some(cursor.node()?) } else { None };
+    cursor.offer(parameter());
+    let (name, place) = cursor.word("a parameter name", "For example: set NAME 75ms")?;
+    cursor.mention(place, Mention::Parameter(name.to_string()));
+    if is_live {
+        cursor.mention(place, Mention::LiveParameter(name.to_string()));
+    }
+    if let Some(other) = (0..8).find_map(|k| cursor.word_ahead(k + 1).and_then(words::name)) {
+        let message = "the node must come before the parameter.";
+        return Err(cursor.wrong(place, message, format!("For example: set {other} {name} VALUE")));
+    }
+    cursor.take(Sort::Equals);
+    if cursor.at_gap() {
+        cursor.offer(Offer::Setting(name.to_string()));
+    }
+    let place = cursor.place();
+    let written = value(cursor);
+    let value = match &written {
+        Written::Plain(value) => value.clone(),
+        Written::WithSuffix(count, _) => Value::Count(*count),
+        Written::Other(text, _) => Value::Word(text.clone()),
+    };
+    cursor.mention(place, Mention::Setting(name.to_string(), written));
+    Ok((node, name.to_string(), value))
+}
+
+/// Takes the rest of the line.
+fn value(cursor: &mut Cursor) -> Written {
+    let rest = (0..).map_while(|k| cursor.ahead(k));
+    let rest: Vec<String> =
+        rest.map(|it| if it.sort == Sort::Text { it.content() } else { it.raw.into() }).collect();
+    let joined = rest.join(" ");
+    let written = match (&rest[..], Suffix::split(&joined)) {
+        (_, Some((number, suffix))) if let Ok(count) = number.parse() => {
+            Written::WithSuffix(count, suffix)
+        }
+        ([word], _)
+            if word.starts_with(|c: char| c.is_ascii_lowercase()) && !word.contains(' ') =>
+        {
+            Written::Plain(Value::Word(word.clone()))
+        }
+        _ => match number_or_duration(cursor) {
+            Ok(value) => Written::Plain(value),
+            Err(wrong) => Written::Other(joined.replace([' ', '_'], "-"), wrong),
+        },
+    };
+    while !cursor.done() {
+        cursor.skip();
+    }
+    written
+}
+
+fn number_or_duration(cursor: &mut Cursor) -> Read<Value> {
+    let is_plain = cursor.word_ahead(0).is_some_and(|w| w.bytes().all(|b| b.is_ascii_digit()));
+    let value = if is_plain && !cursor.time_goes_on() {
+        Value::Count(cursor.number("a value", 0, u64::MAX)?)
+    } else {
+        Value::Duration(cursor.range("a value", 0)?)
+    };
+    cursor.finish().map(|()| value)
+}
+
+/// What is wrong with this value for this parameter.
+pub(super) fn judge(
+    parameter: &Parameter,
+    written: &Written,
+    line: u32,
+    place: Place,
+) -> Option<Diagnostic> {
+    let (message, hint) = match (parameter.unit, written) {
+        (Unit::Choice(words), _) => choice(parameter.name, words, written),
+        (Unit::Count, _) => count(parameter, written),
+        (_, Written::Other(_, wrong)) => return Some(wrong.clone()),
+        _ => duration(parameter, written),
+    }?;
+    Some(Diagnostic::new(line, place, message, hint))
+}
+
+fn choice(name: &str, words: &[&str], written: &Written) -> Option<(String, String)> {
+    match written {
+        Written::Plain(Value::Word(word)) if words.contains(&word.as_str()) => None,
+        Written::Plain(Value::Word(word)) => {
+            Some((format!("“{word}” is not a valid value for {name}."), suggest(word, words)))
+        }
+        Written::Other(text, _) if !text.is_empty() => {
+            Some((format!("{name} takes a single word in lower case."), suggest(text, words)))
+        }
+        _ => Some((format!("{name} takes a word."), suggest("", words))),
+    }
+}
+
+fn count(parameter: &Parameter, written: &Written) -> Option<(String, String)> {
+    let (name, (least, most)) = (parameter.name, parameter.range);
+    let own = Suffix::of_parameter(parameter);
+    let (wanted, unit) = Suffix::describe(own);
+    let range = format!("The range is {least}{unit} to {most}{unit}.");
+    let count = match written {
+        Written::Plain(Value::Count(count)) => *count,
+        Written::WithSuffix(count, suffix) if own == Some(*suffix) => *count,
+        Written::Other(..) => {
+            let hint = format!("Use a whole number from {least}{unit} to {most}{unit}.");
+            return Some((format!("{name} takes {wanted}."), hint));
+        }
+        _ => return Some((format!("{name} takes {wanted}."), range)),
+    };
+    (count < least || count > most).then(|| (format!("{count} is out of range for {name}."), range))
+}
+
+fn duration(parameter: &Parameter, written: &Written) -> Option<(String, String)> {
+    let (name, (least, most)) = (parameter.name, parameter.range);
+    let allowed = format!("The range is {} to {}.", Span(least), Span(most));
+    let is_single = parameter.unit == Unit::Duration;
+    let message = match written {
+        Written::Plain(Value::Count(count)) => {
+            let hint = format!("Did you mean {count}ms? {allowed}");
+            return Some((format!("{count} has no unit."), hint));
+        }
+        Written::Plain(Value::Duration(range)) if !is_single || range.low == range.high => {
+            let is_outside = range.low < least || range.high > most;
+            is_outside.then(|| format!("{range} is out of range for {name}."))?
+        }
+        _ if is_single => format!("{name} takes a single duration, such as 75ms."),
+        _ => format!("{name} takes a duration or a range, such as 150ms..300ms."),
+    };
+    Some((message, allowed))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::parse;
+    use super::super::sample::LOADED;
+    use alloc::format;
+    use alloc::string::{String, ToString};
+
+    /// The canonical form of a line, or its error and hint.
+    fn read(line: &str) -> String {
+        match parse(&format!("protocol raft\n{line}"), &[&LOADED]) {
+            Ok(scenario) => scenario.statements[1].to_string(),
+            Err(wrong) => format!("{} / {}", wrong[0].message, wrong[0].hint),
+        }
+    }
+
+    #[test]
+    fn a_unit_must_fit_its_parameter() {
+        for (line, result) in [
+            ("set error-rate 50%", "set error-rate 50"),
+            ("set n2 error-rate = 50 %", "set n2 error-rate 50"),
+            ("set rate 100 per second", "set rate 100"),
+            ("set rate 100/s", "set rate 100"),
+            ("at 1s set rate 100 rps", "at 1s set rate 100"),
+            ("set rate 501/s", "501 is out of range for rate. / The range is 0/s to 500/s."),
+            ("at 1s set rate 5%", "rate takes a rate per second. / The range is 0/s to 500/s."),
+            ("set error-rate 5/s", "error-rate takes a percentage. / The range is 0% to 100%."),
+            ("set keys 5%", "keys takes a plain number. / The range is 0 to 500."),
+            (
+                "set error-rate 0.5%",
+                "error-rate takes a percentage. / Use a whole number from 0% to 100%.",
+            ),
+            (
+                "set rate 60/min",
+                "rate takes a rate per second. / Use a whole number from 0/s to 500/s.",
+            ),
+            (
+                "set service-time 5%",
+                "service-time takes a single duration, such as 75ms. / The range is 1ms to 10s.",
+            ),
+        ] {
+            assert_eq!(read(line), result);
+        }
+    }
+
+    #[test]
+    fn a_choice_suggests_its_words() {
+        let hint = "control takes a single word in lower case. / Did you mean read-committed?";
+        for value in ["read committed", "\"read committed\"", "READ_COMMITTED"] {
+            assert_eq!(read(&format!("set control {value}")), hint);
+        }
+        assert_eq!(read("set control \"locking\""), "set control locking");
+        assert_eq!(
+            read("set control"),
+            "control takes a word. / Choose from: locking, read-committed."
+        );
+    }
+}

@@ -1,0 +1,70 @@
+//! Units of plain numbers: `50%`, `100/s` and `500ppm`. They are optional, and must fit.
+
+use crate::declare::{Parameter, Unit};
+use crate::measure::Measure;
+
+/// The unit after a plain number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Suffix {
+    Percent,
+    PerSecond,
+    PartsPerMillion,
+}
+
+const SPELLINGS: &[(&str, Suffix)] = &[
+    ("%", Suffix::Percent),
+    ("percent", Suffix::Percent),
+    ("per second", Suffix::PerSecond),
+    ("/s", Suffix::PerSecond),
+    ("/sec", Suffix::PerSecond),
+    ("/second", Suffix::PerSecond),
+    ("req/s", Suffix::PerSecond),
+    ("rps", Suffix::PerSecond),
+    ("qps", Suffix::PerSecond),
+    ("ppm", Suffix::PartsPerMillion),
+];
+
+impl Suffix {
+    /// Splits `50%` or `100 /s` into its number and its unit.
+    pub(super) fn split(text: &str) -> Option<(&str, Suffix)> {
+        let is_numeric = |c: char| c.is_ascii_digit() || c == '.';
+        let (number, unit) = text.split_at(text.find(|c| !is_numeric(c)).filter(|at| *at > 0)?);
+        let spelled = SPELLINGS.iter().find(|(spelling, _)| *spelling == unit.trim_start());
+        spelled.map(|(_, suffix)| (number, *suffix))
+    }
+
+    /// The unit of a count. [`Unit`] cannot gain variants, so the first sentence of the parameter's
+    /// description decides, as it does for a reader.
+    pub(super) fn of_parameter(parameter: &Parameter) -> Option<Suffix> {
+        let sentence = parameter.about.split(". ").next().unwrap_or_default();
+        let says = |words| parameter.unit == Unit::Count && sentence.contains(words);
+        let is_percentage =
+            says("percent") || parameter.unit == Unit::Count && parameter.name.contains("percent");
+        if says("parts per million") {
+            Some(Suffix::PartsPerMillion)
+        } else if says("per second") {
+            Some(Suffix::PerSecond)
+        } else {
+            is_percentage.then_some(Suffix::Percent)
+        }
+    }
+
+    pub(super) fn of_measure(measure: Measure) -> Option<Suffix> {
+        use Measure::{Errors, Goodput, Load, Retries, SuccessRate, Throughput};
+        match measure {
+            Load | Retries | Throughput | Goodput | Errors => Some(Suffix::PerSecond),
+            SuccessRate => Some(Suffix::Percent),
+            _ => None,
+        }
+    }
+
+    /// How a number with this unit is described, and the unit's usual spelling.
+    pub(super) fn describe(suffix: Option<Suffix>) -> (&'static str, &'static str) {
+        match suffix {
+            Some(Suffix::Percent) => ("a percentage", "%"),
+            Some(Suffix::PerSecond) => ("a rate per second", "/s"),
+            Some(Suffix::PartsPerMillion) => ("a number of parts per million", "ppm"),
+            None => ("a plain number", ""),
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! The limits at which a run stops. `docs/limits.md` lists them.
+
+use core::fmt::{self, Display};
+
+/// A limit that a run has reached, with its size. It prints as "the limit of 2000000 events".
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Limit {
+    /// Events in the trace.
+    Events(u64),
+    /// Steps of the simulator, with or without an event.
+    Steps(u64),
+    /// Messages that are in the network at once.
+    MessagesInFlight(u64),
+    /// Inputs that wait at one paused or slow node.
+    Inbox(u64),
+    /// Actions of `when` lines at one instant.
+    Triggers(u64),
+    /// Bytes of all client requests.
+    RequestBytes(u64),
+    /// Bytes that clients have appended.
+    AppendedBytes(u64),
+    /// The same, multiplied by the number of servers.
+    ReplicatedBytes(u64),
+    /// Bytes of appended text in all snapshots.
+    SnapshotBytes(u64),
+    /// Counted work of users' programs.
+    ProgramWork(u64),
+    /// Bytes that users' programs have printed.
+    ProgramOutputBytes(u64),
+}
+
+impl Display for Limit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        const MB: u64 = 1_000_000;
+        let (size, what) = match *self {
+            Limit::Events(most) => (most, "events"),
+            Limit::Steps(most) => (most, "steps"),
+            Limit::MessagesInFlight(most) => (most, "messages in flight"),
+            Limit::Inbox(most) => (most, "messages in the inbox of a paused or slow node"),
+            Limit::Triggers(most) => (most, "actions of “when” lines at one instant"),
+            Limit::RequestBytes(most) => (most / MB, "MB of client requests"),
+            Limit::AppendedBytes(most) => (most / MB, "MB of appended text"),
+            Limit::ReplicatedBytes(most) => (most / MB, "MB of appended text over all servers"),
+            Limit::SnapshotBytes(most) => (most / MB, "MB of appended text in snapshots"),
+            Limit::ProgramWork(most) => (most, "units of work by the nodes' programs"),
+            Limit::ProgramOutputBytes(most) => (most / MB, "MB of output from the nodes' programs"),
+        };
+        write!(f, "the limit of {size} {what}")
+    }
+}
+
+impl super::Kernel {
+    /// Notes a limit if it is exceeded. The first one is the reason why the run stops.
+    #[inline]
+    pub(super) fn stop_if(&mut self, is_exceeded: bool, limit: Limit) {
+        if is_exceeded {
+            self.limit.get_or_insert(limit);
+        }
+    }
+}
