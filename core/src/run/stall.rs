@@ -2,6 +2,7 @@
 //! clients that wait. Only looks; the rules that are waited for stand in the protocol.
 
 use crate::declare::Family;
+use crate::measure::{Measure, Meter};
 use crate::process::NodeId;
 use crate::view::Status;
 use crate::world::World;
@@ -20,6 +21,9 @@ pub fn missing(world: &World) -> String {
     if !world.members.suffices(kernel.servers, &able) {
         let lacking = servers().filter(|id| !able.contains(id)).map(name);
         return format!("too few servers are up and connected (unavailable: {})", list(lacking));
+    }
+    if let Some(meter) = world.members.meter().filter(|_| world.awaited().last().is_none()) {
+        return without_success(meter, kernel.now_us);
     }
     let shows = |id: NodeId| {
         let face = world.members.face(id)?;
@@ -53,6 +57,19 @@ pub fn missing(world: &World) -> String {
     };
     let committed = world.members.committed();
     format!("{} is the leader and its commit index is {committed}, but {waits}", name(*leader))
+}
+
+/// What has become of generated load.
+fn without_success(meter: &Meter, now_us: u64) -> String {
+    let since = match meter.newest_success_began_us() {
+        Some(began_us) => {
+            format!("no request that began after {} has succeeded", super::look::seconds(began_us))
+        }
+        None => "no request has succeeded".to_string(),
+    };
+    let [load, errors, waiting] = [Measure::Load, Measure::Errors, Measure::QueueDepth]
+        .map(|measure| meter.read(measure, now_us).unwrap_or(0));
+    format!("{since} (load {load}/s, errors {errors}/s, queue depth {waiting})")
 }
 
 fn list(items: impl Iterator<Item = String>) -> String {

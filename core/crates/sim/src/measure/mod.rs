@@ -5,6 +5,7 @@
 //! them. Measuring never changes a run or its digest.
 
 mod histogram;
+mod progress;
 #[cfg(test)]
 mod tests;
 
@@ -15,6 +16,7 @@ use alloc::collections::VecDeque;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use histogram::Histogram;
+use progress::Progress;
 
 /// The time between two samples.
 pub const SAMPLE_US: u64 = 250_000;
@@ -31,7 +33,8 @@ pub enum Observation {
     Retry,
     /// A server finishes a request, whether or not its client still waits.
     Served,
-    /// A client gets a useful reply in time.
+    /// A client gets a useful reply in time. It counts towards a scenario's `progress` if its
+    /// [`Latency`](Observation::Latency) is reported directly before or after it.
     Success,
     /// A client's request ends in an error, a refusal or a timeout.
     Failure,
@@ -132,11 +135,13 @@ pub struct Meter {
     totals: [u64; 5],
     latencies_us: Histogram,
     queue_depths: Vec<u64>,
+    progress: Progress,
 }
 
 impl Meter {
     /// Records what a node observes now. Time must not go backwards.
     pub fn observe(&mut self, node: NodeId, now_us: u64, observation: Observation) {
+        self.progress.observe(node, now_us, observation);
         let number = now_us / SAMPLE_US;
         if self.recent.back().is_none_or(|latest| latest.number < number) {
             for due in self.samples.len() as u64..=number {
@@ -176,6 +181,11 @@ impl Meter {
     /// Whether the run measures anything.
     pub fn is_used(&self) -> bool {
         !self.recent.is_empty()
+    }
+
+    /// When the newest of the requests that have succeeded began.
+    pub fn newest_success_began_us(&self) -> Option<u64> {
+        self.progress.newest_success_began_us
     }
 
     fn sample(&self, number: u64) -> Sample {

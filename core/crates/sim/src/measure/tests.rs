@@ -36,3 +36,20 @@ fn a_stopped_node_has_no_queue() {
     meter.stopped(NODE, 300_000);
     assert_eq!(meter.series(Measure::QueueDepth, 500_000), [(250_000, 9), (500_000, 2)]);
 }
+
+#[test]
+fn only_a_success_tells_when_the_newest_successful_request_began() {
+    use Observation::{Arrival, Failure, Latency, Success};
+    let mut meter = Meter::default();
+    let mut observe = |now_us, observations: &[Observation]| {
+        observations.iter().for_each(|it| meter.observe(NODE, now_us, *it));
+        meter.newest_success_began_us()
+    };
+    for now_us in [10, 20, 30, 40] {
+        assert_eq!(observe(now_us, &[Arrival]), None);
+    }
+    assert_eq!(observe(50, &[Latency(10), Failure]), None);
+    assert_eq!(observe(60, &[Success, Latency(40)]), Some(20));
+    assert_eq!(observe(70, &[Latency(60), Success]), Some(20));
+    assert_eq!(observe(80, &[Latency(50), Success, Latency(1), Failure]), Some(30));
+}

@@ -426,7 +426,8 @@ pub const PROPERTIES: &[Meaning] = &[
     means(
         "progress",
         &["progress within 2s of core"],
-        "An operation that began after the event has been answered.",
+        "An operation that began after the event has been answered, or such a request of generated \
+         load has succeeded.",
         "",
     ),
     means(

@@ -8,6 +8,7 @@ use super::{
     CORE, Flight, GST, Held, Kernel, LineClass, Links, NO_NODE, Pending, Raised, Skip, What, World,
 };
 use crate::draw::{Purpose, draw};
+use crate::measure::Meter;
 use crate::process::NodeId;
 use crate::scenario::ast::{Action, DiskFault, Failures, Fate, Law, Timing};
 use crate::view::Status;
@@ -78,8 +79,13 @@ impl Kernel {
 }
 
 impl World {
-    /// Whether an operation that began at this time or later has been answered.
+    /// Whether an operation that began at this time or later has been answered, or such a request of
+    /// generated load has succeeded.
     pub fn progressed(&self, since_us: u64) -> bool {
+        let began_us = self.members.meter().and_then(Meter::newest_success_began_us);
+        if began_us.is_some_and(|began_us| began_us >= since_us) {
+            return true;
+        }
         let history = self.members.history();
         let mut place = history.len();
         while let Some(operation) = place.checked_sub(1).and_then(|last| history.get(last)) {
