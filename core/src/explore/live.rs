@@ -3,8 +3,9 @@
 //! that the text states. Only rewrites a text; what makes a core stands in `world`.
 
 use crate::declare::{Parameter, Unit};
-use crate::protocols::DECLARATIONS;
+use crate::protocols::{DECLARATIONS, profile};
 use crate::scenario::ast::*;
+use crate::scenario::{Draft, parse};
 use alloc::string::ToString;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -60,6 +61,7 @@ pub(super) fn ask_for_progress(
             _ => {}
         }
     }
+    end_own_faults(&mut scenario, latency.high, core_us);
     let servers = u64::from(scenario.nodes());
     let within_us = ELECTIONS * election_us + ROUNDS * (servers + 1) * try_us;
     let clients: Vec<Name> = scenario.clients().map(|client| client.name).collect();
@@ -77,6 +79,20 @@ pub(super) fn ask_for_progress(
     scenario.statements.retain(|statement| statement.kind != Kind::Blank);
     scenario.statements.extend(more.into_iter().map(|kind| Statement { kind, comment: None }));
     scenario
+}
+
+/// Lets the protocol end the faults that it injects through parameters.
+fn end_own_faults(scenario: &mut Scenario, latency_us: u64, core_us: u64) {
+    let Some(profile) = profile(scenario.protocol()) else { return };
+    let mut draft = Draft::new(&scenario.to_string());
+    let before = draft.to_string();
+    (profile.adjust_live)(&mut draft, latency_us, core_us);
+    let after = draft.to_string();
+    if after != before
+        && let Ok(adjusted) = parse(&after, DECLARATIONS)
+    {
+        *scenario = adjusted;
+    }
 }
 
 /// Sets a span to at least `least_us`, where the text sets it; its longest value, µs.
@@ -129,6 +145,14 @@ mod tests {
             );
             assert!(report.tally.times("faults", "heal core") == 1, "seed {seed}");
         }
+    }
+
+    #[test]
+    fn a_missed_deadline_counts_even_if_no_step_follows_it() {
+        let text = "protocol raft\nnodes 3\nclient c1\nat 1s heal core\nat 1001ms crash all\n\
+                    expect progress within 3s of core\nend 5s\n";
+        let report = judge_run(text, Extent::default()).expect("parses");
+        assert_eq!(report.broken.len(), 1, "{:?}", report.broken);
     }
 
     #[test]

@@ -42,6 +42,8 @@ pub struct Profile {
     pub params: &'static [kit::Param],
     /// See [`Protocol::adjust_random_run`].
     pub adjust: fn(&mut scenario::Draft, u64, &mut rng::Rng),
+    /// See [`Protocol::adjust_live_run`].
+    pub adjust_live: fn(&mut scenario::Draft, u64, u64),
 }
 
 /// A protocol's folder.
@@ -83,6 +85,7 @@ macro_rules! register {
             random_runs: $folder::$protocol::RANDOM_RUNS,
             params: <ConfigOf<$folder::$protocol> as kit::Settings>::PARAMS,
             adjust: $folder::$protocol::adjust_random_run,
+            adjust_live: $folder::$protocol::adjust_live_run,
         }),*]);
 
         /// Their folders.

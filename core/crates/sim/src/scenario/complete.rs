@@ -237,7 +237,7 @@ fn of_protocol(offer: &Offer, declaration: &Declaration, add: &mut impl FnMut(&s
             add("committed", "At least this many log entries are committed.");
             add("answered", "At least this many operations have been answered.");
             add(MESSAGES, "Compares the number of messages sent, in total or of one type.");
-            add("progress", "An operation that began after the event has been answered.");
+            add("progress", "A request that began after the event has been answered.");
             checks("", declaration, add);
             // The protocols that measure their load are those that can change it.
             if declaration.is_live("rate") {

@@ -66,6 +66,12 @@ pub trait Protocol: 'static {
     fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
         let _ = (draft, latency_us, rng);
     }
+    /// Adjusts a random scenario that will demand progress from `core_us` on. The simulator ends its
+    /// own faults by then. This must end those that the protocol injects through parameters, such as
+    /// an error rate of 100%.
+    fn adjust_live_run(draft: &mut Draft, latency_us: u64, core_us: u64) {
+        let _ = (draft, latency_us, core_us);
+    }
     /// Parameters and rules as its processes want them.
     fn config(setup: &Setup) -> <Self::Process as Process>::Config;
     /// A client operation; `fresh` stands for a value that the text leaves out.
