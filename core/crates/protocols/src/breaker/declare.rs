@@ -31,8 +31,8 @@ config! {
         pub(super) window: usize = count("window", 100, 1..=1_000,
             "How many of the latest calls a breaker judges by.").live(),
         pub(super) minimum: usize = count("minimum-calls", 100, 1..=1_000,
-            "How many calls a breaker must have seen before it can open. A full window is always \
-             enough.").live(),
+            "How many calls a breaker must have seen before it opens or closes. A full window is \
+             always enough, and so are all the probes.").live(),
         pub(super) failure_percent: usize = count("failure-threshold", 50, 1..=100,
             "The percentage of failed calls at which a breaker opens.").live(),
         pub(super) slow_us: u64 = time("slow-call", secs(60), 20,
@@ -138,6 +138,7 @@ checks! {
 pub(super) const DECLARATION: Declaration = Declaration {
     title: "Circuit breakers",
     source: "resilience4j's CircuitBreaker",
+    version: 2,
     nodes: (1, 4),
     services: &[
         NodeKind { prefix: 'd', name: "shard" },

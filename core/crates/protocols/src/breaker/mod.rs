@@ -168,8 +168,24 @@ impl Protocol for CircuitBreaker {
         crate::common::random::shorten(draft, latency_us, LATENCIES);
     }
 
+    fn adjust_live_run(draft: &mut Draft, latency_us: u64, core_us: u64) {
+        draft.put(format!("at {core_us}us set error-percent 0"));
+        for (name, latencies) in [("recommendation-time", 1), ("timeout", 10), ("slow-call", 20)] {
+            draft.put(format!("at {core_us}us set {name} {}us", latency_us * latencies));
+        }
+        draft.put(format!("at {core_us}us set workers 12"));
+    }
+
     fn connection_refused(rpc: &Rpc) -> Option<Rpc> {
         rpc.connection_refused()
+    }
+
+    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
+        check::judgement(view, check)
+    }
+
+    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
+        check::final_judgement(view, check)
     }
 
     fn diagram(view: &WorldView<CircuitBreaker>, past: &Past) -> Diagram {

@@ -7,7 +7,7 @@ use crate::common::traffic::alarms::{AlarmId, Alarms};
 use crate::common::traffic::service::{Outcome, Request, Rpc, State, Step, Timer};
 use crate::kit::*;
 
-const ROW: NodeId = NodeId(0);
+pub const ROW: NodeId = NodeId(0);
 /// The routes of requests. A write's key is the version that it expects.
 const READ: u8 = 0;
 const WRITE: u8 = 1;
@@ -31,6 +31,9 @@ impl Actor<Node> for VersionedRow {
         let Rpc::Request(Request { id, route, key, .. }) = *rpc else { return };
         let is_conflict = route == WRITE && key != self.version;
         self.version += u64::from(route == WRITE && !is_conflict);
+        if route == WRITE {
+            cx.measure(Observation::Served);
+        }
         let outcome = if is_conflict { Outcome::Error } else { Outcome::Ok };
         cx.send(from, Rpc::Reply { id, outcome, value: self.version }, WriteId::NONE);
     }
@@ -108,7 +111,10 @@ impl Actor<Node> for Writers {
             started_us: cx.now_us(),
             sent: 0,
         };
-        (0..config.writers).for_each(|place| writers.send(place, READ, 0, cx));
+        for place in 0..config.writers {
+            cx.measure(Observation::Arrival);
+            writers.send(place, READ, 0, cx);
+        }
         Ok(writers)
     }
 
@@ -124,6 +130,8 @@ impl Actor<Node> for Writers {
         } else if route == READ {
             self.send(place, WRITE, value, cx);
         } else {
+            cx.measure(Observation::Success);
+            cx.measure(Observation::Latency(cx.now_us() - self.started_us));
             self.done += 1;
             if self.done == self.writers.len() {
                 self.took_us = Some(cx.now_us() - self.started_us);
@@ -137,7 +145,10 @@ impl Actor<Node> for Writers {
         while let Some(place) = self.alarms.take_due(cx) {
             match self.writers[place].awaited {
                 Some(_) => self.back_off(place, cx),
-                None => self.send(place, READ, 0, cx),
+                None => {
+                    cx.measure(Observation::Retry);
+                    self.send(place, READ, 0, cx);
+                }
             }
         }
     }

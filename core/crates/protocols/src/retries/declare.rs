@@ -123,14 +123,8 @@ pub(super) const DECLARATION: Declaration = Declaration {
     orders: live_commands!(Config),
     bugs: Rule::TABLE,
     checks: Invariant::TABLE,
-    conditional: &[
-        Invariant::Budget.only_if("retry-budget", &["on"]),
-        Invariant::Deadline.only_if("deadlines", &["on"]),
-        Invariant::Jitter.only_if("jitter", &["full", "equal", "decorrelated"]),
-    ],
     promises: &[
         Invariant::Recovery.promised(&[("retry-budget", "on")], ANY),
-        Invariant::Recovery.promised(&[("deadlines", "on")], ANY),
         Invariant::Budget.promised(&[], ANY),
         Invariant::Deadline.promised(&[], ANY),
         Invariant::Amplification.promised(&[], ANY),

@@ -143,8 +143,36 @@ impl Protocol for Retries {
         crate::common::random::shorten(draft, latency_us, LATENCIES);
     }
 
+    fn adjust_live_run(draft: &mut Draft, latency_us: u64, core_us: u64) {
+        draft.put(format!("at {core_us}us set error-percent 0"));
+        // The servers can then keep up even if every request makes all its attempts.
+        draft.put(format!("at {core_us}us set service-time {}us", latency_us.div_ceil(8)));
+        draft.put(format!("at {core_us}us set timeout {}us", (latency_us * 20).max(ms(1))));
+        // Each writer writes only once, so new ones must start. The restart follows.
+        if draft.is_set("workload", "contention") && draft.get("failures") != Some("crash-stop") {
+            draft.put(format!("at {core_us}us kill c1"));
+        }
+    }
+
+    /// A fan-out needs every server, and the contended row is at the first.
+    fn suffices(config: &Config, servers: u16, up: &[NodeId]) -> bool {
+        if config.is_contention {
+            return up.contains(&contention::ROW);
+        }
+        up.len()
+            >= usize::from(if config.fans_out { servers } else { crate::quorum::majority(servers) })
+    }
+
     fn connection_refused(rpc: &Rpc) -> Option<Rpc> {
         rpc.connection_refused()
+    }
+
+    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
+        check::judgement(view, check)
+    }
+
+    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
+        check::final_judgement(view, check)
     }
 
     fn diagram(view: &WorldView<Retries>, past: &Past) -> Diagram {

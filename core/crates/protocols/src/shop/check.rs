@@ -1,19 +1,17 @@
 //! The checks, and the record of what really happened to the latest requests.
 
-use super::Node;
 use super::collector::{Collector, PERCENT};
 use super::declare::Invariant;
 use super::histogram::BOUNDS_US;
 use super::instrumented::LocalSpan;
 use super::spans::Span;
+use super::{Node, Shop};
 use crate::common::traffic::picture::rounded;
 use crate::common::traffic::service::{Origin, Step};
 use crate::kit::*;
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::format;
 
-/// The spans of so many of the latest requests are judged.
-const REQUESTS_MAX: usize = 1_000;
 /// So many sampled requests are kept with their spans after they end, and so many in all.
 pub const ENDED_MAX: usize = 30;
 const RECORDED_MAX: usize = 300;
@@ -31,12 +29,19 @@ impl Recorded {
     }
 }
 
+/// What the root span of a user's request decided.
+#[derive(Clone, Copy)]
+struct Root {
+    number: u64,
+    trace_id: u128,
+    is_sampled: bool,
+}
+
 #[derive(Clone, Default)]
 pub struct Audit {
-    /// Each request's trace ID, and whether its root sampled it.
-    roots: BTreeMap<Origin, (u128, bool)>,
-    /// The keys of `roots`, the oldest first.
-    order: VecDeque<Origin>,
+    /// For each client, all its requests in the order of their numbers.
+    roots: BTreeMap<NodeId, Chunked<Root>>,
+    examined: Examined,
     /// The oldest first.
     pub recorded: VecDeque<Recorded>,
     /// For each client, the requests that it has left out while waiting for its present one.
@@ -62,8 +67,12 @@ impl Checker<Node> for Audit {
         };
         match process {
             Node::Collector(collector) => {
-                judge_nesting(collector, &name, &mut report);
-                judge_percentile(collector, &mut report);
+                let pairs = judge_nesting(collector, &name, &mut report);
+                self.examined.add(Invariant::Nesting.index(), pairs);
+                if let Some(estimate_us) = collector.percentile_us() {
+                    self.examined.note(Invariant::Percentile.index());
+                    judge_percentile(collector, estimate_us, &mut report);
+                }
             }
             Node::Service(service) => {
                 for local in &service.log {
@@ -79,35 +88,74 @@ impl Checker<Node> for Audit {
         }
     }
 
-    fn weight(&self, _: Option<&Self>) -> usize {
-        self.roots.len() * 80
-            + self.recorded.iter().map(|it| size_of_val(&*it.spans)).sum::<usize>()
+    fn weight(&self, later: Option<&Self>) -> usize {
+        let roots = self.roots.iter().map(|(client, roots)| {
+            roots.weight(later.and_then(|later| later.roots.get(client)), |_| 0)
+        });
+        roots.chain(self.recorded.iter().map(|it| size_of_val(&*it.spans))).sum()
+    }
+}
+
+pub(super) fn judgement(view: &WorldView<Shop>, check: u8) -> Judgement {
+    let audit = view.checker();
+    let of = |singular, plural| audit.examined.judgement(check, singular, plural);
+    match Invariant::at(check) {
+        Some(Invariant::OneTrace | Invariant::Sampling) => of("span", "spans"),
+        Some(Invariant::Nesting) => {
+            of("comparison of collected spans", "comparisons of collected spans")
+        }
+        Some(Invariant::Percentile) => of("estimate", "estimates"),
+        Some(Invariant::Omission) if !audit.skipped.is_empty() => {
+            Judgement::TooEarly("a client sends nothing while it waits for a reply".into())
+        }
+        Some(Invariant::Omission) => of("request", "requests"),
+        Some(Invariant::Assertions) | None => Judgement::Unreported,
+    }
+}
+
+/// An omission is reported when the request that caused it ends, or else here.
+pub(super) fn final_judgement(view: &WorldView<Shop>, check: u8) -> Result<Judgement, Violation> {
+    match view.checker().skipped.first_key_value() {
+        Some((&client, skipped)) if check == Invariant::Omission.index() => {
+            let statement = format!(
+                "{} waited for one request that never ended, and left out {skipped} that were due.",
+                view.name(client)
+            );
+            Err(Invariant::Omission.violated_at(client, statement))
+        }
+        _ => Ok(judgement(view, check)),
     }
 }
 
 type Report<'a> = &'a mut dyn FnMut(Invariant, String);
 
 impl Audit {
+    fn root(&self, (client, number): Origin) -> Option<Root> {
+        let roots = self.roots.get(&client)?;
+        let root = roots.get(roots.partition_point(|it| it.number < number))?;
+        (root.number == number).then_some(*root)
+    }
+
     fn judge_span(&mut self, local: &LocalSpan, report: Report) {
         let LocalSpan { span, origin, is_sampled, cause, .. } = *local;
         if span.outcome.is_some() {
             return;
         }
         if span.node == origin.0 && cause.is_none() {
-            self.roots.insert(origin, (span.trace_id, is_sampled));
-            self.order.push_back(origin);
-            if self.order.len() > REQUESTS_MAX {
-                self.order.pop_front().and_then(|oldest| self.roots.remove(&oldest));
-            }
+            let root = Root { number: origin.1, trace_id: span.trace_id, is_sampled };
+            self.roots.entry(origin.0).or_default().push(root);
             return;
         }
-        let Some(&(trace_id, root_is_sampled)) = self.roots.get(&origin) else { return };
-        let number = origin.1;
+        let Some(root) = self.root(origin) else { return };
+        let number = root.number;
+        self.examined.note(Invariant::OneTrace.index());
         // A parent that is also the true cause has happened before its child.
-        if span.trace_id != trace_id || span.parent.is_none() || span.parent != cause {
+        if span.trace_id != root.trace_id || span.parent.is_none() || span.parent != cause {
             let what = format!("began a span for request {number} outside that request's trace.");
-            report(Invariant::OneTrace, what);
-        } else if is_sampled != root_is_sampled {
+            return report(Invariant::OneTrace, what);
+        }
+        self.examined.note(Invariant::Sampling.index());
+        if is_sampled != root.is_sampled {
             let verbs = if is_sampled { ("sampled", "did not") } else { ("did not sample", "did") };
             report(
                 Invariant::Sampling,
@@ -124,7 +172,7 @@ impl Audit {
             self.recorded.drain(..self.recorded.len().saturating_sub(RECORDED_MAX));
             return;
         }
-        let is_sampled = self.roots.get(&origin).is_none_or(|(_, is_sampled)| *is_sampled);
+        let is_sampled = self.root(origin).is_none_or(|root| root.is_sampled);
         let mut latest = self.recorded.iter_mut().rev().take_while(|_| is_sampled);
         let Some(request) = latest.find(|it| it.origin == origin) else { return };
         match request.spans.iter_mut().find(|it| it.id == span.id) {
@@ -139,6 +187,9 @@ impl Audit {
 
     fn judge_omission(&mut self, node: NodeId, step: &Step, report: Report) {
         match *step {
+            Step::Arrived { request, .. } if request.origin.0 == node => {
+                self.examined.note(Invariant::Omission.index());
+            }
             Step::Skipped => *self.skipped.entry(node).or_default() += 1,
             Step::Finished { took_us, .. } => {
                 let Some(skipped) = self.skipped.remove(&node) else { return };
@@ -153,11 +204,14 @@ impl Audit {
 }
 
 /// A server's span starts after its caller's. It also ends before it, unless it lasted longer.
-fn judge_nesting(collector: &Collector, name: &dyn Fn(NodeId) -> String, report: Report) {
+/// Returns how many such pairs it has compared.
+fn judge_nesting(collector: &Collector, name: &dyn Fn(NodeId) -> String, report: Report) -> u64 {
+    let mut pairs = 0;
     for rows in collector.changed.iter().map(|id| collector.trace(*id)) {
         for (_, child) in &rows {
             let is_caller = |it: &&Span| Some(it.id) == child.parent && it.node != child.node;
             let Some(caller) = rows.iter().map(|(_, span)| span).find(is_caller) else { continue };
+            pairs += 1;
             let (early_us, late_us) =
                 (caller.start_us - child.start_us, child.end_us() - caller.end_us());
             let wrong = if early_us > 0 {
@@ -174,12 +228,12 @@ fn judge_nesting(collector: &Collector, name: &dyn Fn(NodeId) -> String, report:
             );
         }
     }
+    pairs
 }
 
 /// Fewer than 95% of the reported requests are in buckets wholly below the estimate, and at least
 /// that many are in buckets that begin at or below it.
-fn judge_percentile(collector: &Collector, report: Report) {
-    let Some(estimate_us) = collector.percentile_us() else { return };
+fn judge_percentile(collector: &Collector, estimate_us: u64, report: Report) {
     let counts = collector.merged().0;
     let total: u64 = counts.iter().sum();
     let below: u64 = counts[..BOUNDS_US.partition_point(|&it| it < estimate_us)].iter().sum();

@@ -131,6 +131,7 @@ checks! {
 pub(super) const DECLARATION: Declaration = Declaration {
     title: "A shop under load",
     source: "W3C Trace Context; Jaeger's clock skew adjuster",
+    version: 2,
     nodes: (1, 4),
     services: &[
         NodeKind { prefix: 'd', name: "database" },

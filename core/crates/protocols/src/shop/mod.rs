@@ -119,9 +119,28 @@ impl Protocol for Shop {
         }
     }
 
+    /// A breaker's wait is fixed, and can be longer than the time allowed, so the breakers go too.
+    fn adjust_live_run(draft: &mut Draft, latency_us: u64, core_us: u64) {
+        for setting in ["payment-errors 0", "rate-limit 0", "timeout 5s", "breaker off"] {
+            draft.put(format!("at {core_us}us set {setting}"));
+        }
+        draft.put(format!("at {core_us}us set rate {}", (secs(1) / latency_us / 5).max(1)));
+        for service in ["web", "database", "payment", "recommendation"] {
+            draft.put(format!("at {core_us}us set {service}-time {latency_us}us"));
+        }
+    }
+
     fn connection_refused(message: &Message) -> Option<Message> {
         let Message::Rpc { rpc, .. } = message else { return None };
         Some(Message::Rpc { rpc: rpc.connection_refused()?, traceparent: String::new() })
+    }
+
+    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
+        check::judgement(view, check)
+    }
+
+    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
+        check::final_judgement(view, check)
     }
 
     fn diagram(view: &WorldView<Shop>, _: &Past) -> Diagram {

@@ -2,7 +2,7 @@
 # position: 4440
 # summary: Calls that succeed too slowly count as failures, and open the breaker.
 # keywords: slow call, grey failure, brownout, circuit breaker, latency threshold
-# digest: e19df9b4ee709826 (world 3, breaker 1)
+# digest: e19df9b4ee709826 (world 3, breaker 2)
 
 scenario "Slow calls open the breaker"
 protocol breaker

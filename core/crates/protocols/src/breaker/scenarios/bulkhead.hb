@@ -2,7 +2,7 @@
 # position: 4420
 # summary: A bulkhead limits how many workers may wait for the slow service, so pages survive.
 # keywords: bulkhead, isolation, concurrency limit, semaphore, blast radius, Erlang B
-# digest: 8ff9035816931573 (world 3, breaker 1)
+# digest: 8ff9035816931573 (world 3, breaker 2)
 
 scenario "A bulkhead"
 protocol breaker

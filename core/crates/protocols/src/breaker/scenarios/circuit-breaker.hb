@@ -2,7 +2,7 @@
 # position: 4400
 # summary: A breaker opens when the payment service fails, probes it, and closes when it is back.
 # keywords: circuit breaker, open, half-open, closed, probe, fail fast, resilience4j, Hystrix
-# digest: ad3bffeb4e205a33 (world 3, breaker 1)
+# digest: ad3bffeb4e205a33 (world 3, breaker 2)
 
 scenario "A circuit breaker"
 protocol breaker

@@ -2,7 +2,7 @@
 # position: 4430
 # summary: When recommendations fail, the shop serves its pages without them.
 # keywords: graceful degradation, fallback, degraded response, optional dependency, partial result
-# digest: b22ce61fe1fba8a3 (world 3, breaker 1)
+# digest: b22ce61fe1fba8a3 (world 3, breaker 2)
 
 scenario "A page without recommendations"
 protocol breaker

@@ -2,7 +2,7 @@
 # position: 4450
 # summary: One broken shard opens a shared breaker, which cuts off the healthy shard as well.
 # keywords: circuit breaker, shard, partial failure, blast radius, breaker granularity
-# digest: 1e137fdb7054c33b (world 3, breaker 1)
+# digest: 1e137fdb7054c33b (world 3, breaker 2)
 
 scenario "One breaker for all shards"
 protocol breaker with bug one-breaker-for-all-shards

@@ -2,7 +2,7 @@
 # position: 4410
 # summary: A slow payment service holds every worker, so even pages that never call it fail.
 # keywords: slow dependency, cascading failure, thread pool exhaustion, resource exhaustion, blocked workers
-# digest: f75050b256d76e86 (world 3, breaker 1)
+# digest: f75050b256d76e86 (world 3, breaker 2)
 
 scenario "One slow dependency takes everything down"
 protocol breaker

@@ -1,6 +1,6 @@
 //! The outside values that the protocol reproduces.
 
-use super::declare::Rule;
+use super::declare::{Invariant, Rule};
 use super::{CircuitBreaker, Node};
 use crate::common::traffic::service::testing::{assert_near, run_until};
 use crate::kit::*;
@@ -49,6 +49,38 @@ fn with_its_own_breaker_the_healthy_shard_goes_on_serving() {
         happens_before::catalogue::find("one-breaker-for-all-shards").expect("it exists").text;
     let run = play(&text.replace(" with bug one-breaker-for-all-shards", ""));
     assert_eq!(field(&run, "n1", "database-breaker"), "closed open");
+}
+
+#[test]
+fn isolation_is_not_judged_once_a_dependency_has_held_every_worker_without_a_bulkhead() {
+    let isolation = |lines: &str| {
+        let run = play(&format!(
+            "protocol breaker\nnodes 1\nlatency 1ms\nset workers 4\nset bulkhead 2\n\
+             set payment-time 8s\nclient c1\n{lines}\nend 3s"
+        ));
+        run.world().judgement(Invariant::Isolation.index(), run.time_us())
+    };
+    assert!(matches!(isolation(""), Judgement::Holds(_)));
+    for lines in ["at 0s set bulkhead 0", "at 0s set bulkhead 4", "at 1s set bulkhead 0"] {
+        assert!(matches!(isolation(lines), Judgement::NotJudged(_)), "{lines}");
+    }
+}
+
+#[test]
+fn only_a_successful_request_that_began_after_the_event_is_progress() {
+    let progress = |lines: &str| {
+        let run = play(&format!(
+            "protocol breaker\nnodes 1\nlatency 1ms\nset database-time 300ms\n\
+             set service-times constant\nclient c1\nat 1s heal core\n{lines}\nend 4s\n\
+             expect progress within 2s of core"
+        ));
+        run.verdicts().into_iter().find(|verdict| verdict.fails).map(|verdict| verdict.detail)
+    };
+    assert_eq!(progress(""), None);
+    for lines in ["at 999ms set rate 0", "set error-percent 100", "at 1s cut c1->n1"] {
+        let detail = progress(lines).expect(lines);
+        assert!(detail.contains("has succeeded"), "{lines}: {detail}");
+    }
 }
 
 #[test]

@@ -46,13 +46,17 @@ impl<T: Copy, Item> Alarms<T, Item> {
 
     /// When the timer fires, call this until it returns `None`. That last call sets the timer again.
     pub fn take_due<P: Process<Timer = T>>(&mut self, cx: &mut Context<P>) -> Option<Item> {
-        let next_us = self.items.first_key_value().map(|(id, _)| id.due_us);
+        let next_us = self.next_due_us();
         if next_us.is_some_and(|due_us| due_us <= cx.now_us()) {
             return self.items.pop_first().map(|(_, item)| item);
         }
         self.armed_us = None;
         self.arm(next_us?, cx);
         None
+    }
+
+    pub fn next_due_us(&self) -> Option<u64> {
+        self.items.first_key_value().map(|(id, _)| id.due_us)
     }
 
     fn arm<P: Process<Timer = T>>(&mut self, due_us: u64, cx: &mut Context<P>) {

@@ -6,14 +6,15 @@ use alloc::collections::VecDeque;
 pub struct Thresholds {
     /// How many of the latest calls count.
     pub window: usize,
-    /// With fewer calls than this in the window, a closed breaker stays closed.
+    /// With fewer calls than this in the window, a breaker keeps its phase. A full window is
+    /// always enough.
     pub minimum: usize,
     pub failure_percent: usize,
     /// A call that takes longer counts as failed.
     pub slow_us: u64,
     pub open_us: u64,
-    /// How many results a half-open breaker waits for. With 0 it closes without probing. This
-    /// must not change while the breaker is half-open.
+    /// How many calls a half-open breaker permits, and the size of its window. With 0 it closes
+    /// without probing. This must not change while the breaker is half-open.
     pub probes: usize,
     /// Whether a half-open breaker refuses calls beyond those.
     pub limits_probes: bool,
@@ -33,14 +34,9 @@ impl Phase {
     }
 }
 
-/// Permission for one call. Its result counts only in the phase that permitted it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Permit(u64);
-
 #[derive(Clone, Debug, Default)]
 pub struct Breaker {
     phase: Phase,
-    transitions: u64,
     since_us: u64,
     /// The calls permitted in this phase.
     permitted: usize,
@@ -50,7 +46,7 @@ pub struct Breaker {
 
 impl Breaker {
     /// Asks to make a call. An open breaker becomes half-open on the first call after its wait.
-    pub fn acquire(&mut self, thresholds: &Thresholds, now_us: u64) -> Option<Permit> {
+    pub fn acquire(&mut self, thresholds: &Thresholds, now_us: u64) -> bool {
         if self.phase == Phase::Open && now_us >= self.since_us + thresholds.open_us {
             self.enter(
                 if thresholds.probes == 0 { Phase::Closed } else { Phase::HalfOpen },
@@ -63,17 +59,17 @@ impl Breaker {
             Phase::HalfOpen => self.permitted < thresholds.probes || !thresholds.limits_probes,
         };
         self.permitted += usize::from(is_permitted);
-        is_permitted.then_some(Permit(self.transitions))
+        is_permitted
     }
 
-    pub fn record(&mut self, permit: Permit, failed: bool, thresholds: &Thresholds, now_us: u64) {
-        if permit != Permit(self.transitions) {
-            return;
-        }
-        let (size, needed) = match self.phase {
-            Phase::HalfOpen => (thresholds.probes, thresholds.probes),
-            _ => (thresholds.window, thresholds.minimum.min(thresholds.window)),
+    /// Counts a call's result in the present phase, whichever phase permitted the call.
+    pub fn record(&mut self, failed: bool, thresholds: &Thresholds, now_us: u64) {
+        let size = match self.phase {
+            Phase::Closed => thresholds.window,
+            Phase::Open => return,
+            Phase::HalfOpen => thresholds.probes,
         };
+        let needed = thresholds.minimum.min(size);
         self.window.push_back(failed);
         self.window.drain(..self.window.len().saturating_sub(size));
         let (failures, calls) = self.failures_of_calls();
@@ -86,7 +82,6 @@ impl Breaker {
 
     fn enter(&mut self, phase: Phase, now_us: u64) {
         (self.phase, self.since_us, self.permitted) = (phase, now_us, 0);
-        self.transitions += 1;
         if phase != Phase::Open {
             self.window.clear();
         }
@@ -117,8 +112,8 @@ mod tests {
     };
 
     fn call(breaker: &mut Breaker, failed: bool, now_us: u64) -> Phase {
-        let permit = breaker.acquire(&THRESHOLDS, now_us).expect("the call is permitted");
-        breaker.record(permit, failed, &THRESHOLDS, now_us);
+        assert!(breaker.acquire(&THRESHOLDS, now_us));
+        breaker.record(failed, &THRESHOLDS, now_us);
         breaker.phase()
     }
 
@@ -147,13 +142,33 @@ mod tests {
     #[test]
     fn the_probes_decide_after_the_wait() {
         let mut breaker = opened();
-        assert_eq!(breaker.acquire(&THRESHOLDS, 59), None);
+        assert!(!breaker.acquire(&THRESHOLDS, 59));
         assert_eq!(call(&mut breaker, true, 60), Phase::HalfOpen);
         assert_eq!(call(&mut breaker, false, 61), Phase::Open);
-        let probes = [(); 3].map(|()| breaker.acquire(&THRESHOLDS, 121));
-        assert_eq!(probes.map(|permit| permit.is_some()), [true, true, false]);
-        breaker.record(Permit(0), true, &THRESHOLDS, 122); // A call from before it opened.
-        probes.into_iter().flatten().for_each(|it| breaker.record(it, false, &THRESHOLDS, 123));
+        assert_eq!([(); 3].map(|()| breaker.acquire(&THRESHOLDS, 121)), [true, true, false]);
+        (0..2).for_each(|_| breaker.record(false, &THRESHOLDS, 123));
         assert_eq!(breaker.phase(), Phase::Closed);
+    }
+
+    #[test]
+    fn a_half_open_breaker_decides_after_the_minimum_of_calls() {
+        let thresholds = Thresholds { minimum: 2, probes: 10, ..THRESHOLDS };
+        for (failed, phase) in [(false, Phase::Closed), (true, Phase::Open)] {
+            let mut breaker = opened();
+            assert_eq!([(); 3].map(|()| breaker.acquire(&thresholds, 60)), [true; 3]);
+            breaker.record(failed, &thresholds, 61);
+            assert_eq!(breaker.phase(), Phase::HalfOpen);
+            breaker.record(failed, &thresholds, 62);
+            assert_eq!(breaker.phase(), phase);
+        }
+    }
+
+    #[test]
+    fn a_late_result_counts_as_a_probe_and_does_not_prolong_the_wait() {
+        let mut breaker = opened();
+        breaker.record(true, &THRESHOLDS, 30);
+        assert_eq!(call(&mut breaker, false, 60), Phase::HalfOpen);
+        breaker.record(true, &THRESHOLDS, 61);
+        assert_eq!(breaker.phase(), Phase::Open);
     }
 }

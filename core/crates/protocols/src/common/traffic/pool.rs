@@ -117,6 +117,11 @@ impl<Job> Pool<Job> {
         self.waiting.iter()
     }
 
+    /// The jobs that are in service, and then those that wait.
+    pub fn jobs(&self) -> impl Iterator<Item = &Job> {
+        self.workers.iter().flatten().chain(&self.waiting)
+    }
+
     /// The jobs that are in service or waiting.
     pub fn held(&self) -> usize {
         self.busy + self.waiting.len()

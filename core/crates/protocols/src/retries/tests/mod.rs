@@ -1,6 +1,6 @@
 //! The outside values that the protocol reproduces, and what its defences achieve.
 
-use super::declare::Rule;
+use super::declare::{Invariant, Rule};
 use super::{Node, Retries};
 use crate::common::traffic::service::testing::{assert_near, run_until};
 use crate::kit::*;
@@ -72,6 +72,44 @@ fn a_storm_needs_more_than_half_the_capacity_and_no_defence() {
         let (succeeded, violations) = after_outage(lines);
         assert!(succeeded > 200 && violations.is_empty(), "{lines}: {succeeded} {violations:?}");
     }
+}
+
+#[test]
+fn recovery_holds_only_after_an_overload_has_ended() {
+    let recovery = |lines: &str| {
+        let run = play(&format!(
+            "protocol retries\nnodes 2\nlatency 1ms\nset workers 1\nset service-times constant\n\
+             set retry-budget off\nset deadlines off\nset backoff 0s\nset queue 40\nclient c1\n\
+             {lines}\nend 14s"
+        ));
+        assert_eq!(violated(&run), [""; 0], "{lines}");
+        run.world().judgement(Invariant::Recovery.index(), run.time_us())
+    };
+    assert!(matches!(recovery("set rate 10"), Judgement::NotJudged(_)));
+    let recovered = recovery("set rate 10\nat 1s pause all for 5s");
+    assert_eq!(recovered, Judgement::Holds("1 recovery".into()));
+    // Each server can do 25 requests a second, so these overloads would go on without retries.
+    assert!(matches!(recovery("set rate 80"), Judgement::TooEarly(_)));
+    assert!(matches!(recovery("set rate 40\nset fan-out on"), Judgement::TooEarly(_)));
+}
+
+#[test]
+fn runs_that_demand_progress_end_their_own_faults_first() {
+    use happens_before::explore::{Extent, demand_progress, judge_run, random_scenario_of};
+    // Seed 22 sets an error rate of 100%.
+    for seed in 22..28 {
+        let text = demand_progress(random_scenario_of("retries", seed, &[])).to_string();
+        let report = judge_run(&text, Extent::default()).expect("it parses");
+        assert!(report.holds(), "seed {seed}: {:?}", report.broken);
+    }
+}
+
+#[test]
+fn the_writes_of_the_contention_workload_are_progress() {
+    let run = play(
+        "protocol retries\nnodes 1\nset workload contention\nset writers 3\nclient c1\nend 3s",
+    );
+    assert!(run.world().progressed(0) && !run.world().progressed(1));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 # position: 4760
 # summary: The average of three servers’ percentiles is a number that describes no request.
 # keywords: percentile, p95, p99, histogram, buckets, Prometheus, aggregation, metrics, tail latency, mean
-# digest: dc63ea8b065b6e73 (world 3, shop 1)
+# digest: dc63ea8b065b6e73 (world 3, shop 2)
 
 scenario "Percentiles cannot be averaged"
 protocol shop with bug average-the-percentiles

@@ -2,7 +2,7 @@
 # position: 4770
 # summary: A load generator that waits for each reply records a long stall as one slow request.
 # keywords: coordinated omission, closed loop, open loop, load testing, benchmark, latency, percentile
-# digest: 0e5439673e3c7b82 (world 3, shop 1)
+# digest: 0e5439673e3c7b82 (world 3, shop 2)
 
 scenario "Coordinated omission"
 protocol shop with bug measure-closed-loop

@@ -2,7 +2,7 @@
 # position: 4730
 # summary: The spans of one request show which service makes it slow.
 # keywords: distributed tracing, trace, span, waterfall, trace context, traceparent, OpenTelemetry, Jaeger, Dapper, observability
-# digest: bd2d37ee1a36453c (world 3, shop 1)
+# digest: bd2d37ee1a36453c (world 3, shop 2)
 
 scenario "Distributed tracing"
 protocol shop

@@ -2,7 +2,7 @@
 # position: 4720
 # summary: A timeout, a fallback, a breaker and a cache bring the shop back, one at a time.
 # keywords: resilience, defence in depth, timeout, fallback, circuit breaker, cache, graceful degradation, shop
-# digest: ea5d907941844bac (world 3, shop 1)
+# digest: ea5d907941844bac (world 3, shop 2)
 
 scenario "Defending the shop"
 protocol shop

@@ -2,7 +2,7 @@
 # position: 4710
 # summary: Slow recommendations take the whole shop down, including checkouts, which never call them.
 # keywords: cascading failure, slow dependency, outage, thread pool exhaustion, retry storm, shop
-# digest: 33d9d06b86965e3c (world 3, shop 1)
+# digest: 33d9d06b86965e3c (world 3, shop 2)
 
 scenario "Recommendations take the shop down"
 protocol shop

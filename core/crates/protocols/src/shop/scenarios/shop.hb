@@ -2,7 +2,7 @@
 # position: 4700
 # summary: Two web servers serve pages and checkouts from a database and two other services.
 # keywords: shop, microservices, e-commerce, service dependencies, worker pool, load
-# digest: 1cb48b3b883a29d7 (world 3, shop 1)
+# digest: 1cb48b3b883a29d7 (world 3, shop 2)
 
 scenario "A shop on a good day"
 protocol shop

@@ -2,7 +2,7 @@
 # position: 4740
 # summary: A wrong clock makes a query seem to start before it was sent.
 # keywords: clock skew, distributed tracing, span, child before parent, skew correction, Jaeger
-# digest: a2fe1bbef943f530 (world 3, shop 1)
+# digest: a2fe1bbef943f530 (world 3, shop 2)
 
 scenario "A child span before its parent"
 protocol shop with bug no-skew-correction

@@ -2,7 +2,7 @@
 # position: 4750
 # summary: Services that each decide what to sample leave traces with holes.
 # keywords: sampling, head sampling, sampled flag, broken trace, distributed tracing
-# digest: 5b0559cf7182c3cb (world 3, shop 1)
+# digest: 5b0559cf7182c3cb (world 3, shop 2)
 
 scenario "Sampling at every hop"
 protocol shop with bug sample-per-hop

@@ -4,7 +4,7 @@
 use super::{Alarm, Dependency, Outcome, Request, Routing, Service, Step, Target, Timer};
 use crate::common::traffic::alarms::AlarmId;
 use crate::common::traffic::balance::{Candidate, Picker};
-use crate::common::traffic::breaker::{Breaker, Permit};
+use crate::common::traffic::breaker::Breaker;
 use crate::common::traffic::cache::{Bounds, Cache, Eviction};
 use crate::common::traffic::retry::Budget;
 use crate::kit::*;
@@ -75,7 +75,8 @@ pub(super) struct Attempt {
     target: Target,
     sent_us: u64,
     timeout: Option<(u64, AlarmId)>,
-    permit: Option<Permit>,
+    /// A breaker has permitted it, and will count its result.
+    is_guarded: bool,
 }
 
 impl Service {
@@ -99,6 +100,7 @@ impl Service {
 
     pub(super) fn hedge<P: Process<Timer = Timer>>(&mut self, id: u64, cx: &mut Context<P>) {
         if self.calls.get(&id).copied().is_some_and(|it| it.in_flight > 0 && self.may_retry(it)) {
+            self.log.push(Step::Hedged);
             self.attempt(id, cx);
         }
     }
@@ -112,16 +114,16 @@ impl Service {
             return self.end_call_unless_hedged(id, Outcome::Expired, cx);
         }
         let target = self.pick(call.target, cx);
-        let permit = match self.ask_breaker(target, now_us) {
-            Ok(permit) => permit,
-            Err(outcome) => return self.end_call_unless_hedged(id, outcome, cx),
-        };
+        if !self.ask_breaker(target, now_us) {
+            return self.end_call_unless_hedged(id, Outcome::BreakerOpen, cx);
+        }
         let attempt = self.next_id();
         let dependency = &self.plan.dependencies[target.dependency];
         let timeout_us = dependency.timeout_us.map(|timeout_us| timeout_us.min(left_us));
         let timeout = timeout_us.map(|us| (us, self.alarms.set(us, Alarm::Timeout(attempt), cx)));
+        let is_guarded = dependency.breaker.is_some();
         self.attempts
-            .insert(attempt, Attempt { call: id, target, sent_us: now_us, timeout, permit });
+            .insert(attempt, Attempt { call: id, target, sent_us: now_us, timeout, is_guarded });
         self.calls.insert(id, Call { sent: call.sent + 1, in_flight: call.in_flight + 1, ..call });
         self.channels[target.dependency].outstanding[target.place] += 1;
         if call.sent > 0 {
@@ -147,15 +149,15 @@ impl Service {
         Target { place: place.unwrap_or(target.place), ..target }
     }
 
-    fn ask_breaker(&mut self, target: Target, now_us: u64) -> Result<Option<Permit>, Outcome> {
+    fn ask_breaker(&mut self, target: Target, now_us: u64) -> bool {
         let Some(thresholds) = self.plan.dependencies[target.dependency].breaker else {
-            return Ok(None);
+            return true;
         };
-        let permit = self.with_breaker(target, &mut |it| it.acquire(&thresholds, now_us));
-        if permit.is_none() {
+        let is_permitted = self.with_breaker(target, &mut |it| it.acquire(&thresholds, now_us));
+        if !is_permitted {
             self.log.push(Step::Blocked { target });
         }
-        permit.map(Some).ok_or(Outcome::BreakerOpen)
+        is_permitted
     }
 
     /// Uses a target's breaker, and logs the transition that this may cause.
@@ -199,9 +201,9 @@ impl Service {
         channel.outstanding[target.place] -= 1;
         channel.budget.record(outcome.is_success());
         let Dependency { breaker, backoff, .. } = self.plan.dependencies[target.dependency];
-        if let (Some(thresholds), Some(permit)) = (breaker, attempt.permit) {
+        if let Some(thresholds) = breaker.filter(|_| attempt.is_guarded) {
             let failed = !outcome.is_success() || took_us > thresholds.slow_us;
-            self.with_breaker(target, &mut |it| it.record(permit, failed, &thresholds, now_us));
+            self.with_breaker(target, &mut |it| it.record(failed, &thresholds, now_us));
         }
 
         let Some(call) = self.calls.get_mut(&attempt.call) else { return };

@@ -74,6 +74,8 @@ pub enum Step {
     Ended { attempt: u64, target: Target, outcome: Outcome, took_us: u64 },
     /// A call will make another attempt after a pause.
     BackedOff { failures: u32, pause_us: u64 },
+    /// A call will make another attempt now, while its first is still open.
+    Hedged,
     /// The budget, which allowed the last retry, does not allow this one.
     BudgetSpent,
     /// An open breaker has stopped an attempt.
@@ -173,6 +175,11 @@ impl Service {
             }
         }
         self.start_jobs(cx);
+    }
+
+    /// When the next service time, timeout or pause ends. It is in the past if the node is behind.
+    pub fn next_alarm_us(&self) -> Option<u64> {
+        self.alarms.next_due_us()
     }
 
     fn next_id(&mut self) -> u64 {
