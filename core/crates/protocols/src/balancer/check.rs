@@ -6,12 +6,12 @@ use super::message::Failure;
 use super::proxy::Balancer;
 use super::rollout::{Plan, Stage};
 use super::server::{Phase, Server};
-use super::{Message, Node};
+use super::{Config, LoadBalancing, Message, Node};
 use crate::common::traffic::balance::Policy;
 use crate::kit::*;
 use alloc::format;
 
-/// Least-outstanding has gone wrong if its choice is worse than another by more requests than this.
+/// A policy has gone wrong if its choice is worse than the alternative by more requests than this.
 const IMBALANCE_MAX: u64 = 4;
 
 /// The truth about a server.
@@ -36,6 +36,7 @@ pub struct Audit {
     plan: Option<Plan>,
     /// When the autoscaler last scaled out, by the controller's clock.
     scaled_out_us: Option<u64>,
+    examined: Examined,
 }
 
 fn sends(effects: &[EffectOf<Node>]) -> impl Iterator<Item = (NodeId, &Message)> {
@@ -52,7 +53,7 @@ fn name(server: usize) -> String {
 impl Checker<Node> for Audit {
     fn new(servers: u16) -> Audit {
         let machines = alloc::vec![Machine::default(); servers.into()];
-        Audit { machines, plan: None, scaled_out_us: None }
+        Audit { machines, plan: None, scaled_out_us: None, examined: Examined::default() }
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, _: &Chunked<super::Record>) {
@@ -92,6 +93,18 @@ impl Checker<Node> for Audit {
 }
 
 impl Audit {
+    fn note(&mut self, check: Invariant) {
+        self.examined.note(check.index());
+    }
+
+    /// A rollback to the deployed version has no event, so the servers' versions count too.
+    fn is_deploying(&self, version: u32) -> bool {
+        let Some(plan) = &self.plan else { return false };
+        let mut pairs = plan.slots.iter().zip(&self.machines);
+        plan.deployed != version
+            || pairs.any(|(slot, it)| slot.stage == Stage::Serving && it.version != version)
+    }
+
     fn unanswered(&mut self, balancer: NodeId, server: usize) -> &mut u32 {
         let place = balancer.index() - self.machines.len();
         let counts = &mut self.machines[server].unanswered;
@@ -108,8 +121,10 @@ impl Audit {
     ) {
         let mut answers = 0;
         for (to, message) in sends(effects) {
-            if let Message::Healthy { .. } = message {
-                *self.unanswered(to, node.index()) = 0;
+            match message {
+                Message::Healthy { .. } => *self.unanswered(to, node.index()) = 0,
+                Message::Reply(_) => self.note(Invariant::Conservation),
+                _ => {}
             }
             answers += usize::from(!matches!(message, Message::Report { .. }));
         }
@@ -144,20 +159,14 @@ impl Audit {
                     .filter(|&server| !balancer.endpoints.servers.has(server))
                     .for_each(|server| *self.unanswered(node, server) = 0),
                 Message::Request(_) => {
-                    // The latest probe may still be on its way.
-                    let failed = self.unanswered(node, to.index()).saturating_sub(1);
-                    if failed >= balancer.config.threshold && !balancer.is_panicking {
-                        let statement = format!(
-                            "{} got a request after failing {failed} probes in a row.",
-                            server_name(to)
-                        );
-                        found.push(Invariant::Ejection.violated_at(to, statement));
-                    }
-                    if balancer.config.policy == Policy::LeastOutstanding {
-                        judge_choice(balancer, to, found);
+                    self.judge_ejection(node, balancer, to, found);
+                    self.judge_choice(balancer, to, found);
+                    if balancer.healthy() == 0 {
+                        self.note(Invariant::FailOpen);
                     }
                 }
                 Message::Error(_, Failure::NoServer) => {
+                    self.note(Invariant::FailOpen);
                     let is_up = |&it: &usize| kernel.node(NodeId(it as u16)).ready();
                     let mut up = balancer.members().filter(is_up);
                     if let Some(server) = up.find(|&it| self.machines[it].is_ready) {
@@ -174,14 +183,81 @@ impl Audit {
         }
     }
 
+    fn judge_ejection(
+        &mut self,
+        node: NodeId,
+        balancer: &Balancer,
+        to: NodeId,
+        found: &mut Vec<Violation>,
+    ) {
+        // In panic mode, a balancer is meant to use failed servers too.
+        if balancer.is_panicking && 2 * balancer.healthy() < balancer.members().count() {
+            return;
+        }
+        // The latest probe may still be on its way.
+        let mut failed = |server| self.unanswered(node, server).saturating_sub(1);
+        let (threshold, failed_here) = (balancer.config.threshold, failed(to.index()));
+        if balancer.members().any(|server| failed(server) >= threshold) {
+            self.note(Invariant::Ejection);
+        }
+        if failed_here >= threshold {
+            let statement = format!(
+                "{} got a request after failing {failed_here} probes in a row.",
+                server_name(to)
+            );
+            found.push(Invariant::Ejection.violated_at(to, statement));
+        }
+    }
+
+    /// A policy that compares loads must not prefer a server that it has every reason to avoid.
+    /// Least-outstanding could have picked the best other candidate. Two choices had an alternative
+    /// that was no worse than the worst one.
+    fn judge_choice(&mut self, balancer: &Balancer, to: NodeId, found: &mut Vec<Violation>) {
+        let (config, backends) = (&*balancer.config, &balancer.backends);
+        let burden = |&server: &usize| backends[server].held(config) + backends[server].errors;
+        let candidates = || balancer.candidates.iter().map(|it| it.backend);
+        let others = candidates().filter(|&server| server != to.index());
+        let alternative = match config.policy {
+            Policy::LeastOutstanding => others.min_by_key(burden),
+            Policy::TwoChoices => others.max_by_key(burden),
+            Policy::RoundRobin | Policy::Random | Policy::Weighted => None,
+        };
+        let Some(alternative) = alternative else { return };
+        self.note(Invariant::NoHerd);
+        if candidates().any(|server| backends[server].errors > 0) {
+            self.note(Invariant::NoSinkhole);
+        }
+        let chosen = &backends[to.index()];
+        let (held, errors) = (chosen.held(config) - 1, chosen.errors);
+        let (check, count, what) = if held > errors {
+            (Invariant::NoHerd, held, "outstanding requests")
+        } else {
+            (Invariant::NoSinkhole, errors, "recent errors")
+        };
+        if count > burden(&alternative) + IMBALANCE_MAX {
+            let statement = format!(
+                "{} was picked despite {count} {what}, when {} had a load of {}.",
+                server_name(to),
+                name(alternative),
+                burden(&alternative)
+            );
+            found.push(check.violated_at(to, statement));
+        }
+    }
+
     /// The limits bind the controller when it removes or starts a server.
     fn judge_plan(&mut self, node: NodeId, controller: &Controller, found: &mut Vec<Violation>) {
         let (plan, config) = (&controller.plan, &controller.config);
+        if self.plan.as_ref().is_some_and(|before| before.generation == plan.generation) {
+            return;
+        }
         let Some(before) = self.plan.replace(plan.clone()) else { return };
         let has_left = |stage| {
             let mut pairs = before.slots.iter().zip(&plan.slots);
             pairs.any(|(before, now)| before.stage == stage && now.stage != stage)
         };
+        self.examined.add(Invariant::Available.index(), has_left(Stage::Serving).into());
+        self.examined.add(Invariant::Surge.index(), has_left(Stage::Off).into());
         let pairs = || plan.slots.iter().zip(&self.machines);
         let ready = pairs().filter(|(slot, it)| slot.stage == Stage::Serving && it.has_started);
         let (ready, least) = (ready.count(), config.least_ready(plan.replicas));
@@ -221,7 +297,11 @@ impl Audit {
                     );
                     found.push(Invariant::Stable.violated_at(node, statement));
                 }
+                (Some(Event::ScaleIn), Some(_)) if controller.config.stabilisation_us > 0 => {
+                    self.note(Invariant::Stable);
+                }
                 (Some(Event::Deployed), _) => {
+                    self.note(Invariant::OneVersion);
                     let serving = controller.plan.serving();
                     let mut all = self.machines.iter().enumerate();
                     let old =
@@ -243,26 +323,46 @@ impl Audit {
     }
 }
 
-/// Least-outstanding must not prefer a server that the balancer has every reason to avoid.
-fn judge_choice(balancer: &Balancer, to: NodeId, found: &mut Vec<Violation>) {
-    let (config, chosen) = (&*balancer.config, &balancer.backends[to.index()]);
-    let burden =
-        |server: usize| balancer.backends[server].held(config) + balancer.backends[server].errors;
-    let others = balancer.candidates.iter().map(|it| it.backend).filter(|&it| it != to.index());
-    let Some(best) = others.min_by_key(|&server| burden(server)) else { return };
-    let (held, errors) = (chosen.held(config) - 1, chosen.errors);
-    let (check, count, what) = if held > errors {
-        (Invariant::NoHerd, held, "outstanding requests")
-    } else {
-        (Invariant::NoSinkhole, errors, "recent errors")
-    };
-    if count > burden(best) + IMBALANCE_MAX {
-        let statement = format!(
-            "{} was picked despite {count} {what}, when {} had a load of {}.",
-            server_name(to),
-            name(best),
-            burden(best)
-        );
-        found.push(check.violated_at(to, statement));
+pub(super) fn judgement(view: &WorldView<LoadBalancing>, check: u8) -> Judgement {
+    let audit = view.checker();
+    let of = |singular, plural| audit.examined.judgement(check, singular, plural);
+    let compares_loads =
+        |config: &Config| matches!(config.policy, Policy::LeastOutstanding | Policy::TwoChoices);
+    let balancers = &view.config().nodes.balancers;
+    let controller =
+        view.services().find(|id| !balancers.contains(id)).map(|id| view.config_of(id));
+    let is_unexamined = audit.examined.count(check) == 0;
+    match Invariant::at(check) {
+        Some(Invariant::Conservation) => of("accepted request", "accepted requests"),
+        Some(Invariant::Ejection) => {
+            of("request while a server had failed", "requests while a server had failed")
+        }
+        Some(Invariant::FailOpen) => {
+            of("request while all servers were ejected", "requests while all servers were ejected")
+        }
+        Some(Invariant::NoHerd | Invariant::NoSinkhole)
+            if is_unexamined && !balancers.iter().any(|&id| compares_loads(view.config_of(id))) =>
+        {
+            Judgement::not_judged("it needs `set policy least-outstanding` or `two-choices`")
+        }
+        Some(Invariant::NoHerd) => of("choice between servers", "choices between servers"),
+        Some(Invariant::NoSinkhole) => of("choice after an error", "choices after an error"),
+        Some(Invariant::Assertions) | None => Judgement::Unreported,
+        Some(_) if controller.is_none() => {
+            Judgement::not_judged("there is no controller; use `set controllers 1`")
+        }
+        Some(Invariant::Available) => of("removal from service", "removals from service"),
+        Some(Invariant::Surge) => of("start of servers", "starts of servers"),
+        Some(Invariant::OneVersion) => match controller.filter(|it| audit.is_deploying(it.version))
+        {
+            Some(config) => {
+                Judgement::TooEarly(format!("version {} is still being deployed", config.version))
+            }
+            None => of("completed deployment", "completed deployments"),
+        },
+        Some(Invariant::Stable) if is_unexamined && !controller.is_some_and(|it| it.autoscales) => {
+            Judgement::not_judged("there is no autoscaler; use `set autoscale on`")
+        }
+        Some(Invariant::Stable) => of("scale-in after a scale-out", "scale-ins after a scale-out"),
     }
 }

@@ -19,6 +19,8 @@ pub struct Controller {
     pub(super) seen: Vec<Seen>,
     /// For each balancer, the generation that it has applied and the servers that it waits for.
     pub(super) applied: Vec<Option<(u64, Servers)>>,
+    /// The limit of replicas plus surge at the previous sync.
+    pub(super) most_running: usize,
     /// What the servers in service have reported since `measured_us`.
     usage: Usage,
     measured_us: u64,
@@ -46,6 +48,7 @@ impl Actor<Node> for Controller {
         Ok(Controller {
             config: config.clone(),
             seen: alloc::vec![Seen::new(plan.generation, cx.now_us()); plan.slots.len()],
+            most_running: config.most_running(plan.replicas),
             plan,
             applied: alloc::vec![None; config.nodes.balancers.len()],
             usage: Usage::default(),
@@ -84,7 +87,7 @@ impl Actor<Node> for Controller {
     fn on_timer(&mut self, _: Timer, cx: &mut Context<Node>) {
         let before = self.plan.clone();
         self.scale(cx);
-        self.reconcile(cx);
+        self.reconcile(self.plan.replicas != before.replicas, cx);
         if self.plan != before {
             self.plan.generation += 1;
             cx.write(Record::Plan(self.plan.clone()));

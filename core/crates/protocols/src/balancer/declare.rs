@@ -68,6 +68,7 @@ pub(super) const DECLARATION: Declaration = Declaration {
     title: "Load balancing",
     source: "Google, Site Reliability Engineering, chapter 20; the documentation of Envoy and \
              Kubernetes",
+    version: 2,
     nodes: (1, 100),
     services: &[
         NodeKind { prefix: 'b', name: "balancer" },

@@ -14,6 +14,7 @@ mod declare;
 mod explain;
 mod message;
 mod picture;
+mod proportions;
 mod proxy;
 mod random;
 mod rollout;
@@ -82,6 +83,10 @@ impl Protocol for LoadBalancing {
         random::adjust(draft, latency_us, rng);
     }
 
+    fn adjust_live_run(draft: &mut Draft, latency_us: u64, core_us: u64) {
+        random::allow_progress(draft, latency_us, core_us);
+    }
+
     /// The controller does not replace a machine that is down.
     fn suffices(_: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() >= usize::from(servers)
@@ -107,6 +112,10 @@ impl Protocol for LoadBalancing {
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
+    }
+
+    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
+        check::judgement(view, check)
     }
 
     fn diagram(view: &WorldView<Self>, past: &Past) -> Diagram {

@@ -85,7 +85,7 @@ fn standing(view: &View, id: NodeId) -> Option<String> {
         (Some(Phase::Off), _) => "off",
         (Some(Phase::Starting), _) => "starting",
         (Some(Phase::Stopping), _) | (Some(_), Stage::Draining | Stage::Stopping) => "draining",
-        (Some(_), Stage::Standby) => "standby",
+        (Some(_), Stage::Standby | Stage::Joining) => "standby",
         _ => return opinions.next(),
     };
     Some(word.to_string())

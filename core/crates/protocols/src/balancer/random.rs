@@ -81,3 +81,13 @@ pub(super) fn adjust(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
     }
     shorten(draft, unit_us, LATENCIES);
 }
+
+/// Progress is demanded only once one server can take all the load, and there are enough machines
+/// to replace a version that fails every request.
+pub(super) fn allow_progress(draft: &mut Draft, latency_us: u64, core_us: u64) {
+    draft.put(format!("at {core_us}us set service-time {}us", latency_us.clamp(200, secs(1))));
+    if draft.is_set("controllers", "1") && draft.is_set("defect", "errors") {
+        draft.put(format!("at {core_us}us set autoscale off"));
+        draft.put(format!("at {core_us}us set replicas 1"));
+    }
+}

@@ -3,10 +3,12 @@
 use super::controller::Controller;
 use super::declare::Event;
 use super::message::{Assignment, Servers};
+use super::proportions::proportions;
 use super::rules::Rule;
 use super::server::Phase;
 use super::{Config, Node};
 use crate::kit::*;
+use alloc::collections::BTreeMap;
 
 /// A server that has missed so many polls in a row does not count as ready.
 const MISSED_POLLS_MAX: u32 = 3;
@@ -22,6 +24,8 @@ pub enum Stage {
     Draining,
     /// It has been told to stop, and has not confirmed that.
     Stopping,
+    /// Scaling has started it with an old version. It enters service when it is ready.
+    Joining,
 }
 
 /// The plan for one server.
@@ -34,8 +38,12 @@ pub struct Slot {
 }
 
 impl Slot {
+    fn is_for_service(&self) -> bool {
+        matches!(self.stage, Stage::Serving | Stage::Joining)
+    }
+
     fn is_active(&self) -> bool {
-        matches!(self.stage, Stage::Standby | Stage::Serving)
+        matches!(self.stage, Stage::Standby | Stage::Serving | Stage::Joining)
     }
 }
 
@@ -96,8 +104,9 @@ impl Seen {
 }
 
 impl Controller {
-    /// Takes every step that the latest reports allow.
-    pub(super) fn reconcile(&mut self, cx: &mut Context<Node>) {
+    /// Takes every step that the latest reports allow. `was_scaled` says that the number of replicas
+    /// has just changed.
+    pub(super) fn reconcile(&mut self, was_scaled: bool, cx: &mut Context<Node>) {
         if !self.config.rules.is_on(Rule::ReplaceEveryServer) {
             for server in self.find(&|slot, seen| slot.stage == Stage::Serving && seen.is_silent())
             {
@@ -105,6 +114,12 @@ impl Controller {
             }
         }
         self.retire(cx);
+        if self.config.is_blue_green {
+            self.scale_old_set(cx);
+        } else if was_scaled {
+            self.scale_proportionally(cx);
+        }
+        self.most_running = self.config.most_running(self.plan.replicas);
         self.remove_excess(cx);
         self.promote(cx);
         if !self.config.is_blue_green {
@@ -113,7 +128,7 @@ impl Controller {
         self.start_new(cx);
 
         let is_settled = self.plan.count(|slot| slot.stage == Stage::Draining) == 0
-            && self.old_serving().is_empty()
+            && self.old().is_empty()
             && self.available() >= self.plan.replicas.into();
         if is_settled && self.plan.deployed != self.config.version {
             self.plan.deployed = self.config.version;
@@ -139,8 +154,9 @@ impl Controller {
         self.find(&|slot, _| slot.is_active() && slot.version == self.config.version)
     }
 
-    fn old_serving(&self) -> Vec<usize> {
-        self.find(&|slot, _| slot.stage == Stage::Serving && slot.version != self.config.version)
+    /// The servers of other versions that are in service, or about to be.
+    fn old(&self) -> Vec<usize> {
+        self.find(&|slot, _| slot.is_for_service() && slot.version != self.config.version)
     }
 
     fn enter(&mut self, server: usize, stage: Stage, cx: &Context<Node>) {
@@ -190,6 +206,55 @@ impl Controller {
         }
     }
 
+    /// Spreads a change of `replicas` over the versions that a rolling deployment is running, so that
+    /// scaling neither hastens the deployment nor depends on the new version.
+    fn scale_proportionally(&mut self, cx: &mut Context<Node>) {
+        if self.old().is_empty() {
+            return;
+        }
+        let mut sizes = BTreeMap::new();
+        for slot in self.plan.slots.iter().filter(|slot| slot.is_active()) {
+            *sizes.entry(slot.version).or_default() += 1;
+        }
+        let replicas = self.plan.replicas;
+        let targets = if sizes.len() == 1 {
+            sizes.keys().map(|&version| (version, replicas.into())).collect()
+        } else {
+            proportions(&sizes, self.most_running, self.config.most_running(replicas))
+        };
+        for (version, target) in targets {
+            let servers = self.find(&|slot, _| slot.is_active() && slot.version == version);
+            self.resize(&servers, version, target, cx);
+        }
+    }
+
+    /// Until a blue-green switch, the old set takes all traffic, so it follows `replicas` too. It
+    /// does not grow into the machines that the new set needs.
+    fn scale_old_set(&mut self, cx: &mut Context<Node>) {
+        let (old, replicas) = (self.old(), usize::from(self.plan.replicas));
+        if let Some(&server) = old.last() {
+            let room = self.plan.slots.len().saturating_sub(replicas).max(old.len());
+            self.resize(&old, self.plan.slots[server].version, replicas.min(room), cx);
+        }
+    }
+
+    /// Brings the servers of one version towards a number, within the deployment's limits.
+    fn resize(&mut self, servers: &[usize], version: u32, target: usize, cx: &mut Context<Node>) {
+        let least = self.config.least_ready(self.plan.replicas);
+        for &server in &servers[..servers.len().saturating_sub(target)] {
+            let left = self.available().saturating_sub(self.seen[server].is_ready().into());
+            if self.plan.slots[server].stage != Stage::Serving || left >= least {
+                self.drain(server, cx);
+            }
+        }
+        // `start_new` gives the wanted version whatever room is left.
+        if version != self.config.version {
+            for server in self.start(version, target.saturating_sub(servers.len()), cx) {
+                self.plan.slots[server].stage = Stage::Joining;
+            }
+        }
+    }
+
     fn remove_excess(&mut self, cx: &mut Context<Node>) {
         let current = self.current();
         for &server in &current[..current.len().saturating_sub(self.plan.replicas.into())] {
@@ -197,10 +262,13 @@ impl Controller {
         }
     }
 
-    /// Puts ready servers of the wanted version into service. Blue-green waits for all of them, and
+    /// Puts ready servers into service. Blue-green waits for all those of the wanted version, and
     /// takes the old ones out of service in the same generation.
     fn promote(&mut self, cx: &mut Context<Node>) {
-        let (mut ready, old) = (self.current(), self.old_serving());
+        for server in self.find(&|slot, seen| slot.stage == Stage::Joining && seen.is_ready()) {
+            self.plan.slots[server].stage = Stage::Serving;
+        }
+        let (mut ready, old) = (self.current(), self.old());
         ready.retain(|&server| self.seen[server].is_ready());
         if self.config.is_blue_green && !old.is_empty() {
             if ready.len() < self.plan.replicas.into() {
@@ -215,11 +283,11 @@ impl Controller {
     /// Drains as many old servers as `max-unavailable` allows, as Kubernetes does.
     fn remove_old(&mut self, cx: &mut Context<Node>) {
         let least = self.config.least_ready(self.plan.replicas);
-        for server in self.old_serving() {
+        for server in self.old() {
             // An old server that is not ready goes first, but only within the same allowance.
             let is_counted = |slot: &Slot, seen: &Seen| {
                 let is_old = slot.version != self.config.version;
-                slot.stage == Stage::Serving && (is_old || seen.is_ready())
+                slot.is_for_service() && is_old || slot.stage == Stage::Serving && seen.is_ready()
             };
             let is_needed = self.seen[server].is_ready() && self.available() <= least;
             if !is_needed && self.find(&is_counted).len() > least {
@@ -229,13 +297,19 @@ impl Controller {
     }
 
     fn start_new(&mut self, cx: &mut Context<Node>) {
-        let mut count = usize::from(self.plan.replicas).saturating_sub(self.current().len());
+        let count = usize::from(self.plan.replicas).saturating_sub(self.current().len());
+        self.start(self.config.version, count, cx);
+    }
+
+    /// Starts up to `count` servers, as far as the spares and the surge allow, and returns them.
+    fn start(&mut self, version: u32, mut count: usize, cx: &mut Context<Node>) -> Vec<usize> {
         if self.config.rules.is_on(Rule::LimitSurge) {
             let running = self.plan.count(|slot| slot.stage != Stage::Off);
             count = count.min(self.config.most_running(self.plan.replicas).saturating_sub(running));
         }
-        for server in self.find(&|slot, _| slot.stage == Stage::Off).into_iter().take(count) {
-            self.assign(server, Some(self.config.version), cx);
-        }
+        let mut servers = self.find(&|slot, _| slot.stage == Stage::Off);
+        servers.truncate(count);
+        servers.iter().for_each(|&server| self.assign(server, Some(version), cx));
+        servers
     }
 }

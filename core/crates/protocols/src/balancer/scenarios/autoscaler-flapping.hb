@@ -2,7 +2,7 @@
 # position: 4210
 # summary: Without a stabilisation window, the autoscaler removes servers just before it needs them again.
 # keywords: autoscaling, flapping, thrashing, oscillation, stabilisation window, stabilization, cooldown, hysteresis, HPA
-# digest: 3b7aa22e4781ec7a (world 3, balancer 1)
+# digest: 3b7aa22e4781ec7a (world 3, balancer 2)
 
 scenario "A flapping autoscaler"
 protocol balancer with bug no-stabilisation

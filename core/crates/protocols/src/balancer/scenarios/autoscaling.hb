@@ -2,7 +2,7 @@
 # position: 4200
 # summary: The load triples, and requests fail until the autoscaler's new servers have started up.
 # keywords: autoscaling, autoscaler, Horizontal Pod Autoscaler, HPA, Kubernetes, scale out, traffic spike, start-up time, headroom
-# digest: eeeaac5e74c228b1 (world 3, balancer 1)
+# digest: eeeaac5e74c228b1 (world 3, balancer 2)
 
 scenario "A spike outruns the autoscaler"
 protocol balancer

@@ -2,7 +2,7 @@
 # position: 4240
 # summary: The new version never becomes ready, so the deployment stops at its first server.
 # keywords: failed deployment, stuck rollout, readiness probe, rollback, crash loop, max unavailable, canary
-# digest: 55dc221c825aa9fe (world 3, balancer 1)
+# digest: 55dc221c825aa9fe (world 3, balancer 2)
 
 scenario "A bad version stops the deployment"
 protocol balancer

@@ -2,7 +2,7 @@
 # position: 4250
 # summary: All traffic switches to a second set of servers at once, and switches back when they fail.
 # keywords: blue-green deployment, blue/green, red-black, cutover, rollback, standby
-# digest: 649a16c9d7f8a89f (world 3, balancer 1)
+# digest: 649a16c9d7f8a89f (world 3, balancer 2)
 
 scenario "Blue-green deployment"
 protocol balancer

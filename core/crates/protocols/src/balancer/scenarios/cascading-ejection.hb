@@ -2,7 +2,7 @@
 # position: 4180
 # summary: One server dies, the others are too busy to pass their health checks, and the balancer ejects them all.
 # keywords: cascading failure, health check, panic threshold, fail open, overload, domino effect, N+1 capacity
-# digest: 462065ac08b7a7c2 (world 3, balancer 1)
+# digest: 462065ac08b7a7c2 (world 3, balancer 2)
 
 scenario "One server dies and the rest topple"
 protocol balancer with bug eject-all

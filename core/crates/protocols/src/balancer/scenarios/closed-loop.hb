@@ -2,7 +2,7 @@
 # position: 4120
 # summary: Users who wait for their replies slow down with the server, so a closed-loop load test hides an overload.
 # keywords: closed loop, open loop, load testing, coordinated omission, think time, benchmark
-# digest: 19e63974ec3ec11a (world 3, balancer 1)
+# digest: 19e63974ec3ec11a (world 3, balancer 2)
 
 scenario "Open and closed loops"
 protocol balancer

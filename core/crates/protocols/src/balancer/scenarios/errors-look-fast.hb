@@ -2,7 +2,7 @@
 # position: 4170
 # summary: A server that fails every request at once looks idle, so it attracts most of the traffic.
 # keywords: sinkhole, black hole, fast failures, least outstanding requests, least connections, error rate
-# digest: 87309504a88eeaaf (world 3, balancer 1)
+# digest: 87309504a88eeaaf (world 3, balancer 2)
 
 scenario "Errors look fast"
 protocol balancer with bug errors-look-fast

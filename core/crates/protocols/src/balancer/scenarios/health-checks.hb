@@ -2,7 +2,7 @@
 # position: 4160
 # summary: Health checks find both a killed process, which refuses connections, and a crashed machine, which is silent.
 # keywords: health check, probe, ejection, outlier detection, connection refused, timeout, failure detection, HAProxy, Envoy
-# digest: 3e90f357f65c09e2 (world 3, balancer 1)
+# digest: 3e90f357f65c09e2 (world 3, balancer 2)
 
 scenario "Health checks"
 protocol balancer

@@ -2,7 +2,7 @@
 # position: 4100
 # summary: A balancer spreads requests over three servers, and Little's law links rate, latency and open requests.
 # keywords: load balancer, round robin, reverse proxy, utilisation, utilization, Little's law, latency percentiles, p99, throughput
-# digest: 203d3693e855eaec (world 3, balancer 1)
+# digest: 203d3693e855eaec (world 3, balancer 2)
 
 scenario "A load balancer and three servers"
 protocol balancer

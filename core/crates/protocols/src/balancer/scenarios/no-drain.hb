@@ -2,7 +2,7 @@
 # position: 4230
 # summary: Old servers are stopped with requests still in their queues.
 # keywords: connection draining, graceful shutdown, lame duck, deregistration delay, SIGTERM, rolling deployment
-# digest: 59353438be91ddbe (world 3, balancer 1)
+# digest: 59353438be91ddbe (world 3, balancer 2)
 
 scenario "Stopping without draining"
 protocol balancer with bug no-drain

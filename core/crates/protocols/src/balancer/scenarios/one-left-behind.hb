@@ -2,7 +2,7 @@
 # position: 4260
 # summary: A deployment skips a server that is down, which then comes back with the old version and gets traffic.
 # keywords: version skew, partial deployment, mixed versions, configuration drift, Knight Capital
-# digest: bab2545e6601a5dd (world 3, balancer 1)
+# digest: bab2545e6601a5dd (world 3, balancer 2)
 
 scenario "One server is left behind"
 protocol balancer with bug one-left-behind

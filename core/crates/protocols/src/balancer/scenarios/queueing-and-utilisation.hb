@@ -2,7 +2,7 @@
 # position: 4110
 # summary: One server at 50%, 90% and 120% of its capacity: latency explodes well before the server is full.
 # keywords: queueing theory, queuing, M/M/1, utilisation, utilization, tail latency, open loop, Poisson arrivals, overload, saturation
-# digest: cdf98265d7017c3a (world 3, balancer 1)
+# digest: cdf98265d7017c3a (world 3, balancer 2)
 
 scenario "Latency grows with utilisation"
 protocol balancer

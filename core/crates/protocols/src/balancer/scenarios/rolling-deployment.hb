@@ -2,7 +2,7 @@
 # position: 4220
 # summary: Four servers are replaced a few at a time, and no request fails.
 # keywords: rolling deployment, rolling update, rollout, max surge, max unavailable, readiness, connection draining, zero downtime, Kubernetes
-# digest: a3c861b504b04e83 (world 3, balancer 1)
+# digest: a3c861b504b04e83 (world 3, balancer 2)
 
 scenario "A rolling deployment"
 protocol balancer

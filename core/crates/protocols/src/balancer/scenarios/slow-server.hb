@@ -2,7 +2,7 @@
 # position: 4140
 # summary: Round robin keeps feeding a slow server, whereas least outstanding requests routes around it.
 # keywords: least outstanding requests, least connections, round robin, weighted round robin, limping server, gray failure, straggler
-# digest: 1f93ec9992b6a43e (world 3, balancer 1)
+# digest: 1f93ec9992b6a43e (world 3, balancer 2)
 
 scenario "One slow server"
 protocol balancer

@@ -2,7 +2,7 @@
 # position: 4190
 # summary: A restarted server is slow until it has warmed up, so the balancer raises its share gradually.
 # keywords: slow start, warm-up, cold cache, JIT, ramp up, restart
-# digest: 091b41d0b4bc87c1 (world 3, balancer 1)
+# digest: 091b41d0b4bc87c1 (world 3, balancer 2)
 
 scenario "Slow start"
 protocol balancer

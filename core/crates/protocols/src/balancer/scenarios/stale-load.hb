@@ -2,7 +2,7 @@
 # position: 4150
 # summary: Three balancers trust the same old load report, and all send their requests to the same server.
 # keywords: stale load information, herd behaviour, thundering herd, several load balancers, least loaded, two choices
-# digest: ae6865101fd1a8de (world 3, balancer 1)
+# digest: ae6865101fd1a8de (world 3, balancer 2)
 
 scenario "Stale load reports"
 protocol balancer with bug stale-load

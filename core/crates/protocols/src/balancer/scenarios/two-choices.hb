@@ -2,7 +2,7 @@
 # position: 4130
 # summary: At 90% utilisation, picking the less loaded of two random servers beats a random pick by far.
 # keywords: power of two choices, P2C, random load balancing, supermarket model, Mitzenmacher, M/M/1, least connections, tail latency
-# digest: 8a84ff92892fc6b9 (world 3, balancer 1)
+# digest: 8a84ff92892fc6b9 (world 3, balancer 2)
 
 scenario "The power of two choices"
 protocol balancer
