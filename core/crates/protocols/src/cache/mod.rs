@@ -101,6 +101,14 @@ impl Protocol for Caching {
         check::explain(violation, trace, names)
     }
 
+    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
+        check::judgement(view, check)
+    }
+
+    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
+        check::final_judgement(view, check)
+    }
+
     fn diagram(view: &WorldView<Caching>, past: &Past) -> Diagram {
         if view.checker().has_load { picture::diagram(view) } else { timeline::diagram(view, past) }
     }

@@ -36,6 +36,12 @@ pub struct Gateway {
 }
 
 impl Gateway {
+    /// When the first and the last of the requests that wait for the counter arrived.
+    pub(super) fn waiting_since_us(&self) -> Option<(u64, u64)> {
+        let (first, last) = (self.pending.first_key_value()?, self.pending.last_key_value()?);
+        Some((first.1.arrived_us, last.1.arrived_us))
+    }
+
     fn receive(&mut self, request: Request, cx: &mut Context<Node>) {
         match self.config.sharing {
             Sharing::Split => self.decide_alone(request, 0, cx),

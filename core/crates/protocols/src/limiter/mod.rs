@@ -111,6 +111,10 @@ impl Protocol for Limiter {
         check::explain(violation, trace, names)
     }
 
+    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
+        check::judgement(view, check)
+    }
+
     fn diagram(view: &WorldView<Limiter>, past: &Past) -> Diagram {
         picture::diagram(view, past)
     }

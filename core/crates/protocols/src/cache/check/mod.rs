@@ -1,15 +1,18 @@
 //! Compares what the caches answer with the database's disk and with the writes that have finished.
 
-use super::Node;
+mod durability;
+
 use super::application::Finished;
 use super::declare::{Config, Event, Invariant, Writes};
 use super::message::{Message, Record, Value};
+use super::{Caching, Node};
 use crate::common::evidence::{Evidence, cause};
 use crate::common::traffic::picture::rounded;
 use crate::common::traffic::tally::Tally;
 use crate::kit::*;
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::format;
+use durability::{lost_write, may_arrive, missing_writes, versions_on_disk};
 
 /// What is known about a key that has been written.
 #[derive(Clone, Default)]
@@ -31,6 +34,28 @@ impl Versions {
     }
 }
 
+/// The times to live that one cache's entries may have.
+#[derive(Clone, Default)]
+struct Lifetimes {
+    ttl_us: u64,
+    /// Earlier settings, each with the time at which its last entry expires.
+    earlier: Vec<(u64, u64)>,
+}
+
+impl Lifetimes {
+    fn follow(&mut self, ttl_us: u64, now_us: u64) {
+        self.earlier.retain(|&(_, until_us)| until_us >= now_us);
+        let before_us = core::mem::replace(&mut self.ttl_us, ttl_us);
+        if before_us > ttl_us {
+            self.earlier.push((before_us, now_us + before_us));
+        }
+    }
+
+    fn longest_us(&self) -> u64 {
+        self.earlier.iter().fold(self.ttl_us, |longest_us, &(ttl_us, _)| longest_us.max(ttl_us))
+    }
+}
+
 #[derive(Clone, Default)]
 pub struct Audit {
     caches: u16,
@@ -41,7 +66,13 @@ pub struct Audit {
     records_read: usize,
     /// The position, key and version of those that are not on its disk yet.
     unsynced: VecDeque<(usize, Text, u64)>,
+    /// One for each cache.
+    lifetimes: Vec<Lifetimes>,
+    /// The longest time to live that any cache has had.
     longest_ttl_us: u64,
+    /// For each cache or database that has ever stopped, the versions that its disk kept then.
+    remains: BTreeMap<NodeId, BTreeMap<Text, u64>>,
+    examined: Examined,
     /// By cache and key, the client that is filling it and the end of its time for that.
     fills: BTreeMap<(NodeId, Text), (NodeId, u64)>,
     /// Whether any client has generated load.
@@ -79,11 +110,19 @@ impl Audit {
 
     fn note_write(&mut self, client: NodeId, write: &Finished) {
         if self.noted.insert(client, write.id) != Some(write.id) {
+            self.examined.note(Invariant::Durability.index());
             let known = self.keys.entry(write.key.clone()).or_default();
             if known.acknowledged_after(write.value.version).is_none() {
                 known.acknowledged = Some(write.value.clone());
             }
         }
+    }
+
+    /// A cache has answered a read, and could have served an old value if there is one.
+    fn note_read(&mut self, key: &str) {
+        let Some(known) = self.keys.get(key) else { return };
+        self.examined.add(Invariant::Coherence.index(), known.acknowledged.is_some().into());
+        self.examined.add(Invariant::Expiry.index(), (!known.stored.is_empty()).into());
     }
 
     fn check_hit(
@@ -102,8 +141,9 @@ impl Audit {
         }
         let next = known.stored.partition_point(|&(version, _)| version <= value.version);
         let stale_us = known.stored.get(next).map_or(0, |&(_, since_us)| now_us - since_us);
-        if stale_us > self.longest_ttl_us {
-            let (stale, ttl) = (rounded(stale_us), rounded(self.longest_ttl_us));
+        let ttl_us = self.lifetimes[cache.index()].longest_us();
+        if stale_us > ttl_us {
+            let (stale, ttl) = (rounded(stale_us), rounded(ttl_us));
             let statement =
                 format!("{}, which has been stale for {stale}. The TTL is {ttl}.", served());
             found.push(Invariant::Expiry.violated_at(cache, statement));
@@ -113,11 +153,7 @@ impl Audit {
     /// A node has just shown that nothing newer than `version` exists.
     fn check_kept(&self, node: NodeId, key: &str, version: u64) -> Option<Violation> {
         let lost = self.keys.get(key)?.acknowledged_after(version)?;
-        let statement = format!(
-            "The write {key} = {} was acknowledged, but is in neither cache nor database.",
-            lost.text
-        );
-        Some(Invariant::Durability.violated_at(node, statement))
+        Some(lost_write(node, key, lost))
     }
 
     fn check_fill(
@@ -128,6 +164,7 @@ impl Audit {
         config: &Config,
         now_us: u64,
     ) -> Option<Violation> {
+        self.examined.note(Invariant::OneFill.index());
         let earlier = self.fills.insert((cache, key.clone()), (client, now_us + config.lease_us));
         let (filler, _) = earlier.filter(|&(_, ends_us)| now_us < ends_us)?;
         let [client, filler] = [client, filler].map(|id| id.0 - self.caches);
@@ -145,7 +182,8 @@ impl Audit {
 
 impl Checker<Node> for Audit {
     fn new(caches: u16) -> Self {
-        Audit { caches, ..Audit::default() }
+        let lifetimes = alloc::vec![Lifetimes::default(); caches.into()];
+        Audit { caches, lifetimes, ..Audit::default() }
     }
 
     fn handled(
@@ -161,6 +199,7 @@ impl Checker<Node> for Audit {
         let config = match process {
             Node::Server(server) => {
                 self.longest_ttl_us = self.longest_ttl_us.max(server.config.ttl_us);
+                self.lifetimes[node.index()].follow(server.config.ttl_us, now_us);
                 &server.config
             }
             Node::Application(application) => {
@@ -176,14 +215,19 @@ impl Checker<Node> for Audit {
                 Message::Get { .. } => self.lookups.add(now_us),
                 Message::Hit { key, value, .. } => {
                     self.hits.add(now_us);
+                    self.note_read(key);
                     self.check_hit(node, key, value, now_us, found);
                 }
                 Message::Miss { key, .. } => {
                     self.misses.add(now_us);
+                    self.note_read(key);
                     found.extend(self.check_kept(node, key, self.stored_version(key)));
                     if config.writes == Writes::LookAside {
                         found.extend(self.check_fill(node, *to, key, config, now_us));
                     }
+                }
+                Message::Wait { .. } if config.writes == Writes::LookAside => {
+                    self.examined.note(Invariant::OneFill.index());
                 }
                 Message::Stored { key, is_stored: true } | Message::Deleted { key, .. } => {
                     self.fills.remove(&(node, key.clone()));
@@ -226,6 +270,9 @@ impl Checker<Node> for Audit {
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         self.fills.retain(|(cache, _), _| *cache != node);
+        if node.0 <= self.caches {
+            self.remains.insert(node, versions_on_disk(records));
+        }
         if node.0 == self.caches {
             self.records_read = self.records_read.min(records.len());
             self.unsynced.retain(|&(position, ..)| position <= records.len());
@@ -234,9 +281,44 @@ impl Checker<Node> for Audit {
 
     fn weight(&self, _: Option<&Self>) -> usize {
         let versions: usize = self.keys.values().map(|known| known.stored.len()).sum();
-        let entries = (self.keys.len() + self.fills.len()) * size_of::<(Text, Versions)>();
+        let remains: usize = self.remains.values().map(BTreeMap::len).sum();
+        let entries =
+            (self.keys.len() + self.fills.len() + remains) * size_of::<(Text, Versions)>();
         entries + versions * size_of::<(u64, u64)>() + 4 * self.hits.heap_size()
     }
+}
+
+pub(super) fn judgement(view: &WorldView<Caching>, check: u8) -> Judgement {
+    let of = |singular, plural| view.checker().examined.judgement(check, singular, plural);
+    match Invariant::at(check) {
+        Some(Invariant::Coherence | Invariant::Expiry) => {
+            of("read of a written key", "reads of written keys")
+        }
+        Some(Invariant::Durability) => match missing_writes(view).next() {
+            Some((key, value)) => {
+                Judgement::TooEarly(format!("no node has the write {key} = {}", value.text))
+            }
+            None => of("acknowledged write", "acknowledged writes"),
+        },
+        Some(Invariant::OneFill) => of("miss", "misses"),
+        Some(Invariant::Assertions) | None => Judgement::Unreported,
+    }
+}
+
+/// A write is lost even if nobody has read its key since.
+pub(super) fn final_judgement(
+    view: &WorldView<Caching>,
+    check: u8,
+) -> Result<Judgement, Violation> {
+    if check == Invariant::Durability.index()
+        && let Some((key, value)) =
+            missing_writes(view).find(|(key, it)| !may_arrive(view, key, it))
+    {
+        let Config { layout, writes, .. } = view.config();
+        let node = if *writes == Writes::Behind { layout.owner(key) } else { layout.database() };
+        return Err(lost_write(node, key, value));
+    }
+    Ok(judgement(view, check))
 }
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

@@ -1,37 +1,24 @@
 //! Judges the limiter by the messages that it sends, in true time and without its algorithms.
 
-use super::Node;
+mod spans;
+
 use super::declare::{Config, Event, Invariant, Layout, Sharing};
+use super::gateway::Gateway;
 use super::message::{Message, Outcome};
+use super::{Limiter, Node};
 use crate::common::evidence::{Evidence, cause};
 use crate::common::traffic::picture::rounded;
 use crate::common::traffic::rate_limit::Quota;
 use crate::common::traffic::tally::Tally;
 use crate::kit::*;
 use alloc::format;
-
-/// So many spans are followed for each client. Dropping one can never cause a false alarm.
-const SPANS_MAX: usize = 16;
-
-/// The requests that have arrived at a gateway since some time, and have passed.
-#[derive(Clone, Copy)]
-struct Passes {
-    since_us: u64,
-    count: u64,
-}
-
-impl Passes {
-    /// How far the count is above what the rate allows, in millionths of a request.
-    fn excess(self, per_second: u64, now_us: u64) -> u64 {
-        secs(self.count).saturating_sub((now_us - self.since_us) * per_second)
-    }
-}
+use core::ops::RangeInclusive;
+use spans::{Passes, Spans};
 
 /// What is known about one client.
 #[derive(Clone, Default)]
 pub struct Account {
-    /// Ordered by their start. All end now.
-    spans: Vec<Passes>,
+    spans: Spans,
     /// The span in which the client has been granted the most beyond its rate.
     granted: Option<Passes>,
     pub(super) passed: u64,
@@ -40,24 +27,6 @@ pub struct Account {
 }
 
 impl Account {
-    /// Counts a request that passes now, and returns the span that is furthest above the rate.
-    /// A request that waited for the counter counts only in spans that cover its whole wait.
-    fn pass(&mut self, arrived_us: u64, per_second: u64, now_us: u64) -> Passes {
-        let place = self.spans.partition_point(|span| span.since_us < arrived_us);
-        let count = self.spans.get(place).map_or(0, |later| later.count);
-        self.spans.insert(place, Passes { since_us: arrived_us, count });
-        self.spans[..=place].iter_mut().for_each(|span| span.count += 1);
-        let excess = |span: &Passes| span.excess(per_second, now_us);
-        let worst = *self.spans[..=place]
-            .iter()
-            .max_by_key(|span| excess(span))
-            .unwrap_or(&self.spans[place]);
-        if self.spans.len() > SPANS_MAX {
-            self.spans.remove(usize::from(excess(&self.spans[0]) > excess(&self.spans[1])));
-        }
-        worst
-    }
-
     /// The span in which the client is ahead of its rate, if there is one.
     fn lead(&self, per_second: u64, now_us: u64) -> Option<Passes> {
         self.granted.filter(|span| span.excess(per_second, now_us) > 0)
@@ -69,6 +38,11 @@ pub struct Audit {
     pub(super) accounts: Vec<Account>,
     /// The quota of each gateway and of the counter, by node. They differ while it is changed.
     quotas: Vec<Option<Quota>>,
+    /// The quota that the spans are judged by: the most generous one that is in use.
+    enforced: Option<Quota>,
+    /// For each gateway, when the first and the last request that wait for the counter arrived.
+    waits_us: Vec<Option<RangeInclusive<u64>>>,
+    examined: Examined,
     largest_burst: u64,
     /// Requests that arrive before this time may pass under an earlier quota.
     in_force_us: u64,
@@ -83,7 +57,8 @@ pub struct Audit {
 
 impl Audit {
     /// Notes the configuration of a gateway or the counter.
-    fn follow(&mut self, node: NodeId, config: &Config, now_us: u64) {
+    fn follow(&mut self, node: NodeId, config: &Config, kernel: &Kernel) {
+        let now_us = kernel.now_us;
         self.quotas.resize(config.layout.counter().index() + 1, None);
         let is_changed = self.quotas[node.index()].replace(config.quota) != Some(config.quota);
         self.largest_burst = self.largest_burst.max(config.quota.burst);
@@ -91,11 +66,35 @@ impl Audit {
             let refill_us = Quota { burst: self.largest_burst, ..config.quota }.window_us();
             self.excused_until_us = self.excused_until_us.max(now_us + refill_us);
         }
-        if is_changed && now_us > 0 {
+        let enforced = self.most_generous(node, config, kernel);
+        let is_enforced_changed = self.enforced.replace(enforced) != Some(enforced);
+        if (is_changed || is_enforced_changed) && now_us > 0 {
             let lease_us = if config.sharing == Sharing::Leases { config.lease_us } else { 0 };
             self.in_force_us = self.in_force_us.max(now_us + lease_us + 1);
             self.accounts.iter_mut().for_each(|account| account.spans.clear());
         }
+    }
+
+    /// A gateway that is not running may have missed a change, and an unused counter decides nothing.
+    fn most_generous(&self, node: NodeId, config: &Config, kernel: &Kernel) -> Quota {
+        let is_in_use = |id: NodeId| match config.sharing {
+            _ if id != config.layout.counter() => id == node || kernel.node(id).ready(),
+            Sharing::Split => false,
+            Sharing::Counter | Sharing::Leases => true,
+        };
+        let quotas = (0..).map(NodeId).zip(&self.quotas).filter(|(id, _)| is_in_use(*id));
+        let most = quotas.filter_map(|(_, quota)| *quota).reduce(|a, b| Quota {
+            per_second: a.per_second.max(b.per_second),
+            burst: a.burst.max(b.burst),
+        });
+        most.or(self.enforced).unwrap_or(config.quota)
+    }
+
+    fn follow_waits(&mut self, node: NodeId, gateway: &Gateway, kernel: &Kernel) {
+        let local_us = kernel.node(node).clock.local_us(kernel.now_us);
+        let true_us = |arrived_us: u64| kernel.now_us.saturating_sub(local_us - arrived_us);
+        self.waits_us[node.index()] =
+            gateway.waiting_since_us().map(|(first, last)| true_us(first)..=true_us(last));
     }
 
     fn check_pass(&mut self, client: u16, waited_us: u64, now_us: u64) -> Option<String> {
@@ -103,10 +102,11 @@ impl Audit {
         if arrived_us < self.in_force_us {
             return None;
         }
-        let quotas = self.quotas.iter().flatten();
-        let per_second = quotas.clone().map(|quota| quota.per_second).max()?;
-        let burst = quotas.map(|quota| quota.burst).max()?;
-        let span = self.accounts[usize::from(client)].pass(arrived_us, per_second, now_us);
+        let Quota { per_second, burst } = self.enforced?;
+        self.examined.note(Invariant::Limit.index());
+        let spans = &mut self.accounts[usize::from(client)].spans;
+        let span = spans.pass(arrived_us, per_second);
+        spans.prune(per_second, now_us, &self.waits_us);
         (span.excess(per_second, now_us) > secs(burst)).then(|| {
             let (count, span_us) = (span.count, now_us - span.since_us);
             let allowed = burst + span_us * per_second / secs(1);
@@ -124,13 +124,15 @@ impl Audit {
         per_second: u64,
         now_us: u64,
     ) -> Option<String> {
+        let is_judged = now_us >= self.excused_until_us;
+        self.examined.add(Invariant::NoFalseRefusal.index(), is_judged.into());
         let account = &mut self.accounts[usize::from(client)];
         let lead = account.lead(per_second, now_us);
         if is_allowed {
             let span = lead.unwrap_or(Passes { since_us: now_us, count: 0 });
             account.granted = Some(Passes { count: span.count + 1, ..span });
         }
-        (!is_allowed && lead.is_none() && now_us >= self.excused_until_us).then(|| {
+        (!is_allowed && lead.is_none() && is_judged).then(|| {
             let client = client + 1;
             format!("c{client} was refused, although it is getting less than its {per_second} per second.")
         })
@@ -141,10 +143,11 @@ impl Audit {
         node: NodeId,
         config: &Config,
         effects: &[EffectOf<Node>],
-        now_us: u64,
+        kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        self.follow(node, config, now_us);
+        let now_us = kernel.now_us;
+        self.follow(node, config, kernel);
         let is_decider = config.sharing == Sharing::Split || node == config.layout.counter();
         for effect in effects {
             let Effect::Send { to, message, .. } = effect else { continue };
@@ -182,8 +185,12 @@ fn place(layout: Layout, client: NodeId) -> u16 {
 }
 
 impl Checker<Node> for Audit {
-    fn new(_: u16) -> Self {
-        Audit::default()
+    fn new(gateways: u16) -> Self {
+        Audit { waits_us: alloc::vec![None; gateways.into()], ..Audit::default() }
+    }
+
+    fn ended(&mut self, node: NodeId, _: &Chunked<()>) {
+        self.waits_us.get_mut(node.index()).map(Option::take);
     }
 
     fn booted(&mut self, _: NodeId, process: &Node, _: &Chunked<()>) {
@@ -203,8 +210,11 @@ impl Checker<Node> for Audit {
     ) {
         let now_us = kernel.now_us;
         match process {
-            Node::Gateway(it) => self.watch_limiter(node, &it.config, effects, now_us, found),
-            Node::Counter(it) => self.watch_limiter(node, &it.config, effects, now_us, found),
+            Node::Gateway(it) => {
+                self.watch_limiter(node, &it.config, effects, kernel, found);
+                self.follow_waits(node, it, kernel);
+            }
+            Node::Counter(it) => self.watch_limiter(node, &it.config, effects, kernel, found),
             Node::Client(client) => self.has_load |= client.config.load.per_second > 0,
             Node::Backend(_) => {
                 for effect in effects {
@@ -224,6 +234,15 @@ impl Checker<Node> for Audit {
     fn weight(&self, _: Option<&Self>) -> usize {
         let served: usize = self.accounts.iter().map(|it| it.served.heap_size()).sum();
         served + self.forwarded.heap_size() + self.shed.heap_size()
+    }
+}
+
+pub(super) fn judgement(view: &WorldView<Limiter>, check: u8) -> Judgement {
+    let of = |singular, plural| view.checker().examined.judgement(check, singular, plural);
+    match Invariant::at(check) {
+        Some(Invariant::Limit) => of("admitted request", "admitted requests"),
+        Some(Invariant::NoFalseRefusal) => of("decision", "decisions"),
+        Some(Invariant::Assertions) | None => Judgement::Unreported,
     }
 }
 
