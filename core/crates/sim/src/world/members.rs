@@ -456,14 +456,18 @@ impl<P: Protocol> Cast<P> {
             return;
         }
         let machine = MachineOf::<P>::default();
-        let part = self.commands.get(place).map_or("", |command| machine.part(command));
+        // Without a check for linearizability, nothing is searched or remembered for each part.
+        let mut kinds = P::DECLARATION.checks.iter().map(|check| check.kind());
+        let is_checked = kinds.any(|kind| kind == crate::declare::CheckKind::Linearizability);
+        let command = self.commands.get(place).filter(|_| is_checked);
+        let part = command.map_or("", |command| machine.part(command));
         let by_order = self.witness.returned_in(part, request, &answer);
         let by_tags = self.tags.returned(request, &answer, place, &self.commands);
         let explained = by_order || by_tags;
         if let Some(known) = self.answers.get_mut(place) {
             *known = Some(answer);
         }
-        if !explained && !self.judged.unknown && !self.judged.violated {
+        if is_checked && !explained && !self.judged.unknown && !self.judged.violated {
             self.judge(kernel, id, place);
         }
         if !is_whole && let Some(known) = self.answers.get_mut(place) {
