@@ -34,6 +34,7 @@ pub struct Invariants {
     established: u64,
     /// The clients' open writes.
     writes: Vec<RequestId>,
+    examined: Examined,
 }
 
 fn at_cell(check: Invariant, node: NodeId, index: u64, statement: String) -> Violation {
@@ -41,6 +42,21 @@ fn at_cell(check: Invariant, node: NodeId, index: u64, statement: String) -> Vio
 }
 
 impl Invariants {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::OneLeader) => ("epoch with a leader", "epochs with a leader"),
+            Some(Invariant::Prefix) => ("comparison of deliveries", "comparisons of deliveries"),
+            Some(Invariant::LocalOrder | Invariant::GlobalOrder) => ("delivery", "deliveries"),
+            Some(Invariant::Integrity) => ("established epoch", "established epochs"),
+            Some(Invariant::Durability) => ("committed transaction", "committed transactions"),
+            Some(Invariant::Writes) => ("answered write", "answered writes"),
+            Some(Invariant::Linearizable | Invariant::Assertions) | None => {
+                return Judgement::Unreported;
+            }
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
     fn check_deliveries(
         &mut self,
         node: NodeId,
@@ -68,10 +84,12 @@ impl Invariants {
                     let statement = format!("{name} delivered “{txn}” in place of “{first}”.");
                     found.push(at_cell(Invariant::Prefix, node, index, statement));
                 }
-                Some(_) => {}
+                Some(_) => self.examined.note(Invariant::Prefix.index()),
                 None => self.extend_history(node, txn, kernel, found),
             }
             check_order(node, index, previous, txn.zxid, found);
+            self.examined.note(Invariant::LocalOrder.index());
+            self.examined.note(Invariant::GlobalOrder.index());
             previous = txn.zxid;
         }
         self.servers[node.index()].delivered = (index, previous);
@@ -87,10 +105,11 @@ impl Invariants {
     ) {
         self.history.push(txn.clone());
         self.database.apply(txn);
+        self.examined.note(Invariant::Durability.index());
         let (index, zxid) = (self.database.index, txn.zxid);
         let mut copies = 0;
         for (id, server) in (0..).map(NodeId).zip(&mut self.servers) {
-            let newly = kernel.node(id).disk.durable.saturating_sub(server.synced) as usize;
+            let newly = kernel.node(id).disk.safe.saturating_sub(server.synced) as usize;
             for record in server.unsynced.drain(..newly.min(server.unsynced.len())) {
                 server.disk.apply(&record);
                 server.synced += 1;
@@ -119,12 +138,18 @@ impl Invariants {
                 found.push(Invariant::OneLeader.violated_at(node, statement));
             }
             Some(_) => {}
-            None => self.leaders.push((epoch, node)),
+            None => {
+                self.leaders.push((epoch, node));
+                self.examined.note(Invariant::OneLeader.index());
+            }
         }
         if !server.is_leader() {
             return;
         }
-        self.established = self.established.max(epoch);
+        if epoch > self.established {
+            self.established = epoch;
+            self.examined.note(Invariant::Integrity.index());
+        }
         let index = server.database.index + 1;
         if let Some(missed) = self.history.get(index as usize - 1)
             && missed.zxid.epoch < epoch
@@ -143,13 +168,14 @@ impl Invariants {
                 self.writes.retain(|open| open.client != node);
                 self.writes.extend((!matches!(command, Command::Get(_))).then_some(*id));
             }
-            Effect::Reply { request, response, .. }
-                if self.writes.contains(request)
-                    && self.database.answer(*request) != Some(response) =>
-            {
-                let statement =
-                    format!("A write returned “{response}”, which the history does not explain.");
-                found.push(Invariant::Writes.violated_at(node, statement));
+            Effect::Reply { request, response, .. } if self.writes.contains(request) => {
+                self.examined.note(Invariant::Writes.index());
+                if self.database.answer(*request) != Some(response) {
+                    let statement = format!(
+                        "A write returned “{response}”, which the history does not explain."
+                    );
+                    found.push(Invariant::Writes.violated_at(node, statement));
+                }
             }
             _ => {}
         }

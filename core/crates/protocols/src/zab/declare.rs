@@ -70,6 +70,7 @@ states! {
         Prospective = state("prospective", Family::Seeks).labelled(),
         Leader = state("leader", Family::Leads).labelled(),
         Client = state("client", Family::Client),
+        Blocked = state("blocked", Family::Seeks).labelled(),
     }
 }
 
@@ -127,6 +128,9 @@ events! {
             "The leader has used up the counter of its epoch.", "Leader.propose"),
         Snapshot = event("snapshot", &[Node, Term, Index],
             "A server saves its database and discards the log up to that index.", ""),
+        Blocked = event("blocked", &[Node, Term],
+            "A server is still writing an epoch to its disk, so it stays out of the election.",
+            "QuorumPeer.setAcceptedEpoch"),
     }
 }
 
@@ -145,6 +149,7 @@ checks! {
 
 pub(super) const DECLARATION: Declaration = Declaration {
     title: "Zab",
+    version: 2,
     source: "Junqueira, Reed and Serafini, Zab: High-performance broadcast for primary-backup \
          systems, 2011; Apache ZooKeeper's source and its specification Zab.tla",
     epoch: "epoch",
@@ -166,8 +171,10 @@ pub(super) const DECLARATION: Declaration = Declaration {
     ],
     faults: FaultModel {
         beyond: LOST_DISKS,
-        live_while: "A majority stays up and connected, without losing messages, for longer than \
-                     an election and recovery take.",
+        live_while: "A majority with working disks stays up and connected, without losing \
+                     messages, for longer than an election and recovery take. Every other server \
+                     whose votes reach that majority, directly or through others, is connected to \
+                     all of it.",
     },
     ..Declaration::minimal("zab", Kind::TABLE)
 };

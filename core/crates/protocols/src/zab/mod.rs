@@ -14,7 +14,7 @@ mod server;
 mod tests;
 pub(crate) mod tree;
 
-pub(crate) use database::{Change, Zxid};
+pub(crate) use database::{Change, Txn, Zxid};
 pub(crate) use declare::{
     Config, ELECTION_TIMEOUT, Event, FINALIZE_WAIT, HEARTBEAT, SNAPSHOT_EVERY,
 };
@@ -113,6 +113,10 @@ impl Protocol for Zab {
             draft.put(format!("at {until_us}us restart all"));
             draft.put(format!("at {until_us}us heal"));
         }
+    }
+
+    fn judgement(view: &WorldView<Zab>, check: u8) -> Judgement {
+        view.checker().judgement(check)
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

@@ -24,7 +24,7 @@ rules! {
             "Send the history before NEWLEADER",
             "The leader sends NEWLEADER ahead of the history, so a follower acknowledges \
              transactions that it does not have.",
-            "ZOOKEEPER-3104: NEWLEADER was sent too early during a SNAP",
+            "Zab.tla, FollowerProcessNEWLEADER: the epoch and the history are adopted together",
         ),
         CompareEpochs = bug(
             "vote-without-epoch",

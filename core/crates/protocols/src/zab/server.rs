@@ -7,7 +7,7 @@ mod election;
 mod follower;
 mod leader;
 
-use super::database::{Change, Database, Zxid};
+use super::database::{Change, Database, Txn, Zxid};
 use super::declare::{Event, State};
 use super::log::{Log, Record};
 use super::message::{Header, Message, Packet, Vote};
@@ -33,6 +33,8 @@ enum Role {
     Looking(Looking),
     Following(Following),
     Leading(Leading),
+    /// It has left its role, and cannot enter the election until its epoch is on disk.
+    Blocked,
 }
 
 #[derive(Clone, Debug, Hash)]
@@ -43,6 +45,8 @@ pub struct Server {
     /// The positions of the history that are not yet on disk: each record with the first position
     /// that it changes.
     unsynced: Vec<(WriteId, u64)>,
+    /// The latest record with an epoch, until that is on disk.
+    epoch_write: Option<WriteId>,
     /// It reflects at least the log's snapshot, and at most the whole log.
     pub database: Database,
     role: Role,
@@ -68,6 +72,7 @@ impl Actor<Node> for Server {
             vote: Vote { epoch: log.current_epoch, zxid: log.last_zxid(), leader: cx.id() },
             log,
             unsynced: Vec::new(),
+            epoch_write: None,
             role: Role::Looking(Looking::new(cx.servers())),
             round: 0,
             last_connection: 0,
@@ -99,12 +104,18 @@ impl Actor<Node> for Server {
 
     fn on_synced(&mut self, upto: WriteId, cx: &mut Context) {
         self.unsynced.retain(|(write, _)| *write > upto);
+        let has_stored_epoch = self.epoch_write.take_if(|write| *write <= upto).is_some();
+        // Returning at once, a server with a slow disk would win the next election too.
+        if has_stored_epoch && matches!(self.role, Role::Blocked) {
+            self.reset_timeout(cx);
+        }
         self.acknowledge_own_writes(upto, cx);
     }
 
     fn status(&self) -> NodeStatus {
         let state = match (&self.role, self.is_serving()) {
             (Role::Looking(_), _) => State::Looking,
+            (Role::Blocked, _) => State::Blocked,
             (Role::Following(_), false) => State::Joining,
             (Role::Following(_), true) => State::Follower,
             (Role::Leading(_), false) => State::Prospective,
@@ -147,7 +158,7 @@ impl Server {
     /// Its phase, unless it is in an election.
     pub(super) fn phase(&self) -> Option<Phase> {
         match &self.role {
-            Role::Looking(_) => None,
+            Role::Looking(_) | Role::Blocked => None,
             Role::Following(following) => Some(following.phase),
             Role::Leading(leading) => Some(leading.phase),
         }
@@ -155,6 +166,7 @@ impl Server {
 
     pub(super) fn phase_name(&self) -> &'static str {
         match self.phase() {
+            None if matches!(self.role, Role::Blocked) => "blocked",
             None => "election",
             Some(Phase::Discovery) => "discovery",
             Some(Phase::Synchronisation) => "synchronisation",
@@ -182,6 +194,11 @@ impl Server {
         self.is_serving().then_some(self.vote.leader)
     }
 
+    /// The transaction that it has delivered at this position, unless it has been discarded.
+    pub fn delivered(&self, index: u64) -> Option<&Txn> {
+        self.log.get(index).filter(|_| index <= self.database.index).map(|txn| &**txn)
+    }
+
     pub(super) fn is_on_disk(&self, index: u64) -> bool {
         self.unsynced.iter().all(|(_, first)| index < *first)
     }
@@ -193,7 +210,11 @@ impl Server {
             Record::NewLeader(_, Some(transfer)) => transfer.txns().len() as u64,
             _ => 0,
         };
+        let has_epoch = matches!(record, Record::AcceptedEpoch(_) | Record::NewLeader(..));
         let write = cx.write(record);
+        if has_epoch {
+            self.epoch_write = Some(write);
+        }
         if added > 0 {
             self.unsynced.push((write, self.log.last_index() + 1 - added));
         }
@@ -216,6 +237,7 @@ impl Server {
             Role::Looking(looking) => looking.remember_caller(from, header, packet),
             Role::Following(_) => self.receive_from_leader(from, header, packet, cx),
             Role::Leading(_) => self.receive_from_follower(from, header, packet, cx),
+            Role::Blocked => {}
         }
     }
 
@@ -224,7 +246,7 @@ impl Server {
     fn on_timeout(&mut self, cx: &mut Context) {
         match self.role {
             Role::Looking(_) => self.send_notifications(cx),
-            Role::Following(_) | Role::Leading(_) => self.look_for_leader(cx),
+            Role::Following(_) | Role::Leading(_) | Role::Blocked => self.look_for_leader(cx),
         }
     }
 

@@ -88,7 +88,7 @@ impl Tree {
         self.latest.iter().any(|it| it.owner == session.owner && it.number >= session.number)
     }
 
-    pub(super) fn apply(&mut self, zxid: Zxid, change: &TreeChange) {
+    pub(crate) fn apply(&mut self, zxid: Zxid, change: &TreeChange) {
         match change {
             TreeChange::Open(session) => {
                 if !self.knows(*session) {

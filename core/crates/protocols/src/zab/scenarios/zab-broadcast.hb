@@ -2,7 +2,7 @@
 # position: 1325
 # summary: Three servers elect a leader, agree on a new epoch and its history, and then broadcast writes in order.
 # keywords: Zab, ZooKeeper, atomic broadcast, fast leader election, epoch, zxid, discovery, synchronisation, primary-backup
-# digest: beafa9876f3cf576 (world 3, zab 1)
+# digest: beafa9876f3cf576 (world 3, zab 2)
 
 scenario "Zab: from election to broadcast"
 protocol zab

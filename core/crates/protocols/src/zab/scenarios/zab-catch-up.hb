@@ -2,7 +2,7 @@
 # position: 3220
 # summary: A restarted follower receives the transactions that it missed, or a snapshot if the leader has discarded them.
 # keywords: Zab, DIFF, SNAP, snapshot, state transfer, catch-up, log compaction, crash recovery
-# digest: dd6770baf077c712 (world 3, zab 1)
+# digest: dd6770baf077c712 (world 3, zab 2)
 
 scenario "Zab: catching up by DIFF and by SNAP"
 protocol zab

@@ -2,7 +2,7 @@
 # position: 3240
 # summary: Zab recovers one whole history, so a change is never delivered without the earlier ones from the same leader.
 # keywords: Zab, Multi-Paxos, primary order, local primary order, primary integrity, pipelining, outstanding proposals
-# digest: cf1a7aae42734c36 (world 3, zab 1)
+# digest: cf1a7aae42734c36 (world 3, zab 2)
 
 scenario "Primary order: Zab keeps it"
 protocol zab

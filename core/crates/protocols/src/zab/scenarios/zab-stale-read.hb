@@ -2,7 +2,7 @@
 # position: 3210
 # summary: A follower answers a read from its own copy, and misses a write that has already been acknowledged.
 # keywords: Zab, ZooKeeper, stale read, local read, sync, linearizability, follower read
-# digest: d4201bbd04bc119e (world 3, zab 1)
+# digest: d4201bbd04bc119e (world 3, zab 2)
 
 scenario "Zab: a stale read at a follower"
 protocol zab

@@ -2,7 +2,7 @@
 # position: 3200
 # summary: A leader that was cut off rejoins as a follower, and discards the proposal that only it had logged.
 # keywords: Zab, TRUNC, log truncation, leader change, recovery, uncommitted proposal, network partition
-# digest: 0998a884db30c3e6 (world 3, zab 1)
+# digest: 0998a884db30c3e6 (world 3, zab 2)
 
 scenario "Zab: the old leader is truncated"
 protocol zab

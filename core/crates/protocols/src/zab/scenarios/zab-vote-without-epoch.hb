@@ -2,7 +2,7 @@
 # position: 3250
 # summary: An election that compares only zxids picks a server that missed an epoch, and a discarded write comes back.
 # keywords: Zab, fast leader election, current epoch, zxid, primary integrity, ZOOKEEPER-1082
-# digest: 11e4666b73af2f3a (world 3, zab 1)
+# digest: 11e4666b73af2f3a (world 3, zab 2)
 
 scenario "Zab: a vote that ignores the epoch"
 protocol zab with bug vote-without-epoch

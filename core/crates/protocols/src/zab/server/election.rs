@@ -49,13 +49,21 @@ impl Looking {
 
 impl Server {
     /// `lookForLeader`: the server leaves its role, starts the next round and votes for itself.
+    ///
+    /// ZooKeeper writes an epoch synchronously, in the thread that also runs the election. So a
+    /// server whose disk hangs stays out of the election, and cannot win it again and again.
     pub(super) fn look_for_leader(&mut self, cx: &mut Context) {
         if self.is_elected() {
             cx.emit(Event::StepDown, None, self.log.current_epoch, 0);
             cx.cancel_timer(Timer::Heartbeat);
         }
-        self.role = Role::Looking(Looking::new(cx.servers()));
         self.waiting.clear();
+        if self.epoch_write.is_some() {
+            self.role = Role::Blocked;
+            cx.cancel_timer(Timer::Election);
+            return cx.emit(Event::Blocked, None, self.log.accepted_epoch, 0);
+        }
+        self.role = Role::Looking(Looking::new(cx.servers()));
         self.round += 1;
         cx.emit(Event::Election, None, self.log.current_epoch, 0);
         self.cast(self.own_vote(cx), cx);
@@ -103,6 +111,7 @@ impl Server {
             Role::Looking(_) => PeerState::Looking,
             Role::Following(_) => PeerState::Following,
             Role::Leading(_) => PeerState::Leading,
+            Role::Blocked => return,
         };
         let notification = Notification { vote: self.vote, round: self.round, state };
         cx.send(peer, Message::Vote(notification), WriteId::NONE);

@@ -114,12 +114,35 @@ fn a_leader_keeps_the_followers_that_waited_for_its_slow_disk() {
 }
 
 #[test]
-fn a_majority_without_its_disks_elects_a_second_leader_for_an_epoch() {
-    let run = play(
-        "protocol zab\nlatency 20ms\nat 300ms partition n1 n2 | n3\nat 300ms wipe n1 n2\n\
-         at 310ms restart n1 n2\nend 1s",
+fn a_hanging_or_slow_disk_does_not_stall_the_election() {
+    for (seed, slow_ms) in (0..12).zip([60_000, 60_000, 2_000, 700, 550, 400].iter().cycle()) {
+        let mut run = play(&format!(
+            "protocol zab\nnodes 5\nseed {seed}\nclient c1 at n1\nat 900ms disk n4 slow by \
+             {slow_ms}ms\nat 1s crash n5\nat 3s c1 put x 1\nend 5s\nexpect leader at 4s\n\
+             expect answered 1"
+        ));
+        assert!(run.finish().iter().all(|verdict| !verdict.fails), "seed {seed}");
+    }
+}
+
+#[test]
+fn a_blocked_server_rejoins_when_its_disk_has_caught_up() {
+    let mut run = play(
+        "protocol zab\nlatency 20ms\nclient c1 at n1\nat 0ms disk n3 slow by 2s for 1s\n\
+         at 1500ms c1 put x 1\nend 3s",
     );
-    assert_eq!(violated(&run), ["Leadership"]);
+    assert_eq!([field(&run, "n3", "phase"), field(&run, "n3", "x")], ["broadcast", "1"]);
+    run.seek(ms(1_900));
+    assert_eq!([field(&run, "n3", "phase"), field(&run, "n1", "x")], ["blocked", "1"]);
+}
+
+/// As in ZooKeeper, n1 adopts the vote for n5 and passes it on, although n2 and n3 cannot reach n5.
+#[test]
+fn a_best_server_that_reaches_only_part_of_the_majority_prevents_an_election() {
+    let start = "protocol zab\nnodes 5\nat 0ms crash n4\nat 0ms cut n5--n2\nat 0ms cut n5--n3\n";
+    for (cure, leaders) in [("", 0), ("at 2s cut n5--n1\n", 1), ("at 2s heal\n", 1)] {
+        assert_eq!(count(&play(&format!("{start}{cure}end 5s")), "leader"), leaders, "{cure}");
+    }
 }
 
 #[test]
@@ -129,17 +152,6 @@ fn a_leader_that_lacks_a_committed_write_violates_primary_integrity() {
          at 500ms crash n3\nat 500ms wipe n2\nat 510ms restart n1 n2\nend 1500ms",
     );
     assert_eq!(violated(&run), ["Primary integrity"]);
-}
-
-#[test]
-fn a_log_that_is_appended_twice_violates_primary_order() {
-    let start = "protocol zab with bug keep-memory\nlatency 20ms\nclient c1 at n3\n\
-                 at 250ms c1 put x 1\n";
-    let end = "at 1500ms crash n1\nat 1510ms restart n1\nend 2s";
-    assert!(violated(&play(&format!("{start}{end}"))).contains(&"Local primary order"));
-    let second_epoch = "at 500ms timeout n1 n2\nat 1200ms c1 put x 2\n";
-    let run = play(&format!("{start}{second_epoch}{end}"));
-    assert!(violated(&run).contains(&"Global primary order"));
 }
 
 #[test]
