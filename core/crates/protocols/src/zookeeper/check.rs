@@ -1,54 +1,94 @@
-//! What the registry and its recipes guarantee, judged against the most advanced server's tree.
+//! What the registry and its recipes guarantee, judged against the committed history of the tree.
 
 use super::client::Client;
 use super::declare::{Event, Invariant};
+use super::history::TreeHistory;
+use super::message::Watch;
 use super::server::Server;
 use super::services::Tokens;
-use super::{Config, Node, Record};
+use super::{Node, Record};
 use crate::kit::*;
-use crate::zab::Zxid;
-use crate::zab::tree::{SessionId, Tree};
+use crate::zab::tree::{SessionId, Tree, TreeChange};
+use crate::zab::{Change, Txn, Zxid};
 use alloc::format;
+use litemap::LiteMap;
 
-/// So many recent trees and notifications are kept.
-const RECENT: usize = 64;
+/// A client that believes that it is a holder.
+#[derive(Clone, Debug)]
+struct Holder {
+    session: SessionId,
+    path: Text,
+    /// How many permits it takes the path to have.
+    permits: usize,
+}
+
+/// For each sequence number from 1, the clients that the deletion of that znode has woken.
+type Woken = Chunked<Vec<NodeId>>;
 
 #[derive(Clone, Debug, Default)]
 pub struct Invariants {
-    /// The servers' configuration, which says how many permits there are.
-    config: Option<Rc<Config>>,
-    /// The latest trees with their zxids, oldest first.
-    trees: Vec<(Zxid, Rc<Tree>)>,
-    committed: u64,
-    /// The sessions that believe that they are holders.
-    holders: Vec<(SessionId, Text)>,
-    /// The clients that were woken, each with the path and sequence number of the deleted znode.
-    woken: Vec<(NodeId, Text, u64)>,
-    /// The tokens of the writes on the store's disk.
+    history: TreeHistory,
+    holders: Vec<Holder>,
+    woken: LiteMap<Text, Woken>,
+    store: Option<NodeId>,
+    /// The tokens of the writes that the store has accepted, except those that a crash undid
+    /// before they were acknowledged.
     tokens: Tokens,
+    /// The tokens of the writes that the store has ever synced, and how many of its records that is.
+    synced: (Tokens, usize),
+    examined: Examined,
+}
+
+fn note_tokens<'a>(tokens: &mut Tokens, records: impl Iterator<Item = &'a Record>) {
+    for record in records {
+        if let Record::Write(path, token) = record {
+            tokens.note(path, *token);
+        }
+    }
 }
 
 impl Invariants {
     /// The latest tree that any server has delivered.
-    pub fn tree(&self) -> Option<&Tree> {
-        self.trees.last().map(|(_, tree)| &**tree)
+    pub fn tree(&self) -> &Tree {
+        &self.history.tree
     }
 
-    fn permits(&self, path: &str) -> usize {
-        self.config.as_ref().map_or(1, |config| config.permits(path))
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Ephemeral) => {
+                ("expired session with znodes", "expired sessions with znodes")
+            }
+            Some(Invariant::WatchOrder) => ("watch", "watches"),
+            Some(Invariant::Holders) => ("acquisition", "acquisitions"),
+            Some(Invariant::OneZnode) => ("create request", "create requests"),
+            Some(Invariant::NoHerd) => ("wake-up", "wake-ups"),
+            Some(Invariant::Fencing) => ("write to the store", "writes to the store"),
+            Some(Invariant::Assertions) | None => return Judgement::Unreported,
+        };
+        self.examined.judgement(check, singular, plural)
     }
 
-    fn check_tree(&mut self, server: &Server, kernel: &Kernel, found: &mut Vec<Violation>) {
-        self.config.get_or_insert_with(|| server.config.clone());
-        let (database, tree) = (&server.zab.database, server.tree());
-        if database.index <= self.committed {
-            return;
+    /// Takes in the transactions that this server is the first to deliver.
+    fn check_deliveries(&mut self, server: &Server, kernel: &Kernel, found: &mut Vec<Violation>) {
+        while let Some(txn) = server.zab.delivered(self.history.index + 1) {
+            self.check_transaction(txn, kernel, found);
         }
-        self.committed = database.index;
-        if self.trees.len() == RECENT {
-            self.trees.remove(0);
+    }
+
+    fn check_transaction(&mut self, txn: &Txn, kernel: &Kernel, found: &mut Vec<Violation>) {
+        match &txn.change {
+            Change::Tree(TreeChange::Close { session, .. }) => {
+                let mut znodes = self.tree().parents.iter().flat_map(|parent| &parent.children);
+                let has_znodes = znodes.any(|znode| znode.session == *session);
+                self.examined.add(Invariant::Ephemeral.index(), has_znodes.into());
+            }
+            Change::Tree(TreeChange::Create { .. }) => {
+                self.examined.note(Invariant::OneZnode.index());
+            }
+            _ => {}
         }
-        self.trees.push((database.zxid, Rc::new(tree.clone())));
+        self.history.apply(txn);
+        let tree = self.tree();
         for parent in &tree.parents {
             for (place, znode) in parent.children.iter().enumerate() {
                 let (owner, path) = (znode.session.owner, &parent.path);
@@ -69,8 +109,8 @@ impl Invariants {
     /// No watch may still be waiting for a change that precedes the state that its client has seen.
     fn check_watches(&self, client: &Client, kernel: &Kernel, found: &mut Vec<Violation>) {
         let (node, seen) = (client.session.id.owner, client.session.seen);
-        let Some((_, tree)) = self.trees.iter().rfind(|(zxid, _)| *zxid <= seen) else { return };
-        if let Some(watch) = client.session.watches.iter().find(|watch| watch.is_due(tree)) {
+        let is_overdue = |watch: &&Watch| self.history.trigger(watch).is_some_and(|it| it <= seen);
+        if let Some(watch) = client.session.watches.iter().find(is_overdue) {
             let (name, path) = (kernel.node(node).name, &watch.path);
             let statement = format!("{name} has seen zxid {seen}, but missed a change to {path}.");
             found.push(Invariant::WatchOrder.violated_at(node, statement));
@@ -78,35 +118,61 @@ impl Invariants {
     }
 
     /// A holder whose session has expired does not count. Nothing can tell it in time, which is why
-    /// the store checks tokens.
+    /// the store checks tokens. Holders that disagree about the permits are held to the fewest.
     fn check_holders(&mut self, client: &Client, found: &mut Vec<Violation>) {
         let session = client.session.id;
-        self.holders.retain(|(holder, _)| holder.owner != session.owner);
+        self.holders.retain(|holder| holder.session.owner != session.owner);
         let Some((path, _)) = client.held() else { return };
-        self.holders.push((session, path.clone()));
-        let is_open = |session| self.tree().is_some_and(|tree| tree.is_open(session));
-        let count = self.holders.iter().filter(|it| it.1 == *path && is_open(it.0)).count();
-        if count > self.permits(path) {
+        let permits = client.config.permits(path);
+        self.holders.push(Holder { session, path: path.clone(), permits });
+        let counts = |it: &&Holder| it.path == *path && self.tree().is_open(it.session);
+        let count = self.holders.iter().filter(counts).count();
+        if self.holders.iter().filter(counts).any(|holder| count > holder.permits) {
             let statement = format!("{count} clients with open sessions hold {path}.");
             found.push(Invariant::Holders.violated_at(session.owner, statement));
         }
     }
 
-    fn check_wake(&mut self, wake: (NodeId, Text, u64), found: &mut Vec<Violation>) {
-        let (node, path, sequence) = &wake;
-        let others =
-            self.woken.iter().filter(|it| it.0 != *node && (&it.1, it.2) == (path, *sequence));
-        let count = others.count() + 1;
-        if count > self.permits(path) {
+    fn check_wake(&mut self, client: &Client, sequence: u64) -> Option<Violation> {
+        let (node, (path, _)) = (client.session.id.owner, client.claim.as_ref()?);
+        self.examined.note(Invariant::NoHerd.index());
+        if !self.woken.contains_key(path) {
+            self.woken.insert(path.clone(), Woken::default());
+        }
+        let by_sequence = self.woken.get_mut(path)?;
+        while (by_sequence.len() as u64) < sequence {
+            by_sequence.push(Vec::new());
+        }
+        let woken = by_sequence.get_mut(sequence.checked_sub(1)? as usize)?;
+        if !woken.contains(&node) {
+            woken.push(node);
+        }
+        let count = woken.len();
+        (count > client.config.permits(path)).then(|| {
             let statement = format!("Deleting {path}/{sequence} has woken {count} clients.");
-            found.push(Invariant::NoHerd.violated_at(*node, statement));
+            Invariant::NoHerd.violated_at(node, statement)
+        })
+    }
+
+    fn check_client_event(&mut self, client: &Client, event: u8, index: u64) -> Option<Violation> {
+        match Event::at(event)? {
+            Event::Wake => return self.check_wake(client, index),
+            Event::Acquire => self.examined.note(Invariant::Holders.index()),
+            // A client sets a watch with each of these.
+            Event::Wait | Event::Discover => self.examined.note(Invariant::WatchOrder.index()),
+            _ => {}
         }
-        if self.woken.len() == RECENT {
-            self.woken.remove(0);
-        }
-        if !self.woken.contains(&wake) {
-            self.woken.push(wake);
-        }
+        None
+    }
+
+    fn check_write(&mut self, store: NodeId, path: &Text, token: Zxid) -> Option<Violation> {
+        self.examined.note(Invariant::Fencing.index());
+        let highest = self.tokens.highest(path);
+        self.tokens.note(path, token);
+        (token < highest).then(|| {
+            let statement = format!("The store accepted token {token} after {highest}.");
+            Invariant::Fencing.violated_at(store, statement)
+        })
     }
 }
 
@@ -115,14 +181,13 @@ impl Checker<Node> for Invariants {
         Invariants::default()
     }
 
-    fn booted(&mut self, _: NodeId, process: &Node, records: &Chunked<Record>) {
+    /// A store that has lost synced writes is still bound by their tokens.
+    fn booted(&mut self, node: NodeId, process: &Node, records: &Chunked<Record>) {
         if let Node::Store(_) = process {
-            self.tokens = Tokens::default();
-            for record in records.iter() {
-                if let Record::Write(path, token) = record {
-                    self.tokens.note(path, *token);
-                }
-            }
+            self.store = Some(node);
+            self.synced.1 = self.synced.1.min(records.len());
+            self.tokens = self.synced.0.clone();
+            note_tokens(&mut self.tokens, records.iter_from(self.synced.1));
         }
     }
 
@@ -135,7 +200,7 @@ impl Checker<Node> for Invariants {
         found: &mut Vec<Violation>,
     ) {
         match process {
-            Node::Server(server) => self.check_tree(server, kernel, found),
+            Node::Server(server) => self.check_deliveries(server, kernel, found),
             Node::Client(client) => {
                 self.check_watches(client, kernel, found);
                 self.check_holders(client, found);
@@ -144,30 +209,44 @@ impl Checker<Node> for Invariants {
         }
         for effect in fresh {
             match (effect, process) {
-                (Effect::Mark(mark), Node::Client(client)) if mark.event == Event::Wake.index() => {
-                    if let Some((path, _)) = &client.claim {
-                        self.check_wake((node, path.clone(), mark.index), found);
-                    }
+                (Effect::Mark(mark), Node::Client(client)) => {
+                    found.extend(self.check_client_event(client, mark.event, mark.index));
                 }
                 (Effect::Write(Record::Write(path, token)), _) => {
-                    let highest = self.tokens.highest(path);
-                    if *token < highest {
-                        let statement =
-                            format!("The store accepted token {token} after {highest}.");
-                        found.push(Invariant::Fencing.violated_at(node, statement));
-                    }
-                    self.tokens.note(path, *token);
+                    found.extend(self.check_write(node, path, *token));
                 }
                 _ => {}
             }
         }
     }
 
+    fn released(
+        &mut self,
+        node: NodeId,
+        records: &Chunked<Record>,
+        kernel: &Kernel,
+        _: &mut Vec<Violation>,
+    ) {
+        if self.store == Some(node) {
+            let (tokens, count) = &mut self.synced;
+            let newly = (kernel.node(node).disk.durable as usize).saturating_sub(*count);
+            note_tokens(tokens, records.iter_from(*count).take(newly));
+            *count += newly;
+        }
+    }
+
     fn ended(&mut self, node: NodeId, _: &Chunked<Record>) {
-        self.holders.retain(|(holder, _)| holder.owner != node);
+        self.holders.retain(|holder| holder.session.owner != node);
+    }
+
+    fn weight(&self, later: Option<&Self>) -> usize {
+        let woken = self.woken.iter().map(|(path, woken)| {
+            woken.weight(later.and_then(|it| it.woken.get(path)), |nodes| size_of_val(&**nodes))
+        });
+        woken.sum::<usize>() + self.history.heap_size(later.map(|it| &it.history))
     }
 
     fn committed(&self) -> u64 {
-        self.committed
+        self.history.index
     }
 }

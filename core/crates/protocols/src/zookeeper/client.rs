@@ -27,7 +27,7 @@ pub enum Stage {
 
 #[derive(Clone, Debug, Hash)]
 pub struct Client {
-    config: Rc<Config>,
+    pub config: Rc<Config>,
     pub session: Session,
     /// Its operations. The first is the current one.
     operations: Vec<(RequestId, UnitRequest)>,
@@ -76,7 +76,10 @@ impl Actor<Node> for Client {
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::Ping => self.session.on_ping_timer(cx),
-            Timer::Reconnect => self.session.on_reconnect_timer(cx),
+            Timer::Reconnect => {
+                let notice = self.session.on_reconnect_timer(cx);
+                self.on_notice(notice, cx);
+            }
             Timer::Work => self.on_work_done(cx),
             Timer::Retry => self.on_call_timeout(cx),
             _ => {}
@@ -92,7 +95,11 @@ impl Actor<Node> for Client {
         Inspection::default()
             .field("server", server_name(self.session.connection.peer))
             .field("seen", self.session.seen)
-            .field("holds", if token.is_some() { "yes" } else { "no" })
+            .field("session", self.session.state.name())
+            .field(
+                "holds",
+                if token.is_some() && self.session.is_connected() { "yes" } else { "no" },
+            )
             .field("token", token.as_deref().unwrap_or("none"))
             .field("watches", self.session.watches.len())
             .field("workers", self.workers.as_ref().map_or(0, |(workers, _)| workers.len()))
@@ -139,14 +146,19 @@ impl Client {
 
     fn on_session(&mut self, header: Header, packet: &Packet, cx: &mut Context) {
         for (_, packet) in self.session.connection.receive(header, packet) {
-            match self.session.on_packet(packet, cx) {
-                Some(Notice::Response(path, request, response)) => {
-                    self.on_result(path, request, response, cx);
-                }
-                Some(Notice::Fired(watch)) => self.on_fired(&watch, cx),
-                Some(Notice::Expired) => self.on_session_lost(cx),
-                None => {}
+            let notice = self.session.on_packet(packet, cx);
+            self.on_notice(notice, cx);
+        }
+    }
+
+    fn on_notice(&mut self, notice: Option<Notice>, cx: &mut Context) {
+        match notice {
+            Some(Notice::Response(path, request, response)) => {
+                self.on_result(path, request, response, cx);
             }
+            Some(Notice::Fired(watch)) => self.on_fired(&watch, cx),
+            Some(Notice::Expired) => self.on_session_lost(cx),
+            None => {}
         }
     }
 
@@ -240,12 +252,15 @@ impl Client {
     }
 
     /// An exclusive holder writes to the store, with its znode's zxid as the fencing token. It
-    /// repeats the write until the store answers, and a leader keeps writing while it leads.
+    /// repeats the write until the store answers, and a leader keeps writing while it leads. A
+    /// disconnected holder may have been replaced, so it writes nothing until it is connected again.
     fn on_work_done(&mut self, cx: &mut Context) {
         let Some((path, znode)) = self.held() else { return };
         let store = self.config.services.all(STORE).next();
         if let Some(store) = store.filter(|_| self.config.permits(path) == 1) {
-            cx.send(store, Message::Write(path.clone(), znode.czxid), WriteId::NONE);
+            if self.session.is_connected() {
+                cx.send(store, Message::Write(path.clone(), znode.czxid), WriteId::NONE);
+            }
             let set = &self.config.set;
             cx.set_timer(Timer::Work, set.work_us.max(set.retry.retry_us));
         } else if self.current() == Some(Op::Acquire) {

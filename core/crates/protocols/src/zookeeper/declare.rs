@@ -112,7 +112,8 @@ events! {
         Expire = event("expire", &[Node, From],
             "The leader proposes to close a session that has been silent for too long.", SESSIONS),
         Expired = event("expired", &[Node],
-            "A node learns that its session has expired, and opens a new one.", SESSIONS),
+            "A node learns that its session has expired, or has been without a server for 4/3 of \
+             the session timeout. It opens a new session.", SESSIONS),
         Created = event("created", &[Node, Index],
             "A node learns the sequence number of its new znode.", SESSIONS),
         Notify = event("notify", &[Node, To], "A watch fires, and is removed.", SESSIONS),
@@ -129,6 +130,9 @@ events! {
         Write = event("write", &[Node, From, Term, Index], "The store accepts a write.", ""),
         Fence = event("fence", &[Node, From, Term, Index],
             "The store rejects a write, because it has seen a higher zxid.", ""),
+        Disconnect = event("disconnect", &[Node, From],
+            "A session loses its server. A holder stops acting as one until it is connected again.",
+            "ZooKeeper's ClientCnxn"),
     }
 }
 
@@ -145,6 +149,7 @@ checks! {
 
 pub(super) const DECLARATION: Declaration = Declaration {
     title: "ZooKeeper-style registry",
+    version: 2,
     source: "Hunt, Konar, Junqueira and Reed, ZooKeeper: Wait-free coordination for Internet-scale \
          systems, 2010, section 2",
     epoch: "epoch",
@@ -170,8 +175,8 @@ pub(super) const DECLARATION: Declaration = Declaration {
     ],
     faults: FaultModel {
         beyond: LOST_DISKS,
-        live_while: "A majority of the servers stays up and connected, and clients reach it, the \
-                     store and a worker well within the session timeout.",
+        live_while: "Zab's condition for progress holds, and clients reach the servers, the store \
+                     and a worker well within the session timeout.",
     },
     ..Declaration::minimal("registry", Kind::TABLE)
 };

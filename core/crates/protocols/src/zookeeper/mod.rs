@@ -5,6 +5,7 @@ mod check;
 mod client;
 mod declare;
 mod explain;
+mod history;
 mod message;
 mod picture;
 mod rules;
@@ -17,7 +18,7 @@ mod tests;
 use crate::kit::*;
 use crate::zab;
 use alloc::format;
-use declare::{Config, Op};
+use declare::{Config, Invariant, Op, STORE};
 use message::{Message, Record};
 
 /// The protocol.
@@ -90,6 +91,14 @@ impl Protocol for Registry {
             let [at_us, for_us] = [70, 80].map(|most| latency_us * rng.between(20, most));
             draft.put(format!("at {at_us}us pause {node} for {for_us}us"));
         }
+    }
+
+    fn judgement(view: &WorldView<Registry>, check: u8) -> Judgement {
+        let has_store = view.config().services.all(STORE).next().is_some();
+        if check == Invariant::Fencing.index() && !has_store {
+            return Judgement::not_judged("there is no store; add “set stores 1”");
+        }
+        view.checker().judgement(check)
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

@@ -4,7 +4,7 @@
 use super::client::{Client, Stage};
 use super::declare::{ELECTIONS, Invariant, STORE, WORKER, WORKERS};
 use super::message::{Packet, Request, Target, Watch};
-use super::session::Session;
+use super::session::{Session, SessionState};
 use super::{Message, Node, Registry};
 use crate::kit::*;
 use crate::zab::tree::{Parent, Znode};
@@ -49,6 +49,9 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
 
 fn client_belief(view: &View, client: &Client) -> Option<Chip> {
     match &client.claim {
+        Some(_) if client.session.state == SessionState::Disconnected => {
+            Some(Chip::pending("disconnected"))
+        }
         Some((path, Stage::Holding(znode))) => {
             let verb = if path.starts_with(ELECTIONS) { "leads" } else { "holds" };
             Some(Chip::settled(format!("{verb} {}", znode.czxid)).colour(znode.czxid.epoch))
@@ -133,7 +136,7 @@ fn znode_row(view: &View, parent: &Parent, place: usize, znode: &Znode) -> Row {
 
 fn znodes(view: &View) -> Table {
     let mut rows = Vec::new();
-    for parent in view.checker().tree().iter().flat_map(|tree| &tree.parents) {
+    for parent in &view.checker().tree().parents {
         let watching = watchers(view, &parent.path, Target::Children(parent.pzxid));
         if !watching.is_empty() {
             rows.push(Row::new(&parent.path).list([]).list([]).list(watching));
@@ -159,7 +162,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
         .legend([Chip::settled("holder or leader"), Chip::pending("waiting")])
         .window(100);
     for id in owners(view) {
-        let connected = session(view, id).filter(|session| session.is_connected);
+        let connected = session(view, id).filter(|session| session.is_connected());
         diagram = diagram.link([id], connected.map(|session| session.connection.peer));
     }
     diagram

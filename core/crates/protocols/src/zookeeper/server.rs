@@ -35,7 +35,7 @@ struct Attached {
 
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
-    pub config: Rc<Config>,
+    config: Rc<Config>,
     pub zab: zab::Server,
     /// The latest connection of each node.
     attached: Vec<Attached>,

@@ -45,7 +45,10 @@ impl Actor<Node> for Worker {
     fn on_timer(&mut self, timer: Timer, cx: &mut Context<Node>) {
         match timer {
             Timer::Ping => self.session.on_ping_timer(cx),
-            Timer::Reconnect => self.session.on_reconnect_timer(cx),
+            Timer::Reconnect => {
+                let notice = self.session.on_reconnect_timer(cx);
+                self.on_notice(notice, cx);
+            }
             _ => {}
         }
     }
@@ -57,23 +60,29 @@ impl Actor<Node> for Worker {
     fn inspect(&self) -> Inspection<Timer> {
         Inspection::default()
             .field("server", server_name(self.session.connection.peer))
+            .field("session", self.session.state.name())
             .field("registered", if self.is_registered { "yes" } else { "no" })
             .field("served", self.served)
     }
 }
 
 impl Worker {
-    /// A worker whose session has expired registers again.
     fn on_session(&mut self, header: Header, packet: &Packet, cx: &mut Context<Node>) {
         for (_, packet) in self.session.connection.receive(header, packet) {
-            match self.session.on_packet(packet, cx) {
-                Some(Notice::Response(_, _, Response::Created(_))) => self.is_registered = true,
-                Some(Notice::Expired) => {
-                    self.is_registered = false;
-                    self.session.request(&WORKERS.into(), Request::Create, cx);
-                }
-                _ => {}
+            let notice = self.session.on_packet(packet, cx);
+            self.on_notice(notice, cx);
+        }
+    }
+
+    /// A worker whose session has expired registers again.
+    fn on_notice(&mut self, notice: Option<Notice>, cx: &mut Context<Node>) {
+        match notice {
+            Some(Notice::Response(_, _, Response::Created(_))) => self.is_registered = true,
+            Some(Notice::Expired) => {
+                self.is_registered = false;
+                self.session.request(&WORKERS.into(), Request::Create, cx);
             }
+            _ => {}
         }
     }
 

@@ -17,12 +17,37 @@ pub enum Notice {
     Expired,
 }
 
+/// What the library knows about its session, like ZooKeeper's `KeeperState`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum SessionState {
+    /// The node's first session has not been connected yet.
+    Connecting,
+    Connected,
+    /// It has lost its server. The session may still be open, or it may have expired.
+    Disconnected,
+    /// The last session has expired, and the next one has not been connected yet.
+    Expired,
+}
+
+impl SessionState {
+    pub fn name(self) -> &'static str {
+        match self {
+            SessionState::Connecting => "connecting",
+            SessionState::Connected => "connected",
+            SessionState::Disconnected => "disconnected",
+            SessionState::Expired => "expired",
+        }
+    }
+}
+
 #[derive(Clone, Debug, Hash)]
 pub struct Session {
     config: Rc<Config>,
     pub id: SessionId,
     pub connection: Connection,
-    pub is_connected: bool,
+    pub state: SessionState,
+    /// When a server last served this session.
+    heard_us: u64,
     /// It expects a packet, so the timer `Reconnect` is running.
     is_expecting: bool,
     /// The zxid of the latest state that it has seen. It never decreases.
@@ -41,7 +66,8 @@ impl Session {
             // The monotonic clock keeps the numbers increasing across restarts.
             id: SessionId { owner: cx.id(), number: cx.now_us() + 1 },
             connection: Connection::new(server, 0),
-            is_connected: false,
+            state: SessionState::Connecting,
+            heard_us: 0,
             is_expecting: false,
             seen: Zxid::default(),
             watches: Vec::new(),
@@ -52,16 +78,49 @@ impl Session {
         session
     }
 
+    pub fn is_connected(&self) -> bool {
+        self.state == SessionState::Connected
+    }
+
     fn connect(&mut self, server: NodeId, cx: &mut Context<Node>) {
         self.connection = Connection::new(server, cx.now_us().max(self.connection.id + 1));
-        (self.is_connected, self.is_expecting) = (false, false);
+        self.is_expecting = false;
         self.send(Packet::Connect(self.id, self.seen, self.watches.clone()), cx);
     }
 
     fn send(&mut self, packet: Packet, cx: &mut Context<Node>) {
         self.connection.send(packet, cx);
         if !core::mem::replace(&mut self.is_expecting, true) {
-            cx.set_timer(Timer::Reconnect, self.config.set.retry.retry_us);
+            self.reconnect_after(self.config.set.retry.retry_us, cx);
+        }
+    }
+
+    fn ping_interval_us(&self) -> u64 {
+        self.config.set.session_us / 4
+    }
+
+    /// `ClientCnxn.expirationTimeout`: after 4/3 of the session timeout without a server, the
+    /// library takes its session to have expired.
+    fn expiry_us(&self) -> u64 {
+        self.heard_us + self.config.set.session_us * 4 / 3
+    }
+
+    /// Sets the timer `Reconnect`, for an earlier time if the session's state is due to change.
+    fn reconnect_after(&self, delay_us: u64, cx: &mut Context<Node>) {
+        let limit_us = match self.state {
+            // `ClientCnxn.readTimeout`: a server that is silent for 2/3 of the session timeout is
+            // given up. Up to one ping interval of that has passed before anything is sent.
+            SessionState::Connected => self.config.set.session_us * 2 / 3 - self.ping_interval_us(),
+            SessionState::Disconnected => self.expiry_us().saturating_sub(cx.now_us()),
+            SessionState::Connecting | SessionState::Expired => delay_us,
+        };
+        cx.set_timer(Timer::Reconnect, delay_us.min(limit_us));
+    }
+
+    fn disconnect(&mut self, cx: &mut Context<Node>) {
+        if self.is_connected() {
+            self.state = SessionState::Disconnected;
+            cx.emit(Event::Disconnect, Some(self.connection.peer), 0, 0);
         }
     }
 
@@ -77,27 +136,32 @@ impl Session {
     }
 
     fn send_request(&mut self, cx: &mut Context<Node>) {
-        if let Some((path, request)) = self.requests.first().filter(|_| self.is_connected) {
+        if let Some((path, request)) = self.requests.first().filter(|_| self.is_connected()) {
             self.send(Packet::Request(self.xid, path.clone(), *request), cx);
         }
     }
 
     pub fn on_ping_timer(&mut self, cx: &mut Context<Node>) {
-        if self.is_connected {
+        if self.is_connected() {
             self.send(Packet::Ping, cx);
-            cx.set_timer(Timer::Ping, self.config.set.session_us / 4);
+            cx.set_timer(Timer::Ping, self.ping_interval_us());
         }
     }
 
     /// The session moves on. Its open request may or may not have taken effect, so it is sent again
     /// with the same xid, by which the ensemble recognises it.
-    pub fn on_reconnect_timer(&mut self, cx: &mut Context<Node>) {
+    pub fn on_reconnect_timer(&mut self, cx: &mut Context<Node>) -> Option<Notice> {
         let next = NodeId((self.connection.peer.0 + 1) % cx.servers());
+        self.disconnect(cx);
+        if self.state == SessionState::Disconnected && cx.now_us() >= self.expiry_us() {
+            return Some(self.expire(next, cx));
+        }
         if !self.config.set.rules.is_on(Rule::CreateOnce) {
             self.xid += 1;
         }
         cx.emit(Event::Reconnect, Some(next), 0, 0);
         self.connect(next, cx);
+        None
     }
 
     /// Handles the next packet of the connection. The application must act on the notice before
@@ -105,10 +169,13 @@ impl Session {
     pub fn on_packet(&mut self, packet: Packet, cx: &mut Context<Node>) -> Option<Notice> {
         self.is_expecting = false;
         cx.cancel_timer(Timer::Reconnect);
+        if packet != Packet::Close {
+            self.heard_us = cx.now_us();
+        }
         match packet {
             Packet::Connected => self.on_connected(cx),
             Packet::Close => self.on_close(cx),
-            Packet::Expired => return Some(self.on_expired(cx)),
+            Packet::Expired => return Some(self.expire(self.connection.peer, cx)),
             Packet::Response(zxid, response) => return self.on_response(zxid, response, cx),
             Packet::Notification(watch) => return self.on_notification(&watch),
             _ => {}
@@ -123,25 +190,26 @@ impl Session {
     }
 
     fn on_connected(&mut self, cx: &mut Context<Node>) {
-        self.is_connected = true;
+        self.state = SessionState::Connected;
         cx.emit(Event::Connect, Some(self.connection.peer), 0, 0);
-        cx.set_timer(Timer::Ping, self.config.set.session_us / 4);
+        cx.set_timer(Timer::Ping, self.ping_interval_us());
         self.send_request(cx);
     }
 
     fn on_close(&mut self, cx: &mut Context<Node>) {
-        self.is_connected = false;
-        cx.set_timer(Timer::Reconnect, self.config.set.retry.pause_us);
+        self.disconnect(cx);
+        self.reconnect_after(self.config.set.retry.pause_us, cx);
     }
 
-    /// Only the ensemble can end a session, so its owner finds out when it next hears from a
-    /// server.
-    fn on_expired(&mut self, cx: &mut Context<Node>) -> Notice {
+    /// Gives up the session and opens a new one at this server. If the ensemble has not expired
+    /// the old one yet, its znodes stay until it does.
+    fn expire(&mut self, server: NodeId, cx: &mut Context<Node>) -> Notice {
+        self.state = SessionState::Expired;
         cx.emit(Event::Expired, None, 0, 0);
         self.id.number = cx.now_us().max(self.id.number + 1);
         self.watches.clear();
         self.requests.clear();
-        self.connect(self.connection.peer, cx);
+        self.connect(server, cx);
         Notice::Expired
     }
 

@@ -2,7 +2,7 @@
 # position: 3350
 # summary: If every waiter watches the holder, each release wakes all of them although only one can proceed.
 # keywords: herd effect, thundering herd, ZooKeeper, watch, lock recipe, notification
-# digest: f786061dc70dd4b0 (world 3, registry 1)
+# digest: f786061dc70dd4b0 (world 3, registry 2)
 
 scenario "The herd effect"
 protocol registry with bug all-watch-one

@@ -2,7 +2,7 @@
 # position: 3310
 # summary: Workers list themselves with ephemeral znodes, and a caller learns from a watch that one of them has died.
 # keywords: service discovery, service registry, ZooKeeper, group membership, ephemeral node, watch, session expiry, client-side load balancing
-# digest: 1c3963749db0eac7 (world 3, registry 1)
+# digest: 1c3963749db0eac7 (world 3, registry 2)
 
 scenario "Service discovery"
 protocol registry

@@ -2,7 +2,7 @@
 # position: 3320
 # summary: A paused worker loses its registration without knowing it, and serves a call when it resumes.
 # keywords: service discovery, ZooKeeper, session expiry, process pause, zombie, false positive, ephemeral node
-# digest: 58c4dd1d158ac73e (world 3, registry 1)
+# digest: 58c4dd1d158ac73e (world 3, registry 2)
 
 scenario "A worker that does not know it is unlisted"
 protocol registry

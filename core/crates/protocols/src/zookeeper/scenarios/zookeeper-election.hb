@@ -2,7 +2,7 @@
 # position: 3330
 # summary: A paused leader loses its session, and the store uses the zxid of its znode to reject its next write.
 # keywords: ZooKeeper, leader election recipe, fencing token, zxid, czxid, session expiry, process pause, split brain
-# digest: f5289bcedce3fd0a (world 3, registry 1)
+# digest: f5289bcedce3fd0a (world 3, registry 2)
 
 scenario "Electing a leader, with the zxid as fencing token"
 protocol registry

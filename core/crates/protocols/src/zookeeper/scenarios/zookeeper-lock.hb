@@ -2,7 +2,7 @@
 # position: 3300
 # summary: Clients queue for a lock by creating ephemeral, sequential znodes, and each watches the one ahead of it.
 # keywords: ZooKeeper, znode, ephemeral node, sequential node, watch, session, lock recipe, coordination service
-# digest: 7e7d89905b532efb (world 3, registry 1)
+# digest: 7e7d89905b532efb (world 3, registry 2)
 
 scenario "A ZooKeeper lock"
 protocol registry

@@ -2,7 +2,7 @@
 # position: 3340
 # summary: The first two znodes in a queue hold the two permits, and a dead holder returns its permit when its session expires.
 # keywords: ZooKeeper, distributed semaphore, permit, lease, ephemeral node, sequential node, concurrency limit
-# digest: a7da36efecdcd005 (world 3, registry 1)
+# digest: a7da36efecdcd005 (world 3, registry 2)
 
 scenario "A semaphore with two permits"
 protocol registry

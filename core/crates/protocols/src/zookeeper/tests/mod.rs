@@ -26,13 +26,67 @@ fn ten_contenders_need_9_notifications_or_45_as_a_herd() {
     }
 }
 
+/// The leader c1 after the whole ensemble has been down from 1 s until this time.
+fn after_outage(until_ms: u64) -> Run {
+    play(&format!(
+        "{HEADER}set session-timeout 6s\nclient c1\nat 600ms c1 elect x\nat 1s crash all\n\
+         at {until_ms}ms restart all\nend 17s"
+    ))
+}
+
 #[test]
 fn a_session_keeps_its_znode_when_the_ensemble_is_down_for_longer_than_its_timeout() {
-    let run = play(&format!(
-        "{HEADER}client c1\nat 600ms c1 elect x\nat 1s crash all\nat 3s restart all\nend 5s"
-    ));
+    let run = after_outage(7_200);
     assert_eq!((count(&run, "leader"), count(&run, "expire")), (2, 0));
     assert_eq!([field(&run, "c1", "holds"), field(&run, "n1", "znodes")], ["yes", "3"]);
+}
+
+#[test]
+fn a_client_gives_up_its_session_after_four_thirds_of_the_timeout() {
+    let run = after_outage(9_000);
+    assert_eq!((count(&run, "expired"), count(&run, "expire")), (3, 3));
+    assert_eq!([field(&run, "c1", "holds"), field(&run, "n1", "znodes")], ["no", "2"]);
+}
+
+#[test]
+fn an_isolated_leader_stops_before_its_successor_starts() {
+    // A client timeout above the session timeout must not delay the disconnection.
+    for client_timeout in ["250ms", "10s"] {
+        let mut run = play(&format!(
+            "{HEADER}set workers 0\nset client-timeout {client_timeout}\nclient c1\nclient c2\n\
+             at 600ms c1 elect x\nat 700ms c2 elect x\nat 1s cut c1--n1\nat 1s cut c1--n2\n\
+             at 1s cut c1--n3\nend 3s"
+        ));
+        assert_eq!((field(&run, "c2", "holds").as_str(), count(&run, "fence")), ("yes", 0));
+        for (at_ms, session, holds) in
+            [(1_000, "connected", "yes"), (1_667, "disconnected", "no"), (2_334, "expired", "no")]
+        {
+            run.seek(ms(at_ms));
+            let fields = ["session", "holds"].map(|name| field(&run, "c1", name));
+            assert_eq!(fields, [session, holds], "at {at_ms} ms with {client_timeout}");
+        }
+    }
+}
+
+#[test]
+fn a_missed_change_is_seen_however_much_has_been_committed_since() {
+    // The reply that shows c1 the newer state is delayed while c2 commits many transactions.
+    let text = include_str!("bugs/watch-after-read.hb").replace("end 1500ms", "end 4s");
+    let run = play(&format!(
+        "{text}set stores 0\nset work 1ms\nset session-timeout 20s\nset client-timeout 10s\n\
+         client c2 at n3 every 1ms acquire y\nclient c3 at n3 every 1ms acquire z\n\
+         when discover: latency n3->c1 2500ms\n"
+    ));
+    assert_eq!(violated(&run), ["Watch ordering"]);
+}
+
+#[test]
+fn the_permits_are_those_of_the_clients() {
+    let run = play(&format!(
+        "{HEADER}set c1 permits 2\nset c2 permits 2\nclient c1\nclient c2\n\
+         at 600ms c1 acquire x\nat 650ms c2 acquire x\nend 1500ms"
+    ));
+    assert_eq!((count(&run, "acquire"), count(&run, "wait"), violated(&run).len()), (2, 0, 0));
 }
 
 #[test]
@@ -44,13 +98,4 @@ fn a_watch_that_became_due_while_its_client_was_disconnected_fires_at_the_next_s
     assert_eq!(count(&run, "connect"), 3, "c2 was connected to n1");
     assert_eq!([field(&run, "c2", "server"), field(&run, "c2", "holds")], ["n2", "yes"]);
     assert_eq!((count(&run, "wake"), count(&run, "expire")), (1, 0));
-}
-
-#[test]
-fn a_client_that_assumes_more_permits_becomes_one_holder_too_many() {
-    let run = play(&format!(
-        "{HEADER}set c2 permits 2\nclient c1\nclient c2\nat 600ms c1 acquire x\n\
-         at 650ms c2 acquire x\nend 1500ms"
-    ));
-    assert_eq!(violated(&run), ["Bounded holders"]);
 }
