@@ -2,6 +2,7 @@
 
 use super::declare::{Event, Invariant};
 use super::message::Order;
+use super::traitor::Tactic;
 use super::{COMMANDER, Node};
 use crate::common::evidence::{Evidence, cause};
 use crate::kit::*;
@@ -29,11 +30,43 @@ impl Known {
 #[derive(Clone, Debug, Hash)]
 pub struct Consistency {
     pub(super) generals: Vec<Known>,
+    /// The commander's own setting. The lieutenants' settings mean nothing.
+    order: Option<Order>,
+}
+
+impl Consistency {
+    /// Both conditions are about all loyal lieutenants, so they hold only when all have decided.
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let loyal = || (0..).map(NodeId).zip(&self.generals).skip(1).filter(|it| it.1.is_loyal());
+        let count = loyal().count() as u64;
+        let obstacle = match Invariant::at(check) {
+            Some(Invariant::Agreement) if count < 2 => "fewer than two lieutenants are loyal",
+            Some(Invariant::Obedience) if !self.generals[COMMANDER.index()].is_loyal() => {
+                "the commander is a traitor or has crashed"
+            }
+            Some(Invariant::Obedience) if count == 0 => "no lieutenant is loyal",
+            _ => {
+                return match loyal().find(|(_, known)| known.decision.is_none()) {
+                    Some((id, _)) => {
+                        Judgement::TooEarly(format!("{} has not decided", server_name(id)))
+                    }
+                    None => Judgement::of(count, "loyal lieutenant", "loyal lieutenants"),
+                };
+            }
+        };
+        Judgement::not_judged(obstacle)
+    }
 }
 
 impl Checker<Node> for Consistency {
     fn new(servers: u16) -> Self {
-        Consistency { generals: alloc::vec![Known::default(); servers.into()] }
+        Consistency { generals: alloc::vec![Known::default(); servers.into()], order: None }
+    }
+
+    fn booted(&mut self, node: NodeId, Node::General(general): &Node, _: &Chunked<Tactic>) {
+        if node == COMMANDER {
+            self.order = Some(general.config.order);
+        }
     }
 
     fn handled(
@@ -56,8 +89,9 @@ impl Checker<Node> for Consistency {
         known.decision = Some(decision);
 
         let (name, does) = (server_name(node), decision.row());
-        if self.generals[COMMANDER.index()].is_loyal() && decision != general.config.order {
-            let order = general.config.order.row();
+        let order = self.order.filter(|_| self.generals[COMMANDER.index()].is_loyal());
+        if let Some(order) = order.filter(|order| *order != decision) {
+            let order = order.row();
             let statement = format!("The loyal commander ordered “{order}”, but {name} {does}s.");
             found.push(Invariant::Obedience.violated_at(node, statement));
         }
@@ -71,7 +105,7 @@ impl Checker<Node> for Consistency {
         }
     }
 
-    fn ended(&mut self, node: NodeId, _: &Chunked<super::traitor::Tactic>) {
+    fn ended(&mut self, node: NodeId, _: &Chunked<Tactic>) {
         if let Some(known) = self.generals.get_mut(node.index()) {
             known.has_crashed = true;
         }

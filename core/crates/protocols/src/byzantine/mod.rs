@@ -76,6 +76,10 @@ impl Protocol for ByzantineGenerals {
         Some(Timer::Start)
     }
 
+    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         check::explain(violation, trace, names)
     }

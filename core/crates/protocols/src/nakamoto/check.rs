@@ -1,107 +1,85 @@
 //! The checks. They keep their own tree of all published blocks, and do not trust a node's ledger.
 
 use super::Node;
-use super::block::{Block, BlockId, GENESIS, REWARD, Tree};
+use super::block::{Block, BlockId};
 use super::declare::Invariant;
+use super::finality::Finality;
 use super::message::{Message, Outcome, Record};
+use super::published::Published;
 use crate::kit::*;
 use alloc::{format, vec};
-use litemap::LiteMap;
 
 /// Watches every block and every confirmation.
 #[derive(Clone)]
 pub struct Audit {
-    /// Every block that has been published, valid or not.
-    pub(super) tree: Tree,
-    /// The invalid ones, each with the coin that it spends again, or `None` if it overpays.
-    flawed: LiteMap<u64, Option<u32>>,
-    /// Every coin in any block. Only a coin that is seen again needs a search of the chain.
-    coins: LiteMap<u32, ()>,
-    /// For each confirmed coin, the client that was first told so and the node that told it.
-    confirmed: LiteMap<u32, (NodeId, NodeId)>,
-    /// For each miner, its tip and the most work of any chain that it has accepted.
-    miners: Vec<(BlockId, u64)>,
+    pub(super) blocks: Published,
+    finality: Finality,
+    /// For each miner, the most work of any chain that it has accepted.
+    most_work: Vec<u64>,
+    /// How many blocks the nodes have accepted, and how many payments were in them.
+    accepted_blocks: u64,
+    accepted_payments: u64,
 }
 
 impl Audit {
     pub(super) fn is_invalid(&self, id: BlockId) -> bool {
-        self.flawed.contains_key(&id.hash)
+        self.blocks.flaw(id).is_some()
     }
 
-    /// Who receives a coin on the chain that ends in `tip`.
-    fn payee(&self, tip: BlockId, coin: u32) -> Option<NodeId> {
-        let mut payments = self.tree.ancestry(tip).flat_map(|block| &block.payments);
-        payments.find(|payment| payment.coin == coin).map(|payment| payment.payee)
-    }
-
-    fn publish(&mut self, block: &Rc<Block>) {
-        if !self.tree.add(block) {
-            return;
-        }
-        if block.reward > REWARD {
-            self.flawed.insert(block.id.hash, None);
-        }
-        for (place, payment) in block.payments.iter().enumerate() {
-            let coin = payment.coin;
-            if self.coins.insert(coin, ()).is_some()
-                && (self.payee(block.parent, coin).is_some()
-                    || block.payments[..place].iter().any(|earlier| earlier.coin == coin))
-            {
-                self.flawed.insert(block.id.hash, Some(coin));
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        match Invariant::at(check) {
+            Some(Invariant::OnlyValid | Invariant::SameRules | Invariant::MostWork) => {
+                Judgement::of(self.accepted_blocks, "accepted block", "accepted blocks")
             }
+            Some(Invariant::SpentOnce) => Judgement::of(
+                self.accepted_payments,
+                "payment in an accepted block",
+                "payments in accepted blocks",
+            ),
+            Some(Invariant::Final) => self.finality.judgement(),
+            Some(Invariant::Assertions) | None => Judgement::Unreported,
+        }
+    }
+
+    /// The last node that had a payment may have gone down after the others' last change of chain.
+    pub(super) fn final_judgement(&self, check: u8) -> Result<Judgement, Violation> {
+        let is_finality = check == Invariant::Final.index();
+        match is_finality.then(|| self.finality.abandoned(&self.blocks)).flatten() {
+            Some(violation) => Err(violation),
+            None => Ok(self.judgement(check)),
         }
     }
 
     fn accept(&mut self, node: NodeId, block: &Rc<Block>) -> Option<Violation> {
-        self.publish(block);
-        let most_work = &mut self.miners[node.index()].1;
-        *most_work = self.tree.work(block.id).max(*most_work);
-        let (check, flaw) = match self.flawed.get(&block.id.hash)? {
+        self.blocks.add(block);
+        self.accepted_blocks += 1;
+        self.accepted_payments += block.payments.len() as u64;
+        let most_work = &mut self.most_work[node.index()];
+        *most_work = self.blocks.tree.work(block.id).max(*most_work);
+        let (check, flaw) = match self.blocks.flaw(block.id)? {
             Some(coin) => (Invariant::SpentOnce, format!("spends coin {coin} again")),
             None => (Invariant::OnlyValid, "overpays its miner".to_string()),
         };
         let statement = format!("{} accepted a block that {flaw}.", server_name(node));
         Some(check.violated_at(node, statement))
     }
-
-    fn confirm(&mut self, node: NodeId, client: NodeId, coin: u32) -> Option<Violation> {
-        let Some(&(first, _)) = self.confirmed.get(&coin) else {
-            self.confirmed.insert(coin, (client, node));
-            return None;
-        };
-        let statement = format!("Coin {coin} was confirmed to two clients.");
-        (first != client).then(|| Invariant::Final.violated_at(node, statement))
-    }
-
-    /// Finds a payment that this node has confirmed, and that its new chain drops or contradicts.
-    fn undone(&self, node: NodeId, old: BlockId, new: BlockId) -> Option<Violation> {
-        let fork = self.tree.fork_height(old, new);
-        let changed = self.tree.above(old, fork).chain(self.tree.above(new, fork));
-        let payment = changed.flat_map(|block| &block.payments).find(|payment| {
-            self.confirmed.get(&payment.coin).is_some_and(|&(client, by)| {
-                by == node && self.payee(new, payment.coin) != Some(client)
-            })
-        })?;
-        let statement = format!("The confirmed payment of coin {} was undone.", payment.coin);
-        Some(Invariant::Final.violated_at(node, statement))
-    }
 }
 
 impl Checker<Node> for Audit {
     fn new(servers: u16) -> Self {
         Audit {
-            tree: Tree::default(),
-            flawed: LiteMap::new(),
-            coins: LiteMap::new(),
-            confirmed: LiteMap::new(),
-            miners: vec![(GENESIS, 0); servers.into()],
+            blocks: Published::default(),
+            finality: Finality::new(servers),
+            most_work: vec![0; servers.into()],
+            accepted_blocks: 0,
+            accepted_payments: 0,
         }
     }
 
-    /// A node that has lost blocks in a crash is only behind, and has not chosen another chain.
     fn booted(&mut self, node: NodeId, process: &Node, _: &Chunked<Record>) {
         if let Node::Miner(miner) = process {
-            self.miners[node.index()] = (miner.ledger.tip, self.tree.work(miner.ledger.tip));
+            self.most_work[node.index()] = self.blocks.tree.work(miner.ledger.tip);
+            self.finality.booted(node, miner.ledger.tip);
         }
     }
 
@@ -114,14 +92,15 @@ impl Checker<Node> for Audit {
         found: &mut Vec<Violation>,
     ) {
         let Node::Miner(miner) = process else { return };
+        let tip = miner.ledger.tip;
         for effect in effects {
             match effect {
                 Effect::Write(Record::Block(block)) => found.extend(self.accept(node, block)),
-                Effect::Send { message: Message::Block(block), .. } => self.publish(block),
+                Effect::Send { message: Message::Block(block), .. } => self.blocks.add(block),
                 Effect::Send {
                     to, message: Message::Reply(_, coin, Outcome::Confirmed), ..
                 } => {
-                    found.extend(self.confirm(node, *to, *coin));
+                    found.extend(self.finality.confirm((node, tip), (*to, *coin), &self.blocks));
                 }
                 _ => {}
             }
@@ -131,17 +110,18 @@ impl Checker<Node> for Audit {
                 format!("{} rejected the valid block {}.", server_name(node), id.height);
             found.push(Invariant::SameRules.violated_at(node, statement));
         }
-        let (tip, (old_tip, most_work)) = (miner.ledger.tip, self.miners[node.index()]);
-        if self.tree.work(tip) < most_work {
+        if self.blocks.tree.work(tip) < self.most_work[node.index()] {
             let statement = format!("{} follows a chain with less work.", server_name(node));
             found.push(Invariant::MostWork.violated_at(node, statement));
         }
-        found.extend(self.undone(node, old_tip, tip));
-        self.miners[node.index()].0 = tip;
+        found.extend(self.finality.follow(node, tip, &self.blocks));
+    }
+
+    fn ended(&mut self, node: NodeId, _: &Chunked<Record>) {
+        self.finality.ended(node);
     }
 
     fn weight(&self, later: Option<&Self>) -> usize {
-        let maps = 16 * self.flawed.len() + 4 * self.coins.len() + 8 * self.confirmed.len();
-        maps + self.tree.heap_size(later.map(|later| &later.tree))
+        self.finality.heap_size() + self.blocks.heap_size(later.map(|later| &later.blocks))
     }
 }

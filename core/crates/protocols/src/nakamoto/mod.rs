@@ -4,10 +4,12 @@
 mod block;
 mod check;
 mod declare;
+mod finality;
 mod ledger;
 mod message;
 mod miner;
 mod picture;
+mod published;
 #[cfg(test)]
 mod tests;
 mod traitor;
@@ -91,6 +93,14 @@ impl Protocol for Nakamoto {
     fn ignores_command(node: &Node, command: u8, _: &[u64]) -> Option<&'static str> {
         let Node::Miner(miner) = node else { return None };
         (miner.manner.map(Admin::index) == Some(command)).then_some("is already such a traitor")
+    }
+
+    fn judgement(view: &WorldView<Nakamoto>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
+    fn final_judgement(view: &WorldView<Nakamoto>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(check)
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

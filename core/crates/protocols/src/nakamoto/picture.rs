@@ -71,7 +71,7 @@ fn chip(view: &View, block: &Block, fill: Fill) -> Chip {
 }
 
 fn block_tree(view: &View) -> Table {
-    let (audit, tree) = (view.checker(), &view.checker().tree);
+    let (audit, tree) = (view.checker(), &view.checker().blocks.tree);
     let miners = || view.servers().filter_map(|node| miner(view, node));
     let secrets = || miners().filter_map(|miner| Some(&miner.attack.as_ref()?.blocks));
     let secret_tips = secrets().filter_map(|blocks| blocks.last()).map(|block| block.id.height);

@@ -55,6 +55,45 @@ fn a_deep_fork_is_fetched_and_its_payment_returns_to_the_mempool() {
     assert_eq!(violated(&run), [""; 0]);
 }
 
+/// n1 confirms a payment on its own, and the other nodes then build a longer chain without it.
+fn outgrown(rest: &str) -> happens_before::run::Run {
+    play(&format!(
+        "{SCRIPTED}set confirmations 1\nat 1ms partition n1 c1 | n2 n3\nat 10ms c1 deposit 7\n\
+         {}{}{rest}end 1s\n",
+        mines("n1", 100, 1),
+        mines("n2", 200, 2)
+    ))
+}
+
+#[test]
+fn finality_is_unknown_while_only_a_weaker_chain_has_the_payment() {
+    let run = outgrown("");
+    assert_eq!(violated(&run), [""; 0]);
+    let judgement = run.world().judgement(Invariant::Final.index(), run.time_us());
+    assert!(format!("{judgement:?}").starts_with("TooEarly"), "{judgement:?}");
+}
+
+#[test]
+fn a_payment_is_undone_however_its_node_goes_down() {
+    for faults in [
+        "at 150ms crash n1\n",
+        "at 500ms kill n1\n",
+        "at 150ms wipe n1\nat 160ms restart n1\nat 170ms heal\n",
+    ] {
+        assert_eq!(violated(&outgrown(faults)), ["Finality"], "{faults}");
+    }
+}
+
+#[test]
+fn a_payment_that_the_other_nodes_keep_outlives_its_node() {
+    let mut run = play(&format!(
+        "{SCRIPTED}set confirmations 1\nat 10ms c1 deposit 7\nat 200ms crash n1\n{}end 1s\n\
+         expect answered 1\nexpect confirmed payments are final\n",
+        mines("n2", 100, 5)
+    ));
+    assert!(run.finish().iter().all(|verdict| !verdict.fails));
+}
+
 #[test]
 fn miners_find_blocks_in_proportion_to_their_power() {
     let run = play("protocol nakamoto\nnodes 2\nseed 1\nlatency 1ms\nset n2 power 3\nend 400s\n");
