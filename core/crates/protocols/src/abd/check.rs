@@ -28,10 +28,11 @@ struct Known {
 #[derive(Clone, Debug, Hash)]
 pub struct Invariants {
     replicas: Vec<Known>,
-    /// The first value seen with each tag.
-    values: LiteMap<(Text, Tag), Content>,
+    /// For each register, the first value seen with each tag, in the order of the tags.
+    values: LiteMap<Text, Chunked<(Tag, Content)>>,
     /// The highest tag of a complete operation, by register.
     complete: LiteMap<Text, Tag>,
+    examined: Examined,
 }
 
 /// Keeps the highest.
@@ -48,6 +49,7 @@ impl Checker<Node> for Invariants {
             replicas: alloc::vec![Known::default(); usize::from(servers)],
             values: LiteMap::new(),
             complete: LiteMap::new(),
+            examined: Examined::default(),
         }
     }
 
@@ -96,14 +98,17 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn weight(&self, _later: Option<&Invariants>) -> usize {
+    fn weight(&self, later: Option<&Invariants>) -> usize {
         let of = |known: &Known| {
             let tags = known.tags.len() + known.acked.len() + known.synced.len();
             tags * size_of::<(Text, Tag)>() + size_of_val(&*known.unsynced)
         };
+        let values = self.values.iter().map(|(key, values)| {
+            values.weight(later.and_then(|later| later.values.get(key)), |_| 0)
+        });
         size_of_val(&*self.replicas)
             + self.replicas.iter().map(of).sum::<usize>()
-            + self.values.len() * size_of::<((Text, Tag), Content)>()
+            + values.sum::<usize>()
             + self.complete.len() * size_of::<(Text, Tag)>()
     }
 
@@ -141,6 +146,36 @@ impl Known {
 }
 
 impl Invariants {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        match Invariant::at(check) {
+            Some(Invariant::OneValue | Invariant::Monotonic) => {
+                self.examined.judgement(check, "stored value", "stored values")
+            }
+            Some(Invariant::Durability) => {
+                self.examined.judgement(check, "operation with a value", "operations with a value")
+            }
+            Some(Invariant::Linearizable | Invariant::Assertions) | None => Judgement::Unreported,
+        }
+    }
+
+    /// The value that was stored with this tag before. If there is none, `content` becomes it.
+    fn earlier_value(&mut self, key: &Text, tag: Tag, content: &Content) -> Option<Content> {
+        if !self.values.contains_key(key) {
+            self.values.insert(key.clone(), Chunked::default());
+        }
+        let values = self.values.get_mut(key)?;
+        let place = values.partition_point(|(known, _)| *known < tag);
+        if let Some((_, first)) = values.get(place).filter(|(known, _)| *known == tag) {
+            return Some(first.clone());
+        }
+        // A new tag is nearly always the highest, so little has to move.
+        let higher: Vec<_> = values.iter_from(place).cloned().collect();
+        values.truncate(place);
+        values.push((tag, content.clone()));
+        higher.into_iter().for_each(|value| values.push(value));
+        None
+    }
+
     /// A replica takes what is newer, and one value has one tag.
     fn check_records(
         &mut self,
@@ -165,16 +200,13 @@ impl Invariants {
                 found.push(wrong(Invariant::Monotonic, statement));
             }
             known.tags.insert(key.clone(), *tag);
-            let place = (key.clone(), *tag);
-            match self.values.get(&place) {
-                Some(first) if first != content => {
-                    let (tag, first, second) = (tag.short(), said(first), said(content));
-                    let statement =
-                        format!("{key} = {first} and {key} = {second} have the same tag, {tag}.");
-                    found.push(wrong(Invariant::OneValue, statement));
-                }
-                Some(_) => {}
-                None => drop(self.values.insert(place, content.clone())),
+            self.examined.note(Invariant::Monotonic.index());
+            self.examined.note(Invariant::OneValue.index());
+            if let Some(first) = self.earlier_value(key, *tag, content).filter(|it| it != content) {
+                let (tag, first, second) = (tag.short(), said(&first), said(content));
+                let statement =
+                    format!("{key} = {first} and {key} = {second} have the same tag, {tag}.");
+                found.push(wrong(Invariant::OneValue, statement));
             }
         }
     }
@@ -224,6 +256,7 @@ impl Invariants {
         let has = |known: &&Known| known.synced.get(key).is_some_and(|synced| synced >= tag);
         let disks = self.replicas.iter().filter(has).count();
         let of = self.replicas.len();
+        self.examined.add(Invariant::Durability.index(), u64::from(*tag != Tag::NONE));
         if *tag != Tag::NONE && disks < usize::from(majority(of as u16)) {
             let who = format!("c{}", usize::from(node.0) + 1 - of);
             let statement = format!(

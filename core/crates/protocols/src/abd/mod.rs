@@ -80,6 +80,10 @@ impl Protocol for Abd {
         Command::parse(&call.name, &call.arguments, fresh)
     }
 
+    fn judgement(view: &WorldView<Abd>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

@@ -22,6 +22,8 @@ struct Known {
     /// How often it has been started.
     starts: u32,
     applied: u64,
+    /// The size of a phase-2 quorum in this server's ballots.
+    quorum: u16,
     /// Records of its disk that have been read.
     records: usize,
     /// Votes on its disk that are not known to be synced: slot, ballot, value, record.
@@ -50,8 +52,7 @@ pub struct Invariants {
     prefix: u64,
     /// Who led each ballot, and at which start of its process, by ballot.
     leaders: Chunked<(Ballot, NodeId, u32)>,
-    /// The size of a phase-2 quorum.
-    quorum: u16,
+    examined: Examined,
 }
 
 fn hash(value: &Value) -> u64 {
@@ -62,19 +63,21 @@ fn hash(value: &Value) -> u64 {
 
 impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
+        let known = Known { quorum: majority(servers), ..Known::default() };
         Invariants {
-            servers: alloc::vec![Known::default(); usize::from(servers)],
+            servers: alloc::vec![known; usize::from(servers)],
             slots: Chunked::default(),
             prefix: 0,
             leaders: Chunked::default(),
-            quorum: crate::quorum::majority(servers),
+            examined: Examined::default(),
         }
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, records: &Chunked<Record>) {
         let Node::Server(server) = process else { return };
-        self.quorum = server.config.quorums(self.servers.len() as u16).1;
+        let quorum = server.config.quorums(self.servers.len() as u16).1;
         let known = &mut self.servers[node.index()];
+        known.quorum = quorum;
         known.promised = server.promised;
         known.leads = Ballot::NONE;
         known.starts += 1;
@@ -178,6 +181,23 @@ fn at_slot(
 }
 
 impl Invariants {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Agreement | Invariant::P2b) => ("chosen slot", "chosen slots"),
+            Some(Invariant::OneProposal) => ("proposal", "proposals"),
+            Some(Invariant::OneLeader) => ("ballot with a leader", "ballots with a leader"),
+            Some(Invariant::Promises) => ("promise", "promises"),
+            Some(Invariant::Durability) => ("executed slot", "executed slots"),
+            Some(Invariant::StateMachine) => {
+                ("comparison of executed slots", "comparisons of executed slots")
+            }
+            Some(Invariant::Linearizable | Invariant::Assertions) | None => {
+                return Judgement::Unreported;
+            }
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
     fn slot(&mut self, slot: u64) -> Option<&mut Slot> {
         while (self.slots.len() as u64) < slot {
             self.slots.push(Slot::default());
@@ -232,6 +252,9 @@ impl Invariants {
         } else {
             String::new()
         };
+        if promised > known.promised {
+            self.examined.note(Invariant::Promises.index());
+        }
         known.promised = promised;
         if !wrong.is_empty() {
             let epoch = promised.0;
@@ -248,6 +271,7 @@ impl Invariants {
             return;
         }
         let starts = known.starts;
+        self.examined.note(Invariant::OneLeader.index());
         let place = self.leaders.partition_point(|(known, ..)| *known < ballot);
         match self.leaders.get(place) {
             Some(&(other, first, at_start)) if other == ballot => {
@@ -291,6 +315,7 @@ impl Invariants {
         value: u64,
         found: &mut Vec<Violation>,
     ) {
+        self.examined.note(Invariant::OneProposal.index());
         let Some(known) = self.slot(slot) else { return };
         if let Some((first, chosen)) = known.chosen
             && ballot > first
@@ -345,7 +370,8 @@ impl Invariants {
         value: u64,
         found: &mut Vec<Violation>,
     ) {
-        let quorum = usize::from(self.quorum);
+        let leader = ballot.owner(self.servers.len() as u16).unwrap_or(node);
+        let quorum = usize::from(self.servers[leader.index()].quorum);
         let Some(known) = self.slot(slot) else { return };
         if known.chosen.is_some_and(|(_, chosen)| chosen == value) {
             return; // it can't be more chosen
@@ -388,6 +414,8 @@ impl Invariants {
         value: u64,
         found: &mut Vec<Violation>,
     ) {
+        self.examined.note(Invariant::Agreement.index());
+        self.examined.note(Invariant::P2b.index());
         let Some(known) = self.slot(slot) else { return };
         known.chosen = Some((ballot, value));
         let above = known.proposals.iter().find(|(b, other)| *b > ballot && *other != value);
@@ -435,11 +463,16 @@ impl Invariants {
                     found.push(at_slot(Invariant::StateMachine, node, slot, ballot, statement));
                     continue;
                 }
-                Some(_) => continue,
+                Some(_) => {
+                    self.examined.note(Invariant::StateMachine.index());
+                    continue;
+                }
                 None => known.executed = Some((value, node)),
             }
             match known.chosen {
-                Some((_, chosen)) if chosen == value => {}
+                Some((_, chosen)) if chosen == value => {
+                    self.examined.note(Invariant::Durability.index());
+                }
                 Some((first, _)) => {
                     let statement = format!(
                         "{who} learns a different value for slot {slot} than ballot {} chose.",

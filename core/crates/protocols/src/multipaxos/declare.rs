@@ -174,9 +174,9 @@ pub(super) const DECLARATION: Declaration = Declaration {
                 given: LEASE,
             },
         ],
-        live_while: "A phase-1 and a phase-2 quorum stay up and connected for longer than an \
-                     election takes, and are not held up by a leader that can send but not \
-                     receive.",
+        live_while: "A phase-1 and a phase-2 quorum with working disks stay up and connected for \
+                     longer than an election takes, and are not held up by a leader that can send \
+                     but not receive.",
     },
     ..Declaration::minimal("multipaxos", Kind::TABLE)
 };

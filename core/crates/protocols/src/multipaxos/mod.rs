@@ -159,6 +159,10 @@ impl Protocol for MultiPaxos {
         Some(Timer::Election)
     }
 
+    fn judgement(view: &WorldView<MultiPaxos>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

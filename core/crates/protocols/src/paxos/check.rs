@@ -29,7 +29,7 @@ struct Known {
 pub struct Invariants {
     servers: Vec<Known>,
     /// Values that clients have asked for.
-    wanted: Vec<Value>,
+    wanted: Chunked<Value>,
     /// The value with which each ballot was proposed first.
     proposals: LiteMap<Ballot, Value>,
     /// Who has accepted what in each ballot, on a synced disk.
@@ -38,6 +38,7 @@ pub struct Invariants {
     chosen: Option<(Ballot, Value)>,
     /// The first value that a server took for chosen, and which.
     learned: Option<(Value, NodeId)>,
+    examined: Examined,
 }
 
 impl Invariants {
@@ -45,17 +46,36 @@ impl Invariants {
     pub(super) fn chosen(&self) -> Option<&(Ballot, Value)> {
         self.chosen.as_ref()
     }
+
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        match Invariant::at(check) {
+            Some(Invariant::Agreement | Invariant::P2b) => match &self.chosen {
+                Some(_) => Judgement::Holds("1 chosen value".into()),
+                None => Judgement::not_judged("no value has been chosen"),
+            },
+            Some(Invariant::Validity | Invariant::OneProposal) => {
+                Judgement::of(self.proposals.len() as u64, "proposal", "proposals")
+            }
+            Some(Invariant::Promises) => self.examined.judgement(check, "promise", "promises"),
+            Some(Invariant::Durability) => match &self.learned {
+                Some(_) => Judgement::Holds("1 learned value".into()),
+                None => Judgement::not_judged("no server has learned a value"),
+            },
+            Some(Invariant::Linearizable | Invariant::Assertions) | None => Judgement::Unreported,
+        }
+    }
 }
 
 impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             servers: alloc::vec![Known::default(); usize::from(servers)],
-            wanted: Vec::new(),
+            wanted: Chunked::default(),
             proposals: LiteMap::new(),
             votes: LiteMap::new(),
             chosen: None,
             learned: None,
+            examined: Examined::default(),
         }
     }
 
@@ -108,13 +128,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn weight(&self, _later: Option<&Invariants>) -> usize {
+    fn weight(&self, later: Option<&Invariants>) -> usize {
         let vote = |(_, of): (&Ballot, &Vec<(Value, Vec<NodeId>)>)| {
             size_of_val(&**of) + of.iter().map(|(_, who)| size_of_val(&**who)).sum::<usize>()
         };
         size_of_val(&*self.servers)
             + self.servers.iter().map(|known| size_of_val(&*known.unsynced)).sum::<usize>()
-            + size_of_val(&*self.wanted)
+            + self.wanted.weight(later.map(|later| &later.wanted), |_| 0)
             + self.proposals.len() * size_of::<(Ballot, Value)>()
             + self.votes.len() * size_of::<(Ballot, Vec<(Value, Vec<NodeId>)>)>()
             + self.votes.iter().map(vote).sum::<usize>()
@@ -150,7 +170,9 @@ impl Invariants {
         for effect in fresh {
             if let Effect::Send { message: Message::Request(request, propose), .. } = effect {
                 let value = Value { request: *request, text: propose.0.clone() };
-                if !self.wanted.contains(&value) {
+                // A client retries only its latest request.
+                let latest = self.wanted.iter().rfind(|it| it.request.client == request.client);
+                if latest != Some(&value) {
                     self.wanted.push(value);
                 }
             }
@@ -193,6 +215,9 @@ impl Invariants {
         } else {
             String::new()
         };
+        if promised > known.promised {
+            self.examined.note(Invariant::Promises.index());
+        }
         (known.promised, known.accepted) = (promised, now);
         if !wrong.is_empty() {
             let epoch = promised.0;
@@ -221,7 +246,7 @@ impl Invariants {
             });
         };
         let (who, text) = (server_name(node), &value.text);
-        if !self.wanted.contains(value) {
+        if self.wanted.iter().all(|wanted| wanted != value) {
             let statement = format!("{who} proposes {text}, which no client has asked for.");
             wrong(Invariant::Validity, statement);
         }

@@ -2,6 +2,7 @@
 
 use super::message::Kind;
 use super::{Rule, Rules};
+use crate::common::traitor::Manner;
 use crate::kit::Field::{Node, Term, To};
 use crate::kit::*;
 
@@ -64,6 +65,14 @@ events! {
     }
 }
 
+commands! {
+    pub enum Admin {
+        Lies = Manner::Lies.command(
+            "Until it restarts, the server alters the value of every proposal that it makes. Paxos \
+             does not tolerate this."),
+    }
+}
+
 checks! {
     pub enum Invariant {
         /// "Only a single value is chosen" (§2.1).
@@ -92,6 +101,7 @@ pub(super) const DECLARATION: Declaration = Declaration {
     states: State::TABLE,
     events: Event::TABLE,
     parameters: Config::TABLE,
+    orders: Admin::TABLE,
     bugs: Rule::TABLE,
     checks: Invariant::TABLE,
     faults: FaultModel {

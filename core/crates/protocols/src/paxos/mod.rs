@@ -98,6 +98,10 @@ impl Protocol for Paxos {
         Some(Propose(said.as_str().into()))
     }
 
+    fn ignores_command(node: &Node, _: u8, _: &[u64]) -> Option<&'static str> {
+        matches!(node, Node::Server(server) if server.is_traitor).then_some("is already a traitor")
+    }
+
     fn election_timer() -> Option<Timer> {
         Some(Timer::Round)
     }
@@ -112,6 +116,10 @@ impl Protocol for Paxos {
 
     fn label(message: &Message) -> Option<Chip> {
         picture::label(message)
+    }
+
+    fn judgement(view: &WorldView<Paxos>, check: u8) -> Judgement {
+        view.checker().judgement(check)
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

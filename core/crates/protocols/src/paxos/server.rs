@@ -66,6 +66,8 @@ pub struct Server {
     /// Answers to itself that wait for the disk.
     own: Vec<(WriteId, Message)>,
     pub(super) durable: WriteId,
+    /// It alters the values that it proposes, until its process ends.
+    pub(super) is_traitor: bool,
 }
 
 impl Server {
@@ -90,6 +92,7 @@ impl Server {
             chosen: None,
             own: Vec::new(),
             durable: cx.written(),
+            is_traitor: false,
         };
         replay(disk, |record, _| match record {
             Record::Tried(ballot) => server.tried = *ballot,

@@ -38,11 +38,33 @@ pub struct Agreement {
     pub(super) traitors: Vec<NodeId>,
     /// For the picture: the last claim that each traitor has made to each receiver.
     pub(super) claims: Vec<(NodeId, NodeId, Message)>,
+    examined: Examined,
 }
 
 type Objection = Option<(Invariant, u64, String)>;
 
 impl Agreement {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::OnePrepared) => {
+                ("comparison of prepared requests", "comparisons of prepared requests")
+            }
+            Some(Invariant::SameExecution) => {
+                ("comparison of executed requests", "comparisons of executed requests")
+            }
+            Some(Invariant::SurvivesViewChange) => {
+                ("executed request in a new view", "executed requests in a new view")
+            }
+            Some(Invariant::CheckpointsAgree) => {
+                ("comparison of checkpoints", "comparisons of checkpoints")
+            }
+            Some(Invariant::Linearizable | Invariant::Assertions) | None => {
+                return Judgement::Unreported;
+            }
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
     fn firsts(&mut self, sequence: u64) -> Option<&mut Firsts> {
         while self.sequences.len() <= sequence as usize {
             self.sequences.push(Firsts::default());
@@ -57,6 +79,7 @@ impl Agreement {
             known.push((view, digest, replica));
             return None;
         };
+        self.examined.note(Invariant::OnePrepared.index());
         (first != digest).then(|| {
             let both = both(other, replica);
             let what = format!("prepared different requests as number {sequence} of view {view}");
@@ -67,6 +90,8 @@ impl Agreement {
     fn execution(&mut self, sequence: u64, execution: Execution) -> Objection {
         self.executed = self.executed.max(sequence);
         let first = *self.firsts(sequence)?.execution.get_or_insert(execution);
+        let is_comparison = first.replica != execution.replica;
+        self.examined.add(Invariant::SameExecution.index(), is_comparison.into());
         (first.request != execution.request).then(|| {
             let both = both(first.replica, execution.replica);
             let statement = format!("{both} executed different requests as number {sequence}.");
@@ -77,6 +102,7 @@ impl Agreement {
     fn checkpoint(&mut self, replica: NodeId, snapshot: &Snapshot) -> Objection {
         let (sequence, digest) = (snapshot.sequence, digest_of(snapshot));
         let (first, other) = *self.firsts(sequence)?.checkpoint.get_or_insert((digest, replica));
+        self.examined.add(Invariant::CheckpointsAgree.index(), (other != replica).into());
         (first != digest).then(|| {
             let both = both(other, replica);
             let statement = format!("{both} have different states at checkpoint {sequence}.");
@@ -85,11 +111,12 @@ impl Agreement {
     }
 
     /// A new view must propose again whatever was executed in an earlier one since its checkpoint.
-    fn new_view(&self, new_view: &NewView) -> Objection {
+    fn new_view(&mut self, new_view: &NewView) -> Objection {
         let (view, after) = (new_view.view, latest_stable(&new_view.view_changes).sequence + 1);
         (after..=self.executed).find_map(|sequence| {
             let first = self.sequences.get(sequence as usize)?.execution?;
             let proposed = new_view.pre_prepares.iter().find(|it| it.sequence == sequence);
+            self.examined.add(Invariant::SurvivesViewChange.index(), (first.view < view).into());
             (first.view < view && proposed.map(PrePrepare::id) != Some(first.request)).then(|| {
                 let name = server_name(first.replica);
                 let statement = format!(

@@ -111,6 +111,10 @@ impl Protocol for Pbft {
         Some(Timer::View)
     }
 
+    fn judgement(view: &WorldView<Pbft>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         check::explain(violation, trace, names)
     }

@@ -10,7 +10,7 @@ use super::configuration::{Configuration, majority};
 use super::declare::{Event, Invariant};
 use super::snapshot::Snapshot;
 use super::{Compacted, Entries, Entry, Node, Record, Role};
-use crate::check::{Check, Violation};
+use crate::check::{Check, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
 use crate::draw::{StableHasher, mix};
 use crate::machine::{KeyValue, Replicated};
@@ -156,6 +156,8 @@ pub struct Invariants<M: Replicated = KeyValue> {
     entries: Chunked<Firsts>,
     /// The one committed history.
     committed: Committed<M>,
+    /// Only the cases whose number does not follow from the fields above.
+    examined: Examined,
 }
 
 fn chain<M: Replicated>(before: Option<&u64>, entry: &Entry<M>) -> u64 {
@@ -175,6 +177,7 @@ impl<M: Replicated> Check<Node<M>> for Invariants<M> {
             leaders: Chunked::default(),
             entries: Chunked::default(),
             committed: Committed::default(),
+            examined: Examined::default(),
         }
     }
 
@@ -233,6 +236,7 @@ impl<M: Replicated> Check<Node<M>> for Invariants<M> {
                     if leads {
                         found.push(leader_rewrites(node, server.current_term, *index));
                     }
+                    self.examined.note(Invariant::LeaderCompleteness.index());
                     if *index <= old_commit {
                         found.push(removes_committed(node, *index));
                     }
@@ -243,6 +247,9 @@ impl<M: Replicated> Check<Node<M>> for Invariants<M> {
             }
         }
         let known = &mut self.servers[node.index()];
+        if known.term != server.current_term || known.commit != server.commit_index {
+            self.examined.note(Invariant::Monotonic.index());
+        }
         known.term = server.current_term;
         known.vote = server.voted_for;
         known.leading = leads;
@@ -319,6 +326,38 @@ impl<M: Replicated> Check<Node<M>> for Invariants<M> {
 }
 
 impl<M: Replicated> Invariants<M> {
+    /// What the check at this place of Raft's declaration has examined. A protocol that runs Raft
+    /// with its own machine returns this from [`Protocol::judgement`](crate::world::Protocol).
+    pub fn judgement(&self, check: u8) -> Judgement {
+        let (leaders, committed) = (self.leaders.len() as u64, self.committed());
+        let examined = self.examined.count(check);
+        match Invariant::at(check) {
+            Some(Invariant::ElectionSafety | Invariant::LeaderAppendOnly) => {
+                Judgement::of(leaders, "term with a leader", "terms with a leader")
+            }
+            Some(Invariant::LogMatching) => {
+                Judgement::of(examined, "comparison of log entries", "comparisons of log entries")
+            }
+            Some(Invariant::LeaderCompleteness) if committed == 0 && examined > 0 => {
+                Judgement::of(examined, "truncation of a log", "truncations of a log")
+            }
+            Some(Invariant::LeaderCompleteness | Invariant::Durability) => {
+                Judgement::of(committed, "committed entry", "committed entries")
+            }
+            Some(Invariant::StateMachineSafety) => Judgement::of(
+                examined,
+                "comparison of applied entries",
+                "comparisons of applied entries",
+            ),
+            Some(Invariant::Monotonic) => Judgement::of(
+                examined,
+                "change of a term or commit index",
+                "changes of a term or commit index",
+            ),
+            Some(Invariant::Linearizable | Invariant::Assertions) | None => Judgement::Unreported,
+        }
+    }
+
     /// Term, vote and commit index never go back while a server runs; a vote is given once.
     fn check_monotonic(&self, node: NodeId, server: &super::Server<M>, found: &mut Vec<Violation>) {
         let known = &self.servers[node.index()];
@@ -347,6 +386,7 @@ impl<M: Replicated> Invariants<M> {
         let Some(terms) = self.entries.get(place) else { return (hash, node) };
         let mut known = terms.one.iter().chain(&terms.more);
         if let Some(&(_, first, who)) = known.find(|(known, ..)| *known == term) {
+            self.examined.note(Invariant::LogMatching.index());
             return (first, *who);
         }
         if let Some(terms) = self.entries.get_mut(place) {
@@ -465,7 +505,9 @@ impl<M: Replicated> Invariants<M> {
         let (place, term) = (index as usize - 1, server.current_term);
         let Some(&hash) = self.servers[node.index()].log.get(place) else { return };
         match self.committed.entries.get(place) {
-            Some((known, _)) if *known == hash => {}
+            Some((known, _)) if *known == hash => {
+                self.examined.note(Invariant::StateMachineSafety.index());
+            }
             Some(_) => found.push(Violation {
                 cells: alloc::vec![(node, index)],
                 index,
@@ -541,7 +583,7 @@ impl<M: Replicated> Invariants<M> {
         } else if self.committed.configuration_at(index) != Some(&snapshot.configuration) {
             "has the wrong cluster membership"
         } else {
-            return;
+            return self.examined.note(Invariant::StateMachineSafety.index());
         };
         let statement = format!("{}'s snapshot up to index {index} {lacks}.", name(node));
         found.push(Violation {

@@ -263,9 +263,10 @@ pub(super) const DECLARATION: Declaration = Declaration {
                 given: &[("reads", "lease")],
             },
         ],
-        live_while: "A majority stays up and connected for longer than an election takes. Without \
-                     check-quorum, it must also be free of two disruptions: a leader that can send \
-                     but not receive, and a removed server that keeps asking for votes.",
+        live_while: "A majority with working disks stays up and connected for longer than an \
+                     election takes. Without check-quorum, it must also be free of two \
+                     disruptions: a leader that can send but not receive, and a removed server \
+                     that keeps asking for votes.",
     },
     ..Declaration::minimal("raft", Kind::TABLE)
 };

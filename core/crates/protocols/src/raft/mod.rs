@@ -300,6 +300,10 @@ impl Protocol for Raft {
         })
     }
 
+    fn judgement(view: &WorldView<Raft>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

@@ -2,7 +2,7 @@
 
 use super::{Attempt, Server};
 use crate::kit::*;
-use crate::paxos::declare::State;
+use crate::paxos::declare::{Admin, State};
 use crate::paxos::{Ballot, Config, Message, Node, Record, Timer};
 use alloc::format;
 
@@ -21,6 +21,10 @@ impl Actor<Node> for Server {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context<Node>) {
         Server::on_timer(self, timer, cx);
+    }
+
+    fn on_command(&mut self, command: u8, _: &[u64], _: &mut Context<Node>) {
+        self.is_traitor |= Admin::at(command) == Some(Admin::Lies);
     }
 
     fn on_synced(&mut self, upto: WriteId, cx: &mut Context<Node>) {

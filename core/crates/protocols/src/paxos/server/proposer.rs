@@ -2,6 +2,7 @@
 //! up for another (§2.4).
 
 use super::{Attempt, Context, Server};
+use crate::common::traitor::altered_value;
 use crate::kit::*;
 use crate::paxos::declare::Event;
 use crate::paxos::message::{Ballot, Message, Proposal, Record, Value};
@@ -69,10 +70,13 @@ impl Server {
         }
         let reported: Vec<Proposal> = said.iter().flatten().flatten().cloned().collect();
         let Some(mine) = self.waiting.first().cloned() else { return };
-        let (value, bound) = match self.reported_value(&reported) {
+        let (mut value, bound) = match self.reported_value(&reported) {
             Some(value) => (value, true),
             None => (mine, false),
         };
+        if self.is_traitor {
+            value.text = altered_value(&value.text);
+        }
         let event = if bound { Event::TakeOver } else { Event::Propose };
         cx.emit(event, None, own.0, 1);
         self.attempt = Attempt::Proposing(own, value.clone());
