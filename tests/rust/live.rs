@@ -15,7 +15,8 @@ fn a_core_makes_progress_whatever_is_left_broken() {
     let runs = crate::test_seeds::test_runs(RUNS);
     let cores = progress_of("raft", runs);
     // Where a rotten disk keeps a server down for good, too few may be left.
-    assert!(cores >= runs * 9 / 10, "{cores} cores in {runs} runs");
+    // Up to a quarter of the runs have a hanging disk in place of a core.
+    assert!(cores >= runs * 3 / 4 * 9 / 10, "{cores} cores in {runs} runs");
 }
 
 /// Tokens are available: who asks the core for a lock gets it with its token, or the word that

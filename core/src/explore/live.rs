@@ -2,6 +2,8 @@
 //! drawn core is made whole while the rest stays broken, and progress is demanded within a bound
 //! that the text states. Only rewrites a text; what makes a core stands in `world`.
 
+mod hanging_disk;
+
 use crate::declare::{Parameter, Unit};
 use crate::protocols::{DECLARATIONS, profile};
 use crate::scenario::ast::*;
@@ -16,8 +18,37 @@ const ELECTIONS: u64 = 20;
 const ROUNDS: u64 = 4;
 
 /// The same run with its faults over by two thirds of it, a core healed, and progress demanded.
+///
+/// For a protocol that promises progress while a server's disk hangs, one seed in four gets that
+/// fault in place of its own.
 pub fn demand_progress(scenario: Scenario) -> Scenario {
+    if let Some(scenario) = hanging_disk::demand_progress(&scenario) {
+        return scenario;
+    }
     ask_for_progress(scenario, |bound_us, gst_us| Timing::Partial { bound_us, gst_us })
+}
+
+/// The times of a run in which progress is demanded.
+struct Deadlines {
+    /// The longest that a message takes.
+    bound_us: u64,
+    /// The longest election timeout.
+    election_us: u64,
+    /// How soon an operation must be answered.
+    within_us: u64,
+}
+
+/// Lengthens the timeouts that are too short for any progress.
+fn relax_timeouts(scenario: &mut Scenario) -> Deadlines {
+    let bound_us = scenario.latency().high.max(500) * 2;
+    let round_us = 2 * (bound_us + scenario.disk().high);
+    let election_us = patient(scenario, "election-timeout", 3 * round_us);
+    let try_us = patient(scenario, "client-timeout", 3 * round_us);
+    patient(scenario, "round-timeout", 2 * round_us);
+    // Proposers that come back at once outbid each other for ever.
+    widen(scenario, "back-off", 4 * round_us);
+    let tries = ROUNDS * (u64::from(scenario.nodes()) + 1);
+    Deadlines { bound_us, election_us, within_us: ELECTIONS * election_us + tries * try_us }
 }
 
 /// The same in another system, made of the bound that messages get and of the time at which the
@@ -26,17 +57,10 @@ pub(super) fn ask_for_progress(
     mut scenario: Scenario,
     timing: impl Fn(u64, u64) -> Timing,
 ) -> Scenario {
-    let latency = scenario.latency();
-    let (bound_us, sync_us) = (latency.high.max(500) * 2, scenario.disk().high);
+    let Deadlines { bound_us, within_us, .. } = relax_timeouts(&mut scenario);
     let end_us = scenario.end_us().unwrap_or(10_000_000);
     let core_us = (end_us / 1_500).max(10) * 1_000;
     let calm_us = core_us * 8 / 10;
-    let round_us = 2 * (bound_us + sync_us);
-    let election_us = patient(&mut scenario, "election-timeout", 3 * round_us);
-    let try_us = patient(&mut scenario, "client-timeout", 3 * round_us);
-    patient(&mut scenario, "round-timeout", 2 * round_us);
-    // Proposers that come back at once outbid each other for ever.
-    widen(&mut scenario, "back-off", 4 * round_us);
     for statement in &mut scenario.statements {
         match &mut statement.kind {
             Kind::At { time_us, action }
@@ -62,8 +86,6 @@ pub(super) fn ask_for_progress(
         }
     }
     end_own_faults(&mut scenario, latency.high, core_us);
-    let servers = u64::from(scenario.nodes());
-    let within_us = ELECTIONS * election_us + ROUNDS * (servers + 1) * try_us;
     let clients: Vec<Name> = scenario.clients().map(|client| client.name).collect();
     let at = |action| Kind::At { time_us: core_us, action };
     let core = EventName { name: "core".to_string(), of: None };
@@ -143,7 +165,8 @@ mod tests {
                 report.broken,
                 report.violations
             );
-            assert!(report.tally.times("faults", "heal core") == 1, "seed {seed}");
+            let cores = u64::from(!text.contains(hanging_disk::STILL_HANGS));
+            assert_eq!(report.tally.times("faults", "heal core"), cores, "seed {seed}");
         }
     }
 

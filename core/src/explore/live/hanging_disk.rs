@@ -1,0 +1,116 @@
+//! Liveness while one server's disk hangs. A healed core never has such a server: it would be cut
+//! off, whereas this one goes on sending, receiving and voting.
+
+use super::{Deadlines, relax_timeouts};
+use crate::draw::Purpose;
+use crate::explore::hanging_disks::HANGING_DISK;
+use crate::protocols::find;
+use crate::rng::Rng;
+use crate::scenario::ast::*;
+use alloc::string::ToString;
+use alloc::vec;
+
+/// The comment on the line from which progress is demanded.
+pub(super) const STILL_HANGS: &str = "the disk still hangs";
+
+/// The protocols that promise progress with one hanging disk. Each has the number of servers that
+/// every further faulty one calls for, and the server that its runs crash.
+const PROMISES: &[(&str, u16, Selector)] = &[
+    ("raft", 2, Selector::Leader),
+    ("multipaxos", 2, Selector::Leader),
+    ("zab", 2, Selector::Leader),
+    ("registry", 2, Selector::Leader),
+    ("pbft", 3, Selector::Leader),
+    ("paxos", 2, Selector::Random),
+    ("abd", 2, Selector::Random),
+];
+
+/// With these parameters, a quorum might need the server whose disk hangs.
+const QUORUM_PARAMETERS: &[&str] = &["members", "phase-1-quorum", "phase-2-quorum"];
+
+/// The scenario's cluster and clients on a sound network, where one disk hangs for good and in most
+/// runs the leader crashes too. It is `None` unless the protocol and the seed call for that.
+pub(super) fn demand_progress(random: &Scenario) -> Option<Scenario> {
+    let (_, per_fault, victim) = PROMISES.iter().find(|(name, ..)| *name == random.protocol())?;
+    let tolerated = (random.nodes() - 1) / per_fault;
+    let has_work = random.clients().any(|client| client.every_us.is_some());
+    // Resume files are keyed by the text of seed 0, so that seed is never chosen.
+    if random.seed() % 4 != 3 || tolerated == 0 || !has_work {
+        return None;
+    }
+    let mut scenario = random.clone();
+    scenario.statements.retain_mut(|statement| keep_without_faults(&mut statement.kind));
+    let Deadlines { election_us, within_us, .. } = relax_timeouts(&mut scenario);
+
+    let mut rng = Rng::new(random.seed(), Purpose::Generate, 27);
+    // Zab breaks ties by number, so its last two servers are the likeliest to win an election.
+    let last = u64::from(random.nodes()) - 1;
+    let first = if rng.percent(50) { last - 1 } else { 0 };
+    let server = find(random.protocol())?.declaration.server(rng.between(first, last) as u16);
+    let hang_us = if rng.percent(25) { 0 } else { rng.between(0, 4 * election_us) };
+    let crash_us = hang_us.max(4 * election_us) + rng.between(0, 2 * election_us);
+    // By then no server answers in the belief that the old leader is still there.
+    let demand_us = crash_us + 3 * election_us;
+    let end_us = demand_us + within_us + 1_000;
+
+    let mut add = |kind, comment: Option<&str>| {
+        scenario.statements.push(Statement { kind, comment: comment.map(ToString::to_string) });
+    };
+    let at = |time_us, action| Kind::At { time_us, action };
+    let hang = Action::Disk(Selector::Names(vec![server]), DiskFault::Slow(end_us), None);
+    add(at(hang_us, hang.clone()), Some(HANGING_DISK));
+    if rng.percent(75) {
+        add(at(crash_us, Action::Crash(victim.clone())), None);
+        if tolerated == 1 {
+            add(at(crash_us + election_us, Action::Restart(Selector::All)), None);
+        }
+    }
+    add(at(demand_us, hang), Some(STILL_HANGS));
+    let disk = EventName { name: "disk".to_string(), of: None };
+    add(Kind::Expect(Expectation::Within(Property::Progress, within_us, disk)), None);
+    add(Kind::End(end_us), None);
+    Some(scenario)
+}
+
+/// Whether a line describes the cluster or its work. A latency loses its unbounded tail.
+fn keep_without_faults(kind: &mut Kind) -> bool {
+    match kind {
+        Kind::Network { link: None, law: Law::Latency(_, spread) } => {
+            *spread = Spread::Uniform;
+            true
+        }
+        Kind::Set { name, .. } => !QUORUM_PARAMETERS.contains(&name.as_str()),
+        Kind::Title(_)
+        | Kind::Protocol { .. }
+        | Kind::Nodes(_)
+        | Kind::Seed(_)
+        | Kind::Disk(_)
+        | Kind::Client { .. } => true,
+        _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::explore::{Extent, judge_run, random_scenario_of};
+
+    #[test]
+    fn each_protocol_keeps_its_promise() {
+        for (protocol, ..) in PROMISES {
+            let hanging = |seed| demand_progress(&random_scenario_of(protocol, seed, &[]));
+            assert!(hanging(0).is_none(), "{protocol}");
+            let text = (1..40).find_map(hanging).expect("some seed is chosen").to_string();
+            let report = judge_run(&text, Extent::default()).expect("parses");
+            assert!(report.holds(), "{:?} {:?}\n{text}", report.broken, report.violations);
+        }
+    }
+
+    #[test]
+    fn a_run_fails_if_the_other_disks_hang_too() {
+        let hanging = |seed| demand_progress(&random_scenario_of("raft", seed, &[]));
+        let scenario = (1..40).find_map(hanging).expect("some seed is chosen");
+        let text = scenario.to_string() + "at 0ms disk all slow by 600s\n";
+        assert_eq!(judge_run(&text, Extent::default()).expect("parses").broken.len(), 1);
+    }
+}
