@@ -129,7 +129,7 @@ events! {
         Snapshot = event("snapshot", &[Node, Term, Index],
             "A server saves its database and discards the log up to that index.", ""),
         Blocked = event("blocked", &[Node, Term],
-            "A server is still writing an epoch to its disk, so it stays out of the election.",
+            "A server stays out of the election, because its disk is too slow to store an epoch.",
             "QuorumPeer.setAcceptedEpoch"),
     }
 }

@@ -33,7 +33,7 @@ enum Role {
     Looking(Looking),
     Following(Following),
     Leading(Leading),
-    /// It has left its role, and cannot enter the election until its epoch is on disk.
+    /// It has left its role, and stays out of the election because of its disk.
     Blocked,
 }
 
@@ -45,8 +45,10 @@ pub struct Server {
     /// The positions of the history that are not yet on disk: each record with the first position
     /// that it changes.
     unsynced: Vec<(WriteId, u64)>,
-    /// The latest record with an epoch, until that is on disk.
-    epoch_write: Option<WriteId>,
+    /// The latest record with an epoch and when it was written, until it is on disk.
+    epoch_write: Option<(WriteId, u64)>,
+    /// The last such record took longer than the shortest election timeout.
+    is_disk_slow: bool,
     /// It reflects at least the log's snapshot, and at most the whole log.
     pub database: Database,
     role: Role,
@@ -73,6 +75,7 @@ impl Actor<Node> for Server {
             log,
             unsynced: Vec::new(),
             epoch_write: None,
+            is_disk_slow: false,
             role: Role::Looking(Looking::new(cx.servers())),
             round: 0,
             last_connection: 0,
@@ -104,10 +107,11 @@ impl Actor<Node> for Server {
 
     fn on_synced(&mut self, upto: WriteId, cx: &mut Context) {
         self.unsynced.retain(|(write, _)| *write > upto);
-        let has_stored_epoch = self.epoch_write.take_if(|write| *write <= upto).is_some();
-        // Returning at once, a server with a slow disk would win the next election too.
-        if has_stored_epoch && matches!(self.role, Role::Blocked) {
-            self.reset_timeout(cx);
+        if let Some((_, since_us)) = self.epoch_write.take_if(|(write, _)| *write <= upto) {
+            self.is_disk_slow = cx.now_us() - since_us > self.config.election_us.0;
+            if matches!(self.role, Role::Blocked) {
+                self.schedule_return(cx);
+            }
         }
         self.acknowledge_own_writes(upto, cx);
     }
@@ -213,7 +217,7 @@ impl Server {
         let has_epoch = matches!(record, Record::AcceptedEpoch(_) | Record::NewLeader(..));
         let write = cx.write(record);
         if has_epoch {
-            self.epoch_write = Some(write);
+            self.epoch_write = Some((write, cx.now_us()));
         }
         if added > 0 {
             self.unsynced.push((write, self.log.last_index() + 1 - added));

@@ -9,6 +9,9 @@ use crate::zab::rules::Rule;
 use crate::zab::{Timer, Zxid};
 use alloc::vec;
 
+/// For how many of the longest election timeouts a server with a slow disk stays away.
+const SLOW_DISK_TIMEOUTS: u64 = 4;
+
 #[derive(Clone, Debug, Hash)]
 pub struct Looking {
     /// Each server's latest vote in this round: ZooKeeper's `recvset`.
@@ -58,9 +61,9 @@ impl Server {
             cx.cancel_timer(Timer::Heartbeat);
         }
         self.waiting.clear();
-        if self.epoch_write.is_some() {
+        if self.epoch_write.is_some() || self.is_elected() && self.is_disk_slow {
             self.role = Role::Blocked;
-            cx.cancel_timer(Timer::Election);
+            self.schedule_return(cx);
             return cx.emit(Event::Blocked, None, self.log.accepted_epoch, 0);
         }
         self.role = Role::Looking(Looking::new(cx.servers()));
@@ -68,6 +71,18 @@ impl Server {
         cx.emit(Event::Election, None, self.log.current_epoch, 0);
         self.cast(self.own_vote(cx), cx);
         self.count_votes(cx);
+    }
+
+    /// A blocked server returns once its epoch is on disk. If that took long, it first leaves the
+    /// others time to give up on it and to elect another leader, or it would just win again.
+    pub(super) fn schedule_return(&self, cx: &mut Context) {
+        match self.epoch_write {
+            Some(_) => cx.cancel_timer(Timer::Election),
+            None if self.is_disk_slow => {
+                cx.set_timer(Timer::Election, SLOW_DISK_TIMEOUTS * self.config.election_us.1);
+            }
+            None => cx.set_timer(Timer::Election, 0),
+        }
     }
 
     fn own_vote(&self, cx: &Context) -> Vote {

@@ -129,7 +129,7 @@ fn a_hanging_or_slow_disk_does_not_stall_the_election() {
 fn a_blocked_server_rejoins_when_its_disk_has_caught_up() {
     let mut run = play(
         "protocol zab\nlatency 20ms\nclient c1 at n1\nat 0ms disk n3 slow by 2s for 1s\n\
-         at 1500ms c1 put x 1\nend 3s",
+         at 1500ms c1 put x 1\nend 4s",
     );
     assert_eq!([field(&run, "n3", "phase"), field(&run, "n3", "x")], ["broadcast", "1"]);
     run.seek(ms(1_900));

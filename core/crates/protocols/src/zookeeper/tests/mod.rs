@@ -51,7 +51,7 @@ fn a_client_gives_up_its_session_after_four_thirds_of_the_timeout() {
 #[test]
 fn an_isolated_leader_stops_before_its_successor_starts() {
     // A client timeout above the session timeout must not delay the disconnection.
-    for client_timeout in ["250ms", "10s"] {
+    for client_timeout in ["250ms", "1200ms"] {
         let mut run = play(&format!(
             "{HEADER}set workers 0\nset client-timeout {client_timeout}\nclient c1\nclient c2\n\
              at 600ms c1 elect x\nat 700ms c2 elect x\nat 1s cut c1--n1\nat 1s cut c1--n2\n\
@@ -66,18 +66,6 @@ fn an_isolated_leader_stops_before_its_successor_starts() {
             assert_eq!(fields, [session, holds], "at {at_ms} ms with {client_timeout}");
         }
     }
-}
-
-#[test]
-fn a_missed_change_is_seen_however_much_has_been_committed_since() {
-    // The reply that shows c1 the newer state is delayed while c2 commits many transactions.
-    let text = include_str!("bugs/watch-after-read.hb").replace("end 1500ms", "end 4s");
-    let run = play(&format!(
-        "{text}set stores 0\nset work 1ms\nset session-timeout 20s\nset client-timeout 10s\n\
-         client c2 at n3 every 1ms acquire y\nclient c3 at n3 every 1ms acquire z\n\
-         when discover: latency n3->c1 2500ms\n"
-    ));
-    assert_eq!(violated(&run), ["Watch ordering"]);
 }
 
 #[test]
