@@ -85,7 +85,8 @@ pub(super) fn ask_for_progress(
             _ => {}
         }
     }
-    end_own_faults(&mut scenario, latency.high, core_us);
+    let latency_us = scenario.latency().high;
+    end_own_faults(&mut scenario, latency_us, core_us);
     let clients: Vec<Name> = scenario.clients().map(|client| client.name).collect();
     let at = |action| Kind::At { time_us: core_us, action };
     let core = EventName { name: "core".to_string(), of: None };

@@ -198,10 +198,13 @@ pub fn ignored_expectations(scenario: &Scenario) -> usize {
     scenario.lines().filter(|(_, kind)| is_ignored(kind)).count()
 }
 
-/// Of all expectations, only the progress of a healed core must hold for every seed.
+/// Of all expectations, only progress must hold for every seed: that of a healed core, and that of a
+/// cluster in which a disk hangs.
 fn is_ignored(kind: &Kind) -> bool {
     match kind {
-        Kind::Expect(Expectation::Within(Property::Progress, _, event)) => event.name != "core",
+        Kind::Expect(Expectation::Within(Property::Progress, _, event)) => {
+            !["core", "disk"].contains(&&*event.name)
+        }
         kind => matches!(kind, Kind::Expect(_)),
     }
 }
