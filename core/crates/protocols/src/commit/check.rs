@@ -1,6 +1,8 @@
 //! The checks. A participant has decided when its decision is on its disk, and a coordinator when
 //! it tells anyone.
 
+mod index;
+
 use super::bank::{Answer, Request};
 use super::declare::Invariant;
 use super::ledger::{Entry, Phase, Transaction};
@@ -10,9 +12,8 @@ use super::replica::ledger_in;
 use super::{Message, Node, Record};
 use crate::kit::*;
 use alloc::format;
+use index::Index;
 
-/// A request is looked for among so many of the latest transactions.
-const RECENT: usize = 128;
 /// In three-phase commit, each crashed coordinator costs at most two timeouts to notice, one to
 /// collect the states and one to pre-commit.
 const TIMEOUTS_PER_SERVER: u64 = 4;
@@ -47,6 +48,10 @@ impl Traced {
     fn has_decided(&self, node: NodeId) -> bool {
         self.commits.contains(node) || self.aborts.contains(node)
     }
+
+    fn is_unapplied(&self) -> bool {
+        self.is_confirmed && self.txn.participants.members().any(|it| !self.has_decided(it))
+    }
 }
 
 /// The checks' state.
@@ -61,6 +66,8 @@ pub struct Audit {
     /// Open reads, each with a transaction that was confirmed before it began and that it must see.
     reads: Vec<(RequestId, TxnId)>,
     committed: u64,
+    index: Index,
+    examined: Examined,
 }
 
 impl Checker<Node> for Audit {
@@ -71,6 +78,8 @@ impl Checker<Node> for Audit {
             doubts: alloc::vec![None; servers.into()],
             reads: Vec::new(),
             committed: 0,
+            index: Index::default(),
+            examined: Examined::default(),
         }
     }
 
@@ -86,9 +95,11 @@ impl Checker<Node> for Audit {
             match effect {
                 Effect::Send { to, message, .. } => self.sent(node, process, *to, message, found),
                 Effect::Reply { request, response: Answer::Committed, .. } => {
-                    self.change_recent(Some(*request), &|it| {
-                        it.is_confirmed = !it.commits.is_empty()
-                    });
+                    self.change_attempts(*request, &|it| it.is_confirmed = !it.commits.is_empty());
+                    let mut unapplied = core::mem::take(&mut self.index.unapplied);
+                    unapplied.extend(self.index.attempts(*request));
+                    unapplied.retain(|it| self.transactions.get(*it).is_some_and(Traced::is_unapplied));
+                    self.index.unapplied = unapplied;
                 }
                 _ => {}
             }
@@ -128,12 +139,13 @@ impl Checker<Node> for Audit {
         // A disk that was wiped or that lied has lost records, so it is read again from the start.
         if *read > records.len() as u64 {
             *read = 0;
-            self.change_recent(None, &|Traced { disks, .. }| {
+            for position in 0..self.transactions.len() {
+                let Some(Traced { disks, .. }) = self.transactions.get_mut(position) else { break };
                 let Disks { prepared, pre_committed, committed, aborted } = disks;
                 for group in [prepared, pre_committed, committed, aborted] {
                     *group = group.without(node);
                 }
-            });
+            }
         }
         for record in records.iter_from(self.records_read[node.index()] as usize) {
             self.note(node, record);
@@ -155,19 +167,30 @@ impl Audit {
         self.transactions.get_mut(self.transactions.len() - 1 - newer)
     }
 
-    fn recent(&self) -> impl Iterator<Item = &Traced> {
-        self.transactions.iter().rev().take(RECENT)
+    fn change_attempts(&mut self, request: RequestId, change: &dyn Fn(&mut Traced)) {
+        for position in self.index.attempts(request) {
+            self.transactions.get_mut(position).map(change);
+        }
     }
 
-    /// Changes the recent transactions, or only those of one request. A request runs as a new
-    /// transaction each time that the coordinator has lost track of it.
-    fn change_recent(&mut self, request: Option<RequestId>, change: &dyn Fn(&mut Traced)) {
-        let is_meant = |it: &Traced| request.is_none_or(|request| it.txn.request == request);
-        for position in self.transactions.len().saturating_sub(RECENT)..self.transactions.len() {
-            if self.transactions.get(position).is_some_and(is_meant) {
-                self.transactions.get_mut(position).map(change);
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Agreement) => ("transaction that several nodes decided", "transactions that several nodes decided"),
+            Some(Invariant::Validity) => ("commit", "commits"),
+            Some(Invariant::Stability) => ("decision", "decisions"),
+            Some(Invariant::Reply) => ("reply", "replies"),
+            Some(Invariant::Conservation) => ("finished transaction", "finished transactions"),
+            Some(Invariant::Visibility) => ("read after a commit", "reads after a commit"),
+            _ => {
+                let mut doubts = (0..).map(NodeId).zip(&self.doubts);
+                if let Some((node, Some((txn, _)))) = doubts.find(|(_, doubt)| doubt.is_some()) {
+                    let name = server_name(node);
+                    return Judgement::TooEarly(format!("{name} is still in doubt about T{txn}"));
+                }
+                ("period of doubt", "periods of doubt")
             }
-        }
+        };
+        self.examined.judgement(check, singular, plural)
     }
 
     fn sent(
@@ -196,7 +219,8 @@ impl Audit {
                 self.decided(node, *id, Decision::Abort, found);
             }
             (Node::Coordinator(_), Message::Reply(request, answer)) => {
-                self.change_recent(Some(*request), &|it| it.reply = Some(*answer));
+                self.examined.note(Invariant::Reply.index());
+                self.change_attempts(*request, &|it| it.reply = Some(*answer));
                 self.judge_reply(node, *request, found);
             }
             (Node::Participant(_), Message::Yes(id)) => {
@@ -205,6 +229,7 @@ impl Audit {
                 }
             }
             (Node::Participant(participant), Message::Reply(request, answer)) => {
+                self.examined.add(Invariant::Visibility.index(), (self.committed > 0).into());
                 let missed = |(read, txn): &&(RequestId, TxnId)| {
                     read == request && participant.decision(*txn).is_none()
                 };
@@ -220,8 +245,8 @@ impl Audit {
                 let is_due = |it: &&Traced| {
                     it.is_confirmed && it.txn.participants.contains(to) && !it.has_decided(to)
                 };
-                let due = self.recent().find(is_due).map(|it| (*id, it.txn.id));
-                self.reads.extend(due);
+                let unapplied = self.index.unapplied.iter().filter_map(|it| self.transactions.get(*it));
+                self.reads.extend(unapplied.rev().filter(is_due).map(|it| (*id, it.txn.id)));
             }
             _ => {}
         }
@@ -229,6 +254,7 @@ impl Audit {
 
     fn begin(&mut self, txn: Transaction) {
         let nobody = Group::default();
+        self.index.push(txn.request);
         self.transactions.push(Traced {
             txn,
             disks: Disks::default(),
@@ -277,7 +303,14 @@ impl Audit {
         }
         *own = own.with(node);
         let after = *traced;
-        self.committed += u64::from(before.commits.is_empty() && decision == Decision::Commit);
+        let is_first_commit = before.commits.is_empty() && decision == Decision::Commit;
+        let is_complete = |it: &Traced| it.txn.participants.members().all(|node| it.has_decided(node));
+        self.committed += u64::from(is_first_commit);
+        let mut count = |check: Invariant, is_case: bool| self.examined.add(check.index(), is_case.into());
+        count(Invariant::Agreement, (before.commits.0 | before.aborts.0).count_ones() == 1);
+        count(Invariant::Validity, is_first_commit);
+        count(Invariant::Stability, true);
+        count(Invariant::Conservation, is_complete(&after) && !is_complete(&before));
 
         let mut report = |check, reason: String| {
             let statement = format!("{} {verb} T{id}, {reason}.", server_name(node));
@@ -289,12 +322,11 @@ impl Audit {
         if opposite.contains(node) {
             report(Invariant::Stability, format!("which it had already {undone}"));
         }
-        let participants = || after.txn.participants.members();
-        let objector = participants().find(|it| !after.voted_yes.contains(*it));
+        let objector = after.txn.participants.members().find(|it| !after.voted_yes.contains(*it));
         if let Some(objector) = objector.filter(|_| decision == Decision::Commit) {
             report(Invariant::Validity, format!("but {} has not voted yes", server_name(objector)));
         }
-        if after.net_change != 0 && participants().all(|it| after.has_decided(it)) {
+        if after.net_change != 0 && is_complete(&after) {
             let what = if after.net_change < 0 { "vanished" } else { "appeared from nowhere" };
             report(Invariant::Conservation, format!("and {} has {what}", after.net_change.abs()));
         }
@@ -306,7 +338,7 @@ impl Audit {
 
     /// A request commits at most once, and its reply says whether it has.
     fn judge_reply(&self, node: NodeId, request: RequestId, found: &mut Vec<Violation>) {
-        let attempts = || self.recent().filter(|it| it.txn.request == request);
+        let attempts = || self.index.attempts(request).filter_map(|it| self.transactions.get(it));
         let mut committed = attempts().filter(|it| !it.commits.is_empty());
         let replied = |answer| attempts().find(|it| it.reply == Some(answer));
         let (id, statement) = match (committed.next(), committed.next()) {
@@ -335,16 +367,23 @@ impl Audit {
     ) {
         let Some(doubt) = self.doubts.get_mut(node.index()) else { return };
         let Some(work) = participant.lock.map(|it| it.work) else { return *doubt = None };
-        let since_us = doubt.filter(|(id, _)| *id == work.txn).map_or(now_us, |(_, us)| us);
-        *doubt = Some((work.txn, since_us));
+        if doubt.is_none_or(|(id, _)| id != work.txn) {
+            *doubt = Some((work.txn, now_us));
+            self.examined.note(Invariant::NonBlocking.index());
+        }
+        found.extend(self.overdue_doubt(node, participant, now_us));
+    }
+
+    /// The violation of a participant that has been in doubt for too long.
+    pub(super) fn overdue_doubt(&self, node: NodeId, participant: &Participant, now_us: u64) -> Option<Violation> {
+        let ((txn, since_us), work) = ((*self.doubts.get(node.index())?)?, participant.lock?.work);
         let servers = u64::from(work.participants.0.count_ones()) + 1;
         let limit_us = TIMEOUTS_PER_SERVER * servers * participant.config.timeout_us;
-        if now_us - since_us > limit_us {
+        (now_us - since_us > limit_us).then(|| {
             let (name, limit) = (server_name(node), duration_text(limit_us));
-            let statement =
-                format!("{name} has been in doubt about T{} for over {limit}.", work.txn);
-            found.push(violation(Invariant::NonBlocking, node, work.txn, statement));
-        }
+            let statement = format!("{name} has been in doubt about T{txn} for over {limit}.");
+            violation(Invariant::NonBlocking, node, txn, statement)
+        })
     }
 }
 

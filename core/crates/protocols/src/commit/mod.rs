@@ -101,6 +101,20 @@ impl Protocol for AtomicCommit {
         (parameter == "replicas").then_some((config.coordinators().into(), reason))
     }
 
+    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
+    /// A participant may have passed its limit since its last step.
+    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
+        let overdue = |id| match view.process(id).filter(|_| view.runs(id))? {
+            Node::Participant(it) => view.checker().overdue_doubt(id, it, view.now_us()),
+            _ => None,
+        };
+        let violation = view.servers().find_map(overdue).filter(|it| it.check == check);
+        violation.map_or_else(|| Ok(Self::judgement(view, check)), Err)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

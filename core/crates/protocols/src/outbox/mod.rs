@@ -131,6 +131,14 @@ impl Protocol for Outbox {
         alloc::vec![WhyNot { question, because: alloc::vec![Reason::new(sentence, "")] }]
     }
 
+    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
+    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(check, view.kernel())
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

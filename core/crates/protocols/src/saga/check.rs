@@ -14,6 +14,8 @@ pub(super) struct Traced {
     pub phase: Option<Phase>,
     /// Each service's local transactions for it, in the order in which they became durable.
     pub records: Vec<(Step, Status)>,
+    /// For each step, what its service has taken for this order and not given back.
+    taken: [i64; 3],
 }
 
 impl Traced {
@@ -40,6 +42,7 @@ pub struct Audit {
     completed: u64,
     /// For each step, what its service has taken beyond what the completed orders account for.
     surplus: [i64; 3],
+    examined: Examined,
 }
 
 impl Checker<Node> for Audit {
@@ -64,7 +67,7 @@ impl Checker<Node> for Audit {
                 }
                 (Some(&Record::Local(order, status, amount)), Some(step)) => {
                     self.surplus[step as usize] += amount;
-                    self.changed(order, step, status, found);
+                    self.changed(order, step, status, amount, found);
                     order
                 }
                 _ => continue,
@@ -84,6 +87,19 @@ impl Checker<Node> for Audit {
 }
 
 impl Audit {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match (Invariant::at(check), self.unfinished) {
+            (Some(Invariant::Atomicity), 1) => return Judgement::TooEarly("1 order is still open".into()),
+            (Some(Invariant::Atomicity), open @ 2..) => {
+                return Judgement::TooEarly(format!("{open} orders are still open"));
+            }
+            (Some(Invariant::Order), _) => ("compensation", "compensations"),
+            (Some(Invariant::Once), _) => ("step or compensation", "steps and compensations"),
+            _ => ("finished order", "finished orders"),
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
     fn traced(&mut self, order: Order) -> Option<&mut Traced> {
         while self.orders.len() <= order.number as usize {
             self.orders.push(Traced::default());
@@ -100,6 +116,8 @@ impl Audit {
         traced.phase = Some(phase);
         let Phase::Ended(answer) = phase else { return };
         self.unfinished -= 1;
+        self.examined.note(Invariant::Atomicity.index());
+        self.examined.note(Invariant::Conservation.index());
         if answer == Answer::Completed {
             self.completed += 1;
             for step in Step::ALL {
@@ -109,8 +127,12 @@ impl Audit {
     }
 
     /// The effects of an order must be T1 … Tj followed by Cj … C1, or a beginning of that.
-    fn changed(&mut self, order: Order, step: Step, status: Status, found: &mut Vec<Violation>) {
+    fn changed(&mut self, order: Order, step: Step, status: Status, amount: i64, found: &mut Vec<Violation>) {
+        let is_compensation = status == Status::Compensated;
+        self.examined.add(Invariant::Order.index(), is_compensation.into());
+        self.examined.add(Invariant::Once.index(), (is_compensation || status == Status::Done).into());
         let Some(traced) = self.traced(order) else { return };
+        traced.taken[step as usize] += amount;
         let mut report = |check, how: &str| {
             let statement = format!("Order {} is {} {how}.", order.number, step.words(status));
             found.push(violation(check, step.service(), order, statement));
@@ -152,14 +174,24 @@ impl Audit {
         }
     }
 
-    /// While no order is under way, the services have taken exactly what the completed ones need.
+    /// The services have taken exactly what an order needs if it is completed, and nothing if it is
+    /// cancelled. While no order is under way, the same goes for all orders together.
     fn judge_books(&self, order: Order, found: &mut Vec<Violation>) {
-        let is_off = |step: &Step| self.unfinished == 0 && self.surplus[*step as usize] != 0;
-        let Some(step) = Step::ALL.into_iter().find(is_off) else { return };
-        let surplus = self.surplus[step as usize];
+        let Some(traced) = self.orders.get(order.number as usize) else { return };
+        let surplus = |step: Step| match traced.phase {
+            _ if self.unfinished == 0 => self.surplus[step as usize],
+            Some(Phase::Ended(Answer::Completed)) => traced.taken[step as usize] - step.amount(order.price),
+            Some(Phase::Ended(_)) => traced.taken[step as usize],
+            _ => 0,
+        };
+        let Some(step) = Step::ALL.into_iter().find(|step| surplus(*step) != 0) else { return };
         let what = ["the stock", "the card's balance", "the parcel count"][step as usize];
-        let how = if (surplus > 0) == (step == Step::Ship) { "high" } else { "low" };
-        let statement = format!("No order is open, but {what} is {} too {how}.", surplus.abs());
+        let how = if (surplus(step) > 0) == (step == Step::Ship) { "high" } else { "low" };
+        let when = match self.unfinished {
+            0 => "No order is open".to_string(),
+            _ => format!("Order {} has ended", order.number),
+        };
+        let statement = format!("{when}, but {what} is {} too {how}.", surplus(step).abs());
         found.push(violation(Invariant::Conservation, step.service(), order, statement));
     }
 }

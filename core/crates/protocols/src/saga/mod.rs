@@ -129,6 +129,10 @@ impl Protocol for Saga {
         }
     }
 
+    fn judgement(view: &WorldView<Saga>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

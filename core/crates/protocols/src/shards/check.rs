@@ -1,7 +1,10 @@
 //! Judges what the servers store, serve and redirect against the newest map and what clients saw.
 
+mod replicas;
+
 use super::Node;
 use super::declare::{Config, Invariant};
+use super::groups::Servers;
 use super::layout::{Key, KeySpace, Shape};
 use super::map::{Map, Part, Route, Routing};
 use super::message::{Message, Record};
@@ -10,6 +13,7 @@ use crate::common::placement;
 use crate::kit::*;
 use alloc::collections::BTreeMap;
 use alloc::{format, vec};
+use replicas::Replicas;
 
 /// What the latest rebalance does to the initial keys.
 #[derive(Clone, Default)]
@@ -35,17 +39,68 @@ pub struct Audit {
     /// The manager's map, which outlasts its crashes.
     pub(super) planned: Option<Map>,
     pub(super) census: Census,
-    /// How many of the initial keys have their replicas on each set of servers, given as a bit mask.
+    /// How many of the initial keys have their in-sync replicas on each set of servers.
     /// It is empty if there is only one replica.
-    pub(super) replica_sets: BTreeMap<u16, u64>,
+    pub(super) replica_sets: BTreeMap<Servers, u64>,
+    /// It is empty if there is only one replica.
+    replicas: Replicas,
     /// The highest version of each key that a client has seen.
     seen: BTreeMap<Key, u64>,
     /// The sum of those versions, which is the number of writes known to have taken effect.
     writes: u64,
     space: Option<Rc<KeySpace>>,
+    /// Each server's last synced record at its latest step.
+    synced: Vec<u64>,
+    examined: Examined,
 }
 
 impl Audit {
+    pub(super) fn judgement(&self, config: &Config, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::ReplicasApart | Invariant::InSync) if config.replicas() == 1 => {
+                return Judgement::not_judged("it needs set replicas 2 or more, on the ring");
+            }
+            Some(Invariant::OneOwner) => ("reply", "replies"),
+            Some(Invariant::NotLost) => ("reply or change of ownership", "replies and changes of ownership"),
+            Some(Invariant::NotStranded) => ("store after a new map or a restart", "stores after a new map or a restart"),
+            Some(Invariant::RedirectionsEnd) => ("redirection", "redirections"),
+            Some(Invariant::Monotone) => ("rebalance", "rebalances"),
+            Some(Invariant::ReplicasApart) => ("arc", "arcs"),
+            _ => ("reply or change of replicas", "replies and changes of replicas"),
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
+    /// Judges the in-sync replicas of every key that exists, as the manager's map has them.
+    fn judge_all_replicas(&mut self, found: &mut Vec<Violation>) {
+        let (Some(map), Some(space)) = (&self.planned, &self.space) else { return };
+        let keys = self.seen.iter().chain(space.initial.iter().map(|key| (key, &0)));
+        let groups = keys.filter_map(|(key, seen)| Some((key, *seen, map.group(key.point)?)));
+        for violation in groups.flat_map(|(key, seen, group)| self.replicas.judge(key, seen, group)) {
+            if found.iter().all(|known| known.check != violation.check) {
+                found.push(violation);
+            }
+        }
+        self.examined.note(Invariant::InSync.index());
+        self.examined.note(Invariant::NotLost.index());
+    }
+
+    /// With replicas, a reply may leave after a failover or after a later write. It is enough that its
+    /// sender was primary in its own epoch, because the backups have confirmed that epoch.
+    fn judge_primary(server: &Server, key: &Key) -> Option<Violation> {
+        let primary = server.routing.map.owner(key.point);
+        (primary != server.id).then(|| {
+            let (name, primary) = (server_name(server.id), server_name(primary));
+            let statement = format!("{name} serves {}, whose primary is {primary}.", key.name);
+            Invariant::OneOwner.violated_at(server.id, statement)
+        })
+    }
+
+    /// The highest version of a key that a client has seen, or 0.
+    pub(super) fn seen(&self, key: &Key) -> u64 {
+        self.seen.get(key).copied().unwrap_or(0)
+    }
+
     /// What is wrong if a server that answers for this key has this version of it.
     fn shortfall(&self, key: &Key, version: Option<u64>) -> Option<&'static str> {
         let seen = self.seen.get(key).copied();
@@ -70,6 +125,30 @@ impl Audit {
         Some(Invariant::NotLost.violated_at(node, statement))
     }
 
+    fn judge_message(&mut self, server: &Server, message: &Message, is_new: bool) -> Option<Violation> {
+        let mut count = |check: Invariant| self.examined.add(check.index(), is_new.into());
+        match message {
+            Message::Reply { key, .. } if server.routing.map.groups.is_some() => {
+                count(Invariant::OneOwner);
+                Audit::judge_primary(server, key)
+            }
+            Message::Reply { key, version, .. } => {
+                count(Invariant::OneOwner);
+                count(Invariant::NotLost);
+                self.judge_reply(server.id, key, *version)
+            }
+            Message::Moved { key, to, .. } => {
+                count(Invariant::RedirectionsEnd);
+                self.judge_redirection(server.id, key, *to, None)
+            }
+            Message::Ask { key, to, epoch, .. } => {
+                count(Invariant::RedirectionsEnd);
+                self.judge_redirection(server.id, key, *to, Some(*epoch))
+            }
+            _ => None,
+        }
+    }
+
     /// Follows a redirection through the servers as they are now.
     fn judge_redirection(
         &self,
@@ -78,10 +157,15 @@ impl Audit {
         mut next: NodeId,
         mut asking: Option<u64>,
     ) -> Option<Violation> {
-        let mut path = vec![node];
+        let (mut path, epoch) = (vec![node], self.routings[node.index()].as_ref()?.map.epoch);
         while !path.contains(&next) {
             path.push(next);
             let routing = self.routings[next.index()].as_ref()?;
+            // With replicas, a server with an older map makes the client wait, and one with a newer
+            // map gives it a newer epoch. A circle would have to stay within one epoch.
+            if routing.map.groups.is_some() && routing.map.epoch != epoch {
+                return None;
+            }
             let Route::Moved(owner) = routing.route(next, key.point, true, asking.take()) else {
                 return None;
             };
@@ -97,10 +181,16 @@ impl Audit {
         let (Routing { map, part }, node) = (&server.routing, server.id);
         let is_moving = |key: &Key| *part != Part::Stable && map.destination(key.point).is_some();
         let is_owned = |key: &Key| map.owner(key.point) == node;
-        if let Some(key) = server.store.keys().find(|key| !is_owned(key) && !is_moving(key)) {
+        let is_replica = |key: &Key| map.group(key.point).is_some_and(|it| it.is_kept_by(node));
+        let is_stranded = |key: &&Key| !is_owned(key) && !is_moving(key) && !is_replica(key);
+        if let Some(key) = server.store.keys().find(is_stranded) {
             let (name, owner) = (server_name(node), server_name(map.owner(key.point)));
             let statement = format!("{name} still has {}, but clients look on {owner}.", key.name);
             found.push(Invariant::NotStranded.violated_at(node, statement));
+        }
+        // A primary by an old map may rightly lack writes. `judge_all_replicas` uses the newest map.
+        if map.groups.is_some() {
+            return;
         }
         let initial = self.space.iter().flat_map(|space| &space.initial);
         let mut owned = initial.chain(self.seen.keys()).filter(|it| is_owned(it) && !is_moving(it));
@@ -114,7 +204,9 @@ impl Audit {
     /// Counts the keys that a new plan moves. Only a node that joins or leaves may gain or lose any.
     fn judge_plan(&mut self, map: &Map) -> Option<Violation> {
         let (from, to) = (&map.plan.from, &map.plan.to);
+        let is_needless = |old, new| old != new && to.members.contains(&old) && from.members.contains(&new);
         let mut needless = None;
+        self.examined.note(Invariant::Monotone.index());
         self.census = Census { before: vec![0; self.stored.len()], ..Census::default() };
         for key in &self.space.as_ref()?.initial {
             let (old, new) = (from.owner(key.point), to.owner(key.point));
@@ -123,37 +215,41 @@ impl Audit {
             self.census.before[old.index()] += 1;
             self.census.moved += u64::from(old != new);
             self.census.moved_by_modulo += u64::from(a != b);
-            if old != new && to.members.contains(&old) && from.members.contains(&new) {
-                needless = needless.or(Some((key, old, new)));
+            if is_needless(old, new) {
+                needless = needless.or(Some((&*key.name, old, new)));
             }
         }
-        let (key, old, new) = needless.filter(|_| !matches!(to.shape, Shape::Modulo))?;
+        // A stretch without an initial key counts too, because clients can put any key.
+        let stretches = [from.boundaries(), to.boundaries()].concat().into_iter();
+        let mut stretches = stretches.map(|end| ("Part of the key space", from.owner(end), to.owner(end)));
+        let needless = needless.or_else(|| stretches.find(|(_, old, new)| is_needless(*old, *new)));
+        let (what, old, new) = needless.filter(|_| !matches!(to.shape, Shape::Modulo))?;
         let (a, b) = (server_name(old), server_name(new));
-        let statement = format!("{} moves from {a} to {b}, although both stay.", key.name);
+        let statement = format!("{what} moves from {a} to {b}, although both stay.");
         Some(Invariant::Monotone.violated_at(old, statement))
     }
 
-    /// No machine has two replicas of one key.
-    fn judge_replicas(&mut self, config: &Config) -> Option<Violation> {
-        let layout = &self.planned.as_ref().filter(|_| config.replicas() > 1)?.plan.to;
-        let (wanted, mut example) = (config.replicas().min(layout.members.len()), None);
+    /// No machine has two replicas of one arc.
+    fn judge_placement(&mut self, config: &Config) -> Option<Violation> {
+        let groups = self.planned.as_ref()?.groups.as_ref()?;
+        self.examined.add(Invariant::ReplicasApart.index(), groups.arcs.len() as u64);
+        let keys = config.space().initial.iter().map(|key| (&*key.name, groups.of(key.point)));
+        let arcs = groups.arcs.iter().map(|group| ("an arc", group));
+        keys.chain(arcs).find_map(|(what, group)| {
+            let (placed, count) = (&group.placed, group.placed.len());
+            let node = placed[(0..count).find(|&at| placed[..at].contains(&placed[at]))?];
+            let name = server_name(node);
+            let statement = format!("{name} has more than one of the {count} replicas of {what}.");
+            Some(Invariant::ReplicasApart.violated_at(node, statement))
+        })
+    }
+
+    fn count_replica_sets(&mut self) {
+        let (Some(map), Some(space)) = (&self.planned, &self.space) else { return };
         self.replica_sets.clear();
-        for key in &config.space().initial {
-            let replicas = layout.replicas(key.point, config);
-            let mut machines = 0_u16;
-            for &node in &replicas {
-                if machines & 1 << node.0 != 0 {
-                    example = example.or(Some((key, node)));
-                }
-                machines |= 1 << node.0;
-            }
-            *self.replica_sets.entry(machines).or_default() += 1;
+        for group in space.initial.iter().map_while(|key| map.group(key.point)) {
+            *self.replica_sets.entry(group.in_sync).or_default() += 1;
         }
-        let (key, node) = example?;
-        let name = server_name(node);
-        let statement =
-            format!("{name} has more than one of the {wanted} replicas of {}.", key.name);
-        Some(Invariant::ReplicasApart.violated_at(node, statement))
     }
 }
 
@@ -168,9 +264,12 @@ impl Checker<Node> for Audit {
             planned: None,
             census: Census::default(),
             replica_sets: BTreeMap::new(),
+            replicas: Replicas::default(),
             seen: BTreeMap::new(),
             writes: 0,
             space: None,
+            synced: vec![0; servers],
+            examined: Examined::default(),
         }
     }
 
@@ -181,6 +280,9 @@ impl Checker<Node> for Audit {
                 self.is_fresh[node.index()] = self.planned.is_some();
                 self.routings[node.index()] = Some(server.routing.clone());
                 self.stored[node.index()] = server.store.len() as u64;
+                if server.routing.map.groups.is_some() {
+                    self.replicas.read(server);
+                }
             }
             Node::Manager(manager) => {
                 self.space.get_or_insert_with(|| manager.config.space().clone());
@@ -196,19 +298,26 @@ impl Checker<Node> for Audit {
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
-        _: &Kernel,
+        kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
         let server = match process {
             Node::Server(server) => server,
             Node::Manager(manager) => {
                 let old = self.planned.replace(manager.map.clone());
+                let has_new_epoch = old.as_ref().is_some_and(|old| old.epoch != manager.map.epoch);
                 let is_new = old.is_some_and(|old| !Rc::ptr_eq(&old.plan, &manager.map.plan));
                 if is_new {
                     found.extend(self.judge_plan(&manager.map));
                 }
                 if is_new || self.replica_sets.is_empty() {
-                    found.extend(self.judge_replicas(&manager.config));
+                    found.extend(self.judge_placement(&manager.config));
+                }
+                if has_new_epoch || self.replica_sets.is_empty() {
+                    self.count_replica_sets();
+                }
+                if has_new_epoch && manager.map.groups.is_some() {
+                    self.judge_all_replicas(found);
                 }
                 return;
             }
@@ -219,6 +328,11 @@ impl Checker<Node> for Audit {
                     let seen = self.seen.entry(key.clone()).or_default();
                     self.writes += version.saturating_sub(*seen);
                     *seen = (*seen).max(*version);
+                    if let Some(group) = self.planned.as_ref().and_then(|it| it.group(key.point)) {
+                        found.extend(self.replicas.judge(key, *seen, group));
+                        self.examined.note(Invariant::InSync.index());
+                        self.examined.note(Invariant::NotLost.index());
+                    }
                 }
                 return;
             }
@@ -232,17 +346,26 @@ impl Checker<Node> for Audit {
         let is_fresh = core::mem::take(&mut self.is_fresh[node.index()]);
         if is_fresh || old.is_some_and(|old| old.map.epoch != map.epoch) {
             self.judge_store(server, found);
+            self.examined.note(Invariant::NotStranded.index());
+            if map.groups.is_some() {
+                self.replicas.read(server);
+                self.judge_all_replicas(found);
+            } else {
+                self.examined.note(Invariant::NotLost.index());
+            }
         }
+        let synced = kernel.node(node).disk.durable;
+        let just_synced = core::mem::replace(&mut self.synced[node.index()], synced) + 1..=synced;
         for effect in effects {
-            let Effect::Send { message, .. } = effect else { continue };
-            found.extend(match message {
-                Message::Reply { key, version, .. } => self.judge_reply(node, key, *version),
-                Message::Moved { key, to, .. } => self.judge_redirection(node, key, *to, None),
-                Message::Ask { key, to, epoch, .. } => {
-                    self.judge_redirection(node, key, *to, Some(*epoch))
+            // A message that has waited for the disk is here for the second time.
+            let is_new = !just_synced.contains(&effect.after().0);
+            match effect {
+                Effect::Write(record) => self.replicas.note(node, record),
+                Effect::Send { message, .. } if is_new || map.groups.is_none() => {
+                    found.extend(self.judge_message(server, message, is_new));
                 }
-                _ => None,
-            });
+                _ => {}
+            }
         }
     }
 
@@ -256,7 +379,7 @@ impl Checker<Node> for Audit {
         self.writes
     }
 
-    fn weight(&self, _: Option<&Self>) -> usize {
-        self.seen.len() * size_of::<(Key, u64)>() * 3 / 2
+    fn weight(&self, later: Option<&Self>) -> usize {
+        self.seen.len() * size_of::<(Key, u64)>() * 3 / 2 + self.replicas.weight(later.map(|it| &it.replicas))
     }
 }

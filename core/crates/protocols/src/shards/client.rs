@@ -3,8 +3,9 @@
 
 use super::declare::{Config, State};
 use super::layout::{Key, KeySpace};
-use super::map::Map;
-use super::message::{Message, Record, Request, Ticket};
+use super::map::{Map, Routing};
+use super::message::{Message, Record, ReplicaEpoch, Request, Ticket};
+use super::server::manager;
 use super::{Node, Timer};
 use crate::common::traffic::alarms::{AlarmId, Alarms};
 use crate::common::traffic::load::Generator;
@@ -19,6 +20,8 @@ const REDIRECTIONS_MAX: u32 = 5;
 #[derive(Clone, Debug)]
 struct Pending {
     started_us: u64,
+    /// Where a read was last sent.
+    server: Option<NodeId>,
     attempt: u32,
     /// For a query, one bit for each shard that has yet to answer.
     shards: u16,
@@ -34,7 +37,11 @@ pub struct Router {
     /// The first operation is open, and the others wait for it.
     operations: VecDeque<(RequestId, Command)>,
     attempt: u32,
+    /// Where the open operation was last sent.
+    server: NodeId,
     timeouts: u16,
+    /// When it last reported each server to the manager.
+    reported_us: BTreeMap<NodeId, u64>,
     /// The key and the version that the latest operation wrote or read.
     pub(super) seen: Option<(Key, u64)>,
     generator: Generator<Timer>,
@@ -43,6 +50,29 @@ pub struct Router {
 }
 
 impl Router {
+    fn request(&self, ticket: Ticket, key: Key, value: Option<Text>, asking: Option<u64>) -> Message {
+        let epoch = ReplicaEpoch(if self.map.groups.is_some() { self.map.epoch } else { 0 });
+        Message::Request(Request { ticket, key, value, asking, epoch })
+    }
+
+    /// If other replicas could take over, tells the manager that a server does not serve requests.
+    fn report(&mut self, server: NodeId, cx: &mut Context<Node>) {
+        let is_due = |since_us: &u64| since_us + self.config.resend_us <= cx.now_us();
+        if self.map.groups.is_some() && self.reported_us.get(&server).is_none_or(is_due) {
+            self.reported_us.insert(server, cx.now_us());
+            cx.send(manager(cx), Message::Suspect { server, epoch: self.map.epoch }, WriteId::NONE);
+        }
+    }
+
+    /// After a failover, the open operation goes to its new primary at once.
+    fn on_map(&mut self, map: &Map, cx: &mut Context<Node>) {
+        self.map = map.clone();
+        let key = self.operations.front().map(|(_, command)| self.space.key(command.key()));
+        if key.is_some_and(|key| map.owner(key.point) != self.server) && self.attempt < self.config.retries.tries {
+            self.attempt(None, None, cx);
+        }
+    }
+
     /// Sends the open operation to this server, or else to the key's owner.
     fn attempt(&mut self, to: Option<NodeId>, asking: Option<u64>, cx: &mut Context<Node>) {
         let Some((id, command)) = self.operations.front() else { return };
@@ -55,7 +85,8 @@ impl Router {
         let key = self.space.key(command.key());
         let value = if let Command::Put(_, value) = command { Some(value.clone()) } else { None };
         let to = to.unwrap_or_else(|| self.map.owner(key.point));
-        cx.send(to, Message::Request(Request { ticket, key, value, asking }), WriteId::NONE);
+        self.server = to;
+        cx.send(to, self.request(ticket, key, value, asking), WriteId::NONE);
         cx.set_timer(Timer::Resend, self.config.retries.retry_us);
     }
 
@@ -68,6 +99,7 @@ impl Router {
 
     /// The owner may have left for good, so every second retry asks another server for the way.
     fn on_timeout(&mut self, cx: &mut Context<Node>) {
+        self.report(self.server, cx);
         self.timeouts = self.timeouts.wrapping_add(1);
         let other =
             self.timeouts.is_multiple_of(2).then(|| NodeId(self.timeouts / 2 % cx.servers()));
@@ -95,9 +127,9 @@ impl Router {
     fn generate(&mut self, cx: &mut Context<Node>) {
         let number = self.generator.arrive(cx);
         let ticket = Ticket { number, attempt: 1, is_load: true };
-        let mut shards = 0;
+        let (mut shards, mut server) = (0, None);
         if self.config.scatter_percent > 0 && cx.random(1, 100) <= self.config.scatter_percent {
-            for server in (0..cx.servers()).filter(|&it| self.map.includes(NodeId(it))) {
+            for server in (0..cx.servers()).filter(|&it| self.map.is_queried(NodeId(it))) {
                 shards |= 1 << server;
                 cx.send(NodeId(server), Message::Query(ticket), WriteId::NONE);
             }
@@ -107,12 +139,12 @@ impl Router {
                 rank = count - 1 - rank % count.div_ceil(10);
             }
             let key = self.space.initial[rank].clone();
-            let request = Request { ticket, key, value: None, asking: None };
-            cx.send(self.map.owner(request.key.point), Message::Request(request), WriteId::NONE);
+            let owner = *server.insert(self.map.owner(key.point));
+            cx.send(owner, self.request(ticket, key, None, None), WriteId::NONE);
         }
         let timeout = self.alarms.set(self.config.retries.retry_us, number, cx);
         self.pending
-            .insert(number, Pending { started_us: cx.now_us(), attempt: 1, shards, timeout });
+            .insert(number, Pending { started_us: cx.now_us(), server, attempt: 1, shards, timeout });
     }
 
     fn on_load_reply(
@@ -141,10 +173,9 @@ impl Router {
                 return self.finish(ticket.number, is_found, cx);
             }
         };
-        pending.attempt += 1;
+        (pending.attempt, pending.server) = (pending.attempt + 1, Some(*to));
         let ticket = Ticket { attempt: pending.attempt, ..ticket };
-        let request = Request { ticket, key: key.clone(), value: None, asking };
-        cx.send(*to, Message::Request(request), WriteId::NONE);
+        cx.send(*to, self.request(ticket, key.clone(), None, asking), WriteId::NONE);
     }
 
     fn finish(&mut self, number: u64, is_success: bool, cx: &mut Context<Node>) {
@@ -152,6 +183,8 @@ impl Router {
         self.alarms.cancel(pending.timeout);
         if is_success {
             cx.measure(Observation::Latency(cx.now_us() - pending.started_us));
+        } else if let Some(server) = pending.server {
+            self.report(server, cx);
         }
         cx.measure(if is_success { Observation::Success } else { Observation::Failure });
     }
@@ -171,7 +204,9 @@ impl Actor<Node> for Router {
             map: Map::initial(config, cx.servers()),
             operations: VecDeque::new(),
             attempt: 0,
+            server: NodeId(0),
             timeouts: 0,
+            reported_us: BTreeMap::new(),
             seen: None,
             generator: Generator::start(Timer::Arrival, config.load, cx),
             pending: BTreeMap::new(),
@@ -186,6 +221,7 @@ impl Actor<Node> for Router {
             self.map = map.clone();
         }
         match *message {
+            Message::Configure(Routing { ref map, .. }) if map.epoch > self.map.epoch => self.on_map(map, cx),
             Message::Reply { ticket, .. }
             | Message::Rows(ticket)
             | Message::Moved { ticket, .. }

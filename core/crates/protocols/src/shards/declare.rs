@@ -20,7 +20,8 @@ config! {
         pub(super) virtual_nodes: usize = count("virtual-nodes", 6, 1..=200,
             "How many positions each node has on the ring.").sampled_from(&[1, 3, 8]),
         replicas: usize = count("replicas", 1, 1..=5,
-            "How many nodes the ring chooses for each key. Only the first stores and serves it.")
+            "How many nodes on the ring store each key. The first serves it, and another takes over \
+             if that one fails.")
             .sampled_from(&[1, 2, 3]),
         spares: u16 = count("spares", 0, 0..=11,
             "How many of the last nodes start outside the cluster, ready to join."),
@@ -43,7 +44,8 @@ config! {
             "How long one of the source's workers needs for each key that it copies.").live(),
         pub(super) resend_us: u64 = duration(
             "resend", ms(400), ms(1)..=secs(60), Scale::MaxLatencies(5),
-            "How long the manager and the servers wait for each other before they ask again."),
+            "How long the manager and the servers wait for each other before they ask again. \
+             With replicas, a server that stays silent for twice as long has failed."),
         pub(super) retries: RetryPolicy = client_timeout(secs(1)); client_tries(20),
     }
 }
@@ -82,6 +84,7 @@ states! {
         Migrating = state("migrating", Family::Seeks).labelled(),
         Manager = state("manager", Family::Store),
         Client = state("client", Family::Client),
+        CatchingUp = state("catching up", Family::Seeks).labelled(),
     }
 }
 
@@ -117,7 +120,18 @@ events! {
         Ask = event("ask", &[Node, To],
             "A source does not have the key, and redirects this one operation to the target.", SETSLOT),
         TryAgain = event("try-again", &[Node],
-            "A source refuses a write because the key is being copied.", ""),
+            "A server refuses an operation because its key is being copied, or because the client \
+             has a newer map.", ""),
+        Suspect = event("suspect", &[Node, To],
+            "The manager hears that a server does not answer, and probes it.", ""),
+        Failover = event("failover", &[Node, To, Term],
+            "The manager declares a server failed, and its other replicas go on without it.", ""),
+        TakeOver = event("take-over", &[Node, From, Term],
+            "A backup learns that it is now the primary of some keys.", ""),
+        Rejoin = event("rejoin", &[Node, From, Term],
+            "A failed server answers the manager again, and starts to catch up.", ""),
+        CaughtUp = event("caught-up", &[Node, To, Term],
+            "A replica has received all keys from one primary, and is in sync for them.", ""),
     }
 }
 
@@ -171,6 +185,19 @@ rules! {
              the same machine.",
             "Apache Cassandra, SimpleStrategy",
         ),
+        ReplicateFirst = bug(
+            "reply-before-replication",
+            "Wait for the backups",
+            "The primary replies before its backups have the write, so a failover can lose it.",
+            "Redis Cluster replicates asynchronously",
+        ),
+        CatchUpFirst = bug(
+            "promote-stale-replica",
+            "Catch up before taking over",
+            "A new or returning replica counts as in sync at once, so it can become primary \
+             without the writes that it has missed.",
+            "",
+        ),
     }
 }
 
@@ -183,12 +210,14 @@ checks! {
         Monotone = invariant("Keys move only if they must", "Monotonicity"),
         ReplicasApart = invariant("Replicas are on different machines", "Distinct replicas"),
         OneCopy = CheckInfo::linearizable("Clients see one copy"),
+        InSync = invariant("In-sync replicas have every write", "Replica completeness"),
     }
 }
 
 pub(super) const DECLARATION: Declaration = Declaration {
     title: "Sharding",
     source: "Redis Cluster's live resharding, libketama, and Lamping and Veach's jump hash",
+    version: 2,
     epoch: "epoch",
     nodes: (1, 12),
     services: &[NodeKind { prefix: 'm', name: "manager" }],
@@ -203,7 +232,8 @@ pub(super) const DECLARATION: Declaration = Declaration {
     faults: FaultModel {
         beyond: LOST_DISKS,
         live_while: "A key is available while its owner is up, and its next owner too while it \
-                     moves. A rebalance also needs the manager.",
+                     moves. With replicas, one that is in sync is enough. A rebalance and a \
+                     failover also need the manager.",
     },
     ..Declaration::minimal("shards", Kind::TABLE)
 };

@@ -24,6 +24,14 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
             fact(Event::Rebalance, "planned the rebalance"),
             "The walk round the ring must skip the virtual nodes of machines that it has chosen.",
         ),
+        Some(Invariant::InSync | Invariant::NotLost | Invariant::OneCopy)
+            if violation.check == Invariant::InSync.index() || last(Event::Failover).is_some() =>
+        {
+            cause(
+                fact(Event::Rejoin, "took a server back").or_else(|| fact(Event::Failover, "declared a server failed")),
+                "Any in-sync replica can become primary, so it must have every acknowledged write.",
+            )
+        }
         Some(Invariant::OneOwner) if gave_up.is_none() => cause(
             fact(Event::NewMap, "got a new map"),
             "Clients can have old maps, so a server must check that it owns the key.",

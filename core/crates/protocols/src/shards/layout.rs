@@ -195,7 +195,7 @@ impl Layout {
     }
 }
 
-fn ring(config: &Config, members: &[NodeId]) -> Shape {
+pub(super) fn ring(config: &Config, members: &[NodeId]) -> Shape {
     let mut ring = Ring::default();
     for (position, &member) in (0..).zip(members) {
         let named = if config.rules.is_on(Rule::HashNames) { member } else { NodeId(position) };

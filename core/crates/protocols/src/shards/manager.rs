@@ -2,6 +2,7 @@
 //! Cluster's resharding. It logs each phase first, so it carries on after a crash.
 
 use super::declare::{Config, Event, Rule, State};
+use super::failover::Detector;
 use super::map::{Map, Part, Routing};
 use super::message::{Message, Phase, Record};
 use super::{Node, Timer};
@@ -17,6 +18,7 @@ pub struct Manager {
     pub(super) phase: Phase,
     /// The servers that have not finished this phase.
     waiting: Vec<NodeId>,
+    pub(super) detector: Detector,
 }
 
 impl Manager {
@@ -78,13 +80,13 @@ impl Manager {
         }
     }
 
-    fn announce(&self, server: NodeId, cx: &mut Context<Node>) {
+    pub(super) fn announce(&self, node: NodeId, cx: &mut Context<Node>) {
         let routing = Routing { map: self.map.clone(), part: Part::Stable };
-        cx.send(server, Message::Configure(routing), cx.written());
+        cx.send(node, Message::Configure(routing), cx.written());
     }
 
     /// How many of the initial keys the latest rebalance moves.
-    fn moving_keys(&self, map: &Map) -> u64 {
+    pub(super) fn moving_keys(&self, map: &Map) -> u64 {
         let points = self.config.space().initial.iter().map(|key| key.point);
         points.filter(|&it| map.plan.from.owner(it) != map.plan.to.owner(it)).count() as u64
     }
@@ -104,12 +106,18 @@ impl Actor<Node> for Manager {
                 (map, phase) = (logged_map.clone(), *logged_phase);
             }
         })?;
-        let mut manager = Manager { config: config.clone(), map, phase, waiting: Vec::new() };
+        let mut manager = Manager { config: config.clone(), map, phase, waiting: Vec::new(), detector: Detector::default() };
         manager.begin_phase(cx);
+        if manager.map.groups.is_some() && manager.map.epoch > 1 {
+            manager.probe_all(cx);
+        }
         Ok(manager)
     }
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
+        if let Some(groups) = self.map.groups.clone() {
+            return self.on_replica_message(from, message, &groups, cx);
+        }
         match *message {
             // There is one rebalance at a time. The server keeps asking.
             Message::Change { .. } if self.map.step().is_some() => {}
@@ -133,7 +141,14 @@ impl Actor<Node> for Manager {
     }
 
     fn on_timer(&mut self, _: Timer, cx: &mut Context<Node>) {
-        self.instruct(cx);
+        match self.map.groups.clone() {
+            Some(groups) => self.on_probe_timer(&groups, cx),
+            None => self.instruct(cx),
+        }
+    }
+
+    fn on_synced(&mut self, upto: WriteId, _: &mut Context<Node>) {
+        self.on_map_synced(upto);
     }
 
     fn status(&self) -> NodeStatus {
@@ -141,11 +156,14 @@ impl Actor<Node> for Manager {
     }
 
     fn inspect(&self) -> Inspection<Timer> {
+        let groups = self.map.groups.as_deref();
+        let is_rebalancing = self.map.step().is_some() || groups.is_some_and(|it| !it.is_balanced());
         Inspection::default()
             .field("epoch", self.map.epoch)
             .field("members", self.map.plan.to.members.len())
-            .field("rebalancing", if self.map.step().is_some() { "yes" } else { "no" })
+            .field("rebalancing", if is_rebalancing { "yes" } else { "no" })
             .field("moves", self.moving_keys(&self.map))
+            .field("failed", groups.map_or(0, |it| it.failed.iter().count()))
     }
 
     fn summary(&self) -> Inspection<Timer> {

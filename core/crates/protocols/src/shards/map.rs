@@ -1,7 +1,9 @@
 //! The shard map that servers and clients route by. A rebalance goes from one layout to the next
-//! in steps, one for each node that gives up keys, and each step raises the epoch.
+//! in steps, one for each node that gives up keys, and each step raises the epoch. With
+//! replicas there are no such steps: the map names each arc's replicas, and any change raises the epoch.
 
 use super::declare::Config;
+use super::groups::{Group, Groups};
 use super::layout::Layout;
 use crate::kit::*;
 use core::fmt::{self, Debug};
@@ -27,12 +29,16 @@ pub struct Map {
     pub(super) plan: Rc<Plan>,
     /// How many of the plan's steps are finished.
     done: usize,
+    /// The replicas, unless each key has only one.
+    pub(super) groups: Option<Rc<Groups>>,
 }
 
 impl Map {
     pub(super) fn initial(config: &Config, servers: u16) -> Map {
         let from = Layout::initial(config, servers);
-        Map { epoch: 1, plan: Rc::new(Plan { to: from.clone(), from, steps: Vec::new() }), done: 0 }
+        let groups = (config.replicas() > 1).then(|| Rc::new(Groups::initial(&from, config, servers)));
+        let plan = Rc::new(Plan { to: from.clone(), from, steps: Vec::new() });
+        Map { epoch: 1, plan, done: 0, groups }
     }
 
     /// Begins a rebalance. No key has a new owner yet.
@@ -40,19 +46,32 @@ impl Map {
         let from = self.plan.to.clone();
         let step = |&source| Step { source, targets: from.targets(source, &to) };
         let steps = from.members.iter().map(step).filter(|it| !it.targets.is_empty()).collect();
-        Map { epoch: self.epoch + 1, plan: Rc::new(Plan { from, to, steps }), done: 0 }
+        Map { epoch: self.epoch + 1, plan: Rc::new(Plan { from, to, steps }), done: 0, groups: None }
+    }
+
+    /// The map of the next epoch, with these replicas.
+    pub(super) fn with_groups(&self, plan: Rc<Plan>, groups: Groups) -> Map {
+        Map { epoch: self.epoch + 1, done: plan.steps.len(), plan, groups: Some(Rc::new(groups)) }
+    }
+
+    pub(super) fn group(&self, point: u32) -> Option<&Group> {
+        Some(self.groups.as_ref()?.of(point))
     }
 
     /// The map once the current step is finished.
     pub(super) fn next(&self) -> Map {
-        Map { epoch: self.epoch + 1, plan: self.plan.clone(), done: self.done + 1 }
+        Map { epoch: self.epoch + 1, done: self.done + 1, ..self.clone() }
     }
 
     pub(super) fn step(&self) -> Option<&Step> {
         self.plan.steps.get(self.done)
     }
 
+    /// The server that serves a point. With replicas, that is its primary.
     pub(super) fn owner(&self, point: u32) -> NodeId {
+        if let Some(group) = self.group(point) {
+            return group.primary;
+        }
         let Some(waiting @ [_, ..]) = self.plan.steps.get(self.done..) else {
             return self.plan.to.owner(point);
         };
@@ -67,10 +86,20 @@ impl Map {
         (new != source && self.plan.from.owner(point) == source).then_some(new)
     }
 
+    /// Whether a query to every shard goes to this node. With replicas it goes to every primary.
+    pub(super) fn is_queried(&self, node: NodeId) -> bool {
+        match &self.groups {
+            Some(groups) => groups.arcs.iter().any(|group| group.primary == node),
+            None => self.includes(node),
+        }
+    }
+
     /// Whether a node is a member, or still has keys to hand over before it leaves.
     pub(super) fn includes(&self, node: NodeId) -> bool {
         let mut waiting = self.plan.steps.iter().skip(self.done);
-        self.plan.to.members.contains(&node) || waiting.any(|step| step.source == node)
+        self.plan.to.members.contains(&node)
+            || waiting.any(|step| step.source == node)
+            || self.groups.as_ref().is_some_and(|groups| groups.includes(node))
     }
 }
 

@@ -3,6 +3,19 @@
 use super::layout::Key;
 use super::map::{Map, Part, Routing};
 use crate::kit::*;
+use core::hash::{Hash, Hasher};
+
+/// An epoch that only runs with replicas use. In others it is 0, and leaves the digest alone.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct ReplicaEpoch(pub(super) u64);
+
+impl Hash for ReplicaEpoch {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if self.0 > 0 {
+            self.0.hash(state);
+        }
+    }
+}
 
 /// What a server stores for a key.
 #[derive(Clone, Debug, Default, Hash)]
@@ -13,6 +26,29 @@ pub struct Entry {
     pub(super) version: u64,
     /// Each client's latest write. It moves with the key, so the new owner recognises a retry.
     pub(super) writes: Vec<RequestId>,
+    /// The epoch in which a primary last served the key.
+    pub(super) epoch: ReplicaEpoch,
+}
+
+/// Of two replicas' entries, the one with the higher stamp wins. The epoch comes first, so that a
+/// former primary's unacknowledged write loses to whatever its successor has served.
+pub type Stamp = (ReplicaEpoch, u64);
+
+impl Entry {
+    pub(super) fn stamp(&self) -> Stamp {
+        (self.epoch, self.version)
+    }
+
+    /// Applies a write unless it is a retry, and returns whether it has.
+    pub(super) fn write(&mut self, id: RequestId, value: &Text) -> bool {
+        let is_new = !self.writes.iter().any(|it| it.client == id.client && it.number >= id.number);
+        if is_new {
+            self.writes.retain(|it| it.client != id.client);
+            self.writes.push(id);
+            (self.value, self.version) = (Some(value.clone()), self.version + 1);
+        }
+        is_new
+    }
 }
 
 /// Keys with their entries, in the order of the keys.
@@ -37,6 +73,16 @@ pub struct Request {
     pub(super) value: Option<Text>,
     /// The epoch of the ASK redirection that it follows.
     pub(super) asking: Option<u64>,
+    /// The epoch of the client's map.
+    pub(super) epoch: ReplicaEpoch,
+}
+
+/// Says which request a primary is replicating.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct RoundId {
+    pub(super) client: NodeId,
+    pub(super) is_load: bool,
+    pub(super) number: u64,
 }
 
 messages! {
@@ -60,6 +106,20 @@ messages! {
         Copy { epoch: u64, entries: Entries } = message("copy", Sign::Carry, "keys"),
         Stored { epoch: u64, entries: Entries } =
             message("stored", Sign::Stored, "keys stored"),
+        /// A primary's entry for the key of a request, if it has one.
+        Replicate { map: Map, round: RoundId, key: Key, entry: Option<Entry> } =
+            message("replicate", Sign::Carry, "replication"),
+        /// The backup has stored an entry with at least this stamp, and knew of no later epoch.
+        Replicated { epoch: u64, round: RoundId, stamp: Stamp } =
+            message("replicated", Sign::Stored, "replicated"),
+        /// A batch of a copy that began in the epoch `since`.
+        CatchUp { map: Map, since: u64, entries: Entries } =
+            message("catch-up", Sign::Carry, "keys for a replica"),
+        Received { since: u64, last: Key } = message("received", Sign::Stored, "keys stored"),
+        /// A primary tells the manager that a replica has received the whole copy.
+        Copied { replica: NodeId, since: u64 } = message("copied", Sign::Grant, "replica has caught up"),
+        /// A node tells the manager that a server does not answer. The epoch is that of its map.
+        Suspect { server: NodeId, epoch: u64 } = message("suspect", Sign::Ask, "failure report"),
     }
 }
 
@@ -74,13 +134,16 @@ impl Wire for Message {
                 if ticket.is_load { 0 } else { ticket.number }
             }
             Message::Configure(routing) => routing.map.epoch,
-            Message::Copy { entries, .. } => entries.len() as u64,
+            Message::Copy { entries, .. } | Message::CatchUp { entries, .. } => entries.len() as u64,
             _ => 0,
         }
     }
 
     fn bytes(&self) -> u32 {
-        let entries = if let Message::Copy { entries, .. } = self { entries.len() } else { 0 };
+        let entries = match self {
+            Message::Copy { entries, .. } | Message::CatchUp { entries, .. } => entries.len(),
+            _ => 0,
+        };
         64 + 32 * entries as u32
     }
 }

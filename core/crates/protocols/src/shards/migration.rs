@@ -55,7 +55,7 @@ impl Server {
         }
     }
 
-    fn report_done(&self, cx: &mut Context<Node>) {
+    pub(super) fn report_done(&self, cx: &mut Context<Node>) {
         let done = Message::Done { epoch: self.routing.map.epoch, part: self.routing.part };
         cx.send(manager(cx), done, cx.written());
     }

@@ -2,11 +2,15 @@
 //!
 //! Each key lives on one server. Clients route by a map that may be out of date, and servers
 //! redirect them. When a server joins or leaves, the manager has the keys moved as Redis Cluster does.
+//! With replicas, that server is the key's primary: see `groups`, `replication`, `catch_up` and `failover`.
 
+mod catch_up;
 mod check;
 mod client;
 mod declare;
 mod explain;
+mod failover;
+mod groups;
 mod layout;
 mod manager;
 mod map;
@@ -14,6 +18,7 @@ mod message;
 mod migration;
 mod picture;
 mod replica_picture;
+mod replication;
 mod ring_picture;
 mod server;
 #[cfg(test)]
@@ -35,7 +40,8 @@ pub enum Timer {
     Resend,
     /// A worker finishes, or a generated request times out.
     Work,
-    /// A source's pause ends, or its batch has not been acknowledged in time.
+    /// A source's pause ends, or its batch has not been acknowledged in time. A primary uses it for
+    /// all that it sends to its backups.
     Batch,
     /// A client starts a generated request.
     Arrival,
@@ -111,7 +117,7 @@ impl Protocol for Shards {
         crate::common::random::shorten(draft, latency_us, LATENCIES);
     }
 
-    /// No shard can stand in for another.
+    /// Without replicas no shard can stand in for another. With them, any may be the last in sync.
     fn suffices(_: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() >= usize::from(servers)
     }
@@ -135,6 +141,10 @@ impl Protocol for Shards {
             Message::Query(ticket) => Some(Message::Refused(*ticket)),
             _ => None,
         }
+    }
+
+    fn judgement(view: &WorldView<Shards>, check: u8) -> Judgement {
+        view.checker().judgement(view.config(), check)
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

@@ -1,17 +1,18 @@
 //! The picture. Colour is the node that owns a key. A run with load shows each shard's traffic, a
 //! run with a few keys shows every key, and any other run shows the key space as a ring.
 
+use super::declare::State;
 use super::layout::Key;
 use super::map::{Map, Part};
 use super::message::{Entry, Kind, Message, Phase};
 use super::server::Server;
-use super::{Node, Shards, ring_picture};
+use super::{Node, Shards, replica_picture, ring_picture};
 use crate::common::traffic::picture::{latency_plot, load_plot, with_flows};
 use crate::kit::*;
 use alloc::format;
 
 /// Up to this many keys are shown one by one.
-const LISTED_KEYS_MAX: usize = 16;
+pub(super) const LISTED_KEYS_MAX: usize = 16;
 
 pub(super) type View<'a> = WorldView<'a, Shards>;
 
@@ -27,7 +28,7 @@ pub(super) fn thousands(number: u64) -> String {
     }
 }
 
-fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
+pub(super) fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
     if let Node::Server(server) = view.process(id)? { Some(server) } else { None }
 }
 
@@ -36,7 +37,7 @@ pub(super) fn diagram(view: &View) -> Diagram {
     let has_load = view.meter().total(Measure::Load) > 0 || view.config().load.per_second > 0;
     let diagram = if has_load {
         under_load(view)
-    } else if view.config().keys.count <= LISTED_KEYS_MAX as u64 && view.config().replicas() == 1 {
+    } else if view.config().keys.count <= LISTED_KEYS_MAX as u64 {
         key_by_key(view, map)
     } else {
         ring_picture::diagram(view, map)
@@ -53,14 +54,16 @@ fn look(view: &View, id: NodeId, unit: &str) -> Look {
             let keys = thousands(server.store.len() as u64) + unit;
             let is_member = server.routing.map.includes(id);
             let chip = if is_member { Chip::held(keys) } else { Chip::pending(keys) };
-            let status = match server.routing.part {
-                Part::Stable if is_member => "",
-                _ => server.state().row().name,
+            let status = match server.state() {
+                State::Shard => "",
+                state => state.row().name,
             };
             Look::new(id, chip.colour(colour(id))).status(status)
         }
         Some(Node::Manager(manager)) => {
+            let failed = manager.map.groups.as_ref().and_then(|it| it.failed.iter().next());
             let status = match manager.map.step().map(|_| manager.phase) {
+                None if failed.is_some() => "a server has failed",
                 None => "manager",
                 Some(Phase::Import) => "preparing",
                 Some(Phase::Migrate) => "moving keys",
@@ -111,15 +114,31 @@ fn under_load(view: &View) -> Diagram {
 }
 
 fn key_by_key(view: &View, map: &Map) -> Diagram {
+    let (keys, legend) = match map.groups {
+        Some(_) => (replica_picture::keys_on_replicas(view, map), replica_picture::legend()),
+        None => (keys_on_shards(view, map), alloc::vec![Chip::held("a stored key"), Chip::pending("being copied")]),
+    };
+    columns(view)
+        .link(view.servers(), view.clients().chain(view.services()))
+        .panel(keys)
+        .panel(Lanes::history(view, |_| 0))
+        .legend(legend)
+}
+
+pub(super) fn entry_text(key: &Key, entry: &Entry) -> String {
+    match &entry.value {
+        Some(value) => format!("{} = {value}", key.name),
+        None => key.name.to_string(),
+    }
+}
+
+fn keys_on_shards(view: &View, map: &Map) -> Table {
     let row = |id| {
         let row = Row::new(view.name(id));
         let Some(server) = server(view, id) else { return row.note("down") };
         let epoch = server.routing.map.epoch;
         let chip = |(key, entry): (&Key, &Entry)| {
-            let text = match &entry.value {
-                Some(value) => format!("{} = {value}", key.name),
-                None => key.name.to_string(),
-            };
+            let text = entry_text(key, entry);
             let fill = if server.batch.contains(key) { Fill::Pending } else { Fill::Held };
             let is_stranded = server.routing.part == Part::Stable
                 && server.routing.map.owner(key.point) != id
@@ -128,14 +147,9 @@ fn key_by_key(view: &View, map: &Map) -> Diagram {
         };
         row.cell(Chip::plain(epoch)).list(server.store.iter().take(4 * LISTED_KEYS_MAX).map(chip))
     };
-    let keys = Table::new("Keys on each shard", "the colour is the node where a key belongs")
+    Table::new("Keys on each shard", "the colour is the node where a key belongs")
         .columns(["epoch", "keys"])
-        .rows(view.servers().map(row));
-    columns(view)
-        .link(view.servers(), view.clients().chain(view.services()))
-        .panel(keys)
-        .panel(Lanes::history(view, |_| 0))
-        .legend([Chip::held("a stored key"), Chip::pending("being copied")])
+        .rows(view.servers().map(row))
 }
 
 pub(super) fn label(message: &Message) -> Option<Chip> {
@@ -153,7 +167,10 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
             Part::Migrating => "MIGRATING".to_string(),
             Part::Stable => format!("map {}", routing.map.epoch),
         }),
-        Message::Copy { entries, .. } => Chip::pending(match &entries[..] {
+        Message::Replicate { key, entry: Some(entry), .. } => Chip::pending(entry_text(key, entry)),
+        Message::Suspect { server, .. } => Chip::outlined(format!("{} is silent", server_name(*server))),
+        Message::Copied { replica, .. } => Chip::outlined(format!("{} caught up", server_name(*replica))),
+        Message::Copy { entries, .. } | Message::CatchUp { entries, .. } => Chip::pending(match &entries[..] {
             [(key, _)] => key.name.to_string(),
             _ => format!("{} keys", entries.len()),
         }),

@@ -1,12 +1,55 @@
-//! The panels that show where the ring places replicas, and how many of those machines are running.
+//! The panels that show each key's replicas, their roles, and how many of them are running.
 
+use super::groups::{Group, Servers};
+use super::layout::Key;
 use super::map::Map;
-use super::picture::{View, colour, thousands};
+use super::message::Entry;
+use super::picture::{LISTED_KEYS_MAX, View, colour, entry_text, server, thousands};
 use crate::kit::*;
 use alloc::format;
 
 /// The table has room for this many arcs.
 const ARCS_MAX: usize = 6;
+
+pub(super) fn legend() -> Vec<Chip> {
+    alloc::vec![
+        Chip::settled("primary"),
+        Chip::held("in-sync backup"),
+        Chip::pending("not yet replicated, or catching up"),
+        Chip::faulty("down or out of sync"),
+    ]
+}
+
+fn role(group: &Group, node: NodeId) -> Fill {
+    match (group.in_sync.contains(node), group.catching_up.contains(node)) {
+        (true, _) if group.primary == node => Fill::Settled,
+        (true, _) => Fill::Held,
+        (_, true) => Fill::Pending,
+        _ => Fill::Faulty,
+    }
+}
+
+/// Every server's keys, with its role for each by the manager's map.
+pub(super) fn keys_on_replicas(view: &View, map: &Map) -> Table {
+    let row = |id| {
+        let row = Row::new(view.name(id));
+        let Some(server) = server(view, id) else { return row.note("down") };
+        let chip = |(key, entry): (&Key, &Entry)| {
+            let group = map.group(key.point)?;
+            let fill = match role(group, id) {
+                Fill::Settled if server.primary.is_replicating(key) => Fill::Pending,
+                fill => fill,
+            };
+            let is_stale = group.in_sync.contains(id) && entry.version < view.checker().seen(key);
+            Some(Chip::new(fill, entry_text(key, entry)).colour(colour(group.primary)).wrong_if(is_stale))
+        };
+        let chips = server.store.iter().take(4 * LISTED_KEYS_MAX).filter_map(chip);
+        row.cell(Chip::plain(server.routing.map.epoch)).list(chips)
+    };
+    Table::new("Keys on each replica", "the colour is the key's primary")
+        .columns(["epoch", "keys"])
+        .rows(view.servers().map(row))
+}
 
 /// A few arcs in clockwise order. It prefers those that have two replicas on one machine.
 pub(super) fn replicas_by_arc(view: &View, map: &Map) -> Table {
@@ -23,7 +66,8 @@ pub(super) fn replicas_by_arc(view: &View, map: &Map) -> Table {
     let row = |arc: usize| {
         let nodes = replicas(arc);
         let chip = |(place, &node): (usize, &NodeId)| {
-            let fill = if view.process(node).is_some() { Fill::Held } else { Fill::Faulty };
+            let group = map.group(ends[arc]).filter(|_| view.process(node).is_some());
+            let fill = group.map_or(Fill::Faulty, |group| role(group, node));
             Chip::new(fill, view.name(node)).colour(colour(node)).wrong_if(is_repeat(&nodes, place))
         };
         Row::new(format!("arc {}", arc + 1)).list(nodes.iter().enumerate().map(chip))
@@ -36,11 +80,11 @@ pub(super) fn replicas_by_arc(view: &View, map: &Map) -> Table {
 }
 
 pub(super) fn keys_by_running_replicas(view: &View) -> Bars {
-    let running = view.servers().filter(|&node| view.process(node).is_some());
-    let running = running.fold(0_u16, |mask, node| mask | 1 << node.0);
-    let bar = |machines: u32| {
+    let down = Servers::of(view.servers().filter(|&node| view.process(node).is_none()));
+    let most = view.config().replicas();
+    let bar = |machines: usize| {
         let sets = view.checker().replica_sets.iter();
-        let sets = sets.filter(|(set, _)| (*set & running).count_ones() == machines);
+        let sets = sets.filter(|(set, _)| set.minus(down).iter().count().min(most) == machines);
         let keys: u64 = sets.map(|(_, keys)| keys).sum();
         let label = match machines {
             0 => "none".to_string(),
@@ -50,6 +94,6 @@ pub(super) fn keys_by_running_replicas(view: &View) -> Bars {
         Bar::new(label, keys, Chip::settled(thousands(keys)).wrong_if(machines == 0 && keys > 0))
             .outline(view.config().keys.count)
     };
-    Bars::new("Keys", "by running machines with a replica")
-        .bars((0..=view.config().replicas() as u32).rev().map(bar))
+    Bars::new("Keys", "by running machines with an in-sync replica")
+        .bars((0..=most).rev().map(bar))
 }

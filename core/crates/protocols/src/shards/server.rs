@@ -5,6 +5,7 @@ use super::layout::Key;
 use super::map::{Map, Part, Route, Routing};
 use super::message::{Entry, Message, Record, Request, Ticket};
 use super::migration::Batch;
+use super::replication::Primary;
 use super::{Node, Timer};
 use crate::common::traffic::alarms::Alarms;
 use crate::common::traffic::pool::{Pool, Worker};
@@ -29,6 +30,7 @@ pub struct Server {
     /// Checkpoints share it until it changes.
     pub(super) store: Rc<BTreeMap<Key, Entry>>,
     pub(super) batch: Batch,
+    pub(super) primary: Primary,
     pub(super) pool: Pool<Job>,
     alarms: Alarms<Timer, Worker>,
     /// Whether it wants to join or to leave, until its map shows that it has.
@@ -49,7 +51,15 @@ impl Server {
 
     fn apply(&mut self, record: &Record) {
         match record {
-            Record::Routing(routing) => self.routing = routing.clone(),
+            Record::Routing(routing) => {
+                self.routing = routing.clone();
+                if let Some(groups) = &routing.map.groups {
+                    let is_kept = |key: &Key| groups.of(key.point).is_kept_by(self.id);
+                    if !self.store.keys().all(is_kept) {
+                        Rc::make_mut(&mut self.store).retain(|key, _| is_kept(key));
+                    }
+                }
+            }
             Record::Insert(entries) => {
                 Rc::make_mut(&mut self.store).extend(entries.iter().cloned())
             }
@@ -88,10 +98,7 @@ impl Server {
     fn finish_jobs(&mut self, cx: &mut Context<Node>) {
         while let Some(worker) = self.alarms.take_due(cx) {
             match self.pool.finish(worker) {
-                Some(Job::Request(client, request)) => {
-                    let reply = self.answer(client, request, cx);
-                    cx.send(client, reply, cx.written());
-                }
+                Some(Job::Request(client, request)) => self.answer(client, request, cx),
                 Some(Job::Query(client, ticket)) => {
                     cx.measure(Observation::Served);
                     cx.send(client, Message::Rows(ticket), WriteId::NONE);
@@ -103,11 +110,13 @@ impl Server {
         self.start_jobs(cx);
     }
 
-    fn answer(&mut self, client: NodeId, request: Request, cx: &mut Context<Node>) -> Message {
-        let Request { ticket, key, value, asking } = request;
+    pub(super) fn answer(&mut self, client: NodeId, request: Request, cx: &mut Context<Node>) {
+        let Request { ticket, key, value, asking, .. } = request.clone();
         let epoch = self.routing.map.epoch;
         let route = self.routing.route(self.id, key.point, self.store.contains_key(&key), asking);
         let (event, peer, reply) = match route {
+            // A redirection by an older map than the client's could send it in a circle.
+            _ if epoch < request.epoch.0 => (Event::TryAgain, None, Message::Refused(ticket)),
             Route::Moved(to) if self.config.rules.is_on(Rule::CheckOwner) => {
                 let map = self.routing.map.clone();
                 (Event::Moved, Some(to), Message::Moved { ticket, key, to, map })
@@ -116,12 +125,13 @@ impl Server {
             _ if value.is_some() && self.batch.contains(&key) => {
                 (Event::TryAgain, None, Message::Refused(ticket))
             }
+            _ if self.routing.map.groups.is_some() => return self.replicate(client, request, cx),
             _ => return self.serve(client, ticket, key, value, cx),
         };
         if !ticket.is_load {
             cx.emit(event, peer, epoch, 0);
         }
-        reply
+        cx.send(client, reply, cx.written());
     }
 
     fn serve(
@@ -131,26 +141,23 @@ impl Server {
         key: Key,
         written: Option<Text>,
         cx: &mut Context<Node>,
-    ) -> Message {
+    ) {
         let id = RequestId { client, number: ticket.number };
         let stored = self.store.get(&key);
         if ticket.is_load {
             cx.measure(Observation::Served);
-        } else if written.is_none() {
-            cx.placed(stored.map_or(0, |entry| entry.version), 0, id);
-        } else {
+        } else if let Some(value) = &written {
             let mut entry = stored.cloned().unwrap_or_default();
-            if !entry.writes.iter().any(|it| it.client == client && it.number >= id.number) {
-                entry.writes.retain(|it| it.client != client);
-                entry.writes.push(id);
-                (entry.value, entry.version) = (written, entry.version + 1);
+            if entry.write(id, value) {
                 cx.placed(entry.version, 0, id);
                 self.log(Record::Insert([(key.clone(), entry)].into()), cx);
             }
+        } else {
+            cx.placed(stored.map_or(0, |entry| entry.version), 0, id);
         }
         let entry = self.store.get(&key);
         let (value, version) = (entry.and_then(|it| it.value.clone()), entry.map(|it| it.version));
-        Message::Reply { ticket, key, value, version }
+        cx.send(client, Message::Reply { ticket, key, value, version }, cx.written());
     }
 
     /// Asks the manager to let it join or leave, until that has begun.
@@ -164,7 +171,9 @@ impl Server {
     }
 
     pub(super) fn state(&self) -> State {
+        let is_catching_up = self.routing.map.groups.as_ref().is_some_and(|it| it.is_catching_up(self.id));
         match self.routing.part {
+            Part::Stable if is_catching_up => State::CatchingUp,
             Part::Importing => State::Importing,
             Part::Migrating => State::Migrating,
             Part::Stable if self.routing.map.includes(self.id) => State::Shard,
@@ -181,7 +190,10 @@ impl Actor<Node> for Server {
     ) -> Result<Self, BootError> {
         let (id, map) = (cx.id(), Map::initial(config, cx.servers()));
         let mut store = BTreeMap::new();
-        let keys = config.space().initial.iter().filter(|key| map.owner(key.point) == id);
+        let keys = config.space().initial.iter().filter(|key| match map.group(key.point) {
+            Some(group) => group.is_kept_by(id),
+            None => map.owner(key.point) == id,
+        });
         store.extend(keys.map(|key| (key.clone(), Entry::default())));
         let mut server = Server {
             id,
@@ -189,6 +201,7 @@ impl Actor<Node> for Server {
             routing: Routing { map, part: Part::Stable },
             store: Rc::new(store),
             batch: Batch::None,
+            primary: Primary::default(),
             pool: Pool::default(),
             alarms: Alarms::new(Timer::Work),
             wants_to_join: None,
@@ -199,6 +212,7 @@ impl Actor<Node> for Server {
             server.routing.part = Part::Stable;
         }
         server.prepare_batch(cx);
+        server.plan_transfers(cx);
         Ok(server)
     }
 
@@ -208,9 +222,20 @@ impl Actor<Node> for Server {
                 self.admit(from, request.ticket, Job::Request(from, request.clone()), cx);
             }
             Message::Query(ticket) => self.admit(from, *ticket, Job::Query(from, *ticket), cx),
+            Message::Configure(Routing { map, .. }) if map.groups.is_some() => {
+                self.adopt(map, cx);
+                self.report_done(cx);
+            }
             Message::Configure(routing) => self.configure(routing, cx),
             Message::Copy { epoch, entries } => self.import(from, *epoch, entries, cx),
             Message::Stored { epoch, entries } => self.on_stored(from, *epoch, entries, cx),
+            Message::Replicate { map, round, key, entry } => {
+                let entry = entry.clone().map(|entry| (key.clone(), entry));
+                self.on_replicate(from, map, *round, entry, cx);
+            }
+            &Message::Replicated { epoch, round, stamp } => self.on_replicated(from, epoch, round, stamp, cx),
+            Message::CatchUp { map, since, entries } => self.on_catch_up(from, map, *since, entries, cx),
+            Message::Received { since, last } => self.on_received(from, *since, last, cx),
             _ => {}
         }
     }
@@ -218,6 +243,7 @@ impl Actor<Node> for Server {
     fn on_timer(&mut self, timer: Timer, cx: &mut Context<Node>) {
         match timer {
             Timer::Work => self.finish_jobs(cx),
+            Timer::Batch if self.routing.map.groups.is_some() => self.on_replication_timer(cx),
             Timer::Batch => self.on_batch_timer(cx),
             _ => self.request_change(cx),
         }
@@ -251,6 +277,7 @@ impl Actor<Node> for Server {
         let entries = if is_shared { 0 } else { self.store.len() };
         entries * size_of::<(Key, Entry)>() * 3 / 2
             + self.pool.heap_size()
+            + self.primary.heap_size()
             + self.alarms.heap_size()
     }
 }

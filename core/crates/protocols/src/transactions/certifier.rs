@@ -6,7 +6,7 @@
 //! conflicts may be on different shards.
 
 use super::data::Footprint;
-use crate::kit::*;
+use super::queue::Queue;
 
 /// A committed transaction.
 #[derive(Clone, Debug, Hash)]
@@ -22,7 +22,7 @@ struct Certified {
 /// The committed transactions that overlap a running one, in commit order. It needs no log,
 /// because a crash of the coordinator aborts all running transactions.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Certifier(Vec<Certified>);
+pub struct Certifier(Queue<Certified>);
 
 impl Certifier {
     /// Whether the transaction may commit with this number. If so, it is remembered.
@@ -35,7 +35,7 @@ impl Certifier {
     ) -> bool {
         // A read-only transaction can be in a cycle only if its snapshot contains `out`.
         let reach = if is_read_only { snapshot } else { commit };
-        let concurrent = self.0.iter().filter(|other| other.commit > snapshot);
+        let concurrent = self.0.iter_from(self.0.partition_point(|other| other.commit <= snapshot));
         let mut outs =
             concurrent.clone().filter(|other| footprint.reads_overlap_writes_of(&other.footprint));
         let mut ins =
@@ -44,6 +44,7 @@ impl Certifier {
         let first_out = outs.clone().next().map(|out| out.commit);
         let is_pivot = first_out.is_some_and(|out| ins.any(|other| out <= other.reach));
         let is_in = outs.any(|pivot| pivot.first_out.is_some_and(|out| out <= reach));
+        drop((ins, outs));
         if is_pivot || is_in {
             return false;
         }
@@ -53,6 +54,6 @@ impl Certifier {
 
     /// Forgets the commits that every running transaction's snapshot contains.
     pub fn forget_up_to(&mut self, oldest_snapshot: u64) {
-        self.0.retain(|certified| certified.commit > oldest_snapshot);
+        self.0.drop_front(self.0.partition_point(|it| it.commit <= oldest_snapshot));
     }
 }

@@ -1,24 +1,29 @@
 //! Judges a run from outside. It learns what transactions read and wrote from the clients, and
 //! which of them committed from the coordinator's log.
 
+mod cycles;
 pub mod deadlocks;
+mod dependencies;
 pub mod history;
 pub mod isolation;
+mod total;
 
 use super::client::{Client, Step};
 use super::coordinator::Coordinator;
 use super::data::{
-    Access, INITIAL, Outcome, Target, TxnId, UNCOMMITTED, Version, put, shard_of, total,
+    Access, INITIAL, Outcome, TxnId, UNCOMMITTED, Version, put, shard_of,
 };
-use super::declare::{Event, Invariant};
+use super::declare::{Config, Event, Invariant};
 use super::request::Request;
 use super::server::Server;
 use super::{COORDINATOR, Node, Record};
 use crate::kit::*;
 use alloc::format;
 use deadlocks::Deadlocks;
+use dependencies::Dependencies;
 use history::{Fate, Ledger};
 use isolation::Isolation;
+use total::Total;
 
 /// A transaction that is neither committed nor aborted.
 #[derive(Clone, Debug)]
@@ -45,8 +50,8 @@ pub struct Observer {
     pub(super) rows: Rc<Vec<Version>>,
     /// The first version of each row.
     created: Rc<Vec<Version>>,
-    /// What the rows must add up to, as long as only transfers have changed them.
-    pub(super) total: Option<i64>,
+    pub(super) total: Total,
+    examined: Examined,
     has_initial_rows: bool,
 }
 
@@ -59,7 +64,8 @@ impl Checker<Node> for Observer {
         let Some(server) = process.server().filter(|_| node == COORDINATOR) else { return };
         if !core::mem::replace(&mut self.has_initial_rows, true) {
             self.rows = Rc::new(server.config.initial_rows());
-            (self.created, self.total) = (self.rows.clone(), Some(total(&self.rows)));
+            (self.created, self.total) = (self.rows.clone(), Total::new(&self.rows));
+            self.isolation.dependencies = Dependencies::new(&self.rows);
         }
         self.deciding.retain(|wanted| {
             records.iter().any(|it| matches!(it, Record::Decided { id, .. } if id == wanted))
@@ -81,6 +87,9 @@ impl Checker<Node> for Observer {
             Node::Client(client) => self.follow_client(client, report),
             Node::Server(server) => self.follow_server(node, server, fresh, kernel, report),
         }
+        if process.server().is_some() {
+            found.extend(self.deadlocks.overdue(kernel, kernel.now_us));
+        }
     }
 
     fn ended(&mut self, node: NodeId, _: &Chunked<Record>) {
@@ -93,6 +102,7 @@ impl Checker<Node> for Observer {
 
     fn weight(&self, later: Option<&Self>) -> usize {
         self.ledger.weight(later.map(|later| &later.ledger))
+            + self.isolation.dependencies.weight(later.map(|later| &later.isolation.dependencies))
     }
 }
 
@@ -100,16 +110,42 @@ impl Checker<Node> for Observer {
 type Report<'a> = &'a mut dyn FnMut(Invariant, String);
 
 impl Observer {
+    pub(super) fn judgement(&self, config: &Config, check: u8) -> Judgement {
+        let examined = |singular, plural| self.examined.judgement(check, singular, plural);
+        let Some(invariant) = Invariant::at(check) else { return Judgement::Unreported };
+        match invariant {
+            Invariant::DirtyRead | Invariant::LostUpdate | Invariant::ReadSkew | Invariant::WriteSkew => {
+                self.isolation.judgement(invariant)
+            }
+            Invariant::Total => Judgement::of(self.total.examined, "transfer or audit", "transfers and audits"),
+            Invariant::Atomicity => examined("finished transaction", "finished transactions"),
+            Invariant::Durability => examined("read of an earlier commit", "reads of earlier commits"),
+            Invariant::Versions if !config.control.reads_snapshot() => Judgement::not_judged(
+                "it needs set control snapshot, serializable-snapshot or optimistic",
+            ),
+            Invariant::Versions => {
+                examined("commit during an older snapshot", "commits during older snapshots")
+            }
+            _ if !config.control.can_deadlock() => {
+                Judgement::not_judged("this concurrency control cannot deadlock")
+            }
+            _ => self.deadlocks.judgement(invariant),
+        }
+    }
+
     fn follow_client(&mut self, client: &Client, report: Report) {
         let request = client.open.as_ref().map(|open| &open.request);
-        if let Some(Request::Statement(Access::Write { .. })) = request {
-            self.total = None;
-        }
+        self.total.has_other_writes |=
+            matches!(request, Some(Request::Statement(Access::Write { .. }) | Request::Modify(..)));
         let Some(transaction) = &client.transaction else { return };
         let id = transaction.txn.id;
         let live = self.live.iter().find(|live| live.id == id);
         for step in self.ledger.update(transaction) {
-            if let Some(row) = live.and_then(|live| self.missed_row(step, &live.rows)) {
+            let (Some(live), Access::Read(target)) = (live, &step.access) else { continue };
+            let is_due = |row: &&Version| row.writer != INITIAL && target.covers(&row.key);
+            let mut due = live.rows.iter().filter(is_due).peekable();
+            self.examined.add(Invariant::Durability.index(), due.peek().is_some().into());
+            if let Some(row) = due.find(|row| self.has_missed(step, row)) {
                 let Version { key, writer, .. } = row;
                 let statement =
                     format!("T{writer} committed a write to {key}, but T{id} later missed it.");
@@ -124,15 +160,11 @@ impl Observer {
         }
     }
 
-    /// A row for which a read returned something older than in `rows`, or nothing.
-    fn missed_row<'a>(&self, step: &Step, rows: &'a [Version]) -> Option<&'a Version> {
-        let Access::Read(target) = &step.access else { return None };
-        let mut written = rows.iter().filter(|it| it.writer != INITIAL && target.covers(&it.key));
-        written.find(|row| {
-            let seen = step.rows.iter().find(|seen| seen.key == row.key);
-            seen.is_none_or(|seen| {
-                seen.commit != UNCOMMITTED && self.ledger.position(seen.writer) < row.commit
-            })
+    /// Whether a read returned something older than this version, or nothing.
+    fn has_missed(&self, step: &Step, row: &Version) -> bool {
+        let seen = step.rows.iter().find(|seen| seen.key == row.key);
+        seen.is_none_or(|seen| {
+            seen.commit != UNCOMMITTED && self.ledger.position(seen.writer) < row.commit
         })
     }
 
@@ -173,7 +205,7 @@ impl Observer {
                 _ => {}
             }
         }
-        self.deadlocks.follow(node, server, kernel, report);
+        self.deadlocks.follow(node, server, kernel.now_us);
     }
 
     /// A transaction that stops running has committed if the log has its decision.
@@ -202,7 +234,8 @@ impl Observer {
         }
         for Live { id, .. } in self.live.extract_if(.., |live| has_ended(live.id)) {
             self.ledger.end(id, Fate::Aborted);
-            self.isolation.judge_dirty_reads(&self.ledger, report);
+            self.examined.note(Invariant::Atomicity.index());
+            self.isolation.judge_readers_of(id, &self.ledger, report);
         }
     }
 
@@ -218,21 +251,9 @@ impl Observer {
             self.uninstalled.push((id, shard_of(key, self.servers)));
             put(Rc::make_mut(&mut self.rows), row);
         }
-        self.isolation.judge_commit(id, &self.ledger, report);
-
-        let Some(expected) = self.total else { return };
-        let everything = Access::Read(Target::Range(Text::default()));
-        let is_audit = |step: &&Step| step.access == everything;
-        let mut audits = entry.steps.iter().filter(is_audit).map(|step| total(&step.rows));
-        let (sum, audit) = (total(&self.rows), audits.find(|sum| *sum != expected));
-        if sum != expected {
-            report(
-                Invariant::Total,
-                format!("The accounts add up to {sum} instead of {expected}."),
-            );
-        } else if let Some(sum) = audit {
-            report(Invariant::Total, format!("T{id} saw a total of {sum} instead of {expected}."));
-        }
+        self.examined.note(Invariant::Atomicity.index());
+        self.isolation.judge_commit(entry, &self.ledger, report);
+        self.total.judge_commit(entry, &self.rows, &self.ledger, report);
     }
 
     /// A shard has installed a transaction's writes, and may have collected old versions.
@@ -245,17 +266,17 @@ impl Observer {
                 format!("{shard} applied T{id}, which has not committed."),
             );
         }
-        let Some(oldest) = self.live.first().filter(|_| server.config.control.reads_snapshot())
-        else {
+        if !server.config.control.reads_snapshot() {
             return;
-        };
-        for first in self.created.iter().filter(|first| first.commit <= oldest.snapshot) {
-            let kept = server.shard.store.versions.iter().find(|it| it.key == first.key);
-            if kept.is_some_and(|kept| kept.commit > oldest.snapshot) {
-                let (key, reader) = (&first.key, oldest.id);
-                let statement = format!(
-                    "{shard} discarded the version of {key} that T{reader}'s snapshot needs."
-                );
+        }
+        let is_needed = self.live.iter().any(|live| live.snapshot < self.ledger.position(id));
+        self.examined.add(Invariant::Versions.index(), is_needed.into());
+        for Version { key, commit: created, .. } in self.created.iter() {
+            let Some(oldest) = server.shard.store.versions(key).and_then(|it| it.get(0)) else { continue };
+            let is_lost = |live: &&Live| (*created..oldest.commit).contains(&live.snapshot);
+            if let Some(Live { id: reader, .. }) = self.live.iter().find(is_lost) {
+                let statement =
+                    format!("{shard} discarded the version of {key} that T{reader}'s snapshot needs.");
                 report(Invariant::Versions, statement);
             }
         }

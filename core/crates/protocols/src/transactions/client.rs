@@ -4,7 +4,7 @@
 //! fail once it has been aborted. Any other operation gets a transaction of its own, which the
 //! client commits, and retries after an abort.
 
-use super::data::{Access, Cause, Outcome, Target, Txn, TxnId, Version, put, shard_of};
+use super::data::{Access, Cause, Edit, Outcome, Target, Txn, TxnId, Version, put, shard_of};
 use super::declare::{Event, State};
 use super::message::{Attempt, Statement, Visit};
 use super::request::{Answer, Request};
@@ -18,6 +18,21 @@ use alloc::format;
 pub struct Step {
     pub access: Access,
     pub rows: Vec<Version>,
+    /// The operation that it is part of.
+    pub request: Request,
+}
+
+impl Step {
+    /// If it is the search of an `UPDATE` or a `DELETE`, what that does.
+    pub fn edit(&self) -> Option<&Edit> {
+        if let Request::Modify(_, edit) = &self.request { Some(edit) } else { None }
+    }
+
+    /// The value that its predicate asks for, if the row that it saw does not have that value. Then
+    /// only a version with that value would have changed the result.
+    pub fn unmatched(&self, row: Option<&Version>) -> Option<&Text> {
+        self.edit()?.wanted().filter(|wanted| row.is_none_or(|row| row.value != **wanted))
+    }
 }
 
 /// What the client knows of a transaction.
@@ -244,7 +259,7 @@ impl Client {
             Some(access) => {
                 let shard = match &access {
                     Access::Read(Target::Range(_)) => NodeId(0),
-                    Access::Read(Target::Key(key)) | Access::Write { key, .. } => {
+                    Access::Read(Target::Key(key)) | Access::Write { key, .. } | Access::Update { key, .. } => {
                         shard_of(key, cx.servers())
                     }
                 };
@@ -265,7 +280,7 @@ impl Client {
         transaction.sent += 1;
         let boots = transaction.visits.iter().find(|it| it.shard == shard).map(|it| it.boots);
         let request = self.open.as_ref().map(|open| &open.request);
-        let is_for_update = matches!(request, Some(Request::Transfer { .. }));
+        let is_for_update = matches!(request, Some(Request::Transfer { .. } | Request::Modify(..)));
         let (txn, step) = (transaction.txn, transaction.sent);
         let statement = Statement { txn, step, boots, access, is_for_update };
         self.call(shard, Message::Statement(statement), cx);
@@ -290,13 +305,32 @@ impl Client {
         if statement.boots.is_none() {
             transaction.visits.push(visit);
         }
+        // What an update finds under its lock replaces what the search saw of that row.
+        if let Access::Update { key, .. } = &statement.access {
+            open.rows.retain(|row| row.key != *key);
+        }
         rows.iter().for_each(|row| put(&mut open.rows, row.clone()));
         // A scan visits the shards in turn, so a transaction waits in one place at a time.
-        let (access, next) = (statement.access.clone(), visit.shard.0 + 1);
+        let (mut access, next) = (statement.access.clone(), visit.shard.0 + 1);
         if matches!(access, Access::Read(Target::Range(_))) && next < cx.servers() {
             return self.send_statement(NodeId(next), access, cx);
         }
-        transaction.steps.push(Step { access, rows: core::mem::take(&mut open.rows) });
+        let step = |access, rows| Step { access, rows, request: open.request.clone() };
+        if let Request::Modify(target, edit) = &open.request {
+            let is_next = |row: &&Version| edit.matches(row) && Some(&row.key) > access.written_key();
+            if let Some(Version { key, .. }) = open.rows.iter().find(is_next) {
+                let update = Access::Update { key: key.clone(), edit: edit.clone() };
+                let shard = shard_of(key, cx.servers());
+                return self.send_statement(shard, update, cx);
+            }
+            // It is recorded as its writes, followed by one read of the versions that decided them.
+            transaction.steps.extend(open.rows.iter().filter_map(|row| {
+                let write = Access::Write { key: row.key.clone(), value: edit.apply(row)? };
+                Some(step(write, Vec::new()))
+            }));
+            access = Access::Read(target.clone());
+        }
+        transaction.steps.push(step(access, core::mem::take(&mut open.rows)));
         open.done += 1;
         self.hang_up(cx);
         self.proceed(cx);

@@ -52,27 +52,73 @@ impl Target {
     }
 }
 
+/// What an `UPDATE` or a `DELETE` does to each row that satisfies its predicate.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Edit {
+    /// Deletes the rows with this value, or with any value.
+    Delete(Option<Text>),
+    /// Gives the value `to` to the rows with the value `from`.
+    Replace { from: Text, to: Text },
+    /// Adds to every row.
+    Add(i64),
+}
+
+impl Edit {
+    /// The value that the predicate asks for, if it does not accept every row.
+    pub fn wanted(&self) -> Option<&Text> {
+        match self {
+            Edit::Delete(value) => value.as_ref(),
+            Edit::Replace { from, .. } => Some(from),
+            Edit::Add(_) => None,
+        }
+    }
+
+    pub fn matches(&self, row: &Version) -> bool {
+        row.exists() && self.wanted().is_none_or(|wanted| *wanted == row.value)
+    }
+
+    /// The row's new value, if it satisfies the predicate.
+    pub fn apply(&self, row: &Version) -> Option<Text> {
+        self.matches(row).then(|| match self {
+            Edit::Delete(_) => TOMBSTONE.into(),
+            Edit::Replace { to, .. } => to.clone(),
+            Edit::Add(amount) => row.balance().wrapping_add(*amount).to_string().into(),
+        })
+    }
+}
+
 /// A read or a write.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Access {
     Read(Target),
     Write { key: Text, value: Text },
+    /// Locks a row that a search has found, tests the predicate again on the version that it would
+    /// overwrite, and edits the row if that still matches. It returns that version.
+    Update { key: Text, edit: Edit },
 }
 
 impl Access {
     pub fn conflicts_with(&self, other: &Access) -> bool {
         match (self, other) {
-            (Access::Read(_), Access::Read(_)) => false,
-            (Access::Read(target), Access::Write { key, .. })
-            | (Access::Write { key, .. }, Access::Read(target)) => target.covers(key),
-            (Access::Write { key, .. }, Access::Write { key: other, .. }) => key == other,
+            (Access::Read(target), other) | (other, Access::Read(target)) => {
+                other.written_key().is_some_and(|key| target.covers(key))
+            }
+            _ => self.written_key() == other.written_key(),
+        }
+    }
+
+    /// The row that it may write.
+    pub fn written_key(&self) -> Option<&Text> {
+        match self {
+            Access::Read(_) => None,
+            Access::Write { key, .. } | Access::Update { key, .. } => Some(key),
         }
     }
 
     /// The key or range that it is about.
     pub fn subject(&self) -> String {
         match self {
-            Access::Read(Target::Key(key)) | Access::Write { key, .. } => key.to_string(),
+            Access::Read(Target::Key(key)) | Access::Write { key, .. } | Access::Update { key, .. } => key.to_string(),
             Access::Read(Target::Range(prefix)) if prefix.is_empty() => "all rows".to_string(),
             Access::Read(Target::Range(prefix)) => alloc::format!("{prefix}*"),
         }
@@ -86,6 +132,8 @@ impl Display for Access {
             Access::Read(Target::Range(prefix)) if prefix.is_empty() => f.write_str("scan"),
             Access::Read(Target::Range(prefix)) => write!(f, "scan {prefix}"),
             Access::Write { key, value } => write!(f, "write {key} {value}"),
+            Access::Update { key, edit: Edit::Delete(_) } => write!(f, "delete {key}"),
+            Access::Update { key, .. } => write!(f, "update {key}"),
         }
     }
 }
@@ -103,7 +151,20 @@ pub struct Version {
 /// Later than every commit number.
 pub const UNCOMMITTED: u64 = u64::MAX;
 
+/// The value of a version that deletes its row. No client can write it.
+pub const TOMBSTONE: &str = "";
+
 impl Version {
+    /// Whether the row exists in this version, which is to say that it is no tombstone.
+    pub fn exists(&self) -> bool {
+        *self.value != *TOMBSTONE
+    }
+
+    /// The value, or "deleted".
+    pub fn shown(&self) -> &str {
+        if self.exists() { &self.value } else { "deleted" }
+    }
+
     /// The value as an account's balance. A value that is not a number counts as 0.
     pub fn balance(&self) -> i64 {
         self.value.parse().unwrap_or(0)
@@ -154,7 +215,7 @@ impl Footprint {
     pub fn conflicts_with(&self, access: &Access) -> bool {
         match access {
             Access::Read(target) => self.has_written_in(target),
-            Access::Write { key, .. } => self.has_read(key) || self.has_written(key),
+            Access::Write { key, .. } | Access::Update { key, .. } => self.has_read(key) || self.has_written(key),
         }
     }
 }

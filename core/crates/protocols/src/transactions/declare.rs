@@ -112,6 +112,13 @@ operations! {
         Write = operation("write", &[Argument::Key, Argument::Value], "Updates or inserts a row."),
         Commit = operation("commit", &[], "Commits the open transaction."),
         Abort = operation("abort", &[], "Rolls the open transaction back, even if it is blocked."),
+        Delete = operation("delete", &[Argument::Key], "Deletes a row, if it exists."),
+        DeleteWhere = operation("delete-where", &[Argument::Key],
+            "Deletes every row that has this value."),
+        UpdateWhere = operation("update-where", &[Argument::Key, Argument::Value],
+            "Gives the second value to every row that has the first."),
+        AddAll = operation("add-all", &[Argument::Value],
+            "Adds an amount, by default 10, to every row."),
     }
 }
 

@@ -12,6 +12,7 @@ mod data;
 mod declare;
 mod message;
 mod picture;
+mod queue;
 mod random;
 mod request;
 mod rules;
@@ -102,6 +103,19 @@ impl Protocol for Transactions {
     /// Shards are not replicated, so all of them must be up.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() >= usize::from(servers)
+    }
+
+    fn judgement(view: &View, check: u8) -> Judgement {
+        view.checker().judgement(view.config(), check)
+    }
+
+    fn final_judgement(view: &View, check: u8) -> Result<Judgement, Violation> {
+        if check == declare::Invariant::DeadlockEnds.index()
+            && let Some(violation) = view.checker().deadlocks.overdue(view.kernel(), view.now_us())
+        {
+            return Err(violation);
+        }
+        Ok(Self::judgement(view, check))
     }
 
     fn why_not(view: &View, question: Question) -> Vec<Reason> {

@@ -1,6 +1,6 @@
 //! The operations that a scenario gives to a client, and their answers.
 
-use super::data::{Access, Outcome, Target, TxnId, Version, total};
+use super::data::{Access, Edit, Outcome, TOMBSTONE, Target, TxnId, Version, total};
 use super::declare::Op;
 use crate::kit::*;
 use alloc::format;
@@ -17,28 +17,34 @@ pub enum Request {
     Statement(Access),
     Commit,
     Abort,
+    /// An `UPDATE` or a `DELETE`: a search of the target, and then an update of each row found.
+    Modify(Target, Edit),
 }
 
 impl Request {
     pub fn parse(call: &OperationCall, fresh: u64) -> Option<Request> {
         let word = |place: usize| call.arguments.get(place).map(|word| Text::from(&**word));
+        let amount = |place| word(place).map_or(Ok(DEFAULT_AMOUNT), |word| word.parse()).ok();
+        let value = |place| {
+            let value = word(place).unwrap_or_else(|| fresh.to_string().into());
+            (*value != *TOMBSTONE).then_some(value)
+        };
+        let everywhere = |edit| Request::Modify(Target::Range(Text::default()), edit);
         Some(match Op::of(call)? {
-            Op::Transfer => {
-                let amount = word(2).map_or(Ok(DEFAULT_AMOUNT), |word| word.parse()).ok()?;
-                Request::Transfer { from: word(0)?, to: word(1)?, amount }
-            }
+            Op::Transfer => Request::Transfer { from: word(0)?, to: word(1)?, amount: amount(2)? },
             Op::Audit => Request::Audit,
             Op::Begin => Request::Begin,
             Op::Read => Request::Statement(Access::Read(Target::Key(word(0)?))),
             Op::Scan => {
                 Request::Statement(Access::Read(Target::Range(word(0).unwrap_or_default())))
             }
-            Op::Write => {
-                let value = word(1).unwrap_or_else(|| fresh.to_string().into());
-                Request::Statement(Access::Write { key: word(0)?, value })
-            }
+            Op::Write => Request::Statement(Access::Write { key: word(0)?, value: value(1)? }),
             Op::Commit => Request::Commit,
             Op::Abort => Request::Abort,
+            Op::Delete => Request::Modify(Target::Key(word(0)?), Edit::Delete(None)),
+            Op::DeleteWhere => everywhere(Edit::Delete(Some(value(0)?))),
+            Op::UpdateWhere => everywhere(Edit::Replace { from: value(0)?, to: value(1)? }),
+            Op::AddAll => everywhere(Edit::Add(amount(0)?)),
         })
     }
 
@@ -50,6 +56,7 @@ impl Request {
         };
         Some(match (self, done) {
             (Request::Statement(access), 0) => access.clone(),
+            (Request::Modify(target, _), 0) => Access::Read(target.clone()),
             (Request::Audit, 0) => Access::Read(Target::Range(Text::default())),
             (Request::Transfer { from, .. }, 0) => Access::Read(Target::Key(from.clone())),
             (Request::Transfer { from, amount, .. }, 1) => add(from, amount.wrapping_neg()),
@@ -64,6 +71,10 @@ impl Request {
         match self {
             Request::Audit => Answer::Rows(total(rows).to_string()),
             Request::Statement(Access::Read(target)) => Answer::Rows(rows_text(target, rows)),
+            Request::Modify(_, edit) => match rows.iter().filter(|it| edit.matches(it)).count() {
+                1 => Answer::Rows("1 row".to_string()),
+                count => Answer::Rows(format!("{count} rows")),
+            },
             _ => Answer::Done,
         }
     }
@@ -71,7 +82,8 @@ impl Request {
 
 /// The result of a read: "10" for a key, and "x 10, y 20" for a range.
 pub fn rows_text(target: &Target, rows: &[Version]) -> String {
-    match (target, rows) {
+    let rows: Vec<&Version> = rows.iter().filter(|row| row.exists()).collect();
+    match (target, &rows[..]) {
         (_, []) => "nothing".to_string(),
         (Target::Key(_), [row]) => row.value.to_string(),
         _ => rows
@@ -91,6 +103,12 @@ impl Display for Request {
             Request::Statement(access) => access.fmt(f),
             Request::Commit => f.write_str("commit"),
             Request::Abort => f.write_str("abort"),
+            Request::Modify(Target::Key(key), _) => write!(f, "delete {key}"),
+            Request::Modify(_, Edit::Delete(value)) => {
+                write!(f, "delete-where {}", value.as_deref().unwrap_or_default())
+            }
+            Request::Modify(_, Edit::Replace { from, to }) => write!(f, "update-where {from} {to}"),
+            Request::Modify(_, Edit::Add(amount)) => write!(f, "add-all {amount}"),
         }
     }
 }

@@ -66,16 +66,16 @@ impl Actor<Node> for Server {
             .field("transactions", participants.len())
             .field("waiting", participants.iter().filter(|it| it.wait.is_some()).count())
             .field("prepared", participants.iter().filter(|it| it.is_prepared).count())
-            .field("versions", store.versions.len());
-        store.latest().fold(own, |fields, row| fields.field(&row.key, &row.value))
+            .field("versions", store.version_count());
+        store.latest().fold(own, |fields, row| fields.field(&row.key, row.shown()))
     }
 
     fn summary(&self) -> Inspection<Timer> {
         Inspection::default()
     }
 
-    fn heap_size(&self, _: Option<&Self>) -> usize {
-        size_of_val(&*self.shard.store.versions) + size_of_val(&*self.shard.participants)
+    fn heap_size(&self, later: Option<&Self>) -> usize {
+        self.shard.store.heap_size(later.map(|later| &later.shard.store)) + size_of_val(&*self.shard.participants)
     }
 }
 

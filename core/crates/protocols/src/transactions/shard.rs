@@ -92,7 +92,7 @@ impl Shard {
         versions.retain(|row| shard_of(&row.key, cx.servers()) == cx.id());
         Shard {
             config: config.clone(),
-            store: Store { versions, horizon: 0 },
+            store: Store::new(versions.into_iter()),
             participants: Vec::new(),
             read_timestamps: Vec::new(),
             ended: Vec::new(),

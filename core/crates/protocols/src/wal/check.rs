@@ -13,6 +13,8 @@ use alloc::format;
 #[derive(Clone, Debug, Default)]
 struct Model {
     values: KeyValue,
+    /// The log sequence number of the last write applied.
+    lsn: u64,
     /// Each client's latest write, with its log sequence number and its answer.
     latest: Vec<(RequestId, u64, Answer)>,
 }
@@ -20,6 +22,7 @@ struct Model {
 impl Model {
     /// A write counts once, however often the server logs it.
     fn apply(&mut self, lsn: u64, (id, command): &(RequestId, Command)) {
+        self.lsn = lsn;
         if !self.latest.iter().any(|(it, ..)| it.client == id.client && it.number >= id.number) {
             self.latest.retain(|(it, ..)| it.client != id.client);
             self.latest.push((*id, lsn, self.values.apply(command)));
@@ -37,6 +40,9 @@ pub(super) struct Observed {
     acknowledged: u64,
     /// How many writes the last recovery found, until the server accepts another.
     last_found: Option<u64>,
+    /// The highest acknowledged write that a recovery has had to find.
+    recovered: u64,
+    is_down: bool,
     has_just_booted: bool,
     is_recovery_unchecked: bool,
     /// The records on the disk with their positions, for the picture.
@@ -50,11 +56,14 @@ pub(super) struct Observed {
 pub struct Invariants {
     requests: Chunked<(RequestId, Command)>,
     pub(super) servers: Vec<Observed>,
+    examined: Examined,
 }
 
 impl Observed {
     /// Compares what the server has found on its disk with what it must find.
-    fn check_boot(&mut self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
+    fn check_boot(&mut self, node: NodeId, server: &Server, examined: &mut Examined, found: &mut Vec<Violation>) {
+        examined.add(Invariant::Durable.index(), self.acknowledged.saturating_sub(self.recovered));
+        examined.add(Invariant::Repeatable.index(), (self.last_found > Some(0)).into());
         let (name, last) = (server_name(node), server.last_lsn);
         let is_missing = |lsn: &u64| !server.redo.iter().any(|entry| entry.lsn == *lsn);
         let missing = (server.memory.lsn + 1..=self.acknowledged).filter(is_missing);
@@ -72,8 +81,12 @@ impl Observed {
         }
         (self.last_found, self.acknowledged) = (Some(last), self.acknowledged.min(last));
         self.writes.truncate(self.writes.len().min(last as usize));
-        self.model = Model::default();
-        for (lsn, write) in (1..).zip(self.writes.iter()) {
+        self.recovered = self.acknowledged;
+        // The model starts over only if the server has lost writes that it had applied.
+        if self.model.lsn > last {
+            self.model = Model::default();
+        }
+        for (lsn, write) in (self.model.lsn + 1..).zip(self.writes.iter_from(self.model.lsn as usize)) {
             self.model.apply(lsn, write);
         }
         self.is_recovery_unchecked = true;
@@ -105,15 +118,40 @@ impl Observed {
     }
 }
 
+impl Invariants {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let is_unrecovered = |it: &Observed| it.is_down && it.acknowledged > 0;
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Durable) => {
+                if let Some(place) = self.servers.iter().position(is_unrecovered) {
+                    let name = server_name(NodeId(place as u16));
+                    return Judgement::TooEarly(format!("{name} is down, and has yet to recover its writes"));
+                }
+                ("acknowledged write before a restart", "acknowledged writes before a restart")
+            }
+            Some(Invariant::Prefix) => ("recovery", "recoveries"),
+            Some(Invariant::Repeatable) => ("repeated recovery", "repeated recoveries"),
+            _ => ("reply", "replies"),
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+}
+
 impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         let servers = alloc::vec![Observed::default(); servers.into()];
-        Invariants { requests: Chunked::default(), servers }
+        Invariants { requests: Chunked::default(), servers, examined: Examined::default() }
     }
 
     fn booted(&mut self, node: NodeId, _: &Node, _: &Chunked<Record>) {
         if let Some(observed) = self.servers.get_mut(node.index()) {
-            observed.has_just_booted = true;
+            (observed.has_just_booted, observed.is_down) = (true, false);
+        }
+    }
+
+    fn ended(&mut self, node: NodeId, _: &Chunked<Record>) {
+        if let Some(observed) = self.servers.get_mut(node.index()) {
+            observed.is_down = true;
         }
     }
 
@@ -135,7 +173,7 @@ impl Checker<Node> for Invariants {
         };
         let observed = &mut self.servers[node.index()];
         if core::mem::take(&mut observed.has_just_booted) {
-            observed.check_boot(node, server, found);
+            observed.check_boot(node, server, &mut self.examined, found);
         }
         let request = |id: RequestId| self.requests.iter().rfind(|(it, _)| *it == id);
         for effect in fresh {
@@ -150,6 +188,7 @@ impl Checker<Node> for Invariants {
                 }
                 Effect::Send { message: Message::Reply(id, answer), .. } => {
                     let Some(request) = request(*id) else { continue };
+                    self.examined.note(Invariant::Replies.index());
                     if observed.acknowledge(request).as_ref() != Some(answer) {
                         let (name, command) = (server_name(node), &request.1);
                         let statement =
@@ -161,6 +200,7 @@ impl Checker<Node> for Invariants {
             }
         }
         if !server.is_recovering() && core::mem::take(&mut observed.is_recovery_unchecked) {
+            self.examined.add(Invariant::Prefix.index(), (server.last_lsn > 0).into());
             observed.check_recovered(node, server, found);
         }
     }

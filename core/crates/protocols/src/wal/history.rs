@@ -10,34 +10,28 @@ use core::hash::{Hash, Hasher};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Call {
     pub(super) command: Command,
-    /// Different for every operation, so that each is a history of its own.
+    /// Different for every operation. It is part of the digest.
     pub(super) serial: Text,
 }
 
-/// An answer that equals every other answer.
-#[derive(Clone, Debug, Eq)]
-pub struct Outcome(pub(super) Answer);
+/// A server's answer. Only [`NoHistory`] gives `None`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome(pub(super) Option<Answer>);
 
-/// A machine that accepts every history.
+/// A machine that explains no answer, so the simulator stops searching after the first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct AnyHistory;
+pub struct NoHistory;
 
-impl Machine for AnyHistory {
+impl Machine for NoHistory {
     type Command = Call;
     type Answer = Outcome;
 
     fn apply(&mut self, _: &Call) -> Outcome {
-        Outcome(Answer::Done)
+        Outcome(None)
     }
 
-    fn part<'a>(&self, call: &'a Call) -> &'a str {
-        &call.serial
-    }
-}
-
-impl PartialEq for Outcome {
-    fn eq(&self, _: &Outcome) -> bool {
-        true
+    fn part<'a>(&self, _: &'a Call) -> &'a str {
+        ""
     }
 }
 
@@ -54,6 +48,6 @@ impl Display for Call {
 
 impl Display for Outcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(f)
+        self.0.as_ref().map_or(Ok(()), |answer| answer.fmt(f))
     }
 }

@@ -15,7 +15,7 @@ use crate::kit::*;
 use crate::machine::{Answer, Command};
 use alloc::format;
 use declare::{Admin, Config, Invariant, State};
-use history::{AnyHistory, Call, Outcome};
+use history::{Call, NoHistory, Outcome};
 use server::Server;
 
 /// The protocol.
@@ -81,13 +81,13 @@ impl ClientProtocol for Node {
 
     fn reply(message: &Message) -> Option<(RequestId, ClientReply<Outcome>)> {
         let Message::Reply(id, answer) = message else { return None };
-        Some((*id, ClientReply::Result(Outcome(answer.clone()))))
+        Some((*id, ClientReply::Result(Outcome(Some(answer.clone())))))
     }
 }
 
 impl Protocol for WriteAheadLog {
     type Process = Node;
-    type Machine = AnyHistory;
+    type Machine = NoHistory;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
@@ -131,6 +131,10 @@ impl Protocol for WriteAheadLog {
             (Node::Server(server), Some(Admin::Checkpoint)) => server.checkpoint_obstacle(),
             _ => None,
         }
+    }
+
+    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
+        view.checker().judgement(check)
     }
 
     fn explain(violation: &Violation, _: &[TraceEvent], _: &[String]) -> Cause {

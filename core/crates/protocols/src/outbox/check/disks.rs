@@ -68,6 +68,8 @@ impl Audit {
         found: &mut Vec<Violation>,
     ) {
         let (number, key, item) = (change.number, &change.key, self.source.after(change));
+        self.examined.add(Invariant::UniqueName.index(), (has_row && change.is_registration()).into());
+        self.examined.note(Invariant::Versions.index());
         let mut report = |check, statement| {
             found.push(violation(check, config.nodes.database, number, statement));
         };
@@ -101,6 +103,9 @@ impl Audit {
 
     fn count_effect(&mut self, number: u32, fate: Fate) {
         self.set_fate(number, Fate { effects: fate.effects + 1, ..fate });
+        for check in [Invariant::NotInvented, Invariant::NotRepeated, Invariant::OneEmail] {
+            self.examined.note(check.index());
+        }
         self.recent.push((number, fate.effects > 0));
         if self.recent.len() > RECENT_MAX {
             self.recent.remove(0);
@@ -131,6 +136,7 @@ impl Audit {
             found.push(violation(Invariant::Prefix, node, number, statement));
         }
         self.projected += 1;
+        self.examined.note(Invariant::Prefix.index());
         if sends_email {
             self.count_effect(number, fate);
         }
@@ -147,6 +153,7 @@ impl Audit {
             return;
         }
         let Key { name, newest, .. } = &mut self.keys[key];
+        self.examined.add(Invariant::Order.index(), (newest.0 > 0).into());
         if (version < newest.0) != (applied_as < newest.1) {
             let statement = format!("Event e{number} for {name} was applied out of commit order.");
             found.push(violation(Invariant::Order, config.nodes.consumer, number, statement));

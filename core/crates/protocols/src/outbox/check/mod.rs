@@ -3,6 +3,7 @@
 //! a commit puts it in, and an effect at the consumer takes it out.
 
 mod disks;
+mod judgement;
 
 use super::Node;
 use super::data::{Answer, Item, Items};
@@ -33,6 +34,16 @@ struct Fate {
     effects: u32,
     /// The version of the consumer's row after the latest effect, or 0 before it.
     applied_as: u32,
+}
+
+impl Fate {
+    fn awaits_effect(&self) -> bool {
+        self.version > 0 && self.effects == 0
+    }
+
+    fn awaits_commit(&self) -> bool {
+        self.version == 0 && self.effects > 0
+    }
 }
 
 #[derive(Clone, Default)]
@@ -67,6 +78,10 @@ pub struct Audit {
     /// The version that each client's latest acknowledged write gave each key.
     acknowledged: Vec<(NodeId, Text, u32)>,
     commits: u64,
+    /// How many changes are committed but have had no effect, and the other way round.
+    awaiting_effect: u64,
+    awaiting_commit: u64,
+    examined: Examined,
     pub(super) source: Items,
     pub(super) copy: Items,
     /// The changes behind the latest effects or emails, each with whether it is a repeat.
@@ -87,7 +102,11 @@ impl Audit {
             self.fates.push(Fate::default());
         }
         if let Some(known) = self.fates.get_mut(number as usize) {
-            *known = fate;
+            let old = core::mem::replace(known, fate);
+            self.awaiting_effect += u64::from(fate.awaits_effect());
+            self.awaiting_effect -= u64::from(old.awaits_effect());
+            self.awaiting_commit += u64::from(fate.awaits_commit());
+            self.awaiting_commit -= u64::from(old.awaits_commit());
         }
     }
 
@@ -142,8 +161,13 @@ impl Audit {
         let fate = self.fate(number);
         self.set_fate(number, Fate { is_open: false, ..fate });
         self.tally(config, number, true, found);
-        let Key { name, open_changes, .. } = &mut self.keys[fate.key];
-        *open_changes -= 1;
+        self.keys[fate.key].open_changes -= 1;
+        self.compare_row(config, &self.keys[fate.key], number, found);
+    }
+
+    /// Once no change to a row is under way, the copy must have the source's value.
+    fn compare_row(&self, config: &Config, key: &Key, number: u32, found: &mut Vec<Violation>) {
+        let Key { name, open_changes, .. } = key;
         let [source, copy] = [&self.source, &self.copy].map(|it| it.get(name).map(|it| &*it.value));
         if *open_changes == 0 && source != copy {
             let [source, copy] = [source, copy].map(|value| value.unwrap_or("missing"));
@@ -166,7 +190,9 @@ impl Audit {
             self.acknowledged.push((client, key.clone(), version));
         }
         let written = self.acknowledged.iter().find(|it| is_own(it))?.2;
-        (matches!(answer, Answer::Value(_)) && version < written).then_some(written)
+        let is_read = matches!(answer, Answer::Value(_));
+        self.examined.add(Invariant::OwnWrites.index(), is_read.into());
+        (is_read && version < written).then_some(written)
     }
 }
 

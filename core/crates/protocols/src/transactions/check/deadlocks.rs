@@ -26,12 +26,21 @@ struct Deadlock {
     victim: Option<TxnId>,
 }
 
+impl Deadlock {
+    fn names(&self) -> String {
+        names(&self.waits.iter().map(|(id, _)| *id).collect::<Vec<_>>())
+    }
+}
+
 /// The true graph and its deadlocks.
 #[derive(Clone, Debug, Default)]
 pub struct Deadlocks {
     pub edges: Vec<Edge>,
     /// A deadlock is remembered as long as any of its waits lasts.
     known: Vec<Deadlock>,
+    /// Each shard's `deadlock-timeout`.
+    timeouts_us: Vec<u64>,
+    examined: Examined,
 }
 
 impl Deadlocks {
@@ -43,23 +52,44 @@ impl Deadlocks {
         })
     }
 
-    pub fn follow(&mut self, shard: NodeId, server: &Server, kernel: &Kernel, report: Report) {
+    pub fn follow(&mut self, shard: NodeId, server: &Server, now_us: u64) {
+        self.timeouts_us.resize(self.timeouts_us.len().max(shard.index() + 1), 0);
+        self.timeouts_us[shard.index()] = server.config.deadlock_timeout_us;
         let edges = server.shard.edges();
         if !self.edges.iter().filter(|edge| edge.ticket.shard == shard).eq(&edges) {
-            self.replace(shard, &edges, kernel.now_us);
+            self.replace(shard, &edges, now_us);
         }
-        for Deadlock { waits, since_us, .. } in &self.known {
-            let age_us = since_us.map_or(0, |since_us| kernel.now_us - since_us);
-            let messages = MESSAGES_PER_WAIT * waits.len() as u64;
-            let limit_us = TIMEOUTS_MAX * server.config.deadlock_timeout_us
+    }
+
+    /// A deadlock that has lasted too long for the slowest of its shards.
+    pub fn overdue(&self, kernel: &Kernel, now_us: u64) -> Option<Violation> {
+        self.known.iter().find_map(|deadlock| {
+            let age_us = now_us - deadlock.since_us?;
+            let shards = deadlock.waits.iter().map(|(_, ticket)| ticket.shard);
+            let slowest = shards.max_by_key(|shard| self.timeouts_us[shard.index()])?;
+            let messages = MESSAGES_PER_WAIT * deadlock.waits.len() as u64;
+            let limit_us = TIMEOUTS_MAX * self.timeouts_us[slowest.index()]
                 + messages * kernel.links.laws.latency.0.high;
-            if age_us > limit_us {
-                let names = names(&waits.iter().map(|(id, _)| *id).collect::<Vec<_>>());
-                let statement =
-                    format!("{names} have been deadlocked for {}.", duration_text(age_us));
-                report(Invariant::DeadlockEnds, statement);
+            (age_us > limit_us).then(|| {
+                let (names, age) = (deadlock.names(), duration_text(age_us));
+                let statement = format!("{names} have been deadlocked for {age}.");
+                Invariant::DeadlockEnds.violated_at(slowest, statement)
+            })
+        })
+    }
+
+    /// The judgement of one of the four checks about deadlocks.
+    pub fn judgement(&self, check: Invariant) -> Judgement {
+        let (singular, plural) = match (check, self.known.iter().find(|it| it.since_us.is_some())) {
+            (Invariant::DeadlockEnds, Some(deadlock)) => {
+                return Judgement::TooEarly(format!("{} are still deadlocked", deadlock.names()));
             }
-        }
+            (Invariant::DeadlockEnds, None) => ("deadlock", "deadlocks"),
+            (Invariant::RealDeadlock, _) => ("victim", "victims"),
+            (Invariant::OneVictim, _) => ("victim of a single cycle", "victims of single cycles"),
+            _ => ("abort in favour of another transaction", "aborts in favour of other transactions"),
+        };
+        self.examined.judgement(check.index(), singular, plural)
     }
 
     /// A crash removes edges and forms no new deadlock, but it may leave a smaller one.
@@ -83,14 +113,15 @@ impl Deadlocks {
         let lasts =
             |(_, ticket): &(TxnId, Ticket)| self.edges.iter().any(|it| it.ticket == *ticket);
         self.known.retain(|known| known.waits.iter().any(lasts));
+        self.examined.add(Invariant::DeadlockEnds.index(), current.len() as u64);
         self.known.append(&mut current);
     }
 
     /// Judges an abort in favour of another transaction. If the older always wins, none starves.
-    pub fn judge_loser(&self, id: TxnId, winner: TxnId, ledger: &Ledger, report: Report) {
-        if let (Some(loser), Some(other)) = (ledger.get(id), ledger.get(winner))
-            && loser.first_attempt < other.first_attempt
-        {
+    pub fn judge_loser(&mut self, id: TxnId, winner: TxnId, ledger: &Ledger, report: Report) {
+        let (Some(loser), Some(other)) = (ledger.get(id), ledger.get(winner)) else { return };
+        self.examined.note(Invariant::NoStarvation.index());
+        if loser.first_attempt < other.first_attempt {
             let first = loser.first_attempt;
             let retry = if first == id { String::new() } else { format!(", a retry of T{first},") };
             let statement = format!("T{id}{retry} was aborted for T{winner}, which started later.");
@@ -101,6 +132,7 @@ impl Deadlocks {
     /// Judges an abort for a deadlock, by the graph as it was just before. The deadlock may have
     /// ended since it was confirmed, because any of its transactions can abort at any moment.
     pub fn judge_victim(&mut self, id: TxnId, report: Report) {
+        self.examined.note(Invariant::RealDeadlock.index());
         let is_its_wait = |(waiter, ticket): &(TxnId, Ticket)| {
             *waiter == id && self.edges.iter().any(|edge| edge.ticket == *ticket)
         };
@@ -111,6 +143,7 @@ impl Deadlocks {
                 report(Invariant::RealDeadlock, statement);
             }
             (Some(only), None) if only.edges == only.waits.len() => {
+                self.examined.note(Invariant::OneVictim.index());
                 if let Some(earlier) = only.victim.replace(id) {
                     let statement =
                         format!("T{earlier} and T{id} were both aborted for one cycle.");

@@ -2,7 +2,7 @@
 
 use crate::kit::*;
 use crate::transactions::client::{Step, Transaction};
-use crate::transactions::data::{Access, INITIAL, TxnId, UNCOMMITTED, Version};
+use crate::transactions::data::{Access, INITIAL, TxnId, UNCOMMITTED};
 
 /// What has really become of a transaction, whatever its client knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,8 +34,6 @@ pub enum Dependency {
     WriteRead,
     /// The first read a version older than the second's.
     ReadWrite,
-    /// The second read a version newer than the first's, so a path leads there through its writer.
-    Indirect,
 }
 
 impl Entry {
@@ -50,7 +48,7 @@ impl Entry {
     pub fn writes(&self) -> impl Iterator<Item = (&Text, &Text)> {
         self.steps.iter().filter_map(|step| match &step.access {
             Access::Write { key, value } => Some((key, value)),
-            Access::Read(_) => None,
+            _ => None,
         })
     }
 
@@ -58,14 +56,16 @@ impl Entry {
         self.writes().any(|(own, _)| **own == *key)
     }
 
-    /// What each of its reads of a key returned, except for its own writes. A scan counts as a read
-    /// of every key in its range, and `None` means that the row did not exist.
-    pub fn reads_of(&self, key: &str) -> impl Iterator<Item = Option<&Version>> {
-        let is_read =
-            move |step: &&Step| matches!(&step.access, Access::Read(it) if it.covers(key));
-        let steps = self.steps.iter().filter(is_read);
-        let rows = steps.map(move |step| step.rows.iter().find(|row| *row.key == *key));
-        rows.filter(|row| row.is_none_or(|row| row.writer != self.id))
+    /// The writer of each version of a key that it read, except for its own, where another
+    /// transaction's write of `value` matters to that read. A scan reads every key in its range.
+    fn writers_seen(&self, key: &str, value: &Text) -> impl Iterator<Item = TxnId> {
+        let writer = move |step: &Step| {
+            let row = step.rows.iter().find(|row| *row.key == *key);
+            let is_read = matches!(&step.access, Access::Read(it) if it.covers(key));
+            let matters = step.unmatched(row).is_none_or(|wanted| wanted == value);
+            (is_read && matters).then(|| row.map_or(INITIAL, |row| row.writer))
+        };
+        self.steps.iter().filter_map(writer).filter(|writer| *writer != self.id)
     }
 }
 
@@ -74,8 +74,7 @@ impl Entry {
 pub struct Ledger {
     /// By transaction number.
     pub entries: Chunked<Entry>,
-    /// The committed ones by commit number.
-    order: Chunked<TxnId>,
+    commits: u64,
 }
 
 impl Ledger {
@@ -84,12 +83,7 @@ impl Ledger {
     }
 
     pub fn commits(&self) -> u64 {
-        self.order.len() as u64
-    }
-
-    /// The transactions that committed after this commit number, in order.
-    pub fn committed_after(&self, number: u64) -> impl Iterator<Item = &Entry> {
-        self.order.iter_from(number as usize).filter_map(|id| self.get(*id))
+        self.commits
     }
 
     /// Where a transaction's versions are in the version order of their rows.
@@ -120,12 +114,10 @@ impl Ledger {
         if let Some(entry) = self.entries.get_mut(id as usize - 1) {
             entry.fate = fate;
         }
-        if fate != Fate::Aborted {
-            self.order.push(id);
-        }
+        self.commits += u64::from(fate != Fate::Aborted);
     }
 
-    /// A dependency that puts `first` before `second`, and its key. A transaction that has not
+    /// For the picture: a dependency that puts `first` before `second`, and its key. A transaction that has not
     /// committed is treated as if it committed last.
     pub fn dependency<'a>(
         &self,
@@ -133,30 +125,23 @@ impl Ledger {
         second: &'a Entry,
     ) -> Option<(Dependency, &'a Text)> {
         let [from, to] = [first, second].map(|entry| entry.commit().unwrap_or(UNCOMMITTED));
-        let writer = |row: Option<&Version>| row.map_or(INITIAL, |row| row.writer);
-        let mut indirect = None;
-        for (key, _) in first.writes() {
-            for seen in second.reads_of(key).map(writer) {
-                if seen == first.id {
-                    return Some((Dependency::WriteRead, key));
-                }
-                if (from..UNCOMMITTED).contains(&self.position(seen)) {
-                    indirect = Some((Dependency::Indirect, key));
-                }
+        for (key, value) in first.writes() {
+            if second.writers_seen(key, value).any(|seen| seen == first.id) {
+                return Some((Dependency::WriteRead, key));
             }
             if from < to && second.has_written(key) {
                 return Some((Dependency::WriteWrite, key));
             }
         }
-        let is_missed = |key: &Text| first.reads_of(key).any(|row| self.position(writer(row)) < to);
-        let missed = second.writes().find(|(key, _)| is_missed(key));
-        missed.map(|(key, _)| (Dependency::ReadWrite, key)).or(indirect)
+        let missed = second.writes().find(|(key, value)| {
+            first.writers_seen(key, value).any(|seen| self.position(seen) < to)
+        });
+        missed.map(|(key, _)| (Dependency::ReadWrite, key))
     }
 
     pub fn weight(&self, later: Option<&Ledger>) -> usize {
         let step = |step: &Step| size_of::<Step>() + size_of_val(&*step.rows);
         let entries = later.map(|later| &later.entries);
         self.entries.weight(entries, |entry| entry.steps.iter().map(step).sum())
-            + self.order.weight(later.map(|later| &later.order), |_| 0)
     }
 }

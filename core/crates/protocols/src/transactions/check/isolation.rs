@@ -1,32 +1,30 @@
-//! Finds and names isolation anomalies, with the checker that also judges imported histories.
-//!
-//! That checker knows lists and no predicates. So each row becomes the list of its committed
-//! writers, a read returns the list up to the version that it saw, and a scan reads every key in
-//! its range, present or not. For a range of keys this is exact: any write inside the range changes
-//! the result of the scan, and no write outside it does.
+//! Finds and names isolation anomalies. Every cycle of dependencies belongs to one of the four
+//! checks, so a run in which they all hold is serializable.
 
 use super::Report;
+use super::cycles::{Found, Search};
+use super::dependencies::{Dependencies, Link, Read};
 use super::history::{Dependency, Entry, Fate, Ledger};
-use crate::check::transactions::{self as elle, Because, Op, Order, Shape};
 use crate::kit::*;
-use crate::transactions::data::{Access, INITIAL, Target, TxnId, UNCOMMITTED, Version, names};
+use crate::transactions::client::Step;
+use crate::transactions::data::{Access, TOMBSTONE, Target, TxnId, Version, names};
 use crate::transactions::declare::Invariant;
-use alloc::format;
+use alloc::collections::BTreeMap;
+use alloc::{format, vec};
 
-/// The search for a cycle through a commit stops at so many transactions, the nearest first.
-const SEARCH_MAX: usize = 64;
-/// The same in a run that has already fallen short of snapshot isolation, where cycles are
-/// everywhere.
-const SEARCH_MAX_WEAK: usize = 8;
+/// In a whole run, the searches for one kind of cycle may examine so many edges, ...
+const BUDGET: u64 = 1_000_000;
+/// ... and so many more for each edge of the graph. That keeps their cost linear.
+const BUDGET_PER_LINK: u64 = 200;
 
-/// An edge of the dependency graph.
-#[derive(Clone, Debug)]
-pub struct Link {
-    pub from: TxnId,
-    pub to: TxnId,
-    pub dependency: Dependency,
-    pub key: Text,
-}
+type Finder = fn(&mut Search, TxnId) -> Found;
+
+/// The checks that need a search for cycles.
+const SEARCHES: [(Invariant, Finder); 3] = [
+    (Invariant::DirtyRead, |search, id| search.circular_flow(id)),
+    (Invariant::ReadSkew, |search, id| search.read_skew(id)),
+    (Invariant::WriteSkew, |search, id| search.write_skew(id)),
+];
 
 /// An anomaly that has happened.
 #[derive(Clone, Debug)]
@@ -43,200 +41,148 @@ pub struct Anomaly {
 pub struct Isolation {
     /// The first anomaly for each check.
     pub anomalies: Vec<Anomaly>,
-    /// Committed transactions, each with a version that it read and that is not judged yet.
-    unjudged: Vec<(TxnId, Version)>,
+    pub dependencies: Dependencies,
+    /// For each running transaction, the reads of its writes by committed ones.
+    dirty_reads: BTreeMap<TxnId, Chunked<Read>>,
+    /// How many edges each of `SEARCHES` has examined.
+    spent: [u64; SEARCHES.len()],
+    /// The checks whose search has run out of budget, and the transaction at which it did.
+    abandoned: Vec<(Invariant, TxnId)>,
+    examined: Examined,
 }
 
 impl Isolation {
-    /// Any new cycle passes through the transaction that has just committed.
-    pub fn judge_commit(&mut self, id: TxnId, ledger: &Ledger, report: Report) {
-        let Some(entry) = ledger.get(id) else { return };
-        let rows = entry.steps.iter().flat_map(|step| &step.rows);
-        let foreign = rows.filter(|row| row.writer != id && row.writer != INITIAL);
-        self.unjudged.extend(foreign.map(|row| (id, row.clone())));
-        self.judge_dirty_reads(ledger, report);
+    pub fn judge_commit(&mut self, entry: &Entry, ledger: &Ledger, report: Report) {
+        self.dependencies.add_writes(entry);
+        self.judge_readers_of(entry.id, ledger, report);
+        let steps = entry.steps.iter();
+        let reads: Vec<Read> = steps.flat_map(|it| self.dependencies.reads(entry.id, it)).collect();
+        let is_overwritten =
+            |read: &Read| self.dependencies.value(&read.version.key, entry.id, ledger).is_some();
+        self.examined.add(Invariant::LostUpdate.index(), reads.iter().any(is_overwritten).into());
+        for (check, _) in SEARCHES {
+            self.examined.add(check.index(), (!reads.is_empty()).into());
+        }
+        reads.into_iter().for_each(|read| self.judge_read(read, ledger, report));
+        if self.dependencies.graph.links_from(entry.id).next().is_some() {
+            self.search_cycles(entry.id, ledger, report);
+        }
+    }
 
-        let is_weak = self.anomalies.iter().any(|known| known.check != Invariant::WriteSkew);
-        let limit = if is_weak { SEARCH_MAX_WEAK } else { SEARCH_MAX };
-        for anomaly in cycles(&suspects(entry, ledger, limit), ledger) {
-            let name = anomaly.name;
-            let statement = match &anomaly.links[..] {
-                [a, b] if anomaly.check == Invariant::LostUpdate => {
-                    let missed = if a.dependency == Dependency::ReadWrite { a } else { b };
-                    let Link { from, to, key, .. } = missed;
-                    format!("{name}: T{from} overwrote {key} without seeing T{to}'s write.")
-                }
-                links => {
-                    let cycle = names(&links.iter().map(|it| it.from).collect::<Vec<_>>());
-                    format!("{name}: no serial order of {cycle} explains their reads.")
-                }
-            };
-            self.note(anomaly, statement, report);
+    /// Judges the reads that had to wait for this transaction's end.
+    pub fn judge_readers_of(&mut self, writer: TxnId, ledger: &Ledger, report: Report) {
+        for read in self.dirty_reads.remove(&writer).unwrap_or_default().iter() {
+            self.judge_read(read.clone(), ledger, report);
         }
     }
 
     /// A read is dirty if its writer aborts or writes the row again, which is known only once the
-    /// writer has ended. It forms no cycle.
-    pub fn judge_dirty_reads(&mut self, ledger: &Ledger, report: Report) {
-        for (reader, row) in core::mem::take(&mut self.unjudged) {
-            let Some(writer) = ledger.get(row.writer) else { continue };
-            let is_final = writer.writes().filter(|it| *it.0 == row.key).last().map(|it| it.1)
-                == Some(&row.value);
-            let (name, deed) = match writer.fate {
-                Fate::Running => {
-                    self.unjudged.push((reader, row));
-                    continue;
-                }
-                Fate::Aborted => ("Dirty read (G1a)", "rolled back"),
-                Fate::Committed(_) if is_final => continue,
-                Fate::Committed(_) => ("Dirty read (G1b)", "replaced"),
-            };
-            let Version { key, value, writer, .. } = row;
-            let statement =
-                format!("{name}: T{reader} read {key} = {value}, which T{writer} {deed}.");
-            let link = Link { from: writer, to: reader, dependency: Dependency::WriteRead, key };
-            let anomaly = Anomaly { check: Invariant::DirtyRead, name, links: alloc::vec![link] };
-            self.note(anomaly, statement, report);
+    /// writer has ended.
+    fn judge_read(&mut self, read: Read, ledger: &Ledger, report: Report) {
+        let (reader, Version { key, value, writer, .. }) = (read.reader, &read.version);
+        let link = |from, dependency, to| Link { from, to, dependency, key: key.clone() };
+        let dirt = match ledger.get(*writer).map(|entry| entry.fate) {
+            Some(Fate::Running) => return self.dirty_reads.entry(*writer).or_default().push(read),
+            Some(Fate::Aborted) => Some(("Dirty read (G1a)", "rolled back")),
+            Some(_) if self.dependencies.value(key, *writer, ledger) != Some(value) => {
+                Some(("Dirty read (G1b)", "replaced"))
+            }
+            _ => None,
+        };
+        if let Some((name, deed)) = dirt {
+            let value = read.version.shown();
+            let statement = format!("{name}: T{reader} read {key} = {value}, which T{writer} {deed}.");
+            let links = vec![link(*writer, Dependency::WriteRead, reader)];
+            self.note(Anomaly { check: Invariant::DirtyRead, name, links }, statement, report);
+        }
+        if let Some(lost) = self.dependencies.add_read(&read, ledger) {
+            let name = "Lost update (P4)";
+            let statement = format!("{name}: T{reader} overwrote {key} without seeing T{lost}'s write.");
+            let links = from_oldest(vec![
+                link(reader, Dependency::ReadWrite, lost),
+                link(lost, Dependency::WriteWrite, reader),
+            ]);
+            self.note(Anomaly { check: Invariant::LostUpdate, name, links }, statement, report);
         }
     }
 
+    fn search_cycles(&mut self, id: TxnId, ledger: &Ledger, report: Report) {
+        for (place, (check, find)) in SEARCHES.into_iter().enumerate() {
+            if self.is_violated(check) || self.abandoned.iter().any(|(it, _)| *it == check) {
+                continue;
+            }
+            let graph = &self.dependencies.graph;
+            let allowed = BUDGET + BUDGET_PER_LINK * graph.size();
+            let mut search = Search { graph, budget: allowed - self.spent[place] };
+            let found = find(&mut search, id);
+            self.spent[place] = allowed - search.budget;
+            match found {
+                Ok(None) => {}
+                Ok(Some(cycle)) => {
+                    let (name, links) = (name(check, &cycle, ledger), from_oldest(cycle));
+                    let members = names(&links.iter().map(|it| it.from).collect::<Vec<_>>());
+                    let statement = format!("{name}: no serial order of {members} explains their reads.");
+                    self.note(Anomaly { check, name, links }, statement, report);
+                }
+                Err(_) => self.abandoned.push((check, id)),
+            }
+        }
+    }
+
+    fn is_violated(&self, check: Invariant) -> bool {
+        self.anomalies.iter().any(|known| known.check == check)
+    }
+
     fn note(&mut self, anomaly: Anomaly, statement: String, report: Report) {
-        if self.anomalies.iter().all(|known| known.check != anomaly.check) {
+        if !self.is_violated(anomaly.check) {
             report(anomaly.check, statement);
             self.anomalies.push(anomaly);
         }
     }
-}
 
-/// The committed transactions that must come both before and after this one. Usually there are no
-/// others, which keeps a commit cheap. An edge can only lead to a transaction that committed after
-/// its source began, or else a read has missed an earlier commit, which another check reports.
-fn suspects<'a>(last: &'a Entry, ledger: &'a Ledger, limit: usize) -> Vec<&'a Entry> {
-    let mut reached = alloc::vec![last];
-    let mut place = 0;
-    while let Some(&from) = reached.get(place) {
-        for to in ledger.committed_after(from.began_after) {
-            if reached.len() == limit {
-                break;
-            }
-            if reached.iter().all(|it| it.id != to.id) && ledger.dependency(from, to).is_some() {
-                reached.push(to);
-            }
+    /// The judgement of one of the four anomaly checks.
+    pub fn judgement(&self, check: Invariant) -> Judgement {
+        if let Some((_, id)) = self.abandoned.iter().find(|(it, _)| *it == check) {
+            return Judgement::Unknown(format!("the search for cycles ran out of budget at T{id}"));
         }
-        place += 1;
-    }
-    // Those that lead back to it move to the front.
-    let (mut members, mut place) = (1, 0);
-    while place < members {
-        let known = members;
-        for candidate in known..reached.len() {
-            if ledger.dependency(reached[candidate], reached[place]).is_some() {
-                reached.swap(members, candidate);
-                members += 1;
+        let (singular, plural) = match (check, self.dirty_reads.keys().next()) {
+            (Invariant::DirtyRead, Some(writer)) => {
+                return Judgement::TooEarly(format!("a write of T{writer} was read, and T{writer} is still running"));
             }
-        }
-        place += 1;
-    }
-    reached.truncate(members);
-    reached
-}
-
-/// One cycle of each kind among these committed transactions.
-fn cycles(members: &[&Entry], ledger: &Ledger) -> Vec<Anomaly> {
-    if members.len() < 2 {
-        return Vec::new();
-    }
-    // Each written key, with the commit numbers of its writers in ascending order.
-    let mut lists: Vec<(&Text, Vec<i64>)> = Vec::new();
-    for member in members {
-        let commit = ledger.position(member.id) as i64;
-        for (key, _) in member.writes() {
-            if lists.iter().all(|(known, _)| *known != key) {
-                lists.push((key, Vec::new()));
-            }
-            for (_, list) in lists.iter_mut().filter(|(known, _)| *known == key) {
-                if let Err(place) = list.binary_search(&commit) {
-                    list.insert(place, commit);
-                }
-            }
-        }
-    }
-    let mut transactions: Vec<Vec<Op>> =
-        members.iter().map(|member| operations(member, &lists, ledger)).collect();
-    // A last reader of everything tells the checker the order of all versions.
-    let whole = |(key, (_, list)): (u32, &(_, Vec<i64>))| Op::List { key, values: list.clone() };
-    transactions.push((0..).zip(&lists).map(whole).collect());
-
-    // All overlap in time and have their own process, so only the data orders them.
-    let transaction = |(process, ops)| {
-        let outcome = elle::Outcome::Ok;
-        elle::Transaction { process, called: 0, returned: 1, outcome, ops }
-    };
-    let transactions = (0..).zip(transactions).map(transaction).collect();
-    let history = elle::History { transactions, ..elle::History::default() };
-    let findings = elle::check(&history, |_| 0).map(|report| report.findings).unwrap_or_default();
-    let anomaly = |finding: &elle::Finding| {
-        let elle::Anomaly::Cycle(shape, Order::Data) = finding.anomaly else { return None };
-        let link = |step: &elle::Step| {
-            let (dependency, key) = match step.because {
-                Because::Overwrote { key, .. } => (Dependency::WriteWrite, key),
-                Because::Observed { key, .. } => (Dependency::WriteRead, key),
-                Because::Missed { key, .. } => (Dependency::ReadWrite, key),
-                Because::Process | Because::RealTime => return None,
-            };
-            let [from, to] = [step.from, step.to].map(|place| members.get(place as usize));
-            Some(Link {
-                from: from?.id,
-                to: to?.id,
-                dependency,
-                key: lists[key as usize].0.clone(),
-            })
+            (Invariant::LostUpdate, _) => ("committed read-modify-write", "committed read-modify-writes"),
+            _ => ("committed transaction with reads", "committed transactions with reads"),
         };
-        Some(name(shape, finding.cycle.iter().map(link).collect::<Option<_>>()?, ledger))
-    };
-    findings.iter().filter_map(anomaly).collect()
-}
-
-/// A transaction as operations on lists.
-fn operations(entry: &Entry, lists: &[(&Text, Vec<i64>)], ledger: &Ledger) -> Vec<Op> {
-    let mut ops = Vec::new();
-    for (key, (name, list)) in (0..).zip(lists) {
-        for row in entry.reads_of(name) {
-            let seen = ledger.position(row.map_or(INITIAL, |row| row.writer));
-            if seen != UNCOMMITTED {
-                let length = list.partition_point(|commit| *commit as u64 <= seen);
-                ops.push(Op::List { key, values: list[..length].to_vec() });
-            }
-        }
-        if entry.has_written(name) {
-            ops.push(Op::Append { key, value: ledger.position(entry.id) as i64 });
-        }
+        self.examined.judgement(check.index(), singular, plural)
     }
-    ops
 }
 
-/// Tells a lost update and phantoms from other cycles of the same shape.
-fn name(shape: Shape, mut links: Vec<Link>, ledger: &Ledger) -> Anomaly {
-    let oldest = (0..links.len()).min_by_key(|place| links[*place].from).unwrap_or(0);
-    links.rotate_left(oldest);
-    let missed = links.iter().filter(|link| link.dependency == Dependency::ReadWrite);
-    let mut missed = missed.filter_map(|link| Some((ledger.get(link.from)?, &link.key)));
-    let is_overwritten = missed.clone().any(|(reader, key)| reader.has_written(key));
-    let is_phantom = missed.any(|(reader, key)| {
-        reader.steps.iter().any(|step| {
-            matches!(&step.access, Access::Read(range @ Target::Range(_)) if range.covers(key))
-                && step.rows.iter().all(|row| row.key != *key)
-        })
-    });
-    let (check, name) = match shape {
-        Shape::G0 => (Invariant::DirtyRead, "Dirty write (G0)"),
-        Shape::G1c => (Invariant::DirtyRead, "Dirty read (G1c)"),
-        Shape::GSingle if is_overwritten => (Invariant::LostUpdate, "Lost update (P4)"),
-        Shape::GSingle if is_phantom => (Invariant::ReadSkew, "Phantom read (PMP)"),
-        Shape::GSingle => (Invariant::ReadSkew, "Read skew (G-single)"),
-        Shape::GNonadjacent => (Invariant::ReadSkew, "Read skew (G-nonadjacent)"),
-        Shape::G2Item if is_phantom => (Invariant::WriteSkew, "Write skew (G2)"),
-        Shape::G2Item => (Invariant::WriteSkew, "Write skew (G2-item)"),
+fn from_oldest(mut cycle: Vec<Link>) -> Vec<Link> {
+    let oldest = (0..cycle.len()).min_by_key(|place| cycle[*place].from).unwrap_or(0);
+    cycle.rotate_left(oldest);
+    cycle
+}
+
+/// Whether a read-write edge is about a row that entered or left the result of a search.
+fn is_phantom(link: &Link, ledger: &Ledger) -> bool {
+    let mut writes = ledger.get(link.to).into_iter().flat_map(Entry::writes);
+    let is_deleted = writes.any(|(key, value)| *key == link.key && **value == *TOMBSTONE);
+    let is_changed = |step: &Step| {
+        let row = step.rows.iter().find(|row| row.key == link.key && row.exists());
+        matches!(&step.access, Access::Read(range @ Target::Range(_)) if range.covers(&link.key))
+            && (row.is_none() || is_deleted || step.unmatched(row).is_some())
     };
-    Anomaly { check, name, links }
+    ledger.get(link.from).is_some_and(|reader| reader.steps.iter().any(is_changed))
+}
+
+fn name(check: Invariant, cycle: &[Link], ledger: &Ledger) -> &'static str {
+    let missed = cycle.iter().filter(|link| link.dependency == Dependency::ReadWrite);
+    let has_phantom = missed.clone().any(|link| is_phantom(link, ledger));
+    match check {
+        Invariant::DirtyRead => "Dirty read (G1c)",
+        Invariant::WriteSkew if has_phantom => "Write skew (G2)",
+        Invariant::WriteSkew => "Write skew (G2-item)",
+        _ if missed.count() > 1 => "Read skew (G-nonadjacent)",
+        _ if has_phantom => "Phantom read (PMP)",
+        _ => "Read skew (G-single)",
+    }
 }

@@ -54,14 +54,13 @@ fn connect(view: &View, mut graph: Graph, ends: [TxnId; 2], label: Chip, is_bold
     graph.edge(from, to, label, is_bold)
 }
 
-fn label(dependency: Dependency, key: &str) -> Option<Chip> {
+fn label(dependency: Dependency, key: &str) -> Chip {
     let kind = match dependency {
         Dependency::WriteWrite => "ww",
         Dependency::WriteRead => "wr",
         Dependency::ReadWrite => "rw",
-        Dependency::Indirect => return None,
     };
-    Some(Chip::plain(format!("{kind} {key}")))
+    Chip::plain(format!("{kind} {key}"))
 }
 
 fn cycle(view: &View, anomaly: &Anomaly) -> Graph {
@@ -71,7 +70,7 @@ fn cycle(view: &View, anomaly: &Anomaly) -> Graph {
     };
     let mut graph = Graph::new(anomaly.name, subtitle);
     for link in &anomaly.links {
-        let label = label(link.dependency, &link.key).unwrap_or_default().wrong_if(true);
+        let label = label(link.dependency, &link.key).wrong_if(true);
         graph = connect(view, graph, [link.from, link.to], label, true);
     }
     graph
@@ -89,7 +88,7 @@ fn dependencies(view: &View) -> Graph {
             let dependency = ledger
                 .dependency(first, second)
                 .filter(|(it, _)| !is_crowded || *it == Dependency::ReadWrite);
-            let Some(mut label) = dependency.and_then(|(it, key)| label(it, key)) else { continue };
+            let Some(mut label) = dependency.map(|(it, key)| label(it, key)) else { continue };
             if first.commit().and(second.commit()).is_none() {
                 label.fill = Fill::Pending;
             }

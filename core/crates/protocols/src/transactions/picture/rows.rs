@@ -10,14 +10,19 @@ use alloc::format;
 
 /// More rows than this never fit.
 const ROWS_MAX: usize = 12;
+/// Nor do more versions of one row.
+const VERSIONS_MAX: usize = 64;
 
-fn version(fill: Fill, Version { value, writer, .. }: &Version) -> Chip {
-    let text = if *writer == INITIAL { value.to_string() } else { format!("{value} T{writer}") };
-    chip(fill, text, *writer)
+fn version(fill: Fill, version: &Version) -> Chip {
+    let (value, writer) = (version.shown(), version.writer);
+    let text = if writer == INITIAL { value.to_string() } else { format!("{value} T{writer}") };
+    chip(fill, text, writer)
 }
 
 fn versions(shard: &Shard, key: &Text) -> Vec<Chip> {
-    let committed = shard.store.versions.iter().map(|it| (Fill::Settled, it));
+    let committed = shard.store.versions(key).into_iter();
+    let committed = committed.flat_map(|it| it.iter_from(it.len().saturating_sub(VERSIONS_MAX)));
+    let committed = committed.map(|it| (Fill::Settled, it));
     let writes = shard.participants.iter().flat_map(|it| &it.footprint.writes);
     let all = committed.chain(writes.map(|it| (Fill::Pending, it)));
     all.filter(|(_, it)| it.key == *key).map(|(fill, it)| version(fill, it)).collect()
@@ -40,7 +45,7 @@ fn locks(shard: &Shard, key: &str) -> Vec<Chip> {
             Some(Access::Read(it)) if it.covers(key) => {
                 wanted.push(lock(Fill::Pending, shared(it)))
             }
-            Some(Access::Write { key: it, .. }) if **it == *key => {
+            Some(Access::Write { key: it, .. } | Access::Update { key: it, .. }) if **it == *key => {
                 wanted.push(lock(Fill::Pending, "X"));
             }
             _ => {}
@@ -56,7 +61,7 @@ fn snapshots(view: &View, shard: &Shard, key: &Text) -> Vec<Chip> {
     let chips = running.map(|txn| {
         let rows = shard.store.read(&Target::Key(key.clone()), txn.snapshot);
         let is_lost = txn.snapshot < shard.store.horizon && rows.is_empty();
-        let value = rows.first().map_or(if is_lost { "gone" } else { "none" }, |row| &row.value);
+        let value = rows.first().map_or(if is_lost { "gone" } else { "none" }, Version::shown);
         chip(Fill::Held, format!("T{}: {value}", txn.id), txn.id).wrong_if(is_lost)
     });
     chips.collect()
@@ -83,7 +88,7 @@ fn summary(view: &View) -> Option<String> {
         let on_call = checker.rows.iter().filter(|row| &*row.value == "on").count();
         return Some(format!("doctors on call: {on_call}"));
     }
-    let is_bank = config.accounts > 0 && checker.total.is_some();
+    let is_bank = config.accounts > 0 && !checker.total.has_other_writes;
     is_bank.then(|| format!("committed total: {}", total(&checker.rows)))
 }
 

@@ -36,19 +36,27 @@ fn activity(view: &View, id: NodeId) -> Option<Chip> {
     }
     let Transaction { txn, request, steps, outcome, .. } = client.transaction.as_ref()?;
     let is_blocked = view.checker().deadlocks.edges.iter().any(|edge| edge.waiter.id == txn.id);
+    // The search and the updates of one operation are shown as that operation.
+    let describe = |access: &Access| match client.open.as_ref().map(|open| &open.request) {
+        Some(modify @ Request::Modify(..)) => modify.to_string(),
+        _ => access.to_string(),
+    };
     let (fill, text) = match (outcome, &client.pending, steps.last()) {
         (Some(Outcome::Committed), ..) => (Fill::Settled, "committed".to_string()),
         (Some(_), ..) if *request != Request::Begin => (Fill::Outlined, "aborted".to_string()),
         (Some(aborted), ..) => (Fill::Outlined, aborted.to_string()),
         (_, Some((_, Message::Statement(statement))), _) if is_blocked => {
-            (Fill::Pending, format!("{} waits", statement.access))
+            (Fill::Pending, format!("{} waits", describe(&statement.access)))
         }
         // The steps of a whole transaction follow each other too quickly to be labelled.
         _ if *request != Request::Begin => (Fill::Held, format!("T{}: {request}", txn.id)),
-        (_, Some((_, Message::Statement(it))), _) => (Fill::Pending, it.access.to_string()),
+        (_, Some((_, Message::Statement(it))), _) => (Fill::Pending, describe(&it.access)),
         (_, Some((_, Message::Commit { .. })), _) => (Fill::Pending, "commit".to_string()),
         (_, Some(_), _) => (Fill::Pending, "abort".to_string()),
-        (_, _, Some(Step { access: access @ Access::Read(target), rows })) => {
+        (_, _, Some(Step { request: request @ Request::Modify(..), rows, .. })) => {
+            (Fill::Held, format!("{request}: {}", request.answer(rows)))
+        }
+        (_, _, Some(Step { access: access @ Access::Read(target), rows, .. })) => {
             (Fill::Held, format!("{access}: {}", rows_text(target, rows)))
         }
         (_, _, Some(step)) => (Fill::Held, step.access.to_string()),

@@ -4,7 +4,7 @@
 use super::{Participant, Shard};
 use crate::kit::*;
 use crate::transactions::data::{
-    Access, Cause, Footprint, Target, Txn, TxnId, UNCOMMITTED, Version, put,
+    Access, Cause, Edit, Footprint, Target, Txn, TxnId, UNCOMMITTED, Version, put,
 };
 use crate::transactions::declare::Control;
 use crate::transactions::rules::Rule;
@@ -16,10 +16,10 @@ impl Shard {
         if control.reads_snapshot() && txn.snapshot < self.store.horizon {
             return Some(Cause::SnapshotTooOld);
         }
-        let mut committed = self.store.versions.iter();
+        let mut committed = self.store.latest();
         match (control, access) {
             // The first updater wins: no transaction overwrites a version that it cannot see.
-            (Control::Snapshot | Control::SerializableSnapshot, Access::Write { key, .. }) => {
+            (Control::Snapshot | Control::SerializableSnapshot, Access::Write { key, .. } | Access::Update { key, .. }) => {
                 let is_newer = committed.any(|it| it.key == *key && it.commit > txn.snapshot);
                 (is_newer && rules.is_on(Rule::FirstUpdaterWins)).then_some(Cause::WriteConflict)
             }
@@ -29,7 +29,7 @@ impl Shard {
                 is_late.then_some(Cause::TooLate)
             }
             // A younger transaction has written the row, or has read it without seeing this write.
-            (Control::Timestamps, Access::Write { key, .. }) => {
+            (Control::Timestamps, Access::Write { key, .. } | Access::Update { key, .. }) => {
                 let pending = self.participants.iter().flat_map(|it| &it.footprint.writes);
                 let is_written =
                     committed.chain(pending).any(|it| it.key == *key && it.writer > txn.id);
@@ -67,14 +67,14 @@ impl Shard {
                     });
                     is_ahead || other.excludes(lock)
                 }
-                (Control::Optimistic, Access::Write { .. }) => false,
+                (Control::Optimistic, Access::Write { .. } | Access::Update { .. }) => false,
                 (Control::ReadUncommitted, Access::Read(_)) => false,
                 (Control::Timestamps, Access::Read(target)) => {
                     other.txn.id < own.txn.id && theirs.has_written_in(target)
                 }
                 // A prepared transaction may have committed already, even before the snapshot.
                 (_, Access::Read(target)) => other.is_prepared && theirs.has_written_in(target),
-                (_, Access::Write { key, .. }) => theirs.has_written(key),
+                (_, Access::Write { key, .. } | Access::Update { key, .. }) => theirs.has_written(key),
             }
         };
         self.participants.iter().enumerate().filter(blocks).map(|(at, _)| at)
@@ -87,12 +87,34 @@ impl Shard {
         self.participants[place].rows = match wait.access {
             Access::Read(target) => self.read(place, target),
             Access::Write { key, value } => {
-                let own = &mut self.participants[place];
-                let version = Version { key, value, writer: own.txn.id, commit: UNCOMMITTED };
-                put(&mut own.footprint.writes, version);
+                self.write(place, key, value);
                 Vec::new()
             }
+            Access::Update { key, edit } => self.update(place, key, &edit),
         };
+    }
+
+    fn write(&mut self, place: usize, key: Text, value: Text) {
+        let own = &mut self.participants[place];
+        let version = Version { key, value, writer: own.txn.id, commit: UNCOMMITTED };
+        put(&mut own.footprint.writes, version);
+    }
+
+    /// The row may have changed since the search. As in PostgreSQL's read committed, the predicate
+    /// is then tested on the new version. Under snapshot isolation, `objection` rules that case out.
+    fn update(&mut self, place: usize, key: Text, edit: &Edit) -> Vec<Version> {
+        let Participant { txn, footprint, .. } = &self.participants[place];
+        let row = match footprint.writes.iter().find(|write| write.key == key) {
+            Some(own) => Some(own.clone()),
+            None if self.config.control == Control::Optimistic => {
+                self.store.read(&Target::Key(key.clone()), txn.snapshot).pop()
+            }
+            None => self.store.latest_of(&key).cloned(),
+        };
+        if let Some(value) = row.as_ref().and_then(|row| edit.apply(row)) {
+            self.write(place, key, value);
+        }
+        row.into_iter().collect()
     }
 
     fn read(&mut self, place: usize, target: Target) -> Vec<Version> {
@@ -114,7 +136,7 @@ impl Shard {
             }
             (Control::Locking, _) if !rules.is_on(Rule::HoldReadLocks) => Vec::new(),
             (Control::Locking, Target::Range(_)) if !rules.is_on(Rule::RangeLocks) => {
-                rows.iter().map(|row| Target::Key(row.key.clone())).collect()
+                rows.iter().filter(|row| row.exists()).map(|row| Target::Key(row.key.clone())).collect()
             }
             _ => alloc::vec![target],
         };
@@ -159,7 +181,7 @@ impl Shard {
             theirs.writes.iter().any(|write| is_stale(write) || own.has_written(&write.key))
                 || checks_reads && theirs.reads_overlap_writes_of(own)
         };
-        !self.store.versions.iter().any(|it| it.commit > txn.snapshot && is_stale(it))
+        !self.store.latest().any(|it| it.commit > txn.snapshot && is_stale(it))
             && !self.participants.iter().any(|it| it.is_prepared && conflicts(&it.footprint))
     }
 
@@ -170,7 +192,7 @@ impl Shard {
         }
         let mut footprint = self.participants[place].footprint.clone();
         if !self.config.rules.is_on(Rule::InsertsConflict) {
-            footprint.writes.retain(|write| self.store.latest().any(|row| row.key == write.key));
+            footprint.writes.retain(|write| self.store.latest_of(&write.key).is_some_and(Version::exists));
         }
         footprint
     }
