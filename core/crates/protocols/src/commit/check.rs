@@ -98,7 +98,8 @@ impl Checker<Node> for Audit {
                     self.change_attempts(*request, &|it| it.is_confirmed = !it.commits.is_empty());
                     let mut unapplied = core::mem::take(&mut self.index.unapplied);
                     unapplied.extend(self.index.attempts(*request));
-                    unapplied.retain(|it| self.transactions.get(*it).is_some_and(Traced::is_unapplied));
+                    unapplied
+                        .retain(|it| self.transactions.get(*it).is_some_and(Traced::is_unapplied));
                     self.index.unapplied = unapplied;
                 }
                 _ => {}
@@ -175,7 +176,10 @@ impl Audit {
 
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         let (singular, plural) = match Invariant::at(check) {
-            Some(Invariant::Agreement) => ("transaction that several nodes decided", "transactions that several nodes decided"),
+            Some(Invariant::Agreement) => (
+                "transaction that several nodes decided",
+                "transactions that several nodes decided",
+            ),
             Some(Invariant::Validity) => ("commit", "commits"),
             Some(Invariant::Stability) => ("decision", "decisions"),
             Some(Invariant::Reply) => ("reply", "replies"),
@@ -245,7 +249,8 @@ impl Audit {
                 let is_due = |it: &&Traced| {
                     it.is_confirmed && it.txn.participants.contains(to) && !it.has_decided(to)
                 };
-                let unapplied = self.index.unapplied.iter().filter_map(|it| self.transactions.get(*it));
+                let unapplied =
+                    self.index.unapplied.iter().filter_map(|it| self.transactions.get(*it));
                 self.reads.extend(unapplied.rev().filter(is_due).map(|it| (*id, it.txn.id)));
             }
             _ => {}
@@ -304,9 +309,11 @@ impl Audit {
         *own = own.with(node);
         let after = *traced;
         let is_first_commit = before.commits.is_empty() && decision == Decision::Commit;
-        let is_complete = |it: &Traced| it.txn.participants.members().all(|node| it.has_decided(node));
+        let is_complete =
+            |it: &Traced| it.txn.participants.members().all(|node| it.has_decided(node));
         self.committed += u64::from(is_first_commit);
-        let mut count = |check: Invariant, is_case: bool| self.examined.add(check.index(), is_case.into());
+        let mut count =
+            |check: Invariant, is_case: bool| self.examined.add(check.index(), is_case.into());
         count(Invariant::Agreement, (before.commits.0 | before.aborts.0).count_ones() == 1);
         count(Invariant::Validity, is_first_commit);
         count(Invariant::Stability, true);
@@ -375,7 +382,12 @@ impl Audit {
     }
 
     /// The violation of a participant that has been in doubt for too long.
-    pub(super) fn overdue_doubt(&self, node: NodeId, participant: &Participant, now_us: u64) -> Option<Violation> {
+    pub(super) fn overdue_doubt(
+        &self,
+        node: NodeId,
+        participant: &Participant,
+        now_us: u64,
+    ) -> Option<Violation> {
         let ((txn, since_us), work) = ((*self.doubts.get(node.index())?)?, participant.lock?.work);
         let servers = u64::from(work.participants.0.count_ones()) + 1;
         let limit_us = TIMEOUTS_PER_SERVER * servers * participant.config.timeout_us;

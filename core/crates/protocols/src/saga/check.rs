@@ -89,12 +89,14 @@ impl Checker<Node> for Audit {
 impl Audit {
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         let (singular, plural) = match (Invariant::at(check), self.unfinished) {
-            (Some(Invariant::Atomicity), 1) => return Judgement::TooEarly("1 order is still open".into()),
+            (Some(Invariant::Atomicity), 1) => {
+                return Judgement::TooEarly("1 order is still open".into());
+            }
             (Some(Invariant::Atomicity), open @ 2..) => {
                 return Judgement::TooEarly(format!("{open} orders are still open"));
             }
             (Some(Invariant::Order), _) => ("compensation", "compensations"),
-            (Some(Invariant::Once), _) => ("step or compensation", "steps and compensations"),
+            (Some(Invariant::Once), _) => ("step or compensation", "steps or compensations"),
             _ => ("finished order", "finished orders"),
         };
         self.examined.judgement(check, singular, plural)
@@ -127,10 +129,18 @@ impl Audit {
     }
 
     /// The effects of an order must be T1 … Tj followed by Cj … C1, or a beginning of that.
-    fn changed(&mut self, order: Order, step: Step, status: Status, amount: i64, found: &mut Vec<Violation>) {
+    fn changed(
+        &mut self,
+        order: Order,
+        step: Step,
+        status: Status,
+        amount: i64,
+        found: &mut Vec<Violation>,
+    ) {
         let is_compensation = status == Status::Compensated;
         self.examined.add(Invariant::Order.index(), is_compensation.into());
-        self.examined.add(Invariant::Once.index(), (is_compensation || status == Status::Done).into());
+        self.examined
+            .add(Invariant::Once.index(), (is_compensation || status == Status::Done).into());
         let Some(traced) = self.traced(order) else { return };
         traced.taken[step as usize] += amount;
         let mut report = |check, how: &str| {
@@ -180,7 +190,9 @@ impl Audit {
         let Some(traced) = self.orders.get(order.number as usize) else { return };
         let surplus = |step: Step| match traced.phase {
             _ if self.unfinished == 0 => self.surplus[step as usize],
-            Some(Phase::Ended(Answer::Completed)) => traced.taken[step as usize] - step.amount(order.price),
+            Some(Phase::Ended(Answer::Completed)) => {
+                traced.taken[step as usize] - step.amount(order.price)
+            }
             Some(Phase::Ended(_)) => traced.taken[step as usize],
             _ => 0,
         };

@@ -1,13 +1,13 @@
 //! How a new or returning replica catches up. The primary sends it every new write from the epoch in
 //! which it is added, and meanwhile copies the existing keys to it in batches. Then it tells the manager.
 
+use super::Node;
 use super::declare::Event;
 use super::groups::Servers;
 use super::layout::Key;
 use super::map::Map;
 use super::message::{Entries, Message};
 use super::server::{Job, Server, manager};
-use super::Node;
 use crate::kit::*;
 use core::ops::Bound;
 
@@ -30,10 +30,11 @@ impl Server {
     pub(super) fn plan_transfers(&mut self, cx: &mut Context<Node>) {
         let Some(groups) = self.routing.map.groups.clone() else { return };
         let mut old = core::mem::take(&mut self.primary.transfers);
-        for replica in (0..cx.servers()).map(NodeId) {
+        for replica in groups.catching_up.iter() {
             let arcs = groups.arcs.iter().filter(|group| group.is_copied(self.id, replica));
             let Some(changed) = arcs.map(|group| group.since).max() else { continue };
-            let valid = old.extract_if(.., |it| it.replica == replica && changed <= it.since).next();
+            let valid =
+                old.extract_if(.., |it| it.replica == replica && changed <= it.since).next();
             let transfer = valid.unwrap_or_else(|| {
                 let since = self.routing.map.epoch;
                 let mut new = Transfer { replica, since, done: None, sent: None, due_us: 0 };
@@ -48,9 +49,11 @@ impl Server {
     fn send_next(&mut self, transfer: &mut Transfer, cx: &mut Context<Node>) {
         let (Transfer { replica, since, .. }, map) = (transfer.clone(), self.routing.map.clone());
         let start = transfer.done.as_ref().map_or(Bound::Unbounded, Bound::Excluded);
-        let is_copied = |key: &Key| map.group(key.point).is_some_and(|it| it.is_copied(self.id, replica));
+        let is_copied =
+            |key: &Key| map.group(key.point).is_some_and(|it| it.is_copied(self.id, replica));
         let rest = self.store.range((start, Bound::Unbounded)).filter(|(key, _)| is_copied(key));
-        let entries: Entries = rest.take(self.config.batch).map(|(key, it)| (key.clone(), it.clone())).collect();
+        let entries: Entries =
+            rest.take(self.config.batch).map(|(key, it)| (key.clone(), it.clone())).collect();
         transfer.sent = entries.last().map(|(key, _)| key.clone());
         transfer.due_us = cx.now_us() + self.config.resend_us;
         self.set_alarm(transfer.due_us, cx);
@@ -78,7 +81,14 @@ impl Server {
         silent
     }
 
-    pub(super) fn on_catch_up(&mut self, primary: NodeId, map: &Map, since: u64, entries: &Entries, cx: &mut Context<Node>) {
+    pub(super) fn on_catch_up(
+        &mut self,
+        primary: NodeId,
+        map: &Map,
+        since: u64,
+        entries: &Entries,
+        cx: &mut Context<Node>,
+    ) {
         self.adopt(map, cx);
         self.merge(entries, cx);
         if let Some((last, _)) = entries.last() {
@@ -86,8 +96,16 @@ impl Server {
         }
     }
 
-    pub(super) fn on_received(&mut self, replica: NodeId, since: u64, last: &Key, cx: &mut Context<Node>) {
-        let is_meant = |it: &&mut Transfer| (it.replica, it.since, it.sent.as_ref()) == (replica, since, Some(last));
+    pub(super) fn on_received(
+        &mut self,
+        replica: NodeId,
+        since: u64,
+        last: &Key,
+        cx: &mut Context<Node>,
+    ) {
+        let is_meant = |it: &&mut Transfer| {
+            (it.replica, it.since, it.sent.as_ref()) == (replica, since, Some(last))
+        };
         let Some(transfer) = self.primary.transfers.iter_mut().find(is_meant) else { return };
         let due_us = cx.now_us() + self.config.batch_pause_us;
         (transfer.done, transfer.due_us) = (transfer.sent.take(), due_us);

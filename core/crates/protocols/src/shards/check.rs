@@ -1,29 +1,20 @@
 //! Judges what the servers store, serve and redirect against the newest map and what clients saw.
 
+mod placement;
 mod replicas;
 
 use super::Node;
 use super::declare::{Config, Invariant};
-use super::groups::Servers;
-use super::layout::{Key, KeySpace, Shape};
+use super::groups::{Group, Servers};
+use super::layout::{Key, KeySpace};
 use super::map::{Map, Part, Route, Routing};
 use super::message::{Message, Record};
 use super::server::Server;
-use crate::common::placement;
 use crate::kit::*;
 use alloc::collections::BTreeMap;
 use alloc::{format, vec};
+use placement::Census;
 use replicas::Replicas;
-
-/// What the latest rebalance does to the initial keys.
-#[derive(Clone, Default)]
-pub(super) struct Census {
-    /// How many each server had before.
-    pub before: Vec<u64>,
-    pub moved: u64,
-    /// How many would move under hash modulo N.
-    pub moved_by_modulo: u64,
-}
 
 /// The checks.
 #[derive(Clone)]
@@ -61,22 +52,32 @@ impl Audit {
                 return Judgement::not_judged("it needs set replicas 2 or more, on the ring");
             }
             Some(Invariant::OneOwner) => ("reply", "replies"),
-            Some(Invariant::NotLost) => ("reply or change of ownership", "replies and changes of ownership"),
-            Some(Invariant::NotStranded) => ("store after a new map or a restart", "stores after a new map or a restart"),
+            Some(Invariant::NotLost) => {
+                ("reply or change of ownership", "replies or changes of ownership")
+            }
+            Some(Invariant::NotStranded) => {
+                ("store after a new map or a restart", "stores after a new map or a restart")
+            }
             Some(Invariant::RedirectionsEnd) => ("redirection", "redirections"),
             Some(Invariant::Monotone) => ("rebalance", "rebalances"),
             Some(Invariant::ReplicasApart) => ("arc", "arcs"),
-            _ => ("reply or change of replicas", "replies and changes of replicas"),
+            _ => ("reply or change of replicas", "replies or changes of replicas"),
         };
         self.examined.judgement(check, singular, plural)
     }
 
-    /// Judges the in-sync replicas of every key that exists, as the manager's map has them.
-    fn judge_all_replicas(&mut self, found: &mut Vec<Violation>) {
+    /// Judges the in-sync replicas of the existing keys that `is_affected` picks, by the manager's map.
+    fn judge_replicas(
+        &mut self,
+        is_affected: &dyn Fn(&Key, &Group) -> bool,
+        found: &mut Vec<Violation>,
+    ) {
         let (Some(map), Some(space)) = (&self.planned, &self.space) else { return };
         let keys = self.seen.iter().chain(space.initial.iter().map(|key| (key, &0)));
         let groups = keys.filter_map(|(key, seen)| Some((key, *seen, map.group(key.point)?)));
-        for violation in groups.flat_map(|(key, seen, group)| self.replicas.judge(key, seen, group)) {
+        let groups = groups.filter(|(key, _, group)| is_affected(key, group));
+        for violation in groups.flat_map(|(key, seen, group)| self.replicas.judge(key, seen, group))
+        {
             if found.iter().all(|known| known.check != violation.check) {
                 found.push(violation);
             }
@@ -125,7 +126,12 @@ impl Audit {
         Some(Invariant::NotLost.violated_at(node, statement))
     }
 
-    fn judge_message(&mut self, server: &Server, message: &Message, is_new: bool) -> Option<Violation> {
+    fn judge_message(
+        &mut self,
+        server: &Server,
+        message: &Message,
+        is_new: bool,
+    ) -> Option<Violation> {
         let mut count = |check: Invariant| self.examined.add(check.index(), is_new.into());
         match message {
             Message::Reply { key, .. } if server.routing.map.groups.is_some() => {
@@ -188,7 +194,7 @@ impl Audit {
             let statement = format!("{name} still has {}, but clients look on {owner}.", key.name);
             found.push(Invariant::NotStranded.violated_at(node, statement));
         }
-        // A primary by an old map may rightly lack writes. `judge_all_replicas` uses the newest map.
+        // A primary by an old map may rightly lack writes. `judge_replicas` uses the newest map.
         if map.groups.is_some() {
             return;
         }
@@ -199,57 +205,6 @@ impl Audit {
             let statement = format!("{} owns {}, but {fault}.", server_name(node), key.name);
             Some(Invariant::NotLost.violated_at(node, statement))
         }));
-    }
-
-    /// Counts the keys that a new plan moves. Only a node that joins or leaves may gain or lose any.
-    fn judge_plan(&mut self, map: &Map) -> Option<Violation> {
-        let (from, to) = (&map.plan.from, &map.plan.to);
-        let is_needless = |old, new| old != new && to.members.contains(&old) && from.members.contains(&new);
-        let mut needless = None;
-        self.examined.note(Invariant::Monotone.index());
-        self.census = Census { before: vec![0; self.stored.len()], ..Census::default() };
-        for key in &self.space.as_ref()?.initial {
-            let (old, new) = (from.owner(key.point), to.owner(key.point));
-            let hash = placement::hash(&key.name);
-            let [a, b] = [from, to].map(|it| it.members[placement::modulo(hash, it.members.len())]);
-            self.census.before[old.index()] += 1;
-            self.census.moved += u64::from(old != new);
-            self.census.moved_by_modulo += u64::from(a != b);
-            if is_needless(old, new) {
-                needless = needless.or(Some((&*key.name, old, new)));
-            }
-        }
-        // A stretch without an initial key counts too, because clients can put any key.
-        let stretches = [from.boundaries(), to.boundaries()].concat().into_iter();
-        let mut stretches = stretches.map(|end| ("Part of the key space", from.owner(end), to.owner(end)));
-        let needless = needless.or_else(|| stretches.find(|(_, old, new)| is_needless(*old, *new)));
-        let (what, old, new) = needless.filter(|_| !matches!(to.shape, Shape::Modulo))?;
-        let (a, b) = (server_name(old), server_name(new));
-        let statement = format!("{what} moves from {a} to {b}, although both stay.");
-        Some(Invariant::Monotone.violated_at(old, statement))
-    }
-
-    /// No machine has two replicas of one arc.
-    fn judge_placement(&mut self, config: &Config) -> Option<Violation> {
-        let groups = self.planned.as_ref()?.groups.as_ref()?;
-        self.examined.add(Invariant::ReplicasApart.index(), groups.arcs.len() as u64);
-        let keys = config.space().initial.iter().map(|key| (&*key.name, groups.of(key.point)));
-        let arcs = groups.arcs.iter().map(|group| ("an arc", group));
-        keys.chain(arcs).find_map(|(what, group)| {
-            let (placed, count) = (&group.placed, group.placed.len());
-            let node = placed[(0..count).find(|&at| placed[..at].contains(&placed[at]))?];
-            let name = server_name(node);
-            let statement = format!("{name} has more than one of the {count} replicas of {what}.");
-            Some(Invariant::ReplicasApart.violated_at(node, statement))
-        })
-    }
-
-    fn count_replica_sets(&mut self) {
-        let (Some(map), Some(space)) = (&self.planned, &self.space) else { return };
-        self.replica_sets.clear();
-        for group in space.initial.iter().map_while(|key| map.group(key.point)) {
-            *self.replica_sets.entry(group.in_sync).or_default() += 1;
-        }
     }
 }
 
@@ -306,7 +261,8 @@ impl Checker<Node> for Audit {
             Node::Manager(manager) => {
                 let old = self.planned.replace(manager.map.clone());
                 let has_new_epoch = old.as_ref().is_some_and(|old| old.epoch != manager.map.epoch);
-                let is_new = old.is_some_and(|old| !Rc::ptr_eq(&old.plan, &manager.map.plan));
+                let is_new =
+                    old.as_ref().is_some_and(|old| !Rc::ptr_eq(&old.plan, &manager.map.plan));
                 if is_new {
                     found.extend(self.judge_plan(&manager.map));
                 }
@@ -316,8 +272,12 @@ impl Checker<Node> for Audit {
                 if has_new_epoch || self.replica_sets.is_empty() {
                     self.count_replica_sets();
                 }
-                if has_new_epoch && manager.map.groups.is_some() {
-                    self.judge_all_replicas(found);
+                if let Some(old) = old.and_then(|it| it.groups).filter(|_| has_new_epoch) {
+                    let is_changed = |key: &Key, new: &Group| {
+                        let old = old.of(key.point);
+                        (old.primary, old.in_sync) != (new.primary, new.in_sync)
+                    };
+                    self.judge_replicas(&is_changed, found);
                 }
                 return;
             }
@@ -347,12 +307,7 @@ impl Checker<Node> for Audit {
         if is_fresh || old.is_some_and(|old| old.map.epoch != map.epoch) {
             self.judge_store(server, found);
             self.examined.note(Invariant::NotStranded.index());
-            if map.groups.is_some() {
-                self.replicas.read(server);
-                self.judge_all_replicas(found);
-            } else {
-                self.examined.note(Invariant::NotLost.index());
-            }
+            self.examined.add(Invariant::NotLost.index(), map.groups.is_none().into());
         }
         let synced = kernel.node(node).disk.durable;
         let just_synced = core::mem::replace(&mut self.synced[node.index()], synced) + 1..=synced;
@@ -367,6 +322,11 @@ impl Checker<Node> for Audit {
                 _ => {}
             }
         }
+        // A server loses keys only in a crash, or when a new map makes it drop them.
+        if map.groups.is_some() && (is_fresh || self.replicas.has_dropped_keys(server)) {
+            self.replicas.read(server);
+            self.judge_replicas(&|_, group| group.in_sync.contains(node), found);
+        }
     }
 
     fn ended(&mut self, node: NodeId, _: &Chunked<Record>) {
@@ -380,6 +340,7 @@ impl Checker<Node> for Audit {
     }
 
     fn weight(&self, later: Option<&Self>) -> usize {
-        self.seen.len() * size_of::<(Key, u64)>() * 3 / 2 + self.replicas.weight(later.map(|it| &it.replicas))
+        self.seen.len() * size_of::<(Key, u64)>() * 3 / 2
+            + self.replicas.weight(later.map(|it| &it.replicas))
     }
 }

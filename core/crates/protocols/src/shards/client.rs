@@ -50,7 +50,13 @@ pub struct Router {
 }
 
 impl Router {
-    fn request(&self, ticket: Ticket, key: Key, value: Option<Text>, asking: Option<u64>) -> Message {
+    fn request(
+        &self,
+        ticket: Ticket,
+        key: Key,
+        value: Option<Text>,
+        asking: Option<u64>,
+    ) -> Message {
         let epoch = ReplicaEpoch(if self.map.groups.is_some() { self.map.epoch } else { 0 });
         Message::Request(Request { ticket, key, value, asking, epoch })
     }
@@ -68,7 +74,9 @@ impl Router {
     fn on_map(&mut self, map: &Map, cx: &mut Context<Node>) {
         self.map = map.clone();
         let key = self.operations.front().map(|(_, command)| self.space.key(command.key()));
-        if key.is_some_and(|key| map.owner(key.point) != self.server) && self.attempt < self.config.retries.tries {
+        if key.is_some_and(|key| map.owner(key.point) != self.server)
+            && self.attempt < self.config.retries.tries
+        {
             self.attempt(None, None, cx);
         }
     }
@@ -143,8 +151,10 @@ impl Router {
             cx.send(owner, self.request(ticket, key, None, None), WriteId::NONE);
         }
         let timeout = self.alarms.set(self.config.retries.retry_us, number, cx);
-        self.pending
-            .insert(number, Pending { started_us: cx.now_us(), server, attempt: 1, shards, timeout });
+        self.pending.insert(
+            number,
+            Pending { started_us: cx.now_us(), server, attempt: 1, shards, timeout },
+        );
     }
 
     fn on_load_reply(
@@ -221,7 +231,9 @@ impl Actor<Node> for Router {
             self.map = map.clone();
         }
         match *message {
-            Message::Configure(Routing { ref map, .. }) if map.epoch > self.map.epoch => self.on_map(map, cx),
+            Message::Configure(Routing { ref map, .. }) if map.epoch > self.map.epoch => {
+                self.on_map(map, cx)
+            }
             Message::Reply { ticket, .. }
             | Message::Rows(ticket)
             | Message::Moved { ticket, .. }

@@ -28,7 +28,8 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
             if violation.check == Invariant::InSync.index() || last(Event::Failover).is_some() =>
         {
             cause(
-                fact(Event::Rejoin, "took a server back").or_else(|| fact(Event::Failover, "declared a server failed")),
+                fact(Event::Rejoin, "took a server back")
+                    .or_else(|| fact(Event::Failover, "declared a server failed")),
                 "Any in-sync replica can become primary, so it must have every acknowledged write.",
             )
         }

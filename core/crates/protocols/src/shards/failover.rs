@@ -32,7 +32,13 @@ pub(super) struct Detector {
 }
 
 impl Manager {
-    pub(super) fn on_replica_message(&mut self, from: NodeId, message: &Message, groups: &Groups, cx: &mut Context<Node>) {
+    pub(super) fn on_replica_message(
+        &mut self,
+        from: NodeId,
+        message: &Message,
+        groups: &Groups,
+        cx: &mut Context<Node>,
+    ) {
         match *message {
             Message::Suspect { server, epoch } => self.on_suspect(from, server, epoch, cx),
             Message::Done { epoch, .. } => self.on_confirmation(from, epoch, groups, cx),
@@ -70,7 +76,13 @@ impl Manager {
         }
     }
 
-    fn on_confirmation(&mut self, server: NodeId, epoch: u64, groups: &Groups, cx: &mut Context<Node>) {
+    fn on_confirmation(
+        &mut self,
+        server: NodeId,
+        epoch: u64,
+        groups: &Groups,
+        cx: &mut Context<Node>,
+    ) {
         let probes = &mut self.detector.probes;
         probes.retain(|probe| probe.server != server || epoch < self.map.epoch);
         probes.iter_mut().filter(|it| it.server == server).for_each(|probe| probe.misses = 0);
@@ -92,7 +104,10 @@ impl Manager {
                 probe.misses = probe.misses.saturating_add(1);
                 due.push(probe.server);
             }
-            if probe.misses >= MISSES_MAX && !failed.contains(probe.server) && groups.includes(probe.server) {
+            if probe.misses >= MISSES_MAX
+                && !failed.contains(probe.server)
+                && groups.includes(probe.server)
+            {
                 cx.emit(Event::Failover, Some(probe.server), self.map.epoch + 1, 0);
                 failed = failed.with(probe.server);
             }

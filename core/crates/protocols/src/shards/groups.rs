@@ -92,7 +92,8 @@ impl Group {
             self.in_sync = placed;
         }
         self.catching_up = placed.minus(self.in_sync).minus(failed);
-        let mut candidates = self.placed.iter().copied().chain([old.primary]).chain(self.in_sync.iter());
+        let mut candidates =
+            self.placed.iter().copied().chain([old.primary]).chain(self.in_sync.iter());
         self.primary = candidates.find(|it| self.in_sync.contains(*it)).unwrap_or(old.primary);
         if self.primary != old.primary || !self.catching_up.minus(old.catching_up).is_empty() {
             self.since = epoch;
@@ -109,18 +110,22 @@ pub(super) struct Groups {
     pub arcs: Vec<Group>,
     /// The servers that have not answered the manager.
     pub failed: Servers,
+    /// The servers that are catching up on any arc.
+    pub catching_up: Servers,
 }
 
 impl Groups {
     pub fn initial(layout: &Layout, config: &Config, servers: u16) -> Groups {
         let everyone: Vec<NodeId> = (0..servers).map(NodeId).collect();
-        let ends: Rc<[u32]> = Layout { shape: ring(config, &everyone), members: everyone }.boundaries().into();
+        let ends: Rc<[u32]> =
+            Layout { shape: ring(config, &everyone), members: everyone }.boundaries().into();
         let group = |end: &u32| {
             let placed: Rc<[NodeId]> = layout.replicas(*end, config).into();
             let (primary, in_sync) = (placed[0], Servers::of(placed.iter().copied()));
             Group { placed, primary, in_sync, catching_up: Servers::default(), since: 1 }
         };
-        Groups { arcs: ends.iter().map(group).collect(), ends, failed: Servers::default() }
+        let none = Servers::default();
+        Groups { arcs: ends.iter().map(group).collect(), ends, failed: none, catching_up: none }
     }
 
     pub fn of(&self, point: u32) -> &Group {
@@ -148,6 +153,7 @@ impl Groups {
         for (group, old) in self.arcs.iter_mut().zip(&old.arcs) {
             group.settle(old, self.failed, epoch, config);
         }
+        self.catching_up = Servers::of(self.arcs.iter().flat_map(|it| it.catching_up.iter()));
     }
 
     /// Whether every arc is on exactly the servers that the ring chooses.
@@ -157,9 +163,5 @@ impl Groups {
 
     pub fn includes(&self, node: NodeId) -> bool {
         self.arcs.iter().any(|group| group.is_kept_by(node))
-    }
-
-    pub fn is_catching_up(&self, node: NodeId) -> bool {
-        self.arcs.iter().any(|group| group.catching_up.contains(node))
     }
 }

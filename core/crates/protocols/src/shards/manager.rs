@@ -106,7 +106,13 @@ impl Actor<Node> for Manager {
                 (map, phase) = (logged_map.clone(), *logged_phase);
             }
         })?;
-        let mut manager = Manager { config: config.clone(), map, phase, waiting: Vec::new(), detector: Detector::default() };
+        let mut manager = Manager {
+            config: config.clone(),
+            map,
+            phase,
+            waiting: Vec::new(),
+            detector: Detector::default(),
+        };
         manager.begin_phase(cx);
         if manager.map.groups.is_some() && manager.map.epoch > 1 {
             manager.probe_all(cx);
@@ -157,7 +163,8 @@ impl Actor<Node> for Manager {
 
     fn inspect(&self) -> Inspection<Timer> {
         let groups = self.map.groups.as_deref();
-        let is_rebalancing = self.map.step().is_some() || groups.is_some_and(|it| !it.is_balanced());
+        let is_rebalancing =
+            self.map.step().is_some() || groups.is_some_and(|it| !it.is_balanced());
         Inspection::default()
             .field("epoch", self.map.epoch)
             .field("members", self.map.plan.to.members.len())

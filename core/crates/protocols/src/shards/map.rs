@@ -36,7 +36,8 @@ pub struct Map {
 impl Map {
     pub(super) fn initial(config: &Config, servers: u16) -> Map {
         let from = Layout::initial(config, servers);
-        let groups = (config.replicas() > 1).then(|| Rc::new(Groups::initial(&from, config, servers)));
+        let groups =
+            (config.replicas() > 1).then(|| Rc::new(Groups::initial(&from, config, servers)));
         let plan = Rc::new(Plan { to: from.clone(), from, steps: Vec::new() });
         Map { epoch: 1, plan, done: 0, groups }
     }
@@ -46,7 +47,12 @@ impl Map {
         let from = self.plan.to.clone();
         let step = |&source| Step { source, targets: from.targets(source, &to) };
         let steps = from.members.iter().map(step).filter(|it| !it.targets.is_empty()).collect();
-        Map { epoch: self.epoch + 1, plan: Rc::new(Plan { from, to, steps }), done: 0, groups: None }
+        Map {
+            epoch: self.epoch + 1,
+            plan: Rc::new(Plan { from, to, steps }),
+            done: 0,
+            groups: None,
+        }
     }
 
     /// The map of the next epoch, with these replicas.

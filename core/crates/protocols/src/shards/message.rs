@@ -134,7 +134,9 @@ impl Wire for Message {
                 if ticket.is_load { 0 } else { ticket.number }
             }
             Message::Configure(routing) => routing.map.epoch,
-            Message::Copy { entries, .. } | Message::CatchUp { entries, .. } => entries.len() as u64,
+            Message::Copy { entries, .. } | Message::CatchUp { entries, .. } => {
+                entries.len() as u64
+            }
             _ => 0,
         }
     }

@@ -116,7 +116,10 @@ fn under_load(view: &View) -> Diagram {
 fn key_by_key(view: &View, map: &Map) -> Diagram {
     let (keys, legend) = match map.groups {
         Some(_) => (replica_picture::keys_on_replicas(view, map), replica_picture::legend()),
-        None => (keys_on_shards(view, map), alloc::vec![Chip::held("a stored key"), Chip::pending("being copied")]),
+        None => (
+            keys_on_shards(view, map),
+            alloc::vec![Chip::held("a stored key"), Chip::pending("being copied")],
+        ),
     };
     columns(view)
         .link(view.servers(), view.clients().chain(view.services()))
@@ -168,12 +171,18 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
             Part::Stable => format!("map {}", routing.map.epoch),
         }),
         Message::Replicate { key, entry: Some(entry), .. } => Chip::pending(entry_text(key, entry)),
-        Message::Suspect { server, .. } => Chip::outlined(format!("{} is silent", server_name(*server))),
-        Message::Copied { replica, .. } => Chip::outlined(format!("{} caught up", server_name(*replica))),
-        Message::Copy { entries, .. } | Message::CatchUp { entries, .. } => Chip::pending(match &entries[..] {
-            [(key, _)] => key.name.to_string(),
-            _ => format!("{} keys", entries.len()),
-        }),
+        Message::Suspect { server, .. } => {
+            Chip::outlined(format!("{} is silent", server_name(*server)))
+        }
+        Message::Copied { replica, .. } => {
+            Chip::outlined(format!("{} caught up", server_name(*replica)))
+        }
+        Message::Copy { entries, .. } | Message::CatchUp { entries, .. } => {
+            Chip::pending(match &entries[..] {
+                [(key, _)] => key.name.to_string(),
+                _ => format!("{} keys", entries.len()),
+            })
+        }
         _ => return None,
     })
 }

@@ -41,7 +41,11 @@ pub(super) fn keys_on_replicas(view: &View, map: &Map) -> Table {
                 fill => fill,
             };
             let is_stale = group.in_sync.contains(id) && entry.version < view.checker().seen(key);
-            Some(Chip::new(fill, entry_text(key, entry)).colour(colour(group.primary)).wrong_if(is_stale))
+            Some(
+                Chip::new(fill, entry_text(key, entry))
+                    .colour(colour(group.primary))
+                    .wrong_if(is_stale),
+            )
         };
         let chips = server.store.iter().take(4 * LISTED_KEYS_MAX).filter_map(chip);
         row.cell(Chip::plain(server.routing.map.epoch)).list(chips)
@@ -94,6 +98,5 @@ pub(super) fn keys_by_running_replicas(view: &View) -> Bars {
         Bar::new(label, keys, Chip::settled(thousands(keys)).wrong_if(machines == 0 && keys > 0))
             .outline(view.config().keys.count)
     };
-    Bars::new("Keys", "by running machines with an in-sync replica")
-        .bars((0..=most).rev().map(bar))
+    Bars::new("Keys", "by running machines with an in-sync replica").bars((0..=most).rev().map(bar))
 }

@@ -72,14 +72,21 @@ impl Server {
         self.set_alarm(round.due_us, cx);
         // A client has one operation at a time, so it has given up any earlier one.
         let earlier = RoundId { number: 0, ..id }..id;
-        while let Some((&old, _)) = self.primary.rounds.range(earlier.clone()).next().filter(|_| !id.is_load) {
+        while let Some((&old, _)) =
+            self.primary.rounds.range(earlier.clone()).next().filter(|_| !id.is_load)
+        {
             self.primary.rounds.remove(&old);
         }
         self.primary.rounds.insert(id, round);
     }
 
     /// Applies a write unless it is a retry, and stamps the entry with the present epoch.
-    fn prepare_entry(&mut self, id: RequestId, request: &Request, cx: &mut Context<Node>) -> Option<Entry> {
+    fn prepare_entry(
+        &mut self,
+        id: RequestId,
+        request: &Request,
+        cx: &mut Context<Node>,
+    ) -> Option<Entry> {
         let (key, epoch) = (&request.key, ReplicaEpoch(self.routing.map.epoch));
         let stored = self.store.get(key).cloned();
         let mut entry = stored.or_else(|| request.value.as_ref().map(|_| Entry::default()))?;
@@ -105,7 +112,8 @@ impl Server {
     fn finish_round(&mut self, id: RoundId, round: Round, cx: &mut Context<Node>) {
         let Round { request: Request { ticket, key, value: written, .. }, entry, .. } = round;
         let (version, value) = (entry.as_ref().map(|it| it.version), entry.and_then(|it| it.value));
-        let is_committed = |(it, _, number): &mut (Key, _, u64)| *it == key && Some(*number) <= version;
+        let is_committed =
+            |(it, _, number): &mut (Key, _, u64)| *it == key && Some(*number) <= version;
         for (_, write, version) in self.primary.uncommitted.extract_if(.., is_committed) {
             cx.placed(version, 0, write);
         }
@@ -147,13 +155,22 @@ impl Server {
         }
     }
 
-    pub(super) fn on_replicated(&mut self, backup: NodeId, epoch: u64, id: RoundId, stamp: Stamp, cx: &mut Context<Node>) {
+    pub(super) fn on_replicated(
+        &mut self,
+        backup: NodeId,
+        epoch: u64,
+        id: RoundId,
+        stamp: Stamp,
+        cx: &mut Context<Node>,
+    ) {
         let Some(round) = self.primary.rounds.get_mut(&id) else { return };
         if (epoch, stamp) != (self.routing.map.epoch, round.stamp()) {
             return;
         }
         round.missing = round.missing.without(backup);
-        if round.missing.is_empty() && let Some(round) = self.primary.rounds.remove(&id) {
+        if round.missing.is_empty()
+            && let Some(round) = self.primary.rounds.remove(&id)
+        {
             self.finish_round(id, round, cx);
         }
     }
@@ -165,7 +182,9 @@ impl Server {
         }
         let (Some(old), Some(new)) = (&self.routing.map.groups, &map.groups) else { return };
         let mut arcs = old.arcs.iter().zip(&new.arcs);
-        if let Some((old, _)) = arcs.find(|(old, new)| new.primary == self.id && old.primary != self.id) {
+        if let Some((old, _)) =
+            arcs.find(|(old, new)| new.primary == self.id && old.primary != self.id)
+        {
             cx.emit(Event::TakeOver, Some(old.primary), map.epoch, 0);
         }
         self.log(Record::Routing(Routing { map: map.clone(), part: Part::Stable }), cx);
@@ -203,7 +222,8 @@ impl Server {
             cx.send(manager(cx), suspect, WriteId::NONE);
         }
         let rounds = self.primary.rounds.values().map(|it| it.due_us);
-        if let Some(due_us) = rounds.chain(self.primary.transfers.iter().map(|it| it.due_us)).min() {
+        if let Some(due_us) = rounds.chain(self.primary.transfers.iter().map(|it| it.due_us)).min()
+        {
             self.set_alarm(due_us, cx);
         }
     }

@@ -65,7 +65,9 @@ fn ring(view: &View, map: &Map) -> KeyRing {
     for key in examples(view, map).into_iter().filter(|_| !is_sampled) {
         let [old, new] = [from, to].map(|layout| server_name(layout.owner(key.point)));
         let note = match (old == new, map.plan.steps.is_empty()) {
-            _ if map.groups.is_some() => format!("is served by {}", server_name(map.owner(key.point))),
+            _ if map.groups.is_some() => {
+                format!("is served by {}", server_name(map.owner(key.point)))
+            }
             (_, true) => format!("is on {old}"),
             (true, _) => format!("stays on {old}"),
             (false, _) => format!("moves from {old} to {new}"),

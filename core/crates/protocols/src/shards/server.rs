@@ -171,7 +171,8 @@ impl Server {
     }
 
     pub(super) fn state(&self) -> State {
-        let is_catching_up = self.routing.map.groups.as_ref().is_some_and(|it| it.is_catching_up(self.id));
+        let is_catching_up =
+            self.routing.map.groups.as_ref().is_some_and(|it| it.catching_up.contains(self.id));
         match self.routing.part {
             Part::Stable if is_catching_up => State::CatchingUp,
             Part::Importing => State::Importing,
@@ -233,8 +234,12 @@ impl Actor<Node> for Server {
                 let entry = entry.clone().map(|entry| (key.clone(), entry));
                 self.on_replicate(from, map, *round, entry, cx);
             }
-            &Message::Replicated { epoch, round, stamp } => self.on_replicated(from, epoch, round, stamp, cx),
-            Message::CatchUp { map, since, entries } => self.on_catch_up(from, map, *since, entries, cx),
+            &Message::Replicated { epoch, round, stamp } => {
+                self.on_replicated(from, epoch, round, stamp, cx)
+            }
+            Message::CatchUp { map, since, entries } => {
+                self.on_catch_up(from, map, *since, entries, cx)
+            }
             Message::Received { since, last } => self.on_received(from, *since, last, cx),
             _ => {}
         }

@@ -36,15 +36,14 @@ impl Certifier {
         // A read-only transaction can be in a cycle only if its snapshot contains `out`.
         let reach = if is_read_only { snapshot } else { commit };
         let concurrent = self.0.iter_from(self.0.partition_point(|other| other.commit <= snapshot));
-        let mut outs =
+        let outs =
             concurrent.clone().filter(|other| footprint.reads_overlap_writes_of(&other.footprint));
-        let mut ins =
-            concurrent.filter(|other| other.footprint.reads_overlap_writes_of(&footprint));
+        let ins = concurrent.filter(|other| other.footprint.reads_overlap_writes_of(&footprint));
 
         let first_out = outs.clone().next().map(|out| out.commit);
-        let is_pivot = first_out.is_some_and(|out| ins.any(|other| out <= other.reach));
-        let is_in = outs.any(|pivot| pivot.first_out.is_some_and(|out| out <= reach));
-        drop((ins, outs));
+        let is_pivot =
+            ins.map(|it| it.reach).max().zip(first_out).is_some_and(|(most, out)| out <= most);
+        let is_in = outs.filter_map(|pivot| pivot.first_out).min().is_some_and(|out| out <= reach);
         if is_pivot || is_in {
             return false;
         }

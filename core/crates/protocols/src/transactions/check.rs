@@ -10,9 +10,7 @@ mod total;
 
 use super::client::{Client, Step};
 use super::coordinator::Coordinator;
-use super::data::{
-    Access, INITIAL, Outcome, TxnId, UNCOMMITTED, Version, put, shard_of,
-};
+use super::data::{Access, INITIAL, Outcome, TxnId, UNCOMMITTED, Version, put, shard_of};
 use super::declare::{Config, Event, Invariant};
 use super::request::Request;
 use super::server::Server;
@@ -114,12 +112,17 @@ impl Observer {
         let examined = |singular, plural| self.examined.judgement(check, singular, plural);
         let Some(invariant) = Invariant::at(check) else { return Judgement::Unreported };
         match invariant {
-            Invariant::DirtyRead | Invariant::LostUpdate | Invariant::ReadSkew | Invariant::WriteSkew => {
-                self.isolation.judgement(invariant)
+            Invariant::DirtyRead
+            | Invariant::LostUpdate
+            | Invariant::ReadSkew
+            | Invariant::WriteSkew => self.isolation.judgement(invariant),
+            Invariant::Total => {
+                Judgement::of(self.total.examined, "transfer or audit", "transfers or audits")
             }
-            Invariant::Total => Judgement::of(self.total.examined, "transfer or audit", "transfers and audits"),
             Invariant::Atomicity => examined("finished transaction", "finished transactions"),
-            Invariant::Durability => examined("read of an earlier commit", "reads of earlier commits"),
+            Invariant::Durability => {
+                examined("read of an earlier commit", "reads of earlier commits")
+            }
             Invariant::Versions if !config.control.reads_snapshot() => Judgement::not_judged(
                 "it needs set control snapshot, serializable-snapshot or optimistic",
             ),
@@ -272,11 +275,14 @@ impl Observer {
         let is_needed = self.live.iter().any(|live| live.snapshot < self.ledger.position(id));
         self.examined.add(Invariant::Versions.index(), is_needed.into());
         for Version { key, commit: created, .. } in self.created.iter() {
-            let Some(oldest) = server.shard.store.versions(key).and_then(|it| it.get(0)) else { continue };
+            let Some(oldest) = server.shard.store.versions(key).and_then(|it| it.get(0)) else {
+                continue;
+            };
             let is_lost = |live: &&Live| (*created..oldest.commit).contains(&live.snapshot);
             if let Some(Live { id: reader, .. }) = self.live.iter().find(is_lost) {
-                let statement =
-                    format!("{shard} discarded the version of {key} that T{reader}'s snapshot needs.");
+                let statement = format!(
+                    "{shard} discarded the version of {key} that T{reader}'s snapshot needs."
+                );
                 report(Invariant::Versions, statement);
             }
         }

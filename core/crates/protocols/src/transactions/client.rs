@@ -259,9 +259,9 @@ impl Client {
             Some(access) => {
                 let shard = match &access {
                     Access::Read(Target::Range(_)) => NodeId(0),
-                    Access::Read(Target::Key(key)) | Access::Write { key, .. } | Access::Update { key, .. } => {
-                        shard_of(key, cx.servers())
-                    }
+                    Access::Read(Target::Key(key))
+                    | Access::Write { key, .. }
+                    | Access::Update { key, .. } => shard_of(key, cx.servers()),
                 };
                 self.send_statement(shard, access, cx);
             }
@@ -317,7 +317,8 @@ impl Client {
         }
         let step = |access, rows| Step { access, rows, request: open.request.clone() };
         if let Request::Modify(target, edit) = &open.request {
-            let is_next = |row: &&Version| edit.matches(row) && Some(&row.key) > access.written_key();
+            let is_next =
+                |row: &&Version| edit.matches(row) && Some(&row.key) > access.written_key();
             if let Some(Version { key, .. }) = open.rows.iter().find(is_next) {
                 let update = Access::Update { key: key.clone(), edit: edit.clone() };
                 let shard = shard_of(key, cx.servers());

@@ -91,10 +91,16 @@ impl Edit {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Access {
     Read(Target),
-    Write { key: Text, value: Text },
+    Write {
+        key: Text,
+        value: Text,
+    },
     /// Locks a row that a search has found, tests the predicate again on the version that it would
     /// overwrite, and edits the row if that still matches. It returns that version.
-    Update { key: Text, edit: Edit },
+    Update {
+        key: Text,
+        edit: Edit,
+    },
 }
 
 impl Access {
@@ -118,7 +124,9 @@ impl Access {
     /// The key or range that it is about.
     pub fn subject(&self) -> String {
         match self {
-            Access::Read(Target::Key(key)) | Access::Write { key, .. } | Access::Update { key, .. } => key.to_string(),
+            Access::Read(Target::Key(key))
+            | Access::Write { key, .. }
+            | Access::Update { key, .. } => key.to_string(),
             Access::Read(Target::Range(prefix)) if prefix.is_empty() => "all rows".to_string(),
             Access::Read(Target::Range(prefix)) => alloc::format!("{prefix}*"),
         }
@@ -215,7 +223,9 @@ impl Footprint {
     pub fn conflicts_with(&self, access: &Access) -> bool {
         match access {
             Access::Read(target) => self.has_written_in(target),
-            Access::Write { key, .. } | Access::Update { key, .. } => self.has_read(key) || self.has_written(key),
+            Access::Write { key, .. } | Access::Update { key, .. } => {
+                self.has_read(key) || self.has_written(key)
+            }
         }
     }
 }

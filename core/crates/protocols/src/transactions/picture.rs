@@ -58,7 +58,8 @@ pub fn label(message: &Message) -> Option<Chip> {
 
 fn server_look(view: &View, id: NodeId) -> Look {
     let shards = view.kernel().servers;
-    let rows = view.checker().rows.iter().filter(|row| row.exists() && shard_of(&row.key, shards) == id);
+    let rows =
+        view.checker().rows.iter().filter(|row| row.exists() && shard_of(&row.key, shards) == id);
     let keys = rows.take(3).map(|row| &*row.key).collect::<Vec<_>>().join(", ");
     let look = Look::new(id, Chip::outlined(if shards > 1 { &keys } else { "" })).store();
     if id == COORDINATOR && shards > 1 { look.status("coordinator") } else { look }

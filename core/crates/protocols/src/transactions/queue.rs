@@ -45,7 +45,8 @@ impl<T: Clone> Queue<T> {
     pub fn drop_front(&mut self, count: usize) {
         self.dropped += count;
         if 2 * self.dropped > self.items.len() {
-            *self = Queue { items: self.items.iter_from(self.dropped).cloned().collect(), dropped: 0 };
+            *self =
+                Queue { items: self.items.iter_from(self.dropped).cloned().collect(), dropped: 0 };
         }
     }
 

@@ -11,7 +11,11 @@ const DEFAULT_AMOUNT: i64 = 10;
 /// A client operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
-    Transfer { from: Text, to: Text, amount: i64 },
+    Transfer {
+        from: Text,
+        to: Text,
+        amount: i64,
+    },
     Audit,
     Begin,
     Statement(Access),

@@ -75,7 +75,8 @@ impl Actor<Node> for Server {
     }
 
     fn heap_size(&self, later: Option<&Self>) -> usize {
-        self.shard.store.heap_size(later.map(|later| &later.shard.store)) + size_of_val(&*self.shard.participants)
+        self.shard.store.heap_size(later.map(|later| &later.shard.store))
+            + size_of_val(&*self.shard.participants)
     }
 }
 

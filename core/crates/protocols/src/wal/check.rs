@@ -61,7 +61,13 @@ pub struct Invariants {
 
 impl Observed {
     /// Compares what the server has found on its disk with what it must find.
-    fn check_boot(&mut self, node: NodeId, server: &Server, examined: &mut Examined, found: &mut Vec<Violation>) {
+    fn check_boot(
+        &mut self,
+        node: NodeId,
+        server: &Server,
+        examined: &mut Examined,
+        found: &mut Vec<Violation>,
+    ) {
         examined.add(Invariant::Durable.index(), self.acknowledged.saturating_sub(self.recovered));
         examined.add(Invariant::Repeatable.index(), (self.last_found > Some(0)).into());
         let (name, last) = (server_name(node), server.last_lsn);
@@ -86,7 +92,9 @@ impl Observed {
         if self.model.lsn > last {
             self.model = Model::default();
         }
-        for (lsn, write) in (self.model.lsn + 1..).zip(self.writes.iter_from(self.model.lsn as usize)) {
+        for (lsn, write) in
+            (self.model.lsn + 1..).zip(self.writes.iter_from(self.model.lsn as usize))
+        {
             self.model.apply(lsn, write);
         }
         self.is_recovery_unchecked = true;
@@ -125,7 +133,9 @@ impl Invariants {
             Some(Invariant::Durable) => {
                 if let Some(place) = self.servers.iter().position(is_unrecovered) {
                     let name = server_name(NodeId(place as u16));
-                    return Judgement::TooEarly(format!("{name} is down, and has yet to recover its writes"));
+                    return Judgement::TooEarly(format!(
+                        "{name} is down, and has yet to recover its writes"
+                    ));
                 }
                 ("acknowledged write before a restart", "acknowledged writes before a restart")
             }

@@ -68,7 +68,8 @@ impl Audit {
         found: &mut Vec<Violation>,
     ) {
         let (number, key, item) = (change.number, &change.key, self.source.after(change));
-        self.examined.add(Invariant::UniqueName.index(), (has_row && change.is_registration()).into());
+        self.examined
+            .add(Invariant::UniqueName.index(), (has_row && change.is_registration()).into());
         self.examined.note(Invariant::Versions.index());
         let mut report = |check, statement| {
             found.push(violation(check, config.nodes.database, number, statement));

@@ -12,18 +12,28 @@ impl Audit {
         };
         let (singular, plural) = match Invariant::at(check) {
             Some(Invariant::NotLost) if self.awaiting_effect > 0 => {
-                return too_early(self.awaiting_effect, "event has yet to arrive", "events have yet to arrive");
+                return too_early(
+                    self.awaiting_effect,
+                    "event has yet to arrive",
+                    "events have yet to arrive",
+                );
             }
             Some(Invariant::NotLost) => return Judgement::of(self.commits, "commit", "commits"),
             Some(Invariant::NotInvented) if self.awaiting_commit > 0 => {
-                return too_early(self.awaiting_commit, "event is ahead of its commit", "events are ahead of their commits");
+                return too_early(
+                    self.awaiting_commit,
+                    "event is ahead of its commit",
+                    "events are ahead of their commits",
+                );
             }
             Some(Invariant::Converges) => return self.convergence(),
             Some(Invariant::Order) => ("later event for a key", "later events for a key"),
             Some(Invariant::Versions) => ("append", "appends"),
             Some(Invariant::OneEmail) => ("email", "emails"),
             Some(Invariant::UniqueName) => ("registration", "registrations"),
-            Some(Invariant::OwnWrites) => ("read after the client's own write", "reads after the client's own write"),
+            Some(Invariant::OwnWrites) => {
+                ("read after the client's own write", "reads after the client's own write")
+            }
             _ => ("applied event", "applied events"),
         };
         self.examined.judgement(check, singular, plural)
@@ -41,15 +51,23 @@ impl Audit {
     }
 
     /// A step examines only a few open changes, and the last crash may be followed by no step at all.
-    pub(in super::super) fn final_judgement(&self, check: u8, kernel: &Kernel) -> Result<Judgement, Violation> {
+    pub(in super::super) fn final_judgement(
+        &self,
+        check: u8,
+        kernel: &Kernel,
+    ) -> Result<Judgement, Violation> {
         let needs_rest = [Invariant::NotLost, Invariant::NotInvented, Invariant::Converges];
-        let config = self.config.as_ref().filter(|_| needs_rest.iter().any(|it| it.index() == check));
+        let config =
+            self.config.as_ref().filter(|_| needs_rest.iter().any(|it| it.index() == check));
         let Some(config) = config else { return Ok(self.judgement(check)) };
         let (mut audit, mut found) = (self.clone(), Vec::new());
         for &number in self.open.iter().filter(|number| self.is_at_rest(**number, kernel)) {
             audit.close(config, number, &mut found);
         }
         audit.keys.iter().for_each(|key| audit.compare_row(config, key, 0, &mut found));
-        found.into_iter().find(|it| it.check == check).map_or_else(|| Ok(self.judgement(check)), Err)
+        found
+            .into_iter()
+            .find(|it| it.check == check)
+            .map_or_else(|| Ok(self.judgement(check)), Err)
     }
 }

@@ -9,4 +9,4 @@ set gap 2ms
 set poll-interval 20ms
 client c1 every 100ms save x or read x
 client c2 every 100ms add y or read y
-end 20s
+end 80s

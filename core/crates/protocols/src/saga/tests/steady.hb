@@ -6,4 +6,4 @@ set stock 1000000
 set funds 1000000
 client c1 every 100ms order or order 2000000
 client c2 every 100ms order
-end 30s
+end 120s

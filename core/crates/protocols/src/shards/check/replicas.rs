@@ -21,15 +21,21 @@ impl Replicas {
         self.0.insert(server.id, Rc::new(versions.collect()));
     }
 
+    pub fn has_dropped_keys(&self, server: &Server) -> bool {
+        self.0.get(&server.id).is_some_and(|versions| versions.len() > server.store.len())
+    }
+
     pub fn note(&mut self, node: NodeId, record: &Record) {
         if let (Record::Insert(entries), Some(versions)) = (record, self.0.get_mut(&node)) {
-            Rc::make_mut(versions).extend(entries.iter().map(|(key, it)| (key.clone(), it.version)));
+            Rc::make_mut(versions)
+                .extend(entries.iter().map(|(key, it)| (key.clone(), it.version)));
         }
     }
 
     /// `seen` is the highest version of the key that a client has seen, or 0 for an initial key.
     pub fn judge(&self, key: &Key, seen: u64, group: &Group) -> impl Iterator<Item = Violation> {
-        let lacks = move |node: &NodeId| self.0.get(node).is_some_and(|it| it.get(key) < Some(&seen));
+        let lacks =
+            move |node: &NodeId| self.0.get(node).is_some_and(|it| it.get(key) < Some(&seen));
         let fault = if seen == 0 { "does not have it" } else { "lacks its latest write" };
         let violation = move |check: Invariant, node: NodeId, role: &str| {
             let statement = format!("{} is {role} {}, but {fault}.", server_name(node), key.name);
@@ -38,12 +44,15 @@ impl Replicas {
         let stale = group.in_sync.iter().find(lacks);
         let stale = stale.map(|node| violation(Invariant::InSync, node, "in sync for"));
         let lost = Some(group.primary).filter(lacks);
-        stale.into_iter().chain(lost.map(|node| violation(Invariant::NotLost, node, "the primary of")))
+        stale
+            .into_iter()
+            .chain(lost.map(|node| violation(Invariant::NotLost, node, "the primary of")))
     }
 
     /// Roughly how many heap bytes a `later` copy does not share.
     pub fn weight(&self, later: Option<&Replicas>) -> usize {
-        let is_shared = |node, own| later.and_then(|it| it.0.get(node)).is_some_and(|it| Rc::ptr_eq(it, own));
+        let is_shared =
+            |node, own| later.and_then(|it| it.0.get(node)).is_some_and(|it| Rc::ptr_eq(it, own));
         let own = self.0.iter().filter(|(node, own)| !is_shared(*node, *own));
         own.map(|(_, versions)| versions.len() * size_of::<(Key, u64)>() * 3 / 2).sum()
     }

@@ -2,7 +2,7 @@
 # position: 3800
 # summary: A fifth node joins a hash ring and takes about a fifth of the keys, while all other keys stay where they are.
 # keywords: sharding, consistent hashing, hash ring, ketama, virtual nodes, rebalancing, Karger
-# digest: b8565eb7cbb171d8 (world 3, shards 1)
+# digest: b8565eb7cbb171d8 (world 3, shards 2)
 
 scenario "Consistent hashing"
 protocol shards

@@ -2,7 +2,7 @@
 # position: 3805
 # summary: When keys are placed by their hash modulo the number of nodes, a fifth node moves four fifths of them.
 # keywords: sharding, hash mod N, modulo, rehashing, consistent hashing
-# digest: b9f0ed3e2fc42107 (world 3, shards 1)
+# digest: b9f0ed3e2fc42107 (world 3, shards 2)
 
 scenario "Hash mod N"
 protocol shards

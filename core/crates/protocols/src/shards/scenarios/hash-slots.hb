@@ -2,7 +2,7 @@
 # position: 3815
 # summary: Redis Cluster hashes keys into 16,384 slots, and a new node is given an equal share of the slots.
 # keywords: sharding, Redis Cluster, hash slots, CRC16, resharding
-# digest: 22f2ee81b6d93a45 (world 3, shards 1)
+# digest: 22f2ee81b6d93a45 (world 3, shards 2)
 
 scenario "Hash slots"
 protocol shards

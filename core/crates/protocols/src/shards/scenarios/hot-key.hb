@@ -2,7 +2,7 @@
 # position: 3820
 # summary: Half of all requests ask for one key, which overloads its shard however the keys are hashed.
 # keywords: sharding, hot key, hot spot, hot shard, celebrity problem, skew
-# digest: 65b3fdccbc9e3b24 (world 3, shards 1)
+# digest: 65b3fdccbc9e3b24 (world 3, shards 2)
 
 scenario "A hot key"
 protocol shards

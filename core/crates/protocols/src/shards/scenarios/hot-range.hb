@@ -2,7 +2,7 @@
 # position: 3825
 # summary: With keys in order of time, range partitioning sends every request for recent data to the last shard.
 # keywords: sharding, range partitioning, hot range, hot spot, timestamp key, sequential keys, monotonic key
-# digest: eacca1c0dd7800cc (world 3, shards 1)
+# digest: eacca1c0dd7800cc (world 3, shards 2)
 
 scenario "A hot range"
 protocol shards

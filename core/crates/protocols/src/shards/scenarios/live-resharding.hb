@@ -2,7 +2,7 @@
 # position: 3840
 # summary: Two keys move to a new node while a client writes, and ASK and MOVED redirections lead it to the right place.
 # keywords: sharding, resharding, rebalancing, slot migration, Redis Cluster, MOVED, ASK, ASKING, redirect, shard map
-# digest: 4e14918ecb588c67 (world 3, shards 1)
+# digest: 4e14918ecb588c67 (world 3, shards 2)
 
 scenario "Moving keys while clients write"
 protocol shards

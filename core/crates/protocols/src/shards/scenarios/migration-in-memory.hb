@@ -2,7 +2,7 @@
 # position: 3845
 # summary: The source crashes halfway through a migration and forgets it, so a key that has already moved seems not to exist.
 # keywords: sharding, resharding, crash during migration, lost key, Redis Cluster, migrating state
-# digest: bc4b8d26b407bee6 (world 3, shards 1)
+# digest: bc4b8d26b407bee6 (world 3, shards 2)
 
 scenario "The source crashes halfway"
 protocol shards with bug migration-in-memory

@@ -2,7 +2,7 @@
 # position: 3855
 # summary: The source learns of the new owner before the target does, and each sends the client to the other.
 # keywords: sharding, redirect loop, too many redirections, MOVED, Redis Cluster, SETSLOT
-# digest: 2b158cb7cebd4f23 (world 3, shards 1)
+# digest: 2b158cb7cebd4f23 (world 3, shards 2)
 
 scenario "Redirections in a circle"
 protocol shards with bug source-first

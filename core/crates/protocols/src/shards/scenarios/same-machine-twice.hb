@@ -2,7 +2,7 @@
 # position: 3812
 # summary: Replicas go to the next virtual nodes on the ring, and two of those can belong to the same machine.
 # keywords: sharding, consistent hashing, replica placement, replication factor, preference list, virtual nodes, Cassandra, Dynamo
-# digest: 33438059f8d79a0e (world 3, shards 1)
+# digest: 33438059f8d79a0e (world 3, shards 2)
 
 scenario "Two replicas on one machine"
 protocol shards with bug same-machine-twice

@@ -2,7 +2,7 @@
 # position: 3830
 # summary: A query without the shard key goes to every shard, so it costs as much as one read on each.
 # keywords: sharding, scatter-gather, cross-shard query, secondary index, shard key, fan-out
-# digest: eec17d0705f59773 (world 3, shards 1)
+# digest: eec17d0705f59773 (world 3, shards 2)
 
 scenario "Queries to every shard"
 protocol shards

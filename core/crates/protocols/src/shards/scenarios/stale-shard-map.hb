@@ -2,7 +2,7 @@
 # position: 3850
 # summary: A server trusts a client with an old map, and accepts a write for a key that has moved away.
 # keywords: sharding, stale routing, shard map, MOVED, epoch, ownership, lost write
-# digest: 94fc4a12bb53fa7a (world 3, shards 1)
+# digest: 94fc4a12bb53fa7a (world 3, shards 2)
 
 scenario "A client with an old map"
 protocol shards with bug serve-when-moved

@@ -2,7 +2,7 @@
 # position: 3835
 # summary: Copying keys competes with requests for the same workers, so large batches make requests fail.
 # keywords: sharding, rebalancing under load, throttling, data migration, scale out
-# digest: 5248d70884496620 (world 3, shards 1)
+# digest: 5248d70884496620 (world 3, shards 2)
 
 scenario "Rebalancing under load"
 protocol shards

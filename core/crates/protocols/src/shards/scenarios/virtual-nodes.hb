@@ -2,7 +2,7 @@
 # position: 3810
 # summary: With one position on the ring for each node, the shares are very uneven and a newcomer relieves only one neighbour.
 # keywords: sharding, consistent hashing, virtual nodes, vnodes, tokens, skew, imbalance
-# digest: 23b526714d0eef89 (world 3, shards 1)
+# digest: 23b526714d0eef89 (world 3, shards 2)
 
 scenario "A ring without virtual nodes"
 protocol shards

@@ -1,5 +1,7 @@
 //! How many keys really move, the order of the steps, and recovery from a crash at any instant.
 
+mod replicas;
+
 use super::declare::{Event, Rule};
 use super::layout::Placement;
 use crate::common::picture_testing::{diagram_at, rows};

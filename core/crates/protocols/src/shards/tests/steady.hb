@@ -7,4 +7,4 @@ set keys 100
 set rate 10
 client c1 every 50ms put user1 or get user1 or put x or get x
 client c2 every 50ms put user2 or get user1 or put x or get x
-end 15s
+end 25s

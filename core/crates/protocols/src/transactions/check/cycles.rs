@@ -122,7 +122,8 @@ impl Search<'_> {
                     reached.insert(state, (link, before));
                     queue.push_back(state);
                 } else if is_wanted(state.1) {
-                    let back = |(link, shape): &(&Link, Shape)| reached.get(&(link.from, *shape)).copied();
+                    let back =
+                        |(link, shape): &(&Link, Shape)| reached.get(&(link.from, *shape)).copied();
                     let path = core::iter::successors(Some((link, before)), back);
                     let mut cycle: Vec<Link> = path.map(|(link, _)| link.clone()).collect();
                     cycle.reverse();

@@ -87,7 +87,9 @@ impl Deadlocks {
             (Invariant::DeadlockEnds, None) => ("deadlock", "deadlocks"),
             (Invariant::RealDeadlock, _) => ("victim", "victims"),
             (Invariant::OneVictim, _) => ("victim of a single cycle", "victims of single cycles"),
-            _ => ("abort in favour of another transaction", "aborts in favour of other transactions"),
+            _ => {
+                ("abort in favour of another transaction", "aborts in favour of other transactions")
+            }
         };
         self.examined.judgement(check.index(), singular, plural)
     }

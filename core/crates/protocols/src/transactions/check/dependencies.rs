@@ -154,11 +154,18 @@ impl Dependencies {
         step.rows.iter().for_each(|row| self.create(&row.key, TOMBSTONE.into()));
         match target {
             Target::Key(key) => self.create(key, TOMBSTONE.into()),
-            Target::Range(_) => self.scans.push((reader, target.clone(), step.unmatched(None).cloned())),
+            Target::Range(_) => {
+                self.scans.push((reader, target.clone(), step.unmatched(None).cloned()))
+            }
         }
         let read = |key: &Text| {
             let row = step.rows.iter().find(|row| row.key == *key);
-            let absent = || Version { key: key.clone(), value: TOMBSTONE.into(), writer: INITIAL, commit: 0 };
+            let absent = || Version {
+                key: key.clone(),
+                value: TOMBSTONE.into(),
+                writer: INITIAL,
+                commit: 0,
+            };
             let version = row.cloned().unwrap_or_else(absent);
             Read { reader, version, unmatched: step.unmatched(row).cloned() }
         };
@@ -197,7 +204,9 @@ impl Dependencies {
         self.graph.add(row.writer(first)?, Dependency::WriteRead, reader, key);
         match (next, own, unmatched) {
             (Some(next), Some(own), None) if next < own => return row.writer(own - 1),
-            (Some(next), ..) => self.graph.add(reader, Dependency::ReadWrite, row.writer(next)?, key),
+            (Some(next), ..) => {
+                self.graph.add(reader, Dependency::ReadWrite, row.writer(next)?, key)
+            }
             (None, _, Some(wanted)) => row.predicate(wanted).readers.push(reader),
             (None, _, None) => row.readers.push(reader),
         }

@@ -17,6 +17,9 @@ const BUDGET: u64 = 1_000_000;
 /// ... and so many more for each edge of the graph. That keeps their cost linear.
 const BUDGET_PER_LINK: u64 = 200;
 
+/// A statement lists all transactions of a cycle only up to this length.
+const NAMED_MAX: usize = 8;
+
 type Finder = fn(&mut Search, TxnId) -> Found;
 
 /// The checks that need a search for cycles.
@@ -91,13 +94,15 @@ impl Isolation {
         };
         if let Some((name, deed)) = dirt {
             let value = read.version.shown();
-            let statement = format!("{name}: T{reader} read {key} = {value}, which T{writer} {deed}.");
+            let statement =
+                format!("{name}: T{reader} read {key} = {value}, which T{writer} {deed}.");
             let links = vec![link(*writer, Dependency::WriteRead, reader)];
             self.note(Anomaly { check: Invariant::DirtyRead, name, links }, statement, report);
         }
         if let Some(lost) = self.dependencies.add_read(&read, ledger) {
             let name = "Lost update (P4)";
-            let statement = format!("{name}: T{reader} overwrote {key} without seeing T{lost}'s write.");
+            let statement =
+                format!("{name}: T{reader} overwrote {key} without seeing T{lost}'s write.");
             let links = from_oldest(vec![
                 link(reader, Dependency::ReadWrite, lost),
                 link(lost, Dependency::WriteWrite, reader),
@@ -120,8 +125,9 @@ impl Isolation {
                 Ok(None) => {}
                 Ok(Some(cycle)) => {
                     let (name, links) = (name(check, &cycle, ledger), from_oldest(cycle));
-                    let members = names(&links.iter().map(|it| it.from).collect::<Vec<_>>());
-                    let statement = format!("{name}: no serial order of {members} explains their reads.");
+                    let members = members(&links);
+                    let statement =
+                        format!("{name}: no serial order of {members} explains their reads.");
                     self.note(Anomaly { check, name, links }, statement, report);
                 }
                 Err(_) => self.abandoned.push((check, id)),
@@ -147,12 +153,26 @@ impl Isolation {
         }
         let (singular, plural) = match (check, self.dirty_reads.keys().next()) {
             (Invariant::DirtyRead, Some(writer)) => {
-                return Judgement::TooEarly(format!("a write of T{writer} was read, and T{writer} is still running"));
+                return Judgement::TooEarly(format!(
+                    "a write of T{writer} was read, and T{writer} is still running"
+                ));
             }
-            (Invariant::LostUpdate, _) => ("committed read-modify-write", "committed read-modify-writes"),
+            (Invariant::LostUpdate, _) => {
+                ("committed read-modify-write", "committed read-modify-writes")
+            }
             _ => ("committed transaction with reads", "committed transactions with reads"),
         };
         self.examined.judgement(check.index(), singular, plural)
+    }
+}
+
+fn members(cycle: &[Link]) -> String {
+    let ids: Vec<TxnId> = cycle.iter().map(|link| link.from).collect();
+    match ids[..] {
+        [a, b, c, ref others @ ..] if ids.len() > NAMED_MAX => {
+            format!("T{a}, T{b}, T{c} and {} others", others.len())
+        }
+        _ => names(&ids),
     }
 }
 
@@ -167,9 +187,10 @@ fn is_phantom(link: &Link, ledger: &Ledger) -> bool {
     let mut writes = ledger.get(link.to).into_iter().flat_map(Entry::writes);
     let is_deleted = writes.any(|(key, value)| *key == link.key && **value == *TOMBSTONE);
     let is_changed = |step: &Step| {
-        let row = step.rows.iter().find(|row| row.key == link.key && row.exists());
+        let row = step.rows.iter().find(|row| row.key == link.key);
         matches!(&step.access, Access::Read(range @ Target::Range(_)) if range.covers(&link.key))
-            && (row.is_none() || is_deleted || step.unmatched(row).is_some())
+            && row.is_none_or(|row| ledger.position(row.writer) < ledger.position(link.to))
+            && (!row.is_some_and(Version::exists) || is_deleted || step.unmatched(row).is_some())
     };
     ledger.get(link.from).is_some_and(|reader| reader.steps.iter().any(is_changed))
 }

@@ -69,7 +69,16 @@ fn cycle(view: &View, anomaly: &Anomaly) -> Graph {
         _ => "no serial order exists",
     };
     let mut graph = Graph::new(anomaly.name, subtitle);
-    for link in &anomaly.links {
+    // A long cycle is drawn without its middle.
+    let skipped = VERTICES_MAX / 2 - 1..anomaly.links.len().saturating_sub(VERTICES_MAX / 2 - 1);
+    let is_long = anomaly.links.len() > VERTICES_MAX;
+    let links = anomaly.links.iter().enumerate();
+    if is_long {
+        let ends = [anomaly.links[skipped.start].from, anomaly.links[skipped.end].from];
+        let label = Chip::plain(format!("{} edges", skipped.len())).wrong_if(true);
+        graph = connect(view, graph, ends, label, true);
+    }
+    for (_, link) in links.filter(|(place, _)| !is_long || !skipped.contains(place)) {
         let label = label(link.dependency, &link.key).wrong_if(true);
         graph = connect(view, graph, [link.from, link.to], label, true);
     }

@@ -45,7 +45,9 @@ fn locks(shard: &Shard, key: &str) -> Vec<Chip> {
             Some(Access::Read(it)) if it.covers(key) => {
                 wanted.push(lock(Fill::Pending, shared(it)))
             }
-            Some(Access::Write { key: it, .. } | Access::Update { key: it, .. }) if **it == *key => {
+            Some(Access::Write { key: it, .. } | Access::Update { key: it, .. })
+                if **it == *key =>
+            {
                 wanted.push(lock(Fill::Pending, "X"));
             }
             _ => {}

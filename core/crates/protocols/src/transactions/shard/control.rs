@@ -19,7 +19,10 @@ impl Shard {
         let mut committed = self.store.latest();
         match (control, access) {
             // The first updater wins: no transaction overwrites a version that it cannot see.
-            (Control::Snapshot | Control::SerializableSnapshot, Access::Write { key, .. } | Access::Update { key, .. }) => {
+            (
+                Control::Snapshot | Control::SerializableSnapshot,
+                Access::Write { key, .. } | Access::Update { key, .. },
+            ) => {
                 let is_newer = committed.any(|it| it.key == *key && it.commit > txn.snapshot);
                 (is_newer && rules.is_on(Rule::FirstUpdaterWins)).then_some(Cause::WriteConflict)
             }
@@ -74,7 +77,9 @@ impl Shard {
                 }
                 // A prepared transaction may have committed already, even before the snapshot.
                 (_, Access::Read(target)) => other.is_prepared && theirs.has_written_in(target),
-                (_, Access::Write { key, .. } | Access::Update { key, .. }) => theirs.has_written(key),
+                (_, Access::Write { key, .. } | Access::Update { key, .. }) => {
+                    theirs.has_written(key)
+                }
             }
         };
         self.participants.iter().enumerate().filter(blocks).map(|(at, _)| at)
@@ -135,9 +140,11 @@ impl Shard {
                 Vec::new()
             }
             (Control::Locking, _) if !rules.is_on(Rule::HoldReadLocks) => Vec::new(),
-            (Control::Locking, Target::Range(_)) if !rules.is_on(Rule::RangeLocks) => {
-                rows.iter().filter(|row| row.exists()).map(|row| Target::Key(row.key.clone())).collect()
-            }
+            (Control::Locking, Target::Range(_)) if !rules.is_on(Rule::RangeLocks) => rows
+                .iter()
+                .filter(|row| row.exists())
+                .map(|row| Target::Key(row.key.clone()))
+                .collect(),
             _ => alloc::vec![target],
         };
         let reads = &mut self.participants[place].footprint.reads;
@@ -192,7 +199,9 @@ impl Shard {
         }
         let mut footprint = self.participants[place].footprint.clone();
         if !self.config.rules.is_on(Rule::InsertsConflict) {
-            footprint.writes.retain(|write| self.store.latest_of(&write.key).is_some_and(Version::exists));
+            footprint
+                .writes
+                .retain(|write| self.store.latest_of(&write.key).is_some_and(Version::exists));
         }
         footprint
     }

@@ -242,3 +242,75 @@ fn only_dangerous_structures_are_aborted() {
         ),
     ]);
 }
+
+/// Hermitage's two scripts with write predicates, at PostgreSQL's three levels. Its serializable
+/// level fails the same statements as repeatable read, on which it is built.
+#[test]
+fn write_predicates_behave_as_in_postgresql() {
+    let pmp = "1 add-all 10 => 2 rows; 2 delete-where 20 => blocks, ";
+    let single = "1 read 1 => 10; 2 scan; 2 write 1 12; 2 write 2 18; 2 commit => committed;
+                  1 delete-where 20 => ";
+    for shards in [1, 2] {
+        let anomalies = |control, script: String| {
+            let (run, differences) = run(control, shards, &script);
+            assert_eq!(differences, [""; 0], "{control}, {shards}: {script}");
+            let name = |it: &&str| it.split(':').next().unwrap().to_string();
+            statements(&run).iter().map(name).collect::<Vec<_>>()
+        };
+        let script = format!("{pmp}0 rows; 1 commit; 2 scan => 1 20, 2 30; 2 commit => committed");
+        assert_eq!(anomalies("read-committed", script), ["Phantom read (PMP)"]);
+        let script = format!("{single}0 rows; 1 commit => committed");
+        assert_eq!(anomalies("read-committed", script), ["Read skew (G-single)"]);
+        for control in ["snapshot", "serializable-snapshot"] {
+            let script = format!("{pmp}aborted: write conflict; 1 commit => committed; 2 abort");
+            assert_eq!(anomalies(control, script), [""; 0]);
+            let script = format!("{single}aborted: write conflict; 1 abort");
+            assert_eq!(anomalies(control, script), [""; 0]);
+        }
+    }
+}
+
+/// Hermitage's G-single with predicate dependencies. Its searches are scans here.
+#[test]
+fn an_update_by_predicate_is_invisible_to_an_older_snapshot() {
+    transcripts(&[
+        (
+            "snapshot",
+            "1 scan; 2 update-where 10 12 => 1 row; 2 commit; 1 scan => 1 10, 2 20;
+             1 commit => committed",
+        ),
+        ("read-committed", "1 scan; 2 update-where 10 12 => 1 row; 2 commit; 1 scan => 1 12, 2 20"),
+    ]);
+}
+
+#[test]
+fn the_other_serializable_methods_order_write_predicates() {
+    let serial = "1 add-all 10; 2 delete-where 20 => blocks, 1 row; 1 commit => committed;
+                  2 scan => 2 30; 2 commit => committed";
+    transcripts(&[
+        ("locking", serial),
+        ("timestamps", serial),
+        (
+            "optimistic",
+            "1 add-all 10; 2 delete-where 20 => 1 row; 1 commit => committed; 2 scan => 1 10;
+             2 commit => aborted: validation failed",
+        ),
+    ]);
+}
+
+/// Each script has a cycle only if every read of a row counts, whatever the predicate.
+#[test]
+fn only_writes_that_change_a_search_are_its_dependencies() {
+    let anomalies = |control, script| {
+        let (run, differences) = run(control, 1, script);
+        assert_eq!(differences, [""; 0], "{script}");
+        statements(&run).join(" ")
+    };
+    let increments = "1 add-all 1; 2 add-all 1 => blocks, 2 rows; 1 commit; 2 commit;
+                      3 scan => 1 12, 2 22";
+    assert_eq!(anomalies("read-committed", increments), "");
+    let unrelated = "1 delete-where 20; 2 read 2; 2 write 1 11; 1 commit; 2 commit => committed";
+    assert_eq!(anomalies("snapshot", unrelated), "");
+    let matching = "1 delete-where 20; 2 read 2; 2 write 1 20; 1 commit; 2 commit => committed";
+    assert!(anomalies("snapshot", matching).starts_with("Write skew (G2):"));
+}

@@ -1,5 +1,7 @@
 mod deadlocks;
+mod deletes;
 mod hermitage;
+mod long_runs;
 mod picture;
 mod recovery;
 mod workloads;

@@ -12,4 +12,4 @@ client c3 every 100ms transfer z x or scan
 client c4
 at 0s c4 begin
 at 10ms c4 read x
-end 10s
+end 25s

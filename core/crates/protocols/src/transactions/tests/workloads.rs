@@ -50,7 +50,7 @@ fn recorded(run: &Run) -> History {
     history
 }
 
-/// The checks during a run look only at suspects, and trust the rows to name their writers.
+/// The checks during a run build their own graph, and trust the rows to name their writers.
 #[test]
 fn the_whole_history_shows_no_anomaly_that_the_checks_missed() {
     for seed in test_seeds(126) {

@@ -5,4 +5,4 @@ latency 1ms
 client c1 every 50ms put x or get x
 client c2 every 50ms put y or get x
 client c3 every 50ms put x or get y
-end 40s
+end 100s
