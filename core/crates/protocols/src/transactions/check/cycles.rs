@@ -55,8 +55,10 @@ impl Search<'_> {
     }
 
     /// A cycle with read-write edges of which no two are adjacent. Snapshot isolation allows none.
+    /// Lost updates are such cycles too, but have a check of their own.
     pub fn read_skew(&mut self, start: TxnId) -> Found {
-        let may_take = |shape: Shape, link: &Link| !(shape.is_last_rw && is_rw(link));
+        let may_take =
+            |shape: Shape, link: &Link| !(link.is_lost_update || shape.is_last_rw && is_rw(link));
         self.shortest(start, &may_take, &|shape| shape.has_rw && !shape.has_pivot())
     }
 

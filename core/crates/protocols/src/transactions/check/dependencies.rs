@@ -17,9 +17,11 @@ pub struct Link {
     pub to: TxnId,
     pub dependency: Dependency,
     pub key: Text,
+    /// It is a read-write edge whose reader went on to overwrite the row.
+    pub is_lost_update: bool,
 }
 
-/// The graph, without the read-write edges of lost updates.
+/// The edges between committed transactions.
 #[derive(Clone, Debug, Default)]
 pub struct Graph {
     /// The links, each with the place of the previous one from the same transaction.
@@ -40,15 +42,19 @@ impl Graph {
     }
 
     fn add(&mut self, from: TxnId, dependency: Dependency, to: TxnId, key: &Text) {
-        if from == to || from == INITIAL {
-            return;
+        if from != to && from != INITIAL {
+            self.insert(Link { from, to, dependency, key: key.clone(), is_lost_update: false });
         }
+    }
+
+    fn insert(&mut self, link: Link) {
+        let from = link.from;
         while self.latest.len() <= from as usize {
             self.latest.push(None);
         }
         let place = self.links.len();
         let previous = self.latest.get_mut(from as usize).and_then(|it| it.replace(place));
-        self.links.push((Link { from, to, dependency, key: key.clone() }, previous));
+        self.links.push((link, previous));
     }
 }
 
@@ -203,7 +209,11 @@ impl Dependencies {
         };
         self.graph.add(row.writer(first)?, Dependency::WriteRead, reader, key);
         match (next, own, unmatched) {
-            (Some(next), Some(own), None) if next < own => return row.writer(own - 1),
+            (Some(next), Some(own), None) if next < own => {
+                let (to, dependency, key) = (row.writer(next)?, Dependency::ReadWrite, key.clone());
+                self.graph.insert(Link { from: reader, to, dependency, key, is_lost_update: true });
+                return row.writer(own - 1);
+            }
             (Some(next), ..) => {
                 self.graph.add(reader, Dependency::ReadWrite, row.writer(next)?, key)
             }

@@ -83,7 +83,13 @@ impl Isolation {
     /// writer has ended.
     fn judge_read(&mut self, read: Read, ledger: &Ledger, report: Report) {
         let (reader, Version { key, value, writer, .. }) = (read.reader, &read.version);
-        let link = |from, dependency, to| Link { from, to, dependency, key: key.clone() };
+        let link = |from, dependency, to| Link {
+            from,
+            to,
+            dependency,
+            key: key.clone(),
+            is_lost_update: false,
+        };
         let dirt = match ledger.get(*writer).map(|entry| entry.fate) {
             Some(Fate::Running) => return self.dirty_reads.entry(*writer).or_default().push(read),
             Some(Fate::Aborted) => Some(("Dirty read (G1a)", "rolled back")),
@@ -104,7 +110,7 @@ impl Isolation {
             let statement =
                 format!("{name}: T{reader} overwrote {key} without seeing T{lost}'s write.");
             let links = from_oldest(vec![
-                link(reader, Dependency::ReadWrite, lost),
+                Link { is_lost_update: true, ..link(reader, Dependency::ReadWrite, lost) },
                 link(lost, Dependency::WriteWrite, reader),
             ]);
             self.note(Anomaly { check: Invariant::LostUpdate, name, links }, statement, report);
