@@ -7,7 +7,7 @@ use crate::status::Status;
 use clap::ValueEnum;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use happens_before_histories::{
-    Consistency, Format, Model, Options, Report, Workload, check_files, one_line,
+    Consistency, Format, Model, Options, Report, Rules, Workload, check_files_with, one_line,
 };
 use std::path::PathBuf;
 
@@ -41,6 +41,9 @@ pub struct Arguments {
     /// Check every key, even after one has failed.
     #[arg(long)]
     every_key: bool,
+    /// For a bank: allow overdrafts and check only the total, as Jepsen's :negative-balances? does.
+    #[arg(long)]
+    allow_negative_balances: bool,
     /// Print the result as one JSON object.
     #[arg(long)]
     json: bool,
@@ -79,7 +82,10 @@ pub fn run(arguments: &Arguments) -> Status {
         every_key: arguments.every_key,
         ..Options::default()
     };
-    match check_files(&files, &options, workload) {
+    let mut rules = Rules::default();
+    rules.workload = workload;
+    rules.allow_negative_balances = arguments.allow_negative_balances;
+    match check_files_with(&files, &options, rules) {
         Ok(mut report) => {
             report.ignored_options().for_each(|ignored| eprintln!("warning: {ignored}"));
             if arguments.budget.is_some() && !report.may_search() {

@@ -1,7 +1,7 @@
 //! One history before a search, whatever it is judged against: driven in slices, and asked for
 //! what explains its verdict. Operations are given as their indexes among those that are judged.
 
-use crate::models::{Judgement, words};
+use crate::models::{self, Judgement, words};
 use happens_before_consistency::linear::{
     Budget, Decided, JustInTime, Outcomes, Progress, Search, Specification, Verdict, Violation,
 };
@@ -48,6 +48,11 @@ pub trait Case {
     /// Why it is bad, if it is.
     fn violation(&self) -> Option<&Violation> {
         None
+    }
+
+    /// The few operations that are impossible whatever the others did.
+    fn shrunk(&self) -> &[usize] {
+        &[]
     }
 
     /// What the orders of the bad part have in common, and where they end.
@@ -114,12 +119,19 @@ pub struct Judged<S: Specification> {
     reached: Option<JustInTime<S>>,
     /// What nobody said and was taken for true, a phrase each.
     assumed: Vec<String>,
+    shrinks: bool,
 }
 
 impl<S: Specification> Judged<S> {
     /// A search that has not begun.
     pub fn new(search: Search<S>, assumed: Vec<String>) -> Self {
-        Judged { search, reached: None, assumed }
+        Judged { search, reached: None, assumed, shrinks: true }
+    }
+
+    /// The same for a specification that was derived from the whole history. No subset of the
+    /// operations is then impossible on its own, so none is named.
+    pub fn without_shrinking(self) -> Self {
+        Judged { shrinks: false, ..self }
     }
 
     /// The state after an order; none if it is none.
@@ -154,8 +166,12 @@ impl<S: Specification> Case for Judged<S> {
     }
 
     fn judgement(&self) -> Judgement {
+        let mut verdict = words(&self.search);
+        if let (models::Verdict::Violated(found), false) = (&mut verdict, self.shrinks) {
+            found.shrunk.clear();
+        }
         Judgement {
-            verdict: words(&self.search),
+            verdict,
             operations: self.search.history().len(),
             steps: self.search.steps(),
             assumed: self.assumed.clone(),
@@ -184,6 +200,10 @@ impl<S: Specification> Case for Judged<S> {
             Some(Verdict::Violated(violation)) => Some(violation),
             _ => None,
         }
+    }
+
+    fn shrunk(&self) -> &[usize] {
+        self.violation().filter(|_| self.shrinks).map_or(&[], |it| &it.shrunk)
     }
 
     fn explain(&mut self) -> Option<Explanation> {

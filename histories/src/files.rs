@@ -81,6 +81,14 @@ impl Files {
         self.files.iter().map(|it| Part { text: &it.text, lines_before: it.lines_before }).collect()
     }
 
+    /// Whether this is a single client's file from a report of etcd's robustness tests.
+    pub(crate) fn is_one_client(&self) -> bool {
+        let [file] = self.files.as_slice() else { return false };
+        let mut names = file.name.rsplit(['/', '\\']);
+        names.next() == Some("operations.json")
+            && names.next().is_some_and(|folder| folder.starts_with("client-"))
+    }
+
     pub(crate) fn test_log(&self) -> Option<&str> {
         self.test_log.as_deref()
     }

@@ -6,7 +6,7 @@ use crate::files::Part;
 use crate::formats::{Fault, Reading, Unreadable};
 use crate::models::{Judgement, Opened, Verdict, open};
 use crate::question::{Asked, Source};
-use crate::report::{Options, Report, report};
+use crate::report::{Options, Report, judge, report};
 use happens_before_consistency::linear::{Budget, Decided};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -47,8 +47,12 @@ impl Inquiry {
     /// # Errors
     /// If the text cannot be read in its format, or no model knows its operations.
     pub fn new(text: &str, options: &Options) -> Result<Inquiry, Unreadable> {
-        let source = Source { parts: &Part::whole(text), workload: None, test_log: None };
+        let source = Source { parts: &Part::whole(text), ..Source::default() };
         let mut inquiry = Inquiry::of(&source, options)?;
+        if inquiry.asked.origin.inversion.is_some() {
+            // Whether such a history can be read at all depends on its verdicts.
+            judge(&source, &Options { explanation_steps: 0, ..options.clone() })?;
+        }
         let case = &inquiry.opened.case;
         if case.parts() == 0 && matches!(case.judgement().verdict, Verdict::Unknown(_)) {
             inquiry.source = Some((text.to_string(), options.clone()));
@@ -57,8 +61,8 @@ impl Inquiry {
     }
 
     pub(crate) fn of(source: &Source, options: &Options) -> Result<Inquiry, Unreadable> {
-        let (asked, Reading { events, faults, .. }) = Asked::of(source, options)?;
-        let opened = open(events, &asked)?;
+        let (mut asked, Reading { events, faults, .. }) = Asked::of(source, options)?;
+        let opened = open(events, &mut asked, source.order)?;
         let keys = keys(&opened);
         Ok(Inquiry { asked, opened, faults, keys, explanation: None, source: None, done: false })
     }

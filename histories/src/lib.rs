@@ -24,7 +24,7 @@ pub use formats::{Format, Unreadable};
 pub use inquiry::{Inquiry, Progress};
 pub use models::{Consistency, Model, Workload};
 pub use picture::{Columns, Look, Picture};
-pub use report::{Options, Report, check, check_files};
+pub use report::{Options, Report, Rules, check, check_files, check_files_with};
 pub use text::{decode, one_line};
 
 #[cfg(test)]

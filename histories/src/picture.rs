@@ -6,7 +6,7 @@ mod faults;
 
 use crate::formats::Event;
 use crate::inquiry::Inquiry;
-use crate::models::{Call, Ending, Verdict};
+use crate::models::{Call, Ending, Verdict, request_of};
 use crate::report::Report;
 use crate::value::Value;
 use faults::{Band, bands};
@@ -296,7 +296,7 @@ impl Inquiry {
                 .iter()
                 .map(|order| self.ending(key, order, violation.time))
                 .collect(),
-            shrunk: self.rows(&violation.shrunk),
+            shrunk: self.rows(self.opened.case.shrunk()),
         })
     }
 
@@ -347,9 +347,11 @@ fn label((asked, answered): (String, Option<String>)) -> String {
 /// What one that has no words of its own wanted and got, in those of the source.
 fn unjudged(call: &Call) -> String {
     let key = call.event.key.as_ref().map(|key| format!("{key:#} ")).unwrap_or_default();
-    let asked = format!("{} {key}{:#}", call.event.function, call.event.value);
+    let restored = call.answer().filter(|_| call.is_request_freed).map(request_of);
+    let request = restored.as_ref().unwrap_or(&call.event.value);
+    let asked = format!("{} {key}{request:#}", call.event.function);
     match call.answer() {
-        Some(answer) if *answer != call.event.value => format!("{asked} → {answer:#}"),
+        Some(answer) if answer != request => format!("{asked} → {answer:#}"),
         None if call.ending() == Ending::Fail => format!("{asked}, failed"),
         _ => asked,
     }

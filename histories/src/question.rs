@@ -1,17 +1,20 @@
 //! What a history is checked against: the options, completed by what the history itself shows.
 
 use crate::files::Part;
-use crate::formats::{self, Event, Format, Origin, Reading, Unit, Unreadable};
+use crate::formats::{self, Event, Format, Order, Origin, Reading, Unit, Unreadable};
 use crate::models::{Consistency, Model, Question, Subject, Workload};
-use crate::report::Options;
+use crate::report::{Options, Rules};
 use crate::value::Value;
 use happens_before_consistency::linear::Budget;
 
 /// A history before it is read.
+#[derive(Clone, Copy, Default)]
 pub struct Source<'a> {
     pub parts: &'a [Part<'a>],
-    /// The workload, if the user names one.
-    pub workload: Option<Workload>,
+    pub rules: Rules,
+    pub order: Order,
+    /// Whether the file's name says that it holds the operations of only one client.
+    pub is_one_client: bool,
     /// The start of the log of the same test run.
     pub test_log: Option<&'a str>,
 }
@@ -24,6 +27,7 @@ pub struct Asked {
     pub init: Value,
     pub is_init_given: bool,
     pub budget: Budget,
+    pub rules: Rules,
     /// What its places are.
     pub unit: Unit,
     pub origin: Origin,
@@ -38,11 +42,12 @@ impl Asked {
         let text = texts.find(|text| !text.trim().is_empty()).unwrap_or_default();
         let format = options.format.unwrap_or_else(|| Format::guess(text));
         let mut reading =
-            formats::read_parts(source.parts, format).map_err(|wrong| or_a_log(wrong, text))?;
+            formats::read_parts(source.parts, format, source.order).map_err(|wrong| or_a_log(wrong, text))?;
         let origin = std::mem::take(&mut reading.origin);
+        let (origin, rules) = (Origin { is_one_client: source.is_one_client, ..origin }, source.rules);
         let events = &reading.events;
 
-        let given = options.model.map(Subject::Model).or(source.workload.map(Subject::Workload));
+        let given = options.model.map(Subject::Model).or(rules.workload.map(Subject::Workload));
         let subject = given.map_or_else(|| guess(events, &origin), Ok)?;
         let of_test = origin.consistency.or(source.test_log.and_then(formats::asked_consistency));
         let of_test = of_test.filter(|it| subject.knows(*it) && options.consistency.is_none());
@@ -65,6 +70,10 @@ impl Asked {
             assumed.push(format!("initial value {init}{}", guessed(is_init_given)));
         }
         assumed.extend(ignored);
+        if rules.allow_negative_balances && subject != Subject::Model(Model::Bank) {
+            assumed.push(format!("{BALANCES_IGNORED}, because {} has no balances", subject.name()));
+        }
+        assumed.extend(origin.inversion.map(|it| it.assumed()));
         assumed.append(&mut reading.assumed);
         let Options { steps, bytes, explanation_steps, .. } = *options;
         let (budget, unit) = (Budget { steps, bytes, explanation_steps }, reading.unit());
@@ -75,6 +84,7 @@ impl Asked {
             init,
             is_init_given,
             budget,
+            rules,
             unit,
             origin,
             assumed,
@@ -84,8 +94,8 @@ impl Asked {
 
     /// What the checker of a model is asked.
     pub fn question(&self, model: Model) -> Question<'_> {
-        let Asked { format, consistency, ref init, budget, ref origin, .. } = *self;
-        Question { format, model, consistency, init, budget, origin }
+        let Asked { format, consistency, ref init, budget, rules, ref origin, .. } = *self;
+        Question { format, model, consistency, init, budget, rules, origin }
     }
 }
 
@@ -129,6 +139,8 @@ fn check_options(subject: Subject, consistency: Consistency, init: &Value) -> Re
 pub const INIT_IGNORED: &str = "--init is ignored";
 /// The same for `--every-key`.
 pub const EVERY_KEY_IGNORED: &str = "--every-key is ignored";
+/// The same for `--allow-negative-balances`.
+pub const BALANCES_IGNORED: &str = "--allow-negative-balances is ignored";
 
 /// A phrase for each option that cannot affect the verdict on this history.
 fn ignored_options(

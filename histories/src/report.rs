@@ -1,10 +1,10 @@
 //! The verdict on a history, in words: what the command prints and the page shows.
 
 use crate::files::{Files, Part};
-use crate::formats::{Format, Unreadable};
+use crate::formats::{Format, Order, Unreadable};
 use crate::inquiry::Inquiry;
 use crate::models::{Consistency, Cycle, Found, Judgement, Model, Verdict, Workload};
-use crate::question::{Asked, EVERY_KEY_IGNORED, INIT_IGNORED, Source};
+use crate::question::{Asked, BALANCES_IGNORED, EVERY_KEY_IGNORED, INIT_IGNORED, Source};
 use crate::text::one_line;
 use happens_before_consistency::linear::Budget;
 use serde::Serialize;
@@ -46,6 +46,16 @@ impl Default for Options {
             every_key: false,
         }
     }
+}
+
+/// Choices that only some models have. Begin with [`Rules::default`] and set the fields.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Rules {
+    /// The workload that takes the place of a model if the options name none.
+    pub workload: Option<Workload>,
+    /// Whether a bank allows overdrafts, like Jepsen's with `:negative-balances? true`.
+    pub allow_negative_balances: bool,
 }
 
 /// The verdict on a history, and all that has to be said with it.
@@ -110,7 +120,8 @@ impl Report {
     /// The phrases in `assumed` that say which options had no effect, and why.
     pub fn ignored_options(&self) -> impl Iterator<Item = &str> {
         let phrases = self.assumed.iter().map(String::as_str);
-        phrases.filter(|it| it.starts_with(INIT_IGNORED) || it.starts_with(EVERY_KEY_IGNORED))
+        let starts = [INIT_IGNORED, EVERY_KEY_IGNORED, BALANCES_IGNORED];
+        phrases.filter(move |it| starts.iter().any(|start| it.starts_with(start)))
     }
 
     /// The verdict as a heading: not linearizable; possible under snapshot isolation.
@@ -132,7 +143,7 @@ impl Report {
 /// # Errors
 /// If the text cannot be read in its format, or no model knows its operations.
 pub fn check(text: &str, options: &Options) -> Result<Report, Unreadable> {
-    judge(&Source { parts: &Part::whole(text), workload: None, test_log: None }, options)
+    judge(&Source { parts: &Part::whole(text), ..Source::default() }, options)
 }
 
 /// Reads a history from one file, or from several that are merged by time, and judges it. A
@@ -145,17 +156,49 @@ pub fn check_files(
     options: &Options,
     workload: Option<Workload>,
 ) -> Result<Report, Unreadable> {
-    judge(&Source { parts: &files.parts(), workload, test_log: files.test_log() }, options)
+    check_files_with(files, options, Rules { workload, ..Rules::default() })
 }
 
-fn judge(source: &Source, options: &Options) -> Result<Report, Unreadable> {
+/// The same as [`check_files`], with all choices that only some models have.
+///
+/// # Errors
+/// As [`check_files`].
+pub fn check_files_with(
+    files: &Files,
+    options: &Options,
+    rules: Rules,
+) -> Result<Report, Unreadable> {
+    let (test_log, is_one_client) = (files.test_log(), files.is_one_client());
+    let parts = &files.parts();
+    judge(&Source { parts, rules, test_log, is_one_client, order: Order::File }, options)
+}
+
+/// Judges a history in the order of its files. If time runs backwards in one, and the order of time
+/// gives the opposite verdict, nobody can tell which is meant, so the history is refused.
+pub fn judge(source: &Source, options: &Options) -> Result<Report, Unreadable> {
+    let inquiry = finish(source, options)?;
+    let (report, inversion) = (inquiry.report(), inquiry.asked.origin.inversion);
+    drop(inquiry);
+    if let Some(inversion) = inversion.filter(|_| report.verdict != "unknown") {
+        let options = Options { explanation_steps: 0, every_key: false, ..options.clone() };
+        let by_time = finish(&Source { order: Order::Time, ..*source }, &options);
+        if let Ok(other) = by_time.map(|it| it.report())
+            && ![report.verdict, "unknown"].contains(&other.verdict)
+        {
+            return Err(inversion.refusal(&report.heading(), &other.heading()));
+        }
+    }
+    Ok(report)
+}
+
+fn finish(source: &Source, options: &Options) -> Result<Inquiry, Unreadable> {
     let mut inquiry = Inquiry::of(source, options)?;
     while inquiry.advance(u64::MAX) {}
     if options.every_key {
         inquiry.raise(options.steps, options.bytes);
         while inquiry.advance(u64::MAX) {}
     }
-    Ok(inquiry.report())
+    Ok(inquiry)
 }
 
 /// The report on what was asked.

@@ -1,13 +1,14 @@
 //! Text on its way in and out: encodings and line endings of files, and quoting in messages.
 
-use crate::formats::Unreadable;
-use crate::limits;
+use crate::formats::{self, Unreadable};
+use crate::{causal, limits};
 use std::borrow::Cow;
 
 /// A line of a report is shortened to about this many bytes.
 const LINE_MAX: usize = 2_000;
 
-/// Decodes the bytes of a file: UTF-8 or UTF-16, with or without a byte order mark.
+/// Decodes the bytes of a file: UTF-8 or UTF-16, with or without a byte order mark. Jepsen's files
+/// and logs with vector clocks may also be in a code page of Windows.
 ///
 /// # Errors
 /// If the file is too large, or is not text in one of these encodings.
@@ -23,16 +24,32 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, Unreadable> {
         }
         [0xff, 0xfe, ..] | [1..=0x7f, 0, ..] => utf16(&bytes, u16::from_le_bytes)?,
         [0xfe, 0xff, ..] | [0, 1..=0x7f, ..] => utf16(&bytes, u16::from_be_bytes)?,
-        _ => String::from_utf8(bytes).map_err(|error| {
+        _ => String::from_utf8(bytes).or_else(|error| {
+            let text = in_code_page(error.as_bytes());
+            if formats::is_from_jepsen(&text) || causal::has_clocks(&text) {
+                return Ok(text);
+            }
             let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
             let reason = "this is not text in UTF-8 or UTF-16; save the file as UTF-8";
-            Unreadable::new(last_line(valid), reason)
+            Err(Unreadable::new(last_line(valid), reason))
         })?,
     };
     if text.starts_with('\u{feff}') {
         text.remove(0);
     }
     Ok(text)
+}
+
+/// Decodes a text in an unknown code page, in which Java on Windows writes its files. The syntax is
+/// ASCII in all of them. Bytes that are not UTF-8 are read as Latin-1 instead of being replaced, so
+/// that different values stay different.
+fn in_code_page(bytes: &[u8]) -> String {
+    let mut text = String::with_capacity(bytes.len());
+    for chunk in bytes.utf8_chunks() {
+        text.push_str(chunk.valid());
+        text.extend(chunk.invalid().iter().copied().map(char::from));
+    }
+    text
 }
 
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, Unreadable> {

@@ -72,6 +72,8 @@ pub struct Execution {
     /// So many lines hold text outside of all events; and the first of them.
     pub unmatched: usize,
     pub unmatched_first: Option<usize>,
+    /// Those of these lines that hold a vector clock: the first for each host, in order.
+    pub skipped_clocks: Vec<usize>,
 }
 
 impl Execution {
@@ -79,6 +81,7 @@ impl Execution {
     pub fn absorb(&mut self, other: Execution) {
         self.entries.extend(other.entries);
         self.unmatched += other.unmatched;
+        self.skipped_clocks.extend(other.skipped_clocks);
         self.unmatched_first = self.unmatched_first.or(other.unmatched_first);
     }
 }
@@ -190,6 +193,11 @@ pub fn read(
             return Err(Unreadable::new(line, reason));
         }
         let execution = execution(text, label, begin..end, &grammar.parser, &mut counter, meter)?;
+        if let (Some(_), Some(line)) = (grammar.standard, execution.skipped_clocks.first()) {
+            let reason = "this line has a vector clock, but the parser does not match it, so an \
+                          event would be lost";
+            return Err(Unreadable::new(*line, reason));
+        }
         if let (Some(suggested), Some(line)) = (grammar.standard, execution.unmatched_first) {
             return Err(Unreadable::new(line, unrecognised(execution.unmatched, suggested)));
         }
@@ -380,12 +388,9 @@ fn execution(
     }
     let hosts: BTreeSet<&str> = entries.iter().map(|entry| entry.host.as_str()).collect();
     let dropped = suspects.iter().filter(|(name, (_, sure))| *sure || hosts.contains(*name));
-    if let Some(line) = dropped.map(|(_, (line, _))| *line).min() {
-        let reason = "this line has a vector clock, but the parser does not match it, so an event \
-                      would be lost";
-        return Err(Unreadable::new(line, reason));
-    }
-    Ok(Execution { label, line, entries, unmatched, unmatched_first })
+    let mut skipped_clocks: Vec<usize> = dropped.map(|(_, (line, _))| *line).collect();
+    skipped_clocks.sort_unstable();
+    Ok(Execution { label, line, entries, unmatched, unmatched_first, skipped_clocks })
 }
 
 /// A vector clock; TLA+ writes its quotes with backslashes.

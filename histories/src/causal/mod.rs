@@ -291,7 +291,12 @@ fn report(
     let hosts = order.hosts.iter().zip(&order.events);
     let hosts = hosts.map(|(name, events)| Host { name: name.to_string(), events: events.len() });
     let mut warnings: Vec<Warning> = Vec::new();
-    if let Some(line) = execution.unmatched_first {
+    for &line in execution.skipped_clocks.iter().take(WARNINGS_MAX) {
+        let reason = "this line has a vector clock, but the parser does not match it, so its event \
+                      is left out";
+        warnings.push(Warning { line, reason: reason.to_string() });
+    }
+    if let Some(line) = execution.unmatched_first.filter(|_| execution.unmatched > warnings.len()) {
         let reason = match execution.unmatched {
             1 => "this line has text that is not part of any event".to_string(),
             count => format!(
@@ -301,6 +306,7 @@ fn report(
         warnings.push(Warning { line, reason });
     }
     let mut warnings_total = warnings.len();
+    warnings_total += execution.skipped_clocks.len().saturating_sub(WARNINGS_MAX);
     warnings_total += order.forgotten.len();
     for it in order.forgotten.iter().take(WARNINGS_MAX) {
         let (name, of) = (order.name(it.event), order.hosts[it.host]);

@@ -12,6 +12,9 @@ const ETCD_HEAD: &str = "jepsen.util - ";
 /// Levels of a log.
 const LEVELS: [&str; 6] = ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "FATAL"];
 
+/// The type of an operation between the tabs that Jepsen prints around it.
+const KINDS: [&str; 4] = ["\t:invoke\t", "\t:ok\t", "\t:fail\t", "\t:info\t"];
+
 /// The head of a line has at most this many words, and this many before its level.
 const HEAD_WORDS: usize = 16;
 const WORDS_BEFORE_LEVEL: usize = 5;
@@ -29,6 +32,13 @@ pub fn looks_so(line: &str) -> bool {
 /// Whether a line was logged by Jepsen.
 pub fn is_jepsen(line: &str) -> bool {
     line.contains("jepsen") && looks_so(line)
+}
+
+/// Whether a line is an operation that Jepsen logged.
+pub fn has_operation(line: &str) -> bool {
+    !line.starts_with(['{', '#', ';'])
+        && is_jepsen(line)
+        && operation(&without_colours(line)).is_some_and(columns::looks_so)
 }
 
 /// The consistency model on the command line that a log begins with, if it names exactly one.
@@ -49,9 +59,10 @@ enum Phase {
 }
 
 /// Reads a log; its places are lines. Messages that are no operations are passed over, with the
-/// lines that belong to them, and so is what a shell or the JVM printed before the first.
+/// lines that belong to them, and so is whatever a shell, the JVM or a client printed itself.
 pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
     let (mut in_message, mut phase) = (true, Phase::Running);
+    let mut foreign = Vec::new();
     reading.origin.is_log = true;
     reading.origin.consistency = asked_consistency(text);
     for (index, line) in text.lines().enumerate() {
@@ -62,6 +73,10 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
         let operation = match has_head {
             true => line.split_once(ETCD_HEAD).map(|(_, rest)| rest).or_else(|| operation(&line)),
             false => (is_bare && phase != Phase::Analysing).then_some(&*line),
+        };
+        let operation = match phase {
+            Phase::Analysing => operation,
+            _ => operation.or_else(|| behind_other_output(&line)),
         };
         if let Some(operation) = operation {
             if phase == Phase::Analysing {
@@ -87,11 +102,20 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
             } else if has_head && line.contains("jepsen.core") && line.contains("Run complete") {
                 phase = Phase::Analysing;
             }
-        } else if !line.trim().is_empty() {
+        } else if KINDS.iter().any(|kind| line.contains(kind)) {
             return wrong(
-                "this line does not have the form `INFO jepsen.util - PROCESS :TYPE :F VALUE`",
+                "this line seems to hold an operation, but does not have the form `INFO \
+                 jepsen.util - PROCESS :TYPE :F VALUE`",
             );
+        } else if !line.trim().is_empty() {
+            foreign.push(place.line);
         }
+    }
+    if let Some(first) = foreign.first() {
+        reading.assumed.push(format!(
+            "lines that Jepsen did not log are skipped ({} in all, the first is line {first})",
+            foreign.len()
+        ));
     }
     if reading.events.is_empty() && reading.faults.is_empty() && !text.trim().is_empty() {
         let reason = "no line of this log is an operation such as `INFO jepsen.util - 0 :invoke \
@@ -104,6 +128,12 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
 /// Whether a message shows that the test is one of Maelstrom's.
 fn names_maelstrom(line: &str) -> bool {
     ["maelstrom.", "maelstrom test", " g-counter", " pn-counter"].iter().any(|it| line.contains(it))
+}
+
+/// The operation in a line that begins with what somebody printed without a line break.
+fn behind_other_output(line: &str) -> Option<&str> {
+    let logger = line.find("jepsen.util").or_else(|| line.find("jepsen.print"))?;
+    operation(&line[logger..]).filter(|it| columns::looks_so(it))
 }
 
 /// What a line says behind its head, if that seems meant as an operation.

@@ -19,6 +19,8 @@ struct Draft {
     value: Option<Value>,
     time: Time,
     is_final: bool,
+    index: Option<i64>,
+    rebalances: Option<Box<Value>>,
 }
 
 /// What a record says about its time.
@@ -44,11 +46,15 @@ pub fn read(
         let (line, record) = record?;
         let draft = draft(record, line, &mut fields).map_err(|why| Unreadable::new(line, why))?;
         let name = draft.process.iter().filter(|it| it.int().is_none());
-        reading.meter.event(name.chain(&draft.key).chain(&draft.value), line)?;
+        reading.meter.event(name.chain(&draft.key).chain(&draft.value).chain(draft.rebalances.as_deref()), line)?;
         lines.push(line);
         drafts.push(draft);
     }
     drafts.shrink_to_fit();
+    let counts_on = |two: &[Draft]| {
+        two[1].index.is_some() && two[0].index.and_then(|it| it.checked_add(1)) == two[1].index
+    };
+    reading.origin.is_indexed = drafts.windows(2).all(counts_on);
     let is_active = |draft: &Draft| draft.kind != Ok(Kind::Info);
     let mut processes = Processes::of(drafts.iter().map(|it| (it.process.as_ref(), is_active(it))));
     let in_seconds = drafts.iter().any(|it| matches!(it.time, Time::Fraction(_)));
@@ -77,7 +83,7 @@ fn draft(record: Value, line: usize, fields: &mut Fields) -> Result<Draft, Strin
     if record.get("valid?").is_some() && record.get("type").is_none() {
         return Err("this file holds a checker's results; the history is in history.edn".into());
     }
-    let [process, kind, function, value, key, time, is_final] = fields.take(record, line)?;
+    let [process, kind, function, value, key, time, is_final, index, rebalances] = fields.take(record, line)?;
     let kind = match kind.as_ref().and_then(Value::word) {
         Some(word) => Kind::of(word.trim()).ok_or_else(|| format!("unknown :type {word}").into()),
         None => Err("this record has no :type".into()),
@@ -95,6 +101,8 @@ fn draft(record: Value, line: usize, fields: &mut Fields) -> Result<Draft, Strin
         value,
         time: time.as_ref().map_or(Ok(Time::None), Time::of)?,
         is_final: is_final == Some(Value::Bool(true)),
+        index: index.as_ref().and_then(Value::int),
+        rebalances: rebalances.map(Box::new),
     })
 }
 
@@ -137,7 +145,7 @@ fn entry(
     in_seconds: bool,
     processes: &mut Processes,
 ) -> Result<Entry, String> {
-    let Draft { process: named, kind, function, key, value, time, is_final } = draft;
+    let Draft { process: named, kind, function, key, value, time, is_final, rebalances, .. } = draft;
     let (function, value) = (function.as_deref(), value.unwrap_or_default());
     let stamp = time.stamp(in_seconds);
     let time = stamp.filter(|_| !matches!(time, Time::Clock(_))).and_then(|it| it.try_into().ok());
@@ -160,5 +168,5 @@ fn entry(
     let function = processes.function(process, function).ok_or("this record has no :f")?;
     let name = named.as_ref().and_then(Value::word).map(str::to_string);
     let event = Event::new(place, process, kind, &function, value);
-    Ok(Entry::Event(Event { name, key, time, stamp, is_final, ..event }))
+    Ok(Entry::Event(Event { name, key, time, stamp, is_final, rebalances, ..event }))
 }

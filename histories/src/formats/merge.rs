@@ -4,13 +4,24 @@ use super::{Format, Reading, Unit, Unreadable, time};
 use crate::files::Part;
 use std::collections::BTreeMap;
 
+/// What orders the events of one file.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Order {
+    /// Their places in the file.
+    #[default]
+    File,
+    /// Their timestamps. They are sorted later, once they are paired into operations.
+    Time,
+}
+
 /// Reads one file, or several that are merged by time.
-pub fn read_parts(parts: &[Part], format: Format) -> Result<Reading, Unreadable> {
+pub fn read_parts(parts: &[Part], format: Format, order: Order) -> Result<Reading, Unreadable> {
     let mut all = Reading::default();
     let mut processes = BTreeMap::new();
     for (file, part) in parts.iter().enumerate() {
-        let mut reading = read(part.text, format, &all).map_err(|error| part.place(error))?;
+        let mut reading = format.parse(part.text, all.meter).map_err(|error| part.place(error))?;
         if parts.len() == 1 {
+            reading.origin.inversion = time::first_inversion(&reading);
             return Ok(reading);
         }
         for event in &mut reading.events {
@@ -26,24 +37,23 @@ pub fn read_parts(parts: &[Part], format: Format) -> Result<Reading, Unreadable>
             event.name = Some(event.who());
             event.process = *processes.entry((file, event.process)).or_insert(fresh);
         }
-        // Within a file its own order counts, even where its stamps jitter.
-        let mut latest = None;
-        for event in &mut reading.events {
-            latest = latest.max(event.stamp);
-            event.stamp = latest;
+        reading.origin.inversion = time::first_inversion(&reading);
+        if order == Order::File || reading.origin.inversion.is_none() {
+            // Within a file its own order counts, even where its stamps jitter.
+            let mut latest = None;
+            for event in &mut reading.events {
+                latest = latest.max(event.stamp);
+                event.stamp = latest;
+            }
         }
         all.absorb(reading);
     }
-    all.events.sort_by_key(|event| event.stamp);
+    if order == Order::File {
+        all.events.sort_by_key(|event| event.stamp);
+    }
     all.origin.by_time = true;
     all.assumed.push("the files share a clock, and equal times are concurrent".to_string());
     Ok(all)
-}
-
-fn read(text: &str, format: Format, earlier: &Reading) -> Result<Reading, Unreadable> {
-    let reading = format.parse(text, earlier.meter)?;
-    time::check_order(&reading)?;
-    Ok(reading)
 }
 
 impl Reading {
@@ -57,6 +67,8 @@ impl Reading {
             }
         }
         self.origin.is_maelstrom |= other.origin.is_maelstrom;
+        self.origin.is_versioned |= other.origin.is_versioned;
+        self.origin.inversion = self.origin.inversion.or(other.origin.inversion);
         self.origin.workload = self.origin.workload.or(other.origin.workload);
         self.origin.cluster.extend(other.origin.cluster);
         self.origin.logged.extend(other.origin.logged);

@@ -18,7 +18,7 @@ mod time;
 
 pub use edn::whole_value;
 pub use etcd::asked_consistency;
-pub use merge::read_parts;
+pub use merge::{Order, read_parts};
 pub use reading::{Event, Fault, Kind, Origin, Place, Reading, Unit, Unreadable};
 
 use crate::limits::{self, Meter};
@@ -76,7 +76,10 @@ impl Format {
         let Some(first) = lines().find(|it| !it.is_empty() && !it.starts_with(';')) else {
             return if text.is_empty() { Format::Etcd } else { Format::Edn };
         };
-        if json::looks_so(text) {
+        if !columns::looks_so(&without_colours(first)) && lines().any(etcd::has_operation) {
+            // A client may have printed anything before Jepsen's first line.
+            Format::Etcd
+        } else if json::looks_so(text) {
             if maelstrom::looks_so(text) { Format::Maelstrom } else { Format::Json }
         } else if columns::looks_so(&without_colours(first)) {
             Format::HistoryTxt
@@ -117,6 +120,18 @@ impl Format {
             Format::Maelstrom => node_log::read(text, &mut reading),
         }?;
         Ok(reading)
+    }
+}
+
+/// Whether a text looks like one that Jepsen wrote: a log, a `history.txt` or a `history.edn`.
+pub fn is_from_jepsen(text: &str) -> bool {
+    let start = &text[..text.floor_char_boundary(GUESSED_BYTES)];
+    match Format::guess(start) {
+        Format::Etcd | Format::HistoryTxt => true,
+        Format::Edn | Format::PorcupineKv => {
+            start.lines().any(|line| edn::looks_so(line.trim()) && line.contains(":type"))
+        }
+        Format::Json | Format::Maelstrom => false,
     }
 }
 

@@ -1,6 +1,8 @@
 //! Porcupine's `Operation` records in JSON: `ClientId`, `Input`, `Call`, `Output` and `Return`.
 //! Their times order them, not their lines. Input and output are those of etcd's robustness tests,
-//! or of a key-value store as in Porcupine's own tests.
+//! of a key-value store as in Porcupine's own tests, or of one with versions as in MIT 6.5840.
+
+mod versioned;
 
 use super::{Event, Kind, Place, Reading, Unreadable, json};
 use crate::models::Workload;
@@ -27,11 +29,14 @@ struct Operation {
 /// Reads operations, and orders their calls and returns by time.
 pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
     let (mut lines, mut operations) = (Vec::new(), Vec::new());
+    let is_versioned = versioned::looks_so(text);
+    reading.origin.is_versioned = is_versioned;
     for record in json::records(text) {
         let (line, record) = record?;
         reading.meter.event(record.get("Input"), line)?;
         reading.meter.event(record.get("Output"), line)?;
-        operations.push(operation(&record, lines.len()).map_err(|it| Unreadable::new(line, it))?);
+        let operation = operation(&record, lines.len(), is_versioned);
+        operations.push(operation.map_err(|it| Unreadable::new(line, it))?);
         lines.push(line);
     }
     operations.sort_by_key(|it| it.call);
@@ -65,7 +70,7 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
     Ok(())
 }
 
-fn operation(record: &Value, index: usize) -> Result<Operation, String> {
+fn operation(record: &Value, index: usize, is_versioned: bool) -> Result<Operation, String> {
     let field =
         |name: &str| record.get(name).ok_or_else(|| format!("this operation has no {name}"));
     let time = |name: &str| field(name)?.int().ok_or_else(|| format!("{name} is not an integer"));
@@ -76,14 +81,16 @@ fn operation(record: &Value, index: usize) -> Result<Operation, String> {
         .any(|name| input.get(name).is_some());
     let (function, key, argument) = match input.get("Type").and_then(Value::word) {
         Some(function) if is_etcd => (function.to_string(), None, input.clone()),
+        _ if is_versioned => versioned::request(input)?,
         _ => key_value(input)?,
     };
-    let kind = outcome(output, returned);
+    let kind = outcome(output, returned).filter(|_| !(is_versioned && versioned::is_open(output)));
     if kind.is_some() && returned < call {
         return Err(format!("time runs backwards: Return {returned} is before Call {call}"));
     }
     let result = match kind {
         Some(Kind::Ok) if is_etcd => output.clone(),
+        Some(Kind::Ok) if is_versioned => versioned::reply(&function, output)?,
         Some(Kind::Ok) => key_value_result(&function, &argument, output)?,
         _ => Value::Nil,
     };

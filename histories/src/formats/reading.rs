@@ -1,5 +1,6 @@
 //! What the readers of all formats produce: events, faults, and where each stands in its file.
 
+use super::time::Inversion;
 use crate::limits::Meter;
 use crate::models::{Consistency, Workload};
 use crate::text::one_line;
@@ -104,6 +105,8 @@ pub struct Event<V = Value> {
     pub(crate) stamp: Option<i64>,
     /// Whether it is a failed compare-and-set that is known to have found another value.
     pub(crate) is_refusal: bool,
+    /// The `:rebalance-log` of an operation of Jepsen's kafka workload.
+    pub(crate) rebalances: Option<Box<Value>>,
 }
 
 impl<V> Event<V> {
@@ -121,6 +124,7 @@ impl<V> Event<V> {
             is_final: false,
             stamp: None,
             is_refusal: false,
+            rebalances: None,
         }
     }
 
@@ -179,6 +183,14 @@ pub struct Origin {
     /// The stamps are those of a logger, not those of the operations.
     pub is_log: bool,
     pub is_maelstrom: bool,
+    /// The records are numbered without a gap, which confirms the order of the file.
+    pub is_indexed: bool,
+    /// Where time first runs backwards, unless the records are numbered.
+    pub inversion: Option<Inversion>,
+    /// The operations are gets and conditional puts on keys with versions.
+    pub is_versioned: bool,
+    /// The file's name says that it holds the operations of only one client.
+    pub is_one_client: bool,
     /// The workload, if the records themselves say it.
     pub workload: Option<Workload>,
     /// The consistency model that the test was asked to check.

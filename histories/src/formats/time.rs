@@ -4,8 +4,8 @@ use super::{Kind, Reading, Unreadable};
 
 pub const SECOND: i64 = 1_000_000_000;
 
-/// How far the times of operations may run backwards. A recorder reads its clock just before it
-/// appends to the history, so sound files have tiny inversions.
+/// Inversions up to this size are jitter and are not examined: a recorder reads its clock just
+/// before it appends to the history.
 const SLACK: i64 = SECOND / 1_000;
 
 /// The same for a logger, which may wait for the disk, and whose stamps may be whole seconds.
@@ -14,30 +14,57 @@ const LOG_SLACK: i64 = SECOND;
 /// Bytes at the start of a log line in which its timestamp may begin.
 const HEAD_BYTES: usize = 40;
 
-/// Refuses a history in which time runs backwards, as it does in concatenated files.
-pub fn check_order(reading: &Reading) -> Result<(), Unreadable> {
-    if reading.events.iter().all(|event| event.kind != Kind::Invoke) {
-        // Without invocations, the order of the records says nothing about real time.
-        return Ok(());
+/// The first record at which time runs backwards in a file whose order nothing else confirms.
+///
+/// That alone is no error. Jepsen stamps an invocation before it reopens the client and records it
+/// afterwards, so its times can fall back by seconds.
+pub fn first_inversion(reading: &Reading) -> Option<Inversion> {
+    // Without invocations, the order of the records says nothing about real time.
+    if reading.origin.is_indexed || reading.events.iter().all(|event| event.kind != Kind::Invoke) {
+        return None;
     }
     let slack = if reading.origin.is_log { LOG_SLACK } else { SLACK };
     let mut latest: Option<(i64, usize)> = None;
     for event in &reading.events {
         let Some(stamp) = event.stamp else { continue };
-        if let Some((time, line)) = latest
+        if let Some((time, after_line)) = latest
             && time.saturating_sub(stamp) > slack
         {
-            let seconds = time.saturating_sub(stamp) as f64 / SECOND as f64;
-            let reason = format!(
-                "time runs backwards: this record is {seconds:.3} s earlier than the one in line \
-                 {line}. If logs were concatenated, give them as separate files, or sort the \
-                 records by time"
-            );
-            return Err(Unreadable::new(event.place.line, reason));
+            let by_ns = time.saturating_sub(stamp);
+            return Some(Inversion { line: event.place.line, after_line, by_ns });
         }
         latest = latest.max(Some((stamp, event.place.line)));
     }
-    Ok(())
+    None
+}
+
+/// A record whose time is earlier than that of a record before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Inversion {
+    pub line: usize,
+    pub after_line: usize,
+    by_ns: i64,
+}
+
+impl Inversion {
+    /// What a report says about it.
+    pub fn assumed(&self) -> String {
+        format!("the order of the file counts, although time runs backwards at line {}", self.line)
+    }
+
+    /// The error for a history whose verdict depends on which order counts.
+    pub fn refusal(&self, in_file_order: &str, by_time: &str) -> Unreadable {
+        let reason = format!(
+            "time runs backwards: this record is {:.3} s earlier than the one in line {}, and the \
+             verdict depends on it (\"{in_file_order}\" in the order of the file, \"{by_time}\" in \
+             the order of time). If logs were concatenated, give them as separate files. If the \
+             order of the file is right, number its records 0, 1, 2, ... in a field called index, \
+             as Jepsen's history.edn does",
+            self.by_ns as f64 / SECOND as f64,
+            self.after_line
+        );
+        Unreadable::new(self.line, reason)
+    }
 }
 
 /// The timestamp near the start of a log line, in nanoseconds.

@@ -13,6 +13,8 @@ pub struct Call {
     pub order: u64,
     /// What says that it has happened, or has not; none if nobody knows.
     pub end: Option<(Event, u64)>,
+    /// The invocation's value was freed, because it is the answer with nil for each read.
+    pub is_request_freed: bool,
 }
 
 /// How an operation ended, as its client knows it.
@@ -102,7 +104,7 @@ pub fn ended(events: Vec<Event>) -> Vec<Call> {
         let (since, index) = free.insert(event.process, behind).unwrap_or_default();
         let place = Place { index, ..event.place };
         let end = (event.kind != Kind::Info).then(|| (event.clone(), order));
-        Call { event: Event { kind: Kind::Invoke, place, ..event }, order: since, end }
+        Call { event: Event { kind: Kind::Invoke, place, ..event }, order: since, end, is_request_freed: false }
     };
     events.into_iter().enumerate().map(call).collect()
 }
@@ -125,7 +127,7 @@ pub fn pair(events: Vec<Event>) -> Result<Vec<Call>, Unreadable> {
                 ));
             }
             running.insert(process, calls.len());
-            calls.push(Call { event, order, end: None });
+            calls.push(Call { event, order, end: None, is_request_freed: false });
             continue;
         }
         match running.remove(&process).map(|call| &mut calls[call]) {
@@ -152,13 +154,41 @@ pub fn pair(events: Vec<Event>) -> Result<Vec<Call>, Unreadable> {
 /// Renumbers operations that are ordered by their stamps, so that at each instant all calls come
 /// before all returns: which of them was first is not known.
 pub fn overlap_ties(calls: &mut [Call]) {
-    let mut orders = Vec::with_capacity(2 * calls.len());
-    for Call { event, order, end } in calls {
-        orders.push(((event.stamp, false, *order), order));
-        orders.extend(end.as_mut().map(|(end, order)| ((end.stamp, true, *order), order)));
+    renumber(calls, |event| (event.stamp, event.kind != Kind::Invoke));
+}
+
+/// Puts operations into the order of their stamps. An event without a stamp has that of the one
+/// before it, and no operation returns before its call.
+pub fn sort_by_time(calls: &mut [Call]) {
+    let mut events = events(calls);
+    events.sort_unstable_by_key(|(_, order)| **order);
+    let mut last = None;
+    for (event, _) in events {
+        last = event.stamp.or(last);
+        event.stamp = last;
     }
-    orders.sort_unstable_by_key(|(rank, _)| *rank);
-    for (place, (_, order)) in (0..).zip(orders) {
+    for Call { event, end, .. } in calls.iter_mut() {
+        end.iter_mut().for_each(|(end, _)| end.stamp = end.stamp.max(event.stamp));
+    }
+    renumber(calls, |event| (event.stamp, false));
+    calls.sort_by_key(|call| call.order);
+}
+
+/// Numbers all events by this rank, and those of equal rank in their present order.
+fn renumber(calls: &mut [Call], rank: fn(&Event) -> (Option<i64>, bool)) {
+    let mut events = events(calls);
+    events.sort_unstable_by_key(|(event, order)| (rank(event), **order));
+    for (place, (_, order)) in (0..).zip(events) {
         *order = place;
     }
+}
+
+/// All invocations and completions, each with its place in the order of events.
+fn events(calls: &mut [Call]) -> Vec<(&mut Event, &mut u64)> {
+    let mut events = Vec::with_capacity(2 * calls.len());
+    for Call { event, order, end, .. } in calls {
+        events.push((event, order));
+        events.extend(end.as_mut().map(|(end, order)| (end, order)));
+    }
+    events
 }

@@ -1,6 +1,7 @@
 //! One object for each key, as Jepsen's independent workloads have them: values are [key value].
 
 use super::calls::{Call, Ending};
+use super::transactions::keyed_steps;
 use crate::value::Value;
 use happens_before_consistency::linear::{Effects, Outcomes, Specification};
 
@@ -10,18 +11,32 @@ pub fn separate(calls: &mut [Call]) -> bool {
     let has_keys = calls.iter().any(|call| call.event.key.is_some());
     let keyed = !has_keys && is_keyed(calls.iter().filter(counts));
     if keyed {
-        for call in calls {
-            if let Some((key, value)) = call.event.value.pair() {
-                (call.event.key, call.event.value) = (Some(key.clone()), value.clone());
-            }
-            if let Some((end, _)) = &mut call.end
-                && let Some((_, value)) = end.value.pair()
-            {
-                end.value = value.clone();
-            }
-        }
+        take_keys(calls);
     }
     keyed
+}
+
+/// The same for transactions, if all values are `[key [step ...]]`.
+pub fn separate_steps(calls: &mut [Call]) -> bool {
+    let fits = |call: &Call| call.event.key.is_none() && keyed_steps(&call.event.value).is_some();
+    let keyed = !calls.is_empty() && calls.iter().all(fits);
+    if keyed {
+        take_keys(calls);
+    }
+    keyed
+}
+
+fn take_keys(calls: &mut [Call]) {
+    for call in calls {
+        if let Some((key, value)) = call.event.value.pair() {
+            (call.event.key, call.event.value) = (Some(key.clone()), value.clone());
+        }
+        if let Some((end, _)) = &mut call.end
+            && let Some((key, value)) = end.value.pair()
+        {
+            (end.key, end.value) = (Some(key.clone()), value.clone());
+        }
+    }
 }
 
 /// Whether all operations have such values.
@@ -68,6 +83,10 @@ impl<S: Specification> Specification for Keyed<S> {
         output: Option<&S::Output>,
     ) -> Outcomes<S::State> {
         self.0.step(state, &asked.input, output)
+    }
+
+    fn apply(&self, state: &mut S::State, asked: &Self::Input, output: Option<&S::Output>) -> bool {
+        self.0.apply(state, &asked.input, output)
     }
 
     fn only_reads(&self, asked: &Self::Input, output: Option<&S::Output>) -> bool {

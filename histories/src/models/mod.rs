@@ -10,9 +10,11 @@ mod names;
 pub mod notes;
 mod objects;
 mod replies;
+mod shared;
 mod subject;
 mod tallies;
 mod transactions;
+mod versioned;
 mod views;
 mod workloads;
 
@@ -20,12 +22,13 @@ pub use calls::{Call, Ending};
 pub use consistency::Consistency;
 pub use objects::words;
 pub use subject::Subject;
-pub use transactions::Cycle;
+pub use transactions::{Cycle, request_of};
 pub use workloads::Workload;
 
 use crate::case::{Case, Settled};
-use crate::formats::{Event, Format, Origin, Unreadable};
+use crate::formats::{Event, Format, Order, Origin, Unreadable};
 use crate::question::Asked;
+use crate::report::Rules;
 use crate::value::Value;
 use happens_before_consistency::linear::Budget;
 
@@ -184,6 +187,7 @@ pub struct Question<'a> {
     /// What a register, or each key, holds at first.
     pub init: &'a Value,
     pub budget: Budget,
+    pub rules: Rules,
     pub origin: &'a Origin,
 }
 
@@ -255,26 +259,37 @@ impl Opened {
 ///
 /// # Errors
 /// If they make no operations, or if the model does not know one of those.
-pub fn open(events: Vec<Event>, asked: &Asked) -> Result<Opened, Unreadable> {
+pub fn open(events: Vec<Event>, asked: &mut Asked, order: Order) -> Result<Opened, Unreadable> {
     let transactions = matches!(asked.consistency, Consistency::Isolation(_));
     let mut calls = match transactions && calls::only_ends(&events) {
         true => calls::ended(events),
         false => calls::pair(events)?,
     };
+    if order == Order::Time {
+        calls::sort_by_time(&mut calls);
+    }
     if asked.origin.by_time {
         calls::overlap_ties(&mut calls);
     }
-    let question = &match asked.subject {
-        Subject::Model(model) => asked.question(model),
-        Subject::Workload(workload) => return workload.open(calls, asked.budget),
+    asked.origin.by_time |= order == Order::Time;
+    let model = match asked.subject {
+        Subject::Model(model) => model,
+        Subject::Workload(workload) => return workload.open(calls, asked),
     };
+    if asked.origin.is_versioned {
+        return versioned::open(calls, &asked.question(model));
+    }
+    if model == Model::MultiRegister && keyed::separate_steps(&mut calls) {
+        asked.assumed.extend(keyed::assumed(true));
+    }
+    let question = &asked.question(model);
     replies::reconcile(&mut calls, question.model)?;
     let judgement = match question.consistency {
         Consistency::Linearizable if question.model != Model::SetFull => {
             return objects::open(calls, question);
         }
         Consistency::Views(wanted) => views::judge(&mut calls, question, wanted),
-        Consistency::Isolation(wanted) => transactions::judge(&calls, question, wanted),
+        Consistency::Isolation(wanted) => transactions::judge(&mut calls, question, wanted),
         Consistency::Linearizable | Consistency::Tally => tallies::judge(&mut calls, question),
     }?;
     Ok(Opened::settled(calls, judgement))

@@ -3,6 +3,7 @@
 
 use super::calls::{Call, Ending};
 use super::keyed::{Keyed, KeyedInput, assumed, separate};
+use super::shared::Shared;
 use super::transactions::step;
 use super::{Found, Model, Opened, Question, Verdict};
 use crate::case::{Case, Judged};
@@ -38,11 +39,11 @@ pub fn open(mut calls: Vec<Call>, question: &Question) -> Result<Opened, Unreada
             it.keyed(Register { start: held(question.init) }, |call| register(call, Model::Kv))
         }
         Model::Kv => it.case(Map::new(Some(text(question.init))), key_value),
-        Model::MultiRegister => it.case(MultiRegister::new(start), multi_register),
+        Model::MultiRegister => it.keyed(Shared(MultiRegister::new(start)), multi_register),
         Model::Queue => it.keyed(Queue::default(), queue),
-        Model::Stack => it.keyed(Stack::default(), stack),
+        Model::Stack => it.keyed(Shared(Stack::default()), stack),
         Model::Mutex => it.keyed(Mutex, mutex),
-        _ => it.keyed(Set::default(), set),
+        _ => it.keyed(Shared(Set::default()), set),
     }?;
     Ok(Opened { calls, judged, case })
 }

@@ -31,8 +31,10 @@ pub fn judge(calls: &mut [Call], question: &Question) -> Result<Judgement, Unrea
         if let (true, Some(key)) = (several, key) {
             let named = |line: &String| format!("{key:#}: {line}");
             one.explanation = one.explanation.iter().map(named).collect();
-            if let Verdict::Violated(found) = &mut one.verdict {
-                found.sentence = named(&found.sentence);
+            if let Verdict::Violated(Found { sentence, .. }) | Verdict::Inconclusive(sentence) =
+                &mut one.verdict
+            {
+                *sentence = named(sentence);
             }
         }
         all.verdict = worse(all.verdict, one.verdict);
@@ -53,7 +55,7 @@ fn judge_one(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadab
         Model::SetFull => sets::all_along(calls, question),
         Model::Comments => sets::comments(calls),
         Model::Counter => counter::judge(calls, question),
-        Model::Bank => bank::bank(calls, question.init),
+        Model::Bank => bank::bank(calls, question),
         _ => queues::ids(calls),
     }
 }

@@ -4,7 +4,7 @@
 use super::calls::{Call, Ending};
 use super::names::Names;
 use super::{Consistency, Found, Judgement, Model, Question, Verdict};
-use crate::formats::{Event, Unreadable};
+use crate::formats::{Event, Kind, Unreadable};
 use crate::value::Value;
 use happens_before_consistency::transactions::{
     self as elle, Anomaly, Because, Broken, Finding, History, Op, Outcome, Report, Step,
@@ -20,6 +20,12 @@ const UNASKED_BUDGET: usize = 1_000_000;
 
 /// The model of transactions that these events are of; none if they are not transactions.
 pub fn guess(events: &[Event]) -> Option<Model> {
+    let is_filled = |it: &Event| keyed_steps(&it.value).is_some_and(|it| it.1.list() != Some(&[]));
+    if events.iter().all(|it| it.kind != Kind::Invoke || keyed_steps(&it.value).is_some())
+        && events.iter().any(is_filled)
+    {
+        return Some(Model::MultiRegister);
+    }
     let values = events.iter().filter_map(|it| micro(&it.value));
     let mut reads = None;
     for (function, _, value) in values.flatten() {
@@ -41,6 +47,22 @@ pub fn micro(value: &Value) -> Option<impl Iterator<Item = (&str, &Value, &Value
     ops.iter().all(|op| step(op).is_some()).then(|| ops.iter().filter_map(step))
 }
 
+/// The key and the steps of `[key [[:r x nil] [:w y 1]]]`, as independent workloads write them.
+pub fn keyed_steps(value: &Value) -> Option<(&Value, &Value)> {
+    value.pair().filter(|(_, steps)| micro(steps).is_some() && micro(value).is_none())
+}
+
+/// The invocation that a transaction's answer completes: the same steps, with nil for each read.
+pub fn request_of(answer: &Value) -> Value {
+    let blank = |step: &Value| match step.list() {
+        Some([function, key, _]) if function.word() == Some("r") => {
+            Value::List(vec![function.clone(), key.clone(), Value::Nil])
+        }
+        _ => step.clone(),
+    };
+    Value::List(answer.list().unwrap_or_default().iter().map(blank).collect())
+}
+
 /// Function, key and value of one step.
 pub fn step(op: &Value) -> Option<(&str, &Value, &Value)> {
     let Value::List(op) = op else { return None };
@@ -58,7 +80,7 @@ pub fn step(op: &Value) -> Option<(&str, &Value, &Value)> {
 
 /// Judges transactions.
 pub fn judge(
-    calls: &[Call],
+    calls: &mut [Call],
     question: &Question,
     wanted: elle::Model,
 ) -> Result<Judgement, Unreadable> {
@@ -92,13 +114,18 @@ fn verdict(report: &Report, wanted: elle::Model) -> Verdict {
     };
     let kinds: Vec<&str> = report.counts.iter().map(|(anomaly, _)| anomaly.name()).collect();
     let kinds = kinds.join(", ");
-    let not = names(&elle::weakest(&report.ruled_out));
+    let weakest = elle::weakest(&report.ruled_out);
+    let not = names(&weakest);
     if !report.allows(wanted) {
         let allowed = match names(&strongest(report)).as_str() {
             "" => "every weaker level is ruled out too".to_string(),
             others => format!("not ruled out: {others}"),
         };
-        let sentence = format!("{kinds}: not {not}, and so not {}; {allowed}", wanted.name());
+        let consequence = match weakest.contains(&wanted) {
+            true => String::new(),
+            false => format!(", and so not {}", wanted.name()),
+        };
+        let sentence = format!("{kinds}: not {not}{consequence}; {allowed}");
         return Verdict::Violated(Found { at: None, first: true, sentence, shrunk: Vec::new() });
     }
     if report.undecided_about(wanted) {
@@ -127,7 +154,7 @@ fn strongest(report: &Report) -> Vec<elle::Model> {
 }
 
 /// The transactions of a history, for the core.
-fn read(calls: &[Call], question: &Question) -> Result<History, Unreadable> {
+fn read(calls: &mut [Call], question: &Question) -> Result<History, Unreadable> {
     let Question { model, init, .. } = *question;
     let mut lanes = Lanes::after(calls);
     let mut history = History::default();
@@ -138,7 +165,7 @@ fn read(calls: &[Call], question: &Question) -> Result<History, Unreadable> {
             (Ending::Fail, _) => (Outcome::Fail, &call.event.value),
             _ => (Outcome::Info, &call.event.value),
         };
-        let mut ops = Vec::new();
+        let mut ops = Vec::with_capacity(value.list().map_or(0, <[Value]>::len));
         for (function, key, value) in micro(value).ok_or_else(|| call.stranger(model))? {
             let fresh = keys.len() as u32;
             let key = *keys.entry(key.clone()).or_insert_with_key(|key| {
@@ -171,6 +198,10 @@ fn read(calls: &[Call], question: &Question) -> Result<History, Unreadable> {
         };
         history.processes.extend(call.event.name.clone().map(|name| (process, name)));
         history.transactions.push(Transaction { process, called, returned, outcome, ops });
+        // The core's many small allocations reuse this memory.
+        if call.answer().is_some_and(|answer| request_of(answer) == call.event.value) {
+            (call.event.value, call.is_request_freed) = (Value::Nil, true);
+        }
     }
     history.values = names.words();
     Ok(history)

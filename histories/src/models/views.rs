@@ -2,13 +2,18 @@
 //! and causal consistency, PRAM, the guarantees of sessions.
 
 use super::calls::{Call, Ending};
-use super::keyed::{assumed, separate};
+use super::keyed::{Keyed, KeyedInput, assumed, separate};
 use super::names::Names;
 use super::{Consistency, Found, Judgement, Model, Question, Verdict};
 use crate::formats::Unreadable;
 use crate::value::Value;
 use happens_before_consistency::causal::{self, Action, History, Op};
+use happens_before_consistency::linear::{self, Budget, Register, RegisterInput, RegisterOutput};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// Steps for each model that was not asked about: so many, and so many more for each operation.
+const UNASKED_BUDGET: usize = 1_000_000;
+const UNASKED_PER_OP: usize = 100;
 
 /// Judges reads and writes.
 pub fn judge(
@@ -19,7 +24,16 @@ pub fn judge(
     let keyed = separate(calls);
     let (history, kept) = read(calls, question)?;
     let budget = usize::try_from(question.budget.steps).unwrap_or(usize::MAX);
-    let report = causal::check(&history, budget).map_err(|twice| {
+    let is_linearizable = !question.origin.by_time && is_linearizable(&history, &kept);
+    let unasked = UNASKED_BUDGET.saturating_add(history.ops.len().saturating_mul(UNASKED_PER_OP));
+    let budget_of = |model| match wanted {
+        _ if is_linearizable => 0,
+        // Any weaker model may refute sequential consistency.
+        causal::Model::Sequential => budget,
+        _ if model == wanted || model == causal::Model::Causal => budget,
+        _ => budget.min(unasked),
+    };
+    let report = causal::check_each(&history, budget_of).map_err(|twice| {
         let [first, second] = [twice.ops.0, twice.ops.1].map(|it| &kept[it as usize].event);
         let (value, line) = (&second.value, first.place.line);
         let reason = format!(
@@ -38,7 +52,8 @@ pub fn judge(
         ..Judgement::default()
     };
     judgement.assumed.push("failed operations had no effect".to_string());
-    judgement.verdict = match report.verdict(wanted) {
+    let verdict = if is_linearizable { &causal::Verdict::Holds } else { report.verdict(wanted) };
+    judgement.verdict = match verdict {
         causal::Verdict::Holds if report.reads == 0 => Verdict::NothingToCheck,
         causal::Verdict::Holds => {
             Verdict::Holds("every process has a valid view that explains its reads".to_string())
@@ -56,6 +71,27 @@ pub fn judge(
         }
     };
     Ok(judgement)
+}
+
+/// Whether the history is known to be linearizable, which implies all models here. With unique
+/// values that is decided by sorting, whereas those models cost operations times processes.
+fn is_linearizable(history: &History, calls: &[&Call]) -> bool {
+    let mut timed = linear::History::new();
+    for (op, call) in history.ops.iter().zip(calls) {
+        let (input, output) = match op.action {
+            Action::Write(value) => (RegisterInput::Write(Some(value)), RegisterOutput::Done),
+            Action::Read(value) => (RegisterInput::Read, RegisterOutput::Value(value)),
+        };
+        let key = Some(Value::Int(op.key.into()));
+        let operation = timed.call(call.event.process, call.order, 0, KeyedInput { key, input });
+        if let Some((_, returned)) = &call.end
+            && timed.returns(operation, *returned, 0, output).is_err()
+        {
+            return false;
+        }
+    }
+    let budget = Budget { steps: 0, explanation_steps: 0, ..Budget::default() };
+    linear::check(Keyed(Register { start: None }), timed, budget) == linear::Verdict::Linearizable
 }
 
 /// Beyond so many operations none are left out: each takes a check.

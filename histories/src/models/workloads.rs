@@ -7,7 +7,7 @@ mod kafka;
 use super::calls::Call;
 use super::{Consistency, Opened};
 use crate::formats::{Event, Unreadable};
-use happens_before_consistency::linear::Budget;
+use crate::question::Asked;
 
 /// A workload with a checker of its own. A history's operations show which one it is of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ use happens_before_consistency::linear::Budget;
 pub enum Workload {
     /// Maelstrom's echo. Checks that each reply repeats its request.
     Echo,
-    /// Maelstrom's kafka: send, poll and assign on logs with offsets.
+    /// The kafka workload of Jepsen or Maelstrom: send, poll, txn, assign and subscribe.
     Kafka,
     /// etcd's robustness tests: ranges, transactions, leases and revisions.
     Etcd,
@@ -36,7 +36,8 @@ impl Workload {
     pub(crate) fn guess(events: &[Event]) -> Option<Workload> {
         events.iter().find_map(|event| match event.function.as_str() {
             "echo" => Some(Workload::Echo),
-            "send" | "poll" | "assign" | "commit_offsets" | "list_committed_offsets" => {
+            "txn" if kafka::has_steps(&event.value) => Some(Workload::Kafka),
+            "send" | "poll" | "assign" | "subscribe" | "commit_offsets" | "list_committed_offsets" => {
                 Some(Workload::Kafka)
             }
             _ => None,
@@ -52,11 +53,11 @@ impl Workload {
     }
 
     /// Prepares to judge its operations.
-    pub(crate) fn open(self, calls: Vec<Call>, budget: Budget) -> Result<Opened, Unreadable> {
+    pub(crate) fn open(self, calls: Vec<Call>, asked: &Asked) -> Result<Opened, Unreadable> {
         let judgement = match self {
             Workload::Echo => echo::judge(&calls)?,
-            Workload::Kafka => kafka::judge(&calls)?,
-            Workload::Etcd => return etcd::open(calls, budget),
+            Workload::Kafka => kafka::judge(&calls, asked.format)?,
+            Workload::Etcd => return etcd::open(calls, asked),
         };
         Ok(Opened::settled(calls, judgement))
     }

@@ -6,12 +6,13 @@ use crate::value::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The fields that are read; a vector has the first four.
-const READ: [&str; 7] = ["process", "type", "f", "value", "key", "time", "final?"];
+const READ: [&str; 9] =
+    ["process", "type", "f", "value", "key", "time", "final?", "index", "rebalance-log"];
 const VALUE: usize = 3;
 const KEY: usize = 4;
 
 /// Fields that Jepsen writes and that have no bearing on a verdict.
-const USUAL: [&str; 4] = ["index", "error", "exception", "node"];
+const USUAL: [&str; 3] = ["error", "exception", "node"];
 
 /// Names that people use instead of `value`.
 const LIKE_VALUE: [&str; 8] =
@@ -60,8 +61,8 @@ pub fn needs_value(kind: Kind, function: &str) -> bool {
 }
 
 impl Fields {
-    /// Takes a record apart into process, type, f, value, key, time and final?.
-    pub fn take(&mut self, record: Value, line: usize) -> Result<[Option<Value>; 7], String> {
+    /// Takes a record apart into the fields that are read, in the order of [`READ`].
+    pub fn take(&mut self, record: Value, line: usize) -> Result<[Option<Value>; 9], String> {
         let mut fields = [const { None }; READ.len()];
         let mut others = Vec::new();
         match record {

@@ -2,13 +2,21 @@
 
 use super::Numbers;
 use crate::formats::Unreadable;
-use crate::models::calls::Call;
-use crate::models::{Found, Judgement, Model, Verdict};
+use crate::models::calls::{Call, Ending};
+use crate::models::{Found, Judgement, Model, Question, Verdict};
 use crate::value::Value;
 use happens_before_consistency::tallies::{self, Imbalance};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// The accounts that one read found, each with its balance.
+type Balances = Vec<(i64, Option<i64>)>;
+
+const OVERDRAFTS: &str = "Jepsen's bank test allows overdrafts if it is run with \
+    :negative-balances? true; to check only the total, use --allow-negative-balances";
 
 /// Whether reads of all accounts always find the same sum, and no debts.
-pub fn bank(calls: &[&Call], init: &Value) -> Result<Judgement, Unreadable> {
+pub fn bank(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadable> {
     let (mut numbers, mut reads, mut whose) = (Numbers::default(), Vec::new(), Vec::new());
     for call in calls {
         match (call.event.function.as_str(), call.answer()) {
@@ -16,13 +24,23 @@ pub fn bank(calls: &[&Call], init: &Value) -> Result<Judgement, Unreadable> {
             ("read", Some(answer)) => {
                 let found = balances(answer, &mut numbers);
                 reads.push(found.ok_or_else(|| call.strange_answer("balances by account"))?);
-                whose.push(call.index());
+                whose.push(*call);
             }
             _ => return Err(call.stranger(Model::Bank)),
         }
     }
-    let total = if let Value::Int(total) = init { Some(*total) } else { None };
-    let wrong = tallies::bank(&reads, total);
+    let Some((reference, source)) = reference(calls, &reads, &whose) else {
+        return Ok(Judgement::default());
+    };
+    let total = question.init.int().unwrap_or_else(|| sum(&reads[reference]));
+    // The core takes the accounts from the first read that it is given.
+    reads.swap(0, reference);
+    whose.swap(0, reference);
+    let mut wrong = tallies::bank(&reads, Some(total));
+    wrong.sort_by_key(|(read, _)| whose[*read].order);
+    let is_overdraft = |(_, what): &(usize, Imbalance)| matches!(what, Imbalance::NegativeValue(_));
+    let allows_overdrafts = question.rules.allow_negative_balances;
+    wrong.retain(|it| !(allows_overdrafts && is_overdraft(it)));
     let mut judgement = Judgement::default();
     let words = |what: &Imbalance| match what {
         Imbalance::UnexpectedKey(account) => (
@@ -32,14 +50,14 @@ pub fn bank(calls: &[&Call], init: &Value) -> Result<Judgement, Unreadable> {
         Imbalance::NilBalance(account) => {
             ("nil-balance", format!("account {} has no balance", numbers.words(&[*account])))
         }
-        Imbalance::WrongTotal(sum) => ("wrong-total", format!("the balances add up to {sum}")),
+        Imbalance::WrongTotal(sum) => ("wrong-total", format!("the balances add up to {sum} instead of {total}")),
         Imbalance::NegativeValue(account) => (
             "negative-value",
             format!("account {} has a negative balance", numbers.words(&[*account])),
         ),
     };
     judgement.verdict = match wrong.first() {
-        None if reads.is_empty() => Verdict::NothingToCheck,
+        None if allows_overdrafts => Verdict::Holds("every read finds the same total".to_string()),
         None => {
             Verdict::Holds("every read finds the same total and no negative balance".to_string())
         }
@@ -49,20 +67,46 @@ pub fn bank(calls: &[&Call], init: &Value) -> Result<Judgement, Unreadable> {
             kinds.sort_unstable();
             kinds.dedup();
             judgement.anomalies = kinds;
-            let (at, sentence) = (Some(whose[*read]), words(what).1);
-            let shrunk = wrong.iter().map(|(read, _)| whose[*read]).collect();
+            let (at, sentence) = (Some(whose[*read].index()), words(what).1);
+            let shrunk = wrong.iter().map(|(read, _)| whose[*read].index()).collect();
             Verdict::Violated(Found { at, first: true, sentence, shrunk })
         }
     };
-    judgement.assumed.push(match total {
-        Some(total) => format!("the total is {total}"),
-        None => "the first read finds the correct total (use --init to set another)".to_string(),
+    if wrong.iter().any(is_overdraft) {
+        judgement.explanation.push(OVERDRAFTS.to_string());
+    }
+    judgement.assumed.push(match question.init.int() {
+        Some(_) => format!("the total is {total}"),
+        None => format!("the total is {total}, {source} (use --init to set another)"),
     });
+    judgement.assumed.extend(allows_overdrafts.then(|| "balances may be negative".to_string()));
     Ok(judgement)
 }
 
+fn sum(read: &Balances) -> i64 {
+    read.iter().filter_map(|(_, balance)| *balance).fold(0, i64::saturating_add)
+}
+
+/// The read that shows the true accounts and total, and why it was chosen. A read that returned
+/// before any transfer began cannot have seen half of one. Without such a read, the first of those
+/// with the most common total and number of accounts is taken.
+fn reference(calls: &[&Call], reads: &[Balances], whose: &[&Call]) -> Option<(usize, String)> {
+    let is_transfer = |it: &&&Call| it.event.function == "transfer" && it.ending() != Ending::Fail;
+    let first_transfer = calls.iter().find(is_transfer).map(|call| call.order);
+    let returned = whose.first()?.end.as_ref().map(|(_, order)| *order);
+    if returned < first_transfer {
+        return Some((0, "as read before the first transfer".to_string()));
+    }
+    let mut kinds = BTreeMap::new();
+    for (place, read) in reads.iter().enumerate() {
+        kinds.entry((sum(read), read.len())).or_insert((0, Reverse(place))).0 += 1;
+    }
+    let (count, Reverse(first)): (usize, _) = kinds.into_values().max()?;
+    Some((first, format!("as in {count} of {} reads", reads.len())))
+}
+
 /// Account and balance: a map, or only the balances.
-fn balances(answer: &Value, numbers: &mut Numbers) -> Option<Vec<(i64, Option<i64>)>> {
+fn balances(answer: &Value, numbers: &mut Numbers) -> Option<Balances> {
     let mut balance = |account: &Value, balance: &Value| {
         // JSON has only strings as keys, so accounts go by their names.
         let account = numbers.of(&Value::Symbol(account.name()));

@@ -4,11 +4,8 @@ use super::{Numbers, add, kinds};
 use crate::formats::Unreadable;
 use crate::models::calls::Call;
 use crate::models::{Consistency, Found, Judgement, Model, Question, Verdict};
-use happens_before_consistency::tallies::{self, Gap, Outcome, SetRead, set, set_full};
+use happens_before_consistency::tallies::{self, Add, Gap, Outcome, SetRead, set, set_full};
 use std::collections::BTreeSet;
-
-/// Adds times reads: each element is looked for in each read.
-const PAIRS_MAX: u64 = 1_000_000_000;
 
 /// What one read at the end found.
 pub fn at_the_end(calls: &[&Call]) -> Result<Judgement, Unreadable> {
@@ -25,7 +22,7 @@ pub fn at_the_end(calls: &[&Call]) -> Result<Judgement, Unreadable> {
             _ => return Err(call.stranger(Model::Set)),
         }
     }
-    let Some((found, read)) = last else { return Ok(Judgement::default()) };
+    let Some((found, read)) = last else { return Ok(never_read(&adds)) };
     // What was added meanwhile, or later, need not be there.
     for add in adds.iter_mut().filter(|add| add.returned >= read.order) {
         add.outcome = Outcome::Info;
@@ -46,6 +43,16 @@ pub fn at_the_end(calls: &[&Call]) -> Result<Judgement, Unreadable> {
     Ok(judgement)
 }
 
+/// The judgement on a set that no read returned. Jepsen's checkers call that unknown too.
+fn never_read(adds: &[Add]) -> Judgement {
+    if adds.iter().all(|add| add.outcome != Outcome::Ok) {
+        return Judgement::default();
+    }
+    let reason = "no read succeeded, so nothing is known about the added elements; the run may \
+                  have ended before its final read";
+    Judgement { verdict: Verdict::Inconclusive(reason.to_string()), ..Judgement::default() }
+}
+
 /// What many reads found. They may be old unless the set is to be linearizable.
 pub fn all_along(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadable> {
     let linearizable = question.consistency == Consistency::Linearizable;
@@ -62,14 +69,8 @@ pub fn all_along(calls: &[&Call], question: &Question) -> Result<Judgement, Unre
             _ => return Err(call.stranger(Model::SetFull)),
         }
     }
-    if adds.len() as u64 * reads.len() as u64 > PAIRS_MAX {
-        let reason = format!(
-            "{} adds times {} reads exceed the limit of {PAIRS_MAX}; --model set checks only the \
-             last read",
-            adds.len(),
-            reads.len()
-        );
-        return Ok(Judgement { verdict: Verdict::Full(reason), ..Judgement::default() });
+    if reads.is_empty() {
+        return Ok(never_read(&adds));
     }
     let mut unordered = Vec::new();
     if linearizable {
@@ -99,7 +100,14 @@ pub fn all_along(calls: &[&Call], question: &Question) -> Result<Judgement, Unre
     );
     let mut judgement = kinds(&numbers, &table, fine);
     if seen.holds(linearizable).is_none() && unordered.is_empty() {
-        judgement.verdict = Verdict::NothingToCheck;
+        judgement.verdict = match seen.never_read.is_empty() {
+            true => Verdict::NothingToCheck,
+            false => Verdict::Inconclusive(
+                "no read succeeded after an add was acknowledged, so nothing is known about the \
+                 added elements"
+                    .to_string(),
+            ),
+        };
     }
     if !linearizable {
         let stale = "reads may be stale (--consistency linearizable forbids that)";
@@ -134,7 +142,7 @@ pub fn comments(calls: &[&Call]) -> Result<Judgement, Unreadable> {
             return Ok(Judgement { verdict, anomalies, ..Judgement::default() });
         }
     }
-    let gaps = tallies::comments(&adds, &reads);
+    let gaps = tallies::new_gaps(&adds, &reads);
     let verdict = match gaps.first() {
         None if reads.is_empty() => Verdict::NothingToCheck,
         None => Verdict::Holds(

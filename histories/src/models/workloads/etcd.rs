@@ -1,21 +1,28 @@
 //! The requests and responses of etcd's robustness tests, as their reports store them in JSON.
 
+mod revisions;
 mod store;
 
 use crate::case::Judged;
 use crate::formats::Unreadable;
-use crate::models::Opened;
 use crate::models::calls::{Call, Ending};
 use crate::models::objects::history;
+use crate::models::{Judgement, Opened, Verdict};
+use crate::question::Asked;
 use crate::value::Value;
-use happens_before_consistency::linear::{Budget, Search};
-use store::{Condition, Entry, Outcome, Request, Response, Step, Store};
+use happens_before_consistency::linear::{self, Budget, History, Progress, Search};
+use revisions::Evidence;
+use store::{Condition, Entry, Input, Outcome, Request, Response, Step, Store};
 
 const FUNCTIONS: &str = "range, txn, leaseGrant, leaseRevoke, compact and defragment, with the \
                          fields that etcd's robustness tests record";
 
+/// Steps for a first search that lets timed-out writes take any revision. It explains a violation
+/// better, but soon becomes exponential.
+const FIRST_SEARCH_STEPS: u64 = 20_000;
+
 /// Prepares to judge whether the operations are linearizable.
-pub fn open(calls: Vec<Call>, budget: Budget) -> Result<Opened, Unreadable> {
+pub fn open(calls: Vec<Call>, asked: &Asked) -> Result<Opened, Unreadable> {
     let counts = |index: &usize| calls[*index].ending() != Ending::Fail;
     let judged: Vec<usize> = (0..calls.len()).filter(counts).collect();
     let history = history(judged.iter().map(|&index| &calls[index]), |call| {
@@ -23,16 +30,56 @@ pub fn open(calls: Vec<Call>, budget: Budget) -> Result<Opened, Unreadable> {
         let unfit = || call.strange_answer("etcd's response to that request");
         let response = call.answer().map(|answer| response(&request, answer).ok_or_else(unfit));
         let response = response.transpose()?;
-        Ok((request, response))
+        Ok((Input { request, limit: None }, response))
     })?;
-    let assumed = [
-        "the store is empty at revision 1, and the history includes all of its clients",
-        "a request that ended with an error may take effect late or never",
-        "reads at a given revision are not checked",
+    let evidence = Evidence::of(&history);
+    let foreign = evidence.foreign_revision();
+    if let Some(revision) = foreign.filter(|_| asked.origin.is_one_client || is_one_client(&calls)) {
+        let verdict = Verdict::Inconclusive(format!(
+            "these are the operations of one client, but revision {revision} shows that other \
+             clients wrote too; pass the whole folder of the report"
+        ));
+        let judgement = Judgement { verdict, operations: judged.len(), ..Judgement::default() };
+        return Ok(Opened::settled(calls, judgement));
+    }
+    let mut assumed = vec![
+        "the store is empty at revision 1, and the history includes all of its clients".to_string(),
+        "a request that ended with an error may take effect late or never".to_string(),
+        "reads at a given revision are not checked".to_string(),
     ];
-    let search = Search::new(Store, history, budget);
-    let case = Box::new(Judged::new(search, assumed.map(String::from).into()));
-    Ok(Opened { calls, judged, case })
+    assumed.extend(foreign.map(|revision| {
+        format!("no client's file is missing, although no operation here made revision {revision}")
+    }));
+    let limited = evidence.limit_open_writes(&history);
+    let case = search(history, limited, asked.budget, assumed);
+    Ok(Opened { calls, judged, case: Box::new(case) })
+}
+
+/// The search for the history as it is, or for its `limited` form if that one is needed.
+fn search(
+    history: History<Input, Response>,
+    limited: Option<(Store, History<Input, Response>)>,
+    budget: Budget,
+    assumed: Vec<String>,
+) -> Judged<Store> {
+    let Some((store, limited)) = limited else {
+        return Judged::new(Search::new(Store::default(), history, budget), assumed);
+    };
+    let steps = budget.steps.min(FIRST_SEARCH_STEPS);
+    let mut first = Search::new(Store::default(), history, Budget { steps, ..budget });
+    while let Progress::Working { .. } = first.advance(u64::MAX) {}
+    if !matches!(first.verdict(), Some(linear::Verdict::Unknown { .. })) {
+        return Judged::new(first, assumed);
+    }
+    let budget = Budget { explanation_steps: 0, ..budget };
+    Judged::new(Search::new(store, limited, budget), assumed).without_shrinking()
+}
+
+/// Whether the operations look like one client's share of a larger test: they come one after
+/// another, and their `ClientId`s, which a test counts from 0, do not include 0.
+fn is_one_client(calls: &[Call]) -> bool {
+    let has_returned = |two: &[Call]| two[0].end.as_ref().is_none_or(|it| it.0.stamp <= two[1].event.stamp);
+    calls.windows(2).all(has_returned) && calls.iter().all(|call| call.event.who() != "0")
 }
 
 /// A number; Go's zero value if it is left out.

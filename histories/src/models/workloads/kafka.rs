@@ -1,10 +1,14 @@
-//! Maelstrom's kafka workload. Sends and polls reveal which message each offset of a key holds;
-//! the anomalies are those of Jepsen's Kafka checker, under its names. Offsets may have gaps.
+//! The kafka workload of Jepsen and Maelstrom. Sends and polls reveal which message each offset of a
+//! key holds; the anomalies are those of Jepsen's checker, under its names. Offsets may have gaps.
 //! Maelstrom keeps committed offsets out of its history and never judges them, so neither do we.
 
+mod isolation;
 mod operations;
+mod order;
 
-use crate::formats::Unreadable;
+pub use operations::has_steps;
+
+use crate::formats::{Format, Unreadable};
 use crate::models::calls::{Call, Ending};
 use crate::models::{Found, Judgement, Verdict};
 use crate::value::Value;
@@ -31,14 +35,6 @@ struct Message<'a> {
     is_polled: bool,
 }
 
-/// Where a process is in the log of one key.
-#[derive(Clone, Copy)]
-struct Position {
-    last: i64,
-    /// Whether it was assigned the key again since, which lets it start over.
-    may_rewind: bool,
-}
-
 /// For each anomaly how often it was found, and the place and description of its first case.
 #[derive(Default)]
 struct Anomalies(BTreeMap<&'static str, (usize, u64, String)>);
@@ -56,28 +52,46 @@ impl Anomalies {
 type Logs<'a> = BTreeMap<&'a str, Log<'a>>;
 
 /// Judges sends and polls.
-pub fn judge(calls: &[Call]) -> Result<Judgement, Unreadable> {
-    let read = calls.iter().map(|call| Ok((call, operations::read(call)?)));
-    let operations: Vec<(&Call, Operation)> = read.collect::<Result<_, Unreadable>>()?;
+pub fn judge(calls: &[Call], format: Format) -> Result<Judgement, Unreadable> {
+    let mut operations: Vec<(&Call, Operation)> = Vec::with_capacity(calls.len());
+    for call in calls {
+        operations.extend(operations::read(call)?.into_iter().map(|step| (call, step)));
+    }
+    let has_subscribe = operations.iter().any(|it| matches!(it.1, Operation::Subscribe));
+    // Only history.edn and JSON say during which operations a consumer was rebalanced.
+    let hides_rebalances = has_subscribe && matches!(format, Format::Etcd | Format::HistoryTxt);
     let mut found = Anomalies::default();
     let logs = logs(&operations, &mut found);
-    check_order(&operations, &logs, &mut found);
-    let unpolled = check_delivery(&operations, &logs, &mut found);
+    order::check(&operations, &logs, hides_rebalances, &mut found);
+    isolation::check(&operations, &logs, &mut found);
+    let unjudged = check_delivery(&operations, &logs, &mut found);
 
     let mut judgement = Judgement { operations: calls.len(), ..Judgement::default() };
     let mut found: Vec<_> = found.0.into_iter().collect();
     found.sort_by_key(|(_, (_, at, _))| *at);
     judgement.anomalies = found.iter().map(|(name, _)| name.to_string()).collect();
+    let is_allowed = |name: &str| has_subscribe && order::BETWEEN_POLLS.contains(&name);
     for (name, (count, at, sentence)) in &found {
         let unit = calls[0].event.place.unit.name();
-        if found.len() > 1 || *count > 1 {
-            judgement.explanation.push(format!("{name} ({count} found): {unit} {at}: {sentence}"));
+        let allowed = if is_allowed(name) { ", allowed with subscribe" } else { "" };
+        if found.len() > 1 || *count > 1 || is_allowed(name) {
+            let line = format!("{name} ({count} found{allowed}): {unit} {at}: {sentence}");
+            judgement.explanation.push(line);
         }
     }
-    if unpolled > 0 {
+    found.retain(|(name, _)| !is_allowed(name));
+    if unjudged.before_unrecorded_poll > 0 {
         judgement.explanation.push(format!(
-            "acknowledged messages that were sent after the last poll: {unpolled}; that is not a \
-             wrong result, but Maelstrom fails a run for it"
+            "acknowledged messages that no recorded poll returned: {}; they were not checked, \
+             because the history has later polls without their results",
+            unjudged.before_unrecorded_poll
+        ));
+    }
+    if unjudged.after_last_poll > 0 {
+        judgement.explanation.push(format!(
+            "acknowledged messages that were sent after the last poll: {}; that is not a wrong \
+             result, but Maelstrom fails a run for it",
+            unjudged.after_last_poll
         ));
     }
     let commits = operations.iter().filter(|it| matches!(it.1, Operation::Commit)).count();
@@ -101,6 +115,12 @@ pub fn judge(calls: &[Call]) -> Result<Judgement, Unreadable> {
         ),
         None if !operations.iter().any(|it| matches!(it.1, Operation::Poll(_))) => {
             Verdict::NothingToCheck
+        }
+        None if unjudged.before_unrecorded_poll > 0 => {
+            match logs.values().any(|log| log.highest_polled.is_some()) {
+                true => Verdict::Holds("the recorded polls return messages once and in order".into()),
+                false => Verdict::NothingToCheck,
+            }
         }
         None => Verdict::Holds("polls return the acknowledged messages, once and in order".into()),
     };
@@ -188,94 +208,43 @@ impl<'a> Log<'a> {
     }
 }
 
-/// Finds polls that skip or go back, and sends of one process that go back.
-fn check_order(operations: &[(&Call, Operation)], logs: &Logs, found: &mut Anomalies) {
-    let mut polled: BTreeMap<u64, BTreeMap<&str, Position>> = BTreeMap::new();
-    let mut sent: BTreeMap<(u64, &str), i64> = BTreeMap::new();
-    for (call, operation) in operations {
-        let positions = polled.entry(call.event.process).or_default();
-        match operation {
-            Operation::Send { key, offset: Some(offset), .. } => {
-                let last = sent.insert((call.event.process, key), *offset);
-                if let Some(last) = last.filter(|last| last >= offset) {
-                    let words =
-                        || format!("one process got offset {last} and then offset {offset}");
-                    found.add("nonmonotonic-send", call, key, words);
-                }
-            }
-            Operation::Assign(keys) if call.ending() != Ending::Fail => {
-                let kept = keys.iter().filter_map(|key| {
-                    Some((key.as_str(), Position { may_rewind: true, ..*positions.get(&**key)? }))
-                });
-                *positions = kept.collect();
-            }
-            Operation::Poll(batches) => {
-                for batch in batches {
-                    let Some(&(last, _)) = batch.messages.last() else { continue };
-                    let before = positions.insert(&batch.key, Position { last, may_rewind: false });
-                    check_batch(call, batch, before, &logs[&*batch.key], found);
-                }
-            }
-            _ => {}
-        }
-    }
+/// Acknowledged messages that no recorded poll returned, but that are not known to be missing.
+#[derive(Default)]
+struct Unjudged {
+    /// A poll without a recorded result may have returned them.
+    before_unrecorded_poll: usize,
+    after_last_poll: usize,
 }
 
-fn check_batch(
-    call: &Call,
-    batch: &Batch,
-    before: Option<Position>,
-    log: &Log,
-    found: &mut Anomalies,
-) {
-    let mut follows = |expected: i64, offset: i64, [back, skip]: [&'static str; 2]| {
-        if offset < expected {
-            let words = || {
-                format!(
-                    "a poll went back to offset {offset} after the consumer had reached offset \
-                     {expected}"
-                )
-            };
-            found.add(back, call, &batch.key, words);
-        } else if let Some(skipped) = log.first_within(expected, offset) {
-            let words =
-                || format!("a poll continued at offset {offset} and skipped offset {skipped}");
-            found.add(skip, call, &batch.key, words);
-        }
-    };
-    let first = batch.messages[0].0;
-    let starts_over = |it: &Position| it.may_rewind && log.first_within(i64::MIN, first).is_none();
-    let next = before.filter(|it| !starts_over(it)).map(|it| it.last.saturating_add(1));
-    if let Some(expected) = batch.from.or(next) {
-        follows(expected, first, ["nonmonotonic-poll", "poll-skip"]);
-    }
-    for pair in batch.messages.windows(2) {
-        follows(pair[0].0.saturating_add(1), pair[1].0, ["int-nonmonotonic-poll", "int-poll-skip"]);
-    }
-}
-
-/// Finds acknowledged messages that no poll returned, and counts those that no poll came after.
-fn check_delivery(operations: &[(&Call, Operation)], logs: &Logs, found: &mut Anomalies) -> usize {
-    let last_poll = operations.iter().rfind(|it| matches!(it.1, Operation::Poll(_)));
-    let last_poll = last_poll.map(|(call, _)| call.order);
-    let mut unpolled = 0;
-    for (call, operation) in operations {
-        let Operation::Send { key, message, offset: Some(offset) } = operation else { continue };
+/// Finds acknowledged messages that no poll returned.
+fn check_delivery(operations: &[(&Call, Operation)], logs: &Logs, found: &mut Anomalies) -> Unjudged {
+    let last = |is: fn(&Operation) -> bool| operations.iter().rfind(|it| is(&it.1)).map(|it| it.0);
+    let last_poll = last(|it| matches!(it, Operation::Poll(_))).map(|call| call.order);
+    let last_unrecorded = last(|it| matches!(it, Operation::UnrecordedPoll));
+    let last_unrecorded = last_unrecorded.and_then(|call| call.end.as_ref()).map(|end| end.1);
+    let mut unjudged = Unjudged::default();
+    for (call, operation) in operations.iter().filter(|it| it.0.ending() == Ending::Ok) {
+        let Operation::Send { key, message, offset } = operation else { continue };
         let log = &logs[&**key];
         if log.messages[message].is_polled {
             continue;
         }
-        let words =
-            format!("{message} was acknowledged at offset {offset}, but no poll returned it");
-        if let Some(highest) = log.highest_polled.filter(|highest| highest >= offset) {
+        let words = || {
+            let at = offset.map(|offset| format!(" at offset {offset}")).unwrap_or_default();
+            format!("{message} was acknowledged{at}, but no poll returned it")
+        };
+        let is_passed = |highest: &i64| offset.is_some_and(|offset| *highest >= offset);
+        if let Some(highest) = log.highest_polled.filter(is_passed) {
             found.add("lost-write", call, key, || {
-                format!("{words}, although polls reached offset {highest}")
+                format!("{}, although polls reached offset {highest}", words())
             });
+        } else if last_unrecorded > Some(call.order) {
+            unjudged.before_unrecorded_poll += 1;
         } else if last_poll > call.end.as_ref().map(|(_, order)| *order) {
-            found.add("unseen", call, key, || words);
+            found.add("unseen", call, key, words);
         } else {
-            unpolled += 1;
+            unjudged.after_last_poll += 1;
         }
     }
-    unpolled
+    unjudged
 }

@@ -213,9 +213,18 @@ impl Report {
 /// Judges a history. `budget` is how many steps each of the models may take, and so how much
 /// memory at most; one step is about an edge looked at. Errors: a value written twice.
 pub fn check(history: &History, budget: usize) -> Result<Report, WrittenTwice> {
+    check_each(history, |_| budget)
+}
+
+/// The same as [`check`], with a separate budget for each model.
+pub fn check_each(
+    history: &History,
+    budget: impl Fn(Model) -> usize,
+) -> Result<Report, WrittenTwice> {
     let facts = Facts::new(history)?;
     let mut verdicts: Vec<(Model, Verdict)> = Vec::new();
     for model in Model::ALL {
+        let budget = budget(model);
         let verdict = match (&facts.thin_air, model) {
             (Some(violation), _) => Verdict::Violated(violation.clone()),
             (None, Model::Causal) => patterns::causal(&facts, budget),

@@ -9,6 +9,10 @@ use alloc::vec::Vec;
 /// The head of the list; the event with index 0 follows it as node 1.
 pub const HEAD: u32 = 0;
 
+/// How many earlier operations are compared with one to find an equal input. Missing an equal one
+/// costs the search steps but changes no verdict, and comparing all pairs would be quadratic.
+const COMPARED_MAX: usize = 512;
+
 /// What an operation counts for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
@@ -109,6 +113,7 @@ impl Layout {
         // Time, calls before returns, source, then which member and whether it returns.
         let mut events: Vec<(u64, bool, u64, u32)> = Vec::new();
         let mut kept: Vec<Kept> = Vec::new();
+        let mut repeating: Vec<&S::Input> = Vec::new();
         for &Chosen { operation, role } in chosen {
             let it = &operations[operation as usize];
             let free = role == Role::Free;
@@ -119,11 +124,11 @@ impl Layout {
                 continue;
             }
             let repeats = free && specification.repeats(&it.input);
-            let same = |other: &Kept| {
-                other.repeats && operations[other.operation as usize].input == it.input
-            };
-            if repeats && kept.iter().any(same) {
-                continue;
+            if repeats {
+                if repeating.iter().rev().take(COMPARED_MAX).any(|other| **other == it.input) {
+                    continue;
+                }
+                repeating.push(&it.input);
             }
             let member = kept.len() as u32;
             let (call, source) = if free { (0, 0) } else { (it.call, it.source) };
@@ -170,7 +175,7 @@ impl Layout {
                         && !kept[twin as usize].knows
                         && input(twin) == input(member)
                 };
-                it.twin = open.iter().rev().copied().find(|&twin| is_twin(twin));
+                it.twin = open.iter().rev().take(COMPARED_MAX).copied().find(|&twin| is_twin(twin));
                 open.push(member);
             }
         }

@@ -6,6 +6,7 @@
 mod ahead;
 mod follow;
 mod links;
+mod trails;
 
 use super::history::History;
 use super::layout::{Chosen, HEAD, Layout, Member, Node};
@@ -13,6 +14,7 @@ use super::memory::{Linearized, States, Visited};
 use super::specification::{Effect, Outcomes, Specification};
 use super::unique::Guide;
 use alloc::vec::Vec;
+use trails::{Trail, Trails};
 
 /// Dead ends of which the way is kept.
 const WAYS_KEPT: usize = 4;
@@ -54,8 +56,8 @@ pub struct Furthest {
     pub states: Vec<u32>,
     /// Whether there are more states than are kept.
     pub more_states: bool,
-    /// Some of the longest of those orders, as indexes in the history.
-    pub ways: Vec<Vec<u32>>,
+    /// Some of the longest of those orders.
+    ways: Vec<Trail>,
     node: u32,
 }
 
@@ -69,6 +71,7 @@ pub struct Part<S: Specification> {
     states: States<S::State>,
     visited: Visited,
     stack: Vec<Frame>,
+    trails: Trails,
     state: u32,
     /// What is tried next: a node, and which of its outcomes.
     cursor: (u32, u32),
@@ -108,6 +111,7 @@ impl<S: Specification> Part<S> {
             states,
             visited: Visited::default(),
             stack: Vec::new(),
+            trails: Trails::default(),
             state,
             cursor: (HEAD, 0),
             entered: true,
@@ -152,6 +156,7 @@ impl<S: Specification> Part<S> {
     pub fn weight(&self) -> usize {
         self.visited.weight()
             + self.states.weight()
+            + self.trails.weight()
             + self.stack.capacity() * size_of::<Frame>()
             + self.nodes.capacity() * size_of::<Node>()
             + self.members.capacity() * size_of::<Member>()
@@ -160,6 +165,11 @@ impl<S: Specification> Part<S> {
     /// The furthest that any order came so far; final once it is refuted.
     pub fn furthest(&self) -> &Furthest {
         &self.furthest
+    }
+
+    /// Some of the longest orders that come furthest, as indexes in the history.
+    pub fn longest(&self) -> Vec<Vec<usize>> {
+        self.furthest.ways.iter().map(|way| self.trails.operations(*way)).collect()
     }
 
     /// Whether some order explains all returns up to this one, (time, source).
@@ -340,6 +350,7 @@ impl<S: Specification> Part<S> {
                 self.refuted();
                 return;
             };
+            self.trails.popped_to(self.stack.len());
             self.unlift(frame.node);
             self.state = frame.before;
             self.value = frame.value;
@@ -370,13 +381,14 @@ impl<S: Specification> Part<S> {
                 furthest.more_states = true;
             }
         }
-        let longest = furthest.ways.first().map_or(0, Vec::len);
+        let longest = furthest.ways.first().map_or(0, |way| way.length);
         if self.stack.len() > longest {
             furthest.ways.clear();
         }
         if self.stack.len() >= longest && furthest.ways.len() < WAYS_KEPT {
-            let way = self.taken().collect();
-            self.furthest.ways.push(way);
+            let member = |depth: usize| self.nodes[self.stack[depth].node as usize].member;
+            let operation = |depth| self.members[member(depth) as usize].operation;
+            furthest.ways.push(self.trails.save(self.stack.len(), operation));
         }
     }
 

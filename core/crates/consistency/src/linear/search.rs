@@ -121,6 +121,8 @@ pub struct Search<S: Specification> {
     turn: u64,
     round_left: usize,
     weights: Vec<usize>,
+    /// The sum of `weights`.
+    weight: usize,
     steps: u64,
     explanation_steps: u64,
     checkable: bool,
@@ -154,6 +156,7 @@ impl<S: Specification> Search<S> {
             turn: FIRST_TURN,
             round_left: 0,
             weights: parts.iter().map(Part::weight).collect(),
+            weight: parts.iter().map(Part::weight).sum(),
             parts,
             steps: 0,
             explanation_steps: 0,
@@ -221,7 +224,13 @@ impl<S: Specification> Search<S> {
 
     /// Whether it holds as much as it may: then more steps would not help it.
     pub fn is_full(&self) -> bool {
-        self.weights.iter().sum::<usize>() > self.budget.bytes
+        self.weight > self.budget.bytes
+    }
+
+    /// Updates the memory that is counted for a part.
+    fn weigh(&mut self, part: usize) {
+        let weight = self.parts[part].weight();
+        self.weight = self.weight - core::mem::replace(&mut self.weights[part], weight) + weight;
     }
 
     /// Allows more: a search that ended as unknown goes on where it stopped. One that ended with a
@@ -328,7 +337,7 @@ impl<S: Specification> Search<S> {
             }
         };
         self.steps += chosen.len() as u64;
-        self.weights[part] = it.weight();
+        self.weigh(part);
         if !decided {
             self.turns.push_back(part);
             self.round_left += 1;
@@ -346,7 +355,7 @@ impl<S: Specification> Search<S> {
         if standing == Standing::Explained {
             it.forget();
         }
-        self.weights[part] = it.weight();
+        self.weigh(part);
         self.turn_left = self.turn_left.saturating_sub(steps);
         if standing != Standing::Working || self.turn_left == 0 {
             self.turns.pop_front();

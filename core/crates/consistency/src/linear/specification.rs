@@ -18,6 +18,18 @@ pub enum Outcomes<State> {
     Several(Vec<State>),
 }
 
+impl<State> Outcomes<State> {
+    /// Replaces a state by the one that follows it; false unless there is exactly one.
+    pub(super) fn store_in(self, state: &mut State) -> bool {
+        match self {
+            Outcomes::Same => {}
+            Outcomes::One(after) => *state = after,
+            Outcomes::Illegal | Outcomes::Several(_) => return false,
+        }
+        true
+    }
+}
+
 /// What an operation does to a register that never holds the same value twice. Values are
 /// numbers, each smaller than the number of operations plus one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,6 +100,18 @@ pub trait Specification {
         input: &Self::Input,
         output: Option<&Self::Output>,
     ) -> Outcomes<Self::State>;
+
+    /// Applies an operation to a state in place. Returns false, and leaves the state as it is,
+    /// unless [`step`](Self::step) gives exactly one state. Override it where copying a state costs
+    /// more than changing it, as for a string that is appended to.
+    fn apply(
+        &self,
+        state: &mut Self::State,
+        input: &Self::Input,
+        output: Option<&Self::Output>,
+    ) -> bool {
+        self.step(state, input, output).store_in(state)
+    }
 
     /// Whether such an operation leaves every state in which it is legal as it is. Without a
     /// result: whether no result of it would change any state. A matching read or a refused

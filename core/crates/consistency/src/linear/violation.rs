@@ -49,13 +49,12 @@ pub fn report<S: Specification>(
         "; every order that explains the earlier results ends with "
     });
     sentence.push_str(&states);
-    let indexes = |way: &Vec<u32>| way.iter().map(|&operation| operation as usize).collect();
     Some(Violation {
         operation: operation as usize,
         time,
         source,
         first: true,
-        longest: furthest.ways.iter().map(indexes).collect(),
+        longest: part.longest(),
         shrunk: Vec::new(),
         sentence,
         steps: 0,

@@ -19,20 +19,38 @@ pub struct Gap {
 /// Reads that found something that was added after the addition of something else had returned,
 /// and not the latter.
 pub fn comments(adds: &[Add], reads: &[SetRead]) -> Vec<Gap> {
+    gaps(adds, reads, true)
+}
+
+/// The same reads as [`comments`], but each missing element is listed only for the first read that
+/// misses it. That keeps the time and the size of the result linear in the history.
+pub fn new_gaps(adds: &[Add], reads: &[SetRead]) -> Vec<Gap> {
+    gaps(adds, reads, false)
+}
+
+fn gaps(adds: &[Add], reads: &[SetRead], list_again: bool) -> Vec<Gap> {
     let elements = elements(adds);
+    let acknowledged = elements.values().filter(|add| add.outcome == Outcome::Ok);
+    let acknowledged: BTreeSet<(u64, i64)> =
+        acknowledged.map(|add| (add.returned, add.value)).collect();
+    let mut unlisted = acknowledged.clone();
     let mut gaps = Vec::new();
     for (place, read) in reads.iter().enumerate() {
-        let seen: BTreeSet<i64> = read.values.iter().copied().collect();
+        let seen = read.distinct();
         let last =
             seen.iter().filter_map(|value| Some((elements.get(value)?.called, *value))).max();
         let Some((since, found)) = last else { continue };
-        let is_before = |add: &&Add| add.outcome == Outcome::Ok && add.returned < since;
-        let before = elements.values().filter(is_before);
-        let missing: BTreeSet<i64> =
-            before.map(|add| add.value).filter(|value| !seen.contains(value)).collect();
-        if !missing.is_empty() {
-            gaps.push(Gap { read: place, found, missing: missing.into_iter().collect() });
+        let before = ..(since, i64::MIN);
+        let is_missing = |(_, value): &(u64, i64)| seen.binary_search(value).is_err();
+        if !acknowledged.range(before).any(is_missing) {
+            continue;
         }
+        let mut missing: Vec<i64> = match list_again {
+            true => acknowledged.range(before).filter(|it| is_missing(it)).map(|it| it.1).collect(),
+            false => unlisted.extract_if(before, is_missing).map(|it| it.1).collect(),
+        };
+        missing.sort_unstable();
+        gaps.push(Gap { read: place, found, missing });
     }
     gaps
 }
@@ -53,6 +71,16 @@ mod tests {
             assert_eq!(gaps(fine), []);
         }
         assert_eq!(gaps(&[2, 3]), [Gap { read: 0, found: 3, missing: [1].to_vec() }]);
+    }
+
+    #[test]
+    fn new_gaps_list_each_missing_element_once() {
+        let add = |value, called| Add { value, called, returned: called + 1, outcome: Outcome::Ok };
+        let adds = [add(1, 0), add(2, 2), add(3, 4)];
+        let reads = [2, 3, 3].map(|it| SetRead { called: 6, returned: 7, values: [it].to_vec() });
+        let missing = |gaps: Vec<Gap>| gaps.into_iter().map(|it| it.missing).collect::<Vec<_>>();
+        assert_eq!(missing(comments(&adds, &reads)), [&[1][..], &[1, 2], &[1, 2]]);
+        assert_eq!(missing(new_gaps(&adds, &reads)), [&[1][..], &[2], &[]]);
     }
 
     #[test]

@@ -11,7 +11,7 @@ mod sets;
 mod sightings;
 
 pub use bank::{Imbalance, bank};
-pub use comments::{Gap, comments};
+pub use comments::{Gap, comments, new_gaps};
 pub use counters::{CounterOp, OutOfBounds, counter};
 pub use ids::{Duplicate, unique_ids};
 pub use queues::{QueueTally, total_queue};

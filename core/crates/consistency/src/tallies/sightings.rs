@@ -1,8 +1,9 @@
 //! When each element of a set was seen and when not, in many reads: Jepsen's `set-full`.
 
-use super::{Add, Outcome, comments, elements};
+use super::{Add, Outcome, elements, new_gaps};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
+use core::cmp::Reverse;
 
 /// One read of a whole set, with an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,6 +14,16 @@ pub struct SetRead {
     pub returned: u64,
     /// What it found; more than once is a duplicate.
     pub values: Vec<i64>,
+}
+
+impl SetRead {
+    /// The values that it found, sorted and without duplicates.
+    pub(super) fn distinct(&self) -> Vec<i64> {
+        let mut values = self.values.clone();
+        values.sort_unstable();
+        values.dedup();
+        values
+    }
 }
 
 /// What became of the elements of a set, each kind in order.
@@ -50,32 +61,50 @@ impl Sightings {
 
 /// Follows each element through all reads. It is known to be there from the return of its
 /// addition, or of the first read that found it; a read can tell of it from the call of its
-/// addition on. What is never added with success nor found is left out. Takes as long as there
-/// are pairs of elements and reads, as every read says something about every element.
+/// addition on. What is never added with success nor found is left out. The time is linear in the
+/// total size of the additions and reads, apart from sorting.
 pub fn set_full(adds: &[Add], reads: &[SetRead]) -> Sightings {
-    let found: Vec<BTreeSet<i64>> =
-        reads.iter().map(|read| read.values.iter().copied().collect()).collect();
-    let mut sightings = Sightings::default();
-    let elements = elements(adds);
-    let mut unexpected: BTreeSet<i64> = BTreeSet::new();
-    for (value, add) in &elements {
-        let added = (add.outcome == Outcome::Ok).then_some(add.returned);
-        let (mut known, mut present, mut absent) = (added, None, None);
-        for (read, found) in reads.iter().zip(&found) {
-            if found.contains(value) {
-                known = Some(known.map_or(read.returned, |known| known.min(read.returned)));
-                present = present.max(Some(read.called));
-                if read.returned < add.called {
-                    unexpected.insert(*value);
-                }
-            } else if read.returned >= add.called {
-                absent = absent.max(Some(read.called));
-            }
+    let elements: Vec<Add> = elements(adds).into_values().collect();
+    let mut seen: Vec<Seen> = elements.iter().map(Seen::of).collect();
+    let (mut duplicated, mut unexpected) = (BTreeSet::new(), BTreeSet::new());
+    // The reads are visited from the latest call to the earliest, so an element leaves this set at
+    // the latest read that misses it. Each visit to an element that stays is paid for by the read.
+    let mut not_missed: BTreeSet<(u64, usize)> =
+        elements.iter().enumerate().map(|(place, add)| (add.called, place)).collect();
+    let mut latest_first: Vec<&SetRead> = reads.iter().collect();
+    latest_first.sort_by_key(|read| Reverse(read.called));
+    for (number, read) in latest_first.into_iter().enumerate() {
+        let mut sorted = read.values.clone();
+        sorted.sort_unstable();
+        for same in sorted.chunk_by(|one, other| one == other) {
+            let value = same[0];
+            duplicated.extend((same.len() > 1).then_some(value));
+            let Ok(place) = elements.binary_search_by_key(&value, |add| add.value) else {
+                unexpected.insert(value);
+                continue;
+            };
+            unexpected.extend((read.returned < elements[place].called).then_some(value));
+            let it = &mut seen[place];
+            it.known = Some(it.known.map_or(read.returned, |known| known.min(read.returned)));
+            it.present = it.present.max(Some(read.called));
+            it.found_by = Some(number);
         }
+        let in_time = ..=(read.returned, usize::MAX);
+        let is_missed = |(_, place): &(u64, usize)| seen[*place].found_by != Some(number);
+        for (_, place) in not_missed.extract_if(in_time, is_missed).collect::<Vec<_>>() {
+            seen[place].absent = Some(read.called);
+        }
+    }
+    let mut sightings = Sightings {
+        duplicated: duplicated.into_iter().collect(),
+        unexpected: unexpected.into_iter().collect(),
+        ..Sightings::default()
+    };
+    for (add, Seen { known, present, absent, .. }) in elements.iter().zip(seen) {
         let Some(known) = known else { continue };
         let kind = if present > absent {
             if absent > Some(known) {
-                sightings.stale.push(*value);
+                sightings.stale.push(add.value);
             }
             &mut sightings.stable
         } else if absent > present && absent > Some(known) {
@@ -83,31 +112,40 @@ pub fn set_full(adds: &[Add], reads: &[SetRead]) -> Sightings {
         } else {
             &mut sightings.never_read
         };
-        kind.push(*value);
+        kind.push(add.value);
     }
-    let mut duplicated: BTreeSet<i64> = BTreeSet::new();
-    for read in reads {
-        let mut sorted = read.values.clone();
-        sorted.sort_unstable();
-        duplicated.extend(sorted.windows(2).filter(|pair| pair[0] == pair[1]).map(|pair| pair[0]));
-    }
-    sightings.duplicated = duplicated.into_iter().collect();
-    unexpected.extend(found.into_iter().flatten().filter(|value| !elements.contains_key(value)));
-    sightings.unexpected = unexpected.into_iter().collect();
     sightings
+}
+
+/// What the reads show of one element.
+struct Seen {
+    /// From when on it is known to be in the set.
+    known: Option<u64>,
+    /// The latest call of a read that found it.
+    present: Option<u64>,
+    /// The latest call of a read that could have found it and did not.
+    absent: Option<u64>,
+    /// The number of the last visited read that found it.
+    found_by: Option<usize>,
+}
+
+impl Seen {
+    fn of(add: &Add) -> Seen {
+        let known = (add.outcome == Outcome::Ok).then_some(add.returned);
+        Seen { known, present: None, absent: None, found_by: None }
+    }
 }
 
 /// Elements that are missing from a read which found what came later, as another read tells or
 /// the times of the additions. With what [`set_full`] finds this is all that can keep a set to
 /// which is only added from being linearizable.
 pub fn unordered(adds: &[Add], reads: &[SetRead]) -> Vec<i64> {
-    let gaps = comments(adds, reads);
+    let gaps = new_gaps(adds, reads);
     let mut missing: BTreeSet<i64> = gaps.into_iter().flat_map(|gap| gap.missing).collect();
-    let found = reads.iter().map(|read| read.values.iter().copied().collect());
-    let mut found: Vec<BTreeSet<i64>> = found.collect();
-    found.sort_by_key(BTreeSet::len);
+    let mut found: Vec<Vec<i64>> = reads.iter().map(SetRead::distinct).collect();
+    found.sort_by_key(Vec::len);
     for pair in found.windows(2) {
-        missing.extend(pair[0].difference(&pair[1]));
+        missing.extend(pair[0].iter().filter(|value| pair[1].binary_search(value).is_err()));
     }
     missing.into_iter().collect()
 }
@@ -195,6 +233,30 @@ mod tests {
         });
         let reads = reads.collect();
         (adds, reads)
+    }
+
+    #[test]
+    fn lost_and_stale_elements_agree_with_a_comparison_of_all_pairs() {
+        let mut kinds = BTreeSet::new();
+        for seed in 0..2_000 {
+            let (adds, reads) = history(seed);
+            let sightings = set_full(&adds, &reads);
+            for add in &adds {
+                let (found, missed): (Vec<_>, Vec<_>) =
+                    reads.iter().partition(|read| read.values.contains(&add.value));
+                let added = (add.outcome == Outcome::Ok).then_some(add.returned);
+                let known = found.iter().map(|read| read.returned).chain(added).min();
+                let present = found.iter().map(|read| read.called).max();
+                let missed = missed.iter().filter(|read| read.returned >= add.called);
+                let absent = missed.map(|read| read.called).max();
+                let is_late = known.is_some() && absent > known;
+                let expected = (is_late && absent > present, is_late && absent < present);
+                let has = |values: &[i64]| values.contains(&add.value);
+                assert_eq!((has(&sightings.lost), has(&sightings.stale)), expected, "seed {seed}");
+                kinds.insert(expected);
+            }
+        }
+        assert_eq!(kinds.len(), 3);
     }
 
     #[test]

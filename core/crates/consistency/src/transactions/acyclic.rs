@@ -1,6 +1,7 @@
 //! A graph that refuses an arc that would close a cycle, and keeps its nodes in a topological order
 //! (Pearce and Kelly, "A Dynamic Topological Sort Algorithm for Directed Acyclic Graphs", JEA 2007).
 
+use super::adjacency::Adjacency;
 use alloc::collections::BinaryHeap;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
@@ -17,8 +18,8 @@ pub(super) struct Arc<L> {
 
 /// See the file's head.
 pub(super) struct Acyclic<L> {
-    leaving: Vec<Vec<Arc<L>>>,
-    entering: Vec<Vec<u32>>,
+    leaving: Adjacency<Arc<L>>,
+    entering: Adjacency<u32>,
     /// By node: its place in the order.
     places: Vec<u32>,
     /// By node: the last walk that reached it, and by which arc of which node.
@@ -31,16 +32,16 @@ pub(super) struct Acyclic<L> {
 impl<L: Copy + PartialEq> Acyclic<L> {
     /// The nodes of `hint` stand in its order as far as the arcs allow, and all others as late as
     /// they can. None if there is a cycle.
-    pub fn new(nodes: u32, arcs: impl Iterator<Item = Arc<L>>, hint: &[u32]) -> Option<Self> {
+    pub fn new(nodes: u32, arcs: impl Iterator<Item = Arc<L>> + Clone, hint: &[u32]) -> Option<Self> {
         let mut graph = Acyclic {
-            leaving: alloc::vec![Vec::new(); nodes as usize],
-            entering: alloc::vec![Vec::new(); nodes as usize],
+            leaving: Adjacency::new(nodes, arcs.clone().map(|arc| (arc.from, arc))),
+            entering: Adjacency::new(nodes, arcs.map(|arc| (arc.to, arc.from))),
             places: alloc::vec![0; nodes as usize],
             reached: alloc::vec![(0, (0, 0)); nodes as usize],
             walks: 1,
             steps: 0,
         };
-        arcs.for_each(|arc| graph.link(arc));
+        graph.steps = graph.leaving.fixed().len();
         let (mut open, mut placed) = (Vec::new(), 0);
         for root in hint.iter().copied().chain(0..nodes) {
             open.push((root, false));
@@ -50,11 +51,11 @@ impl<L: Copy + PartialEq> Acyclic<L> {
                     placed += 1;
                 } else if graph.reach(node) {
                     open.push((node, true));
-                    open.extend(graph.entering[node as usize].iter().map(|from| (*from, false)));
+                    open.extend(graph.entering.of(node).map(|from| (*from, false)));
                 }
             }
         }
-        let mut arcs = graph.leaving.iter().flatten();
+        let mut arcs = graph.leaving.fixed().iter();
         arcs.all(|arc| graph.place(arc.from) < graph.place(arc.to)).then_some(graph)
     }
 
@@ -83,11 +84,10 @@ impl<L: Copy + PartialEq> Acyclic<L> {
         Ok(())
     }
 
-    /// Takes an arc away, if it is there; the newest most quickly. The order stays.
+    /// Takes an added arc away, if it is there; the newest most quickly. The order stays.
     pub fn remove(&mut self, arc: Arc<L>) {
-        let leaving = &mut self.leaving[arc.from as usize];
-        let entering = &mut self.entering[arc.to as usize];
-        self.steps += leaving.len();
+        self.steps += self.leaving.count(arc.from);
+        let (leaving, entering) = (self.leaving.added(arc.from), self.entering.added(arc.to));
         if let Some(out) = leaving.iter().rposition(|other| *other == arc)
             && let Some(back) = entering.iter().rposition(|from| *from == arc.from)
         {
@@ -99,8 +99,8 @@ impl<L: Copy + PartialEq> Acyclic<L> {
 
     fn link(&mut self, arc: Arc<L>) {
         self.steps += 1;
-        self.leaving[arc.from as usize].push(arc);
-        self.entering[arc.to as usize].push(arc.from);
+        self.leaving.added(arc.from).push(arc);
+        self.entering.added(arc.to).push(arc.from);
     }
 
     /// Whether this walk comes here for the first time.
@@ -121,7 +121,7 @@ impl<L: Copy + PartialEq> Acyclic<L> {
                 return Err(self.cycle(new));
             }
             found.push(node);
-            for (number, arc) in (0..).zip(&self.leaving[node as usize]) {
+            for (number, arc) in (0..).zip(self.leaving.of(node)) {
                 self.steps += 1;
                 if self.place(arc.to) <= self.place(new.from) {
                     open.push(Reverse((cost + u64::from(arc.cost), arc.to, (node, number))));
@@ -138,7 +138,7 @@ impl<L: Copy + PartialEq> Acyclic<L> {
             self.steps += 1;
             if self.place(node) > self.place(new.to) && self.reach(node) {
                 found.push(node);
-                open.extend(&self.entering[node as usize]);
+                open.extend(self.entering.of(node));
             }
         }
         found
@@ -149,7 +149,7 @@ impl<L: Copy + PartialEq> Acyclic<L> {
         let (mut cycle, mut node) = (Vec::new(), new.from);
         while node != new.to {
             let (from, number) = self.reached[node as usize].1;
-            cycle.push(self.leaving[from as usize][number as usize]);
+            cycle.push(self.leaving.get(from, number as usize));
             node = from;
         }
         cycle.push(new);

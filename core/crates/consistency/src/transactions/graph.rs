@@ -132,6 +132,7 @@ impl Graph {
     pub fn finish(mut self) -> Graph {
         self.list.sort_by_key(|edge| (edge.from, edge.kind, edge.to));
         self.list.dedup_by_key(|edge| (edge.from, edge.kind, edge.to));
+        self.list.shrink_to_fit();
         self.starts = alloc::vec![0; self.nodes as usize + 1];
         for edge in &self.list {
             self.starts[edge.from as usize + 1] += 1;

@@ -5,6 +5,7 @@
 //! came about. Where nothing tells the order of versions, it is searched for.
 
 mod acyclic;
+mod adjacency;
 mod atomic;
 mod cycles;
 mod graph;

@@ -131,7 +131,7 @@ impl Nodes {
 }
 
 /// What the history itself tells.
-fn known(view: View) -> impl Iterator<Item = Arc<Label>> {
+fn known(view: View) -> impl Iterator<Item = Arc<Label>> + Clone {
     let nodes = Nodes { apart: view.apart };
     let on = |from, to| Arc { from, to, cost: 0, label: Label { kind: ON, key: 0, choice: None } };
     let edges = view.graph.list.iter();

@@ -1,21 +1,43 @@
 //! What one copy of etcd does: keys with revisions and leases, and transactions on them. The
 //! revision is shared by all keys, so the store is checked as a whole.
 
+use crate::models::shared::Tree;
 use crate::value::Value;
 use happens_before_consistency::linear::{Outcomes, Specification};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// Keys that are listed when a state or a response is described.
 const KEYS_SHOWN: usize = 6;
 
 /// The specification.
-pub struct Store;
+#[derive(Default)]
+pub struct Store {
+    /// The revisions whose makers the responses reveal.
+    pub claimed: BTreeSet<i64>,
+    /// The highest other revision that can matter to a response.
+    pub last_unclaimed: i64,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Input {
+    pub request: Request,
+    pub limit: Option<Limit>,
+}
+
+/// The revisions that a transaction without a response can have made.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Limit {
+    /// Those at which reads found what it puts.
+    pub attributed: Vec<i64>,
+    /// Whether it can have made one that no response accounts for.
+    pub may_take_unclaimed: bool,
+}
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     revision: i64,
-    entries: BTreeMap<String, Entry>,
-    leases: BTreeSet<i64>,
+    entries: Tree<String, Entry>,
+    leases: Tree<i64, ()>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -83,6 +105,28 @@ pub struct Outcome {
     pub deleted: i64,
 }
 
+impl Request {
+    /// Whether it can change a key, given its response if it has one.
+    pub fn may_write(&self, response: Option<&Response>) -> bool {
+        let writes = |steps: &[Step]| steps.iter().any(|step| !matches!(step, Step::Range { .. }));
+        match (self, response) {
+            (Request::Range(_) | Request::Unchecked(_) | Request::Grant(_), _) => false,
+            (Request::Txn { then, otherwise, .. }, None) => writes(then) || writes(otherwise),
+            (Request::Txn { then, otherwise, .. }, Some(response)) => {
+                writes(if response.failed { otherwise } else { then })
+            }
+            (Request::Revoke(_), _) => true,
+        }
+    }
+}
+
+impl Store {
+    fn allows(&self, limit: &Limit, revision: i64) -> bool {
+        let is_unclaimed = || revision <= self.last_unclaimed && !self.claimed.contains(&revision);
+        limit.attributed.contains(&revision) || limit.may_take_unclaimed && is_unclaimed()
+    }
+}
+
 impl State {
     fn apply(&mut self, request: &Request) -> Response {
         let mut changed = false;
@@ -93,14 +137,16 @@ impl State {
                 (failed, if failed { &otherwise[..] } else { &then[..] })
             }
             Request::Grant(lease) => {
-                self.leases.insert(*lease);
+                self.leases = self.leases.with(*lease, ());
                 (false, &[][..])
             }
             Request::Revoke(lease) => {
-                let before = self.entries.len();
-                self.leases.remove(lease);
-                self.entries.retain(|_, entry| entry.lease == 0 || entry.lease != *lease);
-                changed = self.entries.len() < before;
+                let before = self.entries.clone();
+                self.leases = self.leases.without(lease);
+                for (key, _) in before.iter().filter(|(_, it)| it.lease != 0 && it.lease == *lease) {
+                    self.entries = self.entries.without(key);
+                    changed = true;
+                }
                 (false, &[][..])
             }
             Request::Unchecked(_) => (false, &[][..]),
@@ -123,26 +169,28 @@ impl State {
         let mut outcome = Outcome::default();
         match step {
             Step::Range { start, end, limit } => {
-                let within = |key: &String| match end.as_str() {
-                    "" => key == start,
-                    "\0" => true,
-                    end => key.as_str() < end,
+                let first = self.entries.rank(start);
+                let count = match end.as_str() {
+                    "" => usize::from(self.entries.get(start).is_some()),
+                    "\0" => self.entries.len() - first,
+                    _ => self.entries.rank(end).saturating_sub(first),
                 };
-                let all = self.entries.range(start.clone()..).take_while(|(key, _)| within(key));
-                outcome.count = all.clone().count() as i64;
-                let returned = all.take(if *limit == 0 { usize::MAX } else { *limit });
+                outcome.count = count as i64;
+                let most = if *limit == 0 { count } else { count.min(*limit) };
+                let returned = self.entries.iter_from(first).take(most);
                 outcome.entries = returned.map(|(key, it)| (key.clone(), it.clone())).collect();
             }
-            Step::Put { lease, .. } if *lease != 0 && !self.leases.contains(lease) => {}
+            Step::Put { lease, .. } if *lease != 0 && self.leases.get(lease).is_none() => {}
             Step::Put { key, value, lease } => {
                 let version = self.entries.get(key).map_or(1, |it| it.version + 1);
                 let revision = self.revision + 1;
                 let entry = Entry { value: value.clone(), revision, version, lease: *lease };
-                self.entries.insert(key.clone(), entry);
+                self.entries = self.entries.with(key.clone(), entry);
                 *changed = true;
             }
             Step::Delete(key) => {
-                outcome.deleted = i64::from(self.entries.remove(key).is_some());
+                outcome.deleted = i64::from(self.entries.get(key).is_some());
+                self.entries = self.entries.without(key);
                 *changed |= outcome.deleted > 0;
             }
         }
@@ -174,15 +222,21 @@ impl Response {
 
 impl Specification for Store {
     type State = State;
-    type Input = Request;
+    type Input = Input;
     type Output = Response;
     type Key = ();
 
     fn start(&self) -> State {
-        State { revision: 1, entries: BTreeMap::new(), leases: BTreeSet::new() }
+        State { revision: 1, entries: Tree::default(), leases: Tree::default() }
     }
 
-    fn step(&self, state: &State, request: &Request, output: Option<&Response>) -> Outcomes<State> {
+    fn step(&self, state: &State, Input { request, limit }: &Input, output: Option<&Response>) -> Outcomes<State> {
+        let next = state.revision + 1;
+        if output.is_some_and(|it| ![0, state.revision, next].contains(&it.revision))
+            || limit.as_ref().is_some_and(|limit| !self.allows(limit, next))
+        {
+            return Outcomes::Illegal;
+        }
         let mut after = state.clone();
         let response = after.apply(request);
         if output.is_some_and(|recorded| !recorded.matches(&response)) {
@@ -194,23 +248,17 @@ impl Specification for Store {
         }
     }
 
-    fn only_reads(&self, request: &Request, output: Option<&Response>) -> bool {
-        let read = |steps: &[Step]| steps.iter().all(|step| matches!(step, Step::Range { .. }));
-        match (request, output) {
-            (Request::Range(_) | Request::Unchecked(_), _) => true,
-            (Request::Txn { then, otherwise, .. }, None) => read(then) && read(otherwise),
-            (Request::Txn { then, otherwise, .. }, Some(response)) => {
-                read(if response.failed { otherwise } else { then })
-            }
-            (Request::Grant(_) | Request::Revoke(_), _) => false,
-        }
+    fn only_reads(&self, Input { request, limit }: &Input, output: Option<&Response>) -> bool {
+        let has_no_revision = |it: &Limit| it.attributed.is_empty() && !it.may_take_unclaimed;
+        limit.as_ref().is_some_and(has_no_revision)
+            || !matches!(request, Request::Grant(_)) && !request.may_write(output)
     }
 
-    fn tells(&self, request: &Request, _output: &Response) -> bool {
+    fn tells(&self, Input { request, .. }: &Input, _output: &Response) -> bool {
         matches!(request, Request::Range(_) | Request::Txn { .. })
     }
 
-    fn name_input(&self, request: &Request) -> String {
+    fn name_input(&self, Input { request, .. }: &Input) -> String {
         let steps = |steps: &[Step]| steps.iter().map(name_step).collect::<Vec<_>>().join(", ");
         match request {
             Request::Range(step) => name_step(step),
@@ -245,10 +293,7 @@ impl Specification for Store {
     }
 
     fn weight(&self, state: &State) -> usize {
-        // A node of a B-tree has room for eleven entries, and may be half empty.
-        let entry =
-            |(key, it): (&String, &Entry)| 220 + key.len() + it.value.word().map_or(0, str::len);
-        1_000 + state.entries.iter().map(entry).sum::<usize>() + 24 * state.leases.len()
+        300 + state.entries.weight() + state.leases.weight()
     }
 }
 

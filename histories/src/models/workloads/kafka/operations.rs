@@ -1,20 +1,26 @@
-//! The operations of the kafka workload, as Maelstrom writes them: `[[:send key message]]` ends as
-//! `[[:send key [offset message]]]`, and `[[:poll]]` as `[[:poll {key [[offset message] ...]}]]`.
+//! The operations of the kafka workload. A send, poll or txn is a list of steps: `[:send key
+//! message]` ends as `[:send key [offset message]]`, and `[:poll]` as `[:poll {key [[offset
+//! message] ...]}]`. Maelstrom has one step in each operation, and Jepsen may have several.
 
 use crate::formats::Unreadable;
 use crate::models::calls::Call;
 use crate::value::Value;
 
-const FUNCTIONS: &str = "send [[:send key message]], poll [[:poll]], assign [keys], crash";
+const FUNCTIONS: &str = "send, poll or txn of steps [:send key message] and [:poll], assign [keys], \
+                         subscribe [keys], crash";
 
-/// What an operation does. Keys are names, because JSON has only strings as keys of a map.
+/// What one step does. Keys are names, because JSON has only strings as keys of a map.
 pub enum Operation<'a> {
-    /// The offset is known if the send was acknowledged.
+    /// The offset is known if the send was acknowledged with one.
     Send { key: String, message: &'a Value, offset: Option<i64> },
     /// A successful poll.
     Poll(Vec<Batch<'a>>),
+    /// A successful poll whose result was not recorded. Maelstrom writes its final polls so.
+    UnrecordedPoll,
     /// The client polls these keys from now on.
     Assign(Vec<String>),
+    /// The system chooses which keys the client polls, and may change its choice at any time.
+    Subscribe,
     /// Commits offsets or lists the committed ones. Only the form of the reply is checked.
     Commit,
     /// Something that has no bearing on the verdict.
@@ -29,38 +35,93 @@ pub struct Batch<'a> {
     pub messages: Vec<(i64, &'a Value)>,
 }
 
-/// What a call means.
-pub fn read(call: &Call) -> Result<Operation<'_>, Unreadable> {
+/// Whether a value is a list of steps of this workload.
+pub fn has_steps(value: &Value) -> bool {
+    let first = value.list().and_then(<[Value]>::first).and_then(step);
+    first.is_some_and(|(name, _)| matches!(name, "send" | "poll"))
+}
+
+/// The steps of a call.
+pub fn read(call: &Call) -> Result<Vec<Operation<'_>>, Unreadable> {
     let unknown = || call.unknown_to("kafka", FUNCTIONS);
-    match call.asked() {
-        ("send", asked) => {
-            let Some([key, message]) = step(asked, "send") else { return Err(unknown()) };
-            let offset = |answer| match step(answer, "send")? {
-                [other, sent] if other == key => sent.pair().filter(|it| it.1 == message)?.0.int(),
-                _ => None,
-            };
-            let expected = || call.strange_answer(&format!("[[:send {key} [offset {message}]]]"));
-            let offset = call.answer().map(|it| offset(it).ok_or_else(expected)).transpose()?;
-            Ok(Operation::Send { key: key.name(), message, offset })
+    let operation = match call.asked() {
+        ("poll", Value::Nil) => poll(call, &[], call.answer().map(only_step))?,
+        ("send" | "poll" | "txn", asked) => return steps(call, asked.list().ok_or_else(unknown)?),
+        ("assign", Value::Nil) => Operation::Assign(Vec::new()),
+        ("assign", keys) => {
+            Operation::Assign(keys.elements().ok_or_else(unknown)?.iter().map(Value::name).collect())
         }
-        ("poll", asked) => {
-            let Some(answer) = call.answer() else { return Ok(Operation::Other) };
-            let offsets = step(asked, "poll").and_then(<[Value]>::first);
-            let batches = batches(answer, offsets);
-            let expected = "[[:poll {key [[offset message] ...]}]]";
-            batches.map(Operation::Poll).ok_or_else(|| call.strange_answer(expected))
-        }
-        ("assign", keys) => Ok(Operation::Assign(
-            keys.elements().ok_or_else(unknown)?.iter().map(Value::name).collect(),
-        )),
-        ("commit_offsets", _) => Ok(Operation::Commit),
+        ("subscribe", _) => Operation::Subscribe,
+        ("commit_offsets", _) => Operation::Commit,
         ("list_committed_offsets", _) => match call.answer().is_none_or(is_offsets) {
-            true => Ok(Operation::Commit),
-            false => Err(call.strange_answer("a map from keys to integer offsets")),
+            true => Operation::Commit,
+            false => return Err(call.strange_answer("a map from keys to integer offsets")),
         },
-        ("crash" | "debug-topic-partitions", _) => Ok(Operation::Other),
-        _ => Err(unknown()),
-    }
+        ("crash" | "debug-topic-partitions", _) => Operation::Other,
+        _ => return Err(unknown()),
+    };
+    Ok(vec![operation])
+}
+
+fn only_step(answer: &Value) -> &Value {
+    if let Some([step]) = answer.list() { step } else { &Value::Nil }
+}
+
+fn steps<'a>(call: &'a Call, asked: &'a [Value]) -> Result<Vec<Operation<'a>>, Unreadable> {
+    let answers = |answer: &'a Value| {
+        let answers = answer.list().filter(|it| it.len() == asked.len());
+        answers.ok_or_else(|| call.strange_answer("a list with one result for each step"))
+    };
+    let answers = call.answer().map(answers).transpose()?;
+    let read = |(place, asked): (usize, &'a Value)| {
+        let answer = answers.map(|answers| &answers[place]);
+        match step(asked) {
+            Some(("send", [key, message])) => send(call, key, message, answer),
+            Some(("poll", arguments)) => poll(call, arguments, answer),
+            _ => Err(call.unknown_to("kafka", FUNCTIONS)),
+        }
+    };
+    asked.iter().enumerate().map(read).collect()
+}
+
+fn send<'a>(
+    call: &Call,
+    key: &Value,
+    message: &'a Value,
+    answer: Option<&Value>,
+) -> Result<Operation<'a>, Unreadable> {
+    let offset = |answer| match step(answer)? {
+        ("send", [other, sent]) if other == key => match sent.pair().filter(|it| it.1 == message) {
+            Some((Value::Nil, _)) => Some(None),
+            Some((offset, _)) => offset.int().map(Some),
+            None => (sent == message).then_some(None),
+        },
+        _ => None,
+    };
+    let expected = || call.strange_answer(&format!("[[:send {key} [offset {message}]]]"));
+    let offset = answer.map(|it| offset(it).ok_or_else(expected)).transpose()?.flatten();
+    Ok(Operation::Send { key: key.name(), message, offset })
+}
+
+fn poll<'a>(
+    call: &Call,
+    arguments: &[Value],
+    answer: Option<&'a Value>,
+) -> Result<Operation<'a>, Unreadable> {
+    let Some(answer) = answer else { return Ok(Operation::Other) };
+    let operation = match step(answer) {
+        Some(("poll", [])) => Some(Operation::UnrecordedPoll),
+        Some(("poll", [polled])) => batches(polled, arguments.first()).map(Operation::Poll),
+        _ => None,
+    };
+    operation.ok_or_else(|| call.strange_answer("[[:poll {key [[offset message] ...]}]]"))
+}
+
+/// Whether the consumer's assignment of a key changed during a call.
+pub fn was_rebalanced(call: &Call, key: &str) -> bool {
+    let log = call.end.as_ref().and_then(|(end, _)| end.rebalances.as_deref()?.list());
+    let changes = log.unwrap_or_default().iter();
+    changes.filter_map(|it| it.get("keys")?.elements()).flatten().any(|it| it.name() == key)
 }
 
 /// Whether a value maps keys to offsets. Go writes an empty map as null.
@@ -69,15 +130,13 @@ fn is_offsets(value: &Value) -> bool {
         || value.entries().is_some_and(|all| all.iter().all(|(_, offset)| offset.int().is_some()))
 }
 
-/// The arguments of the one step of a transaction, if it has this name.
-fn step<'a>(value: &'a Value, name: &str) -> Option<&'a [Value]> {
-    let [step] = value.list()? else { return None };
-    let (first, arguments) = step.list()?.split_first()?;
-    (first.word() == Some(name)).then_some(arguments)
+/// The name and the arguments of a step.
+fn step(step: &Value) -> Option<(&str, &[Value])> {
+    let (name, arguments) = step.list()?.split_first()?;
+    Some((name.word()?, arguments))
 }
 
-fn batches<'a>(answer: &'a Value, offsets: Option<&Value>) -> Option<Vec<Batch<'a>>> {
-    let [polled] = step(answer, "poll")? else { return None };
+fn batches<'a>(polled: &'a Value, offsets: Option<&Value>) -> Option<Vec<Batch<'a>>> {
     let offsets = offsets.and_then(Value::entries).unwrap_or_default();
     let batch = |(key, messages): &'a (Value, Value)| {
         let message =

@@ -2,7 +2,7 @@
 
 use super::super::history::History;
 use super::super::layout::Node;
-use super::super::specification::{Outcomes, Specification};
+use super::super::specification::Specification;
 use super::{Frame, Part, Standing};
 use alloc::vec::Vec;
 
@@ -63,10 +63,8 @@ impl<S: Specification> Part<S> {
         let member = &self.members[self.nodes[node as usize].member as usize];
         let it = &history.operations()[member.operation as usize];
         let output = it.output().filter(|_| member.knows);
-        match specification.step(state, &it.input, output) {
-            Outcomes::Same => {}
-            Outcomes::One(after) => *state = after,
-            Outcomes::Illegal | Outcomes::Several(_) => return false,
+        if !specification.apply(state, &it.input, output) {
+            return false;
         }
         self.steps += 1;
         let (before, value) = (self.state, self.value);

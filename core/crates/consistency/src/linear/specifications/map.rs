@@ -96,6 +96,19 @@ impl<K: Datum> Specification for Map<K> {
         }
     }
 
+    fn apply(
+        &self,
+        state: &mut Option<String>,
+        input: &MapInput<K>,
+        output: Option<&MapOutput>,
+    ) -> bool {
+        if let (MapAction::Append(value), None | Some(MapOutput::Done)) = (&input.action, output) {
+            state.get_or_insert_default().push_str(value);
+            return true;
+        }
+        self.step(state, input, output).store_in(state)
+    }
+
     fn only_reads(&self, input: &MapInput<K>, output: Option<&MapOutput>) -> bool {
         input.action == MapAction::Get || output == Some(&MapOutput::Refused)
     }

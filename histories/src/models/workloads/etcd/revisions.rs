@@ -1,0 +1,136 @@
+//! What the responses reveal about who made each revision. Exactly one write makes each revision,
+//! so a write that timed out can only have made one that a read attributes to it, or one that
+//! nobody accounts for. Without this, a search tries every subset and order of such writes.
+
+use super::store::{Input, Limit, Request, Response, Step, Store};
+use crate::value::Value;
+use happens_before_consistency::linear::{History, Operation};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A key and a value that is put there.
+type Put<'a> = (&'a str, &'a Value);
+
+/// What a history shows of its revisions.
+#[derive(Default)]
+pub struct Evidence<'a> {
+    /// Revisions that were made by writes with a response.
+    acknowledged: BTreeSet<i64>,
+    /// The revisions at which reads found each key and value.
+    found: BTreeMap<Put<'a>, BTreeSet<i64>>,
+    /// How many steps in all requests put each key and value.
+    writers: BTreeMap<Put<'a>, usize>,
+    /// The order of each return, with the highest revision that was returned up to then.
+    reached: Vec<(u64, i64)>,
+    /// Whether a response lacks its revision, so that there may be any number of later ones.
+    is_unbounded: bool,
+    /// How many requests may have made a revision that is not among the acknowledged ones.
+    possible_writes: usize,
+}
+
+impl<'a> Evidence<'a> {
+    pub fn of(history: &'a History<Input, Response>) -> Self {
+        let mut it = Evidence::default();
+        for Operation { input: Input { request, .. }, end, .. } in history.operations() {
+            puts(request).for_each(|put| *it.writers.entry(put).or_default() += 1);
+            let response = end.as_ref().map(|end| &end.output);
+            match response.filter(|it| it.revision != 0 && has_written(request, it)) {
+                Some(response) => drop(it.acknowledged.insert(response.revision)),
+                None => it.possible_writes += usize::from(request.may_write(response)),
+            }
+            let (Some(end), Request::Range(_) | Request::Txn { .. }) = (end, request) else {
+                continue;
+            };
+            it.is_unbounded |= end.output.revision == 0;
+            it.reached.push((end.time, end.output.revision));
+            let entries = end.output.outcomes.iter().flat_map(|outcome| &outcome.entries);
+            for (key, entry) in entries.filter(|(_, entry)| entry.revision != 0) {
+                it.found.entry((key, &entry.value)).or_default().insert(entry.revision);
+            }
+        }
+        it.reached.sort_unstable();
+        let mut highest = 1;
+        for (_, revision) in &mut it.reached {
+            highest = highest.max(*revision);
+            *revision = highest;
+        }
+        it
+    }
+
+    /// The highest revision that was returned before this place in the order of events.
+    fn reached_before(&self, order: u64) -> i64 {
+        let count = self.reached.partition_point(|(returned, _)| *returned < order);
+        count.checked_sub(1).map_or(1, |last| self.reached[last].1)
+    }
+
+    /// A revision that no operation of the history can have made.
+    pub fn foreign_revision(&self) -> Option<i64> {
+        let last = self.reached_before(u64::MAX);
+        let own = (self.acknowledged.len() + self.possible_writes) as i64;
+        let unwritten = self.found.iter().filter(|(put, _)| !self.writers.contains_key(put));
+        let mut revisions = unwritten.flat_map(|(_, revisions)| revisions).copied();
+        (last > 1 + own).then_some(last).or_else(|| revisions.find(|it| !self.acknowledged.contains(it)))
+    }
+
+    /// The history in which each transaction without a response is limited to the revisions that it
+    /// can have made, and the store that enforces that; none if there is no such transaction. It is
+    /// linearizable exactly if the original is.
+    pub fn limit_open_writes(
+        &self,
+        history: &History<Input, Response>,
+    ) -> Option<(Store, History<Input, Response>)> {
+        let is_open = |it: &Operation<Input, Response>| {
+            it.end.is_none() && matches!(it.input.request, Request::Txn { .. })
+        };
+        if !history.operations().iter().any(is_open) {
+            return None;
+        }
+        let mut claimed = self.acknowledged.clone();
+        claimed.extend(self.found.values().flatten());
+        let last = if self.is_unbounded { i64::MAX } else { self.reached_before(u64::MAX) };
+        let last_unclaimed = (1..=last).rev().find(|it| !claimed.contains(it)).unwrap_or(1);
+        let mut limited = History::new();
+        for it in history.operations() {
+            let limit = is_open(it).then(|| self.limit(it, last_unclaimed));
+            let input = Input { request: it.input.request.clone(), limit };
+            let operation = limited.call(it.process, it.call, it.source, input);
+            if let Some(end) = &it.end {
+                limited.returns(operation, end.time, end.source, end.output.clone()).ok()?;
+            }
+        }
+        Some((Store { claimed, last_unclaimed }, limited))
+    }
+
+    fn limit(&self, open: &'a Operation<Input, Response>, last_unclaimed: i64) -> Limit {
+        let floor = self.reached_before(open.call);
+        let mut limit = Limit { attributed: Vec::new(), may_take_unclaimed: last_unclaimed > floor };
+        for put in puts(&open.input.request) {
+            let Some(revisions) = self.found.get(&put) else { continue };
+            let free = revisions.iter().filter(|it| **it > floor && !self.acknowledged.contains(it));
+            limit.attributed.extend(free);
+            // If nobody else puts what was found, this request made that revision and no other.
+            limit.may_take_unclaimed &= self.writers[&put] > 1;
+        }
+        limit
+    }
+}
+
+/// What a request puts, in either of its branches.
+fn puts(request: &Request) -> impl Iterator<Item = Put<'_>> {
+    let branches = match request {
+        Request::Txn { then, otherwise, .. } => [&then[..], otherwise],
+        _ => [&[][..]; 2],
+    };
+    branches.into_iter().flatten().filter_map(|step| match step {
+        Step::Put { key, value, .. } => Some((key.as_str(), value)),
+        _ => None,
+    })
+}
+
+/// Whether a request with this response has certainly made a new revision. A put with a lease has
+/// not if the lease was gone.
+fn has_written(request: &Request, response: &Response) -> bool {
+    let Request::Txn { then, otherwise, .. } = request else { return false };
+    let steps = if response.failed { otherwise } else { then };
+    steps.iter().any(|step| matches!(step, Step::Put { lease: 0, .. }))
+        || response.outcomes.iter().any(|outcome| outcome.deleted > 0)
+}
