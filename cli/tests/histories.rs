@@ -175,3 +175,26 @@ fn a_file_beyond_the_limit_is_refused_unread() {
     }
     std::fs::remove_file(file).unwrap();
 }
+
+#[test]
+fn a_bank_may_allow_overdrafts() {
+    let history = b"[0 :invoke :transfer {}]\n[1 :invoke :read nil]\n[1 :ok :read {0 -4, 1 4}]\n";
+    let here = folder("bank", &[("bank", history), ("txn", STALE.as_bytes())]);
+    expect(&here, "check bank", 1, "use --allow-negative-balances");
+    expect(&here, "check bank --allow-negative-balances", 0, "every read finds the same total");
+    expect(
+        &here,
+        "check txn --allow-negative-balances",
+        1,
+        "warning: --allow-negative-balances is",
+    );
+}
+
+#[test]
+fn one_clients_file_of_an_etcd_report_is_unknown() {
+    let get = br#"{"ClientId":0,"Input":{"Type":"range","Range":{"Start":"a"}},"Call":1,
+        "Output":{"Range":{"Count":0},"Revision":6},"Return":2}"#;
+    let report = folder("etcd", &[("client-1/operations.json", get), ("all.json", get)]);
+    expect(&report, "check client-1/operations.json", 2, "pass the whole folder");
+    expect(&report, "check all.json", 1, "no operation here made revision 6");
+}

@@ -2,7 +2,7 @@
 
 use crate::files::Part;
 use crate::formats::{self, Event, Format, Order, Origin, Reading, Unit, Unreadable};
-use crate::models::{Consistency, Model, Question, Subject, Workload};
+use crate::models::{Consistency, Model, Question, Subject, Workload, keyed_steps};
 use crate::report::{Options, Rules};
 use crate::value::Value;
 use happens_before_consistency::linear::Budget;
@@ -41,10 +41,11 @@ impl Asked {
         let mut texts = source.parts.iter().map(|part| part.text);
         let text = texts.find(|text| !text.trim().is_empty()).unwrap_or_default();
         let format = options.format.unwrap_or_else(|| Format::guess(text));
-        let mut reading =
-            formats::read_parts(source.parts, format, source.order).map_err(|wrong| or_a_log(wrong, text))?;
+        let mut reading = formats::read_parts(source.parts, format, source.order)
+            .map_err(|wrong| or_a_log(wrong, text))?;
         let origin = std::mem::take(&mut reading.origin);
-        let (origin, rules) = (Origin { is_one_client: source.is_one_client, ..origin }, source.rules);
+        let (origin, rules) =
+            (Origin { is_one_client: source.is_one_client, ..origin }, source.rules);
         let events = &reading.events;
 
         let given = options.model.map(Subject::Model).or(rules.workload.map(Subject::Workload));
@@ -54,7 +55,7 @@ impl Asked {
         let consistency = options.consistency.or(of_test).unwrap_or_else(|| subject.usual(events));
         let init = start(options.init.as_deref(), subject, events);
         check_options(subject, consistency, &init).map_err(|it| Unreadable::new(1, it))?;
-        let ignored = ignored_options(options, subject, consistency, &init);
+        let ignored = ignored_options(options, subject, consistency, &init, events);
         let init = if subject.has_start() { init } else { Value::Nil };
 
         let guessed = |given: bool| if given { "" } else { " (guessed)" };
@@ -148,17 +149,17 @@ fn ignored_options(
     subject: Subject,
     consistency: Consistency,
     init: &Value,
+    events: &[Event],
 ) -> Vec<String> {
     let (name, asked) = (subject.name(), consistency.name());
     let mut ignored = Vec::new();
     if *init != Value::Nil && !subject.has_start() {
         ignored.push(format!("{INIT_IGNORED}, because {name} has no initial value to set"));
     }
+    let has_key = |it: &Event| it.key.is_some() || keyed_steps(&it.value).is_some();
     let is_whole = matches!(consistency, Consistency::Isolation(_) | Consistency::Views(_))
-        || matches!(
-            subject,
-            Subject::Model(Model::MultiRegister) | Subject::Workload(Workload::Etcd)
-        );
+        || subject == Subject::Workload(Workload::Etcd)
+        || subject == Subject::Model(Model::MultiRegister) && !events.iter().any(has_key);
     let is_counted = consistency == Consistency::Tally || subject == Subject::Model(Model::SetFull);
     if options.every_key && is_whole {
         ignored

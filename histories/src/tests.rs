@@ -1,11 +1,14 @@
 //! Every format with a history that holds and one that does not, and what is unreadable.
 
+mod bank;
 mod console;
+mod cost;
 mod counters;
 mod kafka;
 mod maelstrom;
 mod porcupine;
 mod refusals;
+mod time;
 mod values;
 
 use crate::models::Model;
@@ -179,9 +182,9 @@ fn other_objects_have_other_functions() {
 fn what_is_unreadable_is_named_with_its_line() {
     let line = "INFO  jepsen.util - 0 :invoke :read nil\n";
     unreadable(
-        &(line.to_string() + "what"),
+        &(line.to_string() + "0] 0\t:ok\t:read\tnil"),
         2,
-        "this line does not have the form `INFO jepsen.util - PROCESS :TYPE :F VALUE`",
+        "this line seems to hold an operation, but does not have the form `INFO jepsen.util - PROCESS :TYPE :F VALUE`",
     );
     unreadable(
         &(line.to_string() + line),
@@ -757,4 +760,44 @@ fn more_budget_decides_what_is_judged_at_once() {
     inquiry.raise(1_000, options.bytes);
     while inquiry.advance(1_000) {}
     assert_eq!(inquiry.report().verdict, "ok");
+}
+
+#[test]
+fn independent_keys_may_each_hold_several_registers() {
+    let history = |key: u8, found: &str| {
+        edn(&[
+            (0, "write", "[3 [[:w 0 8] [:w 1 9]]]", "[3 [[:w 0 8] [:w 1 9]]]"),
+            (1, "txn", &format!("[{key} [[:r 1 nil]]]"), &format!("[{key} [[:r 1 {found}]]]")),
+        ])
+    };
+    holds(&history(3, "9"), Format::Edn, Model::MultiRegister, 2);
+    holds(&history(4, "nil"), Format::Edn, Model::MultiRegister, 2);
+    assert_eq!(found(&history(3, "8"), Format::Edn).first_unexplained, Some(4));
+    assert_eq!(found(&history(4, "9"), Format::Edn).keys_violated, ["4"]);
+    refused(&history(3, "9").replace("[3 [[:r 1 9", "[4 [[:r 1 9"), 4, "does not match");
+}
+
+#[test]
+fn a_set_that_was_not_read_after_its_adds_is_unknown() {
+    for function in ["add", "broadcast"] {
+        let (add, read) = ((0, function, "1", "1"), (1, "read", "nil", "[]"));
+        assert_eq!(verdict(&edn(&[add])), "unknown");
+        assert_eq!(verdict(&edn(&[read, add])), "unknown");
+        assert_eq!(verdict(&edn(&[read, add, (1, "read", "nil", "[1]")])), "ok");
+    }
+    let one_of_two = [
+        (0, "add", "[7 1]", "[7 1]"),
+        (0, "add", "[8 1]", "[8 1]"),
+        (1, "read", "[7 nil]", "[7 [1]]"),
+    ];
+    assert!(judged(&edn(&one_of_two)).unwrap().reason.starts_with("8: no read succeeded"));
+}
+
+#[test]
+fn the_violated_level_is_named_once() {
+    let text =
+        edn(&[(0, "txn", "[[:append 1 1]]", "fail"), (1, "txn", "[[:r 1 nil]]", "[[:r 1 [1]]]")]);
+    let reason = |level| asked(&text, level).unwrap().reason;
+    assert!(reason("read-committed").starts_with("G1a: not read committed; "));
+    assert!(reason("serializable").starts_with("G1a: not read committed, and so not serializable"));
 }

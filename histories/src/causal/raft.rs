@@ -98,7 +98,14 @@ pub fn read(text: &str) -> Result<Execution, Unreadable> {
         }
     }
     let label = String::new();
-    Ok(Execution { label, line: 1, entries: trace.entries, unmatched: 0, unmatched_first: None, skipped_clocks: Vec::new() })
+    Ok(Execution {
+        label,
+        line: 1,
+        entries: trace.entries,
+        unmatched: 0,
+        unmatched_first: None,
+        skipped_clocks: Vec::new(),
+    })
 }
 
 impl Trace {

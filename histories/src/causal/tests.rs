@@ -174,6 +174,15 @@ fn a_clock_that_the_parser_skips_is_an_error() {
     assert_eq!(causal(LOG, &options).unwrap().executions, [""]);
 }
 
+#[test]
+fn with_the_users_parser_a_skipped_clock_gets_a_warning() {
+    let log = "> starts\na {\"a\":1}\n> listensa {\"a\":1}\n> is ready\nb {\"b\":1}\n";
+    let parser = Some(r"> (?<event>.*)\n(?<host>\S*) (?<clock>{.*})".to_string());
+    let report = told(log, &Options { parser, ..Options::default() });
+    assert_eq!((report.events, report.warnings_total, report.warnings[0].line), (2, 1, 3));
+    assert!(report.warnings[0].reason.contains("its event is left out"));
+}
+
 const GOVECTOR_HEADER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
 #[test]

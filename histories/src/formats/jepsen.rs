@@ -46,7 +46,10 @@ pub fn read(
         let (line, record) = record?;
         let draft = draft(record, line, &mut fields).map_err(|why| Unreadable::new(line, why))?;
         let name = draft.process.iter().filter(|it| it.int().is_none());
-        reading.meter.event(name.chain(&draft.key).chain(&draft.value).chain(draft.rebalances.as_deref()), line)?;
+        reading.meter.event(
+            name.chain(&draft.key).chain(&draft.value).chain(draft.rebalances.as_deref()),
+            line,
+        )?;
         lines.push(line);
         drafts.push(draft);
     }
@@ -83,7 +86,8 @@ fn draft(record: Value, line: usize, fields: &mut Fields) -> Result<Draft, Strin
     if record.get("valid?").is_some() && record.get("type").is_none() {
         return Err("this file holds a checker's results; the history is in history.edn".into());
     }
-    let [process, kind, function, value, key, time, is_final, index, rebalances] = fields.take(record, line)?;
+    let [process, kind, function, value, key, time, is_final, index, rebalances] =
+        fields.take(record, line)?;
     let kind = match kind.as_ref().and_then(Value::word) {
         Some(word) => Kind::of(word.trim()).ok_or_else(|| format!("unknown :type {word}").into()),
         None => Err("this record has no :type".into()),
@@ -145,7 +149,8 @@ fn entry(
     in_seconds: bool,
     processes: &mut Processes,
 ) -> Result<Entry, String> {
-    let Draft { process: named, kind, function, key, value, time, is_final, rebalances, .. } = draft;
+    let Draft { process: named, kind, function, key, value, time, is_final, rebalances, .. } =
+        draft;
     let (function, value) = (function.as_deref(), value.unwrap_or_default());
     let stamp = time.stamp(in_seconds);
     let time = stamp.filter(|_| !matches!(time, Time::Clock(_))).and_then(|it| it.try_into().ok());

@@ -104,7 +104,12 @@ pub fn ended(events: Vec<Event>) -> Vec<Call> {
         let (since, index) = free.insert(event.process, behind).unwrap_or_default();
         let place = Place { index, ..event.place };
         let end = (event.kind != Kind::Info).then(|| (event.clone(), order));
-        Call { event: Event { kind: Kind::Invoke, place, ..event }, order: since, end, is_request_freed: false }
+        Call {
+            event: Event { kind: Kind::Invoke, place, ..event },
+            order: since,
+            end,
+            is_request_freed: false,
+        }
     };
     events.into_iter().enumerate().map(call).collect()
 }

@@ -22,7 +22,7 @@ pub use calls::{Call, Ending};
 pub use consistency::Consistency;
 pub use objects::words;
 pub use subject::Subject;
-pub use transactions::{Cycle, request_of};
+pub use transactions::{Cycle, keyed_steps, request_of};
 pub use workloads::Workload;
 
 use crate::case::{Case, Settled};

@@ -83,7 +83,11 @@ impl InCells for MultiRegister<Key, Value> {
         cells.iter().map(|(key, value)| (Key(key.clone()), value.clone())).collect()
     }
 
-    fn touched(cells: &Cells, input: &Self::Input, _: Option<&Self::Output>) -> Option<Self::State> {
+    fn touched(
+        cells: &Cells,
+        input: &Self::Input,
+        _: Option<&Self::Output>,
+    ) -> Option<Self::State> {
         let held = |access: &Access<Key, Value>| {
             let (Access::Read(key) | Access::Write(key, _)) = access;
             Some((key.clone(), cells.get(&key.0)?.clone()))

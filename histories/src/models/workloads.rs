@@ -37,9 +37,12 @@ impl Workload {
         events.iter().find_map(|event| match event.function.as_str() {
             "echo" => Some(Workload::Echo),
             "txn" if kafka::has_steps(&event.value) => Some(Workload::Kafka),
-            "send" | "poll" | "assign" | "subscribe" | "commit_offsets" | "list_committed_offsets" => {
-                Some(Workload::Kafka)
-            }
+            "send"
+            | "poll"
+            | "assign"
+            | "subscribe"
+            | "commit_offsets"
+            | "list_committed_offsets" => Some(Workload::Kafka),
             _ => None,
         })
     }

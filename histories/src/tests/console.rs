@@ -72,7 +72,40 @@ fn a_damaged_log_is_refused() {
     refused(&log(&[STALE[2], "jepsen.util: 1\t:o"]), 2, "unknown operation type :o");
     refused("0 :invoke :cas 1 2", 1, "after the value");
     let later = log(&STALE[..2]).replace("09:00:00", "09:00:05");
-    refused(&(later + &log(&STALE[2..])), 3, "time runs backwards");
+    refused(&(later + &log(&STALE[2..]).replace("\t7", "\t1")), 3, "time runs backwards");
+}
+
+#[test]
+fn what_a_client_printed_is_skipped() {
+    let (write, read) = (log(&STALE[..2]), log(&STALE[2..]));
+    for printed in [
+        "connected to n2\n",
+        "{\"retries\":3}\n",
+        "[1 :a]\n",
+        "no line break, and a few words more: ",
+    ] {
+        let report = judged(&format!("{printed}{write}{printed}{read}{printed}")).unwrap();
+        assert_eq!((report.verdict, report.operations), ("violated", 2), "{printed}");
+    }
+    let report = judged(&format!("{write}connected\n{read}")).unwrap();
+    assert!(report.assumed.iter().any(|it| it.ends_with("(1 in all, the first is line 3)")));
+}
+
+#[test]
+fn values_in_a_code_page_of_windows_stay_different() {
+    let judge = |template: &str, found: &[u8]| {
+        let parts: Vec<&[u8]> = template.as_bytes().split(|it| *it == b'@').collect();
+        let written = b"\xc4\xe3";
+        let bytes = [parts[0], written, parts[1], written, parts[2], found, parts[3]].concat();
+        verdict(&crate::decode(bytes).unwrap())
+    };
+    let console = log(&STALE).replace("\t1\n", "\t\"@\"\r\n").replace("\t7", "\t\"@\"");
+    let edn = super::edn(&[(0, "write", "\"@\"", "\"@\""), (1, "read", "nil", "\"@\"")]);
+    for template in [console, edn] {
+        assert_eq!(judge(&template, b"\xc4\xe3"), "ok");
+        assert_eq!(judge(&template, b"\xba\xe3"), "violated");
+    }
+    assert!(crate::decode(b"{\"type\":\"\xc4\xe3\"}".to_vec()).is_err());
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Porcupine's operation records, of a key-value store and of etcd.
 
-use super::{refused, verdict};
+use super::{judged, refused, verdict};
 use serde_json::{Value, json};
 
 fn record(input: Value, (call, returned): (i64, i64), output: Value) -> String {
@@ -93,4 +93,80 @@ fn etcd_has_revisions_conditions_and_leases() {
     let revoked = leased.lease("leaseRevoke", "LeaseRevoke");
     assert_eq!(revoked.list(None, 4).verdict(), "ok");
     assert_eq!(revoked.list(Some(("b", 3)), 3).verdict(), "violated");
+}
+
+#[test]
+fn a_paginated_list_shows_which_timed_out_puts_took_effect() {
+    let key = |number: i64| format!("k{number:02}");
+    let put = |number: i64| {
+        let put = json!({"Key": key(number), "Value": {"Value": number.to_string()}});
+        let txn = json!({"OperationsOnSuccess": [{"Type": "put-operation", "Put": put}]});
+        record(json!({"Type": "txn", "Txn": txn}), (number, 900), json!({"Error": "timed out"}))
+    };
+    // The first 40 of 60 puts took effect, in reverse order.
+    let page = |numbers: std::ops::Range<i64>, at: i64, count: i64| {
+        let entry = |it| json!({"Key": key(it), "Value": {"Value": format!("{it}")}, "ModRevision": 41 - it});
+        let range = json!({"Start": key(numbers.start), "End": "z", "Limit": 10, "Revision": at});
+        let found = json!({"KVs": numbers.map(entry).collect::<Vec<_>>(), "Count": count});
+        let output = json!({"Range": found, "Revision": 41});
+        record(json!({"Type": "range", "Range": range}), (100, 110), output)
+    };
+    let start =
+        (0..60).map(put).collect::<String>() + &page(10..20, 41, 30) + &page(20..30, 41, 20);
+    let start = start + &page(30..40, 41, 10);
+    assert_eq!(verdict(&(start.clone() + &page(0..10, 0, 40))), "ok");
+    let report = judged(&(start + &page(0..10, 0, 39))).unwrap();
+    assert_eq!((report.verdict, report.first_unexplained), ("violated", Some(64)));
+}
+
+#[test]
+fn one_clients_share_of_an_etcd_report_is_unknown() {
+    let get = |client: u8, revision: i64| {
+        let input = json!({"Type": "range", "Range": {"Start": "a"}});
+        record(input, (0, 5), json!({"Range": {"Count": 0}, "Revision": revision}))
+            .replace("\"ClientId\":0", &format!("\"ClientId\":{client}"))
+    };
+    assert_eq!(verdict(&get(3, 1)), "ok");
+    let report = judged(&get(3, 6)).unwrap();
+    assert!(report.verdict == "unknown" && report.reason.contains("whole folder"));
+    assert_eq!(verdict(&(get(3, 6) + &get(4, 6))), "violated");
+}
+
+/// Operations of MIT 6.5840's labs, one after another: `Op`, `Value`, `Version` and `Err`.
+fn versioned(operations: &[(u8, &str, i64, &str)]) -> String {
+    let line = |(at, &(op, value, version, error)): (i64, &(u8, &str, i64, &str))| {
+        let [asked, got] =
+            if op == 0 { [("", 0), (value, version)] } else { [(value, version), ("", 0)] };
+        let input = json!({"Op": op, "Key": "k", "Value": asked.0, "Version": asked.1});
+        record(
+            input,
+            (10 * at, 10 * at + 5),
+            json!({"Value": got.0, "Version": got.1, "Err": error}),
+        )
+    };
+    (0..).zip(operations).map(line).collect()
+}
+
+#[test]
+fn a_put_takes_effect_only_at_its_version() {
+    let first = (1, "a", 0, "OK");
+    let (old, new) = ((0, "a", 1, "OK"), (0, "b", 2, "OK"));
+    for (operations, expected) in [
+        (&[(0, "", 0, "ErrNoKey"), (1, "a", 3, "ErrNoKey"), first, old][..], "ok"),
+        (&[first, (1, "b", 0, "ErrVersion"), old], "ok"),
+        (&[first, (1, "b", 1, "OK"), new], "ok"),
+        (&[first, (1, "b", 1, "ErrMaybe"), new], "ok"),
+        (&[first, (1, "b", 0, "ErrMaybe"), old], "ok"),
+        (&[first, (1, "b", 1, "ErrWrongLeader"), old, new], "ok"),
+        (&[first, (1, "b", 1, "ErrMaybe"), old, new], "violated"),
+        (&[first, (1, "b", 0, "OK")], "violated"),
+        (&[first, (1, "b", 1, "ErrVersion")], "violated"),
+        (&[first, (1, "b", 2, "ErrNoKey")], "violated"),
+        (&[first, (0, "", 0, "ErrNoKey")], "violated"),
+        (&[first, (0, "a", 2, "OK")], "violated"),
+    ] {
+        assert_eq!(verdict(&versioned(operations)), expected, "{operations:?}");
+    }
+    refused(&versioned(&[first, (1, "b", 1, "ErrOdd")]), 2, "ErrOdd");
+    refused(&versioned(&[(2, "a", 0, "OK")]), 1, "only 0 (get) and 1 (put)");
 }

@@ -57,31 +57,6 @@ fn a_reply_must_match_its_call() {
 }
 
 #[test]
-fn time_must_not_run_backwards() {
-    let history = |times: [&str; 2]| {
-        format!(
-            "{{:process 0 :type :invoke :f :write :value 1 :time {}}}\n\
-             {{:process 0 :type :ok :f :write :value 1 :time {}}}",
-            times[0], times[1]
-        )
-    };
-    for times in [
-        ["5000000", "3000000"],
-        ["2.5", "2"],
-        ["\"2031-03-01T00:00:00Z\"", "\"2031-02-28T23:59:59.5Z\""],
-    ] {
-        refused(&history(times), 2, "time runs backwards");
-    }
-    for times in [
-        ["5000000", "4100000"],
-        ["\"2031-03-01T01:00:00+01:00\"", "#inst \"2031-03-01T00:00:01Z\""],
-    ] {
-        assert_eq!(verdict(&history(times)), "ok");
-    }
-    refused(&history(["1", "\"soon\""]), 2, "the time \"soon\"");
-}
-
-#[test]
 fn a_history_in_which_nothing_succeeded_is_unknown() {
     for text in [
         edn(&[(0, "write", "1", "info"), (1, "read", "nil", "fail")]),

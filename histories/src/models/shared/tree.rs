@@ -215,7 +215,8 @@ mod tests {
             assert_eq!(tree == before, map == map_before);
             assert_eq!((tree.get(&key), tree.len()), (map.get(&key), map.len()));
             assert!(tree.iter_from(tree.rank(&key)).eq(map.range(key..)));
-            let rebuilt = map.iter().fold(Tree::default(), |it, (key, value)| it.with(*key, *value));
+            let rebuilt =
+                map.iter().fold(Tree::default(), |it, (key, value)| it.with(*key, *value));
             assert!(rebuilt == tree && hash(&rebuilt) == hash(&tree));
         }
     }

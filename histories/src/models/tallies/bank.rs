@@ -50,7 +50,9 @@ pub fn bank(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadabl
         Imbalance::NilBalance(account) => {
             ("nil-balance", format!("account {} has no balance", numbers.words(&[*account])))
         }
-        Imbalance::WrongTotal(sum) => ("wrong-total", format!("the balances add up to {sum} instead of {total}")),
+        Imbalance::WrongTotal(sum) => {
+            ("wrong-total", format!("the balances add up to {sum} instead of {total}"))
+        }
         Imbalance::NegativeValue(account) => (
             "negative-value",
             format!("account {} has a negative balance", numbers.words(&[*account])),
@@ -102,7 +104,11 @@ fn reference(calls: &[&Call], reads: &[Balances], whose: &[&Call]) -> Option<(us
         kinds.entry((sum(read), read.len())).or_insert((0, Reverse(place))).0 += 1;
     }
     let (count, Reverse(first)): (usize, _) = kinds.into_values().max()?;
-    Some((first, format!("as in {count} of {} reads", reads.len())))
+    let source = match count == reads.len() {
+        true => "as in every read".to_string(),
+        false => format!("as in {count} of {} reads", reads.len()),
+    };
+    Some((first, source))
 }
 
 /// Account and balance: a map, or only the balances.

@@ -2,6 +2,8 @@
 
 mod revisions;
 mod store;
+#[cfg(test)]
+mod tests;
 
 use crate::case::Judged;
 use crate::formats::Unreadable;
@@ -34,7 +36,8 @@ pub fn open(calls: Vec<Call>, asked: &Asked) -> Result<Opened, Unreadable> {
     })?;
     let evidence = Evidence::of(&history);
     let foreign = evidence.foreign_revision();
-    if let Some(revision) = foreign.filter(|_| asked.origin.is_one_client || is_one_client(&calls)) {
+    if let Some(revision) = foreign.filter(|_| asked.origin.is_one_client || is_one_client(&calls))
+    {
         let verdict = Verdict::Inconclusive(format!(
             "these are the operations of one client, but revision {revision} shows that other \
              clients wrote too; pass the whole folder of the report"
@@ -45,7 +48,8 @@ pub fn open(calls: Vec<Call>, asked: &Asked) -> Result<Opened, Unreadable> {
     let mut assumed = vec![
         "the store is empty at revision 1, and the history includes all of its clients".to_string(),
         "a request that ended with an error may take effect late or never".to_string(),
-        "reads at a given revision are not checked".to_string(),
+        "reads at a given revision are not checked, but show when such requests took effect"
+            .to_string(),
     ];
     assumed.extend(foreign.map(|revision| {
         format!("no client's file is missing, although no operation here made revision {revision}")
@@ -78,7 +82,8 @@ fn search(
 /// Whether the operations look like one client's share of a larger test: they come one after
 /// another, and their `ClientId`s, which a test counts from 0, do not include 0.
 fn is_one_client(calls: &[Call]) -> bool {
-    let has_returned = |two: &[Call]| two[0].end.as_ref().is_none_or(|it| it.0.stamp <= two[1].event.stamp);
+    let has_returned =
+        |two: &[Call]| two[0].end.as_ref().is_none_or(|it| it.0.stamp <= two[1].event.stamp);
     calls.windows(2).all(has_returned) && calls.iter().all(|call| call.event.who() != "0")
 }
 
@@ -170,17 +175,22 @@ fn response(request: &Request, output: &Value) -> Option<Response> {
     match request {
         Request::Range(_) => {
             let outcomes = vec![outcome(part(output, "Range")?)?];
-            Some(Response { revision, failed: false, outcomes })
+            Some(Response { revision, outcomes, ..Response::default() })
         }
         Request::Txn { then, otherwise, .. } => {
             let txn = part(output, "Txn")?;
             let failed = txn.get("Failure") == Some(&Value::Bool(true));
             let outcomes = each(txn, "Results", outcome)?;
             let steps = if failed { otherwise } else { then };
-            (outcomes.len() == steps.len()).then_some(Response { revision, failed, outcomes })
+            let response = Response { revision, failed, outcomes, earlier: Vec::new() };
+            (response.outcomes.len() == steps.len()).then_some(response)
         }
         // The revision in these responses is not linearizable.
-        Request::Grant(_) | Request::Revoke(_) | Request::Unchecked(_) => Some(Response::default()),
+        Request::Grant(_) | Request::Revoke(_) => Some(Response::default()),
+        Request::Unchecked(_) => {
+            let found = part(output, "Range").and_then(outcome).unwrap_or_default();
+            Some(Response { earlier: found.entries, ..Response::default() })
+        }
     }
 }
 

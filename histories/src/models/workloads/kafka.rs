@@ -118,7 +118,9 @@ pub fn judge(calls: &[Call], format: Format) -> Result<Judgement, Unreadable> {
         }
         None if unjudged.before_unrecorded_poll > 0 => {
             match logs.values().any(|log| log.highest_polled.is_some()) {
-                true => Verdict::Holds("the recorded polls return messages once and in order".into()),
+                true => {
+                    Verdict::Holds("the recorded polls return messages once and in order".into())
+                }
                 false => Verdict::NothingToCheck,
             }
         }
@@ -217,7 +219,11 @@ struct Unjudged {
 }
 
 /// Finds acknowledged messages that no poll returned.
-fn check_delivery(operations: &[(&Call, Operation)], logs: &Logs, found: &mut Anomalies) -> Unjudged {
+fn check_delivery(
+    operations: &[(&Call, Operation)],
+    logs: &Logs,
+    found: &mut Anomalies,
+) -> Unjudged {
     let last = |is: fn(&Operation) -> bool| operations.iter().rfind(|it| is(&it.1)).map(|it| it.0);
     let last_poll = last(|it| matches!(it, Operation::Poll(_))).map(|call| call.order);
     let last_unrecorded = last(|it| matches!(it, Operation::UnrecordedPoll));

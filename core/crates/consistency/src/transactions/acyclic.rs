@@ -32,7 +32,11 @@ pub(super) struct Acyclic<L> {
 impl<L: Copy + PartialEq> Acyclic<L> {
     /// The nodes of `hint` stand in its order as far as the arcs allow, and all others as late as
     /// they can. None if there is a cycle.
-    pub fn new(nodes: u32, arcs: impl Iterator<Item = Arc<L>> + Clone, hint: &[u32]) -> Option<Self> {
+    pub fn new(
+        nodes: u32,
+        arcs: impl Iterator<Item = Arc<L>> + Clone,
+        hint: &[u32],
+    ) -> Option<Self> {
         let mut graph = Acyclic {
             leaving: Adjacency::new(nodes, arcs.clone().map(|arc| (arc.from, arc))),
             entering: Adjacency::new(nodes, arcs.map(|arc| (arc.to, arc.from))),

@@ -2,7 +2,7 @@
 //! forbids the strongly connected components tell, in linear time; only where there is one,
 //! breadth-first searches look for a short one, within a budget.
 
-use super::graph::{Edge, Graph, ON, PROCESS, REAL_TIME, RW, View, WR, WW};
+use super::graph::{Graph, ON, PROCESS, REAL_TIME, RW, Stored, View, WR, WW};
 use super::models::{Anomaly, Order, Shape};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -220,7 +220,7 @@ impl Search<'_> {
     /// is the first or the shortest of its name. Gives back the new limit of length.
     fn keep(&mut self, walk: Vec<u32>, shortest: u32) -> u32 {
         let mut limit = shortest;
-        let mut open: Vec<&Edge> = Vec::new();
+        let mut open: Vec<&Stored> = Vec::new();
         for place in walk {
             let edge = &self.graph.list[place as usize];
             self.place[edge.from as usize] = open.len() as u32;
@@ -243,7 +243,7 @@ impl Search<'_> {
     }
 
     /// The steps of a cycle from transaction to transaction, and its name.
-    fn name(&self, mut cycle: Vec<&Edge>) -> Option<(Anomaly, Vec<Step>)> {
+    fn name(&self, mut cycle: Vec<&Stored>) -> Option<(Anomaly, Vec<Step>)> {
         let transactions = self.graph.transactions;
         let first = cycle.iter().position(|edge| edge.from < transactions)?;
         cycle.rotate_left(first);
@@ -258,7 +258,7 @@ impl Search<'_> {
             if edge.to >= transactions {
                 continue;
             }
-            let (key, before, after) = (begun.key, begun.before, edge.after);
+            let (key, before, after) = (begun.key, begun.before(), edge.after());
             let witness = |helper| self.graph.witnesses.get(&helper).copied();
             let shown = witness(begun.to).zip(witness(edge.from)).map(|(by, to)| Shown { by, to });
             is_shown |= shown.is_some();

@@ -2,7 +2,7 @@
 //! without recursion).
 
 use super::Order;
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
 /// Kinds of dependency; one bit each. Of two versions of which only real time tells the order it
@@ -44,12 +44,35 @@ pub(super) struct Edge {
     pub after: Option<i64>,
 }
 
+/// An [`Edge`] in 32 bytes instead of 48. A history has about twenty for each transaction.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Stored {
+    pub from: u32,
+    pub to: u32,
+    pub kind: u8,
+    pub key: u32,
+    versions: [i64; 2],
+    has_version: [bool; 2],
+}
+
+impl Stored {
+    /// The earlier version.
+    pub fn before(&self) -> Option<i64> {
+        self.has_version[0].then_some(self.versions[0])
+    }
+
+    /// The later version.
+    pub fn after(&self) -> Option<i64> {
+        self.has_version[1].then_some(self.versions[1])
+    }
+}
+
 /// Transactions and helpers, and the edges between them.
 pub(super) struct Graph {
     /// Nodes from here on are helpers.
     pub transactions: u32,
     pub nodes: u32,
-    pub list: Vec<Edge>,
+    pub list: Vec<Stored>,
     /// By helper: the transaction whose call or return shows the order of versions.
     pub witnesses: BTreeMap<u32, u32>,
     /// Where each node's edges begin in the list, once finished.
@@ -78,9 +101,16 @@ impl Graph {
         self.list.iter().filter(|edge| edge.kind != ON).count()
     }
 
+    pub fn push(&mut self, Edge { from, to, kind, key, before, after }: Edge) {
+        let versions = [before, after].map(Option::unwrap_or_default);
+        let has_version = [before.is_some(), after.is_some()];
+        self.list.push(Stored { from, to, kind, key, versions, has_version });
+    }
+
+    /// Adds an edge unless it is a loop.
     pub fn add(&mut self, edge: Edge) {
         if edge.from != edge.to {
-            self.list.push(edge);
+            self.push(edge);
         }
     }
 
@@ -94,15 +124,16 @@ impl Graph {
     ) {
         let (Some(_), Some(_)) = (readers.first(), followers.first()) else { return };
         let piece = |from, to, after| Edge { from, to, kind: ON, key, before: None, after };
+        let followers = self.grouped(key, readers, followers);
         // A chain of helpers that leads to all up to one place, and one to all from it on.
         let up_to: Vec<u32> = followers.iter().map(|_| self.helper()).collect();
         let from_on: Vec<u32> = followers.iter().map(|_| self.helper()).collect();
         for (place, (follower, value)) in followers.iter().enumerate() {
-            self.list.push(piece(up_to[place], *follower, Some(*value)));
-            self.list.push(piece(from_on[place], *follower, Some(*value)));
+            self.push(piece(up_to[place], *follower, *value));
+            self.push(piece(from_on[place], *follower, *value));
             if place > 0 {
-                self.list.push(piece(up_to[place], up_to[place - 1], None));
-                self.list.push(piece(from_on[place - 1], from_on[place], None));
+                self.push(piece(up_to[place], up_to[place - 1], None));
+                self.push(piece(from_on[place - 1], from_on[place], None));
             }
         }
         let mut places: Vec<(u32, usize)> =
@@ -111,7 +142,7 @@ impl Graph {
         for (reader, before) in readers {
             let mut missed = |to| {
                 let (from, before) = (*reader, *before);
-                self.list.push(Edge { from, to, kind: RW, key, before, after: None });
+                self.push(Edge { from, to, kind: RW, key, before, after: None });
             };
             match places.binary_search_by_key(reader, |(by, _)| *by) {
                 Err(_) => missed(from_on[0]),
@@ -126,6 +157,29 @@ impl Graph {
                 }
             }
         }
+    }
+
+    /// The followers, with one helper in the place of all those that are not readers. Only a reader
+    /// must be kept from depending on itself, so only readers need a place in the chains.
+    fn grouped(
+        &mut self,
+        key: u32,
+        readers: &[(u32, Option<i64>)],
+        followers: &[(u32, i64)],
+    ) -> Vec<(u32, Option<i64>)> {
+        let readers: BTreeSet<u32> = readers.iter().map(|(by, _)| *by).collect();
+        let all = followers.iter().map(|(by, value)| (*by, Some(*value)));
+        let (mut apart, together): (Vec<_>, Vec<_>) =
+            all.clone().partition(|(by, _)| readers.contains(by));
+        if together.len() < 2 {
+            return all.collect();
+        }
+        let group = self.helper();
+        for (to, after) in together {
+            self.push(Edge { from: group, to, kind: ON, key, before: None, after });
+        }
+        apart.push((group, None));
+        apart
     }
 
     /// Sorts the edges by where they begin; each only once.
@@ -155,7 +209,7 @@ pub(super) struct View<'g> {
 
 impl View<'_> {
     /// Where an edge leads from a state, if it may be taken.
-    pub fn step(&self, state: u32, edge: &Edge) -> Option<u32> {
+    pub fn step(&self, state: u32, edge: &Stored) -> Option<u32> {
         if edge.kind == ON {
             return Some(edge.to * 2 + state % 2);
         }

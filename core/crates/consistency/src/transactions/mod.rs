@@ -196,6 +196,7 @@ pub fn check(history: &History, budget: impl Fn(Model) -> usize) -> Result<Repor
     let lists = lists::infer(history, &writes, &seen, &mut graph, &mut notes);
     let registers = registers::infer(history, &writes, &seen, &mut graph, &mut notes);
     atomic::note(history, &writes, &mut notes);
+    drop(writes);
     let edges = graph.edges();
     order::processes(history, &seen, &mut graph);
     order::real_time(history, &seen, &mut graph);

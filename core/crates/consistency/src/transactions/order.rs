@@ -59,7 +59,7 @@ pub(super) fn in_time(mut events: Vec<Event>, kind: u8, graph: &mut Graph) {
     for (_, returns, node) in events {
         if !returns {
             if let Some(helper) = helper {
-                graph.list.push(edge(helper, node, ON));
+                graph.push(edge(helper, node, ON));
             }
             closed = true;
             continue;
@@ -67,13 +67,13 @@ pub(super) fn in_time(mut events: Vec<Event>, kind: u8, graph: &mut Graph) {
         if closed {
             let fresh = graph.helper();
             if let Some(helper) = helper {
-                graph.list.push(edge(helper, fresh, ON));
+                graph.push(edge(helper, fresh, ON));
             }
             helper = Some(fresh);
             closed = false;
         }
         if let Some(helper) = helper {
-            graph.list.push(edge(node, helper, kind));
+            graph.push(edge(node, helper, kind));
         }
     }
 }

@@ -153,7 +153,7 @@ fn follow(key: u32, blocks: &[Block], graph: &mut Graph) {
         let Some(writer) = version.writer else { continue };
         let (called, witness) = known.last_call;
         let begin = graph.witness(witness);
-        graph.list.push(piece(begin, writer, *value));
+        graph.push(piece(begin, writer, *value));
         begins.push((called, begin, place));
         events.push((called, false, begin));
     }
@@ -164,7 +164,7 @@ fn follow(key: u32, blocks: &[Block], graph: &mut Graph) {
         let writers = version.writer.iter().map(|by| (*by, WW));
         for (from, kind) in writers.chain(version.readers.iter().map(|by| (*by, RW))) {
             let (kind, before) = (kind | REAL_TIME, *before);
-            graph.list.push(Edge { from, to: end, kind, key, before, after: None });
+            graph.push(Edge { from, to: end, kind, key, before, after: None });
         }
         // Who knew it last may have been called after that return: it does not come before itself.
         // As the register is linearizable, what lies between the two is met here only once.
@@ -172,7 +172,7 @@ fn follow(key: u32, blocks: &[Block], graph: &mut Graph) {
         let after = begins.partition_point(|(begin, ..)| *begin <= returned);
         let between = begins[after..].iter().take_while(|(begin, ..)| *begin <= called);
         for (_, begin, _) in between.filter(|(.., other)| *other != place) {
-            graph.list.push(piece(end, *begin, None));
+            graph.push(piece(end, *begin, None));
         }
         events.push((returned.max(called), true, end));
     }

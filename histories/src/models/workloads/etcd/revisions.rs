@@ -37,13 +37,13 @@ impl<'a> Evidence<'a> {
                 Some(response) => drop(it.acknowledged.insert(response.revision)),
                 None => it.possible_writes += usize::from(request.may_write(response)),
             }
-            let (Some(end), Request::Range(_) | Request::Txn { .. }) = (end, request) else {
-                continue;
-            };
-            it.is_unbounded |= end.output.revision == 0;
-            it.reached.push((end.time, end.output.revision));
+            let Some(end) = end else { continue };
+            if matches!(request, Request::Range(_) | Request::Txn { .. }) {
+                it.is_unbounded |= end.output.revision == 0;
+                it.reached.push((end.time, end.output.revision));
+            }
             let entries = end.output.outcomes.iter().flat_map(|outcome| &outcome.entries);
-            for (key, entry) in entries.filter(|(_, entry)| entry.revision != 0) {
+            for (key, entry) in entries.chain(&end.output.earlier).filter(|it| it.1.revision != 0) {
                 it.found.entry((key, &entry.value)).or_default().insert(entry.revision);
             }
         }
@@ -68,12 +68,14 @@ impl<'a> Evidence<'a> {
         let own = (self.acknowledged.len() + self.possible_writes) as i64;
         let unwritten = self.found.iter().filter(|(put, _)| !self.writers.contains_key(put));
         let mut revisions = unwritten.flat_map(|(_, revisions)| revisions).copied();
-        (last > 1 + own).then_some(last).or_else(|| revisions.find(|it| !self.acknowledged.contains(it)))
+        (last > 1 + own)
+            .then_some(last)
+            .or_else(|| revisions.find(|it| !self.acknowledged.contains(it)))
     }
 
     /// The history in which each transaction without a response is limited to the revisions that it
     /// can have made, and the store that enforces that; none if there is no such transaction. It is
-    /// linearizable exactly if the original is.
+    /// linearizable exactly if the original is, provided that reads at a given revision are right.
     pub fn limit_open_writes(
         &self,
         history: &History<Input, Response>,
@@ -102,10 +104,12 @@ impl<'a> Evidence<'a> {
 
     fn limit(&self, open: &'a Operation<Input, Response>, last_unclaimed: i64) -> Limit {
         let floor = self.reached_before(open.call);
-        let mut limit = Limit { attributed: Vec::new(), may_take_unclaimed: last_unclaimed > floor };
+        let mut limit =
+            Limit { attributed: Vec::new(), may_take_unclaimed: last_unclaimed > floor };
         for put in puts(&open.input.request) {
             let Some(revisions) = self.found.get(&put) else { continue };
-            let free = revisions.iter().filter(|it| **it > floor && !self.acknowledged.contains(it));
+            let free =
+                revisions.iter().filter(|it| **it > floor && !self.acknowledged.contains(it));
             limit.attributed.extend(free);
             // If nobody else puts what was found, this request made that revision and no other.
             limit.may_take_unclaimed &= self.writers[&put] > 1;

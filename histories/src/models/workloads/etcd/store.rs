@@ -95,6 +95,8 @@ pub struct Response {
     /// Whether a condition was false.
     pub failed: bool,
     pub outcomes: Vec<Outcome>,
+    /// What a read at a given revision found. It is not compared with the state.
+    pub earlier: Vec<(String, Entry)>,
 }
 
 /// The result of one step.
@@ -128,7 +130,7 @@ impl Store {
 }
 
 impl State {
-    fn apply(&mut self, request: &Request) -> Response {
+    pub fn apply(&mut self, request: &Request) -> Response {
         let mut changed = false;
         let (failed, steps) = match request {
             Request::Range(step) => (false, std::slice::from_ref(step)),
@@ -143,7 +145,8 @@ impl State {
             Request::Revoke(lease) => {
                 let before = self.entries.clone();
                 self.leases = self.leases.without(lease);
-                for (key, _) in before.iter().filter(|(_, it)| it.lease != 0 && it.lease == *lease) {
+                for (key, _) in before.iter().filter(|(_, it)| it.lease != 0 && it.lease == *lease)
+                {
                     self.entries = self.entries.without(key);
                     changed = true;
                 }
@@ -153,7 +156,7 @@ impl State {
         };
         let outcomes = steps.iter().map(|step| self.take(step, &mut changed)).collect();
         self.revision += i64::from(changed);
-        Response { revision: self.revision, failed, outcomes }
+        Response { revision: self.revision, failed, outcomes, earlier: Vec::new() }
     }
 
     fn meets(&self, condition: &Condition) -> bool {
@@ -230,7 +233,12 @@ impl Specification for Store {
         State { revision: 1, entries: Tree::default(), leases: Tree::default() }
     }
 
-    fn step(&self, state: &State, Input { request, limit }: &Input, output: Option<&Response>) -> Outcomes<State> {
+    fn step(
+        &self,
+        state: &State,
+        Input { request, limit }: &Input,
+        output: Option<&Response>,
+    ) -> Outcomes<State> {
         let next = state.revision + 1;
         if output.is_some_and(|it| ![0, state.revision, next].contains(&it.revision))
             || limit.as_ref().is_some_and(|limit| !self.allows(limit, next))
@@ -279,7 +287,7 @@ impl Specification for Store {
     }
 
     fn name_output(&self, response: &Response) -> String {
-        let Response { revision, failed, outcomes } = response;
+        let Response { revision, failed, outcomes, .. } = response;
         if outcomes.is_empty() && *revision == 0 && !failed {
             return "succeeded".to_string();
         }

@@ -48,9 +48,9 @@ pub fn read(call: &Call) -> Result<Vec<Operation<'_>>, Unreadable> {
         ("poll", Value::Nil) => poll(call, &[], call.answer().map(only_step))?,
         ("send" | "poll" | "txn", asked) => return steps(call, asked.list().ok_or_else(unknown)?),
         ("assign", Value::Nil) => Operation::Assign(Vec::new()),
-        ("assign", keys) => {
-            Operation::Assign(keys.elements().ok_or_else(unknown)?.iter().map(Value::name).collect())
-        }
+        ("assign", keys) => Operation::Assign(
+            keys.elements().ok_or_else(unknown)?.iter().map(Value::name).collect(),
+        ),
         ("subscribe", _) => Operation::Subscribe,
         ("commit_offsets", _) => Operation::Commit,
         ("list_committed_offsets", _) => match call.answer().is_none_or(is_offsets) {

@@ -36,8 +36,13 @@ pub fn check(
             Operation::Send { key, offset: Some(offset), .. } => {
                 let last = sent.insert((call.event.process, key), (*offset, call.order));
                 if let Some((last, by)) = last.filter(|(last, _)| last >= offset) {
-                    let name = if by == call.order { "int-nonmonotonic-send" } else { "nonmonotonic-send" };
-                    let words = || format!("one process got offset {last} and then offset {offset}");
+                    let name = if by == call.order {
+                        "int-nonmonotonic-send"
+                    } else {
+                        "nonmonotonic-send"
+                    };
+                    let words =
+                        || format!("one process got offset {last} and then offset {offset}");
                     found.add(name, call, key, words);
                 }
             }
@@ -57,7 +62,8 @@ pub fn check(
                         continue;
                     }
                     let is_same_call = before.is_some_and(|it| it.call == call.order);
-                    let names = if is_same_call && !hides_rebalances { WITHIN_POLL } else { BETWEEN_POLLS };
+                    let names =
+                        if is_same_call && !hides_rebalances { WITHIN_POLL } else { BETWEEN_POLLS };
                     check_batch(call, batch, (before, names), &logs[&*batch.key], found);
                 }
             }
