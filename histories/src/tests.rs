@@ -801,3 +801,9 @@ fn the_violated_level_is_named_once() {
     assert!(reason("read-committed").starts_with("G1a: not read committed; "));
     assert!(reason("serializable").starts_with("G1a: not read committed, and so not serializable"));
 }
+
+#[test]
+fn repeated_adds_without_a_read_are_those_of_a_counter() {
+    let report = judged(&edn(&[(0, "add", "1", "1"); 2])).unwrap();
+    assert_eq!((report.model, report.verdict, report.nothing_to_check), ("counter", "ok", true));
+}

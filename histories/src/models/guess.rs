@@ -7,6 +7,7 @@ use crate::formats::{Event, Kind};
 use crate::value::Value;
 use happens_before_consistency::linear;
 use happens_before_consistency::transactions::Model as Isolation;
+use std::collections::BTreeSet;
 
 impl Model {
     /// The model that has the functions of these events; none if none has.
@@ -83,7 +84,7 @@ fn reads_all(events: &[Event]) -> bool {
 }
 
 /// The model of a short run in which clients happened only to read: a set if they found
-/// collections, a counter if they found numbers and the run is Maelstrom's.
+/// collections, a bank if they found balances by account, and a counter if they found numbers and the run is Maelstrom's.
 fn only_read(events: &[Event], is_maelstrom: bool) -> Option<Model> {
     let is_plain_read = |it: &Event| {
         it.function == "read" && it.key.is_none() && (it.kind == Kind::Ok || it.value == Value::Nil)
@@ -93,10 +94,24 @@ fn only_read(events: &[Event], is_maelstrom: bool) -> Option<Model> {
         None
     } else if results.clone().any(|value| value.elements().is_some()) {
         Some(Model::SetFull)
+    } else if results.clone().any(is_balances) {
+        Some(Model::Bank)
     } else {
         let is_maelstrom = is_maelstrom || events.iter().any(|it| it.is_final);
         (is_maelstrom && results.any(|value| value.int().is_some())).then_some(Model::Counter)
     }
+}
+
+fn is_balances(value: &Value) -> bool {
+    let accounts = value.entries().unwrap_or_default();
+    accounts.len() > 1 && accounts.iter().all(|(_, balance)| balance.int().is_some())
+}
+
+/// Whether the same number was added successfully twice, which tests of sets never do.
+fn repeats_an_amount(events: &[Event]) -> bool {
+    let adds = events.iter().filter(|it| it.function == "add" && it.kind == Kind::Ok);
+    let mut amounts = BTreeSet::new();
+    adds.filter_map(|it| Some((&it.key, it.value.int()?))).any(|amount| !amounts.insert(amount))
 }
 
 /// Something is added, and read as a number or as a set; the set is read at the end or all along.
@@ -104,6 +119,9 @@ fn added(events: &[Event]) -> Model {
     let reads = || events.iter().filter(|it| it.function == "read");
     if reads().any(|it| it.kind == Kind::Ok && matches!(it.value, Value::Int(_) | Value::Number(_)))
     {
+        return Model::Counter;
+    }
+    if reads().all(|it| it.kind != Kind::Ok) && repeats_an_amount(events) {
         return Model::Counter;
     }
     let last_add = events.iter().rposition(|it| it.function == "add");

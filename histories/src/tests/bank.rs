@@ -43,3 +43,9 @@ fn overdrafts_can_be_allowed() {
     assert_eq!(allowing(&(overdrawn + &reads(&["{0 -4, 1 0}"]))).anomalies, ["wrong-total"]);
     assert_eq!(allowing(&edn(&[(0, "write", "1", "1")])).ignored_options().count(), 1);
 }
+
+#[test]
+fn a_bank_is_recognised_without_a_transfer() {
+    let report = judged(&reads(&["{0 10, 1 10}"])).unwrap();
+    assert_eq!((report.model, report.verdict), ("bank", "ok"));
+}
