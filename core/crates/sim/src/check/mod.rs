@@ -3,12 +3,14 @@
 //! it looks at.
 
 mod judgement;
+mod linearization;
 mod live;
 mod tags;
 mod witness;
 
 pub use happens_before_consistency::{causal, linear, tallies, transactions};
 pub use judgement::{Examined, Judgement};
+pub(crate) use linearization::{Linearization, Recorded};
 pub(crate) use live::conflict;
 pub use live::{Verdict, search};
 pub use tags::{Tag, Tags};

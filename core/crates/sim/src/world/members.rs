@@ -17,7 +17,7 @@ use super::protocol::{Guard, Judged, MachineOf, Members, Protocol, Seen, Setup};
 use super::settings::Settings;
 use super::trace::{Event, NO_NODE, What};
 use super::whereabouts::Place;
-use crate::check::{Check, Tags, Violation, Witness};
+use crate::check::{Check, Linearization, Tags, Violation, Witness};
 use crate::chunks::Chunked;
 use crate::draw::Apart;
 use crate::host::Host;
@@ -93,6 +93,7 @@ pub struct Cast<P: Protocol> {
     pub(super) check: P::Check,
     witness: Witness<MachineOf<P>>,
     tags: Tags<MachineOf<P>>,
+    linearization: Linearization<MachineOf<P>>,
     /// What a check finds while it looks at the kernel; empty between steps.
     found: Vec<Violation>,
     judged: Judged,
@@ -120,6 +121,7 @@ impl<P: Protocol<Process: Clone>> Clone for Cast<P> {
             check: self.check.clone(),
             witness: self.witness.clone(),
             tags: self.tags.clone(),
+            linearization: self.linearization.clone(),
             found: Vec::new(),
             judged: self.judged,
             refused: self.refused,
@@ -181,6 +183,7 @@ impl<P: Protocol> Cast<P> {
             check: P::Check::new(setup.servers),
             witness: Witness::default(),
             tags: Tags::default(),
+            linearization: Linearization::default(),
             found: Vec::new(),
             judged: Judged::default(),
             refused: 0,

@@ -2,7 +2,7 @@
 //! the protocol's own order does not explain.
 
 use super::{Cast, Kernel, MachineOf, Protocol};
-use crate::check::{Verdict, Violation, conflict, search};
+use crate::check::{Recorded, Verdict, Violation, conflict, search};
 use crate::declare::CheckKind;
 use crate::machine::{Edit, Machine};
 use crate::process::NodeId;
@@ -25,6 +25,8 @@ const SNAPSHOT_BYTES_MAX: u64 = 1_000_000_000;
 
 /// Steps that one search for a linearization may take while a run is played.
 const SEARCH_BUDGET: u64 = 200_000;
+/// Up to so many operations, searching the whole history for each answer is cheap enough.
+const SHORT_HISTORY: usize = 64;
 /// The most characters of a request or answer that a violation quotes.
 const QUOTED_MOST: usize = 60;
 
@@ -81,6 +83,10 @@ impl<P: Protocol> Cast<P> {
     /// Only what the operation touches has got a new answer to explain.
     pub(super) fn judge(&mut self, kernel: &mut Kernel, client: NodeId, place: usize) {
         let (history, commands) = (&self.history, &self.commands);
+        let recorded = Recorded { operations: history, commands, answers: &self.answers };
+        if history.len() > SHORT_HISTORY && self.linearization.explains(&recorded, place) {
+            return;
+        }
         match search::<MachineOf<P>>(history, commands, &self.answers, Some(place), SEARCH_BUDGET) {
             Verdict::Linearizable => {}
             Verdict::Unknown => self.judged.unknown = true,

@@ -64,5 +64,6 @@ impl<P: Protocol> Cast<P> {
             + self.meter.weight(later.map(|later| &later.meter))
             + self.witness.weight()
             + self.tags.weight()
+            + self.linearization.weight()
     }
 }
