@@ -1,14 +1,14 @@
 //! The checks. They work out what happens before each write from what its client had written and
 //! read, and never trust the dependencies that the write carries.
 
-use super::Node;
 use super::client::{Client, Fetch};
 use super::declare::Invariant;
 use super::machine::Call;
 use super::message::{Record, Version, Write};
 use super::shard::Shard;
 use super::topology::site_name;
-use crate::common::client_history::{Checks, ClientHistory, quoted};
+use super::{CausalStore, Node};
+use crate::common::client_history::{Checks, ClientHistory, Rank, Seen, quoted};
 use crate::draw::mix;
 use crate::kit::*;
 use alloc::format;
@@ -24,8 +24,6 @@ type Causes = LiteMap<Text, Rc<Write>>;
 
 #[derive(Clone, Debug, Default)]
 struct Session {
-    /// Its number in the history.
-    number: u32,
     open: Option<RequestId>,
     causes: Causes,
     /// The causes of each of the client's writes, by request number. They outlast a restart.
@@ -50,6 +48,7 @@ pub struct Causality {
     /// By shard and key.
     replicas: Vec<LiteMap<Text, Replica>>,
     history: ClientHistory,
+    examined: Examined,
     /// How many writes the shards have accepted from their own clients.
     accepted: u64,
     /// The latest writes of all clients, oldest first.
@@ -60,7 +59,38 @@ fn describe(write: &Write) -> String {
     format!("{} = {}", quoted(&write.put.key), quoted(&write.put.value))
 }
 
+fn rank(write: &Write) -> Rank {
+    (write.version.time, write.version.origin.0.into())
+}
+
 impl Causality {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Causal) => return self.history.causal_judgement(),
+            Some(Invariant::Sequential) => return self.history.sequential_judgement(),
+            Some(Invariant::Visibility) => {
+                ("stored copy of a write with causes", "stored copies of writes with causes")
+            }
+            Some(Invariant::Snapshot) => ("snapshot with a value", "snapshots with a value"),
+            Some(Invariant::Convergence) => {
+                ("comparison between sites", "comparisons between sites")
+            }
+            _ => ("request", "requests"),
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
+    pub(super) fn final_judgement(
+        &self,
+        view: &WorldView<CausalStore>,
+        check: u8,
+    ) -> Result<Judgement, Violation> {
+        if check == CHECKS.sequential {
+            return self.history.final_sequential_judgement(CHECKS, view.kernel());
+        }
+        Ok(self.judgement(check))
+    }
+
     fn causes_of(&self, write: &Write) -> Option<&Rc<Causes>> {
         let RequestId { client, number } = write.put.id;
         let writes = &self.sessions.get(client.index())?.writes;
@@ -103,6 +133,8 @@ impl Causality {
                 self.recent.push(write.clone());
                 self.recent.drain(..self.recent.len().saturating_sub(RECENT_MAX));
             }
+            let has_causes = self.causes_of(write).is_some_and(|causes| !causes.is_empty());
+            self.examined.add(Invariant::Visibility.index(), has_causes.into());
             let mut causes = self.causes_of(write).into_iter().flat_map(|causes| causes.iter());
             let missing =
                 causes.find(|(key, cause)| !self.has(topology.shard_for(shard.site(), key), cause));
@@ -116,11 +148,10 @@ impl Causality {
         }
         for key in writes.map(|write| &write.put.key) {
             let Some(own) = self.replicas[node.index()].get(key) else { continue };
-            let mut all = self.replicas.iter().filter_map(|replicas| replicas.get(key));
-            let disagrees = |other: &&Replica| {
-                other.fingerprint == own.fingerprint && other.shown.version != own.shown.version
-            };
-            if let Some(other) = all.find(disagrees) {
+            let all = self.replicas.iter().filter_map(|replicas| replicas.get(key));
+            let mut alike = all.filter(|other| other.fingerprint == own.fingerprint);
+            self.examined.add(Invariant::Convergence.index(), alike.clone().count() as u64 - 1);
+            if let Some(other) = alike.find(|other| other.shown.version != own.shown.version) {
                 let (own, other) = (describe(&own.shown), quoted(&other.shown.put.value));
                 let text = format!("Two sites have the same writes, but show {own} and {other}.");
                 found.push(Invariant::Convergence.violated_at(node, text));
@@ -137,17 +168,16 @@ impl Causality {
         found: &mut Vec<Violation>,
     ) {
         for effect in effects {
-            match effect {
-                Effect::Reply { response, .. } => {
-                    if !response.0.is_empty() {
-                        self.check_read(node, &client.last, kernel, found);
-                    }
-                    for write in client.last.iter().filter_map(|fetch| fetch.write.as_ref()) {
-                        self.add_cause(node, write);
-                    }
+            let Effect::Reply { response, .. } = effect else { continue };
+            let is_read = !response.0.is_empty();
+            if is_read {
+                self.check_read(node, &client.last, kernel, found);
+            }
+            for write in client.last.iter().filter_map(|fetch| fetch.write.as_ref()) {
+                self.add_cause(node, write);
+                if !is_read {
+                    self.history.acknowledge(write.put.id, rank(write));
                 }
-                Effect::GiveUp(id) => self.history.abandon(*id),
-                _ => {}
             }
         }
         let session = &mut self.sessions[node.index()];
@@ -155,7 +185,7 @@ impl Causality {
             && session.open.replace(*id) != Some(*id)
         {
             session.writes.push((id.number, Rc::new(session.causes.clone())));
-            self.history.write(session.number, key, (*id, value.clone()));
+            self.history.begin_write(*id, key, value);
         }
     }
 
@@ -177,6 +207,8 @@ impl Causality {
         kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
+        let is_snapshot = results.len() > 1 && results.iter().any(|fetch| fetch.write.is_some());
+        self.examined.add(Invariant::Snapshot.index(), is_snapshot.into());
         for write in results.iter().filter_map(|fetch| fetch.write.as_ref()) {
             let missed = results.iter().find_map(|other| {
                 let cause = self.causes_of(write)?.get(&other.key)?;
@@ -192,37 +224,40 @@ impl Causality {
         // The history has only reads of single keys. Reading the first key again after the second
         // makes each value answer for the other's causes.
         let again = results.first().filter(|_| results.len() > 1);
-        let session = self.sessions[client.index()].number;
         for Fetch { key, write, .. } in results.iter().chain(again) {
-            let write = write.as_ref().map(|write| (write.put.id, write.put.value.clone()));
-            self.history.read(session, key, write);
+            let seen = write.as_ref().map(|write| Seen {
+                writer: write.put.id,
+                value: &write.put.value,
+                rank: rank(write),
+            });
+            found.extend(self.history.read(client, key, seen, CHECKS, kernel));
         }
-        found.extend(self.history.judge(client, CHECKS, kernel));
     }
-}
 
-/// A shard must answer a client in the step in which the request arrives. That answer waits for
-/// nothing but the shard's own disk.
-fn check_local(node: NodeId, effects: &[EffectOf<Node>], kernel: &Kernel) -> Option<Violation> {
-    let input = kernel.out.last().filter(|event| event.what == TraceEventKind::Receive)?;
-    let is_answer =
-        |effect: &EffectOf<Node>| matches!(effect, Effect::Send { to, .. } if *to == input.peer);
-    if !kernel.is_client(input.peer) || effects.iter().any(is_answer) {
-        return None;
+    /// A shard must answer a client in the step in which the request arrives. That answer waits for
+    /// nothing but the shard's own disk.
+    fn check_local(
+        &mut self,
+        node: NodeId,
+        effects: &[EffectOf<Node>],
+        kernel: &Kernel,
+    ) -> Option<Violation> {
+        let input = kernel.out.last().filter(|event| event.what == TraceEventKind::Receive);
+        let client = input.map(|event| event.peer).filter(|peer| kernel.is_client(*peer))?;
+        self.examined.note(Invariant::Local.index());
+        if effects.iter().any(|effect| matches!(effect, Effect::Send { to, .. } if *to == client)) {
+            return None;
+        }
+        let (shard, client) = (kernel.node(node).name, kernel.node(client).name);
+        let text = format!("{shard} did not answer {client}'s request from its own data.");
+        Some(Invariant::Local.violated_at(node, text))
     }
-    let (shard, client) = (kernel.node(node).name, kernel.node(input.peer).name);
-    let text = format!("{shard} did not answer {client}'s request from its own data.");
-    Some(Invariant::Local.violated_at(node, text))
 }
 
 impl Checker<Node> for Causality {
     fn new(servers: u16) -> Causality {
         let replicas = alloc::vec![LiteMap::new(); usize::from(servers)];
         Causality { replicas, ..Causality::default() }
-    }
-
-    fn undecided(&self, check: u8) -> Option<String> {
-        self.history.undecided(check)
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, records: &Chunked<Record>) {
@@ -238,8 +273,8 @@ impl Checker<Node> for Causality {
         if self.sessions.len() <= node.index() {
             self.sessions.resize(node.index() + 1, Session::default());
         }
-        let session = &mut self.sessions[node.index()];
-        (session.number, session.causes) = (self.history.new_session(), Causes::new());
+        self.sessions[node.index()].causes = Causes::new();
+        self.history.start_session(node);
     }
 
     fn handled(
@@ -254,7 +289,7 @@ impl Checker<Node> for Causality {
             Node::Client(client) => self.follow_client(node, client, effects, kernel, found),
             Node::Shard(shard) => {
                 self.follow_shard(node, shard, effects, found);
-                found.extend(check_local(node, effects, kernel));
+                found.extend(self.check_local(node, effects, kernel));
             }
         }
     }
@@ -270,6 +305,6 @@ impl Checker<Node> for Causality {
                 .writes
                 .weight(later, |(_, causes)| causes.len() * size_of::<(Text, Rc<Write>)>())
         });
-        sessions.sum()
+        sessions.sum::<usize>() + self.history.weight(later.map(|later| &later.history))
     }
 }

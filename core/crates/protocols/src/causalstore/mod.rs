@@ -106,6 +106,14 @@ impl Protocol for CausalStore {
         (parameter == "sites").then_some((sites, "each site needs at least two shards"))
     }
 
+    fn judgement(view: &WorldView<CausalStore>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
+    fn final_judgement(view: &WorldView<CausalStore>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(view, check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

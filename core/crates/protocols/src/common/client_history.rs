@@ -1,18 +1,21 @@
-//! The clients' latest reads and writes, which `check::causal` judges for causal and sequential
-//! consistency during a run.
+//! All reads and writes of a run's clients, judged for causal convergence and for sequential
+//! consistency as they happen. Nothing is forgotten, and a step usually costs the same in a long run.
 //!
-//! Leaving operations out of a history can hide an anomaly, but cannot create one. So a fixed
-//! window keeps the cost of each verdict constant without raising false alarms.
+//! The checkers in `check::causal` decide the same for a finished history, and the tests compare
+//! with them. Calling them after each read would take quadratic time.
 
-use crate::check::causal::{self, Action, Model, Op, Pattern, Verdict};
+mod causal;
+mod search;
+mod sequential;
+#[cfg(test)]
+mod tests;
+
 use crate::kit::*;
 use crate::scenario::shorten;
 use alloc::format;
-
-/// How many of the latest operations are judged together.
-const WINDOW: usize = 40;
-/// How many steps the checker may spend on each model.
-const BUDGET: usize = 4_000;
+use causal::{Anomaly, CausalOrder};
+use litemap::LiteMap;
+use sequential::{Progress, TotalOrder};
 
 /// A key or value as a violation quotes it.
 pub(crate) fn quoted(text: &str) -> String {
@@ -24,31 +27,15 @@ pub(crate) fn result(value: Option<&Text>) -> String {
     quoted(value.map_or("nothing", |value| value))
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Access {
-    Write,
-    /// The client gave up, so the write may take effect at any time or never.
-    AbandonedWrite,
-    Read,
-}
+/// A write's place in the protocol's own order, such as its term and index. It only makes the
+/// checks faster: a wrong rank cannot change a verdict.
+pub(crate) type Rank = (u64, u64);
 
-#[derive(Clone, Debug)]
-struct Entry {
-    session: u32,
-    access: Access,
-    key: Text,
-    /// The request that wrote the value, and the value. A read that found nothing has none.
-    write: Option<(RequestId, Text)>,
-}
-
-impl Entry {
-    fn value(&self) -> String {
-        result(self.write.as_ref().map(|(_, value)| value))
-    }
-
-    fn has_same_write(&self, other: &Entry) -> bool {
-        self.write == other.write && self.key == other.key
-    }
+/// The write that a read has returned.
+pub(crate) struct Seen<'a> {
+    pub writer: RequestId,
+    pub value: &'a Text,
+    pub rank: Rank,
 }
 
 /// The positions of the two checks in a protocol's declaration.
@@ -58,233 +45,247 @@ pub(crate) struct Checks {
     pub sequential: u8,
 }
 
-/// A write is recorded when it begins, and a read when it returns.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Access {
+    /// Gives a key its first value, nothing, before all other operations.
+    Initial,
+    Write(Rank),
+    /// With the place of the write that it returned.
+    Read(usize),
+}
+
+/// An operation. It refers only to operations at earlier places.
+#[derive(Clone, Debug)]
+struct Op {
+    client: NodeId,
+    /// The key's number.
+    key: usize,
+    access: Access,
+    value: Option<Text>,
+    /// The last operation that its session had completed when it began.
+    previous: Option<usize>,
+}
+
+/// A write that a client has begun.
+#[derive(Clone, Debug)]
+struct Begun {
+    number: u64,
+    key: Text,
+    value: Text,
+    previous: Option<usize>,
+    /// Its place among the operations, once it has been acknowledged or read.
+    place: Option<usize>,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Session {
+    last: Option<usize>,
+    /// The client's writes in order, including those of its earlier sessions.
+    writes: Chunked<Begun>,
+}
+
+/// A write counts from when it is acknowledged or read. So one that its client gave up follows that
+/// client's earlier operations, but may take effect at any later time or never.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ClientHistory {
-    /// At most `WINDOW` of them, oldest first.
-    entries: Vec<Entry>,
-    sessions: u32,
-    has_forgotten: bool,
-    /// Causal consistency is violated, and so is sequential consistency.
-    is_decided: bool,
-    /// The checks whose search has run out of budget at least once.
-    exhausted: Vec<u8>,
+    ops: Chunked<Op>,
+    /// By key number: the place of the key's initial write.
+    initial: Vec<usize>,
+    key_numbers: LiteMap<Text, usize>,
+    /// By node.
+    sessions: Vec<Session>,
+    reads: u64,
+    /// Each of these two is dropped once its model is violated.
+    causal: Verdict<CausalOrder>,
+    sequential: Verdict<TotalOrder>,
+}
+
+#[derive(Clone, Debug)]
+enum Verdict<T> {
+    Open(T),
+    Violated,
+}
+
+impl<T: Default> Default for Verdict<T> {
+    fn default() -> Self {
+        Verdict::Open(T::default())
+    }
 }
 
 impl ClientHistory {
-    /// Numbers a new session, whose operations are ordered only among themselves.
-    pub fn new_session(&mut self) -> u32 {
-        self.sessions += 1;
-        self.sessions
+    /// The client's next operations are not ordered after its earlier ones.
+    pub fn start_session(&mut self, client: NodeId) {
+        self.session(client).last = None;
     }
 
-    pub fn write(&mut self, session: u32, key: &Text, write: (RequestId, Text)) {
-        self.push(Entry { session, access: Access::Write, key: key.clone(), write: Some(write) });
+    /// A client begins a write. It begins nothing else until it has an answer or has given up.
+    pub fn begin_write(&mut self, id: RequestId, key: &Text, value: &Text) {
+        let session = self.session(id.client);
+        let (key, value, previous) = (key.clone(), value.clone(), session.last);
+        session.writes.push(Begun { number: id.number, key, value, previous, place: None });
     }
 
-    pub fn read(&mut self, session: u32, key: &Text, write: Option<(RequestId, Text)>) {
-        self.push(Entry { session, access: Access::Read, key: key.clone(), write });
-    }
-
-    /// A client has given up on a request. If it is a write, its session no longer orders it.
-    pub fn abandon(&mut self, id: RequestId) {
-        let session = self.new_session();
-        for entry in self.entries.iter_mut().filter(|entry| entry.access == Access::Write) {
-            if entry.write.as_ref().is_some_and(|(writer, _)| *writer == id) {
-                (entry.session, entry.access) = (session, Access::AbandonedWrite);
-            }
+    pub fn acknowledge(&mut self, id: RequestId, rank: Rank) {
+        if let Some(place) = self.place_of_write(id, rank) {
+            self.session(id.client).last = Some(place);
         }
     }
 
-    fn push(&mut self, entry: Entry) {
-        if self.entries.len() == WINDOW {
-            self.entries.remove(0);
-            self.has_forgotten = true;
-        }
-        self.entries.push(entry);
-    }
-
-    /// The window as the checker's history, and the entry behind each of its operations. A value
-    /// is numbered by the first entry that mentions its write, so clients may repeat values.
-    fn history(&self) -> (causal::History, Vec<&Entry>) {
-        let (mut history, mut shown) = (causal::History::default(), Vec::new());
-        let all = || self.entries.iter();
-        for (place, entry) in all().enumerate() {
-            let key = all().position(|it| it.key == entry.key).unwrap_or(place) as u32;
-            let first = all().position(|it| it.has_same_write(entry)).unwrap_or(place);
-            let has = |is_read| {
-                all().any(|it| (it.access == Access::Read) == is_read && it.has_same_write(entry))
-            };
-            let mut add = |process, action| {
-                history.ops.push(Op { process, key, action });
-                shown.push(entry);
-            };
-            let value = entry.write.as_ref().map(|_| first as i64);
-            match entry.access {
-                Access::AbandonedWrite if !has(true) => {}
-                Access::Write | Access::AbandonedWrite => {
-                    add(entry.session, Action::Write(first as i64));
-                }
-                Access::Read => {
-                    // A write that has left the window comes back in a session of its own.
-                    if value.is_some() && first == place && self.has_forgotten && !has(false) {
-                        add(u32::MAX - place as u32, Action::Write(first as i64));
-                    }
-                    add(entry.session, Action::Read(value));
-                }
-            }
-        }
-        (history, shown)
-    }
-
-    /// Judges the window after a client's read. Writes alone cannot violate either model.
-    pub fn judge(&mut self, client: NodeId, checks: Checks, kernel: &Kernel) -> Vec<Violation> {
+    /// Records and judges a read. Writes alone cannot violate either model.
+    pub fn read(
+        &mut self,
+        client: NodeId,
+        key: &Text,
+        seen: Option<Seen>,
+        checks: Checks,
+        kernel: &Kernel,
+    ) -> Vec<Violation> {
+        let value = seen.as_ref().map(|seen| seen.value);
+        let read = || describe_read(client, key, value, kernel);
+        let [_, was_sequential] = self.open_models();
+        let anomaly = self.add_read(client, key, seen);
         let mut found = Vec::new();
-        let Some(last) = self.entries.last().filter(|_| !self.is_decided) else { return found };
-        let (history, shown) = self.history();
-        if has_easy_order(&history.ops) {
-            return found;
-        }
-        let Ok(report) = causal::check(&history, BUDGET) else { return found };
-        let name = kernel.node(client).name;
-        let describe =
-            |read: &Entry| format!("{name} read {} from {}", read.value(), quoted(&read.key));
-        let causal = report.verdict(Model::CausalConvergence);
-        if let Verdict::Violated(violation) = causal {
-            let statement = match (violation.pattern, &violation.ops[..]) {
-                (Pattern::WriteCOInitRead | Pattern::WriteCORead, [.., write, read]) => format!(
+        if let Some(anomaly) = anomaly {
+            let statement = match anomaly {
+                Anomaly::Overwritten(write) => format!(
                     "{}, but the write of {} happens before that read.",
-                    describe(shown[*read as usize]),
-                    shown[*write as usize].value()
+                    read(),
+                    result(self.ops.get(write).and_then(|write| write.value.as_ref()))
                 ),
-                _ => format!("{}, which fits no causal order of the writes.", describe(last)),
+                Anomaly::NoOrder => {
+                    format!("{}, which fits no causal order of the writes.", read())
+                }
             };
             found.push(Violation::at_node(checks.causal, client, statement));
         }
-        if let Verdict::Violated(_) = report.verdict(Model::Sequential) {
-            let statement =
-                format!("{}, which fits no single order of operations.", describe(last));
+        if was_sequential && !self.open_models()[1] {
+            let statement = format!("{}, which fits no single order of operations.", read());
             found.push(Violation::at_node(checks.sequential, client, statement));
         }
-        self.is_decided = matches!(causal, Verdict::Violated(_));
-        self.note_exhausted(&report, checks);
         found
     }
 
-    fn note_exhausted(&mut self, report: &causal::Report, checks: Checks) {
-        let judged =
-            [(Model::CausalConvergence, checks.causal), (Model::Sequential, checks.sequential)];
-        for (model, check) in judged {
-            if *report.verdict(model) == Verdict::Unknown && !self.exhausted.contains(&check) {
-                self.exhausted.push(check);
+    pub fn causal_judgement(&self) -> Judgement {
+        Judgement::of(self.reads, "read", "reads")
+    }
+
+    pub fn sequential_judgement(&self) -> Judgement {
+        match &self.sequential {
+            Verdict::Open(order) if order.is_behind(&self.ops) => Judgement::TooEarly(
+                "the search for an order of the latest reads is postponed".into(),
+            ),
+            _ => self.causal_judgement(),
+        }
+    }
+
+    /// Makes up for a postponed search, with a larger budget.
+    pub fn final_sequential_judgement(
+        &self,
+        checks: Checks,
+        kernel: &Kernel,
+    ) -> Result<Judgement, Violation> {
+        let Verdict::Open(order) = &self.sequential else { return Ok(self.causal_judgement()) };
+        match order.conclude(&self.ops) {
+            Progress::Ordered => Ok(self.causal_judgement()),
+            Progress::Postponed => Ok(Judgement::Unknown("the search budget ran out".into())),
+            Progress::Impossible => {
+                let is_read = |op: &&Op| matches!(op.access, Access::Read(_));
+                let client = self.ops.iter().rfind(is_read).map_or(NodeId(0), |op| op.client);
+                let statement = format!(
+                    "The reads up to {}'s last one fit no single order of operations.",
+                    kernel.node(client).name
+                );
+                Err(Violation::at_node(checks.sequential, client, statement))
             }
         }
     }
 
-    /// See [`Checker::undecided`].
-    pub fn undecided(&self, check: u8) -> Option<String> {
-        self.exhausted.contains(&check).then(|| "the search budget ran out".to_string())
+    /// About how many bytes it owns on the heap that a `later` state does not share.
+    pub fn weight(&self, later: Option<&Self>) -> usize {
+        // What the two checks and the sessions keep for an operation is in chunks of the same size.
+        const BYTES_PER_OPERATION: usize = 300;
+        self.ops.weight(later.map(|later| &later.ops), |_| BYTES_PER_OPERATION)
     }
-}
 
-/// Tries, without backtracking, to put all operations in one order that keeps each session's order
-/// and explains every read. That proves both models, and spares most calls of the checker.
-fn has_easy_order(ops: &[Op]) -> bool {
-    let (mut left, mut values) = (ops.to_vec(), [None; WINDOW]);
-    while !left.is_empty() {
-        let can_be_next = |place: &usize| {
-            let Op { process, key, action } = left[*place];
-            let current = Action::Read(values[key as usize]);
-            left[..*place].iter().all(|earlier| earlier.process != process)
-                && match action {
-                    Action::Read(_) => action == current,
-                    Action::Write(_) => left.iter().all(|op| (op.key, op.action) != (key, current)),
-                }
+    /// Whether causal convergence and sequential consistency have not been violated.
+    fn open_models(&self) -> [bool; 2] {
+        [matches!(self.causal, Verdict::Open(_)), matches!(self.sequential, Verdict::Open(_))]
+    }
+
+    fn session(&mut self, client: NodeId) -> &mut Session {
+        if self.sessions.len() <= client.index() {
+            self.sessions.resize(client.index() + 1, Session::default());
+        }
+        &mut self.sessions[client.index()]
+    }
+
+    fn key_number(&mut self, client: NodeId, key: &Text) -> usize {
+        if let Some(&number) = self.key_numbers.get(key) {
+            return number;
+        }
+        let number = self.initial.len();
+        self.key_numbers.insert(key.clone(), number);
+        self.initial.push(self.ops.len());
+        self.push(Op { client, key: number, access: Access::Initial, value: None, previous: None });
+        number
+    }
+
+    /// Adds a write to the operations, unless it is there. There is none if no client began it.
+    fn place_of_write(&mut self, id: RequestId, rank: Rank) -> Option<usize> {
+        let writes = &self.sessions.get(id.client.index())?.writes;
+        let position = writes.partition_point(|write| write.number < id.number);
+        let write = writes.get(position).filter(|write| write.number == id.number)?.clone();
+        if write.place.is_some() {
+            return write.place;
+        }
+        let (client, value, previous) = (id.client, Some(write.value), write.previous);
+        let key = self.key_number(client, &write.key);
+        let place = self.ops.len();
+        self.push(Op { client, key, access: Access::Write(rank), value, previous });
+        self.session(client).writes.get_mut(position)?.place = Some(place);
+        Some(place)
+    }
+
+    fn add_read(&mut self, client: NodeId, key: &Text, seen: Option<Seen>) -> Option<Anomaly> {
+        self.reads += 1;
+        let key = self.key_number(client, key);
+        let source = match &seen {
+            Some(seen) => self.place_of_write(seen.writer, seen.rank),
+            None => Some(self.initial[key]),
         };
-        let Some(place) = (0..left.len()).find(can_be_next) else { return false };
-        if let Op { key, action: Action::Write(value), .. } = left.remove(place) {
-            values[key as usize] = Some(value);
-        }
+        let value = seen.map(|seen| seen.value.clone());
+        let wrote_it = |write: &Op| write.key == key && write.value == value;
+        let Some(source) = source.filter(|place| self.ops.get(*place).is_some_and(wrote_it)) else {
+            return self.refute(Anomaly::NoOrder);
+        };
+        let place = self.ops.len();
+        let previous = self.session(client).last.replace(place);
+        self.push(Op { client, key, access: Access::Read(source), value, previous })
     }
-    true
+
+    fn push(&mut self, op: Op) -> Option<Anomaly> {
+        self.ops.push(op);
+        if let Verdict::Open(order) = &mut self.causal
+            && let Some(anomaly) = order.add(&self.ops)
+        {
+            return self.refute(anomaly);
+        }
+        if let Verdict::Open(order) = &mut self.sequential
+            && order.add(&self.ops) == Progress::Impossible
+        {
+            self.sequential = Verdict::Violated;
+        }
+        None
+    }
+
+    /// What violates causal convergence violates sequential consistency too.
+    fn refute(&mut self, anomaly: Anomaly) -> Option<Anomaly> {
+        let [is_news, _] = self.open_models();
+        (self.causal, self.sequential) = (Verdict::Violated, Verdict::Violated);
+        is_news.then_some(anomaly)
+    }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn write(number: u64, value: &str) -> (RequestId, Text) {
-        (RequestId { client: NodeId(9), number }, value.into())
-    }
-
-    fn is_causal(history: &ClientHistory) -> bool {
-        let report = causal::check(&history.history().0, BUDGET).expect("unique values");
-        *report.verdict(Model::CausalConvergence) == Verdict::Holds
-    }
-
-    #[test]
-    fn an_exhausted_search_leaves_its_check_undecided() {
-        let mut history = ClientHistory::default();
-        let verdicts = Model::ALL.map(|model| {
-            (model, if model == Model::Sequential { Verdict::Unknown } else { Verdict::Holds })
-        });
-        let mut report = causal::check(&history.history().0, BUDGET).expect("an empty history");
-        report.verdicts = verdicts.into();
-        history.note_exhausted(&report, Checks { causal: 0, sequential: 1 });
-        assert_eq!([0, 1].map(|check| history.undecided(check).is_some()), [false, true]);
-    }
-
-    #[test]
-    fn an_easy_order_is_found_only_in_sequentially_consistent_histories() {
-        let mut easy = 0;
-        for seed in 0..300 {
-            let mut rng = Rng::new(seed, crate::draw::Purpose::Generate, 402);
-            let op = |value| {
-                let read = Action::Read(Some(rng.between(0, 5) as i64).filter(|it| *it < value));
-                let action = if rng.percent(60) { Action::Write(value) } else { read };
-                Op { process: rng.between(0, 1) as u32, key: rng.between(0, 1) as u32, action }
-            };
-            let history = causal::History { ops: (0..6).map(op).collect(), ..Default::default() };
-            if has_easy_order(&history.ops) {
-                let report = causal::check(&history, BUDGET).expect("unique values");
-                assert_eq!(*report.verdict(Model::Sequential), Verdict::Holds, "seed {seed}");
-                easy += 1;
-            }
-        }
-        assert!((30..270).contains(&easy), "{easy}");
-    }
-
-    #[test]
-    fn writes_of_equal_values_are_told_apart() {
-        let (mut history, x) = (ClientHistory::default(), "x".into());
-        for (number, value) in [(1, "a"), (2, "b"), (3, "a")] {
-            history.write(1, &x, write(number, value));
-        }
-        history.read(1, &x, Some(write(3, "a")));
-        assert!(is_causal(&history));
-        history.read(1, &x, Some(write(1, "a")));
-        assert!(!is_causal(&history));
-    }
-
-    #[test]
-    fn a_session_need_not_see_a_write_that_it_gave_up() {
-        let (mut history, x) = (ClientHistory::default(), "x".into());
-        let session = history.new_session();
-        history.write(session, &x, write(1, "a"));
-        history.abandon(write(1, "a").0);
-        history.read(session, &x, None);
-        history.read(session, &x, Some(write(1, "a")));
-        assert!(is_causal(&history));
-        history.read(session, &x, None);
-        assert!(!is_causal(&history));
-    }
-
-    #[test]
-    fn a_value_needs_a_write_unless_that_may_have_left_the_window() {
-        let (mut history, x) = (ClientHistory::default(), "x".into());
-        history.read(1, &x, Some(write(1, "a")));
-        assert!(!is_causal(&history));
-        (0..WINDOW).for_each(|_| history.read(1, &x, Some(write(1, "a"))));
-        assert!(is_causal(&history));
-    }
+fn describe_read(client: NodeId, key: &Text, value: Option<&Text>, kernel: &Kernel) -> String {
+    format!("{} read {} from {}", kernel.node(client).name, result(value), quoted(key))
 }

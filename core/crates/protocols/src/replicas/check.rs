@@ -1,20 +1,22 @@
 //! The checks. They follow what each client has been told, and the tree that the primaries' logs
 //! form, and never look at a token.
 
-use super::Node;
 use super::client::{Client, Outcome};
 use super::declare::Invariant;
 use super::message::{Position, Record, Version};
 use super::server::Server;
-use crate::common::client_history::{Checks, ClientHistory, quoted, result};
+use super::{Node, Replicas};
+use crate::common::client_history::{Checks, ClientHistory, Rank, Seen, quoted, result};
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 use alloc::format;
 
 const CHECKS: Checks =
     Checks { causal: Invariant::Causal.index(), sequential: Invariant::Sequential.index() };
-/// A second copy of a retried write is looked for among so many of the latest writes.
-const COPIES_SEARCHED: usize = 1_000;
+
+fn rank(version: Version) -> Rank {
+    (version.position.term, version.position.index)
+}
 
 /// A write that a client has made or read.
 #[derive(Clone, Debug)]
@@ -38,7 +40,8 @@ struct Branch {
 struct LogTree {
     /// A branch comes after the one that it starts from.
     branches: Vec<Branch>,
-    writes: Chunked<Version>,
+    /// By client and request number: the positions of a write. A retry can give it several.
+    copies: Vec<Chunked<Vec<Position>>>,
 }
 
 impl LogTree {
@@ -52,7 +55,11 @@ impl LogTree {
         while branch.tip.index < primary.log.last_index() {
             branch.tip.index += 1;
             if let Some((writer, _)) = primary.write_at(branch.tip.index) {
-                self.writes.push(Version { position: branch.tip, writer });
+                let (client, number) = (writer.client.index(), writer.number as usize);
+                self.copies.resize(self.copies.len().max(client + 1), Chunked::default());
+                let copies = &mut self.copies[client];
+                (copies.len()..=number).for_each(|_| copies.push(Vec::new()));
+                copies.get_mut(number).into_iter().for_each(|it| it.push(branch.tip));
             }
         }
     }
@@ -60,7 +67,10 @@ impl LogTree {
     /// Whether the log that ends at `end` has this entry.
     fn has_entry(&self, mut end: Position, entry: Position) -> bool {
         for branch in self.branches.iter().rev() {
-            if branch.tip.term == end.term && end.term > entry.term {
+            if end.term <= entry.term {
+                break;
+            }
+            if branch.tip.term == end.term {
                 end = branch.base;
             }
         }
@@ -69,9 +79,9 @@ impl LogTree {
 
     /// Whether it has this write, which a retry may have put on several branches.
     fn has_write(&self, end: Position, write: Version) -> bool {
-        let mut latest = self.writes.iter().rev().take(COPIES_SEARCHED);
-        self.has_entry(end, write.position)
-            || latest.any(|copy| copy.writer == write.writer && self.has_entry(end, copy.position))
+        let RequestId { client, number } = write.writer;
+        let copies = self.copies.get(client.index()).and_then(|it| it.get(number as usize));
+        copies.into_iter().flatten().chain([&write.position]).any(|it| self.has_entry(end, *it))
     }
 
     /// Adds a write to a set, which keeps only the latest write of each key on each branch.
@@ -88,8 +98,6 @@ impl LogTree {
 
 #[derive(Clone, Debug, Default)]
 struct Session {
-    /// Its number in the history.
-    number: u32,
     open: Option<(RequestId, Command)>,
     wrote: Vec<Known>,
     read: Vec<Known>,
@@ -107,6 +115,13 @@ pub struct Sessions {
     uncommitted: Vec<Session>,
     /// Acknowledged writes that are not committed yet, and always the latest one.
     acknowledged: Vec<Known>,
+    /// The latest acknowledged write that is known to be committed.
+    secured: Option<Known>,
+    /// The end of each server's log when it last ran, or the start if its disk has been wiped.
+    ends: Vec<Position>,
+    /// A server has stopped or started since `check_survival` last looked.
+    has_restarts: bool,
+    examined: Examined,
     history: ClientHistory,
 }
 
@@ -128,8 +143,8 @@ impl Sessions {
         if self.sessions.len() <= client.index() {
             self.sessions.resize(client.index() + 1, Session::default());
         }
-        let number = self.history.new_session();
-        self.sessions[client.index()] = Session { number, ..Session::default() };
+        self.history.start_session(client);
+        self.sessions[client.index()] = Session::default();
     }
 
     fn follow_client(
@@ -145,12 +160,7 @@ impl Sessions {
                 (Effect::Reply { response, .. }, Some(Outcome::Answered { by, version })) => {
                     self.answered(node, by, response, version, kernel, found);
                 }
-                (Effect::GiveUp(id), outcome) => {
-                    self.history.abandon(*id);
-                    if let Some(Outcome::Refused) = outcome {
-                        self.start_session(node);
-                    }
-                }
+                (Effect::GiveUp(_), Some(Outcome::Refused)) => self.start_session(node),
                 _ => {}
             }
         }
@@ -158,7 +168,7 @@ impl Sessions {
         if session.open.as_ref() != client.queue.first() {
             session.open = client.queue.first().cloned();
             if let Some((id, Command::Put(key, value))) = &session.open {
-                self.history.write(session.number, key, (*id, value.clone()));
+                self.history.begin_write(*id, key, value);
                 self.uncommitted.push(session.clone());
             }
         }
@@ -177,11 +187,13 @@ impl Sessions {
     ) {
         let (session, tree) = (&mut self.sessions[client.index()], &self.tree);
         match (session.open.take(), answer, version) {
-            (Some((_, Command::Put(key, value))), _, Some(version)) => {
+            (Some((id, Command::Put(key, value))), _, Some(version)) => {
+                self.history.acknowledge(id, rank(version));
+                self.examined.note(Invariant::Durability.index());
                 let write = Known { version, key, value };
                 tree.add(&mut session.wrote, write.clone());
                 self.acknowledged.push(write);
-                self.check_durability(kernel, found);
+                self.check_durability(self.acknowledged.len().saturating_sub(2), kernel, found);
             }
             (Some((_, Command::Get(key))), Answer::Value(value), _) => {
                 let end = version.map_or(Position::default(), |version| version.position);
@@ -189,6 +201,7 @@ impl Sessions {
                     (Invariant::ReadYourWrites, &session.wrote, "wrote", "to"),
                     (Invariant::MonotonicReads, &session.read, "read", "from"),
                 ] {
+                    self.examined.add(check.index(), earlier.iter().any(|it| it.key == key).into());
                     let is_missed = |it: &&Known| it.key == key && !tree.has_write(end, it.version);
                     let Some(missed) = earlier.iter().find(is_missed) else { continue };
                     let text = format!(
@@ -201,9 +214,12 @@ impl Sessions {
                     found.push(lacking(check, client, server, missed, text));
                 }
                 let read = version.zip(value.clone());
-                let write = read.clone().map(|(version, value)| (version.writer, value));
-                self.history.read(session.number, &key, write);
-                found.extend(self.history.judge(client, CHECKS, kernel));
+                let seen = read.as_ref().map(|(version, value)| Seen {
+                    writer: version.writer,
+                    value,
+                    rank: rank(*version),
+                });
+                found.extend(self.history.read(client, &key, seen, CHECKS, kernel));
                 if let Some((version, value)) = read {
                     tree.add(&mut session.read, Known { version, key, value });
                 }
@@ -224,6 +240,7 @@ impl Sessions {
                 (Invariant::MonotonicWrites, &session.wrote, "wrote"),
                 (Invariant::WritesFollowReads, &session.read, "read"),
             ] {
+                self.examined.add(check.index(), (!earlier.is_empty()).into());
                 let is_lost = |it: &&Known| !self.tree.has_write(write.position, it.version);
                 let Some(lost) = earlier.iter().find(is_lost) else { continue };
                 let text = format!(
@@ -241,15 +258,21 @@ impl Sessions {
         self.uncommitted.retain(|session| !session.open.as_ref().is_some_and(is_settled));
     }
 
-    /// An acknowledged write is lost once the committed log has taken another branch.
-    fn check_durability(&mut self, kernel: &Kernel, found: &mut Vec<Violation>) {
+    /// An acknowledged write is lost once the committed log has taken another branch. This looks at
+    /// the writes from place `first` on.
+    fn check_durability(&mut self, first: usize, kernel: &Kernel, found: &mut Vec<Violation>) {
         let (commit, primary, tree) = (self.commit.0, NodeId(self.commit.1), &self.tree);
         let latest = self.acknowledged.last().map(|write| write.version.writer);
-        self.acknowledged.retain(|write| {
+        let mut writes = self.acknowledged.split_off(first);
+        writes.retain(|write| {
+            let is_committed = tree.has_write(commit, write.version);
+            if is_committed {
+                self.secured = Some(write.clone());
+            }
             if tree.has_entry(write.version.position, commit) {
                 return true;
             }
-            if tree.has_write(commit, write.version) {
+            if is_committed {
                 return Some(write.version.writer) == latest;
             }
             let text = format!(
@@ -261,21 +284,77 @@ impl Sessions {
             found.push(lacking(Invariant::Durability, primary, primary, write, text));
             false
         });
+        self.acknowledged.append(&mut writes);
+    }
+
+    /// A committed write is lost too if no log has it any more, even before another is committed.
+    fn check_survival(&self, node: NodeId, kernel: &Kernel) -> Option<Violation> {
+        let is_kept =
+            |it: &Known| self.ends.iter().any(|end| self.tree.has_write(*end, it.version));
+        let write = self.secured.as_ref().filter(|write| !is_kept(write))?;
+        let text = format!(
+            "{}'s write of {} to {} was acknowledged, but no replica has it any more.",
+            kernel.node(write.version.writer.client).name,
+            quoted(&write.value),
+            quoted(&write.key)
+        );
+        Some(lacking(Invariant::Durability, node, node, write, text))
+    }
+
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Causal) => return self.history.causal_judgement(),
+            Some(Invariant::Sequential) => return self.history.sequential_judgement(),
+            Some(Invariant::ReadYourWrites) => {
+                ("read after a write of its key", "reads after a write of their key")
+            }
+            Some(Invariant::MonotonicReads) => ("repeated read", "repeated reads"),
+            Some(Invariant::MonotonicWrites) => {
+                ("committed write after a write", "committed writes after a write")
+            }
+            Some(Invariant::WritesFollowReads) => {
+                ("committed write after a read", "committed writes after a read")
+            }
+            _ => ("acknowledged write", "acknowledged writes"),
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
+    pub(super) fn final_judgement(
+        &self,
+        view: &WorldView<Replicas>,
+        check: u8,
+    ) -> Result<Judgement, Violation> {
+        match Invariant::at(check) {
+            Some(Invariant::Sequential) => {
+                self.history.final_sequential_judgement(CHECKS, view.kernel())
+            }
+            Some(Invariant::Durability) if self.has_restarts => {
+                let violation = self.check_survival(NodeId(self.commit.1), view.kernel());
+                violation.map_or_else(|| Ok(self.judgement(check)), Err)
+            }
+            _ => Ok(self.judgement(check)),
+        }
     }
 }
 
 impl Checker<Node> for Sessions {
-    fn new(_servers: u16) -> Sessions {
-        Sessions::default()
-    }
-
-    fn undecided(&self, check: u8) -> Option<String> {
-        self.history.undecided(check)
+    fn new(servers: u16) -> Sessions {
+        Sessions { ends: alloc::vec![Position::default(); servers.into()], ..Sessions::default() }
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, _: &Chunked<Record>) {
-        if let Node::Client(_) = process {
-            self.start_session(node);
+        match process {
+            Node::Client(_) => self.start_session(node),
+            Node::Server(server) => {
+                (self.ends[node.index()], self.has_restarts) = (server.last(), true)
+            }
+        }
+    }
+
+    fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
+        if let Some(end) = self.ends.get_mut(node.index()).filter(|_| records.is_empty()) {
+            (*end, self.has_restarts) = (Position::default(), true);
         }
     }
 
@@ -287,20 +366,24 @@ impl Checker<Node> for Sessions {
         kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        let primary = match process {
+        let server = match process {
             Node::Client(client) => {
                 return self.follow_client(node, client, effects, kernel, found);
             }
-            Node::Server(server) if server.is_primary() => server,
-            Node::Server(_) => return,
+            Node::Server(server) => server,
         };
+        if core::mem::take(&mut self.has_restarts) {
+            found.extend(self.check_survival(node, kernel));
+        }
+        self.ends[node.index()] = server.last();
+        let Some(primary) = server.is_primary().then_some(server) else { return };
         self.tree.follow(primary);
         let (before, commit) = (self.commit.0, primary.position(primary.commit()));
         if commit <= before {
             return;
         }
         self.commit = (commit, node.0);
-        self.check_durability(kernel, found);
+        self.check_durability(0, kernel, found);
         for index in before.index + 1..=commit.index {
             if let Some((writer, _)) = primary.write_at(index) {
                 let position = primary.position(index);
@@ -316,7 +399,12 @@ impl Checker<Node> for Sessions {
     fn weight(&self, later: Option<&Self>) -> usize {
         let sessions = self.sessions.iter().chain(&self.uncommitted);
         let known: usize = sessions.map(|it| it.wrote.len() + it.read.len()).sum();
-        self.tree.writes.weight(later.map(|later| &later.tree.writes), |_| 0)
+        let copies = self.tree.copies.iter().enumerate().map(|(client, copies)| {
+            let later = later.and_then(|later| later.tree.copies.get(client));
+            copies.weight(later, |positions| size_of_val(&**positions))
+        });
+        copies.sum::<usize>()
+            + self.history.weight(later.map(|later| &later.history))
             + (known + self.acknowledged.len()) * size_of::<Known>()
     }
 }

@@ -91,6 +91,14 @@ impl Protocol for Replicas {
         Some(Timer::Election)
     }
 
+    fn judgement(view: &WorldView<Replicas>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
+    fn final_judgement(view: &WorldView<Replicas>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(view, check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

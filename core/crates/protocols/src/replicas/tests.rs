@@ -134,6 +134,15 @@ fn each_step_down_the_ladder_violates_one_more_model() {
 }
 
 #[test]
+fn busy_clients_leave_no_verdict_unknown() {
+    let clients = ["c1", "c2", "c3", "c4", "c5", "c6"]
+        .map(|name| format!("client {name} every 50ms put x or get x or put y or get y\n"));
+    let run = play(&format!("protocol replicas\nlatency 2ms..20ms\n{}end 5s\n", clients.concat()));
+    let verdict = run.verdicts().into_iter().find(|it| it.formal == "Sequential consistency");
+    assert_eq!(verdict.expect("listed").outcome, happens_before::run::Outcome::Holds);
+}
+
+#[test]
 fn the_table_shows_the_lag_and_the_token() {
     let diagram = diagram_at(include_str!("scenarios/replication-lag.hb"), 500);
     let expected = ["n1 | comment = hi", "n2 | comment = hi", "n3 |  | 1 behind", "c1 | token"];
