@@ -4,11 +4,11 @@
 mod clients;
 mod model;
 
-use super::Node;
 use super::declare::{Event, Invariant};
 use super::message::{Message, Record};
 use super::server::Server;
 use super::store::{Store, Update};
+use super::{Crdt, Node};
 use crate::kit::*;
 use alloc::format;
 use clients::Clients;
@@ -27,6 +27,8 @@ struct Replica {
     sent: u64,
     /// How many of them it must keep, because a client has been told about the last one.
     acknowledged: u64,
+    /// While it is down: how many of them are on its disk.
+    kept: Option<u64>,
 }
 
 #[derive(Clone)]
@@ -35,12 +37,19 @@ pub struct Invariants {
     /// The pairs in which, since the last update or crash, the first had nothing to send the second.
     in_sync: Vec<(NodeId, NodeId)>,
     clients: Clients,
+    examined: Examined,
+}
+
+fn lost_update(node: NodeId) -> Violation {
+    let statement = format!("{} has lost an update that it had acknowledged.", server_name(node));
+    Invariant::Durability.violated_at(node, statement)
 }
 
 impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Self {
         let replicas = alloc::vec![Replica::default(); servers.into()];
-        Invariants { replicas, in_sync: Vec::new(), clients: Clients::default() }
+        let (clients, examined) = Default::default();
+        Invariants { replicas, in_sync: Vec::new(), clients, examined }
     }
 
     fn handled(
@@ -60,6 +69,7 @@ impl Checker<Node> for Invariants {
                     if let Some(dot) = self.clients.check_reply(*request, response, found) {
                         let acknowledged = &mut self.replicas[dot.replica.index()].acknowledged;
                         *acknowledged = dot.count.max(*acknowledged);
+                        self.examined.note(Invariant::Durability.index());
                     }
                 }
                 Effect::Write(Record::Request(id, _, update)) => {
@@ -83,9 +93,17 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn ended(&mut self, node: NodeId, _: &Chunked<Record>) {
+    fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         if let Some(replica) = self.replicas.get_mut(node.index()) {
             (replica.store, replica.model) = Default::default();
+            let own = records.iter().map(|record| match record {
+                Record::Request(_, _, Some(update)) | Record::Applied(update) => {
+                    if update.dot.replica == node { update.dot.count } else { 0 }
+                }
+                Record::Request(..) => 0,
+                Record::Merged(store) => store.seen.get(&node),
+            });
+            replica.kept = Some(own.max().unwrap_or(0));
             self.in_sync.clear();
         }
     }
@@ -104,6 +122,63 @@ impl Checker<Node> for Invariants {
 }
 
 impl Invariants {
+    pub(super) fn judgement(&self, view: &WorldView<Crdt>, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Convergence) => return self.judge_convergence(view),
+            Some(Invariant::Bounds) => {
+                return Judgement::of(self.clients.counter_reads, "counter read", "counter reads");
+            }
+            Some(Invariant::Specification) => ("value", "values"),
+            Some(Invariant::SameValue) => {
+                ("comparison between replicas", "comparisons between replicas")
+            }
+            Some(Invariant::Monotonic) => ("change of an existing key", "changes of existing keys"),
+            Some(Invariant::Dots) => ("update", "updates"),
+            Some(Invariant::Durability) => ("acknowledged update", "acknowledged updates"),
+            _ => ("balance after a withdrawal", "balances after a withdrawal"),
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
+    /// A replica that is still down has had no step in which to show what it has lost.
+    pub(super) fn final_judgement(
+        &self,
+        view: &WorldView<Crdt>,
+        check: u8,
+    ) -> Result<Judgement, Violation> {
+        let has_lost = |node: &NodeId| {
+            let replica = &self.replicas[node.index()];
+            replica.kept.is_some_and(|kept| kept < replica.acknowledged)
+        };
+        match view.servers().find(has_lost) {
+            Some(node) if check == Invariant::Durability.index() => Err(lost_update(node)),
+            _ => Ok(self.judgement(view, check)),
+        }
+    }
+
+    /// Convergence holds only while all replicas have the same updates and the same values.
+    fn judge_convergence(&self, view: &WorldView<Crdt>) -> Judgement {
+        if self.replicas.len() == 1 {
+            return Judgement::not_judged("there is only one replica");
+        }
+        if self.examined.count(Invariant::Dots.index()) == 0 {
+            return Judgement::not_judged("no updates so far");
+        }
+        if let Some(down) = view.servers().find(|node| view.process(*node).is_none()) {
+            return Judgement::TooEarly(format!("{} is down", server_name(down)));
+        }
+        if let Some(difference) = view.servers().find_map(|it| self.difference(NodeId(0), it)) {
+            return Judgement::TooEarly(difference);
+        }
+        let lags = |node: &NodeId| !self.is_up_to_date(&self.replicas[node.index()].store);
+        match view.servers().find(lags) {
+            Some(node) => {
+                Judgement::TooEarly(format!("{} still lacks an update", server_name(node)))
+            }
+            None => Judgement::Holds(format!("{} replicas", self.replicas.len())),
+        }
+    }
+
     /// Whether a state has every update that any running replica has.
     pub fn is_up_to_date(&self, store: &Store) -> bool {
         self.replicas.iter().all(|replica| store.seen.descends(&replica.store.seen))
@@ -124,6 +199,7 @@ impl Invariants {
     /// A dot that was lost in a crash may be used again, but only if it never left its replica.
     fn check_dot(&mut self, node: NodeId, update: &Rc<Update>, found: &mut Vec<Violation>) {
         let (replica, count) = (&mut self.replicas[node.index()], update.dot.count);
+        self.examined.note(Invariant::Dots.index());
         if count <= replica.sent {
             let name = server_name(node);
             let statement = format!("{name} gave the dot {name}:{count} to two different updates.");
@@ -136,14 +212,14 @@ impl Invariants {
 
     fn check_state(&mut self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
         let (replica, store) = (&mut self.replicas[node.index()], &server.store);
+        replica.kept = None;
         if Rc::ptr_eq(&replica.store, store) {
             return;
         }
         let before = core::mem::replace(&mut replica.store, store.clone());
         let name = server_name(node);
         if store.seen.get(&node) < replica.acknowledged {
-            let statement = format!("{name} has lost an update that it had acknowledged.");
-            found.push(Invariant::Durability.violated_at(node, statement));
+            found.push(lost_update(node));
         }
         let changed = store.objects.iter().filter(|(key, it)| before.objects.get(*key) != Some(it));
         let mut keys: Vec<Text> = changed.map(|(key, _)| key.clone()).collect();
@@ -154,7 +230,12 @@ impl Invariants {
             self.replicas[node.index()].model.learn(update, server.config.has_two_phase_sets);
         }
         for key in &keys {
-            self.replicas[node.index()].model.check(node, key, &store.value(key), found);
+            let model = &self.replicas[node.index()].model;
+            model.check(node, key, &store.value(key), found);
+            self.examined.note(Invariant::Specification.index());
+            self.examined.add(Invariant::Overdraft.index(), model.is_balance(key).into());
+            self.examined
+                .add(Invariant::Monotonic.index(), before.objects.contains_key(key).into());
             // In the order of states, a ≤ b means that a correct merge of the two gives b.
             let object = store.object(key);
             if before.object(key).merged(&object, Rules::without(0)) != object {
@@ -163,9 +244,11 @@ impl Invariants {
             }
         }
         for (other, theirs) in (0..).map(NodeId).zip(&self.replicas) {
-            if theirs.store.seen == store.seen
-                && let Some(difference) = self.difference(node, other)
-            {
+            if other == node || theirs.store.seen != store.seen {
+                continue;
+            }
+            self.examined.add(Invariant::SameValue.index(), (!store.objects.is_empty()).into());
+            if let Some(difference) = self.difference(node, other) {
                 let statement = format!("With the same updates, {difference}.");
                 found.push(Invariant::SameValue.violated_at(node, statement));
             }

@@ -96,6 +96,14 @@ impl Protocol for Crdt {
         Some(Timer::Compare)
     }
 
+    fn judgement(view: &WorldView<Crdt>, check: u8) -> Judgement {
+        view.checker().judgement(view, check)
+    }
+
+    fn final_judgement(view: &WorldView<Crdt>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(view, check)
+    }
+
     fn explain(violation: &Violation, _: &[TraceEvent], _: &[String]) -> Cause {
         explain::explain(violation)
     }

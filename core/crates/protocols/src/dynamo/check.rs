@@ -6,6 +6,7 @@
 mod clients;
 pub(super) mod comparisons;
 mod disks;
+mod judgement;
 mod servers;
 
 use super::declare::Invariant;
@@ -13,6 +14,7 @@ use super::message::Record;
 use super::object::{Dot, Version};
 use super::{Config, Node};
 use crate::kit::*;
+use alloc::collections::BTreeSet;
 use alloc::format;
 use comparisons::Comparisons;
 use disks::{Known, Rounds};
@@ -48,14 +50,17 @@ pub struct Invariants {
     writes: Vec<Write>,
     /// Operations under way: what had been acknowledged when they began.
     begun: LiteMap<RequestId, Vec<Version>>,
-    /// Whose write has which dot.
-    dots: LiteMap<(Text, Dot), RequestId>,
+    /// By key, coordinator and the dot's count: whose write has that dot.
+    dots: LiteMap<(Text, NodeId), Chunked<Option<RequestId>>>,
+    /// The keys whose replicas have different versions.
+    differing: BTreeSet<Text>,
     rounds: Rounds,
     /// A process has ended: what it lost may have been the last copy.
     is_less: bool,
     /// Keys of which a write has been acknowledged.
     keys: Vec<Text>,
     pub(super) comparisons: Comparisons,
+    examined: Examined,
 }
 
 impl Checker<Node> for Invariants {
@@ -65,10 +70,12 @@ impl Checker<Node> for Invariants {
             writes: Vec::new(),
             begun: LiteMap::new(),
             dots: LiteMap::new(),
+            differing: BTreeSet::new(),
             rounds: Rounds::default(),
             is_less: false,
             keys: Vec::new(),
             comparisons: Comparisons::default(),
+            examined: Examined::default(),
         }
     }
 
@@ -102,27 +109,29 @@ impl Checker<Node> for Invariants {
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         self.follow(node, records);
         let Some(known) = self.servers.get_mut(node.index()) else { return };
+        let had: Vec<Text> = known.objects.iter().map(|(key, _)| key.clone()).collect();
         known.read_again(records);
+        if let Some(config) = known.config.clone() {
+            had.iter().for_each(|key| self.compare_replicas(key, &config));
+        }
         // What nobody keeps and nobody has heard of was never written: its dot is free.
         let knows = |key: &Text, dot: &Dot| {
             let mut objects = self.servers.iter().filter_map(|known| known.objects.get(key));
             objects.any(|object| object.knows(dot))
         };
-        let places = self.dots.iter().map(|(place, _)| place);
-        let free: Vec<_> = places.filter(|(key, dot)| !knows(key, dot)).cloned().collect();
-        for place in &free {
-            self.dots.remove(place);
+        for ((key, replica), writers) in self.dots.iter_mut() {
+            let is_known =
+                |count: &usize| knows(key, &Dot { replica: *replica, count: *count as u64 });
+            writers.truncate((1..writers.len()).rfind(is_known).map_or(0, |count| count + 1));
         }
-        self.writes.retain(|write| {
-            let is = |(key, dot): &(Text, Dot)| *key == write.key && *dot == write.version.dot();
-            write.is_acknowledged || !free.iter().any(is)
-        });
-        self.rounds.begin();
+        self.writes
+            .retain(|write| write.is_acknowledged || knows(&write.key, &write.version.dot()));
+        self.rounds.restart();
         self.comparisons.abandon(node);
         self.is_less = true;
     }
 
-    fn weight(&self, _later: Option<&Invariants>) -> usize {
+    fn weight(&self, later: Option<&Invariants>) -> usize {
         let version = |version: &Version| {
             size_of::<Version>() + 16 * super::object::servers(&version.clock.past)
         };
@@ -135,10 +144,13 @@ impl Checker<Node> for Invariants {
         let begun = |(_, before): (&RequestId, &Vec<Version>)| {
             size_of::<(RequestId, Vec<Version>)>() + before.iter().map(version).sum::<usize>()
         };
+        let dots = |(place, writers): (&(Text, NodeId), &Chunked<Option<RequestId>>)| {
+            writers.weight(later.and_then(|later| later.dots.get(place)), |_| 0)
+        };
         self.servers.iter().map(Known::weight).sum::<usize>()
             + self.writes.iter().map(write).sum::<usize>()
             + self.begun.iter().map(begun).sum::<usize>()
-            + self.dots.len() * size_of::<((Text, Dot), RequestId)>()
+            + self.dots.iter().map(dots).sum::<usize>()
             + self.rounds.weight()
             + self.comparisons.weight()
     }

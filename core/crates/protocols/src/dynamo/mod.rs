@@ -190,6 +190,14 @@ impl Protocol for Dynamo {
         Some(Timer::Compare)
     }
 
+    fn judgement(view: &WorldView<Dynamo>, check: u8) -> Judgement {
+        view.checker().judgement(view, check)
+    }
+
+    fn final_judgement(view: &WorldView<Dynamo>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(view, check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

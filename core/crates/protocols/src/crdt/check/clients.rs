@@ -32,6 +32,8 @@ pub struct Clients {
     /// For a key: the updates that one replica has acknowledged, or without a replica, all that were
     /// requested and not refused.
     sums: Vec<(Text, Option<NodeId>, Sums)>,
+    /// How many reads were of a key that is used as a counter.
+    pub counter_reads: u64,
 }
 
 impl Clients {
@@ -68,9 +70,10 @@ impl Clients {
         request.dot
     }
 
-    fn check_read(&self, read: &Request, value: i64, found: &mut Vec<Violation>) {
+    fn check_read(&mut self, read: &Request, value: i64, found: &mut Vec<Violation>) {
         let (key, certain) = (&read.call.key, read.certain);
         let requested = self.sums_of(key, None);
+        self.counter_reads += u64::from(requested != [0; 2]);
         let add = |amount, outcome| CounterOp::Add { amount, called: 0, returned: 0, outcome };
         let history = [
             add(certain[0], Outcome::Ok),

@@ -15,6 +15,7 @@ struct Updates {
     sum: Option<i64>,
     /// Whether any of them was a plain decrement, which is allowed to go below zero.
     has_decrement: bool,
+    has_withdrawal: bool,
     /// The puts, adds and removes that no other update overrides.
     latest: Vec<Rc<Update>>,
 }
@@ -45,6 +46,7 @@ impl Model {
         if change != 0 {
             known.sum = Some(known.sum.unwrap_or(0).saturating_add(change));
             known.has_decrement |= matches!(update.call.action, Action::Decrement(_));
+            known.has_withdrawal |= matches!(update.call.action, Action::Withdraw(_));
         } else if !known.latest.iter().any(|other| overrides(other, &update, is_two_phase)) {
             known.latest.retain(|other| !overrides(&update, other, is_two_phase));
             known.latest.push(update);
@@ -80,6 +82,11 @@ impl Model {
             let statement = format!("{}, although every withdrawal was checked.", state());
             found.push(Invariant::Overdraft.violated_at(node, statement));
         }
+    }
+
+    /// Whether a key is a counter that withdrawals have reduced, and nothing else has.
+    pub fn is_balance(&self, key: &Text) -> bool {
+        self.0.get(key).is_some_and(|known| known.has_withdrawal && !known.has_decrement)
     }
 
     pub fn weight(&self) -> usize {

@@ -142,3 +142,23 @@ fn the_table_shows_each_replicas_entries_during_a_partition() {
     let expected = ["n1 | n1 +2 | 2", "n2 | n1 +2 | 2", "n3 | n1 +1, n3 +1 | 2"];
     assert_eq!(rows(&diagram, "Replicas of likes"), expected);
 }
+
+#[test]
+fn convergence_holds_only_while_the_replicas_agree() {
+    let mut run = play(
+        "protocol crdt\nlatency 5ms\nclient c1 at n1\nclient c2 at n2\nat 0ms partition n1 | n2 n3\n\
+         at 100ms c1 increment x\nat 100ms c2 increment x\nat 300ms c2 increment x 4\n\
+         at 1s heal\nat 3s crash n3\nend 4s",
+    );
+    for (time_ms, expected) in [
+        (50, "not judged: no updates so far"),
+        (200, "too early to tell: n1 still lacks an update"),
+        (900, "too early to tell: x is 1 at n1 but 5 at n2"),
+        (2_900, "3 replicas"),
+        (4_000, "too early to tell: n3 is down"),
+    ] {
+        run.seek(time_ms * 1_000);
+        let verdict = run.verdicts().into_iter().find(|it| it.formal == "Convergence");
+        assert_eq!(verdict.expect("listed").detail, expected);
+    }
+}

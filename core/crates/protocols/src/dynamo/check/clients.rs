@@ -62,10 +62,14 @@ impl Invariants {
             Some((Some(dot), _)) => {
                 let is = |v: &Version| v.request == id && v.dot() == *dot;
                 if let Some(place) = self.writes.iter().position(|write| is(&write.version)) {
+                    // The coordinator's settings decide how many disks a write needs.
+                    let coordinator = self.servers[dot.replica.index()].config.clone();
+                    let config = coordinator.as_ref().unwrap_or(config);
                     self.is_acknowledged(node, place, config, kernel, found);
                 }
             }
             Some((None, object)) => {
+                self.examined.add(Invariant::Regular.index(), (!before.is_empty()).into());
                 check_shown(node, object, &before, config.last_write_wins, found);
             }
             None => {}
@@ -82,6 +86,8 @@ impl Invariants {
         found: &mut Vec<Violation>,
     ) {
         let (key, last) = (self.writes[place].key.clone(), config.last_write_wins);
+        self.examined.note(Invariant::Durability.index());
+        self.examined.note(Invariant::Survives.index());
         if !self.keys.contains(&key) {
             self.keys.push(key.clone());
         }

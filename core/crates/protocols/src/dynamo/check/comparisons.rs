@@ -10,12 +10,15 @@ use super::super::{Node, Server};
 use crate::draw::StableHasher;
 use crate::kit::*;
 use crate::process::Mark;
+use alloc::collections::BTreeSet;
 use alloc::format;
 use core::hash::{Hash, Hasher};
 use happens_before_primitives::merkle::Digest;
 
-/// Only the latest rounds are followed.
-const ROUNDS_MAX: usize = 32;
+/// Beyond so many rounds, those that are over are forgotten.
+const ROUNDS_KEPT: usize = 32;
+/// A round whose message is lost never ends. Beyond so many, the oldest is taken for one of those.
+const OPEN_ROUNDS_MAX: usize = 256;
 
 /// One level of a descent.
 #[derive(Clone, Debug)]
@@ -50,6 +53,11 @@ pub struct Comparisons {
     /// The round that the picture follows.
     shown: u64,
     pub has_loaded_keys: bool,
+    /// The rounds that were taken for lost.
+    dropped: BTreeSet<u64>,
+    /// One of them went on after all, so its decisions were not checked.
+    has_missed_a_round: bool,
+    examined: Examined,
 }
 
 /// For each of these nodes, the sum of the fingerprints of all objects below it.
@@ -67,6 +75,17 @@ fn fingerprints(server: &Server, hashes: &Hashes) -> Vec<u64> {
 }
 
 impl Comparisons {
+    pub fn judgement(&self, check: u8) -> Judgement {
+        if self.has_missed_a_round {
+            let why = format!("more than {OPEN_ROUNDS_MAX} rounds of anti-entropy were unfinished");
+            Judgement::Unknown(why)
+        } else if check == Invariant::EqualHashes.index() {
+            self.examined.judgement(check, "skipped subtree", "skipped subtrees")
+        } else {
+            self.examined.judgement(check, "sent leaf", "sent leaves")
+        }
+    }
+
     pub fn shown(&self) -> Option<&Comparison> {
         self.rounds.iter().find(|it| it.round == self.shown)
     }
@@ -108,9 +127,7 @@ impl Comparisons {
                 if self.shown().is_none_or(|it| it.is_over || it.servers[0] == node) {
                     self.shown = round;
                 }
-                if self.rounds.len() == ROUNDS_MAX {
-                    self.rounds.remove(0);
-                }
+                self.make_room();
                 let (servers, levels) = ([node, peer], Vec::new());
                 let (keys, bytes) = Default::default();
                 self.rounds.push(Comparison {
@@ -123,9 +140,9 @@ impl Comparisons {
                 });
             }
             (Some(Event::HashesMatch | Event::Compared), _) => {
-                let Some(comparison) = self.open(round) else { return };
+                let Some((comparison, examined)) = self.open(round) else { return };
                 if event == Some(Event::HashesMatch) {
-                    comparison.judge(node, server, mark.epoch, &|_| false, found);
+                    comparison.judge(node, server, mark.epoch, &|_| false, examined, found);
                 }
                 comparison.is_over = true;
             }
@@ -150,7 +167,7 @@ impl Comparisons {
             _ => return,
         };
         let is_picture_free = self.shown().is_none_or(|it| it.is_over);
-        let Some(comparison) = self.open(round) else { return };
+        let Some((comparison, examined)) = self.open(round) else { return };
         let level = event.map_or(0, |event| event.epoch);
         match message {
             wire::Message::Hashes(sent) => {
@@ -159,7 +176,7 @@ impl Comparisons {
                     sent.nodes.binary_search_by_key(&first, |node| node.0).is_ok()
                 };
                 if sent.level > 0 {
-                    comparison.judge(node, server, level, &has_children, found);
+                    comparison.judge(node, server, level, &has_children, examined, found);
                 }
                 if !comparison.is_over {
                     let (sent, fingerprints) = (sent.clone(), fingerprints(server, sent));
@@ -174,7 +191,7 @@ impl Comparisons {
             }
             wire::Message::Leaves(leaves) => {
                 let is_sent = |it| leaves.places.binary_search(&it).is_ok();
-                comparison.judge(node, server, level, &is_sent, found);
+                comparison.judge(node, server, level, &is_sent, examined, found);
             }
             wire::Message::Register(_) => {}
         }
@@ -188,8 +205,23 @@ impl Comparisons {
         }
     }
 
-    fn open(&mut self, round: u64) -> Option<&mut Comparison> {
-        self.rounds.iter_mut().find(|it| it.round == round && !it.is_over)
+    fn make_room(&mut self) {
+        if self.rounds.len() < ROUNDS_KEPT {
+            return;
+        }
+        match self.rounds.iter().position(|it| it.is_over) {
+            Some(place) => drop(self.rounds.remove(place)),
+            None if self.rounds.len() >= OPEN_ROUNDS_MAX => {
+                self.dropped.insert(self.rounds.remove(0).round);
+            }
+            None => {}
+        }
+    }
+
+    fn open(&mut self, round: u64) -> Option<(&mut Comparison, &mut Examined)> {
+        self.has_missed_a_round |= self.dropped.contains(&round);
+        let comparison = self.rounds.iter_mut().rfind(|it| it.round == round && !it.is_over)?;
+        Some((comparison, &mut self.examined))
     }
 
     /// Stops following the rounds of a server that has gone down.
@@ -210,6 +242,7 @@ impl Comparison {
         server: &Server,
         level: u64,
         is_pursued: &dyn Fn(Place) -> bool,
+        examined: &mut Examined,
         found: &mut Vec<Violation>,
     ) {
         let is_next =
@@ -223,6 +256,11 @@ impl Comparison {
         let ([a, b], known) = (self.servers.map(server_name), found.len());
         for (position, &(place, _)) in sent.nodes.iter().enumerate() {
             let differs = own[position] != last.fingerprints[position];
+            if !is_pursued(place) {
+                examined.note(Invariant::EqualHashes.index());
+            } else if sent.level == sent.depth {
+                examined.note(Invariant::OnlyDifferences.index());
+            }
             if differs && !is_pursued(place) {
                 let statement = format!("{a} and {b} have equal hashes, but their data differs.");
                 found.push(Invariant::EqualHashes.violated_at(node, statement));

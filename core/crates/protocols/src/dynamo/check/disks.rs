@@ -1,17 +1,21 @@
 //! What servers keep, as the checks read it, and who has compared with whom.
 
+use super::super::Config;
 use super::super::message::Record;
 use super::super::object::{Object, Seen};
 use crate::chunks::Chunked;
 use crate::machine::Text;
 use crate::process::NodeId;
 use crate::renaming::Beside;
+use alloc::rc::Rc;
 use alloc::vec::Vec;
 use litemap::LiteMap;
 
 /// What is known of one server.
 #[derive(Clone, Debug, Default)]
 pub struct Known {
+    /// Its own settings, once it has run.
+    pub config: Option<Rc<Config>>,
     /// What it keeps, by key: as it wrote it last.
     pub objects: LiteMap<Text, Object>,
     /// Records of its disk that have been read.
@@ -100,22 +104,41 @@ impl Known {
     }
 }
 
-/// Comparisons since the last thing that only some of a key's servers know.
+/// Which servers have compared their data since each key last changed. Time is counted in changes.
 #[derive(Clone, Debug, Default)]
 pub struct Rounds {
-    /// Counts such things.
     changes: u64,
-    /// Comparisons on their way: who, with whom, which; and the changes before it.
+    /// When each key last got a version that only some of its replicas have.
+    changed: LiteMap<Text, u64>,
+    /// When a server last went down, which may change any key.
+    restarted: u64,
+    /// For each server and peer: the latest round that the server began, and when.
     open: LiteMap<(NodeId, NodeId), (u64, u64)>,
-    /// Pairs that have compared since.
-    done: Vec<(NodeId, NodeId)>,
+    /// For each pair of servers: when their latest completed round began.
+    done: LiteMap<(NodeId, NodeId), u64>,
 }
 
 impl Rounds {
-    /// There is something new: all over again.
-    pub fn begin(&mut self) {
+    /// Earlier rounds say nothing about this key any more.
+    pub fn change(&mut self, key: &Text) {
         self.changes += 1;
-        self.done.clear();
+        self.changed.insert(key.clone(), self.changes);
+    }
+
+    /// The same for all keys.
+    pub fn restart(&mut self) {
+        self.changes += 1;
+        self.restarted = self.changes;
+    }
+
+    /// How many keys have been written.
+    pub fn keys(&self) -> usize {
+        self.changed.len()
+    }
+
+    /// Whether no round has ever begun.
+    pub fn is_unused(&self) -> bool {
+        self.open.is_empty()
     }
 
     /// One begins.
@@ -128,22 +151,24 @@ impl Rounds {
     /// One ends: both have what either had when it began.
     pub fn ends(&mut self, node: NodeId, peer: Option<NodeId>, round: u64) {
         let Some(peer) = peer else { return };
-        let pair = (node.min(peer), node.max(peer));
         // A comparison of Merkle trees can end at either of the two.
         let began = [(node, peer), (peer, node)].map(|pair| self.open.get(&pair));
-        if began.contains(&Some(&(round, self.changes))) && !self.done.contains(&pair) {
-            self.done.push(pair);
+        if let Some(&(_, began)) = began.into_iter().flatten().find(|(open, _)| *open == round) {
+            let latest = self.done.entry((node.min(peer), node.max(peer))).or_insert(began);
+            *latest = began.max(*latest);
         }
     }
 
-    /// Whether all pairs of these have.
-    pub fn all_among(&self, nodes: &[NodeId]) -> bool {
-        let pair = |a: NodeId, b: NodeId| self.done.contains(&(a.min(b), a.max(b)));
-        nodes.iter().all(|&a| nodes.iter().all(|&b| a == b || pair(a, b)))
+    /// Whether all pairs of these servers have compared since the key last changed.
+    pub fn all_among(&self, nodes: &[NodeId], key: &Text) -> bool {
+        let since = self.changed.get(key).map_or(0, |it| *it).max(self.restarted);
+        let pair = |a: NodeId, b: NodeId| self.done.get(&(a, b)).is_some_and(|it| *it >= since);
+        nodes.iter().all(|&a| nodes.iter().all(|&b| a >= b || pair(a, b)))
     }
 
     /// About how many bytes it owns on the heap.
     pub fn weight(&self) -> usize {
-        size_of_val(&*self.done) + self.open.len() * size_of::<((NodeId, NodeId), (u64, u64))>()
+        self.changed.len() * size_of::<(Text, u64)>()
+            + (self.open.len() + self.done.len()) * size_of::<((NodeId, NodeId), (u64, u64))>()
     }
 }

@@ -21,6 +21,7 @@ impl Invariants {
         found: &mut Vec<Violation>,
     ) {
         let config = &server.config;
+        self.servers[node.index()].config.get_or_insert_with(|| config.clone());
         let mut is_less = core::mem::take(&mut self.is_less);
         self.comparisons.follow(node, server, fresh, found);
         for effect in fresh {
@@ -32,6 +33,7 @@ impl Invariants {
                         self.note_versions(node, key, object, fresh, found);
                     }
                     is_less |= self.is_kept_now(node, key, object, config, found);
+                    self.compare_replicas(key, config);
                 }
                 Effect::Write(Record::Delivered(home, key)) => {
                     self.check_delivered(node, *home, key, kernel, found);
@@ -66,9 +68,8 @@ impl Invariants {
         found: &mut Vec<Violation>,
     ) {
         for version in object.versions() {
-            let place = (key.clone(), version.dot());
-            match self.dots.get(&place) {
-                Some(first) if *first != version.request => {
+            match self.writer_of(key, version.dot()) {
+                Some(first) if first != version.request => {
                     let dot = version.dot();
                     let dot = format!("{}:{}", server_name(dot.replica), dot.count);
                     let statement =
@@ -76,7 +77,7 @@ impl Invariants {
                     found.push(Invariant::Dots.violated_at(node, statement));
                 }
                 Some(_) => {}
-                None => self.issue(place, version.clone()),
+                None => self.issue(key, version.clone()),
             }
         }
         // One that lost at once, by its timestamp, is in no object.
@@ -84,24 +85,31 @@ impl Invariants {
             let Effect::Placed { number, writer, request } = effect else { continue };
             let replica = NodeId((*writer >> 48) as u16);
             let dot = Dot { replica, count: *writer & ((1u64 << 48) - 1) };
-            let place = (key.clone(), dot);
-            if replica == node && dot.count > 0 && !self.dots.contains_key(&place) {
+            if replica == node && dot.count > 0 && self.writer_of(key, dot).is_none() {
                 let version = Version {
                     clock: DottedVersion::new(dot, Seen::new()),
                     stamp_us: *number,
                     request: *request,
                     text: "a write".into(),
                 };
-                self.issue(place, version);
+                self.issue(key, version);
             }
         }
     }
 
-    fn issue(&mut self, place: (Text, Dot), version: Version) {
-        self.dots.insert(place.clone(), version.request);
-        self.rounds.begin();
+    fn writer_of(&self, key: &Text, dot: Dot) -> Option<RequestId> {
+        *self.dots.get(&(key.clone(), dot.replica))?.get(dot.count as usize)?
+    }
+
+    fn issue(&mut self, key: &Text, version: Version) {
+        let Dot { replica, count } = version.dot();
+        let writers = self.dots.entry((key.clone(), replica)).or_default();
+        (writers.len() as u64..=count).for_each(|_| writers.push(None));
+        writers.get_mut(count as usize).into_iter().for_each(|it| *it = Some(version.request));
+        self.examined.note(Invariant::Dots.index());
+        self.rounds.change(key);
         self.writes.push(Write {
-            key: place.0,
+            key: key.clone(),
             before: self.begun.get(&version.request).cloned().unwrap_or_default(),
             version,
             is_acknowledged: false,
@@ -127,10 +135,11 @@ impl Invariants {
             objects.any(|object| object.knows(&version.dot()))
         };
         if homes.contains(&node) && !object.versions().all(is_known) {
-            self.rounds.begin();
+            self.rounds.change(key);
         }
         let before = self.servers[node.index()].objects.insert(key.clone(), object.clone());
         let Some(before) = before else { return false };
+        self.examined.note(Invariant::Monotonic.index());
         let stamp_us = |of: &Object| of.versions().next().map_or(0, |version| version.stamp_us);
         let back = config.last_write_wins && stamp_us(object) < stamp_us(&before);
         if !object.context().descends(&before.context()) || back {
@@ -154,6 +163,7 @@ impl Invariants {
         let own = self.servers.get(node.index()).and_then(|known| known.objects.get(key));
         let (Some(own), Some(there)) = (own, self.servers.get(home.index())) else { return };
         let on_disk = |record| kernel.node(home).disk.holds(record);
+        self.examined.note(Invariant::Handoff.index());
         if !there.has_all(key, &own.context(), on_disk) {
             let (who, whom) = (server_name(node), server_name(home));
             let statement = format!("{who} deleted its hint before {whom} had the write to {key}.");
@@ -161,28 +171,35 @@ impl Invariants {
         }
     }
 
-    /// Since the last new version each of a key's servers has compared with each other one.
-    fn check_agreement(&mut self, node: NodeId, config: &Config, found: &mut Vec<Violation>) {
-        for key in &self.keys {
-            let homes = self.homes(key, config);
-            if !self.rounds.all_among(&homes) {
-                continue;
-            }
-            let has = |home: &NodeId| self.servers[home.index()].objects.get(key);
-            let versions = |home: &NodeId| has(home).map(|o| o.versions().collect::<Vec<_>>());
-            if homes.iter().any(|home| versions(home) != versions(&homes[0])) {
-                let said = homes.iter().map(|home| {
-                    format!(
-                        "{} has {}",
-                        server_name(*home),
-                        has(home).map_or("nothing".into(), Object::short)
-                    )
-                });
-                let said: Vec<String> = said.collect();
-                let statement = format!("{key} differs after anti-entropy: {}.", said.join(", "));
-                found.push(Invariant::Convergence.violated_at(node, statement));
-                return;
-            }
+    /// Notes whether a key's replicas have the same versions now.
+    pub(super) fn compare_replicas(&mut self, key: &Text, config: &Config) {
+        let homes = self.homes(key, config);
+        let versions = |home: &NodeId| {
+            self.servers[home.index()].objects.get(key).into_iter().flat_map(Object::versions)
+        };
+        if homes.iter().all(|home| versions(home).eq(versions(&homes[0]))) {
+            self.differing.remove(key);
+        } else {
+            self.differing.insert(key.clone());
+        }
+    }
+
+    /// What each replica has of a key: "n1 has 1, n2 has nothing".
+    pub(super) fn describe_replicas(&self, key: &Text, config: &Config) -> String {
+        let describe = |home: NodeId| {
+            let object = self.servers[home.index()].objects.get(key);
+            format!("{} has {}", server_name(home), object.map_or("nothing".into(), Object::short))
+        };
+        self.homes(key, config).into_iter().map(describe).collect::<Vec<_>>().join(", ")
+    }
+
+    /// A key's replicas must agree once each has compared with each other since its last change.
+    fn check_agreement(&self, node: NodeId, config: &Config, found: &mut Vec<Violation>) {
+        let is_compared = |key: &&Text| self.rounds.all_among(&self.homes(key, config), key);
+        if let Some(key) = self.differing.iter().find(is_compared) {
+            let replicas = self.describe_replicas(key, config);
+            let statement = format!("{key} differs after anti-entropy: {replicas}.");
+            found.push(Invariant::Convergence.violated_at(node, statement));
         }
     }
 }

@@ -2,6 +2,7 @@
 //! mistakes with the damage that they do.
 
 mod bugs;
+mod convergence;
 mod merkle;
 mod paper;
 mod random;
