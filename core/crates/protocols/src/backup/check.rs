@@ -7,6 +7,7 @@ use super::declare::Invariant;
 use super::{Mode, Node, Record, Server};
 use crate::common::epoch_log::{Change, Entry, OnDisk, chain};
 use crate::kit::*;
+use crate::renaming::Beside;
 use alloc::format;
 
 /// What is known of one server.
@@ -20,6 +21,8 @@ struct Known {
     /// Chained hash of the log in memory up to each index; none while it is down.
     log: Chunked<u64>,
     disk: OnDisk,
+    /// Its epoch when all that it had written was last synced. A restart must not lose it.
+    synced_epoch: Beside<u64>,
 }
 
 /// The checks' state.
@@ -32,6 +35,7 @@ pub struct Invariants {
     entries: Chunked<Vec<(u64, u64, NodeId)>>,
     /// What was acknowledged: by index the log up to there, as the first primary said so.
     acknowledged: Chunked<u64>,
+    examined: Examined,
 }
 
 fn change(record: &Record) -> Change<'_> {
@@ -49,6 +53,7 @@ impl Checker<Node> for Invariants {
             leaders: Chunked::default(),
             entries: Chunked::default(),
             acknowledged: Chunked::default(),
+            examined: Examined::default(),
         }
     }
 
@@ -76,13 +81,11 @@ impl Checker<Node> for Invariants {
         let was_leading = known.leading && known.epoch == server.epoch;
         let was_announced = known.announced && known.epoch == server.epoch;
         let mut commit = known.commit;
-        if server.epoch < known.epoch {
-            let statement = format!(
-                "{} went back from epoch {} to epoch {}.",
-                server_name(node),
-                known.epoch,
-                server.epoch
-            );
+        let earlier = known.epoch.max(*known.synced_epoch);
+        self.examined.add(Invariant::Monotonic.index(), (server.epoch != earlier).into());
+        if server.epoch < earlier {
+            let (name, epoch) = (server_name(node), server.epoch);
+            let statement = format!("{name} went back from epoch {earlier} to epoch {epoch}.");
             found.push(Invariant::Monotonic.violated_at(node, statement));
         }
         for effect in fresh {
@@ -120,18 +123,21 @@ impl Checker<Node> for Invariants {
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
-        _kernel: &Kernel,
+        kernel: &Kernel,
         _found: &mut Vec<Violation>,
     ) {
         if let Some(known) = self.servers.get_mut(node.index()) {
             known.disk.follow(records, change);
+            if kernel.node(node).disk.durable >= records.len() as u64 {
+                *known.synced_epoch = known.epoch;
+            }
         }
     }
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         if let Some(known) = self.servers.get_mut(node.index()) {
             let disk = core::mem::take(&mut known.disk);
-            *known = Known { disk, ..Known::default() };
+            *known = Known { disk, synced_epoch: known.synced_epoch, ..Known::default() };
             known.disk.follow(records, change);
         }
     }
@@ -164,9 +170,21 @@ impl Checker<Node> for Invariants {
 }
 
 impl Invariants {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Epochs) => ("epoch", "epochs"),
+            Some(Invariant::OnePrimary) => ("primary", "primaries"),
+            Some(Invariant::LogMatching) => ("copied entry", "copied entries"),
+            Some(Invariant::Monotonic) => ("change of epoch", "changes of epoch"),
+            _ => ("acknowledged entry", "acknowledged entries"),
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
     /// No epoch is led twice. It counts from when the epoch is on disk: before, nobody can have
     /// heard of it, and a crash may take it back.
     fn check_epoch(&mut self, node: NodeId, epoch: u64, found: &mut Vec<Violation>) {
+        self.examined.note(Invariant::Epochs.index());
         let first = self.leaders.iter().rev().find(|(known, _)| *known == epoch);
         if let Some(&(_, first)) = first {
             let statement = if first == node {
@@ -190,6 +208,7 @@ impl Invariants {
     /// 1993, Pb1), and who takes over has what was acknowledged.
     fn check_take_over(&mut self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
         let epoch = server.epoch;
+        self.examined.note(Invariant::OnePrimary.index());
         let other = (0..).map(NodeId).zip(&self.servers).find(|(who, k)| *who != node && k.leading);
         if let Some((other, _)) = other {
             let statement =
@@ -259,6 +278,8 @@ impl Invariants {
             }
             None if place == self.acknowledged.len() => {
                 self.acknowledged.push(hash);
+                self.examined.note(Invariant::Survives.index());
+                self.examined.note(Invariant::Durability.index());
                 for other in (0..self.servers.len() as u16).map(NodeId) {
                     let known = &self.servers[other.index()];
                     let later = known.epoch > server.epoch || !server.config.epochs;
@@ -328,6 +349,9 @@ impl Invariants {
             let mut others = others.filter_map(|(who, known)| Some((other(known)?, who)));
             others.find(|(other, _)| *other != hash).unwrap_or((hash, node))
         };
+        let holders = self.servers.iter().filter(|known| known.log.len() as u64 >= index);
+        let is_copy = first.1 != node || !epochs && holders.count() > 1;
+        self.examined.add(Invariant::LogMatching.index(), is_copy.into());
         let (first, who) = first;
         if first == hash {
             return;

@@ -187,7 +187,8 @@ pub(super) const DECLARATION: Declaration = Declaration {
             untolerated("delay", TAKEN_FOR_DEAD),
         ],
         live_while: "An in-sync server is up and reachable, or all servers are. With exclude off, \
-             all servers must be up and connected.",
+             all servers must be up and connected, and without epochs there must have been no \
+             split brain.",
     },
     ..Declaration::minimal("primary-backup", Kind::TABLE)
 };

@@ -102,6 +102,15 @@ impl Protocol for PrimaryBackup {
         core::iter::once(Record::Epoch(last)).chain(entries).collect()
     }
 
+    /// Without epochs a split brain never ends, and two primaries that wait for each other block all
+    /// writes for good. Random runs may be asked for progress, so they avoid those settings.
+    fn adjust_random_run(draft: &mut Draft, _: u64, _: &mut Rng) {
+        let waits_for_all = draft.is_set("exclude", "off") && !draft.is_set("mode", "async");
+        if waits_for_all && draft.is_set("epochs", "off") {
+            draft.put("set exclude on");
+        }
+    }
+
     /// No quorum suffices: one that was left behind does not know what it lacks.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
@@ -109,6 +118,10 @@ impl Protocol for PrimaryBackup {
 
     fn election_timer() -> Option<Timer> {
         Some(Timer::Patience)
+    }
+
+    fn judgement(view: &WorldView<PrimaryBackup>, check: u8) -> Judgement {
+        view.checker().judgement(check)
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

@@ -17,7 +17,7 @@ type Rank = (Hlc, NodeId);
 #[derive(Clone, Debug, Default)]
 struct Truth {
     /// For each replica, by the numbers of its writes: the highest rank up to there.
-    ranks: Vec<Vec<Rank>>,
+    ranks: Vec<Chunked<Rank>>,
     /// The highest of those that were acknowledged, and whose.
     done: Option<(Rank, RequestId)>,
     /// What each replica has.
@@ -41,6 +41,7 @@ pub struct Checks {
     keys: LiteMap<Text, Truth>,
     /// By client, then number; those that have not been answered.
     asked: LiteMap<(NodeId, u64), Asked>,
+    examined: Examined,
 }
 
 fn key_of(request: RequestId) -> (NodeId, u64) {
@@ -48,6 +49,22 @@ fn key_of(request: RequestId) -> (NodeId, u64) {
 }
 
 impl Checks {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Causal) => {
+                ("write whose client had seen a value", "writes whose clients had seen a value")
+            }
+            Some(Invariant::RealTime) => {
+                ("write after an acknowledged one", "writes after an acknowledged one")
+            }
+            Some(Invariant::NoLostUpdate) => {
+                ("write to an existing key", "writes to existing keys")
+            }
+            _ => ("comparison between replicas", "comparisons between replicas"),
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
     /// A write as people call it: clients stand behind the replicas.
     fn name(&self, request: RequestId) -> String {
         let client = request.client.index() + 1 - self.replicas.min(request.client.index());
@@ -55,7 +72,7 @@ impl Checks {
     }
 
     fn truth(&mut self, key: &Text) -> &mut Truth {
-        let ranks = alloc::vec![Vec::new(); self.replicas];
+        let ranks = alloc::vec![Chunked::default(); self.replicas];
         let states = alloc::vec![None; self.replicas];
         let new = Truth { ranks, states, done: None };
         self.keys.entry(key.clone()).or_insert(new)
@@ -78,7 +95,10 @@ impl Checks {
                     truth.done = Some((rank, *request));
                 }
             }
-            Effect::GiveUp(request) => {
+            // A write that no replica has accepted yet may still arrive, and is judged then.
+            Effect::GiveUp(request)
+                if self.asked.get(&key_of(*request)).is_some_and(|it| it.rank.is_some()) =>
+            {
                 self.asked.remove(&key_of(*request));
             }
             _ => {}
@@ -110,8 +130,10 @@ impl Checks {
         let ranks = &mut truth.ranks[at.index()];
         ranks.truncate(taken.count.saturating_sub(1) as usize);
         ranks.push(ranks.last().map_or(rank, |last| (*last).max(rank)));
+        self.examined.add(Invariant::Causal.index(), (orders && seen.is_some()).into());
         let Some(asked) = self.asked.get_mut(&key_of(taken.request)) else { return wrong };
         asked.rank = Some(rank);
+        self.examined.add(Invariant::RealTime.index(), (orders && asked.done.is_some()).into());
         if let Some((_, by)) = asked.done.filter(|(done, _)| orders && *done > rank) {
             let statement = format!(
                 "{own}'s write has a lower timestamp than an earlier, finished write by {}.",
@@ -124,7 +146,7 @@ impl Checks {
 
     /// A replica has a new state of a key.
     fn state(&mut self, at: NodeId, record: &Record, kind: Kind) -> Vec<(Invariant, String)> {
-        let mut replaced = None;
+        let (mut replaced, mut overwrites, mut comparisons) = (None, 0, 0);
         let truth = self.truth(&record.key);
         let mut wrong = Vec::new();
         let known = record.register.context();
@@ -132,6 +154,7 @@ impl Checks {
         if kind == Kind::Vector
             && let (Some(before), Some(taken)) = (&truth.states[at.index()], &record.taken)
         {
+            overwrites += 1;
             let unseen = |write: &&&super::Write| write.count > taken.seen.get(&write.at);
             let kept = record.register.writes();
             let gone = |write: &&&super::Write| {
@@ -144,7 +167,11 @@ impl Checks {
         }
         for (place, other) in truth.states.iter().enumerate() {
             let Some(other) = other.as_ref().filter(|_| place != at.index()) else { continue };
-            if other.context() == known && !same_values(other, &record.register) {
+            if other.context() != known {
+                continue;
+            }
+            comparisons += 1;
+            if !same_values(other, &record.register) {
                 let statement = format!(
                     "n{} and n{} have seen the same writes to {}, but store {text} and {}.",
                     at.0 + 1,
@@ -157,6 +184,8 @@ impl Checks {
             }
         }
         truth.states[at.index()] = Some(record.register.clone());
+        self.examined.add(Invariant::NoLostUpdate.index(), overwrites);
+        self.examined.add(Invariant::Convergence.index(), comparisons);
         if let Some((by, old)) = replaced {
             let (by, old) = (self.name(by), self.name(old));
             let statement = format!("{by} overwrites a value from {old} that it had not seen.");
@@ -175,7 +204,8 @@ fn same_values(a: &Register, b: &Register) -> bool {
 
 impl Checker<Node> for Checks {
     fn new(servers: u16) -> Checks {
-        Checks { replicas: usize::from(servers), keys: LiteMap::new(), asked: LiteMap::new() }
+        let (keys, asked, examined) = Default::default();
+        Checks { replicas: usize::from(servers), keys, asked, examined }
     }
 
     fn booted(&mut self, node: NodeId, _process: &Node, records: &Chunked<Record>) {

@@ -283,6 +283,10 @@ impl Protocol for LastWriteWins {
         Command::parse(Op::of(call)?.row().name, &call.arguments, fresh)
     }
 
+    fn judgement(view: &WorldView<LastWriteWins>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

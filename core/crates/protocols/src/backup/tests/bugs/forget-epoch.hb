@@ -18,3 +18,4 @@ at 150ms timeout n2
 end 1500ms
 
 expect violated one primary per epoch
+expect violated epochs never decrease
