@@ -32,6 +32,7 @@ pub struct Invariants {
     committed: Chunked<u64>,
     /// What producers were told of: the log up to each index, and the epoch of who told them.
     acknowledged: Chunked<(u64, u64)>,
+    pub(super) examined: Examined,
 }
 
 pub(super) fn change(record: &Record) -> Change<'_> {
@@ -55,6 +56,7 @@ impl Checker<Node> for Invariants {
             entries: Chunked::default(),
             committed: Chunked::default(),
             acknowledged: Chunked::default(),
+            examined: Examined::default(),
         }
     }
 
@@ -187,6 +189,7 @@ impl Invariants {
         let (mark, told) = (known.mark, known.acknowledged);
         (known.epoch, known.leading) = (broker.partition.epoch, broker.leads());
         (known.mark, known.acknowledged) = (broker.mark, broker.acknowledged());
+        self.examined.add(Invariant::Monotonic.index(), (broker.mark != mark).into());
         if broker.mark < mark {
             let statement = format!(
                 "{}'s high-water mark went back from {mark} to {}.",
@@ -208,6 +211,7 @@ impl Invariants {
 
     /// An epoch has one leader, and it has everything that was acknowledged.
     fn check_leader(&mut self, node: NodeId, epoch: u64, found: &mut Vec<Violation>) {
+        self.examined.note(Invariant::Epochs.index());
         let first = self.leaders.iter().rev().find(|(known, _)| *known == epoch);
         if let Some(&(_, first)) = first {
             let statement = format!(
@@ -267,6 +271,7 @@ impl Invariants {
             }
             None if place == self.acknowledged.len() => {
                 self.acknowledged.push((hash, epoch));
+                self.examined.note(Invariant::Survives.index());
                 for other in (0..self.brokers.len() as u16).map(NodeId) {
                     let known = &self.brokers[other.index()];
                     if other != node && known.leading && known.epoch > epoch {
@@ -292,7 +297,7 @@ impl Invariants {
         let epoch = broker.partition.epoch;
         let Some(&hash) = self.brokers[node.index()].log.get(place) else { return };
         match self.committed.get(place) {
-            Some(known) if *known == hash => {}
+            Some(known) if *known == hash => self.examined.note(Invariant::Consistency.index()),
             Some(_) => {
                 let statement =
                     format!("{} committed a second, different record {index}.", server_name(node));
@@ -304,6 +309,7 @@ impl Invariants {
         if !broker.leads() || !broker.config.flush {
             return;
         }
+        self.examined.note(Invariant::Durability.index());
         let stored = |who: NodeId| {
             let stored = self.brokers.get(who.index()).and_then(|known| known.disk.get(index));
             let disk = &kernel.node(who).disk;
@@ -333,6 +339,7 @@ impl Invariants {
             epochs.push((epoch, hash, node));
             return;
         };
+        self.examined.note(Invariant::LogMatching.index());
         if first == hash {
             return;
         }

@@ -62,7 +62,8 @@ config! {
             "How long a consumer may be silent before the coordinator evicts it."),
         rebalance_timeout_us: u64 = duration(
             "rebalance-timeout", secs(1), ms(2)..=secs(60), Scale::MaxTimeouts(2),
-            "How long a rebalance waits for a consumer to finish its work and join again."),
+            "Kafka's max.poll.interval.ms: a consumer that works for longer on one poll's records \
+             leaves the group, and a rebalance waits this long for a consumer to join again."),
     }
 }
 
@@ -110,6 +111,7 @@ states! {
         Idle = state("idle", Family::Learns).labelled(),
         Joining = state("joining", Family::Seeks).labelled(),
         Consuming = state("consuming", Family::Follows),
+        Stalled = state("stalled", Family::Learns).labelled(),
     }
 }
 
@@ -248,7 +250,7 @@ const STALE: &str =
 
 pub(super) const DECLARATION: Declaration = Declaration {
     title: "Kafka",
-    version: 3,
+    version: 4,
     source: "Apache Kafka's replication of a partition: Wang and others, Building a Replicated \
          Logging System with Apache Kafka, 2015; KIP-101; KIP-279; KIP-380; KIP-497. Its \
          idempotent producer (KIP-98) and classic consumer group protocol",

@@ -172,6 +172,10 @@ impl Protocol for Kafka {
         node.ignores(declare::Admin::at(command)?)
     }
 
+    fn judgement(view: &WorldView<Kafka>, check: u8) -> Judgement {
+        view.checker().judgement(view, check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

@@ -5,10 +5,10 @@ use super::consumer::Consumer;
 use super::coordinator::Phase;
 use super::log::{GroupRecord, record_text};
 use super::server::Server;
-use super::{Config, LogId, Node, Record, Stamp};
+use super::{Config, LogId, Node, Record, Stamp, leader_of};
 use crate::common::epoch_log::{Change, Entry};
 use crate::kafka::declare::{Event, Invariant};
-use crate::kafka::{self, check::change};
+use crate::kafka::{self, Kafka, check::change};
 use crate::kit::*;
 use alloc::format;
 
@@ -20,14 +20,13 @@ pub struct Invariants {
     pub(super) ledgers: Vec<Ledger>,
     /// How many records have been committed in all partitions together.
     committed: u64,
-    /// Every partition that a consumer has been given, with the generation.
-    owners: Chunked<(u64, LogId, NodeId)>,
     /// Every time that a consumer has processed a record, with the record's offset.
     pub(super) deliveries: Chunked<(NodeId, LogId, u64)>,
     /// For each server that waits for joins: its leader epoch, the generation, and since when.
     rebalances: Vec<Option<(u64, u64, u64)>>,
     /// The record that each check first objected to.
     pub(super) culprits: Vec<(Invariant, LogId, u64)>,
+    examined: Examined,
 }
 
 /// What is known of one log.
@@ -43,6 +42,8 @@ pub(super) struct Ledger {
     pub processed: u64,
     /// The group's offset, according to the committed part of the offsets log.
     pub group_offset: u64,
+    /// By generation: the first consumer that was given this partition.
+    owners: Chunked<Option<NodeId>>,
 }
 
 impl Ledger {
@@ -63,16 +64,22 @@ impl Ledger {
     }
 }
 
+fn is_rebalancing(view: &WorldView<Kafka>) -> bool {
+    let leader = leader_of(view, LogId::OFFSETS).and_then(|(id, _)| view.process(id));
+    matches!(leader, Some(Node::Server(server))
+        if server.coordinator().is_some_and(|group| group.phase != Phase::Stable))
+}
+
 impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             servers,
             ledgers: Vec::new(),
             committed: 0,
-            owners: Chunked::default(),
             deliveries: Chunked::default(),
             rebalances: alloc::vec![None; usize::from(servers)],
             culprits: Vec::new(),
+            examined: Examined::default(),
         }
     }
 
@@ -96,6 +103,10 @@ impl Checker<Node> for Invariants {
             Node::Server(server) => {
                 self.check_logs(node, server, fresh, kernel, found);
                 self.check_rebalance(node, server, kernel, found);
+                let formed = fresh.iter().filter(|effect| {
+                    matches!(effect, Effect::Mark(mark) if mark.event == Event::Generation.index())
+                });
+                self.examined.add(Invariant::RebalanceEnds.index(), formed.count() as u64);
             }
             Node::Consumer(consumer) => self.check_consumer(node, consumer, fresh, kernel, found),
             Node::Producer(_) => {}
@@ -135,9 +146,9 @@ impl Checker<Node> for Invariants {
             size_of::<Ledger>()
                 + ledger.replication.weight(later.map(|later| &later.replication))
                 + ledger.records.weight(later.map(|later| &later.records), |_| 0)
+                + ledger.owners.weight(later.map(|later| &later.owners), |_| 0)
         };
         self.ledgers.iter().map(weight).sum::<usize>()
-            + self.owners.weight(later.map(|later| &later.owners), |_| 0)
             + self.deliveries.weight(later.map(|later| &later.deliveries), |_| 0)
     }
 
@@ -147,6 +158,43 @@ impl Checker<Node> for Invariants {
 }
 
 impl Invariants {
+    pub(in crate::kafka) fn judgement(&self, view: &WorldView<Kafka>, check: u8) -> Judgement {
+        use Invariant::*;
+        let invariant = Invariant::at(check);
+        if matches!(invariant, Some(OneOwner | NoSkips | OffsetsAdvance | RebalanceEnds))
+            && !view.config().has_group
+        {
+            return Judgement::not_judged("there are no consumers; add “set consumers 2”");
+        }
+        let (singular, plural) = match invariant {
+            Some(NoSkips) if let Some(log) = self.committed_early() => {
+                let why = format!("{log}'s committed offset is beyond what has been processed");
+                return Judgement::TooEarly(why);
+            }
+            Some(RebalanceEnds) if is_rebalancing(view) => {
+                return Judgement::TooEarly("a rebalance is in progress".into());
+            }
+            Some(Epochs) => ("leader epoch", "leader epochs"),
+            Some(LogMatching) => ("copied record", "copied records"),
+            Some(Consistency) => ("committed copy", "committed copies"),
+            Some(Survives) => ("acknowledged record", "acknowledged records"),
+            Some(Durability) => ("commit", "commits"),
+            Some(Monotonic) => ("move of a high-water mark", "moves of a high-water mark"),
+            Some(KeyOrder | NoDuplicates) => ("record from “send”", "records from “send”"),
+            Some(OneOwner) => ("assigned partition", "assigned partitions"),
+            Some(NoSkips) => ("processed record", "processed records"),
+            Some(OffsetsAdvance) => ("committed offset", "committed offsets"),
+            _ => ("rebalance", "rebalances"),
+        };
+        let of_logs = self.ledgers.iter().map(|ledger| ledger.replication.examined.count(check));
+        Judgement::of(self.examined.count(check) + of_logs.sum::<u64>(), singular, plural)
+    }
+
+    /// A partition in which the next owner would skip a record.
+    fn committed_early(&self) -> Option<LogId> {
+        self.ledgers.iter().find(|it| it.group_offset > it.processed).map(|it| it.log)
+    }
+
     pub(super) fn find(&self, log: LogId) -> Option<&Ledger> {
         self.ledgers.iter().find(|ledger| ledger.log == log)
     }
@@ -162,6 +210,7 @@ impl Invariants {
                 newest: Vec::new(),
                 processed: 0,
                 group_offset: 0,
+                owners: Chunked::default(),
             };
             self.ledgers.insert(place, ledger);
         }
@@ -217,7 +266,10 @@ impl Invariants {
         offset: u64,
         entry: &Entry,
     ) -> Option<Violation> {
-        let (stamp, ledger) = (Stamp::of(entry)?, self.ledger(log));
+        let stamp = Stamp::of(entry)?;
+        self.examined.note(Invariant::KeyOrder.index());
+        self.examined.note(Invariant::NoDuplicates.index());
+        let ledger = self.ledger(log);
         let Some(newest) = ledger.newest.iter_mut().find(|it| it.producer == stamp.producer) else {
             ledger.newest.push(stamp);
             return None;
@@ -253,6 +305,7 @@ impl Invariants {
         let GroupRecord::Offset { consumer, log, offset, .. } = GroupRecord::decode(entry)? else {
             return None;
         };
+        self.examined.note(Invariant::OffsetsAdvance.index());
         let before = core::mem::replace(&mut self.ledger(log).group_offset, offset);
         (offset < before).then(|| {
             let name = kernel.node(consumer).name;
@@ -334,16 +387,17 @@ impl Invariants {
     ) {
         let generation = consumer.subscription.generation;
         for log in consumer.cursors.iter().map(|cursor| cursor.log) {
-            let rival =
-                self.owners.iter().find(|it| (it.0, it.1) == (generation, log) && it.2 != node);
-            if let Some(&(.., rival)) = rival {
+            self.examined.note(Invariant::OneOwner.index());
+            let owners = &mut self.ledger(log).owners;
+            (owners.len() as u64..=generation).for_each(|_| owners.push(None));
+            let owner = owners.get_mut(generation as usize).map(|it| *it.get_or_insert(node));
+            if let Some(rival) = owner.filter(|owner| *owner != node) {
                 let (first, second) = (kernel.node(rival).name, kernel.node(node).name);
                 let statement =
                     format!("{first} and {second} both own {log} in generation {generation}.");
                 let violation = Invariant::OneOwner.violated_at(node, statement);
                 found.push(Violation { nodes: alloc::vec![node, rival], ..violation });
             }
-            self.owners.push((generation, log, node));
         }
     }
 
@@ -358,6 +412,7 @@ impl Invariants {
         kernel: &Kernel,
     ) -> Option<Violation> {
         self.deliveries.push((node, log, offset));
+        self.examined.note(Invariant::NoSkips.index());
         let ledger = self.ledger(log);
         ledger.processed = ledger.processed.max(offset + 1);
         self.find(LogId { partition: config.partitions, ..log })?;

@@ -22,13 +22,17 @@ pub struct Consumer {
     is_group_leader: bool,
     /// How many partitions each topic had when its assignment was made.
     assigned_partitions: u8,
-    /// One for each of its partitions. There are none unless it is consuming or revoking.
+    /// One for each of its partitions. There are none while it is outside or joining.
     pub(super) cursors: Vec<Cursor>,
     /// The records that it has fetched and not yet processed. It is working on the first.
     pub(super) backlog: Vec<(LogId, Entry)>,
     /// The partition of the record that it processed last.
     pub(super) last_processed: Option<LogId>,
     processed: u64,
+    /// When it began to work on the records of its current poll.
+    polled_us: u64,
+    /// When its heartbeat timer last fired.
+    heartbeat_us: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,6 +48,9 @@ pub(super) enum Phase {
     Consuming,
     /// It finishes and commits what it has fetched, and then gives up its partitions.
     Revoking,
+    /// It has left the group because it did not poll in time. The application does not know that
+    /// yet, and finishes the records that it has.
+    Stalled,
 }
 
 /// A consumer's progress in one partition, as offsets. `position` is at most `fetched`.
@@ -76,6 +83,8 @@ impl Actor<Node> for Consumer {
             backlog: Vec::new(),
             last_processed: None,
             processed: 0,
+            polled_us: cx.now_us(),
+            heartbeat_us: cx.now_us(),
         };
         consumer.start(cx);
         Ok(consumer)
@@ -116,7 +125,7 @@ impl Actor<Node> for Consumer {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
-            Timer::Heartbeat => self.contact_coordinator(cx),
+            Timer::Heartbeat => self.on_heartbeat(cx),
             Timer::Refresh => self.on_refresh(cx),
             Timer::Work => self.on_processed(cx),
             _ => {}
@@ -148,6 +157,7 @@ impl Consumer {
             Phase::Outside => State::Idle,
             Phase::Joining | Phase::Syncing { .. } => State::Joining,
             Phase::Consuming | Phase::Revoking => State::Consuming,
+            Phase::Stalled => State::Stalled,
         }
     }
 
@@ -156,10 +166,30 @@ impl Consumer {
         self.rejoin_or_leave(cx);
     }
 
+    /// Like the heartbeat thread in Kafka's `AbstractCoordinator`, it leaves the group if the
+    /// application has not polled in time. That thread looks at the session first, so after a long
+    /// pause of the whole process it begins by contacting the coordinator.
+    fn on_heartbeat(&mut self, cx: &mut Context) {
+        let silence_us = cx.now_us() - core::mem::replace(&mut self.heartbeat_us, cx.now_us());
+        let Config { consumer_timeout_us, rebalance_timeout_us, .. } = *self.config;
+        let was_paused = silence_us > self.config.replication.heartbeat_us + consumer_timeout_us;
+        match self.backlog.first() {
+            Some(&(log, _))
+                if !was_paused && cx.now_us() - self.polled_us > rebalance_timeout_us =>
+            {
+                // What it has fetched from other partitions never reached the application.
+                self.backlog.retain(|(other, _)| *other == log);
+                self.phase = Phase::Stalled;
+                self.routes.send(LogId::OFFSETS, Api::Leave, cx);
+            }
+            _ => self.contact_coordinator(cx),
+        }
+    }
+
     /// Sends a heartbeat, or during a rebalance the request that still waits for its response.
     fn contact_coordinator(&self, cx: &mut Context) {
         let request = match &self.phase {
-            Phase::Outside => return,
+            Phase::Outside | Phase::Stalled => return,
             Phase::Joining => Api::Join(self.subscription.clone()),
             Phase::Syncing { generation, assignment } => {
                 Api::Sync { generation: *generation, assignment: assignment.clone() }
@@ -240,7 +270,7 @@ impl Consumer {
 
     fn on_rejoin(&mut self, generation: u64, is_fenced: bool, cx: &mut Context) {
         let own = match self.phase {
-            Phase::Outside | Phase::Joining => return,
+            Phase::Outside | Phase::Joining | Phase::Stalled => return,
             Phase::Syncing { generation, .. } => generation,
             Phase::Consuming | Phase::Revoking => self.subscription.generation,
         };
@@ -255,7 +285,7 @@ impl Consumer {
         let is_done = |it: &Cursor| it.position == it.fetched && it.committed == it.fetched;
         if self.cursors.iter().all(is_done) {
             self.rejoin_or_leave(cx);
-        } else {
+        } else if self.phase != Phase::Stalled {
             self.phase = Phase::Revoking;
         }
     }
@@ -287,7 +317,7 @@ impl Consumer {
 
     fn commit(&self, cursor: &Cursor, cx: &mut Context) {
         let Cursor { log, requested: offset, committed, .. } = *cursor;
-        if offset > committed {
+        if offset > committed && self.phase != Phase::Stalled {
             let generation = self.subscription.generation;
             self.routes.send(LogId::OFFSETS, Api::Commit { generation, log, offset }, cx);
         }
@@ -307,6 +337,7 @@ impl Consumer {
             self.commit(&cursor, cx);
         }
         if self.backlog.is_empty() {
+            self.polled_us = cx.now_us();
             cx.set_timer(Timer::Work, self.config.work_us);
         }
         self.backlog.extend(records.iter().map(|record| (log, record.clone())));
@@ -327,6 +358,11 @@ impl Consumer {
             cx.set_timer(Timer::Work, self.config.work_us);
         }
         if cursor.position == cursor.fetched {
+            if self.phase == Phase::Stalled {
+                // It cannot commit outside the group, and its next poll joins again.
+                return self.rejoin_or_leave(cx);
+            }
+            self.polled_us = cx.now_us();
             cursor.requested = cursor.position;
             let cursor = *cursor;
             self.commit(&cursor, cx);

@@ -108,7 +108,8 @@ fn a_consumer_that_leaves_first_commits_its_work() {
 
 #[test]
 fn a_consumer_that_sends_heartbeats_but_works_too_long_is_evicted() {
-    let lines = "set consumers 2\nset k1 work 5s\nset rebalance-timeout 600ms\nclient c1\n\
+    let lines = "set consumers 2\nset k1 work 5s\nset rebalance-timeout 600ms\n\
+                 set k1 rebalance-timeout 10s\nclient c1\n\
                  at 0ms tell k2 leave\nat 300ms c1 send x a\nat 500ms tell k2 join\n";
     let waiting = cluster(&format!("{lines}end 1100ms")).why_not();
     assert_eq!(
@@ -118,6 +119,40 @@ fn a_consumer_that_sends_heartbeats_but_works_too_long_is_evicted() {
     let run = cluster(&format!("{lines}end 1500ms"));
     assert_eq!(count(&run, Event::Evict), 1);
     assert_eq!(field(&run, "k1", "processed"), "0");
+}
+
+#[test]
+fn a_consumer_that_does_not_poll_in_time_leaves_and_joins_again_without_committing() {
+    let run = cluster(
+        "set consumers 2
+set k1 work 2s
+client c1
+at 300ms c1 send x a
+end 3s
+expect k1 state consuming at 1300ms
+expect k1 state stalled at 1500ms
+expect k2 processed 1 at 1800ms
+expect k1 processed 1
+expect k1 generation 3",
+    );
+    assert_eq!(
+        [Event::Evict, Event::CommitOffset, Event::Fence].map(|it| count(&run, it)),
+        [0, 1, 0]
+    );
+}
+
+#[test]
+fn the_poll_interval_covers_all_records_of_one_poll_but_not_a_long_backlog() {
+    let generation = |work_ms: u64| {
+        let sends = "at 0ms c1 send x\nat 0ms c1 send u\n".repeat(6);
+        let run = cluster(&format!(
+            "set partitions 2\nset consumers 1\nset work {work_ms}ms\nclient c1\n{sends}\
+             at 0ms pause k1 for 600ms\nend 4s"
+        ));
+        field(&run, "k1", "generation")
+    };
+    assert_eq!(generation(300), "1");
+    assert_ne!(generation(400), "1");
 }
 
 #[test]
