@@ -1,4 +1,4 @@
-//! Convergence holds only while the replicas of every key agree.
+//! Convergence holds only while the replicas of every key agree, and no round goes unchecked.
 
 use super::play;
 use alloc::format;
@@ -32,4 +32,18 @@ fn it_is_not_judged_without_anti_entropy_or_without_a_second_replica() {
     for setting in ["anti-entropy off", "n 1"] {
         assert!(detail(&format!("set {setting}\nat 100ms c1 put x 1")).starts_with("not judged"));
     }
+}
+
+#[test]
+fn overlapping_rounds_are_all_checked_or_the_verdict_is_unknown() {
+    let detail = |compare_ms: u64| {
+        let run = play(&format!(
+            "protocol dynamo\nlatency 200ms\nset anti-entropy merkle\nset compare {compare_ms}ms\n\
+             at 0ms tell all load 2\nend 400ms"
+        ));
+        let verdict = run.verdicts().into_iter().find(|it| it.formal == "Hash soundness");
+        verdict.expect("listed").detail
+    };
+    assert!(detail(5).ends_with("skipped subtrees"), "{}", detail(5));
+    assert_eq!(detail(1), "unknown: more than 256 rounds of anti-entropy were unfinished");
 }
