@@ -103,8 +103,8 @@ impl Protocol for PrimaryBackup {
     }
 
     /// Without epochs a split brain never ends, and two primaries that wait for each other block all
-    /// writes for good. Random runs may be asked for progress, so they avoid those settings.
-    fn adjust_random_run(draft: &mut Draft, _: u64, _: &mut Rng) {
+    /// writes for good. Progress is not promised with those settings.
+    fn adjust_live_run(draft: &mut Draft, _: u64, _: u64) {
         let waits_for_all = draft.is_set("exclude", "off") && !draft.is_set("mode", "async");
         if waits_for_all && draft.is_set("epochs", "off") {
             draft.put("set exclude on");
