@@ -459,18 +459,22 @@ impl<P: Protocol> Cast<P> {
             return;
         }
         let machine = MachineOf::<P>::default();
-        // Without a check for linearizability, nothing is searched or remembered for each part.
-        let mut kinds = P::DECLARATION.checks.iter().map(|check| check.kind());
-        let is_checked = kinds.any(|kind| kind == crate::declare::CheckKind::Linearizability);
-        let command = self.commands.get(place).filter(|_| is_checked);
-        let part = command.map_or("", |command| machine.part(command));
+        let command = self.commands.get(place);
+        // A machine without state gives the same answer in every order.
+        let is_stateless = size_of::<MachineOf<P>>() == 0;
+        let by_itself =
+            is_stateless && command.is_some_and(|it| machine.clone().apply(it) == answer);
+        // The witness remembers each part that it fails to explain, so name one only if it matters.
+        let needs_order = !is_stateless && const { Self::checks_linearizability() };
+        let part = command.filter(|_| needs_order).map_or("", |command| machine.part(command));
         let by_order = self.witness.returned_in(part, request, &answer);
         let by_tags = self.tags.returned(request, &answer, place, &self.commands);
-        let explained = by_order || by_tags;
+        let explained = by_order || by_tags || by_itself;
         if let Some(known) = self.answers.get_mut(place) {
             *known = Some(answer);
         }
-        if is_checked && !explained && !self.judged.unknown && !self.judged.violated {
+        let is_open = !self.judged.unknown && !self.judged.violated;
+        if !explained && is_open && const { Self::checks_linearizability() } {
             self.judge(kernel, id, place);
         }
         if !is_whole && let Some(known) = self.answers.get_mut(place) {

@@ -54,6 +54,18 @@ impl Volume {
 }
 
 impl<P: Protocol> Cast<P> {
+    /// Without such a check, nobody needs a search, whose cost grows with the history.
+    pub(super) const fn checks_linearizability() -> bool {
+        let mut checks = P::DECLARATION.checks;
+        while let [check, rest @ ..] = checks {
+            if matches!(check.kind(), CheckKind::Linearizability) {
+                return true;
+            }
+            checks = rest;
+        }
+        false
+    }
+
     /// Counts the newest request of the history against the limits.
     pub(super) fn count_request(
         &mut self,
