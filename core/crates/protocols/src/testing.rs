@@ -123,3 +123,10 @@ impl<P: Protocol> Witness<P> {
 pub(crate) fn process<P: Protocol>(world: &World, node: NodeId) -> &P::Process {
     world.process_of::<P>(node).expect("it is up")
 }
+
+/// A check's status and reason at the end of a scenario, such as "holds: 18 reads".
+pub(crate) fn verdict_on(formal: &str, text: &str) -> String {
+    let verdicts = play(text).verdicts();
+    let verdict = verdicts.iter().find(|it| it.formal == formal).expect("a listed check");
+    alloc::format!("{}: {}", verdict.status().word(), verdict.reason())
+}

@@ -6,7 +6,8 @@
 use super::declare::{Event, Invariant};
 use super::group::Delivered;
 use super::message::{Item, Record};
-use super::{Node, Order, Server};
+use super::{Broadcast, Node, Order, Server};
+use crate::common::deferred::ensure_none;
 use crate::draw::StableHasher;
 use crate::kit::*;
 use alloc::format;
@@ -22,12 +23,14 @@ struct Posted {
     text: u64,
     /// So many messages its sender had delivered before.
     causes: usize,
+    at_us: u64,
 }
 
 /// What is known of one process.
 #[derive(Clone, Debug, Default)]
 struct Known {
     posted: Chunked<Posted>,
+    has_reused_numbers: bool,
     /// All that it has ever delivered.
     delivered: Chunked<Message>,
     /// So many of these its present incarnation has delivered, or knows of.
@@ -44,12 +47,24 @@ struct Known {
     records: usize,
     /// By process: its own items up to this one are known to be there, as they should.
     owed: Vec<u64>,
+    /// By process: the highest that `owed` has been, since a crash resets it.
+    counted: Vec<u64>,
 }
 
 impl Known {
     fn has(&self, origin: NodeId, number: u64) -> bool {
         let words = &self.has[origin.index()];
         words.get(number as usize / 64).is_some_and(|word| word >> (number % 64) & 1 == 1)
+    }
+
+    /// The latest broadcast with this number that matches. Numbers increase, unless the sender
+    /// has lost its records.
+    fn find_posted(&self, number: u64, matches: impl Fn(&Posted) -> bool) -> Option<&Posted> {
+        let is_it = |posted: &&Posted| posted.number == number && matches(posted);
+        if self.has_reused_numbers {
+            return self.posted.iter().rev().find(is_it);
+        }
+        self.posted.get(self.posted.partition_point(|it| it.number < number)).filter(is_it)
     }
 
     fn note(&mut self, (origin, number, text): Message) {
@@ -86,6 +101,9 @@ pub struct Invariants {
     known: Vec<Known>,
     /// Total order: the messages as the first to deliver so many delivered them.
     sequence: Chunked<Message>,
+    /// The time of the latest step.
+    now_us: u64,
+    examined: Examined,
 }
 
 fn hash_of(content: &impl Hash) -> u64 {
@@ -107,9 +125,15 @@ impl Checker<Node> for Invariants {
             covers: alloc::vec![0; servers],
             holds: alloc::vec![Chunked::default(); servers],
             owed: alloc::vec![0; servers],
+            counted: alloc::vec![0; servers],
             ..Known::default()
         };
-        Invariants { known: alloc::vec![known; servers], sequence: Chunked::default() }
+        Invariants {
+            known: alloc::vec![known; servers],
+            sequence: Chunked::default(),
+            now_us: 0,
+            examined: Examined::default(),
+        }
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, records: &Chunked<Record>) {
@@ -132,9 +156,10 @@ impl Checker<Node> for Invariants {
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
-        _kernel: &Kernel,
+        kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
+        self.now_us = kernel.now_us;
         let Node::Server(server) = process else { return };
         let is_delivery = |effect: &&EffectOf<Node>| match effect {
             Effect::Mark(mark) => mark.event == Event::Deliver.index(),
@@ -212,6 +237,52 @@ impl Checker<Node> for Invariants {
 }
 
 impl Invariants {
+    pub(super) fn judgement(&self, view: &WorldView<Broadcast>, check: u8) -> Judgement {
+        match Invariant::at(check) {
+            Some(Invariant::Agreement) => match self.missed(view) {
+                Some((node, sender)) => Judgement::TooEarly(format!(
+                    "{} has yet to deliver a message from {}",
+                    server_name(node),
+                    server_name(sender)
+                )),
+                None => self.examined.judgement(check, "acknowledgement", "acknowledgements"),
+            },
+            Some(Invariant::Integrity) => self.examined.judgement(check, "delivery", "deliveries"),
+            _ => self.examined.judgement(check, "ordered delivery", "ordered deliveries"),
+        }
+    }
+
+    /// A crash may have erased an acknowledged message since its sender's last step.
+    pub(super) fn final_judgement(
+        &self,
+        view: &WorldView<Broadcast>,
+        check: u8,
+    ) -> Result<Judgement, Violation> {
+        if check == Invariant::Agreement.index() {
+            let (mut copy, mut found) = (self.clone(), Vec::new());
+            for node in view.servers() {
+                if let Some(Node::Server(server)) = view.process(node) {
+                    copy.check_owed(node, server, &mut found);
+                }
+            }
+            ensure_none(found, check)?;
+        }
+        Ok(self.judgement(view, check))
+    }
+
+    /// A process that lacks a message, and its sender. A message that is merely on its way does
+    /// not count: the two must be cut off, or a resend must be overdue.
+    fn missed(&self, view: &WorldView<Broadcast>) -> Option<(NodeId, NodeId)> {
+        let mut pairs = view.servers().flat_map(|node| view.servers().map(move |it| (node, it)));
+        pairs.find(|&(node, sender)| {
+            let delivered = self.known[node.index()].counts[sender.index()];
+            self.known[sender.index()].posted.get(delivered).is_some_and(|posted| {
+                view.now_us() > posted.at_us + 2 * view.config_of(sender).resend_us
+                    || !view.reaches(sender, node)
+            })
+        })
+    }
+
     /// What a process that has started again finds that it has delivered, it had delivered.
     fn check_replay(
         &mut self,
@@ -248,7 +319,8 @@ impl Invariants {
         };
         let known = &mut self.known[node.index()];
         let causes = known.delivered.len();
-        known.posted.push(Posted { number, text: hash_of(&post.text), causes });
+        known.has_reused_numbers |= known.posted.last().is_some_and(|last| last.number >= number);
+        known.posted.push(Posted { number, text: hash_of(&post.text), causes, at_us: self.now_us });
     }
 
     fn delivers(
@@ -266,6 +338,7 @@ impl Invariants {
             self.known[node.index()].seen += 1;
             return;
         }
+        self.examined.note(Invariant::Integrity.index());
         self.check_integrity(node, one, message, found);
         if server.config().order != Order::None {
             self.check_fifo(node, one, found);
@@ -287,8 +360,8 @@ impl Invariants {
         (origin, number, text): Message,
         found: &mut Vec<Violation>,
     ) {
-        let is_it = |posted: &Posted| posted.number == number && posted.text == text;
-        let was_posted = self.known[origin.index()].posted.iter().rev().any(is_it);
+        let sender = &self.known[origin.index()];
+        let was_posted = sender.find_posted(number, |posted| posted.text == text).is_some();
         let twice = self.known[node.index()].has(origin, number);
         // What a process broadcast and does not know any more it may have said to others.
         if was_posted && !twice {
@@ -300,9 +373,11 @@ impl Invariants {
     }
 
     /// Messages of one process are delivered in the order in which it broadcast them.
-    fn check_fifo(&self, node: NodeId, one: &Delivered, found: &mut Vec<Violation>) {
+    fn check_fifo(&mut self, node: NodeId, one: &Delivered, found: &mut Vec<Violation>) {
         let count = self.known[node.index()].counts[one.origin.index()];
-        let expected = self.known[one.origin.index()].posted.get(count);
+        let posted = &self.known[one.origin.index()].posted;
+        self.examined.add(Invariant::Fifo.index(), (posted.len() > 1).into());
+        let expected = posted.get(count);
         if expected.is_some_and(|posted| posted.number != one.number) {
             let statement = format!(
                 "{} delivers {} before an earlier message from that sender.",
@@ -317,8 +392,9 @@ impl Invariants {
     /// That is enough: if what caused one of those were missing, its own delivery broke the order.
     fn check_causal(&mut self, node: NodeId, one: &Delivered, found: &mut Vec<Violation>) {
         let sender = &self.known[one.origin.index()];
-        let posted = sender.posted.iter().rev().find(|posted| posted.number == one.number);
+        let posted = sender.find_posted(one.number, |_| true);
         let Some(causes) = posted.map(|posted| posted.causes) else { return };
+        self.examined.add(Invariant::Causal.index(), (causes > 0).into());
         let mut covers = self.known[node.index()].covers[one.origin.index()];
         while covers < causes {
             let Some(&(origin, number, _)) = sender.delivered.get(covers) else { break };
@@ -349,7 +425,7 @@ impl Invariants {
         let place = self.known[node.index()].delivered.len();
         match self.sequence.get(place) {
             None => self.sequence.push(message),
-            Some(known) if *known == message => {}
+            Some(known) if *known == message => self.examined.note(Invariant::Total.index()),
             Some((origin, number, _)) => {
                 let index = place as u64 + 1;
                 let statement = format!(
@@ -388,7 +464,11 @@ impl Invariants {
                 }
                 owed += 1;
             }
-            self.known[node.index()].owed[place] = owed;
+            let known = &mut self.known[node.index()];
+            known.owed[place] = owed;
+            let fresh = owed.saturating_sub(known.counted[place]);
+            known.counted[place] += fresh;
+            self.examined.add(Invariant::Agreement.index(), fresh);
         }
     }
 }

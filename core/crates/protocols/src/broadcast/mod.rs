@@ -100,6 +100,14 @@ impl Protocol for Broadcast {
         explain::explain(violation, trace, names)
     }
 
+    fn judgement(view: &WorldView<Broadcast>, check: u8) -> Judgement {
+        view.checker().judgement(view, check)
+    }
+
+    fn final_judgement(view: &WorldView<Broadcast>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(view, check)
+    }
+
     fn diagram(view: &WorldView<Broadcast>, past: &Past) -> Diagram {
         picture::diagram(view, past)
     }

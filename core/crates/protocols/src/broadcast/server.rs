@@ -205,7 +205,7 @@ impl Server {
     ) {
         let known = self.asked.iter().find(|known| known.client == id.client);
         if known.is_some_and(|known| known.number >= id.number) {
-            if self.group.delivered.iter().any(|delivered| delivered.request == Some(id)) {
+            if self.group.delivered.iter().rev().any(|delivered| delivered.request == Some(id)) {
                 cx.send(client, Message::Answer(id, ClientReply::Result(Done)), WriteId::NONE);
             }
             return;

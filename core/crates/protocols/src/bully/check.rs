@@ -12,11 +12,22 @@ pub struct Watch {
     pub(super) referee: Referee,
     /// For each node, whether it has begun an election that has neither ended nor timed out.
     is_electing: Vec<bool>,
+    elections: u64,
+}
+
+impl Watch {
+    pub(super) fn judgement(&self, check: u8, kernel: &Kernel) -> Judgement {
+        match Invariant::at(check) {
+            Some(Invariant::OneElection) => Judgement::of(self.elections, "election", "elections"),
+            _ => self.referee.judgement(check, kernel),
+        }
+    }
 }
 
 impl Checker<Node> for Watch {
     fn new(servers: u16) -> Self {
-        Watch { referee: Referee::new(servers), is_electing: vec![false; servers.into()] }
+        let is_electing = vec![false; servers.into()];
+        Watch { referee: Referee::new(servers), is_electing, elections: 0 }
     }
 
     fn booted(&mut self, node: NodeId, _: &Node, _: &Chunked<()>) {
@@ -48,6 +59,7 @@ impl Checker<Node> for Watch {
                         found.push(Invariant::OneElection.violated_at(node, statement));
                     }
                     (*is_electing, has_started) = (true, true);
+                    self.elections += 1;
                 }
                 Effect::Mark(mark) if mark.event == Event::NoWinner.index() => *is_electing = false,
                 _ => {}
@@ -61,12 +73,7 @@ impl Checker<Node> for Watch {
         let climb_us = (u64::from(kernel.servers) + 2) * config.answer_us;
         let settle_us = config.silence_us + config.coordinator_us + climb_us;
         let belief = Belief { id: node.0.into(), leader: member.leader };
-        self.referee.note(node, belief, has_started, kernel.now_us);
-        self.referee.judge(
-            node,
-            &Limits { handover_us: config.answer_us, settle_us },
-            kernel,
-            found,
-        );
+        self.referee.allow(Limits { handover_us: config.answer_us, settle_us });
+        self.referee.judge(node, belief, has_started, kernel, found);
     }
 }

@@ -92,6 +92,10 @@ impl Protocol for Bully {
         )
     }
 
+    fn judgement(view: &WorldView<Bully>, check: u8) -> Judgement {
+        view.checker().judgement(check, view.kernel())
+    }
+
     fn diagram(view: &WorldView<Bully>, past: &Past) -> Diagram {
         let look_of = |node| Some(look(node, role_of(view, node)?, u64::from(node.0) + 1));
         let lane = |node| Lane::of(view, node).spans(past.spans(ROLE, node));

@@ -5,6 +5,7 @@ use super::declare::{Config, Invariant};
 use super::message::{Lookup, Message, Purpose};
 use super::peer::Pointers;
 use super::topology::Topology;
+use crate::common::deferred::ensure_none;
 use crate::kit::*;
 use alloc::{format, vec};
 
@@ -13,6 +14,9 @@ use alloc::{format, vec};
 pub struct Audit {
     config: Option<Rc<Config>>,
     list_length: usize,
+    /// The longest that any node takes for a round of stabilisation, and to refresh its fingers.
+    round_us: u64,
+    refresh_us: u64,
     /// It is `None` for a server that is down or is not a member.
     pointers: Vec<Option<Pointers>>,
     pub(super) topology: Topology,
@@ -25,9 +29,37 @@ pub struct Audit {
     changed_us: Option<u64>,
     /// The latest hop of a client's lookup since the pointers changed, and where it went.
     pub(super) latest: Option<(Lookup, NodeId)>,
+    /// How often the pointers have changed.
+    changes: u64,
+    examined: Examined,
 }
 
 impl Audit {
+    /// Fails if a crash has broken the ring, and no server has taken a step since.
+    pub(super) fn judgement(&self, config: &Config, check: u8) -> Result<Judgement, Violation> {
+        if self.is_dirty {
+            ensure_none(self.judge_shape(config, NodeId(0)), check)?;
+        }
+        let topology = &self.topology;
+        Ok(match (Invariant::at(check), topology.imperfect) {
+            (Some(Invariant::FindsOwner | Invariant::FewHops), _) => {
+                match self.examined.count(check) {
+                    0 => Judgement::not_judged("no lookup has ended while the ring was at rest"),
+                    lookups => Judgement::of(lookups, "lookup", "lookups"),
+                }
+            }
+            (Some(Invariant::Converges), Some(node)) => {
+                Judgement::TooEarly(format!("node {} has wrong pointers", config.circle.id(node)))
+            }
+            _ if topology.rings.is_empty() => Judgement::not_judged("there is no ring"),
+            (Some(Invariant::Converges), None) => {
+                let members = topology.members.len() as u64;
+                Judgement::of(members, "member's pointers", "members' pointers")
+            }
+            _ => Judgement::of(self.changes + 1, "state of the ring", "states of the ring"),
+        })
+    }
+
     fn note(&mut self, node: NodeId, pointers: Option<&Pointers>) {
         let (Some(known), Some(config)) = (self.pointers.get_mut(node.index()), &self.config)
         else {
@@ -41,12 +73,26 @@ impl Audit {
         }
     }
 
+    fn judge_change(
+        &mut self,
+        config: &Config,
+        witness: NodeId,
+        now_us: u64,
+        found: &mut Vec<Violation>,
+    ) {
+        if core::mem::take(&mut self.is_dirty) {
+            (self.changed_us, self.changes) = (Some(now_us), self.changes + 1);
+            found.extend(self.judge_shape(config, witness));
+        }
+    }
+
     /// `witness` is the node that has just taken a step.
-    fn judge_shape(&self, config: &Config, witness: NodeId) -> Option<Violation> {
+    fn judge_shape(&self, config: &Config, witness: NodeId) -> Vec<Violation> {
         let (topology, id) = (&self.topology, |node| config.circle.id(node));
+        let mut found = Vec::new();
         if topology.members.is_empty() {
             let statement = "Every member has failed, so there is no ring to join.".to_string();
-            return Some(Invariant::SomeRing.violated_at(witness, statement));
+            found.push(Invariant::SomeRing.violated_at(witness, statement));
         }
         if let Some(node) = topology.dead_end() {
             let (check, outcome) = match topology.rings.len() {
@@ -54,30 +100,27 @@ impl Audit {
                 _ => (Invariant::Connected, "so it cannot reach the ring"),
             };
             let statement = format!("Node {} has no live successor, {outcome}.", id(node));
-            return Some(check.violated_at(node, statement));
+            found.push(check.violated_at(node, statement));
         }
-        match &topology.rings[..] {
-            [a, b, ..] => {
-                let (node, other) = (a[0], b[0]);
-                let statement =
-                    format!("Nodes {} and {} are on separate rings.", id(node), id(other));
-                Some(Invariant::OneRing.violated_at(other, statement))
-            }
-            [ring] => {
-                let laps = Topology::laps(&config.circle, ring);
-                let statement = || format!("The ring goes round the circle {laps} times.");
-                (laps > 1).then(|| Invariant::Ordered.violated_at(ring[0], statement()))
-            }
-            [] => None,
+        if let [a, b, ..] = &topology.rings[..] {
+            let statement = format!("Nodes {} and {} are on separate rings.", id(a[0]), id(b[0]));
+            found.push(Invariant::OneRing.violated_at(b[0], statement));
         }
+        for ring in &topology.rings {
+            let laps = Topology::laps(&config.circle, ring);
+            if laps > 1 {
+                let statement = format!("The ring goes round the circle {laps} times.");
+                found.push(Invariant::Ordered.violated_at(ring[0], statement));
+            }
+        }
+        found
     }
 
     /// Newcomers in one gap can take a round each, and lists are corrected one entry in a round.
     fn judge_convergence(&self, config: &Config, now_us: u64) -> Option<Violation> {
         let node = self.topology.imperfect?;
         let rounds = (self.topology.members.len() + 2 * self.list_length) as u64;
-        let round_us = config.stabilize_us + (config.tries + 1) * config.timeout_us;
-        (now_us > self.churned_us + rounds * round_us).then(|| {
+        (now_us > self.churned_us + rounds * self.round_us).then(|| {
             let id = config.circle.id(node);
             let statement = format!("Node {id} still has wrong pointers after {rounds} rounds.");
             Invariant::Converges.violated_at(node, statement)
@@ -86,15 +129,15 @@ impl Audit {
 
     /// Once the fingers have been refreshed, every hop but the last halves the remaining distance.
     fn judge_hops(
-        &self,
+        &mut self,
         config: &Config,
         lookup: &Lookup,
         to: NodeId,
         now_us: u64,
     ) -> Option<Violation> {
         let (hops, most) = (lookup.path.len() as u64, u64::from(config.circle.bits) + 1);
-        let refresh_us = 2 * most * (config.fix_fingers_us + config.timeout_us);
-        let are_fingers_fresh = self.changed_us.is_none_or(|it| now_us > it + refresh_us);
+        let are_fingers_fresh = self.changed_us.is_none_or(|it| now_us > it + self.refresh_us);
+        self.examined.add(Invariant::FewHops.index(), are_fingers_fresh.into());
         (hops > most && are_fingers_fresh).then(|| {
             let id = lookup.id;
             let statement =
@@ -118,16 +161,13 @@ impl Checker<Node> for Audit {
         Audit { pointers: vec![None; servers.into()], ..Audit::default() }
     }
 
-    /// A failure is judged at the next step of a server, and there may not be one.
-    fn undecided(&self, check: u8) -> Option<String> {
-        let is_gone = self.is_dirty && self.topology.rings.is_empty();
-        (is_gone && Invariant::at(check) == Some(Invariant::SomeRing))
-            .then(|| "no server has taken a step since the last failure".to_string())
-    }
-
     fn booted(&mut self, node: NodeId, process: &Node, _: &Chunked<()>) {
         let Node::Peer(peer) = process else { return };
         (self.config, self.list_length) = (Some(peer.config.clone()), peer.list_length);
+        let Config { stabilize_us, fix_fingers_us, timeout_us, tries, .. } = *peer.config;
+        let hops = u64::from(peer.config.circle.bits) + 1;
+        self.round_us = self.round_us.max(stabilize_us + (tries + 1) * timeout_us);
+        self.refresh_us = self.refresh_us.max(2 * hops * (fix_fingers_us + timeout_us));
         self.note(node, peer.pointers.as_ref());
         // Only the first members start with pointers, and that is no change to the ring.
         self.is_dirty &= peer.pointers.is_none();
@@ -143,14 +183,13 @@ impl Checker<Node> for Audit {
     ) {
         let Node::Peer(peer) = process else { return };
         let (config, now_us) = (&peer.config, kernel.now_us);
+        // This step may repair what a crash has broken, so the crash is judged first.
+        self.judge_change(config, node, now_us, found);
         self.note(node, peer.pointers.as_ref());
         if core::mem::take(&mut self.has_churned) {
             self.churned_us = now_us;
         }
-        if core::mem::take(&mut self.is_dirty) {
-            self.changed_us = Some(now_us);
-            found.extend(self.judge_shape(config, node));
-        }
+        self.judge_change(config, node, now_us, found);
         let overdue = self.judge_convergence(config, now_us);
         let is_ideal = self.topology.imperfect.is_none();
         // Once the time for repairs is up, wrong pointers no longer excuse a wrong answer.
@@ -163,7 +202,10 @@ impl Checker<Node> for Audit {
             // A lookup that has made a detour may have been routed before the ring was at rest.
             if lookup.is_last_hop && lookup.silent.is_empty() && is_at_rest {
                 found.extend(self.judge_owner(config, lookup, *to));
-                found.extend(self.judge_hops(config, lookup, *to, now_us).filter(|_| is_ideal));
+                self.examined.note(Invariant::FindsOwner.index());
+                if is_ideal {
+                    found.extend(self.judge_hops(config, lookup, *to, now_us));
+                }
             }
             if let Purpose::Call(..) = lookup.purpose {
                 self.latest = Some((lookup.clone(), *to));

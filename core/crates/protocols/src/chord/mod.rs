@@ -15,6 +15,7 @@ mod stabilize;
 mod tests;
 mod topology;
 
+use crate::common::deferred::not_yet_reported;
 use crate::common::evidence::{Evidence, cause};
 use crate::kit::*;
 use alloc::format;
@@ -194,6 +195,14 @@ impl Protocol for Chord {
             }
             _ => Cause::default(),
         }
+    }
+
+    fn judgement(view: &WorldView<Chord>, check: u8) -> Judgement {
+        Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
+    }
+
+    fn final_judgement(view: &WorldView<Chord>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().judgement(view.config(), check)
     }
 
     fn diagram(view: &WorldView<Chord>, _: &Past) -> Diagram {

@@ -9,23 +9,28 @@ use crate::world::WALL_START_US;
 use alloc::format;
 use core::cmp::Ordering;
 use happens_before_primitives::clocks::VectorClock;
-use litemap::LiteMap;
 
 /// An event as it really stands, and its stamp.
 #[derive(Clone, Debug)]
 pub(super) struct Known {
     pub(super) past: VectorClock<NodeId>,
     pub(super) stamp: Stamp,
+    /// For a hybrid timestamp: the longest chain of causes that have the same time.
+    chain: u32,
 }
 
 /// The events of one process.
 #[derive(Clone, Debug, Default)]
 struct Lane {
-    /// By their numbers, from 1: of a life that was forgotten nothing stands here.
+    /// By their numbers, from 1. Events that the process has forgotten are replaced.
     events: Chunked<Known>,
     /// The last event that its disk or its memory knows, if any.
     last: Option<u64>,
-    /// It has begun again at nothing: numbers that travel may be of an earlier life.
+    /// The latest event that a restart must not undo: one that was sent, or any without a disk.
+    binding: u64,
+    /// Such an event that a restart has undone, until the next event is compared with it.
+    forgotten: Option<(u64, Stamp)>,
+    /// It has forgotten such an event, so a number in one of its messages is ambiguous.
     anew: bool,
 }
 
@@ -35,16 +40,25 @@ pub struct Checks {
     lanes: Vec<Lane>,
     /// How far wall clocks have been behind and ahead of true time at events, µs.
     skew_us: Option<(i64, i64)>,
-    /// For each wall time of a hybrid stamp how many events have it: the latest times.
-    alike: LiteMap<u64, u32>,
-    /// Of earlier ones nobody knows how many.
-    forgotten: u64,
+    examined: Examined,
+    /// For each check, the cases that it had to skip because of an ambiguous event number.
+    skipped: Examined,
 }
 
-/// About so many wall times are remembered.
-const TIMES: usize = 2_048;
-
 impl Checks {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        if self.skipped.count(check) > 0 {
+            let why =
+                "a process forgot its clock in a restart, and its event numbers are ambiguous";
+            return Judgement::Unknown(why.into());
+        }
+        match Invariant::at(check) {
+            Some(Invariant::Strong) => self.examined.judgement(check, "comparison", "comparisons"),
+            Some(Invariant::Bound) => self.examined.judgement(check, "timestamp", "timestamps"),
+            _ => self.examined.judgement(check, "pair of events", "pairs of events"),
+        }
+    }
+
     pub(super) fn known(&self, node: NodeId, event: u64) -> Option<&Known> {
         self.lanes.get(node.index())?.events.get(event.checked_sub(1)? as usize)
     }
@@ -56,35 +70,54 @@ impl Checks {
     /// Another event of a process: its causes must have smaller stamps.
     fn count(&mut self, node: NodeId, process: &Node, found: &mut Vec<Violation>) {
         let concluded = process.concluded.filter(|known| known.own + 1 == process.events);
-        let own = self.lanes[node.index()].last;
-        let own = own.map(|event| (node, event));
+        let own = self.lanes[node.index()].last.map(|event| (node, event));
         let sent = concluded.map(|known| (known.from, known.sent));
-        let sent = sent.filter(|(from, _)| !self.is_anew(*from));
-        let mut past = VectorClock::new();
-        for (from, event) in [own, sent].into_iter().flatten() {
+        let is_ambiguous = sent.is_some_and(|(from, _)| self.is_anew(from));
+        let (mut past, mut chain) = (VectorClock::new(), 0);
+        let mut pairs = 0;
+        for (from, event) in [own, sent.filter(|_| !is_ambiguous)].into_iter().flatten() {
             let Some(cause) = self.known(from, event) else { continue };
             past.merge(&cause.past);
-            if !cause.stamp.is_before(&process.stamp) {
-                let statement = format!(
-                    "n{}'s event {event} happened before n{}'s event {}, but its timestamp is \
-                     not smaller.",
-                    from.0 + 1,
-                    node.0 + 1,
-                    process.events,
-                );
-                found.push(violation(Invariant::Condition, node, from, statement));
+            if let (Stamp::Hlc(before), Stamp::Hlc(now)) = (&cause.stamp, &process.stamp)
+                && before.wall() == now.wall()
+            {
+                chain = chain.max(cause.chain + 1);
+            }
+            found.extend(out_of_order((from, event), &cause.stamp, process));
+            pairs += 1;
+        }
+        if let Some((event, stamp)) = self.lanes[node.index()].forgotten.take() {
+            found.extend(out_of_order((node, event), &stamp, process));
+            pairs += 1;
+        }
+        self.examined.add(Invariant::Condition.index(), pairs);
+        if is_ambiguous {
+            self.skipped.note(Invariant::Condition.index());
+            if let Stamp::Hlc(stamp) = &process.stamp
+                && stamp.count() > chain
+            {
+                self.skipped.note(Invariant::Bound.index());
+                chain = stamp.count();
             }
         }
         // Only vectors claim to tell; an order of numbers is read into them at one's own risk.
-        let tells = process.config.clock == ClockKind::Vector && !self.is_anew(node);
-        if let Some(known) = concluded.filter(|known| tells && !self.is_anew(known.from)) {
-            self.conclude(node, known, found);
+        if let Some(known) = concluded.filter(|_| process.config.clock == ClockKind::Vector) {
+            // The causal past of any event may depend on a message that was skipped.
+            if self.lanes.iter().any(|lane| lane.anew) {
+                self.skipped.note(Invariant::Strong.index());
+            } else {
+                self.examined.note(Invariant::Strong.index());
+                self.conclude(node, known, found);
+            }
         }
         past.set(node, process.events);
         let lane = &mut self.lanes[node.index()];
         lane.events.truncate(process.events.saturating_sub(1) as usize);
-        lane.events.push(Known { past, stamp: process.stamp.clone() });
+        lane.events.push(Known { past, stamp: process.stamp.clone(), chain });
         lane.last = Some(process.events);
+        if !process.config.storage {
+            lane.binding = process.events;
+        }
     }
 
     /// What a process concludes from two stamps must be true.
@@ -114,22 +147,15 @@ impl Checks {
     }
 
     /// The bounds of Kulkarni et al. 2014: l is not behind the wall clock, and ahead of it by no
-    /// more than wall clocks differ; c counts events with the same l.
+    /// more than wall clocks differ; c counts a chain of causes with the same l.
     fn bound(&mut self, node: NodeId, process: &Node, now_us: u64, found: &mut Vec<Violation>) {
         let Stamp::Hlc(stamp) = &process.stamp else { return };
         let skew_us = process.wall_us as i64 - (WALL_START_US + now_us) as i64;
         let (low, high) = self.skew_us.unwrap_or((skew_us, skew_us));
         let (low, high) = (low.min(skew_us), high.max(skew_us));
         self.skew_us = Some((low, high));
-        let alike = self.alike.get(&stamp.wall()).copied().unwrap_or(0);
-        self.alike.insert(stamp.wall(), alike + 1);
-        if self.alike.len() == 2 * TIMES
-            && let Some((&border, _)) = self.alike.iter().nth(TIMES)
-        {
-            self.alike.retain(|&time, _| time > border);
-            self.forgotten = border;
-        }
-        let is_counted = stamp.wall() > self.forgotten;
+        self.examined.note(Invariant::Bound.index());
+        let chain = self.known(node, process.events).map_or(0, |known| known.chain);
         let ahead_us = stamp.wall() as i64 - process.wall_us as i64;
         let spread_us = high - low;
         let most_us = process.config.max_offset_us as i64;
@@ -138,8 +164,8 @@ impl Checks {
         } else if ahead_us > spread_us {
             let (ahead, spread) = (span(ahead_us), span(spread_us));
             format!("is {ahead} ahead, but the skew is only {spread}")
-        } else if is_counted && stamp.count() > alike {
-            format!("counts {} events at one time, but there were {alike}", stamp.count())
+        } else if stamp.count() > chain {
+            format!("counts {} events at one time, but there were {chain}", stamp.count())
         } else if ahead_us > most_us {
             let (ahead, most) = (span(ahead_us), span(most_us));
             format!("is {ahead} ahead of its wall clock; the limit is {most}")
@@ -149,6 +175,19 @@ impl Checks {
         let statement = format!("n{}'s hybrid clock {said}.", node.0 + 1);
         found.push(violation(Invariant::Bound, node, node, statement));
     }
+}
+
+/// The clock condition for one cause of a process's latest event.
+fn out_of_order((from, event): (NodeId, u64), stamp: &Stamp, process: &Node) -> Option<Violation> {
+    (!stamp.is_before(&process.stamp)).then(|| {
+        let statement = format!(
+            "{}'s event {event} happened before {}'s event {}, but its timestamp is not smaller.",
+            server_name(from),
+            server_name(process.id),
+            process.events,
+        );
+        violation(Invariant::Condition, process.id, from, statement)
+    })
 }
 
 fn span(us: i64) -> Span {
@@ -166,16 +205,18 @@ fn violation(check: Invariant, node: NodeId, from: NodeId, statement: String) ->
 impl Checker<Node> for Checks {
     fn new(servers: u16) -> Checks {
         let lanes = alloc::vec![Lane::default(); usize::from(servers)];
-        Checks { lanes, skew_us: None, alike: LiteMap::new(), forgotten: 0 }
+        Checks { lanes, skew_us: None, examined: Examined::default(), skipped: Examined::default() }
     }
 
-    fn booted(&mut self, node: NodeId, process: &Node, records: &Chunked<Record>) {
+    fn booted(&mut self, node: NodeId, _: &Node, records: &Chunked<Record>) {
         let Some(lane) = self.lanes.get_mut(node.index()) else { return };
         // What is not on its disk has reached nobody, if it keeps a disk at all.
         lane.last = records.last().map(|(_, event)| *event);
-        if !process.config.storage {
-            lane.anew = !lane.events.is_empty();
-            lane.events.truncate(0);
+        let kept = lane.last.unwrap_or(0);
+        if kept < lane.binding {
+            let undone = lane.events.get(lane.binding as usize - 1);
+            lane.forgotten = undone.map(|known| (lane.binding, known.stamp.clone()));
+            (lane.binding, lane.anew) = (kept, true);
         }
     }
 
@@ -183,11 +224,18 @@ impl Checker<Node> for Checks {
         &mut self,
         node: NodeId,
         process: &Node,
-        _fresh: &[EffectOf<Node>],
+        fresh: &[EffectOf<Node>],
         kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        let Some(lane) = self.lanes.get(node.index()) else { return };
+        let Some(lane) = self.lanes.get_mut(node.index()) else { return };
+        for effect in fresh {
+            if let Effect::Send { message, after, .. } = effect
+                && after.0 <= kernel.node(node).disk.durable
+            {
+                lane.binding = lane.binding.max(message.event);
+            }
+        }
         if process.events == lane.last.unwrap_or(0) {
             return; // no event: a refused message, a word from the disk
         }
@@ -202,6 +250,18 @@ impl Checker<Node> for Checks {
             let later = later.and_then(|later| later.lanes.get(place));
             lane.events.weight(later.map(|lane| &lane.events), |_| 128)
         };
-        self.lanes.iter().enumerate().map(of).sum::<usize>() + 16 * self.alike.len()
+        self.lanes.iter().enumerate().map(of).sum()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::testing::verdict_on;
+
+    #[test]
+    fn a_message_from_a_process_that_forgot_its_clock_makes_the_verdict_unknown() {
+        let text = "protocol clocks\nset clock hlc\nat 10ms crash n1\nat 20ms restart n1\n\
+                    at 30ms tell n1 send n2\nend 1s\n";
+        assert!(verdict_on("Clock condition", text).starts_with("unknown: a process forgot"));
     }
 }

@@ -294,6 +294,10 @@ impl Protocol for Clocks {
         explain::explain(violation, trace, names)
     }
 
+    fn judgement(view: &WorldView<Clocks>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
     fn diagram(view: &WorldView<Clocks>, past: &Past) -> Diagram {
         picture::diagram(view, past)
     }

@@ -3,7 +3,8 @@
 
 use super::declare::Invariant;
 use super::message::{Answer, Found, Message, Record, micros_text};
-use super::{Config, Node, owner};
+use super::{CommitWait, Config, Node, owner};
+use crate::common::deferred::{Deferred, ensure_none};
 use crate::kit::*;
 use crate::world::WALL_START_US;
 use alloc::format;
@@ -59,12 +60,13 @@ pub struct Checks {
     floor: Option<(u64, RequestId)>,
     /// The highest timestamp on the disk of each server.
     highest: Vec<u64>,
-    /// The last write of each client that has a timestamp: its number and key.
-    written: LiteMap<NodeId, (u64, Text)>,
+    /// By client, then request number: how many versions the write has on the disks.
+    applied: LiteMap<NodeId, Chunked<u32>>,
     /// A clock has been found further off than it may be: the first counts.
     off: bool,
-    /// What a crash took that clients had been told of: at whom, and what.
-    lost: Vec<(NodeId, String)>,
+    /// Acknowledged writes that a crash has erased.
+    lost: Deferred,
+    examined: Examined,
 }
 
 /// What a handler gives: a check, and what is wrong.
@@ -74,7 +76,54 @@ fn key_of(request: RequestId) -> (NodeId, u64) {
     (request.client, request.number)
 }
 
+/// What is wrong if a node's interval does not contain the true time, which is virtual time.
+fn clock_error(node: NodeId, config: &Config, kernel: &Kernel, now_us: u64) -> Option<Violation> {
+    let of = kernel.node(node);
+    let off_us = of.wall.show_us(of.clock.local_us(now_us)).abs_diff(now_us + WALL_START_US);
+    (off_us > config.uncertainty_us).then(|| {
+        let (off, bound) = (duration_text(off_us), duration_text(config.uncertainty_us));
+        let statement =
+            format!("{}'s clock is {off} off, but the uncertainty bound is {bound}.", of.name);
+        Invariant::Clock.violated_at(node, statement)
+    })
+}
+
 impl Checks {
+    /// Fails for a lost write or a wrong clock that no step has revealed yet.
+    pub(super) fn judgement(
+        &self,
+        view: &WorldView<CommitWait>,
+        check: u8,
+    ) -> Result<Judgement, Violation> {
+        self.lost.ensure_none(check)?;
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Clock) => {
+                let running = view.servers().chain(view.clients()).filter(|&it| view.runs(it));
+                let error = |it| clock_error(it, view.config_of(it), view.kernel(), view.now_us());
+                ensure_none(running.filter_map(error), check)?;
+                ("clock reading", "clock readings")
+            }
+            Some(Invariant::RealTime) => ("ordered operation", "ordered operations"),
+            Some(Invariant::Monotonic) => ("pair of timestamps", "pairs of timestamps"),
+            Some(Invariant::Snapshot) => ("read", "reads"),
+            Some(Invariant::Durability) => ("acknowledged write", "acknowledged writes"),
+            _ => ("write", "writes"),
+        };
+        Ok(self.examined.judgement(check, singular, plural))
+    }
+
+    /// Changes how many versions a write has, and returns the new number.
+    fn count_versions(&mut self, request: RequestId, change: i32) -> u32 {
+        let counts = self.applied.entry(request.client).or_default();
+        while counts.len() as u64 <= request.number {
+            counts.push(0);
+        }
+        counts.get_mut(request.number as usize).map_or(0, |count| {
+            *count = count.saturating_add_signed(change);
+            *count
+        })
+    }
+
     /// A transaction as people call it: clients stand behind the servers.
     fn name(&self, request: RequestId) -> String {
         let client = (request.client.index() + 1).saturating_sub(self.servers);
@@ -85,26 +134,10 @@ impl Checks {
         self.keys.entry(key.clone()).or_default()
     }
 
-    /// Whether the interval of a node's clock holds the true time, which is virtual time.
-    fn clock(&mut self, node: NodeId, config: &Config, kernel: &Kernel, wrong: &mut Wrong) {
-        let of = kernel.node(node);
-        let wall_us = of.wall.show_us(of.clock.local_us(kernel.now_us));
-        let true_us = kernel.now_us + WALL_START_US;
-        let off_us = wall_us.abs_diff(true_us);
-        if off_us > config.uncertainty_us && !core::mem::replace(&mut self.off, true) {
-            let statement = format!(
-                "n{}'s clock is {} off, but the uncertainty bound is {}.",
-                node.0 + 1,
-                duration_text(off_us),
-                duration_text(config.uncertainty_us),
-            );
-            wrong.push((Invariant::Clock, statement));
-        }
-    }
-
     /// A transaction has a timestamp: it must lie above those of all that ended before it began.
-    fn follows(&self, request: RequestId, stamp: u64, wrong: &mut Wrong) {
+    fn follows(&mut self, request: RequestId, stamp: u64, wrong: &mut Wrong) {
         let Some(asked) = self.asked.get(&key_of(request)) else { return };
+        self.examined.add(Invariant::RealTime.index(), asked.floor.is_some().into());
         if let Some((floor, by)) = asked.floor.filter(|(floor, _)| *floor >= stamp) {
             let (own, by) = (self.name(request), self.name(by));
             let (stamp, floor) = (micros_text(stamp), micros_text(floor));
@@ -120,6 +153,7 @@ impl Checks {
         let (request, stamp) = (record.request, record.stamp);
         self.follows(request, stamp, wrong);
         let highest = core::mem::replace(&mut self.highest[at.index()], stamp);
+        self.examined.add(Invariant::Monotonic.index(), (highest > 0).into());
         if stamp <= highest {
             let (now, before) = (micros_text(stamp), micros_text(highest));
             let statement =
@@ -127,8 +161,8 @@ impl Checks {
             wrong.push((Invariant::Monotonic, statement));
         }
         self.highest[at.index()] = highest.max(stamp);
-        let before = self.written.insert(request.client, (request.number, record.key.clone()));
-        if before.is_some_and(|(number, _)| number == request.number) {
+        self.examined.note(Invariant::Once.index());
+        if self.count_versions(request, 1) > 1 {
             let (own, stamp) = (self.name(request), micros_text(stamp));
             let statement = format!("{own}'s write is applied a second time, at {stamp}.");
             wrong.push((Invariant::Once, statement));
@@ -170,11 +204,13 @@ impl Checks {
                             let key = asked.and_then(|asked| asked.key);
                             self.ended(*request, *stamp);
                             if let Some(key) = key {
+                                self.examined.note(Invariant::Durability.index());
                                 self.told(*request, &key, *stamp, kernel, &mut wrong);
                             }
                         }
                         Answer::Values(at, found) => {
                             self.ended(*request, *at);
+                            self.examined.note(Invariant::Snapshot.index());
                             self.read(*request, *at, found, kernel, &mut wrong);
                         }
                     }
@@ -270,9 +306,10 @@ impl Checker<Node> for Checks {
             asked: LiteMap::new(),
             floor: None,
             highest: alloc::vec![0; usize::from(servers)],
-            written: LiteMap::new(),
+            applied: LiteMap::new(),
             off: false,
-            lost: Vec::new(),
+            lost: Deferred::default(),
+            examined: Examined::default(),
         }
     }
 
@@ -284,11 +321,15 @@ impl Checker<Node> for Checks {
         kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        for (at, statement) in core::mem::take(&mut self.lost) {
-            found.push(Invariant::Durability.violated_at(at, statement));
+        self.lost.report(found);
+        self.examined.note(Invariant::Clock.index());
+        if !self.off
+            && let Some(error) = clock_error(node, process.config(), kernel, kernel.now_us)
+        {
+            self.off = true;
+            found.push(error);
         }
         let mut wrong = Vec::new();
-        self.clock(node, process.config(), kernel, &mut wrong);
         match process {
             Node::Client(_) => wrong.extend(self.client(process, fresh, kernel)),
             Node::Server(_) => {
@@ -320,14 +361,11 @@ impl Checker<Node> for Checks {
         }
         for (key, version) in gone {
             let request = version.request;
-            let last = self.written.get(&request.client);
-            if last.is_some_and(|(number, of)| (*number, of) == (request.number, &key)) {
-                self.written.remove(&request.client);
-            }
+            self.count_versions(request, -1);
             if version.answered {
                 let (own, stamp) = (self.name(request), micros_text(version.stamp));
                 let statement = format!("{own}'s acknowledged write to {key} at {stamp} is lost.");
-                self.lost.push((node, statement));
+                self.lost.push(Invariant::Durability.violated_at(node, statement));
             }
         }
     }

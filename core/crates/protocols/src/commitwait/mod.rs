@@ -28,6 +28,7 @@ pub use message::{Answer, Anything, Found, Message, Record, Transaction, Version
 pub use rules::{Rule, Rules};
 pub use server::{Commit, Server};
 
+use crate::common::deferred::not_yet_reported;
 use crate::kit::*;
 
 /// The protocol.
@@ -97,6 +98,14 @@ impl Protocol for CommitWait {
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
+    }
+
+    fn judgement(view: &WorldView<CommitWait>, check: u8) -> Judgement {
+        Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
+    }
+
+    fn final_judgement(view: &WorldView<CommitWait>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().judgement(view, check)
     }
 
     fn diagram(view: &WorldView<CommitWait>, past: &Past) -> Diagram {

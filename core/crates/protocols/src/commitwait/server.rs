@@ -109,8 +109,11 @@ impl Actor<Node> for Server {
 
     /// The last versions of all keys in the order of their timestamps.
     fn cells(&self, most: usize) -> Cells {
-        let all = self.versions.iter().flat_map(|(key, list)| list.iter().map(move |v| (key, v)));
-        let mut all: Vec<_> = all.collect();
+        let count: usize = self.versions.iter().map(|(_, list)| list.len()).sum();
+        let mut all = Vec::new();
+        for (key, list) in self.versions.iter() {
+            all.extend(list[list.len().saturating_sub(most)..].iter().map(|it| (key, it)));
+        }
         all.sort_by_key(|(_, version)| version.stamp);
         let first = all.len().saturating_sub(most);
         let cell = |(key, version): &(&Text, &Version)| Cell {
@@ -124,7 +127,10 @@ impl Actor<Node> for Server {
             },
             label: alloc::format!("{key} = {} @{}", version.value, shown(version.stamp)),
         };
-        Cells { first: first as u64 + 1, cells: all[first..].iter().map(cell).collect() }
+        Cells {
+            first: count.saturating_sub(most) as u64 + 1,
+            cells: all[first..].iter().map(cell).collect(),
+        }
     }
 
     fn heap_size(&self, _: Option<&Self>) -> usize {

@@ -2,6 +2,7 @@
 
 pub mod channel;
 pub(crate) mod client_history;
+pub(crate) mod deferred;
 pub(crate) mod election;
 pub mod epoch_log;
 pub(crate) mod evidence;

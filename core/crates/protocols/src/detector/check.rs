@@ -3,7 +3,7 @@
 
 use super::declare::{Event, Invariant};
 use super::message::{Record, Standing};
-use super::{Kind, Member, Verdict};
+use super::{Detector, Kind, Member, Verdict};
 use crate::kit::*;
 use crate::view::Status;
 use alloc::format;
@@ -16,22 +16,83 @@ struct Life {
     up: bool,
     /// What is to be noted with the time of the next event.
     turned: bool,
+    /// When it was last seen paused or down, virtual µs.
+    stopped_us: u64,
+    was_paused: bool,
+    /// Some member has noticed its latest crash.
+    is_noticed: bool,
     /// Whom it has ever found silent.
     silent: Vec<bool>,
     /// Of whom it held that it is dead, and in which incarnation.
     dead: Vec<Option<u64>>,
-    /// Incarnations of it that somebody has suspected.
+    /// Incarnations of it that somebody has suspected, in increasing order.
     suspected: Vec<u64>,
 }
 
 /// Who lives, and who has said what of whom.
 #[derive(Clone, Debug)]
-pub struct Watch(Vec<Life>);
+pub struct Watch {
+    lives: Vec<Life>,
+    examined: Examined,
+}
+
+/// Whether a member gives no sign of suspecting another.
+fn trusts(process: &Member, other: usize) -> bool {
+    let view = process.others[other].view;
+    view.standing == Standing::Alive && !view.silent
+}
+
+fn false_suspicion(node: NodeId, target: NodeId) -> Violation {
+    let (n, t) = (server_name(node), server_name(target));
+    Invariant::Accuracy.violated_at(node, format!("{n} suspects {t}, which is still running."))
+}
+
+fn false_death(node: NodeId, target: NodeId) -> Violation {
+    let (n, t) = (server_name(node), server_name(target));
+    let statement = format!("{n} declares {t} dead, although it is still running.");
+    Invariant::Confirmed.violated_at(node, statement)
+}
 
 impl Watch {
+    pub(super) fn judgement(&self, view: &WorldView<Detector>, check: u8) -> Judgement {
+        // A running member, and another of which it has the wrong idea.
+        let mistaken = |is_wrong: &dyn Fn(&Member, NodeId) -> bool| {
+            view.servers().filter(|&node| view.runs(node)).find_map(|node| {
+                let process = view.process(node)?;
+                let other = view.servers().find(|&other| is_wrong(process, other))?;
+                Some((view.name(node), view.name(other)))
+            })
+        };
+        let is_up = |other: NodeId| view.kernel().node(other).standing() == Status::Up;
+        let (why, singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Completeness) => (
+                mistaken(&|it, other| !self.lives[other.index()].up && trusts(it, other.index()))
+                    .map(|(node, other)| format!("{node} does not suspect {other} yet")),
+                "detected crash",
+                "detected crashes",
+            ),
+            Some(Invariant::Accuracy) => (
+                mistaken(&|it, other| is_up(other) && it.others[other.index()].view.silent)
+                    .map(|(node, other)| format!("{node} has yet to hear from {other}")),
+                "observation of a running member",
+                "observations of running members",
+            ),
+            Some(Invariant::Confirmed) => (
+                mistaken(&|it, other| {
+                    is_up(other) && it.others[other.index()].view.standing == Standing::Dead
+                })
+                .map(|(node, other)| format!("{node} has yet to learn that {other} is back")),
+                "suspicion",
+                "suspicions",
+            ),
+            _ => (None, "declaration of death", "declarations of death"),
+        };
+        why.map_or_else(|| self.examined.judgement(check, singular, plural), Judgement::TooEarly)
+    }
+
     /// Up or down without a break for longer than this.
     fn lasts(&self, member: NodeId, up: bool, now_us: u64, longer_us: u64) -> bool {
-        let life = self.0.get(member.index());
+        let life = self.lives.get(member.index());
         life.is_some_and(|life| {
             life.up == up && !life.turned && now_us - life.since_us.min(now_us) > longer_us
         })
@@ -48,50 +109,75 @@ impl Watch {
         let config = process.config();
         let (n, t) = (node.0 + 1, target.0 + 1);
         let now_us = kernel.now_us;
-        let lives = kernel.node(target).standing() == Status::Up;
+        let is_running = kernel.node(target).standing() == Status::Up;
         let patience_us = config.timeout_us + 3 * config.period_us;
         match what {
             Event::Silent => {
-                if let Some(silent) = self.0[node.index()].silent.get_mut(target.index()) {
+                if let Some(silent) = self.lives[node.index()].silent.get_mut(target.index()) {
                     *silent = true;
                 }
                 let both = self.lasts(target, true, now_us, patience_us)
                     && self.lasts(node, true, now_us, patience_us);
-                (lives && both).then(|| {
-                    let text = format!("n{n} suspects n{t}, which is still running.");
-                    Invariant::Accuracy.violated_at(node, text)
-                })
+                (is_running && both).then(|| false_suspicion(node, target))
             }
             Event::Suspect => {
-                let suspected = &mut self.0[target.index()].suspected;
-                if !suspected.contains(&incarnation) {
-                    suspected.push(incarnation);
+                let suspected = &mut self.lives[target.index()].suspected;
+                if let Err(place) = suspected.binary_search(&incarnation) {
+                    suspected.insert(place, incarnation);
                 }
+                self.examined.note(Invariant::Confirmed.index());
                 None
             }
             Event::Dead if config.verdict == Verdict::Majority => {
                 let finds = |life: &&Life| life.silent.get(target.index()) == Some(&true);
-                let votes = self.0.iter().filter(finds).count();
-                (2 * votes <= self.0.len()).then(|| {
-                    let all = self.0.len();
+                // A vote counts only if it was really cast, and has not been withdrawn since.
+                let cast = self.lives.iter().filter(finds).count();
+                let votes = cast.min(process.votes(target.index()) as usize);
+                self.examined.note(Invariant::Majority.index());
+                (2 * votes <= self.lives.len()).then(|| {
+                    let all = self.lives.len();
                     let text = format!("n{n} declares n{t} dead with only {votes} of {all} votes.");
                     Invariant::Majority.violated_at(node, text)
                 })
             }
             Event::Dead => {
-                if !self.0[target.index()].suspected.contains(&incarnation) {
+                self.examined.note(Invariant::SuspectedFirst.index());
+                self.examined.note(Invariant::NoResurrection.index());
+                if self.lives[target.index()].suspected.binary_search(&incarnation).is_err() {
                     let text = format!(
                         "n{n} declares n{t} dead, but incarnation {incarnation} was never suspected."
                     );
                     return Some(Invariant::SuspectedFirst.violated_at(node, text));
                 }
                 let long_us = patience_us + config.suspicion_us;
-                (lives && self.lasts(target, true, now_us, long_us)).then(|| {
-                    let text = format!("n{n} declares n{t} dead, although it is still running.");
-                    Invariant::Confirmed.violated_at(node, text)
-                })
+                (is_running && self.lasts(target, true, now_us, long_us))
+                    .then(|| false_death(node, target))
             }
             _ => None,
+        }
+    }
+
+    /// Compares a member's view with the truth. [`said`](Self::said) excuses a mistake that is
+    /// made just after a start, so this catches one that is never corrected.
+    fn review(&mut self, node: NodeId, process: &Member, now_us: u64, found: &mut Vec<Violation>) {
+        let config = process.config();
+        let grace_us = config.timeout_us + 3 * config.period_us;
+        let own_stop_us = self.lives[node.index()].stopped_us;
+        for (target, life) in (0..).map(NodeId).zip(&mut self.lives).filter(|(it, _)| *it != node) {
+            let view = process.others[target.index()].view;
+            let both_run_us = now_us - own_stop_us.max(life.stopped_us);
+            if both_run_us > grace_us {
+                self.examined.note(Invariant::Accuracy.index());
+                found.extend(view.silent.then(|| false_suspicion(node, target)));
+            }
+            let is_dead = config.verdict == Verdict::Refutable && view.standing == Standing::Dead;
+            if is_dead && both_run_us > grace_us + config.suspicion_us {
+                found.push(false_death(node, target));
+            }
+            if !life.up && !life.is_noticed && !trusts(process, target.index()) {
+                life.is_noticed = true;
+                self.examined.note(Invariant::Completeness.index());
+            }
         }
     }
 
@@ -103,11 +189,9 @@ impl Watch {
             return None;
         }
         let missed = |place: &usize| {
-            let view = process.others[*place].view;
-            let unseen = view.standing == Standing::Alive && !view.silent;
-            unseen && self.lasts(NodeId(*place as u16), false, now_us, bound_us)
+            trusts(process, *place) && self.lasts(NodeId(*place as u16), false, now_us, bound_us)
         };
-        let place = (0..process.others.len().min(self.0.len())).find(missed)?;
+        let place = (0..process.others.len().min(self.lives.len())).find(missed)?;
         let text = format!("n{} does not suspect n{}, which is down.", node.0 + 1, place + 1);
         Some(Invariant::Completeness.violated_at(node, text))
     }
@@ -119,7 +203,7 @@ impl Watch {
         }
         let mut risen = None;
         for (place, other) in process.others.iter().enumerate() {
-            let Some(dead) = self.0[node.index()].dead.get_mut(place) else { continue };
+            let Some(dead) = self.lives[node.index()].dead.get_mut(place) else { continue };
             let (view, held) = (other.view, *dead);
             let is_dead = view.standing == Standing::Dead;
             *dead = if is_dead { Some(view.incarnation) } else { None };
@@ -143,18 +227,18 @@ impl Checker<Member> for Watch {
             dead: alloc::vec![None; nodes],
             ..Life::default()
         };
-        Watch(alloc::vec![life; nodes])
+        Watch { lives: alloc::vec![life; nodes], examined: Examined::default() }
     }
 
     fn booted(&mut self, node: NodeId, _process: &Member, _records: &Chunked<Record>) {
-        if let Some(life) = self.0.get_mut(node.index()) {
+        if let Some(life) = self.lives.get_mut(node.index()) {
             (life.up, life.turned) = (true, true);
         }
     }
 
     fn ended(&mut self, node: NodeId, _records: &Chunked<Record>) {
-        if let Some(life) = self.0.get_mut(node.index()) {
-            (life.up, life.turned) = (false, true);
+        if let Some(life) = self.lives.get_mut(node.index()) {
+            (life.up, life.turned, life.is_noticed) = (false, true, false);
             // What it had learned was in memory.
             life.dead.iter_mut().for_each(|dead| *dead = None);
         }
@@ -168,29 +252,37 @@ impl Checker<Member> for Watch {
         kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        for life in self.0.iter_mut().filter(|life| life.turned) {
-            (life.since_us, life.turned) = (kernel.now_us, false);
+        for (member, life) in (0..).map(NodeId).zip(&mut self.lives) {
+            let is_paused = kernel.node(member).standing() == Status::Paused;
+            if life.turned || !life.up || is_paused || life.was_paused {
+                life.stopped_us = kernel.now_us;
+            }
+            life.was_paused = is_paused;
+            if core::mem::take(&mut life.turned) {
+                life.since_us = kernel.now_us;
+            }
         }
-        if node.index() >= self.0.len() {
+        if node.index() >= self.lives.len() {
             return;
         }
         for effect in fresh {
             let Effect::Mark(mark) = effect else { continue };
             let Some(event) = Event::at(mark.event) else { continue };
-            let Some(target) = mark.peer.filter(|peer| peer.index() < self.0.len()) else {
+            let Some(target) = mark.peer.filter(|peer| peer.index() < self.lives.len()) else {
                 continue;
             };
             found.extend(self.said((node, target), (event, mark.index), process, kernel));
         }
+        self.review(node, process, kernel.now_us, found);
         found.extend(self.missed(node, process, kernel.now_us));
         found.extend(self.risen(node, process));
     }
 
     fn weight(&self, _later: Option<&Self>) -> usize {
-        self.0.len() * (size_of::<Life>() + self.0.len() * size_of::<(bool, Option<u64>)>())
+        self.lives.len() * (size_of::<Life>() + self.lives.len() * size_of::<(bool, Option<u64>)>())
     }
 
     fn committed(&self) -> u64 {
-        self.0.iter().map(|life| life.suspected.len() as u64).sum()
+        self.lives.iter().map(|life| life.suspected.len() as u64).sum()
     }
 }

@@ -135,6 +135,10 @@ impl Protocol for Detector {
         None
     }
 
+    fn judgement(view: &WorldView<Detector>, check: u8) -> Judgement {
+        view.checker().judgement(view, check)
+    }
+
     fn diagram(view: &WorldView<Detector>, past: &Past) -> Diagram {
         picture::diagram(view, past)
     }

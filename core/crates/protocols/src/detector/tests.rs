@@ -136,3 +136,13 @@ fn a_longer_timeout_errs_less_and_notices_later() {
         format!("set detector phi\nset threshold {value}0")
     });
 }
+
+#[test]
+fn completeness_holds_only_once_the_crash_is_detected() {
+    let text = "protocol detector\nat 1s crash n3\nend 1100ms\n";
+    let verdict = crate::testing::verdict_on("Completeness", text);
+    assert_eq!(verdict, "unknown: too early to tell: n1 does not suspect n3 yet");
+    let text = "protocol detector\nat 1s crash n3\nend 2s\n";
+    let verdict = crate::testing::verdict_on("Completeness", text);
+    assert_eq!(verdict, "holds: 1 detected crash");
+}

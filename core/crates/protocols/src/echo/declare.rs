@@ -1,4 +1,4 @@
-//! What the protocol declares: parameters, states, operations, events and checks.
+//! What the protocol declares: parameters, states, operations, events, bugs and checks.
 
 use super::message::Kind;
 use crate::kit::*;
@@ -7,6 +7,7 @@ config! {
     /// The parameters of a run.
     #[derive(Clone, Copy, Debug, Hash)]
     pub struct Config {
+        pub(super) rules: Rules<Rule>,
         pub(super) retry: RetryPolicy = client_timeout(ms(150)); client_tries(20),
     }
 }
@@ -31,6 +32,13 @@ events! {
     }
 }
 
+rules! {
+    pub enum Rule {
+        MatchIds = bug("any-reply", "Match replies by request ID",
+            "A client takes a late reply to an earlier request for the reply to its current one.", ""),
+    }
+}
+
 checks! {
     pub enum Invariant {
         Linearizable = CheckInfo::linearizable("Replies match their requests"),
@@ -44,6 +52,7 @@ pub(super) const DECLARATION: Declaration = Declaration {
     events: Event::TABLE,
     parameters: Config::TABLE,
     operations: Op::TABLE,
+    bugs: Rule::TABLE,
     checks: Invariant::TABLE,
     faults: FaultModel {
         beyond: &[],

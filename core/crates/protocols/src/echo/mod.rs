@@ -11,7 +11,7 @@ pub use declare::Config;
 pub use message::{Message, Mirror, Shout};
 
 use crate::kit::*;
-use declare::{Event, State};
+use declare::{Event, Rule, State};
 
 /// The protocol.
 pub struct Echo;
@@ -67,7 +67,7 @@ impl ClientProtocol for Node {
     const CLIENT_STATUS: NodeStatus = State::Client.status();
 
     fn client(config: &Config, _: &Context<Node>) -> Client<Node> {
-        Client::new(NodeId(0), config.retry)
+        Client::new(NodeId(0), config.retry).matching_ids(config.rules.is_on(Rule::MatchIds))
     }
 
     fn request(id: RequestId, text: &Shout) -> Message {

@@ -5,6 +5,7 @@
 //! messenger came whom it expected. Whoever sends the last message never learns whether it
 //! arrived, and attacks.
 
+mod check;
 mod declare;
 mod explain;
 mod picture;
@@ -12,11 +13,12 @@ mod picture;
 mod tests;
 mod why_not;
 
+pub use check::Together;
 pub use declare::Config;
 
 use crate::kit::*;
 use core::fmt;
-use declare::{Event, Invariant, Kind, State};
+use declare::{Event, Kind, State};
 
 /// The protocol.
 pub struct TwoGenerals;
@@ -193,36 +195,6 @@ impl Process for General {
     }
 }
 
-/// Both attack or neither.
-#[derive(Clone, Debug)]
-pub struct Together(Vec<Decision>);
-
-impl Checker<General> for Together {
-    fn new(servers: u16) -> Together {
-        Together(alloc::vec![Decision::None; usize::from(servers)])
-    }
-
-    fn handled(
-        &mut self,
-        node: NodeId,
-        process: &General,
-        _fresh: &[EffectOf<General>],
-        _kernel: &Kernel,
-        found: &mut Vec<Violation>,
-    ) {
-        let Some(known) = self.0.get_mut(node.index()) else { return };
-        let news = *known != process.decision;
-        *known = process.decision;
-        let apart = self.0.contains(&Decision::Attack) && self.0.contains(&Decision::Stay);
-        if news && apart {
-            let attacks = self.0.iter().position(|d| *d == Decision::Attack).unwrap_or(0);
-            let statement = alloc::format!("n{} attacks alone.", attacks + 1);
-            let nodes = alloc::vec![NodeId(0), NodeId(1)];
-            found.push(Violation { nodes, ..Invariant::Coordinated.violated_at(node, statement) });
-        }
-    }
-}
-
 impl Protocol for TwoGenerals {
     type Process = General;
     type Machine = Nothing;
@@ -235,6 +207,10 @@ impl Protocol for TwoGenerals {
 
     fn request(_call: &OperationCall, _fresh: u64) -> Option<Order> {
         None
+    }
+
+    fn judgement(view: &WorldView<TwoGenerals>, _check: u8) -> Judgement {
+        view.checker().judgement()
     }
 
     fn diagram(view: &WorldView<TwoGenerals>, past: &Past) -> Diagram {

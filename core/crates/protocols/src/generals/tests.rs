@@ -62,3 +62,10 @@ fn without_any_other_both_stay() {
         }
     }
 }
+
+#[test]
+fn a_general_that_is_down_at_dawn_leaves_the_verdict_open() {
+    let text = "protocol two-generals\nnodes 2\nat 900ms crash n2\nend 2s\n";
+    let verdict = crate::testing::verdict_on("Coordinated attack", text);
+    assert_eq!(verdict, "unknown: too early to tell: n2 has not decided");
+}

@@ -3,8 +3,9 @@
 
 use super::Node;
 use super::declare::Invariant;
-use super::message::{Record, Stamp, Update};
+use super::message::{Call, Message, Record, Stamp, Update};
 use crate::kit::*;
+use alloc::collections::BTreeSet;
 use alloc::format;
 use litemap::LiteMap;
 
@@ -22,6 +23,8 @@ struct Last {
 /// What has been told, and what each node last had.
 #[derive(Clone, Debug)]
 pub struct Told {
+    /// Every key and value that a client has asked for. A deletion has no value.
+    requested: BTreeSet<(Text, Option<Text>)>,
     /// By stamp: what was told, and how many nodes have had it.
     told: LiteMap<Stamp, (Update, u16)>,
     /// Shared between copies until it changes: there may be a thousand.
@@ -30,9 +33,30 @@ pub struct Told {
     servers: u16,
     /// Updates that every node has had.
     everywhere: u64,
+    examined: Examined,
 }
 
 impl Told {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Monotonic) => ("replaced value", "replaced values"),
+            Some(Invariant::NoResurrection) => ("deleted copy", "deleted copies"),
+            _ => ("stored copy", "stored copies"),
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
+    fn note_requests(&mut self, effects: &[EffectOf<Node>]) {
+        self.requested.extend(effects.iter().filter_map(|effect| match effect {
+            Effect::Send { message: Message::Request(_, call), .. } => match call {
+                Call::Tell(key, value) => Some((key.clone(), Some(value.clone()))),
+                Call::Delete(key) => Some((key.clone(), None)),
+                Call::Read(_) => None,
+            },
+            _ => None,
+        }));
+    }
+
     /// The updates, the highest stamp first, each with the number of nodes that have received it.
     pub(super) fn latest(&self) -> impl Iterator<Item = (&Update, u16)> {
         self.told.iter().rev().map(|(_, (update, nodes))| (update, self.servers.min(*nodes)))
@@ -43,6 +67,16 @@ impl Told {
         let wrong = |check: Invariant, text| check.violated_at(node, text);
         let n = node.0 + 1;
         let key = &update.key;
+        let last = self.nodes[node.index()].iter().find(|last| last.key == *key).cloned();
+        if last.as_ref().is_some_and(|last| last.held && last.stamp == update.stamp) {
+            return;
+        }
+        self.examined.note(Invariant::NoCreation.index());
+        self.examined.note(Invariant::UniqueStamps.index());
+        if !self.requested.contains(&(key.clone(), update.value.clone())) {
+            let statement = format!("n{n} has a value for {key} that no client wrote.");
+            found.push(wrong(Invariant::NoCreation, statement));
+        }
         match self.told.get(&update.stamp) {
             Some((told, _)) if told != update => {
                 let statement = format!(
@@ -56,19 +90,12 @@ impl Told {
                 found.push(wrong(Invariant::UniqueStamps, statement));
             }
             Some(_) => {}
-            None if update.stamp.node == node => {
-                self.told.insert(update.stamp, (update.clone(), 0));
-            }
-            None => {
-                found.push(wrong(
-                    Invariant::NoCreation,
-                    format!("n{n} has a value for {key} that no client wrote."),
-                ));
-            }
+            None => drop(self.told.insert(update.stamp, (update.clone(), 0))),
         }
-        let last = self.nodes[node.index()].iter().find(|last| last.key == *key);
         let lives = update.value.is_some();
+        self.examined.add(Invariant::NoResurrection.index(), (!lives).into());
         let Some(last) = last else { return self.reached(update) };
+        self.examined.note(Invariant::Monotonic.index());
         if update.stamp < last.stamp || lives && !last.held && update.stamp == last.stamp {
             let rises = lives && !last.lives;
             let check = if rises { Invariant::NoResurrection } else { Invariant::Monotonic };
@@ -99,11 +126,13 @@ impl Checker<Node> for Told {
     fn new(servers: u16) -> Told {
         let nodes = usize::from(servers);
         Told {
+            requested: BTreeSet::new(),
             told: LiteMap::new(),
             nodes: alloc::vec![Rc::default(); nodes],
             changes: alloc::vec![0; nodes],
             servers,
             everywhere: 0,
+            examined: Examined::default(),
         }
     }
 
@@ -111,11 +140,11 @@ impl Checker<Node> for Told {
         &mut self,
         node: NodeId,
         process: &Node,
-        _fresh: &[EffectOf<Node>],
+        fresh: &[EffectOf<Node>],
         _kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        let Node::Server(server) = process else { return };
+        let Node::Server(server) = process else { return self.note_requests(fresh) };
         // Most of what a node handles is no news.
         if self.changes.get(node.index()).is_none_or(|known| *known == server.changes) {
             return;
@@ -126,6 +155,7 @@ impl Checker<Node> for Told {
         }
         let last = Rc::make_mut(&mut self.nodes[node.index()]);
         for known in last.iter_mut().filter(|known| server.find(&known.key).is_none()) {
+            self.examined.add(Invariant::NoResurrection.index(), known.lives.into());
             (known.held, known.lives) = (false, false);
         }
         for item in &server.items {
@@ -148,15 +178,13 @@ impl Checker<Node> for Told {
     /// What a power cut has taken nobody can be asked to remember: it has to come there again.
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         // A stamp that nobody else has seen may be given again.
-        let kept = |stamp: &Stamp| {
-            let is = |record: &Record| matches!(record, Record::Update(u) if u.stamp == *stamp);
-            records.iter().any(is)
-        };
-        let own = self.told.iter().filter(|(stamp, (_, nodes))| stamp.node == node && *nodes <= 1);
-        let gone: Vec<Stamp> = own.map(|(stamp, _)| *stamp).filter(|stamp| !kept(stamp)).collect();
-        for stamp in gone {
-            self.told.remove(&stamp);
-        }
+        let stamps = records.iter().filter_map(|record| match record {
+            Record::Update(update) => Some(update.stamp),
+            Record::Forgotten(_) => None,
+        });
+        let kept: BTreeSet<Stamp> = stamps.collect();
+        self.told
+            .retain(|stamp, (_, nodes)| stamp.node != node || *nodes > 1 || kept.contains(stamp));
         let Some(place) = self.nodes.get_mut(node.index()) else { return };
         let mut last: Vec<Last> = Vec::new();
         for record in records.iter() {
@@ -194,7 +222,9 @@ impl Checker<Node> for Told {
             if shared { 0 } else { last.len() * size_of::<Last>() }
         };
         let nodes = self.nodes.iter().enumerate().map(|(place, last)| own(place, last));
-        nodes.sum::<usize>() + self.told.len() * size_of::<(Stamp, (Update, u16))>()
+        nodes.sum::<usize>()
+            + self.requested.len() * size_of::<(Text, Option<Text>)>()
+            + self.told.len() * size_of::<(Stamp, (Update, u16))>()
     }
 
     fn committed(&self) -> u64 {

@@ -93,6 +93,10 @@ impl Protocol for Gossip {
         }
     }
 
+    fn judgement(view: &WorldView<Gossip>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
     fn diagram(view: &WorldView<Gossip>, past: &Past) -> Diagram {
         picture::diagram(view, past)
     }

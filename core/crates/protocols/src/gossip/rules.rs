@@ -1,7 +1,7 @@
 //! The safety rules that can be switched off one by one, and who made that mistake. Sections
 //! are those of Demers et al., "Epidemic Algorithms for Replicated Database Maintenance" (1987).
 
-use crate::kit::{self, bug, rules};
+use crate::kit::{self, Bug, bug, rules};
 
 /// The rules that are on in a run.
 pub type Rules = kit::Rules<Rule>;
@@ -39,3 +39,19 @@ rules! {
         ),
     }
 }
+
+/// The rule that messages tell a tombstone from an empty value. It is a mask for [`Rules::has`],
+/// because callers may match on [`Rule`], which therefore cannot gain a variant.
+pub(super) const NULLABLE_VALUES: u32 = 1 << Rule::TABLE.len();
+
+pub(super) const BUGS: &[Bug] = &{
+    let tombstone_as_empty = bug(
+        "tombstone-as-empty",
+        "Tell tombstones from empty values",
+        "The message format has no null, so a tombstone arrives as an empty value.",
+        "",
+    );
+    let mut all = [Bug { rule: NULLABLE_VALUES, ..tombstone_as_empty }; Rule::TABLE.len() + 1];
+    all.split_at_mut(Rule::TABLE.len()).0.copy_from_slice(Rule::TABLE);
+    all
+};

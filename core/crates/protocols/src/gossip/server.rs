@@ -3,7 +3,7 @@
 
 use super::declare::{Event, State};
 use super::message::{Call, Heard, Message, Record, Stamp, Update, Updates, those};
-use super::rules::Rule;
+use super::rules::{NULLABLE_VALUES, Rule};
 use super::{Config, Configs, Exchange, Node, Stop, Timer};
 use crate::kit::*;
 use alloc::format;
@@ -265,7 +265,11 @@ impl Server {
             known.push((update.stamp, newer));
             if newer || other && !self.config.rules.is_on(Rule::NewerWins) {
                 cx.emit(kind, Some(from), update.stamp.count, update.stamp.count);
-                self.store(update, cx);
+                let mut update = update.clone();
+                if !self.config.rules.has(NULLABLE_VALUES) {
+                    update.value.get_or_insert_with(|| "".into());
+                }
+                self.store(&update, cx);
             }
         }
         let rumours = kind == Event::Learn;

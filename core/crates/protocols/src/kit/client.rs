@@ -122,6 +122,8 @@ pub struct Client<P: Process> {
     patience: RetryPolicy,
     /// It never turns to another server: what it asked there is not known elsewhere.
     faithful: bool,
+    /// It ignores a reply that carries the ID of another request.
+    matches_ids: bool,
     open: Option<(RequestId, P::Request)>,
     tries: u32,
     queue: Vec<(RequestId, P::Request)>,
@@ -131,12 +133,19 @@ impl<P: Served> Client<P> {
     /// Speaks to `target` first.
     pub fn new(target: NodeId, patience: RetryPolicy) -> Client<P> {
         let (open, queue) = (None, Vec::new());
-        Client { target, turn: target, patience, faithful: false, open, tries: 0, queue }
+        let (faithful, matches_ids) = (false, true);
+        Client { target, turn: target, patience, faithful, matches_ids, open, tries: 0, queue }
     }
 
     /// Speaks to this server and to no other.
     pub fn faithful(target: NodeId, patience: RetryPolicy) -> Client<P> {
         Client { faithful: true, ..Client::new(target, patience) }
+    }
+
+    /// With `false`, the client has a bug: it takes any reply for that of its open request.
+    #[must_use]
+    pub fn matching_ids(self, matches_ids: bool) -> Client<P> {
+        Client { matches_ids, ..self }
     }
 
     /// The server it speaks to.
@@ -185,9 +194,9 @@ impl<P: Served> Client<P> {
         said: &ClientReply<P::Response>,
         cx: &mut Context<P>,
     ) {
-        if self.open.as_ref().is_none_or(|(open, _)| *open != id) {
+        let Some(id) = self.waits_for().filter(|open| *open == id || !self.matches_ids) else {
             return; // the answer to an earlier try
-        }
+        };
         match said {
             ClientReply::Result(response) => {
                 cx.reply(id, response.clone(), WriteId::NONE);

@@ -4,14 +4,16 @@
 
 use super::declare::{Event, Invariant};
 use super::message::Message;
-use super::{Held, Node, Record, Turn};
-use crate::check::{Check, Violation};
+use super::{Config, Held, Node, Record, Turn};
+use crate::check::{Check, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
-use crate::common::files::{self, Found, Watch};
+use crate::common::deferred::Deferred;
+use crate::common::files::{self, Found, Synced, Watch};
 use crate::fencing::Token;
 use crate::machine::Text;
 use crate::process::{Effect, EffectOf, NodeId};
 use crate::world::Kernel;
+use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::vec::Vec;
 use litemap::LiteMap;
@@ -25,30 +27,71 @@ struct Known {
     floor: Token,
 }
 
+/// Who got each token of one lock.
+#[derive(Clone, Debug, Default, Hash)]
+struct Grants {
+    /// In the order of their tokens.
+    in_order: Chunked<(Token, (NodeId, Turn))>,
+    /// Those that arrived after a higher token.
+    late: BTreeMap<Token, (NodeId, Turn)>,
+}
+
+impl Grants {
+    fn highest(&self) -> Token {
+        self.in_order.last().map_or(Token::NONE, |(token, _)| *token)
+    }
+
+    /// Notes a grant, and returns who got its token first.
+    fn insert(&mut self, token: Token, holder: (NodeId, Turn)) -> (NodeId, Turn) {
+        match self.in_order.get(self.in_order.partition_point(|(known, _)| *known < token)) {
+            Some(&(known, first)) if known == token => first,
+            Some(_) => *self.late.entry(token).or_insert(holder),
+            None => {
+                self.in_order.push((token, holder));
+                holder
+            }
+        }
+    }
+}
+
 /// The checks' state.
 #[derive(Clone, Debug, Hash)]
 pub struct Invariants {
     servers: u16,
     clients: LiteMap<NodeId, Known>,
-    /// By lock: the highest token that a client has got.
-    highest: LiteMap<Text, Token>,
-    /// By lock and token: who got it. Only the last ones: a lower one that comes again is not
-    /// monotonic, either.
-    given: LiteMap<(Text, Token), (NodeId, Turn)>,
+    /// By lock.
+    grants: LiteMap<Text, Grants>,
     store: Watch,
+    synced: Synced,
+    /// What a crash of the store has erased.
+    lost: Deferred,
+    examined: Examined,
 }
 
-/// So many grants are remembered.
-const GIVEN_MOST: usize = 256;
+fn of_store(record: &Record) -> Option<&files::Record> {
+    if let Record::File(record) = record { Some(record) } else { None }
+}
+
+fn violation(what: Found, store: NodeId) -> Violation {
+    let (check, statement) = match what {
+        Found::Older(statement) => (Invariant::Fenced, statement),
+        Found::Lost(statement) => (Invariant::NoLostUpdate, statement),
+        Found::Back(statement) => (Invariant::Highest, statement),
+        Found::Newest(statement) => (Invariant::Newest, statement),
+    };
+    check.violated_at(store, statement)
+}
 
 impl Check<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             servers,
             clients: LiteMap::new(),
-            highest: LiteMap::new(),
-            given: LiteMap::new(),
+            grants: LiteMap::new(),
             store: Watch::default(),
+            synced: Synced::default(),
+            lost: Deferred::default(),
+            examined: Examined::default(),
         }
     }
 
@@ -72,8 +115,8 @@ impl Check<Node> for Invariants {
                     }
                 }
                 if asks_for != now.asks_for {
-                    let highest = asks_for.as_ref().and_then(|(lock, _)| self.highest.get(lock));
-                    now.floor = highest.copied().unwrap_or_default();
+                    let grants = asks_for.as_ref().and_then(|(lock, _)| self.grants.get(lock));
+                    now.floor = grants.map_or(Token::NONE, Grants::highest);
                     now.asks_for = asks_for;
                 }
                 let gained = now.relies_on != before.relies_on;
@@ -82,7 +125,7 @@ impl Check<Node> for Invariants {
                     self.one_holder(node, kernel, found);
                 }
             }
-            Node::Store(storage) => self.of_store(node, storage, fresh, found),
+            Node::Store(storage) => self.check_store(node, storage, fresh, found),
             Node::Server(server) => {
                 for effect in fresh {
                     let Effect::Mark(mark) = effect else { continue };
@@ -97,6 +140,7 @@ impl Check<Node> for Invariants {
                         let granted = server.holding(lock).owner == Some((client, *turn));
                         (!granted).then(|| lock.clone())
                     };
+                    self.examined.note(Invariant::RealDeadlock.index());
                     if !server.is_in_a_cycle(victim, waiting) {
                         let statement = format!(
                             "The service refuses {} because of a deadlock that does not exist.",
@@ -109,6 +153,19 @@ impl Check<Node> for Invariants {
         }
     }
 
+    fn released(
+        &mut self,
+        node: NodeId,
+        records: &Chunked<Record>,
+        kernel: &Kernel,
+        found: &mut Vec<Violation>,
+    ) {
+        self.lost.report(found);
+        if node.0 == self.servers {
+            self.synced.follow(records, kernel.node(node).disk.durable, of_store);
+        }
+    }
+
     /// What the store has written.
     fn committed(&self) -> u64 {
         self.store.count()
@@ -117,20 +174,48 @@ impl Check<Node> for Invariants {
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         self.clients.remove(&node);
         if node.0 == self.servers {
-            let files = records.iter().filter_map(|record| match record {
-                Record::File(record) => Some(record),
-                Record::Raft(_) => None,
-            });
-            self.store.ended(files);
+            self.store.ended(records.iter().filter_map(of_store));
+            let mut defer = |what| self.lost.push(violation(what, node));
+            self.synced.compare(&self.store, records.len(), &mut defer);
         }
     }
 
-    fn weight(&self, _later: Option<&Self>) -> usize {
-        self.given.len() * 64 + self.clients.len() * size_of::<Known>()
+    fn weight(&self, later: Option<&Self>) -> usize {
+        let grants = self.grants.iter().map(|(lock, grants)| {
+            let later = later.and_then(|later| later.grants.get(lock));
+            grants.in_order.weight(later.map(|it| &it.in_order), |_| 0) + grants.late.len() * 64
+        });
+        grants.sum::<usize>() + self.clients.len() * size_of::<Known>()
     }
 }
 
 impl Invariants {
+    /// Fails if a crash of the store has erased synced records, and no step has followed.
+    pub(super) fn judgement(&self, config: &Config, check: u8) -> Result<Judgement, Violation> {
+        self.lost.ensure_none(check)?;
+        let is_idle = self.examined.count(check) == 0;
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::NoLostUpdate) => ("write", "writes"),
+            _ if is_idle && !config.locks => {
+                return Ok(Judgement::not_judged("clients take no locks; use set locks on"));
+            }
+            Some(Invariant::Newest) if is_idle && config.versions => {
+                return Ok(Judgement::not_judged("storage ignores tokens; use set store tokens"));
+            }
+            Some(Invariant::RealDeadlock) if is_idle && !config.deadlocks => {
+                return Ok(Judgement::not_judged("detection is off; use set deadlocks detect"));
+            }
+            Some(Invariant::RealDeadlock) => ("broken deadlock", "broken deadlocks"),
+            Some(Invariant::OneHolder) => ("grant", "grants"),
+            Some(Invariant::Unique | Invariant::Monotonic) => {
+                ("successive grant", "successive grants")
+            }
+            Some(Invariant::Newest) => ("request with a token", "requests with a token"),
+            _ => ("write with a token", "writes with a token"),
+        };
+        Ok(self.examined.judgement(check, singular, plural))
+    }
+
     /// Clients come behind the servers and the store.
     fn name(&self, client: NodeId) -> alloc::string::String {
         format!("c{}", client.0.saturating_sub(self.servers))
@@ -139,12 +224,16 @@ impl Invariants {
     /// A client has got a lock.
     fn got(&mut self, node: NodeId, held: &Held, before: &Known, found: &mut Vec<Violation>) {
         let Some((_, turn)) = before.asks_for.clone() else { return };
-        let key = (held.lock.clone(), held.token);
-        if let Some((other, _)) = self.given.get(&key).filter(|known| **known != (node, turn)) {
-            let (a, b, token) = (self.name(*other), self.name(node), held.token);
+        let grants = self.grants.entry(held.lock.clone()).or_default();
+        self.examined.note(Invariant::OneHolder.index());
+        self.examined.add(Invariant::Unique.index(), (!grants.in_order.is_empty()).into());
+        self.examined.add(Invariant::Monotonic.index(), (before.floor > Token::NONE).into());
+        let (other, its_turn) = grants.insert(held.token, (node, turn));
+        if (other, its_turn) != (node, turn) {
+            let (a, b, token) = (self.name(other), self.name(node), held.token);
             let statement =
                 format!("{a} and {b} both got token {token} for the lock on “{}”.", held.lock);
-            let nodes = alloc::vec![*other, node];
+            let nodes = alloc::vec![other, node];
             found.push(Violation { nodes, ..Invariant::Unique.violated_at(node, statement) });
         }
         if held.token <= before.floor {
@@ -157,15 +246,6 @@ impl Invariants {
             );
             found.push(Invariant::Monotonic.violated_at(node, statement));
         }
-        if self.given.len() >= GIVEN_MOST {
-            // The oldest of this lock, or of the first one.
-            let oldest = self.given.iter().find(|((lock, _), _)| *lock == held.lock);
-            let oldest = oldest.or(self.given.iter().next()).map(|(key, _)| key.clone());
-            oldest.map(|key| self.given.remove(&key));
-        }
-        self.given.insert(key, (node, turn));
-        let highest = self.highest.get(&held.lock).copied().unwrap_or_default();
-        self.highest.insert(held.lock.clone(), highest.max(held.token));
     }
 
     /// Nobody else relies on a lock that this client relies on, each by its own clock.
@@ -199,25 +279,27 @@ impl Invariants {
         }
     }
 
-    fn of_store(
+    fn check_store(
         &mut self,
         node: NodeId,
         storage: &files::Storage,
         fresh: &[EffectOf<Node>],
         found: &mut Vec<Violation>,
     ) {
-        let mut report = |what: Found| {
-            let (check, statement) = match what {
-                Found::Older(statement) => (Invariant::Fenced, statement),
-                Found::Lost(statement) => (Invariant::NoLostUpdate, statement),
-                Found::Back(statement) => (Invariant::Highest, statement),
-                Found::Newest(statement) => (Invariant::Newest, statement),
-            };
-            found.push(check.violated_at(node, statement));
-        };
+        let mut report = |what| found.push(violation(what, node));
         for effect in fresh {
             match effect {
                 Effect::Write(Record::File(record)) => self.store.written(record, &mut report),
+                Effect::Mark(mark) => {
+                    let is_write = mark.event == Event::Write.index();
+                    let has_token = mark.index > 0;
+                    self.examined.add(Invariant::NoLostUpdate.index(), is_write.into());
+                    for check in [Invariant::Fenced, Invariant::Highest] {
+                        self.examined.add(check.index(), (is_write && has_token).into());
+                    }
+                    let may_refuse = has_token && storage.checks_tokens();
+                    self.examined.add(Invariant::Newest.index(), may_refuse.into());
+                }
                 Effect::Send { message: Message::Stored(told), .. } => {
                     let names: Vec<Text> = storage.files().map(|(name, _)| name.clone()).collect();
                     self.store.told(&names, told, &mut report);
@@ -226,5 +308,38 @@ impl Invariants {
             }
         }
         self.store.seen(storage, &mut report);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::process::RequestId;
+
+    #[test]
+    fn every_grant_is_remembered_in_whatever_order_it_arrives() {
+        let holder = |client| (NodeId(client), Turn { operation: 1, attempt: 1 });
+        let mut grants = Grants::default();
+        for token in (2..1_000).chain([1]) {
+            assert_eq!(grants.insert(Token(token), holder(4)), holder(4));
+        }
+        for token in [1, 2, 999] {
+            assert_eq!(grants.insert(Token(token), holder(5)), holder(4));
+        }
+    }
+
+    #[test]
+    fn a_higher_token_of_another_file_does_not_excuse_a_refusal() {
+        let mut watch = Watch::default();
+        for (file, token) in [("x", 9), ("y", 2)] {
+            watch.written(&files::Record::Seen(file.into(), Token(token)), &mut |_| {});
+        }
+        for (token, is_wrong) in [(Token(1), false), (Token(2), true)] {
+            let id = RequestId { client: NodeId(4), number: 1 };
+            let refusal = files::Told::Refused { id, attempt: 1, token, seen: Token(2) };
+            let mut is_reported = false;
+            watch.told(&["x".into(), "y".into()], &refusal, &mut |_| is_reported = true);
+            assert_eq!(is_reported, is_wrong);
+        }
     }
 }

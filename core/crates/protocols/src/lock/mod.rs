@@ -24,6 +24,7 @@ pub use message::{Ask, Holding, Message, Record, Told, Turn};
 pub use rules::{Rule, Rules};
 pub use server::{Server, Waiter};
 
+use crate::common::deferred::not_yet_reported;
 use crate::common::files::{Answer, Command, Files, Storage};
 use crate::kit::*;
 use crate::raft;
@@ -280,6 +281,14 @@ impl Protocol for LockService {
 
     fn election_timer() -> Option<Timer> {
         Some(Timer::Raft(raft::Timer::Election))
+    }
+
+    fn judgement(view: &WorldView<LockService>, check: u8) -> Judgement {
+        Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
+    }
+
+    fn final_judgement(view: &WorldView<LockService>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().judgement(view.config(), check)
     }
 
     fn diagram(view: &WorldView<LockService>, past: &Past) -> Diagram {

@@ -20,6 +20,41 @@ pub struct Invariants {
     entries: u64,
 }
 
+impl Invariants {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        match (Invariant::at(check), self.overtaken()) {
+            (Some(Invariant::Order), Some((waiting, _))) => {
+                Judgement::TooEarly(format!("{} has been overtaken", server_name(waiting.node)))
+            }
+            _ => Judgement::of(self.entries, "entry", "entries"),
+        }
+    }
+
+    /// An overtaken request is reported when it is granted, or else at the end.
+    pub(super) fn final_judgement(&self, check: u8) -> Result<Judgement, Violation> {
+        let overtaken = self.overtaken().filter(|_| check == Invariant::Order.index());
+        let Some((waiting, granted)) = overtaken else { return Ok(self.judgement(check)) };
+        let statement = format!(
+            "{} (timestamp {}) still waits, although {} (timestamp {}) has entered.",
+            server_name(waiting.node),
+            waiting.time,
+            server_name(granted.node),
+            granted.time
+        );
+        let nodes = alloc::vec![granted.node, waiting.node];
+        Err(Violation { nodes, ..Invariant::Order.violated_at(waiting.node, statement) })
+    }
+
+    /// A request that still waits, and a later one that has been granted.
+    fn overtaken(&self) -> Option<(Stamp, Stamp)> {
+        let granted = self.granted?;
+        self.wants.iter().find_map(|want| match *want {
+            Want::Waiting(stamp) if stamp < granted => Some((stamp, granted)),
+            _ => None,
+        })
+    }
+}
+
 impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {

@@ -109,6 +109,14 @@ impl Protocol for Mutex {
         explain::explain(violation, trace, names)
     }
 
+    fn judgement(view: &WorldView<Mutex>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
+    fn final_judgement(view: &WorldView<Mutex>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(check)
+    }
+
     fn diagram(view: &WorldView<Mutex>, past: &Past) -> Diagram {
         picture::diagram(view, past)
     }

@@ -72,7 +72,7 @@ struct Pair {
     taken: Vec<Truth>,
 }
 
-/// So many of each are remembered: what is later still is not judged.
+/// So many of each are remembered: a sample from an older exchange makes verdicts unknown.
 const KNOWN_MOST: usize = 64;
 
 fn remember<T>(list: &mut Vec<T>, most: usize, item: T) {
@@ -90,12 +90,31 @@ pub struct Checks {
     /// Tasks that are being done, by node, client and number: the clocks at their beginning.
     tasks: LiteMap<(NodeId, NodeId, u64), Shown>,
     servers: u16,
+    examined: Examined,
+    /// A host has taken a sample from an exchange that is no longer remembered.
+    has_unknown_sample: bool,
+    /// A host has taken a sample with a wrong offset, and its correction was not judged.
+    has_wrong_sample: bool,
 }
 
 /// Readings are whole microseconds: a sum of some of them is off by this much, µs.
 const ROUNDING_US: i64 = 3;
 
 impl Checks {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        match Invariant::at(check) {
+            Some(Invariant::Offset | Invariant::Agreement) if self.has_unknown_sample => {
+                Judgement::Unknown(format!("a host accepted a reply over {KNOWN_MOST} polls late"))
+            }
+            Some(Invariant::Agreement) if self.has_wrong_sample => {
+                Judgement::not_judged("it assumes correct offsets, and a host has a wrong one")
+            }
+            Some(Invariant::Offset) => self.examined.judgement(check, "sample", "samples"),
+            Some(Invariant::Duration) => self.examined.judgement(check, "task", "tasks"),
+            _ => self.examined.judgement(check, "correction", "corrections"),
+        }
+    }
+
     fn pair(&mut self, host: NodeId, source: NodeId) -> &mut Pair {
         self.pairs.entry((host, source)).or_default()
     }
@@ -171,7 +190,7 @@ impl Checks {
     /// The host has corrected its clock, or has seen no need to: where that leads is where more
     /// than half of its reachable sources are.
     fn agrees(
-        &self,
+        &mut self,
         node: NodeId,
         host: &Host,
         fresh: &[EffectOf<Node>],
@@ -200,6 +219,7 @@ impl Checks {
                 None => {}
             }
         }
+        self.examined.add(Invariant::Agreement.index(), (near > 0 || far.is_some()).into());
         let (source, apart_us, bound_us) = far?;
         if 2 * near > sources {
             return None;
@@ -225,6 +245,7 @@ impl Checks {
         let taken = host.taken?;
         let (now, source) = (Shown::of(kernel, node), Shown::of(kernel, taken.source));
         if let Some(truth) = self.truth(node, &taken, now, source) {
+            self.examined.note(Invariant::Offset.index());
             let real_us = source.wall_us - now.wall_us;
             let wrong_us = (taken.offset_us - real_us).abs();
             if wrong_us > truth.bound_us {
@@ -240,8 +261,11 @@ impl Checks {
                     way(taken.offset_us),
                     way(real_us),
                 );
+                self.has_wrong_sample = true;
                 return Some(Invariant::Offset.violated_at(node, statement));
             }
+        } else {
+            self.has_unknown_sample = true;
         }
         self.agrees(node, host, fresh, kernel)
     }
@@ -249,6 +273,7 @@ impl Checks {
     /// A node tells how long a task took.
     fn told(&mut self, node: NodeId, id: RequestId, took_us: i64, now: Shown) -> Option<Violation> {
         let begun = self.tasks.remove(&(node, id.client, id.number))?;
+        self.examined.note(Invariant::Duration.index());
         let passed_us = now.true_us - begun.true_us;
         let drift_us = (now.drifted_us() - begun.drifted_us()).abs();
         if took_us >= 0 && (took_us - passed_us).abs() <= drift_us + 1 {
@@ -267,7 +292,14 @@ impl Checks {
 
 impl Checker<Node> for Checks {
     fn new(servers: u16) -> Checks {
-        Checks { pairs: LiteMap::new(), tasks: LiteMap::new(), servers }
+        Checks {
+            pairs: LiteMap::new(),
+            tasks: LiteMap::new(),
+            servers,
+            examined: Examined::default(),
+            has_unknown_sample: false,
+            has_wrong_sample: false,
+        }
     }
 
     fn booted(&mut self, node: NodeId, _process: &Node, _records: &Chunked<()>) {
@@ -310,6 +342,8 @@ impl Checker<Node> for Checks {
                     found.extend(self.told(node, *id, *us, now));
                 }
                 Effect::Send { to, message, .. } => self.sent(node, *to, message, now),
+                // Every correction sets the slew, even one that then steps the clock.
+                Effect::SlewClock { .. } => self.examined.note(Invariant::Monotone.index()),
                 Effect::StepClock(by_us) if *by_us < 0 => {
                     let by = duration(by_us.saturating_neg());
                     let statement = format!("n{} steps its clock back by {by}.", node.0 + 1);

@@ -136,6 +136,10 @@ impl Protocol for NetworkTime {
         explain::explain(violation, trace, names)
     }
 
+    fn judgement(view: &WorldView<NetworkTime>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
     fn diagram(view: &WorldView<NetworkTime>, past: &Past) -> Diagram {
         picture::diagram(view, past)
     }

@@ -74,7 +74,13 @@ impl Actor<Node> for Broker {
             subscriptions: alloc::vec![None; cx.servers().into()],
             leases: Vec::new(),
         };
-        replay(disk, |record, _| broker.apply(record))?;
+        let mut is_torn = false;
+        let mut disk = disk.inspect(|stored| is_torn |= matches!(stored, Stored::Torn));
+        replay(&mut disk, |record, _| broker.apply(record))?;
+        if is_torn && !config.rules.is_on(Rule::Checksums) {
+            // The unwritten part of the record reads as zeros, and no producer uses the number 0.
+            broker.apply(&Record::Enqueue(Envelope { number: 0, key: "garbage".into() }, 1));
+        }
         Ok(broker)
     }
 

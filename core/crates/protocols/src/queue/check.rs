@@ -7,6 +7,7 @@ use super::message::{Envelope, Record, Update};
 use super::routing::{Bindings, each_queue, route};
 use super::{Node, broker_id};
 use crate::check::tallies::{Add, Outcome, total_queue};
+use crate::common::deferred::ensure_none;
 use crate::common::numbered::is_in_transit;
 use crate::kit::*;
 use crate::process::Mark;
@@ -38,6 +39,8 @@ impl QueueCopy {
 pub(super) struct Fate {
     is_published: bool,
     is_enqueued: bool,
+    /// A producer has used the number again for a new message, which the broker has not stored.
+    is_reused: bool,
     pub is_confirmed: bool,
     pub copies: [QueueCopy; QUEUES_MAX],
 }
@@ -71,6 +74,7 @@ pub struct Ledger {
     bindings: Bindings,
     lengths: [usize; QUEUES_MAX],
     processed: u64,
+    examined: Examined,
     /// The latest messages that the broker accepted, oldest first.
     pub(super) recent: Vec<Envelope>,
 }
@@ -80,6 +84,50 @@ fn violation(check: Invariant, node: NodeId, number: u32, statement: String) -> 
 }
 
 impl Ledger {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let is_at_most_once = self.config.as_ref().is_some_and(|it| it.is_at_most_once);
+        let (singular, plural) = match (Invariant::at(check), self.missing.first()) {
+            (Some(Invariant::NotLost), Some(number)) => {
+                return Judgement::TooEarly(format!("m{number} is deleted, but not yet processed"));
+            }
+            (Some(Invariant::DeliveryLimit), _) if is_at_most_once => {
+                return Judgement::not_judged("with at-most-once, no message is redelivered");
+            }
+            (Some(Invariant::NotRepeated | Invariant::NotInvented), _) => {
+                return Judgement::of(self.processed, "processed message", "processed messages");
+            }
+            (Some(Invariant::NotLost), _) => ("confirmed message", "confirmed messages"),
+            (Some(Invariant::Routing), _) => ("routed message", "routed messages"),
+            (Some(Invariant::Length), _) => ("enqueued copy", "enqueued copies"),
+            _ => ("delivery", "deliveries"),
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
+    /// A crash may have destroyed the last copy of a message since the last step.
+    pub(super) fn final_judgement(
+        &self,
+        check: u8,
+        kernel: &Kernel,
+    ) -> Result<Judgement, Violation> {
+        let (mut ledger, mut found) = (self.clone(), Vec::new());
+        ledger.judge_missing(kernel, &mut found);
+        ensure_none(found, check)?;
+        Ok(ledger.judgement(check))
+    }
+
+    fn judge_missing(&mut self, kernel: &Kernel, found: &mut Vec<Violation>) {
+        for place in (0..self.missing.len()).rev() {
+            let number = self.missing[place];
+            if !self.fate(number).is_missing() {
+                self.missing.remove(place);
+            } else if !self.may_be_processed(number, kernel) {
+                self.missing.remove(place);
+                self.tally(number, self.broker(), true, found);
+            }
+        }
+    }
+
     pub(super) fn fate(&self, number: u32) -> Fate {
         self.fates.get(number as usize).copied().unwrap_or_default()
     }
@@ -138,8 +186,20 @@ impl Ledger {
         let mut fate = self.fate(number);
         let worker = mark.peer.and_then(|peer| self.workers.get_mut(peer.index()));
         match (Event::at(mark.event), worker) {
-            (Some(Event::Publish), _) => self.set_fate(number, Fate { is_published: true, ..fate }),
+            (Some(Event::Publish), _) => {
+                self.set_fate(
+                    number,
+                    Fate { is_published: true, is_reused: fate.is_enqueued, ..fate },
+                );
+            }
             (Some(Event::Confirm), _) => {
+                self.examined.note(Invariant::NotLost.index());
+                if fate.is_reused {
+                    let statement = format!(
+                        "Message m{number} was confirmed, but discarded as a retry of an older one."
+                    );
+                    found.push(violation(Invariant::NotLost, node, number, statement));
+                }
                 self.set_fate(number, Fate { is_confirmed: true, ..fate });
                 self.note_if_missing(number);
             }
@@ -152,6 +212,8 @@ impl Ledger {
             }
             (Some(Event::Deliver | Event::Redeliver), Some(worker)) => {
                 worker.unacknowledged += 1;
+                self.examined.note(Invariant::Prefetch.index());
+                self.examined.note(Invariant::DeliveryLimit.index());
                 let (count, prefetch) = (worker.unacknowledged, worker.prefetch);
                 if let Some(consumer) = mark.peer.filter(|_| count > prefetch.into()) {
                     let name = server_name(consumer);
@@ -201,7 +263,9 @@ impl Ledger {
             let statement = format!("Queue q{} got {got} of message m{number}.", queue + 1);
             found.push(violation(Invariant::Routing, broker, number, statement));
         }
-        fate.is_enqueued = true;
+        (fate.is_enqueued, fate.is_reused) = (true, false);
+        self.examined.note(Invariant::Routing.index());
+        self.examined.add(Invariant::Length.index(), queues.count_ones().into());
         for queue in each_queue(queues).map(usize::from) {
             (fate.copies[queue].is_routed, fate.copies[queue].is_stored) = (true, true);
             self.lengths[queue] += 1;
@@ -301,15 +365,7 @@ impl Checker<Node> for Ledger {
         if id == self.broker() {
             self.read_records(records, found);
         }
-        for place in (0..self.missing.len()).rev() {
-            let number = self.missing[place];
-            if !self.fate(number).is_missing() {
-                self.missing.remove(place);
-            } else if !self.may_be_processed(number, kernel) {
-                self.missing.remove(place);
-                self.tally(number, self.broker(), true, found);
-            }
-        }
+        self.judge_missing(kernel, found);
     }
 
     fn ended(&mut self, id: NodeId, records: &Chunked<Record>) {
@@ -333,9 +389,9 @@ impl Checker<Node> for Ledger {
             self.set_fate(number, fate);
         }
         (self.records_read, self.bindings, self.lengths) = Default::default();
-        let recent = self.recent.clone();
+        let (recent, examined) = (self.recent.clone(), self.examined.clone());
         self.read_records(records, &mut Vec::new());
-        self.recent = recent;
+        (self.recent, self.examined) = (recent, examined);
         numbers.for_each(|number| self.note_if_missing(number));
     }
 

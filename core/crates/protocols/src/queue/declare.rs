@@ -122,6 +122,12 @@ rules! {
             "The broker routes a message to the first matching queue, so other subscribers miss it.",
             TOPICS,
         ),
+        Checksums = bug(
+            "no-checksums",
+            "Verify each record's checksum",
+            "After a power cut, the broker takes a half-written record for a message and delivers it.",
+            "",
+        ),
     }
 }
 

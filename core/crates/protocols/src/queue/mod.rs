@@ -114,6 +114,14 @@ impl Protocol for MessageQueue {
         explain::explain(violation, trace, names)
     }
 
+    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
+    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(check, view.kernel())
+    }
+
     fn diagram(view: &WorldView<Self>, past: &Past) -> Diagram {
         picture::diagram(view, past)
     }

@@ -4,9 +4,10 @@
 use super::Node;
 use super::declare::Invariant;
 use super::message::Record;
-use crate::check::{Check, Violation};
+use crate::check::{Check, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
-use crate::common::files::{Found, Watch};
+use crate::common::deferred::Deferred;
+use crate::common::files::{self, Found, Synced, Watch};
 use crate::fencing::Lease;
 use crate::machine::Text;
 use crate::process::{Effect, EffectOf, NodeId};
@@ -21,11 +22,32 @@ pub struct Invariants {
     servers: u16,
     relies_on: LiteMap<NodeId, (Text, Lease)>,
     store: Watch,
+    synced: Synced,
+    /// What a crash of the store has erased.
+    lost: Deferred,
+    examined: Examined,
+}
+
+fn of_store(record: &Record) -> Option<&files::Record> {
+    if let Record::File(record) = record { Some(record) } else { None }
+}
+
+/// Redlock has no tokens, so only a lost update matters.
+fn violation(what: Found, store: NodeId) -> Option<Violation> {
+    let Found::Lost(statement) = what else { return None };
+    Some(Invariant::NoLostUpdate.violated_at(store, statement))
 }
 
 impl Check<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
-        Invariants { servers, relies_on: LiteMap::new(), store: Watch::default() }
+        Invariants {
+            servers,
+            relies_on: LiteMap::new(),
+            store: Watch::default(),
+            synced: Synced::default(),
+            lost: Deferred::default(),
+            examined: Examined::default(),
+        }
     }
 
     fn handled(
@@ -43,22 +65,33 @@ impl Check<Node> for Invariants {
                 let Some(mine) = now else { return };
                 self.relies_on.insert(node, mine.clone());
                 if before.as_ref() != Some(&mine) {
+                    self.examined.note(Invariant::OneHolder.index());
                     self.one_holder(node, &mine, kernel, found);
                 }
             }
             Node::Store(_) => {
-                let mut report = |what: Found| {
-                    if let Found::Lost(statement) = what {
-                        found.push(Invariant::NoLostUpdate.violated_at(node, statement));
-                    }
-                };
+                let mut report = |what| found.extend(violation(what, node));
                 for effect in fresh {
                     if let Effect::Write(Record::File(record)) = effect {
+                        self.examined.note(Invariant::NoLostUpdate.index());
                         self.store.written(record, &mut report);
                     }
                 }
             }
             Node::Instance(_) => {}
+        }
+    }
+
+    fn released(
+        &mut self,
+        node: NodeId,
+        records: &Chunked<Record>,
+        kernel: &Kernel,
+        found: &mut Vec<Violation>,
+    ) {
+        self.lost.report(found);
+        if node.0 == self.servers {
+            self.synced.follow(records, kernel.node(node).disk.durable, of_store);
         }
     }
 
@@ -70,16 +103,26 @@ impl Check<Node> for Invariants {
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         self.relies_on.remove(&node);
         if node.0 == self.servers {
-            let files = records.iter().filter_map(|record| match record {
-                Record::File(record) => Some(record),
-                _ => None,
-            });
-            self.store.ended(files);
+            self.store.ended(records.iter().filter_map(of_store));
+            let mut defer =
+                |what| violation(what, node).into_iter().for_each(|it| self.lost.push(it));
+            self.synced.compare(&self.store, records.len(), &mut defer);
         }
     }
 }
 
 impl Invariants {
+    /// Fails if a crash of the store has erased synced records, and no step has followed.
+    pub(super) fn judgement(&self, check: u8) -> Result<Judgement, Violation> {
+        self.lost.ensure_none(check)?;
+        Ok(match Invariant::at(check) {
+            Some(Invariant::OneHolder) => {
+                self.examined.judgement(check, "acquired lock", "acquired locks")
+            }
+            _ => self.examined.judgement(check, "write", "writes"),
+        })
+    }
+
     fn one_holder(
         &self,
         node: NodeId,

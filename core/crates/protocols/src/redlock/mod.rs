@@ -22,6 +22,7 @@ pub use instance::Instance;
 pub use message::{Message, Mine, Record};
 pub use rules::{Rule, Rules};
 
+use crate::common::deferred::not_yet_reported;
 use crate::common::files::{Answer, Command, Files, Storage};
 use crate::kit::*;
 use declare::State;
@@ -141,6 +142,14 @@ impl Protocol for Redlock {
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
         Command::parse(call, fresh)
+    }
+
+    fn judgement(view: &WorldView<Redlock>, check: u8) -> Judgement {
+        Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
+    }
+
+    fn final_judgement(view: &WorldView<Redlock>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().judgement(check)
     }
 
     fn diagram(view: &WorldView<Redlock>, past: &Past) -> Diagram {

@@ -10,11 +10,24 @@ use alloc::format;
 #[derive(Clone)]
 pub struct Watch {
     pub(super) referee: Referee,
+    /// How often a node has passed on another node's ID.
+    forwarded: u64,
+}
+
+impl Watch {
+    pub(super) fn judgement(&self, check: u8, kernel: &Kernel) -> Judgement {
+        match Invariant::at(check) {
+            Some(Invariant::OneLap | Invariant::SmallerStops) => {
+                Judgement::of(self.forwarded, "forwarded ID", "forwarded IDs")
+            }
+            _ => self.referee.judgement(check, kernel),
+        }
+    }
 }
 
 impl Checker<Node> for Watch {
     fn new(servers: u16) -> Self {
-        Watch { referee: Referee::new(servers) }
+        Watch { referee: Referee::new(servers), forwarded: 0 }
     }
 
     fn booted(&mut self, node: NodeId, _: &Node, _: &Chunked<()>) {
@@ -39,6 +52,7 @@ impl Checker<Node> for Watch {
             self.referee.sent[usize::from(message.kind())] += 1;
             let (Message::Election(token) | Message::Elected(token)) = message else { continue };
             has_started |= !token.is_elected && token.hops == 1;
+            self.forwarded += u64::from(token.origin != node);
             if token.hops > kernel.servers.into() {
                 let statement = format!("ID {} has begun a second lap.", token.id);
                 found.push(Invariant::OneLap.violated_at(node, statement));
@@ -53,7 +67,7 @@ impl Checker<Node> for Watch {
         let (config, servers) = (&member.config, kernel.servers);
         let settle_us = 2 * config.silence_us(servers) + 3 * config.lap_us(servers);
         let belief = Belief { id: member.id, leader: member.leader };
-        self.referee.note(node, belief, has_started, kernel.now_us);
-        self.referee.judge(node, &Limits { handover_us: 0, settle_us }, kernel, found);
+        self.referee.allow(Limits { handover_us: 0, settle_us });
+        self.referee.judge(node, belief, has_started, kernel, found);
     }
 }

@@ -108,6 +108,10 @@ impl Protocol for RingElection {
         )
     }
 
+    fn judgement(view: &WorldView<RingElection>, check: u8) -> Judgement {
+        view.checker().judgement(check, view.kernel())
+    }
+
     fn diagram(view: &WorldView<RingElection>, _: &Past) -> Diagram {
         let servers = view.kernel().servers;
         let look_of = |node| role_of(view, node).map(|(role, id)| look(node, role, id));

@@ -1,89 +1,152 @@
-//! What clients may rely on, counted from outside: how often each operation has taken effect is
-//! read off the servers' disks, what it was answered off the clients.
+//! The checks. The servers' disks show how often each operation has taken effect, and the clients
+//! show what it returned.
 
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::{Call, Node, Record, Total};
+use crate::common::deferred::Deferred;
 use crate::kit::*;
-use alloc::format;
+use alloc::collections::BTreeSet;
+use alloc::{format, vec};
 use litemap::LiteMap;
 
 /// One operation at its server.
 #[derive(Clone, Debug, Default)]
 struct Traced {
-    /// The counter after each time that it took effect.
-    effects: Vec<Total>,
-    /// The client has been told.
-    answered: bool,
+    /// The counter after each time that it was executed. A crash removes the effects that it erases.
+    totals: Vec<Total>,
+    /// It has written an effect, although that may be gone.
+    has_written: bool,
+    is_answered: bool,
+}
+
+impl Traced {
+    fn is_lost(&self) -> bool {
+        self.is_answered && self.has_written && self.totals.is_empty()
+    }
+}
+
+/// What is known of one server.
+#[derive(Clone, Debug, Default)]
+struct Log {
+    /// By client, then request number.
+    operations: LiteMap<NodeId, Chunked<Traced>>,
+    /// The counter after each effect that repeated an earlier one.
+    repeats: BTreeSet<u64>,
+    /// Answered operations that a crash has erased. They are reported when the server restarts.
+    lost: Deferred,
+}
+
+impl Log {
+    fn update<T>(&mut self, id: RequestId, change: impl FnOnce(&mut Traced) -> T) -> T {
+        let operations = self.operations.entry(id.client).or_default();
+        while operations.len() as u64 <= id.number {
+            operations.push(Traced::default());
+        }
+        change(operations.get_mut(id.number as usize).expect("it was just added"))
+    }
+
+    /// Notes an effect, and returns how many its operation now has.
+    fn add_effect(&mut self, id: RequestId, total: Total) -> usize {
+        let times = self.update(id, |traced| {
+            traced.has_written = true;
+            traced.totals.push(total);
+            traced.totals.len()
+        });
+        if times > 1 {
+            self.repeats.insert(total.0);
+        }
+        times
+    }
 }
 
 /// How often each operation has taken effect, and which have been answered.
 #[derive(Clone, Debug)]
 pub struct Effects {
-    servers: Vec<LiteMap<(u16, u64), Traced>>,
-    /// A power cut may have taken back what was answered.
-    shaken: Vec<bool>,
-    /// Operations with an effect that have been answered.
-    settled: u64,
+    servers: Vec<Log>,
+    examined: Examined,
+    /// A client got a reply to an addition that no server has executed.
+    has_foreign_reply: bool,
 }
 
-fn place(id: RequestId) -> (u16, u64) {
-    (id.client.0, id.number)
+/// Such as "c2's operation 7". The clients' IDs follow those of the servers.
+fn operation_name(id: RequestId, servers: usize) -> String {
+    format!("c{}'s operation {}", (id.client.index() + 1).saturating_sub(servers), id.number)
+}
+
+fn lost_effect(id: RequestId, server: NodeId, servers: usize) -> Violation {
+    let (operation, name) = (operation_name(id, servers), server_name(server));
+    let statement = format!("{operation} was confirmed, but {name} has lost its effect.");
+    Invariant::AtLeastOnce.violated_at(server, statement)
 }
 
 impl Effects {
-    /// A client as people call it: clients stand behind the servers.
-    fn name(&self, client: u16) -> String {
-        format!("c{}", (client + 1).saturating_sub(self.servers.len() as u16))
+    /// Fails if a server has lost an answered operation, and has not restarted.
+    pub(super) fn judgement(&self, check: u8) -> Result<Judgement, Violation> {
+        self.servers.iter().try_for_each(|log| log.lost.ensure_none(check))?;
+        Ok(match Invariant::at(check) {
+            Some(Invariant::AtMostOnce) => self.examined.judgement(check, "effect", "effects"),
+            Some(Invariant::AtLeastOnce) if self.has_foreign_reply => {
+                Judgement::not_judged("a client got the reply to another operation")
+            }
+            Some(Invariant::AtLeastOnce) => {
+                self.examined.judgement(check, "answered addition", "answered additions")
+            }
+            _ => self.examined.judgement(check, "reply", "replies"),
+        })
     }
 
     /// Whether the effect that left this total repeated an earlier effect of the same operation.
     pub(super) fn is_repeat(&self, server: NodeId, total: Total) -> bool {
-        let mut operations = self.servers.get(server.index()).into_iter().flat_map(LiteMap::iter);
-        operations.any(|(_, traced)| traced.effects.iter().skip(1).any(|it| *it == total))
+        self.servers.get(server.index()).is_some_and(|log| log.repeats.contains(&total.0))
     }
 
-    fn executed(&mut self, server: NodeId, id: RequestId, total: Total) -> usize {
-        let Some(known) = self.servers.get_mut(server.index()) else { return 0 };
-        if known.get(&place(id)).is_none() {
-            known.insert(place(id), Traced::default());
-        }
-        let Some(traced) = known.get_mut(&place(id)) else { return 0 };
-        traced.effects.push(total);
-        traced.effects.len()
-    }
-
-    fn answered(&mut self, server: NodeId, id: RequestId, total: Total) -> Option<&'static str> {
-        let known = self.servers.get_mut(server.index())?;
-        let Some(traced) = known.get_mut(&place(id)) else {
-            return Some("it was never executed");
+    fn executed(&mut self, server: NodeId, id: RequestId, total: Total) -> Option<Violation> {
+        self.examined.note(Invariant::AtMostOnce.index());
+        let often = match self.servers[server.index()].add_effect(id, total) {
+            1 => return None,
+            2 => "twice".into(),
+            times => format!("{times} times"),
         };
-        traced.answered = true;
-        (!traced.effects.contains(&total)).then_some("no stored effect matches")
+        let (operation, name) = (operation_name(id, self.servers.len()), server_name(server));
+        let statement = format!("{operation} has taken effect {often} on {name}.");
+        Some(Invariant::AtMostOnce.violated_at(server, statement))
     }
 
-    /// What was answered is still there after a power cut.
-    fn kept(&mut self, server: NodeId, found: &mut Vec<Violation>) {
-        let Some(known) = self.servers.get(server.index()) else { return };
-        let lost = known.iter().find(|(_, traced)| traced.answered && traced.effects.is_empty());
-        if let Some(((client, number), _)) = lost {
-            let statement = format!(
-                "{}'s operation {number} was confirmed, but n{} has lost its effect.",
-                self.name(*client),
-                server.0 + 1
-            );
-            found.push(Invariant::AtLeastOnce.violated_at(server, statement));
-        }
+    fn answered(
+        &mut self,
+        server: NodeId,
+        id: RequestId,
+        (is_read, total): (bool, Total),
+        found: &mut Vec<Violation>,
+    ) {
+        let servers = self.servers.len();
+        let Some(log) = self.servers.get_mut(server.index()) else { return };
+        self.examined.note(Invariant::OwnAnswer.index());
+        self.examined.add(Invariant::AtLeastOnce.index(), (!is_read).into());
+        let traced = log.update(id, |traced| {
+            traced.is_answered = true;
+            traced.clone()
+        });
+        found.extend(traced.is_lost().then(|| lost_effect(id, server, servers)));
+        let wrong = if traced.totals.contains(&total) {
+            return;
+        } else if traced.has_written {
+            "no stored effect matches"
+        } else if traced.totals.is_empty() {
+            self.has_foreign_reply |= !is_read;
+            "it was never executed"
+        } else {
+            "it read another value"
+        };
+        let statement = format!("{} returned {total}, but {wrong}.", operation_name(id, servers));
+        found.push(Invariant::OwnAnswer.violated_at(id.client, statement));
     }
 }
 
 impl Checker<Node> for Effects {
     fn new(servers: u16) -> Effects {
-        let of = |_| LiteMap::new();
-        Effects {
-            servers: (0..servers).map(of).collect(),
-            shaken: alloc::vec![false; usize::from(servers)],
-            settled: 0,
-        }
+        let servers = vec![Log::default(); servers.into()];
+        Effects { servers, examined: Examined::default(), has_foreign_reply: false }
     }
 
     fn handled(
@@ -94,43 +157,24 @@ impl Checker<Node> for Effects {
         _kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        if let Some(shaken) = self.shaken.get_mut(node.index())
-            && core::mem::take(shaken)
-        {
-            self.kept(node, found);
+        if let Some(log) = self.servers.get_mut(node.index()) {
+            log.lost.report(found);
         }
+        let writes = fresh.iter().any(|effect| matches!(effect, Effect::Write(_)));
         for effect in fresh {
             match (effect, process) {
                 (Effect::Write(Record::Effect { id, total, .. }), Node::Server(_)) => {
-                    let times = self.executed(node, *id, *total);
-                    if times > 1 {
-                        let often = match times {
-                            2 => "twice".into(),
-                            _ => format!("{times} times"),
-                        };
-                        let statement = format!(
-                            "{}'s operation {} has taken effect {often} on n{}.",
-                            self.name(id.client.0),
-                            id.number,
-                            node.0 + 1
-                        );
-                        found.push(Invariant::AtMostOnce.violated_at(node, statement));
-                    }
+                    found.extend(self.executed(node, *id, *total));
+                }
+                (Effect::Mark(mark), Node::Server(server)) if !writes => {
+                    let reader = mark.peer.filter(|_| mark.event == Event::Execute.index());
+                    let Some(client) = reader else { continue };
+                    let id = RequestId { client, number: mark.index };
+                    self.servers[node.index()].update(id, |read| read.totals.push(server.total));
                 }
                 (Effect::Reply { request, response, .. }, Node::Client(client)) => {
-                    // A read leaves no trace by which it could be judged.
-                    if client.last.is_some_and(|(call, _)| call == Call::Read) {
-                        continue;
-                    }
-                    self.settled += 1;
-                    if let Some(wrong) = self.answered(client.server, *request, *response) {
-                        let statement = format!(
-                            "{}'s operation {} returned {response}, but {wrong}.",
-                            self.name(request.client.0),
-                            request.number
-                        );
-                        found.push(Invariant::OwnAnswer.violated_at(node, statement));
-                    }
+                    let is_read = client.last.is_some_and(|(call, _)| call == Call::Read);
+                    self.answered(client.server, *request, (is_read, *response), found);
                 }
                 _ => {}
             }
@@ -138,28 +182,38 @@ impl Checker<Node> for Effects {
     }
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
-        let Some(known) = self.servers.get_mut(node.index()) else { return };
-        let mut seen: LiteMap<(u16, u64), Vec<Total>> = LiteMap::new();
+        let servers = self.servers.len();
+        let Some(log) = self.servers.get_mut(node.index()) else { return };
+        let mut writers = Vec::new();
+        for (&client, operations) in log.operations.iter() {
+            let written = (0..).zip(operations.iter()).filter(|(_, it)| it.has_written);
+            writers.extend(written.map(|(number, _)| RequestId { client, number }));
+        }
+        writers.iter().for_each(|&id| log.update(id, |traced| traced.totals.clear()));
+        log.repeats.clear();
         for record in records.iter() {
-            let Record::Effect { id, total, .. } = record else { continue };
-            match seen.get_mut(&place(*id)) {
-                Some(totals) => totals.push(*total),
-                None => drop(seen.insert(place(*id), alloc::vec![*total])),
+            if let Record::Effect { id, total, .. } = record {
+                log.add_effect(*id, *total);
             }
         }
-        for (at, traced) in known.iter_mut() {
-            traced.effects = seen.remove(at).unwrap_or_default();
-        }
-        if let Some(shaken) = self.shaken.get_mut(node.index()) {
-            *shaken = true;
+        if let Some(id) = writers.into_iter().find(|&id| log.update(id, |it| it.is_lost())) {
+            log.lost.push(lost_effect(id, node, servers));
         }
     }
 
+    /// How many additions have been answered.
     fn committed(&self) -> u64 {
-        self.settled
+        self.examined.count(Invariant::AtLeastOnce.index())
     }
 
-    fn weight(&self, _later: Option<&Self>) -> usize {
-        self.servers.iter().map(|known| known.len() * size_of::<((u16, u64), Traced)>()).sum()
+    fn weight(&self, later: Option<&Self>) -> usize {
+        let mut weight = 0;
+        for (place, log) in self.servers.iter().enumerate() {
+            for (client, operations) in log.operations.iter() {
+                let later = later.and_then(|later| later.servers[place].operations.get(client));
+                weight += operations.weight(later, |traced| size_of_val(&*traced.totals));
+            }
+        }
+        weight
     }
 }

@@ -23,6 +23,7 @@ pub use declare::{Config, Config as Configs};
 pub use message::{Call, Counter, Key, Message, Record, Total};
 pub use rules::{Rule, Rules};
 
+use crate::common::deferred::not_yet_reported;
 use crate::kit::*;
 use declare::Op;
 
@@ -68,6 +69,14 @@ impl Protocol for Rpc {
             Op::Add => call.arguments.first().map_or(Ok(1), |it| it.parse()).ok().map(Call::Add),
             Op::Read => Some(Call::Read),
         }
+    }
+
+    fn judgement(view: &WorldView<Rpc>, check: u8) -> Judgement {
+        Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
+    }
+
+    fn final_judgement(view: &WorldView<Rpc>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().judgement(check)
     }
 
     fn diagram(view: &WorldView<Rpc>, past: &Past) -> Diagram {

@@ -88,3 +88,10 @@ fn who_was_answered_in_vain_is_named_as_people_do() {
     let said: Vec<&str> = run.violations().iter().map(|one| one.statement.as_str()).collect();
     assert_eq!(said, ["c1's operation 1 was confirmed, but n2 has lost its effect."]);
 }
+
+#[test]
+fn an_addition_that_was_answered_but_never_executed_does_not_count_as_holding() {
+    let text = "protocol rpc with bug key-without-client\nnodes 1\nset keys on\nclient c1\nclient c2\nat 0s c1 add\nat 500ms c2 add\n";
+    let verdict = crate::testing::verdict_on("At least once", text);
+    assert_eq!(verdict, "not judged: a client got the reply to another operation");
+}

@@ -52,6 +52,7 @@ pub struct Invariants {
     /// Snapshots that are complete.
     complete: u64,
     pub(super) rollbacks: Rollbacks,
+    examined: Examined,
 }
 
 fn name(node: usize) -> String {
@@ -75,6 +76,7 @@ impl Checker<Node> for Invariants {
             taken: Vec::new(),
             complete: 0,
             rollbacks: Rollbacks::new(servers),
+            examined: Examined::default(),
         }
     }
 
@@ -90,7 +92,7 @@ impl Checker<Node> for Invariants {
         let at = node.index();
         if self.balances.get(at).is_some_and(Option::is_none) {
             self.balances[at] = Some(branch.config.money);
-            self.money = branch.config.money * self.servers as u64;
+            self.money += branch.config.money;
         }
         for effect in fresh {
             match effect {
@@ -132,6 +134,20 @@ impl Checker<Node> for Invariants {
 }
 
 impl Invariants {
+    pub(super) fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match Invariant::at(check) {
+            Some(Invariant::Consistent) => ("cut", "cuts"),
+            Some(Invariant::State) => ("recorded branch", "recorded branches"),
+            Some(Invariant::Conserved) => ("snapshot or rollback", "snapshots or rollbacks"),
+            _ => ("restore after a finished checkpoint", "restores after a finished checkpoint"),
+        };
+        let needs_snapshot = check != Invariant::NoDomino.index();
+        match self.taken.first().filter(|_| needs_snapshot && self.examined.count(check) == 0) {
+            Some(open) => Judgement::TooEarly(format!("snapshot {} is not complete", open.number)),
+            None => self.examined.judgement(check, singular, plural),
+        }
+    }
+
     fn sends(&mut self, from: usize, to: usize, number: u64, amount: u64) {
         if let Some(channel) = self.channels.get_mut(from * self.servers + to) {
             // A transfer that has waited for the disk is seen again when it leaves.
@@ -157,7 +173,7 @@ impl Invariants {
 
     fn marked(&mut self, at: usize, branch: &Branch, mark: &Mark, found: &mut Vec<Violation>) {
         let round = self.rollbacks.round;
-        self.rollbacks.marked(at, branch, mark, found);
+        self.rollbacks.marked(at, branch, mark, self.money, &mut self.examined, found);
         if self.rollbacks.round > round {
             self.channels.fill(Channel::default());
             self.taken.clear();
@@ -173,6 +189,7 @@ impl Invariants {
                 // A restarted branch may reuse the number of a snapshot from before the rollback.
                 let done = branch.complete.iter().rfind(|done| done.snapshot == mark.index);
                 if let Some(done) = done {
+                    self.examined.note(Invariant::State.index());
                     self.check_recorded(at, done, found);
                     self.check_sum(at, done, found);
                 }
@@ -205,7 +222,12 @@ impl Invariants {
             self.taken.push(Taken { number, places: alloc::vec![None; servers] });
             self.taken.len() - 1
         });
-        self.taken[of].places[at].get_or_insert(place);
+        let places = &mut self.taken[of].places;
+        if places[at].is_none() {
+            places[at] = Some(place);
+            let is_whole = places.iter().all(Option::is_some);
+            self.examined.add(Invariant::Consistent.index(), is_whole.into());
+        }
         for other in (0..servers).filter(|&other| other != at) {
             self.check_consistent(of, at, other, found);
             self.check_consistent(of, other, at, found);
@@ -286,6 +308,7 @@ impl Invariants {
         }
         self.taken.remove(of);
         self.complete += 1;
+        self.examined.note(Invariant::Conserved.index());
         let total: u64 = parts.iter().sum();
         if total != self.money {
             let statement = format!(

@@ -154,6 +154,10 @@ impl Protocol for Snapshot {
         explain::explain(violation, trace, names)
     }
 
+    fn judgement(view: &WorldView<Snapshot>, check: u8) -> Judgement {
+        view.checker().judgement(check)
+    }
+
     fn diagram(view: &WorldView<Snapshot>, past: &Past) -> Diagram {
         if view.checker().rollbacks.is_in_use {
             return recovery_picture::diagram(view, past);

@@ -42,7 +42,16 @@ impl Rollbacks {
         self.round == 0 || self.branches[at].recovered.is_some()
     }
 
-    pub fn marked(&mut self, at: usize, branch: &Branch, mark: &Mark, found: &mut Vec<Violation>) {
+    /// `money` is the sum of the opening balances.
+    pub fn marked(
+        &mut self,
+        at: usize,
+        branch: &Branch,
+        mark: &Mark,
+        money: u64,
+        examined: &mut Examined,
+        found: &mut Vec<Violation>,
+    ) {
         let (node, observed) = (NodeId(at as u16), &mut self.branches[at]);
         let event = Event::at(mark.event);
         if let Some(Event::Save | Event::Rollback | Event::Restore) = event {
@@ -62,6 +71,7 @@ impl Rollbacks {
             }
             Some(Event::Restore) => {
                 observed.restored = Some(mark.index);
+                examined.add(Invariant::NoDomino.index(), (observed.finished > 0).into());
                 if mark.index < observed.finished {
                     let (name, lost) = (server_name(node), observed.finished);
                     let statement =
@@ -72,7 +82,7 @@ impl Rollbacks {
             }
             Some(Event::Recovered) if observed.round == self.round => {
                 observed.recovered = Some(mark.epoch);
-                let money = branch.config.money * self.branches.len() as u64;
+                examined.add(Invariant::Conserved.index(), self.total().is_some().into());
                 if let Some(total) = self.total().filter(|&total| total != money) {
                     let statement =
                         format!("The rollback restores ${total}, but the bank had ${money}.");

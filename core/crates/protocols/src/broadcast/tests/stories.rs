@@ -84,3 +84,10 @@ fn a_client_that_asks_again_is_heard_once() {
         assert!(run.violations().is_empty());
     }
 }
+
+#[test]
+fn agreement_is_unknown_while_a_dead_senders_message_is_missing() {
+    let text = "protocol broadcast\ndrop n1->n3 message #1\nat 10ms tell n1 broadcast 7\nat 90ms crash n1\nend 2s\n";
+    let verdict = crate::testing::verdict_on("Agreement", text);
+    assert_eq!(verdict, "unknown: too early to tell: n3 has yet to deliver a message from n1");
+}

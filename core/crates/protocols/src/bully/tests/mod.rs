@@ -52,3 +52,13 @@ fn all_follow_the_highest_node_once_faults_end() {
         }
     }
 }
+
+#[test]
+fn liveness_is_unknown_while_the_leader_is_missing() {
+    let text = "protocol bully\nat 100ms crash n3\nend 200ms\n";
+    let verdict = crate::testing::verdict_on("Election liveness", text);
+    assert_eq!(verdict, "unknown: too early to tell: n1 does not know who leads");
+    let text = "protocol bully\nat 100ms crash n3\nend 2s\n";
+    let verdict = crate::testing::verdict_on("Election liveness", text);
+    assert_eq!(verdict, "holds: 2 running nodes");
+}

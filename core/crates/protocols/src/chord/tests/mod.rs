@@ -145,3 +145,10 @@ fn a_lookup_that_ends_at_the_wrong_node_is_noticed() {
 fn random_runs_find_every_bug() {
     random_runs_find("chord", Rule::TABLE, 0..600);
 }
+
+#[test]
+fn convergence_is_unknown_during_a_repair() {
+    let text = "protocol chord\nnodes 6\nat 1s crash n3\nend 1010ms\n";
+    let verdict = crate::testing::verdict_on("Convergence to the ideal state", text);
+    assert_eq!(verdict, "unknown: too early to tell: node 1 has wrong pointers");
+}

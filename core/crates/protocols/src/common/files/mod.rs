@@ -12,4 +12,5 @@ mod watch;
 pub(crate) use machine::Op;
 pub use machine::{Answer, Command, File, Files, OPERATIONS};
 pub use store::{Ask, Guard, Outcome, Record, Storage, Told, Write};
+pub(crate) use watch::Synced;
 pub use watch::{Found, Watch};

@@ -227,6 +227,11 @@ impl Storage {
         (self.place + 1 - self.shown.len() as u64, &self.shown)
     }
 
+    /// Whether it refuses requests because of their tokens.
+    pub(crate) fn checks_tokens(&self) -> bool {
+        self.guard.tokens
+    }
+
     /// Whether this token is refused.
     fn refuses(&self, file: &str, token: Token) -> bool {
         let highest = self.highest(file);

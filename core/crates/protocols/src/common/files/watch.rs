@@ -2,6 +2,7 @@
 //! the store ought to remember.
 
 use super::store::{Record, Storage, Told, Write};
+use crate::chunks::Chunked;
 use crate::fencing::Token;
 use crate::machine::Text;
 use alloc::format;
@@ -82,9 +83,10 @@ impl Watch {
 
     /// What the store answers.
     pub fn told(&self, files: &[Text], told: &Told, found: &mut impl FnMut(Found)) {
-        let Told::Refused { token, .. } = told else { return };
+        let Told::Refused { token, seen, .. } = told else { return };
         let newest = files.iter().map(|file| self.of(file).highest).max().unwrap_or_default();
-        if *token >= newest {
+        // Each file has its own tokens, and `seen` is the highest of the one that was refused.
+        if *token >= newest.min(*seen) {
             found(Found::Newest(format!(
                 "Storage rejects token {token}, although it has seen no higher one."
             )));
@@ -119,5 +121,47 @@ impl Watch {
             known.said = known.highest;
         }
         *self = left;
+    }
+}
+
+/// What the store's disk has reported as synced, and must therefore never lose.
+#[derive(Clone, Debug, Default, Hash)]
+pub(crate) struct Synced {
+    watch: Watch,
+    records: usize,
+}
+
+impl Synced {
+    /// Reads on to the last synced record. `of_store` unwraps a protocol's record.
+    pub fn follow<R: Clone>(
+        &mut self,
+        records: &Chunked<R>,
+        durable: u64,
+        of_store: fn(&R) -> Option<&Record>,
+    ) {
+        let fresh = (durable as usize).min(records.len()).saturating_sub(self.records);
+        for record in records.iter_from(self.records).take(fresh).filter_map(of_store) {
+            self.watch.written(record, &mut |_| {});
+        }
+        self.records += fresh;
+    }
+
+    /// Reports what a crash has erased. It has left so many records, which amount to `left`.
+    pub fn compare(&mut self, left: &Watch, records: usize, found: &mut impl FnMut(Found)) {
+        if records >= self.records {
+            return;
+        }
+        if left.count() < self.watch.count() {
+            found(Found::Lost("Storage has lost an edit that its disk had synced.".into()));
+        }
+        for (file, known) in self.watch.0.iter() {
+            let (before, after) = (known.highest, left.of(file).highest);
+            if after < before {
+                found(Found::Back(format!(
+                    "Storage's highest token for “{file}” drops from {before} to {after}."
+                )));
+            }
+        }
+        *self = Synced { watch: left.clone(), records };
     }
 }

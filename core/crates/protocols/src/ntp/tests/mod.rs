@@ -199,3 +199,10 @@ fn a_clock_that_drifts_is_kept_within_what_it_drifts_between_samples() {
     assert!(run.world().kernel.nodes[1].wall.moved_us(20_000_000) < -15_000);
     assert!(run.stage().nodes[1].ails.iter().all(|ail| ail.fault != "step"), "led, and right");
 }
+
+#[test]
+fn a_reply_from_a_forgotten_exchange_makes_the_verdict_unknown() {
+    let text = "protocol ntp with bug any-origin\nnodes 2\nlatency 5s\nset poll 100ms\nend 11s\n";
+    let verdict = crate::testing::verdict_on("Offset bound", text);
+    assert_eq!(verdict, "unknown: a host accepted a reply over 64 polls late");
+}

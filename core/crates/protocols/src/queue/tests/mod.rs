@@ -189,3 +189,10 @@ fn queue_lengths_are_those_of_queueing_theory() {
         assert_within_three_standard_errors(&(0..10).map(length).collect::<Vec<_>>(), expected);
     }
 }
+
+#[test]
+fn a_deleted_message_is_in_doubt_until_it_is_processed() {
+    let text = "protocol queue\nset guarantee at-most-once\nset work 1s..1s\nclient c1\nat 100ms c1 publish a\nend 500ms\n";
+    let verdict = crate::testing::verdict_on("At least once", text);
+    assert_eq!(verdict, "unknown: too early to tell: m1 is deleted, but not yet processed");
+}

@@ -71,3 +71,10 @@ fn snapshots_do_not_disturb_each_other() {
 fn random_runs_find_each_bug() {
     random_runs_find("snapshot", super::Rule::TABLE, 0..200);
 }
+
+#[test]
+fn a_stuck_snapshot_proves_nothing() {
+    let text = "protocol snapshot\nat 0s crash n3\nat 10ms tell n1 snapshot\nend 1s\n";
+    let verdict = crate::testing::verdict_on("Conservation", text);
+    assert_eq!(verdict, "unknown: too early to tell: snapshot 1 is not complete");
+}

@@ -1,0 +1,5 @@
+# Five members exchange heartbeats.
+protocol detector
+nodes 5
+set verdict refutable
+end 8s
