@@ -9,6 +9,7 @@ use super::declare::Event;
 use super::packet::{Packet, Payload};
 use super::{Body, Branch, Config, Message, Node, Recording, Rule};
 use crate::kit::*;
+use alloc::collections::BTreeSet;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
@@ -17,6 +18,8 @@ type Context<'a> = crate::kit::Context<'a, Node>;
 pub(super) struct Recovery {
     /// Oldest first. Checkpoint 0 is always there.
     pub checkpoints: Vec<Checkpoint>,
+    /// The highest number among them.
+    highest: u64,
     /// The latest rollback that the branch has joined.
     pub round: u64,
     /// The latest rollback that it has completed. The branch is stopped while this is below `round`.
@@ -26,7 +29,7 @@ pub(super) struct Recovery {
     /// Messages from branches that completed this rollback sooner.
     early: Vec<(NodeId, Message)>,
     /// The snapshots of this round that are checkpoints.
-    pub to_save: Vec<u64>,
+    pub to_save: BTreeSet<u64>,
     /// Checkpoints that are finished once the given write is on disk.
     finishing: Vec<(WriteId, u64)>,
     synced: WriteId,
@@ -38,11 +41,12 @@ impl Recovery {
     pub fn new(money: u64, servers: u16) -> Recovery {
         Recovery {
             checkpoints: alloc::vec![Checkpoint { balance: money, ..Checkpoint::default() }],
+            highest: 0,
             round: 0,
             restored: 0,
             offers: Vec::new(),
             early: Vec::new(),
-            to_save: Vec::new(),
+            to_save: BTreeSet::new(),
             finishing: Vec::new(),
             synced: WriteId::NONE,
             totals: alloc::vec![Totals::default(); servers.into()],
@@ -62,11 +66,15 @@ impl Recovery {
     fn apply(&mut self, content: &Content) {
         match *content {
             Content::Opened => {}
-            Content::Checkpoint(ref checkpoint) => self.checkpoints.push(checkpoint.clone()),
+            Content::Checkpoint(ref checkpoint) => {
+                self.highest = self.highest.max(checkpoint.number);
+                self.checkpoints.push(checkpoint.clone());
+            }
             Content::Stopped(round) => self.round = round,
             Content::Restored { round, number } => {
                 self.restored = round;
                 self.checkpoints.retain(|it| it.number <= number);
+                self.highest = self.checkpoints.iter().map(|it| it.number).max().unwrap_or(0);
             }
         }
     }
@@ -120,9 +128,7 @@ impl Branch {
                 if *round != self.recovery.round {
                     return;
                 }
-                let is_new = |it: &u64| *is_checkpoint && !self.recovery.to_save.contains(it);
-                let checkpoint = snapshot_of(body).filter(is_new);
-                self.recovery.to_save.extend(checkpoint);
+                self.recovery.to_save.extend(snapshot_of(body).filter(|_| *is_checkpoint));
                 if self.recovery.is_stopped() {
                     self.recovery.early.push((from, message.clone()));
                 } else {
@@ -136,11 +142,10 @@ impl Branch {
 
     /// Starts a checkpoint, with a higher number than any that this branch has recorded.
     pub(super) fn checkpoint(&mut self, cx: &mut Context) {
-        let saved = self.recovery.checkpoints.iter().map(|it| it.number);
-        let highest = saved.chain(self.open.iter().map(|it| it.snapshot)).max();
-        self.number_after(highest.unwrap_or(0));
+        let open = self.open.iter().map(|it| it.snapshot);
+        self.number_after(open.fold(self.recovery.highest, u64::max));
         let number = self.next_number();
-        self.recovery.to_save.push(number);
+        self.recovery.to_save.insert(number);
         cx.emit(Event::Checkpoint, None, self.balance, number);
         if self.config.rules.is_on(Rule::Coordinate) {
             return self.begin_numbered(number, cx);

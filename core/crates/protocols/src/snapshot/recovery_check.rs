@@ -17,7 +17,7 @@ pub(super) struct Observed {
     /// Its balance on completing the latest rollback.
     pub recovered: Option<u64>,
     /// Its checkpoints, for the picture, which shows them also while it is down.
-    pub checkpoints: Rc<[Checkpoint]>,
+    pub checkpoints: Rc<Vec<Checkpoint>>,
     /// The checkpoint that it restored last, for the picture.
     pub restored: Option<u64>,
 }
@@ -54,8 +54,12 @@ impl Rollbacks {
     ) {
         let (node, observed) = (NodeId(at as u16), &mut self.branches[at]);
         let event = Event::at(mark.event);
-        if let Some(Event::Save | Event::Rollback | Event::Restore) = event {
-            observed.checkpoints = branch.recovery.checkpoints.as_slice().into();
+        let saved = &branch.recovery.checkpoints;
+        if event == Some(Event::Save) {
+            let known = Rc::make_mut(&mut observed.checkpoints);
+            known.extend(saved.iter().skip(known.len()).cloned());
+        } else if let Some(Event::Rollback | Event::Restore) = event {
+            observed.checkpoints = Rc::new(saved.clone());
         }
         match event {
             Some(Event::Snapshot | Event::Checkpoint) => {

@@ -64,8 +64,8 @@ fn chip(checkpoint: &Checkpoint) -> Chip {
 
 fn row(view: &WorldView<Snapshot>, id: NodeId) -> Row {
     let saved = &view.checker().rollbacks.branches[id.index()].checkpoints;
-    let opening = [Checkpoint { balance: view.config().money, ..Checkpoint::default() }];
-    let saved = if saved.is_empty() { &opening[..] } else { saved };
+    let opening = [Checkpoint { balance: view.config_of(id).money, ..Checkpoint::default() }];
+    let saved = if saved.is_empty() { &opening[..] } else { &saved[..] };
     Row::new(view.name(id)).list(saved[saved.len().saturating_sub(CHIPS_MAX)..].iter().map(chip))
 }
 

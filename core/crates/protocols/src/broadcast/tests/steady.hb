@@ -5,4 +5,4 @@ set order causal
 client c1 every 50ms post
 client c2 every 60ms post
 client c3 every 70ms post
-end 10s
+end 40s

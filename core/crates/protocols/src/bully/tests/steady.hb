@@ -1,4 +1,4 @@
 # The leader sends heartbeats to four followers.
 protocol bully
 nodes 5
-end 100s
+end 400s

@@ -2,4 +2,4 @@
 protocol chord
 nodes 10
 client c1 every 100ms lookup 54 or put x or get x
-end 12s
+end 150s

@@ -3,4 +3,4 @@ protocol clocks
 set clock hlc
 set storage on
 set chatter 20ms
-end 15s
+end 75s

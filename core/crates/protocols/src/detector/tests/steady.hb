@@ -2,4 +2,4 @@
 protocol detector
 nodes 5
 set verdict refutable
-end 8s
+end 50s

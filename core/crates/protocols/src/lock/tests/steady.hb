@@ -2,4 +2,4 @@
 protocol lock
 client c1 every 50ms edit x
 client c2 every 50ms edit x or read x
-end 20s
+end 70s

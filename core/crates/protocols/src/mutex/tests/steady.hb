@@ -3,4 +3,4 @@ protocol mutex
 client c1 every 50ms enter
 client c2 every 50ms enter
 client c3 every 50ms enter
-end 40s
+end 250s

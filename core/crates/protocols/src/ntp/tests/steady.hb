@@ -6,4 +6,4 @@ set poll 200ms
 client c1 at n4 every 500ms task
 at 0s drift n4 50ppm
 at 0s drift n5 -50ppm
-end 50s
+end 250s

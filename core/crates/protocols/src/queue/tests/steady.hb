@@ -4,4 +4,4 @@ set work 10ms..30ms
 set rate 15
 client c1
 client c2
-end 30s
+end 120s

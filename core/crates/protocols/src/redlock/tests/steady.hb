@@ -3,4 +3,4 @@ protocol redlock
 set store versions
 client c1 every 50ms edit x
 client c2 every 50ms edit x or read x
-end 40s
+end 200s

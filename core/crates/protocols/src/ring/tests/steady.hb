@@ -1,4 +1,4 @@
 # The leader keeps announcing itself around the ring.
 protocol ring
 nodes 5
-end 150s
+end 750s

@@ -6,4 +6,4 @@ set retry until-answered
 set keys on
 client c1 every 20ms add
 client c2 every 20ms add or read
-end 40s
+end 250s

@@ -3,4 +3,4 @@ protocol snapshot
 client c1 every 20ms transfer
 client c2 every 20ms transfer
 client c3 every 200ms snapshot
-end 20s
+end 120s
