@@ -1,4 +1,4 @@
-# The leader sends heartbeats to four followers.
+# The leader sends heartbeats to nine followers.
 protocol bully
-nodes 5
-end 400s
+nodes 10
+end 150s
