@@ -1,4 +1,4 @@
 # The leader sends heartbeats to nine followers.
 protocol bully
 nodes 10
-end 150s
+end 75s

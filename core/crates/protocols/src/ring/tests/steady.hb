@@ -1,4 +1,4 @@
 # The leader keeps announcing itself around the ring.
 protocol ring
 nodes 12
-end 250s
+end 120s
