@@ -1,14 +1,16 @@
-//! `open [FILE]`: serves the playground on a loopback port and shows a file in it.
+//! `open [FILE]`: serves the playground, by default on a loopback port, and shows a file in it.
 
 mod server;
+
+pub use server::Served;
 
 use crate::file::is_standard;
 use crate::input;
 use crate::maelstrom::RECORDING;
-use crate::output::out_line;
+use crate::output::{out_line, plain};
 use crate::status::Status;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use server::{Opened, Server};
+use server::{Files, Server};
 use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
 
@@ -38,7 +40,11 @@ pub struct Arguments {
 /// Where to serve the playground.
 #[derive(clap::Args)]
 pub struct Serving {
-    /// The port on 127.0.0.1; 0 picks a free one. The default is 5173, or a free one if that is
+    /// The address or host name to listen on. With any but a loopback address, whoever can reach
+    /// this machine can read what is served [default: 127.0.0.1]
+    #[arg(long, short = 'b')]
+    host: Option<String>,
+    /// The port; 0 picks a free one. The default is 5173, or a free one if that is
     /// taken.
     #[arg(long, short)]
     port: Option<u16>,
@@ -52,33 +58,34 @@ pub struct Serving {
 
 /// Serves until the process is stopped.
 pub fn run(arguments: &Arguments) -> Status {
-    serve(arguments.file.as_deref(), &arguments.serving)
+    let Some(path) = &arguments.file else { return serve(None, &|_| None, &arguments.serving) };
+    let Some((name, text)) = read(path) else { return Status::Unreadable };
+    serve(
+        Some(&name),
+        &|asked| (asked == name).then(|| Served::text(text.clone())),
+        &arguments.serving,
+    )
 }
 
-/// Shows this file, or else the first scenario, until the process is stopped.
-pub fn serve(file: Option<&Path>, arguments: &Serving) -> Status {
-    let opened = match file {
-        Some(path) => match read(path) {
-            Some(opened) => Some(opened),
-            None => return Status::Unreadable,
-        },
-        None => None,
-    };
+/// Serves the playground and these files until the process is stopped. The page opens the file
+/// `first`, or else its first scenario.
+pub fn serve(first: Option<&str>, files: Files, arguments: &Serving) -> Status {
     let Some(site) = site(arguments) else { return Status::Unreadable };
-    let listening = match arguments.port {
-        Some(port) => Server::bind(port),
-        None => Server::bind(PORT).or_else(|_| Server::bind(0)),
-    };
+    let bind = |port| Server::bind(arguments.host.as_deref(), port);
+    let listening = arguments.port.map_or_else(|| bind(PORT).or_else(|_| bind(0)), bind);
     let server = match listening {
         Ok(server) => server,
         Err(why) => {
-            eprintln!("error: {why}. Choose another port with --port.");
+            eprintln!("error: {}", plain(&why));
             return Status::Unreadable;
         }
     };
 
-    let mut address = format!("http://localhost:{}/", server.port());
-    if let Some(Opened { name, .. }) = &opened {
+    if !server.is_private() {
+        eprintln!("warning: whoever can reach this port can read the files that are served.");
+    }
+    let mut address = server.address();
+    if let Some(name) = first {
         address += &format!("#open={}", utf8_percent_encode(name, NON_ALPHANUMERIC));
     }
     out_line!("{address}");
@@ -87,7 +94,7 @@ pub fn serve(file: Option<&Path>, arguments: &Serving) -> Status {
     if wants_browser && ::open::that_detached(&address).is_err() {
         eprintln!("No browser could be started; open the address above yourself.");
     }
-    server.serve(&site, opened.as_ref());
+    server.serve(&site, files);
     Status::Holds
 }
 
@@ -109,8 +116,8 @@ fn site(arguments: &Serving) -> Option<PathBuf> {
     Some(folder)
 }
 
-/// The file to show; a complaint on standard error if it cannot be read.
-fn read(path: &Path) -> Option<Opened> {
+/// The name and text of the file to show; a complaint on standard error if it cannot be read.
+fn read(path: &Path) -> Option<(String, String)> {
     let path = match path.join(RECORDING) {
         recording if recording.is_file() => recording,
         _ if path.is_dir() => path.join("history.edn"),
@@ -125,5 +132,5 @@ fn read(path: &Path) -> Option<Opened> {
     if !name.ends_with(".hb") && !is_page && text.lines().any(names_protocol) {
         name += ".hb";
     }
-    Some(Opened { name, text })
+    Some((name, text))
 }

@@ -26,9 +26,8 @@ const fn test(workload: Workload, nodes: u16, seconds: u64, rate: u64) -> Test {
     Options { workload, nodes, time_limit_us: seconds * 1_000_000, rate, ..Options::DEFAULT }
 }
 
-/// The interval is half of Maelstrom's, so that a partition always begins within 10 seconds.
 const fn partitioned(test: Test) -> Test {
-    Options { nemeses: &[Nemesis::Partition], nemesis_interval_us: 5_000_000, ..test }
+    Options { nemeses: &[Nemesis::Partition], ..test }
 }
 
 const fn available(test: Test) -> Test {

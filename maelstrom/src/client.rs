@@ -1,22 +1,20 @@
 //! A client of the workload. It talks to one node and has one request open at a time.
 
 use crate::declare::{Backend, Config, Workload};
+use crate::errors::OperationError;
+use crate::generator::{Generator, Task};
 use crate::message::{Body, Kind, Message, quoted};
-use crate::plan::Task;
 use crate::process::{Cx, Timer};
-use crate::request::{Ending, Offsets, Request};
+use crate::request::{Ending, Offsets, Request, highest_offsets};
 use happens_before::process::{NodeId, RequestId, WriteId};
-use serde_json::Value;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use happens_before::world::Kernel;
+use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
-/// A client that has been busy drops the tasks that are this late.
-const LATE_US: u64 = 1_000_000;
 /// The final polls of the kafka workload go on for at most this long.
 pub const FINAL_POLLS_US: u64 = 10_000_000;
-/// A client makes at most this many final polls, and stops after this many empty ones in a row.
-const FINAL_POLLS_MAX: u32 = 1_000;
-const EMPTY_POLLS_MAX: u32 = 3;
+/// After this many final polls, a client waits before each further one even if it finds messages.
+const QUICK_POLLS_MAX: u32 = 1_000;
 /// The wait after a final poll that failed or was empty.
 const POLL_GAP_US: u64 = 200_000;
 /// The code with which a client itself refuses an operation of another workload.
@@ -30,7 +28,18 @@ pub struct Entry {
     pub request: Rc<Request>,
     /// None at the start.
     pub ending: Option<Ending>,
+    /// Why it did not succeed.
+    pub error: Option<Rc<OperationError>>,
     pub is_final: bool,
+}
+
+/// What a client needs from the generator.
+#[derive(Clone, Copy)]
+enum Need {
+    /// It is free, and takes the next task if that is due.
+    Task,
+    /// The offsets that its final polls must reach.
+    FinalOffsets,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -46,19 +55,20 @@ enum Phase {
 pub struct Client {
     pub config: Rc<Config>,
     phase: Phase,
-    /// The place of its next task.
-    next_task: usize,
+    need: Option<Need>,
     process: Option<u64>,
     open: Option<(RequestId, Entry)>,
     /// Requests that the scenario made while another was open.
     queue: VecDeque<(RequestId, Rc<Request>)>,
     /// The next offset to poll, for each assigned key.
     offsets: Offsets,
-    /// The keys that the scenario's own lines have sent to.
-    scripted_keys: BTreeSet<String>,
+    /// The highest offset of each key, which the final polls must reach.
+    final_offsets: Offsets,
     final_polls: u32,
-    /// How many final polls have been empty since the last one that found a message.
-    empty_polls: u32,
+    /// The IDs of its requests that have timed out, and whose replies may still come.
+    abandoned: BTreeSet<u64>,
+    /// The `in_reply_to` of a message that looked like the reply to the open request, but was not.
+    wrong_reply_id: Option<u64>,
     /// The request that it wants to start, until the world has entered it in the history.
     pub wanted: Option<Rc<Request>>,
     is_own_request: bool,
@@ -70,28 +80,27 @@ pub struct Client {
 
 impl Client {
     pub fn boot(config: &Rc<Config>, cx: &mut Cx) -> Client {
-        let mut client = Client {
+        let client = Client {
             config: config.clone(),
             phase: Phase::Working,
-            next_task: 0,
+            need: None,
             process: None,
             open: None,
             queue: VecDeque::new(),
             offsets: Offsets::new(),
-            scripted_keys: BTreeSet::new(),
+            final_offsets: Offsets::new(),
             final_polls: 0,
-            empty_polls: 0,
+            abandoned: BTreeSet::new(),
+            wrong_reply_id: None,
             wanted: None,
             is_own_request: false,
             entries: Vec::new(),
             complaint: None,
         };
-        // After a restart, it must not repeat what it may already have done.
-        while cx.now_us() > 0 && client.task(cx).is_some_and(|(at_us, _)| at_us <= cx.now_us()) {
-            client.next_task += 1;
-        }
         if !matches!(config.backend, Backend::Missing(_)) {
+            // This is its first timer, which the simulator fires when it is this client's turn.
             cx.set_timer(Timer::Next, 0);
+            cx.set_timer(Timer::Final, config.final_us().saturating_sub(cx.now_us()));
         }
         client
     }
@@ -103,9 +112,6 @@ impl Client {
     pub fn on_request(&mut self, id: RequestId, request: &Rc<Request>, cx: &mut Cx) {
         if !std::mem::take(&mut self.is_own_request) {
             self.forget_news();
-            if let Request::Send(key, _) = &**request {
-                self.scripted_keys.insert(key.clone());
-            }
         }
         if !request.belongs_to(self.config.workload) || self.phase == Phase::Done {
             return cx.reply(id, Ending::Fail(NOT_SUPPORTED), WriteId::NONE);
@@ -119,7 +125,7 @@ impl Client {
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Cx) {
         self.forget_news();
         match timer {
-            Timer::Timeout => self.end(Ending::Info, cx),
+            Timer::Timeout => self.time_out(cx),
             _ if self.open.is_none() => self.go_on(cx),
             _ => {}
         }
@@ -130,20 +136,83 @@ impl Client {
         let Some((id, entry)) = &self.open else { return };
         if reply.in_reply_to.is_none() && entry.request.is_answered_by(reply) {
             let (client, body) = (self.config.name(cx.id()), quoted(&reply.text));
-            let what = format!("sent {body} to {client} without a msg_id in “in_reply_to”");
+            let what = format!(
+                "sent {body} to {client} without a msg_id in “in_reply_to” (copy the request's \
+                 msg_id there, as a number)"
+            );
             self.complaint = Some((from, what));
             return;
         }
         // Like Maelstrom's clients, it ignores late replies and messages that are not replies.
         if reply.in_reply_to != Some(id.number) {
+            let is_late = reply.in_reply_to.is_some_and(|id| self.abandoned.remove(&id));
+            if !is_late && entry.request.is_answered_by(reply) {
+                self.wrong_reply_id = reply.in_reply_to;
+            }
             return;
         }
-        let ending = entry.request.ending(self.config.workload, reply).unwrap_or_else(|what| {
-            self.complaint = Some((from, what));
-            Ending::Info
-        });
+        let (ending, error) = match entry.request.ending(self.config.workload, reply) {
+            Ok(ending @ Ending::Ok(_)) => (ending, None),
+            Ok(ending) => (ending, Some(OperationError::of_reply(reply))),
+            Err(what) => {
+                self.complaint = Some((from, what));
+                (Ending::Info, Some(OperationError::MalformedReply))
+            }
+        };
         cx.cancel_timer(Timer::Timeout);
-        self.end(ending, cx);
+        self.end(ending, error, cx);
+    }
+
+    /// Tells the generator how its operation has ended, and takes what it needs next.
+    pub fn consult(&mut self, id: NodeId, generator: &mut Generator, kernel: &mut Kernel) {
+        let config = self.config.clone();
+        let place = usize::from(id.0 - config.first_client().0);
+        for entry in &self.entries {
+            entry
+                .ending
+                .iter()
+                .for_each(|it| generator.observe(&config, place, &entry.request, it));
+        }
+        match self.need.take() {
+            Some(Need::Task) => {
+                let Some(task) = generator.take(&config, place, kernel) else { return };
+                if config.workload == Workload::Kafka && generator.crashes_client(&config, kernel) {
+                    self.become_new_process();
+                }
+                match task {
+                    Task::Request(request) => self.want(request),
+                    Task::Poll => self.want(Request::Poll(self.offsets.clone())),
+                }
+            }
+            Some(Need::FinalOffsets) if generator.highest_offsets.is_empty() => {
+                self.phase = Phase::Done;
+            }
+            Some(Need::FinalOffsets) => {
+                self.become_new_process();
+                self.final_offsets.clone_from(&generator.highest_offsets);
+                self.offsets = self.final_offsets.keys().map(|key| (key.clone(), 0)).collect();
+                self.want(Request::Poll(self.offsets.clone()));
+            }
+            None => {}
+        }
+    }
+
+    /// A new kafka consumer has no keys until it is assigned some.
+    fn become_new_process(&mut self) {
+        self.process = None;
+        if self.phase == Phase::Working {
+            self.offsets.clear();
+        }
+    }
+
+    fn time_out(&mut self, cx: &mut Cx) {
+        let Some((id, _)) = &self.open else { return };
+        self.abandoned.insert(id.number);
+        let error = match self.wrong_reply_id.take() {
+            Some(found) => OperationError::WrongReplyId { expected: id.number, found },
+            None => OperationError::Timeout,
+        };
+        self.end(Ending::Info, Some(error), cx);
     }
 
     fn forget_news(&mut self) {
@@ -151,15 +220,11 @@ impl Client {
         self.complaint = None;
     }
 
-    fn task(&self, cx: &Cx) -> Option<(u64, Task)> {
-        self.config.plan.borrow_mut().task(&self.config, cx.client_place().into(), self.next_task)
-    }
-
     fn want(&mut self, request: Request) {
         (self.wanted, self.is_own_request) = (Some(Rc::new(request)), true);
     }
 
-    /// Starts the next operation, or waits for its time.
+    /// Starts the next operation, or asks the generator for one.
     fn go_on(&mut self, cx: &mut Cx) {
         if let Some((id, request)) = self.queue.pop_front() {
             return self.start(id, request, cx);
@@ -173,35 +238,13 @@ impl Client {
             self.phase = Phase::Done;
             return;
         }
-        while let Some((at_us, task)) = self.task(cx) {
-            if at_us > now_us {
-                return cx.set_timer(Timer::Next, at_us - now_us);
-            }
-            self.next_task += 1;
-            if now_us - at_us > LATE_US || now_us >= self.config.time_limit_us {
-                continue;
-            }
-            return match task {
-                Task::Request(request) => self.want(request),
-                Task::Poll => self.want(Request::Poll(self.offsets.clone())),
-                Task::Replace(keys) => {
-                    (self.process, self.offsets) = (None, Offsets::new());
-                    self.want(Request::Assign(keys));
-                }
-            };
-        }
         if now_us < self.config.final_us() {
-            return cx.set_timer(Timer::Next, self.config.final_us() - now_us);
+            self.need = Some(Need::Task);
+            return;
         }
         self.phase = Phase::Final;
         match self.config.workload {
-            Workload::Kafka => {
-                let keys = (0..self.config.plan.borrow().keys).map(|key| key.to_string());
-                let keys = keys.chain(self.scripted_keys.iter().cloned());
-                self.process = None;
-                self.offsets = keys.map(|key| (key, 0)).collect();
-                self.want(Request::Poll(self.offsets.clone()));
-            }
+            Workload::Kafka => self.need = Some(Need::FinalOffsets),
             workload if workload.has_final_reads() => self.want(Request::Read),
             _ => self.phase = Phase::Done,
         }
@@ -215,15 +258,17 @@ impl Client {
         let message = Message { src: cx.id(), kind: Kind::Request, body };
         cx.send(config.node_of(cx.id()), message, WriteId::NONE);
         cx.set_timer(Timer::Timeout, config.timeout_us);
-        let entry = Entry { process, request, ending: None, is_final: self.phase == Phase::Final };
+        let is_final = self.phase == Phase::Final;
+        let entry = Entry { process, request, ending: None, error: None, is_final };
+        self.wrong_reply_id = None;
         self.entries.push(entry.clone());
         self.open = Some((id, entry));
     }
 
-    fn end(&mut self, ending: Ending, cx: &mut Cx) {
+    fn end(&mut self, ending: Ending, error: Option<OperationError>, cx: &mut Cx) {
         let Some((id, entry)) = self.open.take() else { return };
         if ending == Ending::Info {
-            self.process = None;
+            self.become_new_process();
             cx.give_up(id);
         } else {
             cx.reply(id, ending.clone(), WriteId::NONE);
@@ -233,9 +278,9 @@ impl Client {
             _ => Offsets::new(),
         };
         let is_poll = matches!(*entry.request, Request::Poll(_));
-        self.entries.push(Entry { ending: Some(ending.clone()), ..entry });
+        self.entries.push(Entry { ending: Some(ending), error: error.map(Rc::new), ..entry });
         if self.phase == Phase::Final && is_poll {
-            self.after_final_poll(&ending, !polled.is_empty(), cx);
+            self.after_final_poll(!polled.is_empty(), cx);
         } else if self.phase == Phase::Working && !polled.is_empty() {
             self.want(Request::Commit(polled));
         } else {
@@ -243,19 +288,15 @@ impl Client {
         }
     }
 
-    /// One empty poll does not show that the logs have ended: a node may return any number of
-    /// messages, including none.
-    fn after_final_poll(&mut self, ending: &Ending, has_messages: bool, cx: &mut Cx) {
+    /// As in Maelstrom, it polls until it has caught up. An empty poll does not show that the logs
+    /// have ended, because a node may return any number of messages.
+    fn after_final_poll(&mut self, has_messages: bool, cx: &mut Cx) {
         self.final_polls += 1;
-        if matches!(ending, Ending::Ok(_)) {
-            self.empty_polls = if has_messages { 0 } else { self.empty_polls + 1 };
-        }
-        let is_over = self.empty_polls >= EMPTY_POLLS_MAX
-            || self.final_polls >= FINAL_POLLS_MAX
-            || cx.now_us() >= self.config.final_us() + FINAL_POLLS_US;
-        if is_over {
+        self.final_offsets
+            .retain(|key, last| self.offsets.get(key).is_none_or(|next| next <= last));
+        if self.final_offsets.is_empty() || cx.now_us() >= self.config.final_us() + FINAL_POLLS_US {
             self.go_on(cx);
-        } else if has_messages {
+        } else if has_messages && self.final_polls < QUICK_POLLS_MAX {
             self.want(Request::Poll(self.offsets.clone()));
         } else {
             self.phase = Phase::BetweenPolls;
@@ -274,11 +315,8 @@ impl Client {
                 self.offsets = keys.iter().map(|key| (key.clone(), offset(key))).collect();
             }
             Request::Poll(_) => {
-                let batches: BTreeMap<String, Option<Vec<(i64, Value)>>> =
-                    serde_json::from_str(result).unwrap_or_default();
-                for (key, batch) in batches {
-                    let last = batch.iter().flatten().map(|(offset, _)| *offset).max();
-                    if let (Some(last), Some(next)) = (last, self.offsets.get_mut(&key))
+                for (key, last) in highest_offsets(result) {
+                    if let Some(next) = self.offsets.get_mut(&key)
                         && last >= *next
                     {
                         *next = last.saturating_add(1);

@@ -1,7 +1,6 @@
 //! What the protocol declares, and a run's settings.
 
 use crate::live::Transcript;
-use crate::plan::Plan;
 use crate::tape::Tape;
 use happens_before::declare::{
     Argument, Check, Declaration, Family, FaultModel, Field, Operation, Parameter, Role, Sign,
@@ -71,11 +70,15 @@ words! {
 impl Workload {
     /// Whether it ends by healing the faults, waiting, and reading at every client.
     pub fn has_final_reads(self) -> bool {
-        self.is_set() || matches!(self, Self::GCounter | Self::PnCounter | Self::Kafka)
+        self.is_set() || self.is_counter() || self == Self::Kafka
     }
 
     pub(crate) fn is_set(self) -> bool {
         matches!(self, Self::Broadcast | Self::GSet)
+    }
+
+    pub(crate) fn is_counter(self) -> bool {
+        matches!(self, Self::GCounter | Self::PnCounter)
     }
 
     pub(crate) fn has_transactions(self) -> bool {
@@ -106,6 +109,17 @@ const CONSISTENCY: &[&str] = &[
     "repeatable-read",
     "read-committed",
     "read-uncommitted",
+    "monotonic-atomic-view",
+    "read-atomic",
+    "cursor-stability",
+    "consistent-view",
+    "strong-session-read-uncommitted",
+    "strong-session-read-committed",
+    "strong-session-snapshot-isolation",
+    "strong-session-serializable",
+    "strong-read-uncommitted",
+    "strong-read-committed",
+    "strong-snapshot-isolation",
 ];
 
 const SECOND: u64 = 1_000_000;
@@ -143,6 +157,7 @@ const PARAMETERS: &[Parameter] = &[
     count("messages-per-op", 0, (0, 1_000_000), "A target: there must be fewer messages between servers per operation. 0 sets none."),
     time("median-latency", 0, "A target: the median stable latency must be lower. 0s sets none."),
     time("max-latency", 0, "A target: the highest stable latency must be lower. 0s sets none."),
+    parameter("rate-period", Unit::Duration, (SECOND, SECOND), (SECOND, 1_000 * SECOND), "The time that rate refers to, for less than one request per second."),
 ];
 
 /// The places of the checks in the declaration.
@@ -168,6 +183,7 @@ const VALUE: Argument = Argument::Value;
 /// What the protocol `maelstrom` declares.
 pub const DECLARATION: Declaration = Declaration {
     title: "Maelstrom",
+    version: 2,
     source: "Kingsbury, Maelstrom (github.com/jepsen-io/maelstrom)",
     roles: &[Role::GUEST, Role { prefix: 'c', name: "client" }],
     services: Role::NAMED_SERVICES,
@@ -241,10 +257,14 @@ pub struct Config {
     pub workload: Workload,
     pub nodes: u16,
     pub clients: u16,
+    /// The number of requests in each `rate_period_us`.
     pub rate: u64,
+    pub rate_period_us: u64,
     pub time_limit_us: u64,
     pub recovery_us: u64,
     pub timeout_us: u64,
+    /// The mean latency between servers.
+    pub latency_us: u64,
     pub topology: Topology,
     pub is_exponential: bool,
     pub consistency: &'static str,
@@ -257,7 +277,6 @@ pub struct Config {
     pub names: Vec<String>,
     /// The scenario's line for each line of the program.
     pub program_lines: Vec<u32>,
-    pub plan: RefCell<Plan>,
 }
 
 impl Config {
@@ -272,9 +291,11 @@ impl Config {
             nodes: setup.servers,
             clients: setup.clients,
             rate: value("rate"),
+            rate_period_us: value("rate-period"),
             time_limit_us: value("time-limit"),
             recovery_us: value("recovery"),
             timeout_us: value("timeout"),
+            latency_us: 0,
             topology: Topology::ALL[value("topology") as usize],
             is_exponential: value("latency-dist") == 1,
             consistency: CONSISTENCY[value("consistency") as usize],
@@ -290,12 +311,15 @@ impl Config {
             backend: Backend::Missing("the scenario has no program"),
             names: Vec::new(),
             program_lines: Vec::new(),
-            plan: RefCell::new(Plan::new(0)),
         }
     }
 
     pub fn first_client(&self) -> NodeId {
         NodeId(self.nodes + DECLARATION.services())
+    }
+
+    pub fn is_real(&self) -> bool {
+        matches!(self.backend, Backend::Processes(_))
     }
 
     pub fn is_client(&self, id: NodeId) -> bool {

@@ -1,16 +1,21 @@
 //! The checks. A node's mistake is reported at once, and everything else when the clients finish.
 
+use crate::advice::{self, Clues};
 use crate::declare::{Backend, Config, check};
+use crate::generator::Generator;
 use crate::history::{self, History, Line};
+use crate::lag::Lag;
 use crate::message::{Mistake, short};
 use crate::process::Member;
 use crate::results::{self, Verdict};
+use crate::service::Service;
+use crate::sets::SetResults;
 use crate::summary::{self, Summary};
-use happens_before::check::{Check, Violation};
+use crate::targets::{self, Miss};
+use happens_before::check::{Check, Judgement, Violation};
 use happens_before::chunks::Chunked;
 use happens_before::process::{Effect, EffectOf, NodeId};
 use happens_before::run::seconds;
-use happens_before::scenario::Span;
 use happens_before::view::Status;
 use happens_before::world::{Cause, Event, Kernel, What};
 use happens_before_histories::Report;
@@ -19,8 +24,6 @@ use std::rc::Rc;
 
 /// How many of a node's last log lines a diagnosis quotes.
 const LOG_LINES: usize = 3;
-/// About one `cas` in seven should succeed, so this many refusals without a success are no accident.
-const REFUSALS_MAX: u64 = 75;
 
 #[derive(Clone, Default)]
 pub struct Judge {
@@ -29,18 +32,20 @@ pub struct Judge {
     summary: Summary,
     /// When each client's latest operation started.
     called_us: BTreeMap<NodeId, u64>,
-    /// How many operations of each type the nodes have handled.
-    handled: BTreeMap<&'static str, u64>,
+    /// The clients share it. It is kept here because a checkpoint must copy it.
+    generator: Option<Generator>,
+    /// How many messages the programs have sent, apart from their replies to the setup.
+    sent: u64,
     logs: BTreeMap<NodeId, Vec<Rc<str>>>,
-    /// The nodes and services that a program has sent something to.
-    pub contacted: BTreeSet<NodeId>,
+    pub clues: Clues,
     done: BTreeSet<NodeId>,
     /// Whether something was still broken while the nodes should have been recovering.
     is_disturbed: bool,
     is_finished: bool,
     pub report: Option<Rc<Report>>,
-    /// The checks that could not be decided at the end, and why.
-    open: BTreeMap<u8, String>,
+    pub set_results: Option<Rc<SetResults>>,
+    /// What the checks without a violation said when the clients finished.
+    judgements: BTreeMap<u8, Judgement>,
 }
 
 impl Check<Member> for Judge {
@@ -65,7 +70,8 @@ impl Check<Member> for Judge {
         let Some(config) = self.config.clone() else { return };
         for effect in effects {
             if let Effect::Send { to, .. } = effect {
-                self.contacted.extend(Some(*to).filter(|to| !config.is_client(*to)));
+                self.clues.contacted.extend(Some(*to).filter(|to| !config.is_client(*to)));
+                self.sent += u64::from(id.0 < config.nodes);
             }
         }
         if !self.is_finished {
@@ -75,6 +81,10 @@ impl Check<Member> for Judge {
             Member::Node(node) => {
                 let last = node.log.iter().skip(node.log.len().saturating_sub(LOG_LINES));
                 last.cloned().collect::<Vec<_>>().clone_into(self.logs.entry(id).or_default());
+                match &node.unfinished {
+                    Some(text) => self.clues.unfinished.insert(id, text.clone()),
+                    None => self.clues.unfinished.remove(&id),
+                };
                 found.extend(node.mistake.as_ref().map(|it| self.diagnosis(id, it, &config)));
             }
             Member::Client(client) => {
@@ -92,6 +102,9 @@ impl Check<Member> for Judge {
                     }
                 }
             }
+            Member::Service(Service::Sequential(store), _) => {
+                self.clues.stale_read_us.extend(store.misled.map(|node| (node, kernel.now_us)));
+            }
             Member::Service(..) => {}
         }
     }
@@ -106,7 +119,10 @@ impl Check<Member> for Judge {
             Backend::Missing(why) if check <= check::LATENCY => Some(why.to_string()),
             _ if !(check::RESULTS..=check::LATENCY).contains(&check) => None,
             _ if !self.applies(check) => Some("no target is set".to_string()),
-            _ if self.is_finished => self.open.get(&check).cloned(),
+            _ if self.is_finished => match self.judgements.get(&check)? {
+                Judgement::Unknown(why) => Some(why.clone()),
+                _ => None,
+            },
             _ => Some(format!(
                 "this is judged when the clients have finished, at {} or later",
                 seconds(config.final_us())
@@ -134,6 +150,20 @@ impl Judge {
         self.is_finished
     }
 
+    pub fn generator(&mut self, kernel: &Kernel) -> &mut Generator {
+        self.generator.get_or_insert_with(|| Generator::new(kernel.seed))
+    }
+
+    /// What a check that applies and is not [undecided](Check::undecided) has examined.
+    pub fn judgement(&self, check: u8) -> Judgement {
+        if check == check::BEHAVIOUR {
+            let setup_replies = self.generator.as_ref().map_or(0, Generator::ready_nodes);
+            return Judgement::of(self.sent + setup_replies, "message", "messages");
+        }
+        let unfinished = || Judgement::TooEarly("the clients have not finished".to_string());
+        self.judgements.get(&check).cloned().unwrap_or_else(unfinished)
+    }
+
     fn watch_network(&mut self, effects: &[EffectOf<Member>], config: &Config, kernel: &Kernel) {
         for effect in effects {
             let Effect::Send { to, message, .. } = effect else { continue };
@@ -141,6 +171,7 @@ impl Judge {
                 self.summary.client_messages += 1;
             } else {
                 self.summary.server_messages += 1;
+                self.clues.has_server_messages = true;
             }
         }
         if kernel.now_us > config.time_limit_us && !self.is_disturbed {
@@ -152,12 +183,9 @@ impl Judge {
 
     fn enter(&mut self, client: NodeId, entry: &crate::client::Entry, kernel: &Kernel) {
         let called_us = self.called_us.entry(client).or_default();
-        match &entry.ending {
-            None => *called_us = kernel.now_us,
-            Some(ending) if ending.is_handled(&entry.request) => {
-                *self.handled.entry(entry.request.kind()).or_default() += 1;
-            }
-            Some(_) => {}
+        if entry.ending.is_none() {
+            *called_us = kernel.now_us;
+            self.clues.was_partitioned = self.clues.was_partitioned || kernel.links.has_cuts();
         }
         self.summary.count(&entry.request, entry.ending.as_ref());
         let (time_us, called_us, event) = (kernel.now_us, *called_us, kernel.cause);
@@ -183,87 +211,78 @@ impl Judge {
     fn finish(&mut self, config: &Config, found: &mut Vec<Violation>) {
         self.is_finished = true;
         if self.history.is_empty() {
-            let why = |check| (check, "the clients made no requests".to_string());
-            return self.open.extend((check::RESULTS..=check::LATENCY).map(why));
+            let why = "the clients made no requests";
+            let others =
+                (check::ANSWERS..=check::LATENCY).map(|it| (it, Judgement::not_judged(why)));
+            self.judgements.extend(others);
+            // Such a test must not pass.
+            self.judgements.insert(check::RESULTS, Judgement::Unknown(why.to_string()));
+            return;
         }
         self.summary.latency = summary::latencies(&self.history);
         if config.workload.is_set() {
-            self.summary.stable_latency = summary::stable_latencies(&self.history);
+            let results = SetResults::of(&self.history);
+            self.summary.stable_latency = results.stable_latency;
+            self.set_results = Some(Rc::new(results));
         }
-        match self.judge_results(config) {
-            Ok(violation) => found.extend(violation),
-            Err(why) => drop(self.open.insert(check::RESULTS, why)),
+        let lag = match &config.backend {
+            Backend::Processes(transcript) => transcript.borrow().lag.clone(),
+            _ => Lag::default(),
+        };
+        match self.judge_results(config, &lag) {
+            Ok(judgement) => drop(self.judgements.insert(check::RESULTS, judgement)),
+            Err(violation) => found.push(violation),
         }
-        let misses = [
-            (check::ANSWERS, self.unanswered()),
-            (check::AVAILABILITY, self.too_few_successes(config)),
-            (check::MESSAGES, self.too_many_messages(config)),
-            (check::LATENCY, self.too_slow(config)),
-        ];
-        for (check, statement) in misses {
-            let violation = statement.map(|it| Violation::at_node(check, NodeId(0), it));
-            found.extend(violation.map(|it| Violation { nodes: Vec::new(), ..it }));
-        }
-        if self.summary.stable_latency.is_none() {
-            let why = "only values that broadcast or g-set reads find have a stable latency";
-            self.open.insert(check::LATENCY, why.to_string());
-        }
-    }
-
-    /// Fails with the reason if there is no verdict. A violation's index is 1 more than the event at
-    /// which the blamed operation ended.
-    fn judge_results(&mut self, config: &Config) -> Result<Option<Violation>, String> {
-        let is_simulated = matches!(config.backend, Backend::Sandbox(_));
-        let report = history::judge(&self.history, config, is_simulated)
-            .map_err(|why| format!("the history cannot be checked: {}", short(&why, 300)))?;
-        self.report = Some(report.clone());
-        match results::verdict(&self.history, &report, config, self.is_disturbed) {
-            Verdict::Valid => Ok(None),
-            Verdict::Unknown(why) => Err(why),
-            Verdict::Invalid(statement, line) => Ok(Some(Violation {
-                nodes: line.iter().flat_map(|it| [it.client, config.node_of(it.client)]).collect(),
-                index: line.map_or(0, |line| u64::from(line.event) + 1),
-                ..Violation::at_node(check::RESULTS, NodeId(0), statement)
-            })),
+        let (history, summary, clues) = (&self.history, &self.summary, &self.clues);
+        for (check, outcome) in
+            (targets::Test { history, summary, clues, config, lag: &lag }).judge()
+        {
+            match outcome {
+                Ok(judgement) => drop(self.judgements.insert(check, judgement)),
+                Err(Miss(statement)) => {
+                    let violation = Violation::at_node(check, NodeId(0), statement);
+                    found.push(Violation { nodes: Vec::new(), ..violation });
+                }
+            }
         }
     }
 
-    fn unanswered(&self) -> Option<String> {
-        let (kind, counts) = self.summary.by_type.iter().find(|(kind, counts)| {
-            counts.ok == 0 && self.handled.get(*kind).is_none_or(|count| *count >= REFUSALS_MAX)
-        })?;
-        Some(format!(
-            "No {kind} request succeeded: {} failed, and {} timed out or had an unknown outcome.",
-            counts.failed, counts.unknown
-        ))
+    /// A violation's index is 1 more than the event at which the blamed operation ended.
+    fn judge_results(&mut self, config: &Config, lag: &Lag) -> Result<Judgement, Violation> {
+        let report = match history::judge(&self.history, config, !config.is_real()) {
+            Ok(report) => self.report.insert(report).clone(),
+            Err(why) => {
+                let why = format!("the history cannot be checked: {}", short(&why, 300));
+                return Ok(Judgement::Unknown(why));
+            }
+        };
+        match results::verdict(&self.history, &report, config, self.disturbance(config, lag)) {
+            Verdict::Valid => {
+                Ok(Judgement::of(report.operations as u64, "operation", "operations"))
+            }
+            Verdict::Unknown(why) => Ok(Judgement::Unknown(why)),
+            Verdict::Invalid(mut statement, line) => {
+                if let Some(advice) = advice::for_result(line, &self.history, &self.clues, config) {
+                    statement += &format!(" {advice}");
+                }
+                let nodes = line.iter().flat_map(|it| [it.client, config.node_of(it.client)]);
+                Err(Violation {
+                    nodes: nodes.collect(),
+                    index: line.map_or(0, |line| u64::from(line.event) + 1),
+                    ..Violation::at_node(check::RESULTS, NodeId(0), statement)
+                })
+            }
+        }
     }
 
-    fn too_few_successes(&self, config: &Config) -> Option<String> {
-        let (counts, ppm) = (self.summary.operations, config.targets.availability_ppm);
-        (counts.ok * 1_000_000 < counts.started * ppm).then(|| {
-            let (ok, all, percent) = (counts.ok, counts.started, ppm as f64 / 1e4);
-            format!("Only {ok} of {all} operations succeeded, and the target is {percent}%.")
-        })
-    }
-
-    fn too_many_messages(&self, config: &Config) -> Option<String> {
-        let (rate, limit) = (self.summary.messages_per_op()?, config.targets.messages_per_op);
-        (limit > 0 && rate >= limit as f64).then(|| {
-            format!(
-                "The servers sent {rate:.1} messages per operation; the target is under {limit}."
-            )
-        })
-    }
-
-    fn too_slow(&self, config: &Config) -> Option<String> {
-        let (latency, targets) = (self.summary.stable_latency?, config.targets);
-        let figures = [
-            ("median", latency.median_us, targets.median_latency_us),
-            ("highest", latency.max_us, targets.max_latency_us),
-        ];
-        let (which, us, limit_us) = figures.into_iter().find(|it| it.2 > 0 && it.1 >= it.2)?;
-        let (time, limit) = (Span(us), Span(limit_us));
-        Some(format!("The {which} stable latency is {time}; the target is under {limit}."))
+    /// Why the nodes may not have been able to recover before the final reads.
+    fn disturbance(&self, config: &Config, lag: &Lag) -> Option<String> {
+        if self.is_disturbed {
+            let why = "a node was down or cut off after the time limit, so it could not catch up";
+            return Some(why.to_string());
+        }
+        let late_us = lag.within(config.time_limit_us, config.final_us());
+        (2 * late_us > config.recovery_us).then(|| lag.excuse("the nodes may not have caught up"))
     }
 }
 

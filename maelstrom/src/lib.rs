@@ -10,34 +10,41 @@
 //!
 //! With neither, a scenario can be read and drawn, but its nodes do nothing and no check is decided.
 
+mod advice;
 mod challenges;
 mod client;
 mod declare;
+mod errors;
+mod generator;
 mod history;
 mod judge;
+mod lag;
 mod live;
 mod message;
 mod nemesis;
 mod node;
 mod options;
 mod picture;
-mod plan;
 mod process;
 mod request;
 mod results;
 mod service;
+mod sets;
 mod summary;
 mod tape;
+mod targets;
 #[cfg(test)]
 mod tests;
 
 pub use challenges::{CHALLENGES, Challenge};
 pub use declare::{DECLARATION, Targets, Topology, Workload};
+pub use errors::OperationError;
 pub use history::Operation;
 pub use judge::Blame;
 pub use live::{Command, Live, Traffic};
 pub use nemesis::Nemesis;
 pub use options::{Distribution, Options};
+pub use sets::SetResults;
 pub use summary::{Counts, Quantiles, Summary};
 pub use tape::{Sandbox, interruptible, set_sandbox};
 
@@ -77,6 +84,23 @@ pub fn history(world: &World) -> Option<String> {
 /// The lines of [`history()`] as data.
 pub fn operations(world: &World) -> impl Iterator<Item = Operation> {
     judge_of(world).into_iter().flat_map(|judge| judge.history.iter().map(Operation::of))
+}
+
+/// For each of the [`operations`], why it did not succeed, if it ended that way.
+pub fn operation_errors(world: &World) -> impl Iterator<Item = Option<&OperationError>> {
+    let lines = judge_of(world).into_iter().flat_map(|judge| judge.history.iter());
+    lines.map(|line| line.entry.error.as_deref())
+}
+
+/// The kinds of error that operations have ended with, the most frequent first. Each has its count
+/// and its first example.
+pub fn common_errors(world: &World) -> Vec<(u64, &OperationError)> {
+    judge_of(world).map_or(Vec::new(), |judge| errors::by_frequency(judge.history.iter()))
+}
+
+/// What became of the values of broadcast or g-set, once the clients have finished.
+pub fn set_results(world: &World) -> Option<&SetResults> {
+    judge_of(world)?.set_results.as_deref()
 }
 
 /// The history checker's full report, once the clients have finished. Its line numbers are those of

@@ -4,10 +4,11 @@
 //! What the processes print is kept in a transcript, so that the run can be played again. The
 //! transcript of a very large test covers only its beginning.
 
+use crate::lag::Lag;
 use crate::message::{Mistake, Output};
 use crate::process::{Maelstrom, Member};
 use crate::tape::Input;
-use crate::{PROTOCOLS, judge_of};
+use crate::{DECLARATION, PROTOCOLS, judge_of};
 use happens_before::check::Check;
 use happens_before::process::NodeId;
 use happens_before::run::{Run, world_among};
@@ -74,6 +75,8 @@ pub struct Transcript {
     started_us: BTreeMap<NodeId, u64>,
     commands: Vec<Command>,
     is_replay: bool,
+    /// When the driver was late.
+    pub(crate) lag: Lag,
 }
 
 impl Transcript {
@@ -133,6 +136,7 @@ pub struct Live {
     commands: Vec<Command>,
     output_bytes: usize,
     reply_bytes: usize,
+    received_between_servers: u64,
     /// The network's counters and log.
     pub traffic: Traffic,
 }
@@ -155,6 +159,7 @@ impl Live {
             commands: Vec::new(),
             output_bytes: 0,
             reply_bytes: 0,
+            received_between_servers: 0,
             traffic: Traffic::default(),
         };
         live.collect();
@@ -210,6 +215,24 @@ impl Live {
     /// The time up to which the test can be played again.
     pub fn replay_end_us(&self) -> u64 {
         self.transcript.borrow().end_us.unwrap_or(self.now_us)
+    }
+
+    /// How many of the [received](Traffic::received) messages had no client at either end.
+    pub fn received_between_servers(&self) -> u64 {
+        self.received_between_servers
+    }
+
+    /// The driver did not keep up with the wall clock during this period. Report it before
+    /// [advancing](Live::advance) past it. A check that the delay may have decided is unknown.
+    pub fn note_lag(&mut self, from_us: u64, to_us: u64) {
+        if !self.is_finished() {
+            self.transcript.borrow_mut().lag.add(from_us, to_us);
+        }
+    }
+
+    /// The total length of those periods.
+    pub fn lag_us(&self) -> u64 {
+        self.transcript.borrow().lag.total_us()
     }
 
     /// Takes the commands that have accumulated, in order.
@@ -304,6 +327,10 @@ impl Live {
     }
 
     fn watch(&mut self, id: u32, event: &Event) {
+        let first_client = self.world.kernel.servers + DECLARATION.services();
+        let is_between_servers = event.node.0.max(event.peer.0) < first_client;
+        self.received_between_servers +=
+            u64::from(event.what == What::Receive && is_between_servers);
         let traffic = &mut self.traffic;
         traffic.received += u64::from(event.what == What::Receive);
         traffic.overflowed += u64::from(event.what == What::Lost && event.sub == Loss::Full as u8);

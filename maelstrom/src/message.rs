@@ -1,5 +1,6 @@
 //! Messages, and what a program prints. Bodies are passed on as text, so that no number is rounded.
 
+use crate::advice;
 use happens_before::draw::StableHasher;
 use happens_before::process::{NodeId, Wire};
 use serde_json::Value;
@@ -131,6 +132,8 @@ pub struct Output {
     pub show: Option<Rc<[(String, String)]>>,
     pub next_timer_us: Option<u64>,
     pub mistake: Option<Mistake>,
+    /// The start of what it has printed since its last line feed.
+    pub unfinished: Option<Rc<str>>,
 }
 
 impl Output {
@@ -157,8 +160,7 @@ impl Output {
 
 fn read(line: &str) -> Result<Printed, String> {
     let fields: Fields = serde_json::from_str(line).map_err(|_| {
-        let line = quoted(line);
-        format!("printed {line}, which is not a JSON object (logs belong on standard error)")
+        format!("printed {}, which is not a JSON object ({})", quoted(line), advice::for_line(line))
     })?;
     let lacks = |what: &str| format!("printed a message without {what}: {}", quoted(line));
     let body = fields.get("body").and_then(|body| Body::parse(body.get()));

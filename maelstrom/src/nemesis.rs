@@ -4,6 +4,9 @@ use happens_before::draw::Purpose;
 use happens_before::rng::Rng;
 use happens_before::scenario::Span;
 
+/// The nodes' setup takes some microseconds of the test's time, and no partition may disturb it.
+const FIRST_PARTITION_US: u64 = 10_000;
+
 /// A kind of fault that comes and goes throughout a test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Nemesis {
@@ -17,24 +20,32 @@ pub enum Nemesis {
 
 impl Nemesis {
     /// The lines for a test. Faults and repairs alternate, with gaps of up to twice the interval.
-    /// The first fault begins in the first half of the test, so that a short test has one too.
+    ///
+    /// As in Maelstrom, the first partition begins at once. So that every test has a partition that
+    /// matters, it splits the nodes in two and lasts for at least half the interval. The first kill
+    /// or pause comes in the first half of the test.
     pub(crate) fn lines(self, seed: u64, nodes: usize, interval_us: u64, until_us: u64) -> String {
         let mut dice = Rng::new(seed, Purpose::Chaos, self as u64);
-        let gap = |dice: &mut Rng| 1_000 * dice.between(1, (2 * interval_us / 1_000).max(1));
-        let first_ms = dice.between(1, ((2 * interval_us).min(until_us / 2) / 1_000).max(1));
-        let (mut lines, mut start_us) = (String::new(), 1_000 * first_ms);
+        let mut start_us = match self {
+            Nemesis::Partition => FIRST_PARTITION_US,
+            _ => whole_ms(&mut dice, 0, (2 * interval_us).min(until_us / 2)),
+        };
+        let mut lines = String::new();
         while start_us < until_us && (nodes > 1 || self != Nemesis::Partition) {
-            let end_us = (start_us + gap(&mut dice)).min(until_us);
-            let (faults, repair) = self.draw(nodes, &mut dice);
+            let is_first_partition = self == Nemesis::Partition && lines.is_empty();
+            let least_us = if is_first_partition { interval_us / 2 } else { 0 };
+            let length_us = whole_ms(&mut dice, least_us, 2 * interval_us - least_us);
+            let end_us = (start_us + length_us).min(until_us);
+            let (faults, repair) = self.draw(nodes, !is_first_partition, &mut dice);
             lines.extend(faults.iter().map(|fault| format!("at {} {fault}\n", Span(start_us))));
             lines += &format!("at {} {repair}\n", Span(end_us));
-            start_us = end_us + gap(&mut dice);
+            start_us = end_us + whole_ms(&mut dice, 0, 2 * interval_us);
         }
         lines
     }
 
     /// The actions of one fault, and the action that ends it.
-    fn draw(self, nodes: usize, dice: &mut Rng) -> (Vec<String>, String) {
+    fn draw(self, nodes: usize, allows_ring: bool, dice: &mut Rng) -> (Vec<String>, String) {
         let mut names: Vec<String> = (0..nodes).map(|number| format!("n{number}")).collect();
         for place in 1..nodes {
             names.swap(place, dice.between(0, place as u64) as usize);
@@ -47,7 +58,7 @@ impl Nemesis {
             return (vec![format!("{fault} {targets}")], format!("{repair} {targets}"));
         }
         // A ring of fewer than four nodes has no link to cut.
-        let shape = dice.between(0, if nodes < 4 { 2 } else { 3 }) as usize;
+        let shape = dice.between(0, if allows_ring && nodes >= 4 { 3 } else { 2 }) as usize;
         let faults = match [1, minority, nodes / 2].get(shape) {
             Some(&size) => {
                 vec![format!("partition {} | {}", names[..size].join(" "), names[size..].join(" "))]
@@ -56,6 +67,11 @@ impl Nemesis {
         };
         (faults, "heal".to_string())
     }
+}
+
+/// A random time in this range, in whole milliseconds and at least one.
+fn whole_ms(dice: &mut Rng, low_us: u64, high_us: u64) -> u64 {
+    1_000 * dice.between((low_us / 1_000).max(1), (high_us / 1_000).max(1))
 }
 
 /// Each node keeps its links to `reach` neighbours on either side, and so sees its own majority.

@@ -1,6 +1,7 @@
 //! A node that runs the user's program: it starts the program, feeds it messages, and turns what it
 //! prints into effects.
 
+use crate::advice;
 use crate::declare::{Backend, Config, Workload};
 use crate::message::{Body, Message, Mistake, Output, quoted, short};
 use crate::process::{Cx, Maelstrom, Timer};
@@ -52,6 +53,8 @@ pub struct Node {
     pub shown: Rc<[(String, String)]>,
     pub log: VecDeque<Rc<str>>,
     pub mistake: Option<Mistake>,
+    /// In a sandbox, the start of what it has printed since its last line feed.
+    pub unfinished: Option<Rc<str>>,
     news: News,
 }
 
@@ -80,6 +83,7 @@ impl Node {
             shown: Rc::new([]),
             log: VecDeque::new(),
             mistake: None,
+            unfinished: None,
             news: News::default(),
         };
         if matches!(config.backend, Backend::Missing(_)) {
@@ -139,7 +143,9 @@ impl Node {
             }
         } else if let Some(setup) = self.awaited {
             let (kind, time) = (setup.kind(), Span(self.setup_timeout_us()));
-            self.fail(format!("did not answer {kind} with {kind}_ok within {time}").into(), cx);
+            let advice = self.setup_advice(setup);
+            let what = format!("did not answer {kind} with {kind}_ok within {time} ({advice})");
+            self.fail(what.into(), cx);
         }
     }
 
@@ -152,6 +158,21 @@ impl Node {
         (activity.log, activity.hash, activity.bytes) = (news.log, news.hash, news.bytes);
         (activity.work, activity.work_done) = (news.work, news.work_done);
         activity
+    }
+
+    /// The likely cure for a program in a sandbox that has not answered a setup message.
+    fn setup_advice(&self, setup: Setup) -> String {
+        let reply = format!("{}_ok", setup.kind());
+        match &self.unfinished {
+            Some(text) => format!("it {}", advice::for_unfinished_line(text)),
+            None if self.log.iter().any(|line| line.contains(&reply)) => {
+                format!("{reply} is in its log, but messages belong on standard output")
+            }
+            None if setup == Setup::Init => {
+                "call node.main(), or read standard input and reply yourself".to_string()
+            }
+            None => "reply to the request's “src”".to_string(),
+        }
     }
 
     /// In virtual time a program starts at once, so a short test need not wait long for it.
@@ -174,7 +195,7 @@ impl Node {
         };
         self.awaited = Some(setup);
         // The driver times a real process, because it knows how long that has really run.
-        if !matches!(config.backend, Backend::Processes(_)) {
+        if !config.is_real() {
             cx.set_timer(Timer::Timeout, self.setup_timeout_us());
         }
         let body = Body::new(setup.kind(), &format!(r#",{fields},"msg_id":{}"#, setup as u64));
@@ -272,12 +293,21 @@ impl Node {
         if let Some(shown) = &output.show {
             self.shown = shown.clone();
         }
+        self.unfinished.clone_from(&output.unfinished);
         cx.write_all(output.writes.iter().cloned());
         if let Some(mistake) = &output.mistake {
             return self.fail(mistake.clone(), cx);
         }
         for printed in output.messages.iter().filter(|it| it.dest != SETUP_CLIENT) {
             match (self.config.find(&printed.src), self.config.find(&printed.dest)) {
+                (_, Some(dest)) if self.misdirects_init_ok(dest, &printed.body, cx) => {
+                    let what = format!(
+                        "sent init_ok to {} (a reply's “dest” must be the request's “src”, which \
+                         was {SETUP_CLIENT})",
+                        printed.dest
+                    );
+                    self.fail(what.into(), cx);
+                }
                 (Some(src), Some(dest)) => self.send(src, dest, &printed.body, cx),
                 (_, None) => self.unknown("dest", &printed.dest, cx),
                 (None, _) => self.unknown("src", &printed.src, cx),
@@ -289,6 +319,11 @@ impl Node {
         }
     }
 
+    fn misdirects_init_ok(&self, dest: NodeId, body: &Body, cx: &Cx) -> bool {
+        let is_peer = dest != cx.id() && !self.config.is_client(dest);
+        self.awaited == Some(Setup::Init) && body.kind == "init_ok" && !is_peer
+    }
+
     fn send(&self, src: NodeId, dest: NodeId, body: &Rc<Body>, cx: &mut Cx) {
         cx.send(dest, Message::new(src, body.clone(), self.config.is_client(dest)), WriteId::NONE);
     }
@@ -298,7 +333,7 @@ impl Node {
         let (first, last) = (&names[0], &names[usize::from(self.config.nodes) - 1]);
         let what = format!(
             "sent a message whose “{field}” is {name}, which is not a node ({first} to \
-             {last}), a client or a service"
+             {last}), a client or a service (take the names from init and from the request)"
         );
         self.fail(what.into(), cx);
     }

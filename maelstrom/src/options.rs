@@ -95,6 +95,11 @@ impl Options<'_> {
 
     /// The scenario, without a program. Add one with `scenario::set_program`.
     pub fn scenario(&self) -> String {
+        self.scenario_with_rate_period(1_000_000)
+    }
+
+    /// The same with a fractional rate: [`rate`](Options::rate) requests in each such period.
+    pub fn scenario_with_rate_period(&self, period_us: u64) -> String {
         let Options { workload, nodes, seed, rate, targets, .. } = *self;
         let usual = Options::DEFAULT;
         // Maelstrom fails an echo test if any request goes unanswered.
@@ -111,6 +116,7 @@ impl Options<'_> {
         let settings = [
             ("workload", workload.word().to_string(), true),
             ("rate", rate.to_string(), true),
+            time("rate-period", period_us, period_us != 1_000_000),
             count("clients", self.clients.into(), 0),
             time("time-limit", self.time_limit_us, true),
             time("recovery", self.recovery_us, workload.has_final_reads()),

@@ -1,5 +1,6 @@
 //! The picture: the nodes and services, what each node shows, the clients' history and the figures.
 
+use crate::declare::Config;
 use crate::message::{Kind, Message, short};
 use crate::process::{Maelstrom, Member};
 use crate::summary::Summary;
@@ -23,7 +24,7 @@ pub fn diagram(view: &View) -> Diagram {
     let config = view.config();
     let services = view.services().map(|id| service_look(view, id));
     let looks = view.servers().filter_map(|id| node_look(view, id)).chain(services);
-    let mut diagram = Diagram::new(Arrangement::Ring).looks(looks).window(60);
+    let mut diagram = Diagram::new(Arrangement::Ring).looks(looks).window(window(config));
     if usize::from(config.clients) <= ROWS_MAX {
         for client in view.clients() {
             diagram = diagram.link([client], [config.node_of(client)]);
@@ -39,6 +40,13 @@ pub fn diagram(view: &View) -> Diagram {
     diagram.panel(figures(&view.checker().summary(), config.workload.word()))
 }
 
+/// How much of the history is shown, in message delays. Real processes usually run without latency
+/// and take far longer than their messages, so their history shows about ten requests.
+fn window(config: &Config) -> u64 {
+    let gap_us = config.rate_period_us.checked_div(config.rate).filter(|_| config.is_real());
+    gap_us.map_or(0, |gap_us| 10 * gap_us / config.latency_us.max(1)).max(60)
+}
+
 fn node_look(view: &View, id: NodeId) -> Option<Look> {
     let Member::Node(node) = view.process(id)? else { return None };
     let (_, value) = node.shown.first()?;
@@ -47,7 +55,8 @@ fn node_look(view: &View, id: NodeId) -> Option<Look> {
 
 /// A service appears when a program first sends it something.
 fn service_look(view: &View, id: NodeId) -> Look {
-    let look = Look::new(id, Chip::default()).store().aside(view.checker().contacted.contains(&id));
+    let look =
+        Look::new(id, Chip::default()).store().aside(view.checker().clues.contacted.contains(&id));
     let Some(Member::Service(service, _)) = view.process(id) else { return look };
     let (count, what) = service.size();
     look.status(format!("{what}: {count}"))

@@ -2,15 +2,15 @@
 
 use crate::client::Client;
 use crate::declare::{Backend, Config, DECLARATION, usual_timeout_us};
+use crate::generator::FIRST_REQUEST_US;
 use crate::judge::Judge;
 use crate::message::{Message, short};
 use crate::node::Node;
-use crate::plan::Plan;
 use crate::request::{Ending, Request};
 use crate::service::Service;
 use crate::tape::Tape;
 use crate::{live, picture};
-use happens_before::check::Violation;
+use happens_before::check::{Judgement, Violation};
 use happens_before::declare::Declaration;
 use happens_before::diagram::{Chip, Diagram, Past};
 use happens_before::machine::Machine;
@@ -36,8 +36,10 @@ pub enum Timer {
     Program,
     /// The end of a wait for a reply.
     Timeout,
-    /// A client's next task.
+    /// A client's turn, or its next final poll.
     Next,
+    /// The time of a client's final read, or else the time limit.
+    Final,
 }
 
 #[derive(Clone)]
@@ -184,7 +186,6 @@ impl Protocol for Maelstrom {
 
     fn load(config: &mut Config, scenario: &Scenario, kernel: &mut Kernel) {
         config.names = kernel.nodes.iter().map(|node| node.name.to_string()).collect();
-        config.plan = Plan::new(scenario.seed()).into();
         let (lines, code): (Vec<u32>, Vec<&str>) = scenario.program().unzip();
         config.program_lines = lines;
         if let Some(transcript) = live::transcript() {
@@ -203,12 +204,16 @@ impl Protocol for Maelstrom {
                 None => Backend::Missing("there is no JavaScript engine to run the program"),
             };
         }
+        config.latency_us = scenario.latency().low.midpoint(scenario.latency().high);
         if config.timeout_us == 0 {
-            let latency = scenario.latency();
-            config.timeout_us =
-                usual_timeout_us(config.workload, latency.low.midpoint(latency.high));
+            config.timeout_us = usual_timeout_us(config.workload, config.latency_us);
         }
-        kernel.links.make_direct_from(config.first_client());
+        // The test's clock stands still while real processes start, so no message may take time.
+        let first_direct = if config.is_real() { NodeId(0) } else { config.first_client() };
+        kernel.links.make_direct_from(first_direct);
+        if config.rate > 0 && !matches!(config.backend, Backend::Missing(_)) {
+            kernel.schedule_turn(FIRST_REQUEST_US);
+        }
         if config.is_exponential {
             kernel.links.make_exponential();
         }
@@ -219,6 +224,21 @@ impl Protocol for Maelstrom {
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Rc<Request>> {
         Request::parse(call, fresh).map(Rc::new)
+    }
+
+    fn coordinate(id: NodeId, member: &mut Member, judge: &mut Judge, kernel: &mut Kernel) {
+        let generator = judge.generator(kernel);
+        match member {
+            Member::Node(node) if !node.is_starting() => {
+                generator.note_ready(id, &node.config, kernel);
+            }
+            Member::Client(client) => client.consult(id, generator, kernel),
+            _ => {}
+        }
+    }
+
+    fn judgement(view: &Scene<'_, Maelstrom>, check: u8) -> Judgement {
+        view.checker().judgement(check)
     }
 
     fn activity(member: &mut Member) -> Activity<Maelstrom> {

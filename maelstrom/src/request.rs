@@ -3,6 +3,7 @@
 use crate::declare::Workload;
 use crate::message::{Body, quoted, short, value};
 use happens_before::scenario::OperationCall;
+use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -17,6 +18,16 @@ const DEFINITE: [i64; 9] = [1, 10, 11, 12, 14, KEY_DOES_NOT_EXIST, 21, PRECONDIT
 
 /// Offsets by key.
 pub type Offsets = BTreeMap<String, i64>;
+
+/// The highest offset of each key for which a poll's result has a message.
+pub fn highest_offsets(result: &str) -> Offsets {
+    let batches: BTreeMap<String, Option<Vec<(i64, IgnoredAny)>>> =
+        serde_json::from_str(result).unwrap_or_default();
+    let highest = |(key, batch): (String, Option<Vec<(i64, IgnoredAny)>>)| {
+        Some((key, batch?.iter().map(|(offset, _)| *offset).max()?))
+    };
+    batches.into_iter().filter_map(highest).collect()
+}
 
 /// A step of a transaction: `r`, `w` or `append`, the key, and the value to write.
 pub type Step = (&'static str, i64, Option<i64>);
@@ -124,6 +135,14 @@ impl Request {
             Request::Poll(_) => "poll",
             Request::Commit(_) => "commit_offsets",
             Request::Assign(_) => "list_committed_offsets",
+        }
+    }
+
+    /// What it adds to a set or a counter.
+    pub fn added(&self) -> Option<i64> {
+        match self {
+            Request::Broadcast(value) | Request::Add(value) => Some(*value),
+            _ => None,
         }
     }
 

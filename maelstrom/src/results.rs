@@ -3,11 +3,11 @@
 use crate::declare::{Config, Workload};
 use crate::history::{History, Line, describe, without_line_numbers};
 use crate::message::short;
-use crate::plan::TASKS_MAX;
 use crate::request::{Ending, Request};
+use crate::sets::values_of;
 use happens_before_histories::Report;
 use serde_json::Value;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// The most characters of the checker's words that a verdict repeats.
 const WORDS_MAX: usize = 700;
@@ -19,12 +19,12 @@ pub enum Verdict<'a> {
     Unknown(String),
 }
 
-/// `is_disturbed` says that faults went on while the nodes should have been recovering.
+/// `disturbance` says why the nodes may not have been able to recover before the final reads.
 pub fn verdict<'a>(
     history: &'a History,
     report: &Report,
     config: &Config,
-    is_disturbed: bool,
+    disturbance: Option<String>,
 ) -> Verdict<'a> {
     let in_words = |text: &str| short(&without_line_numbers(text, history, config), WORDS_MAX);
     // These anomalies stand even if the nodes had no chance to converge.
@@ -34,9 +34,9 @@ pub fn verdict<'a>(
     };
     if config.workload.has_final_reads() && !report.anomalies.iter().any(is_certain) {
         let missing = config.workload.is_set().then(|| missing_value(history, config)).flatten();
-        if is_disturbed && (missing.is_some() || report.verdict == "violated") {
-            let why = "a node was down or cut off after the time limit, so it could not catch up";
-            return Verdict::Unknown(why.to_string());
+        if let Some(why) = disturbance.filter(|_| missing.is_some() || report.verdict == "violated")
+        {
+            return Verdict::Unknown(why);
         }
         if !successes(history).any(|(line, _)| line.entry.is_final) {
             return Verdict::Unknown("no final read succeeded".to_string());
@@ -55,15 +55,15 @@ pub fn verdict<'a>(
             if report.first_unexplained.is_none() {
                 statement = format!("The history is not valid: {statement}");
             }
+            if let Some(line) = line {
+                let (client, node) = (line.client, config.node_of(line.client));
+                statement += &format!(" {} talks to {}.", config.name(client), config.name(node));
+            }
             if config.workload.is_set() && report.anomalies == ["duplicated"] {
                 statement += " Maelstrom overlooks repeated values, but a read must return a set.";
             }
             Verdict::Invalid(statement, line)
         }
-        "ok" if config.plan.borrow().is_full() => Verdict::Unknown(format!(
-            "the workload ended early, at its limit of {TASKS_MAX} requests; lower the rate or \
-             the time limit"
-        )),
         // A node that stores nothing breaks no rule of the weakest levels.
         "ok" if config.workload.has_transactions() && !has_read_a_value(history) => {
             Verdict::Unknown("no transaction read a value, so there is nothing to judge".into())
@@ -74,7 +74,7 @@ pub fn verdict<'a>(
 }
 
 /// The ends of the successful operations, each with its result.
-fn successes(history: &History) -> impl Iterator<Item = (&Line, &str)> {
+pub fn successes(history: &History) -> impl Iterator<Item = (&Line, &str)> {
     history.iter().filter_map(|line| match &line.entry.ending {
         Some(Ending::Ok(result)) => Some((line, &**result)),
         _ => None,
@@ -92,16 +92,12 @@ fn has_read_a_value(history: &History) -> bool {
 /// A final read that lacks an acknowledged value. Maelstrom overlooks this if another node's final
 /// read happens to come later and has the value.
 fn missing_value<'a>(history: &'a History, config: &Config) -> Option<Verdict<'a>> {
+    let added = |(line, _): (&'a Line, _)| Some((line, line.entry.request.added()?));
+    let acknowledged: Vec<(&Line, i64)> = successes(history).filter_map(added).collect();
     successes(history).filter(|(line, _)| line.entry.is_final).find_map(|(read, result)| {
-        let values: Vec<Value> = serde_json::from_str(result).ok()?;
-        let values: BTreeSet<i64> = values.iter().filter_map(Value::as_i64).collect();
-        let mut missing = successes(history).filter_map(|(line, _)| match *line.entry.request {
-            Request::Broadcast(value) | Request::Add(value)
-                if !values.contains(&value) && line.time_us <= read.called_us =>
-            {
-                Some((line, value))
-            }
-            _ => None,
+        let values = values_of(result);
+        let mut missing = acknowledged.iter().filter(|(line, value)| {
+            line.time_us <= read.called_us && values.binary_search(value).is_err()
         });
         let (added, value) = missing.next()?;
         let others = match missing.count() {

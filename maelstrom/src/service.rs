@@ -34,6 +34,8 @@ pub struct Sequential {
     undo: VecDeque<(Text, Option<Text>)>,
     /// The version that each caller saw last.
     seen: BTreeMap<NodeId, u64>,
+    /// The caller of the latest request, if that was answered from a value that had been replaced.
+    pub misled: Option<NodeId>,
 }
 
 impl Service {
@@ -133,7 +135,9 @@ impl Sequential {
         let undone = later.rev().find(|(changed, _)| *changed == key);
         let old = undone.map_or(self.values.get(&key), |(_, before)| before.as_ref());
         let (reply, written) = operation.apply(old);
+        self.misled = None;
         if written.is_none_or(|new| old.is_some_and(|old| is_same(old, &new))) {
+            self.misled = (old != self.values.get(&key)).then_some(caller);
             return reply;
         }
         let (reply, written) = operation.apply(self.values.get(&key));

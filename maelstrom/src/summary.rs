@@ -3,7 +3,6 @@
 use crate::history::History;
 use crate::request::{Ending, Request};
 use serde::Serialize;
-use serde_json::Value;
 use std::collections::BTreeMap;
 
 /// How many operations have started, and how they have ended.
@@ -93,37 +92,4 @@ impl Summary {
 pub fn latencies(history: &History) -> Option<Quantiles> {
     let succeeded = history.iter().filter(|it| matches!(it.entry.ending, Some(Ending::Ok(_))));
     Quantiles::of(succeeded.map(|line| line.time_us - line.called_us).collect())
-}
-
-/// The stable latencies, in whole milliseconds, of the values that the last read found.
-pub fn stable_latencies(history: &History) -> Option<Quantiles> {
-    let mut known_us: BTreeMap<i64, u64> = BTreeMap::new();
-    let mut reads: Vec<(u64, Vec<i64>)> = Vec::new();
-    for line in history.iter() {
-        let Some(Ending::Ok(result)) = &line.entry.ending else { continue };
-        let mut values: Vec<i64> = match *line.entry.request {
-            Request::Broadcast(value) | Request::Add(value) => [value].into(),
-            _ => {
-                let values: Vec<Value> = serde_json::from_str(result).unwrap_or_default();
-                values.iter().filter_map(Value::as_i64).collect()
-            }
-        };
-        values.sort_unstable();
-        values.dedup();
-        values.shrink_to_fit();
-        for value in &values {
-            known_us.entry(*value).or_insert(line.time_us);
-        }
-        if *line.entry.request == Request::Read {
-            reads.push((line.called_us, values));
-        }
-    }
-    reads.sort_by_key(|(called_us, _)| *called_us);
-    let latency = |value: &i64| {
-        let since_us = known_us[value];
-        let mut later = reads.iter().rev().take_while(|(called_us, _)| *called_us > since_us);
-        let lacking = later.find(|(_, values)| values.binary_search(value).is_err());
-        lacking.map_or(0, |(called_us, _)| (called_us - since_us) / 1_000 * 1_000)
-    };
-    Quantiles::of(reads.last()?.1.iter().map(latency).collect())
 }

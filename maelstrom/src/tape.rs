@@ -278,6 +278,7 @@ struct Answer {
     next_timer_us: Option<f64>,
     work: f64,
     error: Option<Failure>,
+    unfinished: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -297,6 +298,7 @@ fn read(json: &str) -> (Output, u64) {
         writes: answer.writes.into_iter().map(Rc::from).collect(),
         show: answer.show.map(Rc::from),
         next_timer_us: answer.next_timer_us.map(|us| us.ceil() as u64),
+        unfinished: answer.unfinished.map(Rc::from),
         ..Output::default()
     };
     answer.lines.iter().for_each(|line| output.print(line));

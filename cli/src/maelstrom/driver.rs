@@ -1,14 +1,15 @@
 //! Steps the simulated network by the wall clock, and connects it to the real processes.
 
+use super::Test;
 use super::flags::Flags;
 use super::group;
-use super::process::Process;
+use super::process::{Process, why_not_started};
 use super::store::Store;
 use crate::output::{counted, plain};
 use happens_before::run::seconds;
 use happens_before_maelstrom::{Command, Live, Options, summary};
 use std::collections::BTreeMap;
-use std::io::{ErrorKind, Write};
+use std::io::Write;
 use std::time::{Duration, Instant};
 
 /// How often the processes are checked for exits and hangs.
@@ -18,24 +19,19 @@ const GAP_MAX_US: u64 = 250_000;
 const PROGRESS_US: u64 = 2_000_000;
 /// A delay of the driver counts as lag from this length on.
 pub const LAG_US: u64 = 20_000;
+/// During the setup, messages take no longer than this.
+const SETUP_STEP_US: u64 = 50;
 
 /// Prints a line of progress. The test goes on even if nobody reads it.
 pub fn note(line: &str) {
     let _ = std::io::stderr().write_all((plain(line) + "\n").as_bytes());
 }
 
-/// How late the driver has been with due events and with the nodes' output.
-#[derive(Default)]
-pub struct Lag {
-    pub max_us: u64,
-    /// For how long in all it was more than [`LAG_US`] late.
-    pub total_us: u64,
-}
-
 /// A test whose processes have all been ended.
 pub struct Ended {
     pub live: Live,
-    pub lag: Lag,
+    /// The longest that the driver was late.
+    pub most_late_us: u64,
     /// The nodes that had not read their input for more than a second at the end.
     pub stalled: Vec<u16>,
 }
@@ -43,19 +39,20 @@ pub struct Ended {
 pub struct Driver<'a> {
     live: Live,
     flags: &'a Flags,
-    options: &'a Options<'a>,
-    names: &'a [String],
+    test: &'a Test<'a>,
     store: &'a Store,
     processes: BTreeMap<u16, Process>,
-    /// When the test's clock was at 0. It stands still until every process has loaded, so that a
-    /// slow start does not use up the time limit or cause timeouts.
+    /// When the test's clock was at 0. It stands still until every node has answered its setup
+    /// messages, so that a slow start does not use up the time limit or cause timeouts.
     origin: Option<Instant>,
     checked_at: Instant,
-    lag: Lag,
+    /// When the driver should next read the clock, by the test's time.
+    expected_us: u64,
+    most_late_us: u64,
     /// The time up to which progress has been shown.
     shown_us: u64,
-    /// The faults and repairs that are still to be shown, the last one first.
-    faults: Vec<(u64, String)>,
+    /// How many faults and repairs have been shown.
+    shown_faults: usize,
 }
 
 fn micros_since(instant: Instant) -> u64 {
@@ -63,27 +60,21 @@ fn micros_since(instant: Instant) -> u64 {
 }
 
 impl<'a> Driver<'a> {
-    pub fn new(
-        mut live: Live,
-        flags: &'a Flags,
-        options: &'a Options,
-        names: &'a [String],
-        store: &'a Store,
-    ) -> Driver<'a> {
+    pub fn new(mut live: Live, flags: &'a Flags, test: &'a Test, store: &'a Store) -> Driver<'a> {
         live.traffic.logs_sends = flags.log_net_send;
         live.traffic.logs_receipts = flags.log_net_recv;
         Driver {
             live,
             flags,
-            options,
-            names,
+            test,
             store,
             processes: BTreeMap::new(),
             origin: None,
             checked_at: Instant::now(),
-            lag: Lag::default(),
+            expected_us: 0,
+            most_late_us: 0,
             shown_us: 0,
-            faults: faults(&options.scenario(), names),
+            shown_faults: 0,
         }
     }
 
@@ -96,33 +87,28 @@ impl<'a> Driver<'a> {
         group::end_all();
         let deadline = Instant::now() + Duration::from_secs(2);
         self.processes.values().for_each(|process| process.finish_log(deadline));
-        outcome.map(|()| Ended { live: self.live, lag: self.lag, stalled })
+        outcome.map(|()| Ended { live: self.live, most_late_us: self.most_late_us, stalled })
     }
 
     fn drive(&mut self) -> Result<(), String> {
         self.obey()?;
         while !self.is_over() {
-            let started = Instant::now();
-            let mut late_us = self.relay()?;
-            let is_busy = late_us.is_some();
+            let is_busy = self.relay()?;
             if micros_since(self.checked_at) >= CHECK_US {
                 self.check()?;
             }
-            let mut waited_us = 0;
+            if self.origin.is_none() {
+                self.set_up()?;
+            }
             if !is_busy {
-                let due_us = self.live.next_time().filter(|_| self.origin.is_some());
-                let wait_us = due_us.map_or(CHECK_US, |us| us.saturating_sub(self.now_us()));
-                waited_us = wait_us.min(CHECK_US);
-                std::thread::park_timeout(Duration::from_micros(waited_us));
+                let (now_us, due_us) = (self.now_us(), self.live.next_time());
+                let wait_us =
+                    due_us.filter(|_| self.origin.is_some()).map(|us| us.saturating_sub(now_us));
+                let wait_us = wait_us.map_or(CHECK_US, |us| us.min(CHECK_US));
+                self.expected_us += wait_us;
+                std::thread::park_timeout(Duration::from_micros(wait_us));
             }
             let now_us = self.now_us();
-            late_us = late_us.max(self.live.next_time().map(|us| now_us.saturating_sub(us)));
-            if self.origin.is_some() && !self.live.is_finished() {
-                self.lag.max_us = self.lag.max_us.max(late_us.unwrap_or(0));
-                if late_us > Some(LAG_US) {
-                    self.lag.total_us += micros_since(started).saturating_sub(waited_us);
-                }
-            }
             self.live.advance(now_us);
             self.obey()?;
             self.show_progress();
@@ -130,8 +116,37 @@ impl<'a> Driver<'a> {
         Ok(())
     }
 
-    fn now_us(&self) -> u64 {
-        self.origin.map_or(0, micros_since).max(self.live.time_us())
+    /// Delivers the messages that nodes send while they start, and then starts the clock.
+    fn set_up(&mut self) -> Result<(), String> {
+        while let Some(due_us) =
+            self.live.next_time().filter(|us| *us <= self.live.time_us() + SETUP_STEP_US)
+        {
+            self.live.advance(due_us);
+        }
+        if !self.processes.values().any(|process| process.is_starting(&self.live)) {
+            self.expected_us = self.live.time_us();
+            self.origin = Instant::now().checked_sub(Duration::from_micros(self.expected_us));
+        }
+        self.obey()
+    }
+
+    /// Reads the test's clock. Any time that has passed since it was last read, other than by
+    /// waiting on purpose, is time in which messages were held up.
+    fn now_us(&mut self) -> u64 {
+        let now_us = self.origin.map_or(0, micros_since).max(self.live.time_us());
+        self.note_delay(self.expected_us, now_us);
+        self.expected_us = now_us;
+        now_us
+    }
+
+    fn note_delay(&mut self, from_us: u64, to_us: u64) {
+        if self.origin.is_some() && !self.live.is_finished() {
+            let late_us = to_us.saturating_sub(from_us);
+            self.most_late_us = self.most_late_us.max(late_us);
+            if late_us > LAG_US {
+                self.live.note_lag(from_us, to_us);
+            }
+        }
     }
 
     fn is_over(&self) -> bool {
@@ -141,10 +156,10 @@ impl<'a> Driver<'a> {
             || self.live.is_finished() && !self.processes.values().any(is_unsettled)
     }
 
-    /// Gives each process a turn. Returns the longest that any output had waited, if there was any.
-    fn relay(&mut self) -> Result<Option<u64>, String> {
-        let mut waited_us = None;
-        for node in 0..self.options.nodes {
+    /// Gives each process a turn. Returns whether any had printed something.
+    fn relay(&mut self) -> Result<bool, String> {
+        let mut is_busy = false;
+        for node in 0..self.test.options.nodes {
             // A fault may be due, and the output of a process that it kills must be dropped.
             let now_us = self.now_us();
             self.live.advance(now_us.saturating_sub(1));
@@ -152,12 +167,15 @@ impl<'a> Driver<'a> {
             let Some(process) = self.processes.get_mut(&node) else { continue };
             let turn = Instant::now();
             let read_at = process.relay(&mut self.live, now_us).map_err(|error| {
-                let log = self.store.log_of(&self.names[usize::from(node)]);
+                let log = self.store.log_of(&self.test.names[usize::from(node)]);
                 format!("cannot write {}: {error}", log.display())
             })?;
-            waited_us = waited_us.max(read_at.map(|at| (turn - at).as_micros() as u64));
+            if let Some(read_at) = read_at {
+                is_busy = true;
+                self.note_delay(now_us.saturating_sub((turn - read_at).as_micros() as u64), now_us);
+            }
         }
-        self.obey().map(|()| waited_us)
+        self.obey().map(|()| is_busy)
     }
 
     fn check(&mut self) -> Result<(), String> {
@@ -169,9 +187,6 @@ impl<'a> Driver<'a> {
                 self.live.failed(*node, &what, now_us);
                 break;
             }
-        }
-        if self.origin.is_none() && !self.processes.values().any(Process::is_loading) {
-            self.origin = Instant::now().checked_sub(Duration::from_micros(now_us));
         }
         self.obey()
     }
@@ -195,25 +210,16 @@ impl<'a> Driver<'a> {
     }
 
     fn start(&mut self, node: u16) -> Result<(), String> {
-        let name = &self.names[usize::from(node)];
+        let name = &self.test.names[usize::from(node)];
         match Process::start(node, name, self.flags, &self.store.log_of(name)) {
             Ok(process) => drop(self.processes.insert(node, process)),
             Err(error) if self.origin.is_some() => {
-                self.live.failed(node, &format!("could not be restarted: {error}"), self.now_us());
+                let now_us = self.now_us();
+                self.live.failed(node, &format!("could not be restarted: {error}"), now_us);
             }
             Err(error) => {
                 let bin = &self.flags.bin;
-                let why = match error.kind() {
-                    _ if bin.is_dir() => "it is a folder".to_string(),
-                    ErrorKind::NotFound if bin.is_file() => {
-                        "the interpreter that its first line names does not exist".to_string()
-                    }
-                    ErrorKind::NotFound => "there is no such file".to_string(),
-                    ErrorKind::PermissionDenied => {
-                        "it is not executable (try chmod +x)".to_string()
-                    }
-                    _ => error.to_string(),
-                };
+                let why = why_not_started(bin, &error);
                 return Err(format!("cannot start {}: {why}.", bin.display()));
             }
         }
@@ -224,10 +230,13 @@ impl<'a> Driver<'a> {
         let (before_us, now_us) = (self.shown_us, self.live.time_us());
         self.shown_us = now_us;
         let show = |at_us, what: &str| note(&format!("{:>9}  {what}", seconds(at_us)));
-        while let Some((at_us, fault)) = self.faults.pop_if(|(at_us, _)| *at_us <= now_us) {
-            show(at_us, &fault);
+        for fault in
+            self.test.faults[self.shown_faults..].iter().take_while(|it| it.at_us <= now_us)
+        {
+            show(fault.at_us, &fault.action.words());
+            self.shown_faults += 1;
         }
-        let Options { time_limit_us, recovery_us, workload, .. } = *self.options;
+        let Options { time_limit_us, recovery_us, workload, .. } = self.test.options;
         let has_ticked = before_us / PROGRESS_US != now_us / PROGRESS_US;
         if has_ticked && before_us < time_limit_us {
             let counts = summary(self.live.world()).unwrap_or_default().operations;
@@ -247,24 +256,4 @@ impl<'a> Driver<'a> {
             show(now_us, &format!("waiting for recovery; the final reads begin at {until}"));
         }
     }
-}
-
-/// The scenario's `at` lines with the nodes' own names, the last one first.
-fn faults(scenario: &str, names: &[String]) -> Vec<(u64, String)> {
-    let name = |word| {
-        let number = str::strip_prefix(word, 'n').and_then(|it| it.parse::<usize>().ok());
-        number.and_then(|it| names.get(it)).map_or(word, String::as_str)
-    };
-    let fault = |line| {
-        let (time, action) = str::strip_prefix(line, "at ")?.split_once(' ')?;
-        let action = match action.starts_with("cut ") {
-            true => "partition into a ring of majorities".to_string(),
-            false => action.split(' ').map(name).collect::<Vec<_>>().join(" "),
-        };
-        Some((crate::render::time_of(time).ok()?, action))
-    };
-    let mut faults: Vec<(u64, String)> = scenario.lines().filter_map(fault).collect();
-    faults.dedup();
-    faults.sort_by_key(|(at_us, _)| std::cmp::Reverse(*at_us));
-    faults
 }

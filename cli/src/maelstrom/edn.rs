@@ -1,32 +1,119 @@
-//! A test's history and results in EDN, with the keys that Maelstrom uses.
+//! A test's history in EDN, as Maelstrom writes it.
 
-use super::report::Report;
-use crate::status::Status;
-use happens_before_maelstrom::{Counts, Live, Operation, Quantiles};
+use super::faults::{Action, Fault};
+use happens_before::world::World;
+use happens_before_maelstrom::{Operation, OperationError, operation_errors, operations};
 use serde_json::json;
+use std::collections::BTreeSet;
 
-/// A line of `history.edn`, and the same line of `history.txt`.
-pub fn operation(index: usize, operation: &Operation) -> [String; 2] {
-    let Operation { time_ns, process, kind, function, error, .. } = operation;
-    let value = match (*function, operation.value.strip_prefix(r#"{"echo":"#)) {
+/// An operation of a client or of the nemesis. Its fields are EDN.
+pub struct Line {
+    time_ns: u64,
+    process: String,
+    kind: &'static str,
+    function: String,
+    value: String,
+    error: Option<String>,
+    /// Further entries, each after a comma.
+    rest: String,
+}
+
+impl Line {
+    /// For `history.edn`, and for `history.txt`.
+    pub fn texts(&self, index: usize) -> [String; 2] {
+        let Line { time_ns, process, kind, function, value, error, rest } = self;
+        let error_after = |label| error.as_ref().map_or(String::new(), |it| format!("{label}{it}"));
+        [
+            format!(
+                "{{:index {index}, :time {time_ns}, :type :{kind}, :process {process}, \
+                 :f :{function}, :value {value}{}{rest}}}",
+                error_after(", :error ")
+            ),
+            format!("{process}\t:{kind}\t:{function}\t{value}{}", error_after("\t")),
+        ]
+    }
+}
+
+/// The operations of the clients and of the nemesis up to this time, in order.
+pub fn history(world: &World, faults: &[Fault], end_us: u64) -> impl Iterator<Item = Line> {
+    let mut clients = operations(world).zip(operation_errors(world)).map(of_client).peekable();
+    let mut nemesis =
+        faults.iter().filter(move |it| it.at_us <= end_us).flat_map(of_nemesis).peekable();
+    std::iter::from_fn(move || {
+        let next_ns = clients.peek().map_or(u64::MAX, |line| line.time_ns);
+        nemesis.next_if(|line| line.time_ns <= next_ns).or_else(|| clients.next())
+    })
+}
+
+fn of_client((operation, error): (Operation, Option<&OperationError>)) -> Line {
+    let Operation { time_ns, process, kind, function, value, is_final, .. } = operation;
+    let value = match (function, value.strip_prefix(r#"{"echo":"#)) {
         ("echo", Some(rest)) => format!("{{:echo {}", from_json(rest, false)),
-        _ => from_json(&operation.value, matches!(*function, "txn" | "send" | "poll")),
+        _ => from_json(&value, matches!(function, "txn" | "send" | "poll")),
     };
-    let error_as = |label| error.map_or(String::new(), |code| format!("{label}[:code {code}]"));
-    let last = if operation.is_final { ", :final? true" } else { "" };
-    [
+    let mut rest = String::from(if is_final { ", :final? true" } else { "" });
+    let error = error.map(|error| match error {
+        OperationError::Reply { code, text } => {
+            rest.extend(code.map(|code| format!(", :error-code {code}")));
+            format!("[:{} {}]", error.name(), text.as_deref().map_or("nil".to_string(), string))
+        }
+        _ => format!(":{}", error.name()),
+    });
+    Line {
+        time_ns,
+        process: process.to_string(),
+        kind,
+        function: function.to_string(),
+        value,
+        error,
+        rest,
+    }
+}
+
+/// As in Jepsen, one line says what the nemesis was asked to do, and the next what it did.
+fn of_nemesis(Fault { at_us, action }: &Fault) -> [Line; 2] {
+    let strings = |names: &mut dyn Iterator<Item = &String>| {
+        names.map(|name| string(name)).collect::<Vec<_>>().join(" ")
+    };
+    let isolated = || {
+        let entry = |(node, others): (String, BTreeSet<String>)| {
+            format!("{} #{{{}}}", string(&node), strings(&mut others.iter()))
+        };
         format!(
-            "{{:index {index}, :time {time_ns}, :type :{kind}, :process {process}, :f :{function}, \
-             :value {value}{}{last}}}",
-            error_as(", :error ")
-        ),
-        format!("{process}\t:{kind}\t:{function}\t{value}{}", error_as("\t")),
-    ]
+            "[:isolated {{{}}}]",
+            action.grudge().into_iter().map(entry).collect::<Vec<_>>().join(", ")
+        )
+    };
+    let (function, values) = match action {
+        Action::Partition { sides: [few, many] } => {
+            let shape = match few.len() {
+                1 => ":one",
+                size if size + 1 >= many.len() => ":majority",
+                _ => ":minority-third",
+            };
+            ("start-partition", [shape.to_string(), isolated()])
+        }
+        Action::Ring(_) => ("start-partition", [":majorities-ring".to_string(), isolated()]),
+        Action::Heal => ("stop-partition", ["nil", ":network-healed"].map(String::from)),
+        Action::Nodes(verb, nodes) => {
+            let nodes = format!("[{}]", strings(&mut nodes.iter()));
+            (if verb == "restart" { "start" } else { verb.as_str() }, [nodes.clone(), nodes])
+        }
+    };
+    values.map(|value| Line {
+        time_ns: at_us * 1_000,
+        process: ":nemesis".to_string(),
+        kind: "info",
+        function: function.to_string(),
+        value,
+        error: None,
+        rest: String::new(),
+    })
 }
 
 /// Translates valid JSON token by token, so that no number is rounded. With `has_steps` the value is
 /// a list of steps, and the first string of each becomes a keyword.
-fn from_json(json: &str, has_steps: bool) -> String {
+pub fn from_json(json: &str, has_steps: bool) -> String {
     let (mut out, mut rest, mut depth) = (String::with_capacity(json.len()), json, 0);
     while let Some(letter) = rest.chars().next() {
         let mut length = letter.len_utf8();
@@ -55,76 +142,8 @@ fn from_json(json: &str, has_steps: bool) -> String {
 }
 
 /// Clojure reads all the escapes that `serde_json` writes.
-fn string(text: &str) -> String {
+pub fn string(text: &str) -> String {
     json!(text).to_string()
-}
-
-fn validity(status: Status) -> &'static str {
-    match status {
-        Status::Holds => "true",
-        Status::Violated => "false",
-        _ => ":unknown",
-    }
-}
-
-/// The text of `results.edn`.
-pub fn results(report: &Report, live: &Live) -> String {
-    // A check that does not apply is valid, as in Maelstrom.
-    let valid = |check: u8| match report.verdicts.iter().find(|it| it.check == check) {
-        Some(it) if it.status != Status::Holds => {
-            format!(":valid? {}, :error {}", validity(it.status), string(&it.detail))
-        }
-        _ => ":valid? true".to_string(),
-    };
-    let [behaviour, workload, answers, availability, messages, latency] =
-        [0, 1, 2, 3, 4, 5].map(valid);
-    let summary = &report.summary;
-    let by_type = summary.by_type.iter().map(|(kind, it)| format!(":{kind} {{{}}}", counts(it)));
-    let by_type = by_type.collect::<Vec<_>>().join(",\n                ");
-    let per_op = |count: u64| match summary.operations.started {
-        0 => String::new(),
-        started => format!(", :msgs-per-op {:?}", count as f32 / started as f32),
-    };
-    let (clients, servers) = (summary.client_messages, summary.server_messages);
-    let (all, received) = (clients + servers, live.traffic.received);
-    let mut details = quantiles(":stable-latencies", summary.stable_latency);
-    let checked = happens_before_maelstrom::report(live.world());
-    if let Some(checked) = checked.filter(|it| !it.anomalies.is_empty()) {
-        let names = checked.anomalies.iter().map(|it| format!(":{}", it.replace(' ', "-")));
-        details += &format!(", :anomaly-types [{}]", names.collect::<Vec<_>>().join(" "));
-    }
-    let (stats, fraction) = (counts(&summary.operations), summary.availability().unwrap_or(1.0));
-    format!(
-        "{{:perf {{{latency}{}}},
- :exceptions {{{behaviour}}},
- :stats {{{answers}, {stats},
-         :by-f {{{by_type}}}}},
- :availability {{{availability}, :ok-fraction {fraction:?}}},
- :net {{:all {{:send-count {all}, :recv-count {received}, :msg-count {all}{}}},
-       :clients {{:send-count {clients}, :msg-count {clients}}},
-       :servers {{:send-count {servers}, :msg-count {servers}{}}},
-       {messages}}},
- :workload {{{workload}{details}}},
- :valid? {}}}
-",
-        quantiles(":latencies", summary.latency),
-        per_op(all),
-        per_op(servers),
-        validity(report.status)
-    )
-}
-
-fn counts(Counts { started, ok, failed, unknown }: &Counts) -> String {
-    format!(":count {started}, :ok-count {ok}, :fail-count {failed}, :info-count {unknown}")
-}
-
-/// A further entry of a map, in whole milliseconds.
-fn quantiles(key: &str, times: Option<Quantiles>) -> String {
-    times.map_or(String::new(), |it| {
-        let [min, median, p95, p99, max] =
-            [it.min_us, it.median_us, it.p95_us, it.p99_us, it.max_us].map(|us| us / 1_000);
-        format!(", {key} {{0 {min}, 0.5 {median}, 0.95 {p95}, 0.99 {p99}, 1 {max}}}")
-    })
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! Maelstrom's command line, and the tests that it describes.
 
-use super::values::{self, Concurrency, Nemeses};
+use super::levels::{self, Levels};
+use super::values::{self, Concurrency, Nemeses, Rate};
 use crate::file::{Limit, TextFile};
 use clap::value_parser;
 use happens_before_maelstrom::{Challenge, Distribution, Options, Targets, Topology, Workload};
@@ -43,6 +44,27 @@ pub struct Flags {
     pub log_net_recv: bool,
     #[command(flatten)]
     test: Test,
+    #[command(flatten)]
+    ignored: Ignored,
+}
+
+/// Flags that Maelstrom inherits from Jepsen, and that mean nothing here.
+#[derive(clap::Args)]
+struct Ignored {
+    #[arg(long, hide = true)]
+    no_ssh: bool,
+    #[arg(long, hide = true)]
+    username: Option<OsString>,
+    #[arg(long, hide = true)]
+    password: Option<OsString>,
+    #[arg(long, hide = true)]
+    ssh_private_key: Option<OsString>,
+    #[arg(long, hide = true)]
+    strict_host_key_checking: bool,
+    #[arg(long, hide = true)]
+    leave_db_running: bool,
+    #[arg(long, hide = true)]
+    logging_json: bool,
 }
 
 /// The flags that a challenge decides.
@@ -70,7 +92,7 @@ struct Test {
     recovery: u64,
     /// Requests per second, over all clients.
     #[arg(long, default_value = "5", value_parser = values::rate)]
-    rate: u64,
+    rate: Rate,
     /// The number of clients; 2n means two for each node.
     #[arg(long, value_name = "CLIENTS", default_value = "1n", value_parser = values::concurrency)]
     concurrency: Concurrency,
@@ -93,10 +115,10 @@ struct Test {
     /// The fraction of the operations that must succeed, or total.
     #[arg(long, value_name = "FRACTION", value_parser = values::availability)]
     availability: Option<u64>,
-    /// The isolation levels that transactions must provide, separated by commas [default:
-    /// strict-serializable]
-    #[arg(long, value_name = "LEVELS", value_parser = values::consistency)]
-    consistency_models: Option<&'static str>,
+    /// The isolation levels that transactions must provide, separated by commas. Elle's names are
+    /// accepted [default: strict-serializable]
+    #[arg(long, value_name = "LEVELS", value_parser = levels::parse)]
+    consistency_models: Option<Levels>,
     /// Keys in use at one time, for kafka and transactions [default: 10]
     #[arg(long, value_name = "COUNT", value_parser = value_parser!(u64).range(1..=1_000))]
     key_count: Option<u64>,
@@ -131,20 +153,31 @@ impl Flags {
             clients,
             time_limit_us: test.time_limit,
             recovery_us: test.recovery,
-            rate: test.rate,
+            rate: test.rate.requests,
             latency_us: test.latency,
             distribution: test.latency_dist,
             nemeses: test.nemesis.as_ref().map_or(&[], |nemeses| &nemeses.0),
             nemesis_interval_us: test.nemesis_interval,
             topology: test.topology.unwrap_or(usual.topology),
-            consistency: test.consistency_models.unwrap_or(usual.consistency),
+            consistency: usual.consistency,
             key_count: test.key_count.unwrap_or(usual.key_count),
             max_txn_length: test.max_txn_length.unwrap_or(usual.max_txn_length),
             max_writes_per_key: test.max_writes_per_key.unwrap_or(usual.max_writes_per_key),
             targets: Targets { availability_ppm: test.availability.unwrap_or(0), ..usual.targets },
             seed: usual.seed,
         };
-        Ok((vec![options], names))
+        let tests = match test.consistency_models.as_ref().filter(|_| test.has_transactions()) {
+            Some(levels) => {
+                levels.strongest.iter().map(|it| Options { consistency: it, ..options }).collect()
+            }
+            None => vec![options],
+        };
+        Ok((tests, names))
+    }
+
+    /// The time in which the clients make as many requests as a test's `rate` says.
+    pub fn rate_period_us(&self) -> u64 {
+        self.test.rate.period_us
     }
 
     /// What the command line probably does not mean.
@@ -158,7 +191,7 @@ impl Flags {
             )
         });
         let (test, workload) = (&self.test, self.test.workload);
-        let has_txns = matches!(workload, Workload::TxnRwRegister | Workload::TxnListAppend);
+        let has_txns = test.has_transactions();
         let has_keys = has_txns || workload == Workload::Kafka;
         let unused = [
             ("topology", test.topology.is_some() && workload != Workload::Broadcast),
@@ -170,11 +203,38 @@ impl Flags {
         let unused = unused.into_iter().filter(|(_, is_unused)| *is_unused).map(|(flag, _)| {
             format!("--{flag} has no effect on the workload {}.", workload.word())
         });
-        dashed.chain(unused).collect()
+        let levels = test.consistency_models.iter().filter(|_| has_txns);
+        let approximated = levels.flat_map(|levels| levels.warnings.clone());
+        dashed.chain(unused).chain(approximated).chain(self.ignored.warnings()).collect()
+    }
+}
+
+impl Ignored {
+    fn warnings(&self) -> impl Iterator<Item = String> {
+        let local = "the nodes run on this machine";
+        let flags = [
+            ("no-ssh", self.no_ssh, local),
+            ("username", self.username.is_some(), local),
+            ("password", self.password.is_some(), local),
+            ("ssh-private-key", self.ssh_private_key.is_some(), local),
+            ("strict-host-key-checking", self.strict_host_key_checking, local),
+            ("leave-db-running", self.leave_db_running, "the nodes cannot outlive their network"),
+            (
+                "logging-json",
+                self.logging_json,
+                "the log is always text; report.json has the verdicts",
+            ),
+        ];
+        let given = flags.into_iter().filter(|(_, is_given, _)| *is_given);
+        given.map(|(flag, _, why)| format!("--{flag} is ignored, because {why}."))
     }
 }
 
 impl Test {
+    fn has_transactions(&self) -> bool {
+        matches!(self.workload, Workload::TxnRwRegister | Workload::TxnListAppend)
+    }
+
     fn names(&self) -> Result<Vec<String>, String> {
         let mut names = Vec::new();
         if let Some(path) = &self.nodes_file {

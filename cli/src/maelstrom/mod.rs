@@ -4,22 +4,28 @@
 
 mod driver;
 mod edn;
+mod faults;
 mod flags;
 #[cfg_attr(unix, path = "group_unix.rs")]
 #[cfg_attr(windows, path = "group_windows.rs")]
 mod group;
+mod levels;
 mod pipes;
+mod plots;
 mod process;
 mod report;
+mod results;
+mod serve;
 mod store;
 mod values;
 
 pub use store::RECORDING;
 
-use crate::open::{self, Serving};
+use crate::open::Serving;
 use crate::output::{out, out_line, plain};
 use crate::status::Status;
 use driver::Driver;
+use faults::Fault;
 use flags::Flags;
 use happens_before_maelstrom::{Live, Options};
 use report::Report;
@@ -29,8 +35,9 @@ use store::Store;
 #[derive(clap::Subcommand)]
 pub enum Command {
     /// Run a program's nodes under a workload, check the results, and write them to store/.
+    #[command(args_override_self = true)]
     Test(Box<Flags>),
-    /// Show the recording of the latest test in store/ in the browser.
+    /// Show the tests in store/ in the browser, beginning with the latest.
     Serve(Serving),
     /// Kills the nodes if the command that started them dies.
     #[cfg(unix)]
@@ -38,10 +45,20 @@ pub enum Command {
     Watchdog,
 }
 
+/// One test, with everything that follows from its flags and its seed.
+pub struct Test<'a> {
+    options: Options<'a>,
+    /// The time in which the clients make `options.rate` requests.
+    rate_period_us: u64,
+    names: &'a [String],
+    scenario: String,
+    faults: Vec<Fault>,
+}
+
 pub fn run(command: &Command) -> Status {
     let outcome = match command {
         Command::Test(flags) => test_all(flags),
-        Command::Serve(serving) => store::latest().map(|it| open::serve(Some(&it), serving)),
+        Command::Serve(serving) => serve::run(serving),
         #[cfg(unix)]
         Command::Watchdog => Ok(group::watchdog()),
     };
@@ -77,26 +94,30 @@ fn test_all(flags: &Flags) -> Result<Status, String> {
 fn test(flags: &Flags, options: &Options, names: &[String]) -> Result<Status, String> {
     let numbered: Vec<String> = (0..options.nodes).map(|node| format!("n{node}")).collect();
     let names = if names.is_empty() { &numbered } else { names };
-    let scenario = options.scenario();
-    let live = Live::new(&scenario, names).map_err(|wrong| {
+    let rate_period_us = flags.rate_period_us();
+    let scenario = options.scenario_with_rate_period(rate_period_us);
+    let faults = faults::of(&scenario, names);
+    let test = Test { options: *options, rate_period_us, names, scenario, faults };
+    let live = Live::new(&test.scenario, names).map_err(|wrong| {
         let reasons = wrong.iter().take(1).map(|it| format!("{} {}", it.message, it.hint));
         format!("these flags make a test that cannot be run: {}", String::from_iter(reasons))
     })?;
     let store = Store::create(options.workload.word())?;
-    let heading = report::heading(options);
+    let heading = report::heading(&test);
     driver::note(&format!("Testing {}: {heading}.", flags.bin.display()));
-    let ended = Driver::new(live, flags, options, names, &store).run();
+    let ended = Driver::new(live, flags, &test, &store).run();
     let ended = ended.inspect_err(|_| store.discard())?;
 
-    let report = Report::of(&ended);
+    let report = Report::of(&ended, names);
+    let results = results::text(&report, &ended.live, options.workload);
     let mut text = format!("{heading}\n\n{}", report.text(&ended, names, &store));
     // The files come first, because the command ends if nobody reads its output.
-    text += &store.write(ended, &report).inspect_err(|_| out!("{text}"))?;
+    text += &store.write(&test, ended, &report, &results).inspect_err(|_| out!("{text}"))?;
     if names != numbered {
         text += "The recording calls the nodes n0, n1 and so on, in the order of --nodes.\n";
     }
     text += &report.conclusion(options.seed);
-    let finished = store.finish(options, &scenario, &text);
+    let finished = store.finish(&test, &results, &text);
     out!("{text}");
     finished.map(|()| report.status)
 }

@@ -3,9 +3,9 @@
 use super::group;
 use std::fs::File;
 use std::io::{self, ErrorKind, PipeReader, Read, Write};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{Receiver, Sender, TryRecvError, channel, sync_channel};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::Instant;
 
@@ -16,6 +16,10 @@ const READ_BYTES: usize = 16 * 1024;
 const BATCHES_MAX: usize = 16;
 /// Input is written in pieces of this size, so that a slow reader's progress shows.
 const WRITE_BYTES: usize = 4_096;
+/// A longer unfinished line may just be a large message that takes time to write.
+const UNFINISHED_MAX: usize = 64 * 1024;
+/// How many of its bytes a diagnosis quotes.
+const QUOTED_BYTES: usize = 120;
 
 /// What one read has completed: whole lines, the start of a line that is too long, or the rest at
 /// the end of the stream.
@@ -28,6 +32,8 @@ pub struct Batch {
 pub struct Output {
     batches: Receiver<io::Result<Batch>>,
     pub is_closed: bool,
+    /// The start of what has been read since the last line feed.
+    unfinished: Arc<Mutex<Vec<u8>>>,
 }
 
 impl Output {
@@ -35,6 +41,12 @@ impl Output {
     pub fn read(mut pipe: PipeReader, mut log: Option<File>) -> io::Result<Output> {
         let (sender, batches) = sync_channel(BATCHES_MAX);
         let driver = thread::current();
+        let unfinished = Arc::new(Mutex::new(Vec::new()));
+        let shared = unfinished.clone();
+        let publish = move |line: &[u8]| {
+            let length = if line.len() > UNFINISHED_MAX { 0 } else { line.len().min(QUOTED_BYTES) };
+            line[..length].clone_into(&mut shared.lock().unwrap_or_else(PoisonError::into_inner));
+        };
         thread::Builder::new().spawn(move || {
             let (mut buffer, mut pending) = ([0; READ_BYTES], Vec::new());
             loop {
@@ -47,8 +59,12 @@ impl Output {
                 let rest = match new.iter().rev().position(|byte| *byte == b'\n') {
                     Some(after) => pending.split_off(pending.len() - after),
                     None if new.is_empty() || pending.len() > LINE_MAX => Vec::new(),
-                    None => continue,
+                    None => {
+                        publish(&pending);
+                        continue;
+                    }
                 };
+                publish(&rest);
                 let bytes = std::mem::replace(&mut pending, rest);
                 let sent = sender.send(copied.map(|()| Batch { bytes, read_at: Instant::now() }));
                 driver.unpark();
@@ -57,7 +73,13 @@ impl Output {
                 }
             }
         })?;
-        Ok(Output { batches, is_closed: false })
+        Ok(Output { batches, is_closed: false, unfinished })
+    }
+
+    /// The start of a line that has no line feed yet, unless it is blank.
+    pub fn unfinished_line(&self) -> Option<String> {
+        let line = self.unfinished.lock().unwrap_or_else(PoisonError::into_inner);
+        Some(String::from_utf8_lossy(&line).trim().to_string()).filter(|line| !line.is_empty())
     }
 
     /// The next batch, if one is waiting. Fails if the log cannot be written.

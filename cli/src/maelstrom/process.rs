@@ -7,7 +7,7 @@ use super::pipes::{Input, LINE_MAX, Output};
 use happens_before::diagram::duration_text;
 use happens_before_maelstrom::Live;
 use std::fs::File;
-use std::io;
+use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 use std::process::{Child, Command, ExitStatus};
 use std::time::Instant;
@@ -20,6 +20,8 @@ const LOG_MAX: u64 = 1_000_000_000;
 const LOG_EVENT_BYTES: usize = 2_000;
 /// After a process exits, its last output gets this long to arrive.
 const LAST_OUTPUT_US: u64 = 1_000_000;
+/// A line must be finished within this time, which is less than the clients' usual timeout.
+const UNFINISHED_LINE_US: u64 = 3_000_000;
 
 /// Flooding is measured with a leaky bucket. Output fills it by its bytes and a cost for each line.
 /// Each input and each microsecond drain it.
@@ -50,6 +52,8 @@ pub struct Process {
     starting_us: u64,
     /// How long it has run without reading the input that waits for it.
     pub unread_us: u64,
+    /// How long it has run since it began a line that it has not finished.
+    unfinished_us: u64,
     /// The levels of the buckets for standard output and standard error.
     levels: [u64; 2],
     log_bytes: u64,
@@ -79,6 +83,7 @@ impl Process {
             exit: None,
             starting_us: 0,
             unread_us: 0,
+            unfinished_us: 0,
             levels: [0; 2],
             log_bytes: 0,
         })
@@ -99,11 +104,6 @@ impl Process {
         !self.is_paused && live.awaited(self.node).is_some()
     }
 
-    /// Whether it is running, but has not read or printed anything yet.
-    pub fn is_loading(&self) -> bool {
-        !self.is_paused && !self.is_loaded
-    }
-
     pub fn has_exited(&self) -> bool {
         self.exit.is_some()
     }
@@ -121,7 +121,7 @@ impl Process {
 
     fn relay_lines(&mut self, bytes: &[u8], live: &mut Live, now_us: u64) -> Result<(), String> {
         for line in bytes.split_inclusive(|byte| *byte == b'\n') {
-            self.is_loaded = true;
+            (self.is_loaded, self.unfinished_us) = (true, 0);
             let start = || String::from_utf8_lossy(&line[..line.len().min(80)]);
             if line.len() > LINE_MAX {
                 let (size, start) = (LINE_MAX / 1_000_000, start());
@@ -192,11 +192,23 @@ impl Process {
         let is_reading = has_read || self.input.backlog() == 0;
         self.unread_us = if is_reading { 0 } else { self.unread_us + passed_us };
         self.starting_us += passed_us;
+        let unfinished = self.stdout.unfinished_line();
+        self.unfinished_us = if unfinished.is_some() { self.unfinished_us + passed_us } else { 0 };
+        let awaited = live.awaited(self.node);
+        let is_overdue = awaited.is_some() && self.starting_us >= timeout_us;
+        if let Some(text) =
+            unfinished.filter(|_| is_overdue || self.unfinished_us >= UNFINISHED_LINE_US)
+        {
+            return Err(format!(
+                "printed “{text}” without a line feed (end each message with a newline, and then \
+                 flush standard output)"
+            ));
+        }
         let time = || duration_text(timeout_us);
-        match live.awaited(self.node) {
-            Some(kind) if self.starting_us >= timeout_us => {
+        match awaited {
+            Some(kind) if is_overdue => {
                 let hint = match self.is_loaded || cfg!(windows) {
-                    true => "is standard output flushed after each line?",
+                    true => "print the reply on standard output, and flush it after each line",
                     false => "it has not read its input; --node-timeout gives it longer to start",
                 };
                 Err(format!("did not answer {kind} with {kind}_ok within {} ({hint})", time()))
@@ -233,12 +245,41 @@ impl Drop for Process {
     }
 }
 
+/// Why a program could not be started, and the cure.
+pub fn why_not_started(bin: &Path, error: &io::Error) -> String {
+    let mut start = Vec::new();
+    let _ = File::open(bin).and_then(|file| file.take(256).read_to_end(&mut start));
+    let first_line = start.split(|byte| *byte == b'\n').next().unwrap_or_default();
+    let is_text = !start.is_empty() && !start.contains(&0);
+    let with_interpreter = format!("name its interpreter, as in --bin python3 {}", bin.display());
+    match error.kind() {
+        _ if bin.is_dir() => "it is a folder".to_string(),
+        _ if is_text && cfg!(windows) => format!("it is a script, so {with_interpreter}"),
+        _ if is_text && !first_line.starts_with(b"#!") => format!(
+            "it is a script that does not begin with #!. Make its first line one such as \
+             #!/usr/bin/env python3 and run chmod +x on it, or {with_interpreter}"
+        ),
+        ErrorKind::NotFound if first_line.ends_with(b"\r") => {
+            "its #! line ends with a carriage return; save it with Unix line endings".to_string()
+        }
+        ErrorKind::NotFound if bin.is_file() => {
+            "the interpreter that its first line names does not exist".to_string()
+        }
+        ErrorKind::NotFound => "there is no such file".to_string(),
+        ErrorKind::PermissionDenied => "it is not executable (try chmod +x)".to_string(),
+        _ => error.to_string(),
+    }
+}
+
 fn flooded(stream: &str) -> String {
     format!("flooded {stream} with far more than its input explains (is it printing in a loop?)")
 }
 
 fn exited(status: ExitStatus) -> String {
     match status.code() {
+        Some(0) => "exited with status 0 before the test was over (keep reading standard input \
+                    until it ends)"
+            .to_string(),
         Some(code) => format!("exited with status {code} before the test was over"),
         None => format!("was ended by {}", status.to_string().replace(':', "")),
     }

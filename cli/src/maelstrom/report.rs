@@ -1,82 +1,112 @@
 //! The verdict on a test, and the report that the command prints.
 
+use super::Test;
 use super::driver::{Ended, LAG_US};
 use super::store::Store;
 use crate::output::{counted, plain};
 use crate::status::Status;
+use happens_before::check::Judgement;
 use happens_before::diagram::duration_text;
-use happens_before::run::seconds;
-use happens_before_maelstrom::{DECLARATION, Options, Quantiles, Summary, summary};
+use happens_before::run::{VerdictStatus, seconds};
+use happens_before_maelstrom::{
+    DECLARATION, Live, Options, Quantiles, Summary, common_errors, summary,
+};
+use serde_json::{Value, json};
 
 /// The place of the check that a node fails by exiting, hanging or printing something wrong.
 const BEHAVIOUR: u8 = 0;
 /// The end of a diagnosis, which the report replaces by more of the log.
 const QUOTED_LOG: &str = " Its log ends with “";
 
+/// The number of checks. The declaration's last one is the simulator's own, and says nothing about
+/// a program.
+const CHECKS: usize = DECLARATION.checks.len() - 1;
+/// How many kinds of error the report lists.
+const ERRORS_MAX: usize = 4;
+
 /// One check and its outcome.
 pub struct Verdict {
-    pub check: u8,
-    pub status: Status,
-    /// What is wrong, or why it is unknown.
+    name: &'static str,
+    pub status: VerdictStatus,
+    /// What it has examined, what is wrong, or why it has no result.
     pub detail: String,
 }
 
 pub struct Report {
     pub status: Status,
-    /// The checks that apply to this test.
-    pub verdicts: Vec<Verdict>,
+    /// In the order of the declaration.
+    pub verdicts: [Verdict; CHECKS],
     pub summary: Summary,
+    figures: Vec<(&'static str, String)>,
+    warnings: Vec<String>,
 }
 
 /// The test in a few words.
-pub fn heading(options: &Options) -> String {
-    let Options { workload, rate, seed, .. } = *options;
-    let (nodes, time) =
-        (counted(options.nodes.into(), "node"), duration_text(options.time_limit_us));
-    format!(
-        "{}, {nodes}, {} per second for {time}, seed {seed}",
-        workload.word(),
-        counted(rate, "request")
-    )
+pub fn heading(test: &Test) -> String {
+    let Options { workload, rate, seed, nodes, time_limit_us, .. } = test.options;
+    let (nodes, time) = (counted(nodes.into(), "node"), duration_text(time_limit_us));
+    let requests = match test.rate_period_us / 1_000_000 {
+        1 => counted(rate, "request"),
+        seconds => format!("{} requests", rate as f64 / seconds as f64),
+    };
+    format!("{}, {nodes}, {requests} per second for {time}, seed {seed}", workload.word())
+}
+
+impl Verdict {
+    fn of(live: &Live, check: u8) -> Verdict {
+        let world = live.world();
+        let violation = world.violations().iter().find(|it| it.check == check);
+        let (status, detail) = match (violation, world.judgement(check, live.time_us())) {
+            (Some(violation), _) => (VerdictStatus::Violated, violation.statement.clone()),
+            _ if !live.applies(check) => (VerdictStatus::NotJudged, "no target is set".to_string()),
+            (_, Judgement::Holds(examined)) => (VerdictStatus::Holds, examined),
+            (_, Judgement::NotJudged(why)) => (VerdictStatus::NotJudged, why),
+            (_, Judgement::Unknown(why)) if live.is_finished() => (VerdictStatus::Unknown, why),
+            _ => (VerdictStatus::Unknown, "the test stopped early".to_string()),
+        };
+        Verdict { name: DECLARATION.checks[usize::from(check)].plain, status, detail }
+    }
+
+    fn exit_status(&self) -> Status {
+        match self.status {
+            VerdictStatus::Holds | VerdictStatus::NotJudged => Status::Holds,
+            VerdictStatus::Violated => Status::Violated,
+            _ => Status::Unknown,
+        }
+    }
 }
 
 impl Report {
-    pub fn of(ended: &Ended) -> Report {
-        let (live, world) = (&ended.live, ended.live.world());
-        let verdict = |check: u8| {
-            let violation = world.violations().iter().find(|it| it.check == check);
-            let (status, detail) = match (violation, world.members.undecided(check)) {
-                (Some(violation), _) => (Status::Violated, violation.statement.clone()),
-                // The last check is the simulator's own, and says nothing about a program.
-                _ if usize::from(check) + 1 == DECLARATION.checks.len() => return None,
-                _ if !live.applies(check) => return None,
-                (_, Some(why)) if live.is_finished() => (Status::Unknown, why),
-                (_, Some(_)) => (Status::Unknown, "the test stopped early".to_string()),
-                (None, None) => (Status::Holds, String::new()),
-            };
-            Some(Verdict { check, status, detail })
-        };
-        let verdicts: Vec<Verdict> =
-            (0..DECLARATION.checks.len() as u8).filter_map(verdict).collect();
-        let status = verdicts.iter().map(|it| it.status).max().unwrap_or(Status::Unknown);
-        Report { status, verdicts, summary: summary(world).unwrap_or_default() }
+    pub fn of(ended: &Ended, names: &[String]) -> Report {
+        let verdicts: [Verdict; CHECKS] =
+            std::array::from_fn(|check| Verdict::of(&ended.live, check as u8));
+        let status = verdicts.iter().map(Verdict::exit_status).max().unwrap_or(Status::Unknown);
+        let summary = summary(ended.live.world()).unwrap_or_default();
+        let (figures, warnings) = (figures(&summary, ended), warnings(ended, names));
+        Report { status, verdicts, summary, figures, warnings }
+    }
+
+    /// The report for the page, and for scripts.
+    pub fn json(&self, test: &Test) -> Value {
+        let check = |it: &Verdict| json!({ "name": it.name, "status": it.status.word(), "detail": it.detail });
+        let figure = |(name, value): &(&str, String)| json!({ "name": name, "value": value });
+        json!({
+            "test": heading(test),
+            "status": self.status,
+            "checks": self.verdicts.iter().map(check).collect::<Value>(),
+            "figures": self.figures.iter().map(figure).collect::<Value>(),
+            "warnings": self.warnings,
+        })
     }
 
     /// The figures, the checks, and the log of a node that failed.
     pub fn text(&self, ended: &Ended, names: &[String], store: &Store) -> String {
-        let rows =
-            self.figures(ended).into_iter().map(|(name, value)| format!("{name:<16}{value}"));
+        let rows = self.figures.iter().map(|(name, value)| format!("{name:<16}{value}"));
         let mut lines: Vec<String> = rows.chain([String::new()]).collect();
-        for Verdict { check, status, detail } in &self.verdicts {
-            let word = match status {
-                Status::Holds => "holds",
-                Status::Violated => "VIOLATED",
-                _ => "unknown",
-            };
-            let name = DECLARATION.checks[usize::from(*check)].plain;
+        for Verdict { name, status, detail } in &self.verdicts {
+            let word = if *status == VerdictStatus::Violated { "VIOLATED" } else { status.word() };
             let detail = detail.split(QUOTED_LOG).next().unwrap_or_default();
-            let colon = if detail.is_empty() { "" } else { ": " };
-            lines.push(format!("{word:>9}  {name}{colon}{detail}"));
+            lines.push(format!("{word:>10}  {name}: {detail}"));
         }
         let mistake = ended.live.world().violations().iter().find(|it| it.check == BEHAVIOUR);
         if let Some(name) = mistake.and_then(|it| names.get(it.nodes.first()?.index())) {
@@ -86,53 +116,59 @@ impl Report {
             lines.extend(tail.iter().map(|line| format!("  | {line}")));
         }
         lines.push(String::new());
-        lines.extend(warnings(ended, names).iter().map(|it| format!("warning: {it}")));
+        lines.extend(self.warnings.iter().map(|it| format!("warning: {it}")));
         lines.iter().map(|line| plain(line) + "\n").collect()
     }
 
-    fn figures(&self, ended: &Ended) -> Vec<(&'static str, String)> {
-        let (summary, counts) = (&self.summary, self.summary.operations);
-        let operations = format!(
-            "{} ({} ok, {} failed, {} unknown)",
-            counts.started, counts.ok, counts.failed, counts.unknown
-        );
-        // Rounding down keeps a single failure from showing as 100%.
-        let availability = (counts.ok * 10_000).checked_div(counts.started);
-        let messages = summary.messages_per_op().map(|rate| {
-            format!("{rate:.2} per operation between servers ({} in all)", summary.server_messages)
-        });
-        let most = duration_text(ended.lag.max_us);
-        let driver = match ended.lag.total_us {
-            0 => format!("kept up (at most {most} late)"),
-            us => format!(
-                "was more than {} late for {} of {} (at most {most} late)",
-                duration_text(LAG_US),
-                duration_text(us),
-                seconds(ended.live.time_us())
-            ),
-        };
-        let rows = [
-            ("Operations", Some(operations)),
-            ("Availability", availability.map(|it| format!("{}%", it as f64 / 100.0))),
-            ("Messages", messages),
-            ("Latency", summary.latency.map(quantiles)),
-            ("Stable latency", summary.stable_latency.map(quantiles)),
-            ("Driver", Some(driver)),
-        ];
-        rows.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
-    }
-
+    /// The last line is Maelstrom's, because scripts look for it.
     pub fn conclusion(&self, seed: u64) -> String {
         let verdict = match self.status {
-            Status::Holds => "The test passed.",
-            Status::Violated => "The test FAILED.",
-            _ => "The result is unknown.",
+            Status::Holds => "The test passed.\nEverything looks good! ヽ(‘ー`)ノ",
+            Status::Violated => "The test FAILED.\nAnalysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻",
+            _ => {
+                "The result is unknown.\nErrors occurred during analysis, but no anomalies found. ಠ~ಠ"
+            }
         };
         format!(
-            "--seed {seed} repeats the faults and the planned requests, but not the run: the timing \
-             of real processes differs each time.\n\n{verdict}\n"
+            "--seed {seed} repeats the faults, but not the run: the timing of real processes \
+             differs each time.\n\n{verdict}\n"
         )
     }
+}
+
+fn figures(summary: &Summary, ended: &Ended) -> Vec<(&'static str, String)> {
+    let counts = summary.operations;
+    let operations = format!(
+        "{} ({} ok, {} failed, {} unknown)",
+        counts.started, counts.ok, counts.failed, counts.unknown
+    );
+    // Rounding down keeps a single failure from showing as 100%.
+    let availability = (counts.ok * 10_000).checked_div(counts.started);
+    let messages = summary.messages_per_op().map(|rate| {
+        format!("{rate:.2} per operation between servers ({} in all)", summary.server_messages)
+    });
+    let most = duration_text(ended.most_late_us);
+    let driver = match ended.live.lag_us() {
+        0 => format!("kept up (at most {most} late)"),
+        us => format!(
+            "was more than {} late for {} of {} (at most {most} late)",
+            duration_text(LAG_US),
+            duration_text(us),
+            seconds(ended.live.time_us())
+        ),
+    };
+    let rows = [
+        ("Operations", Some(operations)),
+        ("Availability", availability.map(|it| format!("{}%", it as f64 / 100.0))),
+        ("Messages", messages),
+        ("Latency", summary.latency.map(quantiles)),
+        ("Stable latency", summary.stable_latency.map(quantiles)),
+        ("Driver", Some(driver)),
+    ];
+    let rows = rows.into_iter().filter_map(|(name, value)| Some((name, value?)));
+    let errors = common_errors(ended.live.world()).into_iter().take(ERRORS_MAX);
+    rows.chain(errors.map(|(count, error)| ("Errors", format!("{count} ended with {error}"))))
+        .collect()
 }
 
 fn quantiles(times: Quantiles) -> String {
@@ -141,7 +177,7 @@ fn quantiles(times: Quantiles) -> String {
     format!("median {median}, p95 {p95}, p99 {p99}, maximum {max}")
 }
 
-fn warnings(Ended { live, lag, stalled }: &Ended, names: &[String]) -> Vec<String> {
+fn warnings(Ended { live, stalled, .. }: &Ended, names: &[String]) -> Vec<String> {
     let mut warnings = Vec::new();
     if let Some(limit) = live.limit_reached() {
         warnings.push(format!(
@@ -155,7 +191,7 @@ fn warnings(Ended { live, lag, stalled }: &Ended, names: &[String]) -> Vec<Strin
         warnings
             .push(format!("the network or a paused node's inbox was full, and dropped {lost}."));
     }
-    if lag.total_us > live.time_us() / 20 {
+    if live.lag_us() > live.time_us() / 20 {
         warnings.push(
             "the driver lagged, so latencies are too high and some timeouts may not be your nodes' \
              fault. Lower --rate, or use a less busy machine."

@@ -1,20 +1,23 @@
 //! The folder `store/WORKLOAD/TIME/` with a test's results, laid out as Maelstrom's is.
 
 use super::driver::Ended;
-use super::edn;
+use super::plots::Plots;
 use super::report::Report;
-use crate::run::write_recording;
-use happens_before::recorded::Extra;
+use super::{Test, edn, faults};
+use happens_before::recorded::{Extra, Line, record_sampled};
 use happens_before::run::seconds;
-use happens_before_maelstrom::{DECLARATION, Live, Options, Workload, operations};
+use happens_before_maelstrom::{Blame, DECLARATION, Live, Workload, operations};
 use std::fs::{self, File};
 use std::io::{self, BufWriter, ErrorKind, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-const ROOT: &str = "store";
+pub const ROOT: &str = "store";
 /// The name of the recording in a test's folder.
 pub const RECORDING: &str = "recording.jsonl";
+pub const REPORT: &str = "report.json";
+pub const LATENCY_PLOT: &str = "latency-raw.svg";
+pub const RATE_PLOT: &str = "rate.svg";
 /// The recording of a test with more events than this has only `SAMPLES` pictures.
 const EXACT_EVENTS_MAX: u32 = 5_000;
 const SAMPLES: u64 = 3_000;
@@ -25,19 +28,34 @@ pub struct Store {
     folder: PathBuf,
 }
 
-/// The folder of the latest finished test.
-pub fn latest() -> Result<PathBuf, String> {
+/// The folders of the finished tests, the latest first.
+pub fn tests() -> Vec<PathBuf> {
     let inside = |folder: PathBuf| {
         let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-        entries.filter(|it| it.file_name() != "latest").map(|it| it.path())
+        entries
+            .filter(|it| it.file_name() != "latest" && it.file_name() != "current")
+            .map(|it| it.path())
     };
-    let tests = inside(ROOT.into()).flat_map(inside).filter(|it| it.join("jepsen.log").is_file());
-    let latest = tests.max_by(|one, other| one.file_name().cmp(&other.file_name()));
-    latest.ok_or_else(|| {
-        format!(
-            "there is no test in {ROOT}/. Run `happens-before maelstrom test` in this folder first."
-        )
-    })
+    let mut tests: Vec<PathBuf> = inside(ROOT.into()).flat_map(inside).collect();
+    tests.retain(|test| test.join("jepsen.log").is_file());
+    tests.sort_by(|one, other| other.file_name().cmp(&one.file_name()));
+    tests
+}
+
+/// Points a link at a test's folder. Not every system allows links, and `serve` does not need them.
+fn link(place: &Path, name: &str, test: &Path) {
+    #[cfg(unix)]
+    use std::os::unix::fs::symlink;
+    #[cfg(windows)]
+    use std::os::windows::fs::symlink_dir as symlink;
+    unlink(&place.join(name));
+    let _ = test.strip_prefix(place).map(|target| symlink(target, place.join(name)));
+}
+
+fn unlink(link: &Path) {
+    if link.is_symlink() {
+        let _ = fs::remove_file(link).or_else(|_| fs::remove_dir(link));
+    }
 }
 
 impl Store {
@@ -50,6 +68,7 @@ impl Store {
                 Err(error) if error.kind() == ErrorKind::AlreadyExists => {}
                 created => {
                     created.and_then(|()| fs::create_dir(folder.join("node-logs")))?;
+                    link(ROOT.as_ref(), "current", &folder);
                     return Ok(Store { folder });
                 }
             }
@@ -61,6 +80,8 @@ impl Store {
     /// Removes the folder of a test that could not be run.
     pub fn discard(&self) {
         let _ = fs::remove_dir_all(&self.folder);
+        unlink(&Path::new(ROOT).join("current"));
+        tests().first().inspect(|latest| link(ROOT.as_ref(), "current", latest));
     }
 
     pub fn log_of(&self, node: &str) -> PathBuf {
@@ -85,8 +106,14 @@ impl Store {
         tail
     }
 
-    /// Writes the results, the history and the recording. Returns lines that say where they are.
-    pub fn write(&self, Ended { live, .. }: Ended, report: &Report) -> Result<String, String> {
+    /// Writes the results, the history, the plots and the recording. Returns lines that say where they are.
+    pub fn write(
+        &self,
+        test: &Test,
+        Ended { live, .. }: Ended,
+        report: &Report,
+        results: &str,
+    ) -> Result<String, String> {
         let mut text = String::new();
         let (end_us, last_us) = (live.replay_end_us(), live.time_us());
         if end_us < last_us {
@@ -97,8 +124,18 @@ impl Store {
                 seconds(last_us)
             );
         }
-        fs::write(self.folder.join("results.edn"), edn::results(report, &live))
-            .and_then(|()| self.write_history(&live))
+        let plots =
+            Plots::new(operations(live.world()), faults::periods(&test.faults, last_us), last_us);
+        let files = [
+            ("results.edn", results.to_string()),
+            (REPORT, format!("{:#}\n", report.json(test))),
+            (LATENCY_PLOT, plots.latency()),
+            (RATE_PLOT, plots.rate()),
+        ];
+        files
+            .into_iter()
+            .try_for_each(|(name, text)| fs::write(self.folder.join(name), text))
+            .and_then(|()| self.write_history(test, &live))
             .and_then(|()| self.write_recording(live))
             .map_err(|error| self.cannot_write(&error))?;
         let folder = self.folder.display();
@@ -108,11 +145,13 @@ impl Store {
             ))
     }
 
-    fn write_history(&self, live: &Live) -> io::Result<()> {
+    fn write_history(&self, test: &Test, live: &Live) -> io::Result<()> {
         let create = |name| File::create(self.folder.join(name)).map(BufWriter::new);
         let mut files = [create("history.edn")?, create("history.txt")?];
-        for (index, operation) in operations(live.world()).enumerate() {
-            for (file, line) in files.iter_mut().zip(edn::operation(index, &operation)) {
+        for (index, operation) in
+            edn::history(live.world(), &test.faults, live.time_us()).enumerate()
+        {
+            for (file, line) in files.iter_mut().zip(operation.texts(index)) {
                 writeln!(file, "{line}")?;
             }
         }
@@ -122,48 +161,65 @@ impl Store {
     fn write_recording(&self, live: Live) -> io::Result<()> {
         let (end_us, world) = (live.replay_end_us(), live.world());
         let sample_us = if world.kernel.events > EXACT_EVENTS_MAX { end_us / SAMPLES } else { 1 };
+        let first = world.violations().first();
         // A recording that ends early still shows that the test failed.
-        let extra = world.violations().first().filter(|it| it.time_us > end_us).map(|it| Extra {
+        let extra = first.filter(|it| it.time_us > end_us).map(|it| Extra {
             check: DECLARATION.checks[usize::from(it.check)].plain.to_string(),
             statement: format!("After the end of this recording: {}", it.statement),
             time_us: end_us,
         });
+        let blamed = match first.filter(|_| extra.is_none()).and_then(Blame::of) {
+            Some(Blame::Event(event)) => Some(event),
+            _ => None,
+        };
+        let mut out = BufWriter::new(File::create(self.folder.join(RECORDING))?);
+        let mut outcome = Ok(());
         live.replay(|run| {
             run.keep_no_checkpoints();
-            write_recording(run, end_us, sample_us, extra, &self.folder.join(RECORDING))
-        })
+            record_sampled(run, end_us, sample_us, extra, &mut |line| {
+                if outcome.is_ok() {
+                    outcome = write_line(&mut out, line, blamed);
+                }
+            });
+        });
+        outcome.and_then(|()| out.flush())
     }
 
     /// Writes the log, in which `check` finds the isolation level, and makes this the latest test.
-    pub fn finish(&self, options: &Options, scenario: &str, report: &str) -> Result<(), String> {
-        let level = match options.workload {
+    pub fn finish(&self, test: &Test, results: &str, report: &str) -> Result<(), String> {
+        let level = match test.options.workload {
             Workload::TxnRwRegister | Workload::TxnListAppend => {
-                format!("Checked with --consistency-models {}\n\n", options.consistency)
+                format!("Checked with --consistency-models {}\n\n", test.options.consistency)
             }
             _ => String::new(),
         };
-        let log = format!("{level}{report}\nThe test as a scenario:\n\n{scenario}");
+        let log =
+            format!("{level}The test as a scenario:\n\n{}\n{results}\n{report}", test.scenario);
         fs::write(self.folder.join("jepsen.log"), log).map_err(|it| self.cannot_write(&it))?;
         for place in self.folder.ancestors().skip(1).take(2) {
-            // Not every system allows links, and `serve` does not need them.
-            let _ = self.link_from(place);
+            link(place, "latest", &self.folder);
         }
         Ok(())
-    }
-
-    fn link_from(&self, place: &Path) -> io::Result<()> {
-        #[cfg(unix)]
-        use std::os::unix::fs::symlink;
-        #[cfg(windows)]
-        use std::os::windows::fs::symlink_dir as symlink;
-        let link = place.join("latest");
-        if link.is_symlink() {
-            fs::remove_file(&link).or_else(|_| fs::remove_dir(&link))?;
-        }
-        symlink(self.folder.strip_prefix(place).map_err(io::Error::other)?, link)
     }
 
     fn cannot_write(&self, error: &io::Error) -> String {
         format!("cannot write the results to {}: {error}", self.folder.display())
     }
+}
+
+/// Writes a line of a recording. An invalid result is found only when the test ends, so the last
+/// line moves that violation back to the `blamed` event, at which its operation ended.
+fn write_line(out: &mut impl Write, line: &Line, blamed: Option<u64>) -> io::Result<()> {
+    if let (Line::End(_), Some(event)) = (line, blamed) {
+        let mut end = serde_json::to_value(line)?;
+        if let Some(violation) =
+            end.pointer_mut("/violations/0").filter(|it| it["cause_t"].is_u64())
+        {
+            (violation["t"], violation["event"]) = (violation["cause_t"].clone(), event.into());
+        }
+        serde_json::to_writer(&mut *out, &end)?;
+    } else {
+        serde_json::to_writer(&mut *out, line)?;
+    }
+    out.write_all(b"\n")
 }

@@ -2,15 +2,6 @@
 
 use happens_before_maelstrom::{CHALLENGES, Challenge, Distribution, Nemesis, Topology, Workload};
 
-/// The isolation levels that can be checked, each with its rank. A level implies all of lower rank.
-const LEVELS: [(&str, u8); 6] = [
-    ("strict-serializable", 4),
-    ("serializable", 3),
-    ("snapshot-isolation", 2),
-    ("repeatable-read", 2),
-    ("read-committed", 1),
-    ("read-uncommitted", 0),
-];
 const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 
 fn one_of(words: &[&str]) -> String {
@@ -60,18 +51,6 @@ pub fn nemeses(list: &str) -> Result<Nemeses, String> {
     Ok(Nemeses(nemeses))
 }
 
-/// The level in a list that implies all the others.
-pub fn consistency(list: &str) -> Result<&'static str, String> {
-    let level = |word: &str| LEVELS.into_iter().find(|(name, _)| *name == word.trim());
-    let levels: Option<Vec<_>> = list.split(',').map(level).collect();
-    let levels = levels.ok_or_else(|| one_of(&LEVELS.map(|(name, _)| name)))?;
-    let (name, rank) = levels.iter().copied().max_by_key(|(_, rank)| *rank).unwrap_or(LEVELS[0]);
-    match levels.iter().find(|other| other.1 == rank && other.0 != name) {
-        Some((other, _)) => Err(format!("{other} and {name} need a test each")),
-        None => Ok(name),
-    }
-}
-
 /// A decimal number times `scale`, if that is a whole number from 0 to `most`.
 fn scaled(text: &str, scale: f64, most: u64) -> Option<u64> {
     let number = text.parse::<f64>().ok()? * scale;
@@ -90,8 +69,22 @@ pub fn milliseconds(text: &str) -> Result<u64, String> {
     Ok(scaled(text, 1e3, 30_000_000).ok_or("expected milliseconds from 0 to 30000")?)
 }
 
-pub fn rate(text: &str) -> Result<u64, String> {
-    Ok(scaled(text, 1.0, 100_000).ok_or("expected a whole number from 0 to 100000")?)
+/// So many requests in each period.
+#[derive(Clone, Copy)]
+pub struct Rate {
+    pub requests: u64,
+    pub period_us: u64,
+}
+
+/// A rate is approximate, so it is rounded to three decimals and five significant digits.
+pub fn rate(text: &str) -> Result<Rate, String> {
+    const MOST: f64 = 100_000.0;
+    let is_valid = |rate: &f64| *rate == 0.0 || (0.001..=MOST).contains(rate);
+    let rate =
+        text.parse().ok().filter(is_valid).ok_or("expected 0, or a number from 0.001 to 100000")?;
+    let suits = |seconds: &f64| (rate * seconds).fract() == 0.0 || rate * seconds * 10.0 > MOST;
+    let seconds = [1.0, 10.0, 100.0].into_iter().find(suits).unwrap_or(1_000.0);
+    Ok(Rate { requests: (rate * seconds).round() as u64, period_us: seconds as u64 * 1_000_000 })
 }
 
 /// A fraction, as parts per million.

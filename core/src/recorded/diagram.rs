@@ -211,7 +211,7 @@ macro_rules! structs {
 structs! {
     Diagram: arrangement links columns flows hides_messages looks panels legend window messages
         kinds delay_us end_us;
-    Look: node value status note is_store;
+    Look: node value status note is_store is_aside is_hidden;
     Chip: text colour fill is_wrong;
     Table: title subtitle columns rows placeholder wide_rows;
     Row: label cells note is_highlighted is_bracketed quorum is_quorum_pending votes rule_after;

@@ -9,7 +9,11 @@ export interface StepEffects {
   logs: string[];
   writes: string[];
   show?: [string, string][];
+  /** The start of what is on standard output after the last line feed, for a diagnosis. */
+  unfinished?: string;
 }
+
+const QUOTED_CHARACTERS = 200;
 
 /** Standard output or standard error. */
 class Stream {
@@ -37,6 +41,11 @@ class Stream {
       this.#unfinished = "";
     }
     this.#unfinished += rest;
+  }
+
+  /** The start of the unfinished line, in whole characters. */
+  get unfinished(): string {
+    return this.#unfinished.slice(0, QUOTED_CHARACTERS).replaceAll(/\p{Surrogate}/gu, "");
   }
 
   /** Returns the finished lines. An unfinished line counts towards the step that finishes it. */
@@ -104,6 +113,8 @@ export class Effects {
       writes: this.#writes,
     };
     if (this.#fieldsChanged) effects.show = [...this.#fields];
+    const { unfinished } = this.stdout;
+    if (unfinished.trim() !== "") effects.unfinished = unfinished;
     this.#writes = [];
     this.#fieldsChanged = false;
     return effects;

@@ -1,11 +1,17 @@
 //! The network and the recovery phase of a test with guest nodes, as Maelstrom has them.
 
 use super::{Kernel, Laws, LineClass, Links, Pending, World};
+use crate::draw::Purpose;
 use crate::process::NodeId;
+use crate::rng::Rng;
 use crate::scenario::ast::{Action, Range, Selector, Spread};
+use crate::view::Status;
+use alloc::vec::Vec;
 
 /// `Pending` cannot gain variants, so the recovery is the tick of a workload that cannot exist.
 pub(super) const RECOVERY: u16 = u16::MAX;
+/// The same for a client's turn.
+pub(super) const TURN: u16 = u16::MAX - 1;
 
 /// The laws of a link that takes no time and never fails by itself.
 pub(super) const DIRECT: Laws = Laws {
@@ -35,6 +41,12 @@ impl Kernel {
         self.schedule(time_us, Pending::Tick { workload: RECOVERY });
     }
 
+    /// At this time the first timer of a random client fires, among those that are not waiting for
+    /// a reply.
+    pub fn schedule_turn(&mut self, time_us: u64) {
+        self.schedule(time_us, Pending::Tick { workload: TURN });
+    }
+
     /// The counted work that guest programs have really done. It tells a caller when to take a
     /// break, and is not part of the run: replaying a tape adds nothing to it.
     pub fn guest_work(&self) -> u64 {
@@ -43,6 +55,23 @@ impl Kernel {
 }
 
 impl World {
+    /// If all free clients are paused, one of them gets the turn when it resumes.
+    #[cold]
+    pub(super) fn give_turn(&mut self) {
+        let (kernel, members) = (&mut self.kernel, &self.members);
+        let first_client = kernel.servers + members.declaration().services();
+        let free = |status: Status| -> Vec<NodeId> {
+            let clients = kernel.ids().skip(first_client.into());
+            let is_free = |id: &NodeId| members.outstanding(*id) == 0;
+            clients.filter(|id| kernel.node(*id).standing() == status).filter(is_free).collect()
+        };
+        let mut candidates = [Status::Up, Status::Paused].into_iter().map(free);
+        let Some(clients) = candidates.find(|clients| !clients.is_empty()) else { return };
+        let client = *Rng::new(kernel.seed, Purpose::Workload, kernel.now_us).pick(&clients);
+        let local_us = kernel.node(client).clock.local_us(kernel.now_us);
+        kernel.set_timer(client, 0, local_us);
+    }
+
     #[cold]
     pub(super) fn recover(&mut self) {
         let all = Selector::All;

@@ -390,6 +390,7 @@ impl World {
             }
             Pending::Sync { node, .. } => self.end_sync(NodeId(node)),
             Pending::Tick { workload: guests::RECOVERY } => self.recover(),
+            Pending::Tick { workload: guests::TURN } => self.give_turn(),
             Pending::Tick { workload } => self.tick(workload),
             Pending::Wake { node, .. } => self.wake(NodeId(node)),
             Pending::Resume { node, .. } => self.resume(NodeId(node)),

@@ -227,6 +227,16 @@ pub trait Protocol: 'static {
     ) {
         let _ = (config, scenario, kernel);
     }
+    /// For a protocol with guest nodes: lets a process use state that all processes share, after
+    /// each of its handlers. That state is kept in the checker, so that a checkpoint copies it.
+    fn coordinate(
+        id: NodeId,
+        process: &mut Self::Process,
+        checker: &mut Self::Check,
+        kernel: &mut Kernel,
+    ) {
+        let _ = (id, process, checker, kernel);
+    }
     /// For a protocol with guest nodes: takes what a process has done in its last handler.
     fn activity(process: &mut Self::Process) -> Activity<Self>
     where

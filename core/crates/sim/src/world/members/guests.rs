@@ -71,6 +71,7 @@ impl<P: Protocol> Cast<P> {
     /// Follows up a handler of a protocol with guest nodes.
     pub(super) fn follow_guest(&mut self, kernel: &mut Kernel, id: NodeId) {
         let Some(process) = &mut self.members[id.index()].process else { return };
+        P::coordinate(id, process, &mut self.check, kernel);
         let activity = P::activity(process);
         kernel.digest(&activity.hash);
         kernel.guest_work += activity.work_done;

@@ -1,0 +1,176 @@
+//! Recognises the mistakes that people commonly make in a node, and names their cures.
+
+use crate::declare::{Config, Workload};
+use crate::errors::{self, OperationError};
+use crate::history::{History, Line};
+use crate::message::quoted;
+use crate::request::{Ending, Request};
+use crate::results::successes;
+use crate::sets::values_of;
+use happens_before::process::NodeId;
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// What has happened in a test that the history does not show.
+#[derive(Clone, Default)]
+pub struct Clues {
+    /// The nodes and services that have been sent something, other than clients.
+    pub contacted: BTreeSet<NodeId>,
+    /// When seq-kv last gave each node a value that had already been replaced.
+    pub stale_read_us: BTreeMap<NodeId, u64>,
+    /// What programs in a sandbox have printed since their last line feed.
+    pub unfinished: BTreeMap<NodeId, Rc<str>>,
+    /// Whether a link was cut when some operation began.
+    pub was_partitioned: bool,
+    /// Whether a node has sent anything to a node or a service.
+    pub has_server_messages: bool,
+}
+
+/// The cure for a line of standard output that is not a JSON object.
+pub fn for_line(line: &str) -> &'static str {
+    let line = line.trim();
+    let mut values = serde_json::Deserializer::from_str(line).into_iter::<Value>();
+    match values.next() {
+        _ if line.starts_with('\u{feff}') => "print UTF-8 without a byte order mark",
+        Some(Ok(Value::Object(_))) => {
+            "end each message with a newline, and let only one thread print at a time"
+        }
+        Some(Ok(Value::String(text))) if text.starts_with('{') => "encode the message only once",
+        Some(Err(error)) if error.is_eof() && line.starts_with('{') => {
+            "print each message on a single line, without indentation"
+        }
+        _ if line.starts_with('{') || line == "[object Object]" => {
+            "encode messages as JSON, for example with JSON.stringify or json.dumps"
+        }
+        _ => "logs belong on standard error",
+    }
+}
+
+/// Words that follow a node's name.
+pub fn for_unfinished_line(text: &str) -> String {
+    format!("printed {} without a line feed; end each message with a newline", quoted(text))
+}
+
+/// Sentences about the most common error in these lines, each after a space. `has_answered` says
+/// that some requests have succeeded.
+pub fn for_errors<'a>(
+    lines: impl Iterator<Item = &'a Line>,
+    has_answered: bool,
+    clues: &Clues,
+    config: &Config,
+) -> String {
+    let Some(&(count, error)) = errors::by_frequency(lines).first() else { return String::new() };
+    let cure = match error {
+        OperationError::WrongReplyId { .. } => {
+            " Copy each request's msg_id into its reply's “in_reply_to”.".to_string()
+        }
+        OperationError::Timeout if let Some((node, text)) = clues.unfinished.first_key_value() => {
+            format!(" {} {}.", config.name(*node), for_unfinished_line(text))
+        }
+        OperationError::Timeout if has_answered && clues.was_partitioned => {
+            " Reply without waiting for nodes that a partition may have cut off.".to_string()
+        }
+        OperationError::Timeout if config.is_real() => {
+            " Send a reply to each request's “src”, and flush standard output after each line."
+                .to_string()
+        }
+        OperationError::Timeout => " Send a reply to each request's “src”.".to_string(),
+        OperationError::Reply { code: Some(10), .. } => {
+            " Add a handler for this type of request.".to_string()
+        }
+        _ => String::new(),
+    };
+    format!(" {count} ended with {error}.{cure}")
+}
+
+/// The likely cure for an invalid result. `blamed` is the end of the operation that shows it.
+pub fn for_result(
+    blamed: Option<&Line>,
+    history: &History,
+    clues: &Clues,
+    config: &Config,
+) -> Option<String> {
+    let uses = |service: &str| config.find(service).is_some_and(|id| clues.contacted.contains(&id));
+    let advice = match config.workload {
+        Workload::Echo => "Copy the request's “echo” into the reply.",
+        Workload::UniqueIds => "Combine the node's name with a counter that no two requests share.",
+        Workload::Broadcast | Workload::GSet => for_set(blamed?, history, clues, config)?,
+        Workload::GCounter | Workload::PnCounter => {
+            let blamed = blamed?;
+            let node = config.node_of(blamed.client);
+            if clues.stale_read_us.get(&node).is_some_and(|us| *us >= config.time_limit_us) {
+                return Some(format!(
+                    "seq-kv gave {} a stale value, as sequential consistency allows. Write a new \
+                     value to another key before reading, or use lin-kv.",
+                    config.name(node)
+                ));
+            }
+            for_counter(history, uses("seq-kv") || uses("lin-kv") || uses("lww-kv"), config)?
+        }
+        Workload::TxnRwRegister if reads_zero(history) => {
+            "Nobody writes 0: a key that has never been written must be read as null."
+        }
+        Workload::LinKv if blamed.is_some_and(|line| is_default_value(line, history)) => {
+            "A read of a key that does not exist must get error 20, and not the value 0."
+        }
+        _ if !clues.stale_read_us.is_empty() => {
+            "seq-kv returned stale values, as sequential consistency allows. Use lin-kv for \
+             values that must be up to date."
+        }
+        _ if uses("lww-kv") => {
+            "lww-kv can return stale values and lose writes. Use lin-kv for values that change."
+        }
+        _ if config.nodes > 1 && !clues.has_server_messages => NO_MESSAGES,
+        _ => return None,
+    };
+    Some(advice.to_string())
+}
+
+const NO_MESSAGES: &str = "The nodes sent no messages to each other or to a service, so each knows \
+    only its own clients' requests. Replicate the writes.";
+
+fn for_set(read: &Line, history: &History, clues: &Clues, config: &Config) -> Option<&'static str> {
+    let Some(Ending::Ok(result)) = &read.entry.ending else { return None };
+    let values = values_of(result);
+    let mut added = successes(history).filter_map(|(line, _)| line.entry.request.added());
+    let lacks_a_value = read.entry.is_final && added.any(|it| values.binary_search(&it).is_err());
+    lacks_a_value.then_some(match config.nodes {
+        1 => "Store each value, and return all of them from every read.",
+        _ if !clues.has_server_messages => NO_MESSAGES,
+        _ if clues.was_partitioned => {
+            "A partition drops messages, so send each value again until it is acknowledged."
+        }
+        _ => "Pass each new value on, even if it came from another node, and retry lost messages.",
+    })
+}
+
+fn for_counter(history: &History, uses_store: bool, config: &Config) -> Option<&'static str> {
+    let finals = successes(history).filter(|(line, _)| line.entry.is_final);
+    let agree = finals.map(|(_, value)| value).collect::<BTreeSet<_>>().len() == 1;
+    match (uses_store, agree) {
+        (true, true) => Some(
+            "A read followed by a write loses concurrent adds. Use cas, and retry if it fails.",
+        ),
+        (false, false) if config.nodes > 1 => Some(
+            "The nodes disagree. Keep a total for each node, and keep sending the totals to the others.",
+        ),
+        _ => None,
+    }
+}
+
+/// Whether a transaction has read 0. The values that clients write begin at 1.
+fn reads_zero(history: &History) -> bool {
+    successes(history).any(|(_, result)| {
+        let steps: Vec<Value> = serde_json::from_str(result).unwrap_or_default();
+        steps.iter().any(|step| step[0] == "r" && step[2] == 0)
+    })
+}
+
+/// Whether a read of lin-kv returned 0 before anybody had tried to write 0 to its key.
+fn is_default_value(read: &Line, history: &History) -> bool {
+    let Request::ReadKey(key) = *read.entry.request else { return false };
+    let mut earlier = history.iter().take_while(|line| line.time_us <= read.time_us);
+    read.entry.ending == Some(Ending::Ok("0".into()))
+        && !earlier.any(|line| *line.entry.request == Request::Write(key, 0))
+}
