@@ -33,6 +33,7 @@ fn open(folder: &Path, arguments: &[&str]) -> Command {
 
 struct Serving {
     child: Child,
+    ip: &'static str,
     port: u16,
     fragment: String,
 }
@@ -46,11 +47,11 @@ impl Serving {
         BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
         let rest = line.trim().strip_prefix("http://localhost:").expect(&line);
         let (port, fragment) = rest.split_once('/').unwrap();
-        Serving { child, port: port.parse().unwrap(), fragment: fragment.into() }
+        Serving { child, ip: "127.0.0.1", port: port.parse().unwrap(), fragment: fragment.into() }
     }
 
     fn get(&self, host: &str, path: &str) -> String {
-        let mut stream = TcpStream::connect(("127.0.0.1", self.port)).unwrap();
+        let mut stream = TcpStream::connect((self.ip, self.port)).unwrap();
         write!(stream, "GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n").unwrap();
         let mut response = String::new();
         stream.read_to_string(&mut response).unwrap();
@@ -85,6 +86,25 @@ fn idle_connections_keep_no_request_waiting() {
     let connect = |_| TcpStream::connect(("127.0.0.1", server.port)).unwrap();
     let _idle: Vec<TcpStream> = (0..16).map(connect).collect();
     assert!(server.get("localhost", "/").ends_with("the page"));
+}
+
+/// Only Linux has further loopback addresses by default.
+#[cfg(target_os = "linux")]
+#[test]
+fn listens_on_the_address_that_it_is_given() {
+    let arguments = ["my run.txt", "--host", "127.0.0.2", "--port", "0", "--playground", "site"];
+    let mut command = open(&folder("host"), &arguments);
+    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
+    let mut line = String::new();
+    BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
+    let port = line.strip_prefix("http://127.0.0.2:").and_then(|it| it.split('/').next());
+    let port = port.and_then(|it| it.parse().ok()).unwrap_or(0);
+    let server = Serving { child, ip: "127.0.0.2", port, fragment: String::new() };
+    assert_ne!(port, 0, "{line}");
+    for host in ["127.0.0.2:1", "[::1]:1", "LOCALHOST"] {
+        assert!(server.get(host, "/").ends_with("the page"), "{host}");
+    }
+    assert!(server.get("127.0.0.2.example.org", "/").starts_with("HTTP/1.1 403"));
 }
 
 #[test]

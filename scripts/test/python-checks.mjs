@@ -8,6 +8,7 @@ import { TARGET_DIR } from "../build/wasm-build.mjs";
 const VENV = join(TARGET_DIR, "python-tools");
 const PYTHON = join(VENV, process.platform === "win32" ? "Scripts/python.exe" : "bin/python");
 const TOOLS = "python/requirements-dev.txt";
+const FOLDERS = ["python", "cli/tests/maelstrom/nodes"];
 
 export function pythonChecks() {
   if (!existsSync(PYTHON) && output("python3", ["-m", "venv", VENV]) === undefined) {
@@ -21,8 +22,8 @@ export function pythonChecks() {
     run(PYTHON, ["-m", "pip", "install", "--quiet", "--requirement", TOOLS]);
     writeFileSync(join(VENV, ".stamp"), mark);
   }
-  run(PYTHON, ["-m", "ruff", "check", "--no-cache", "python"]);
-  run(PYTHON, ["-m", "ruff", "format", "--no-cache", "--check", "python"]);
+  run(PYTHON, ["-m", "ruff", "check", "--no-cache", ...FOLDERS]);
+  run(PYTHON, ["-m", "ruff", "format", "--no-cache", "--check", ...FOLDERS]);
   const config = ["--config-file", "python/pyproject.toml", "--cache-dir", join(VENV, "cache")];
   run(PYTHON, ["-m", "mypy", ...config, "python/happens_before", "python/hatch_build.py"]);
 }

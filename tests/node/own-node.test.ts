@@ -84,6 +84,34 @@ test("a counter in seq-kv is valid only if its reads are made fresh", async () =
   expect(finish(await Run.from(scenario(lines, counter(""))))[1]).toBe("violated");
 });
 
+test("common mistakes get a diagnosis that names the cure", async () => {
+  const echo = (print: string, id = "body.msg_id"): string => `
+require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
+  const { src, dest, body } = JSON.parse(line);
+  const reply = { type: body.type + "_ok", echo: body.echo, in_reply_to: ${id} };
+  const message = { src: dest, dest: src, body: reply };
+  ${print};
+});`;
+  const unended = "process.stdout.write(JSON.stringify(message))";
+  const right = "console.log(JSON.stringify(message))";
+  for (const [lines, program, cure] of [
+    ["", echo(unended), "without a line feed; end each message with a newline"],
+    ["", echo(`if (src === "c0") ${right}; else ${unended}`), "without a line feed"],
+    ["", echo("console.log(message)"), "JSON.stringify"],
+    ["", echo("console.error(JSON.stringify(message))"), "messages belong on standard output"],
+    ["", echo(right, 'src === "c0" ? 1 : 1000'), "Copy each request's msg_id"],
+    ["", 'require("./node");', "call node.main()"],
+    ["nodes 5\nlatency 1ms\nset workload g-counter\nset rate 30", counter(""), "seq-kv gave n"],
+  ] as const) {
+    const text = scenario(`${lines}\nend 9s`, program);
+    await Run.from(text);
+    const engine = new (exportsOf("nodes_engine").Engine)(text);
+    engine.seek(9_000_000);
+    expect(engine.violation()?.statement).toContain(cure);
+    engine.free();
+  }
+});
+
 test("a node finds its records on the disk after a restart", async () => {
   const program = `
 const node = require("./node");

@@ -20,7 +20,7 @@ import { keptRecording } from "./recordings.js";
 import { decoded, OWN_NODE } from "./routes.js";
 import type { PlayerRoute } from "./routes.js";
 import { titleOf } from "./scenario-text.js";
-import { SERVED, servedFile } from "./served-file.js";
+import { failureTimeUs, SERVED, servedFile, STORE } from "./served-file.js";
 
 /** What the player shows for an address. */
 export interface Visit {
@@ -86,9 +86,12 @@ async function fetchVisit(
   const isServed = fragment.startsWith(SERVED);
   // A scenario from a file or from "New scenario" has the home page's address.
   const isOwn = fragment === "" ? titleOf(kept?.text ?? "") !== HERO.title : isServed;
+  const served = decoded(fragment.slice(SERVED.length));
+  // A test keeps its report beside the run.
+  if (isServed && served.startsWith(STORE)) return servedVisit(lab, served);
   if (kept && (isOwn || holdsRun(fragment))) return ownVisit(lab, kept.text, {});
   if (holdsRun(fragment)) return linkVisit(lab, fragment);
-  if (isServed) return servedVisit(lab, decoded(fragment.slice(SERVED.length)));
+  if (isServed) return servedVisit(lab, served);
   return fragment === "" ? heroVisit() : namedVisit(lab, decoded(fragment));
 }
 
@@ -126,7 +129,11 @@ async function linkVisit(lab: HappensBefore, fragment: string): Promise<Visit | 
 
 async function servedVisit(lab: HappensBefore, name: string): Promise<Visit | string> {
   try {
-    return ownVisit(lab, await servedFile(name), { playing: true });
+    if (name.startsWith(STORE))
+      return await (await import("./guides/test-report.js")).testVisit(lab, name);
+    const file = await servedFile(name);
+    const timeUs = await failureTimeUs(file);
+    return ownVisit(lab, file, timeUs === undefined ? { playing: true } : { timeUs });
   } catch (error: unknown) {
     return error instanceof Error ? error.message : String(error);
   }

@@ -15,9 +15,9 @@ const WIDTH: f64 = 364.0;
 const INTERVALS_MAX: u64 = 60;
 const OPERATIONS_PER_INTERVAL: u64 = 12;
 
-const STYLE: &str = "svg{font:11px system-ui,sans-serif;--ink:#4d4b53;--line:#e0dbd1;--fault:#8b857a30;\
+const STYLE: &str = "svg{font:11px system-ui,sans-serif;background:#fff;--ink:#4d4b53;--line:#e0dbd1;--fault:#8b857a30;\
 --s0:#2a63d4;--s1:#12805c;--s2:#8a4fd0;--s3:#0b7f95;--failed:#d0162b;--unknown:#b36b00}\
-@media(prefers-color-scheme:dark){svg{--ink:#bdbac4;--line:#3a3940;--fault:#bdbac42b;\
+@media(prefers-color-scheme:dark){svg{background:#171b22;--ink:#bdbac4;--line:#3a3940;--fault:#bdbac42b;\
 --s0:#7aa7ff;--s1:#4fcf9f;--s2:#c49bff;--s3:#56cfe3;--failed:#ff7b86;--unknown:#f2b34c}}\
 text{fill:var(--ink)}.grid{stroke:var(--line)}.fault{fill:var(--fault)}\
 .data{fill:none;stroke-linecap:round;stroke-linejoin:round}";

@@ -1,5 +1,9 @@
 //! `maelstrom test` with real processes. They run `node.mjs`, so these tests need Node.
 
+#[cfg(unix)]
+mod cases;
+mod serve;
+
 use happens_before::recorded::{Recorded, Value};
 use std::io::Read;
 use std::net::{TcpListener, TcpStream};
@@ -114,7 +118,7 @@ fn a_correct_node_passes_and_leaves_its_results() {
 fn a_wrong_node_fails_here_and_in_check() {
     let place = Place::new();
     let flags = "same-ids -w unique-ids --node-count 2 --time-limit 1 --rate 50";
-    place.test(flags, 1, &["both got the ID", "The test FAILED."]);
+    place.test(flags, 1, &["both got the ID", "The test FAILED.\nAnalysis invalid!"]);
     let folder = place.results("unique-ids");
     assert!(place.read(&format!("{folder}/results.edn")).ends_with(" :valid? false}\n"));
     assert_eq!(place.call(&format!("check {folder}")).0, 1);
@@ -131,9 +135,60 @@ fn check_uses_the_isolation_level_of_the_test() {
 }
 
 #[test]
+fn flags_of_maelstrom_that_mean_little_here_are_accepted() {
+    let flags = "-w txn-list-append --node-count 1 --time-limit 0.5 --rate 1 --rate 99.5 --no-ssh \
+                 --leave-db-running --logging-json --consistency-models update-atomic";
+    let parts = [
+        "99.5 requests per second",
+        "--no-ssh is ignored",
+        "update-atomic cannot be checked in full",
+        "Test 2 of 2",
+        "not judged  Available enough: no target is set",
+    ];
+    Place::new().test(flags, 0, &parts);
+}
+
+#[test]
+fn results_have_the_keys_of_each_workload_and_the_history_has_the_nemesis() {
+    for (flags, code, parts) in [
+        (
+            "broadcast --node-count 2 --nemesis partition",
+            1,
+            &[":lost (0 1 ", ":stable-count 0"][..],
+        ),
+        ("g-set --node-count 1", 0, &[":lost-count 0,", ":lost (),", ":stable-latencies {0 0,"]),
+        ("g-counter counter --node-count 1", 0, &[":final-reads (", ":acceptable (["]),
+    ] {
+        let place = Place::new();
+        let text =
+            place.test(&format!("--time-limit 1 --recovery 0.5 --rate 50 -w {flags}"), code, &[]);
+        let folder = place.results(flags.split(' ').next().expect("a workload"));
+        assert_has(&(code, place.read(&format!("{folder}/results.edn"))), code, parts);
+        assert!(place.read(&format!("{folder}/jepsen.log")).ends_with(
+            text.lines().last().map(|it| format!("{it}\n")).expect("a verdict").as_str()
+        ));
+        if code == 1 {
+            let start = r#":process :nemesis, :f :start-partition, :value [:isolated {"n0" #{"n1"}, "n1" #{"n0"}}]}"#;
+            let history = place.read(&format!("{folder}/history.edn"));
+            assert_has(&(0, history), 0, &[start, ":f :stop-partition, :value :network-healed}"]);
+            for history in ["history.edn", "history.txt"] {
+                assert_has(&place.call(&format!("check {folder}/{history}")), 1, &["lost"]);
+            }
+        }
+    }
+}
+
+#[test]
 fn a_test_without_requests_is_unknown() {
     let flags = "-w echo --node-count 1 --time-limit 0.1 --rate 0 –-nemesis";
-    Place::new().test(flags, 2, &["made no requests", "Write --nemesis if you mean the flag"]);
+    Place::new().test(
+        flags,
+        2,
+        &[
+            "not judged  Requests are answered: the clients made no requests",
+            "Write --nemesis if you mean the flag",
+        ],
+    );
 }
 
 #[test]
@@ -141,6 +196,8 @@ fn mistakes_are_diagnosed_with_the_log() {
     let cases = [
         ("exit", "n0 exited with status 7"),
         ("text", "n0 printed “hello  [2J”, which is not a JSON object"),
+        ("indented", "print each message on a single line"),
+        ("no-newline", "without a line feed (end each message with a newline"),
         ("bytes", "n0 printed a line that is not valid UTF-8"),
         ("endless", "n0 printed a line of more than 8 MB"),
         ("flood-out", "n0 flooded standard output"),
@@ -179,10 +236,10 @@ fn unusable_input_is_refused() {
     let place = Place::new();
     let cases = [
         ("test --bin ./missing", "cannot start ./missing: there is no such file."),
-        ("test --bin x --rate 0.5", "a whole number"),
+        ("test --bin x --rate 0.0001", "a number from 0.001"),
         ("test --bin x --availability 99", "a fraction from 0 to 1"),
         ("test --bin x --nemesis partition,clock", "one of partition, kill, pause"),
-        ("test --bin x --consistency-models snapshot-isolation,repeatable-read", "a test each"),
+        ("test --bin x --consistency-models serialisable", "expected one of strict-serializable"),
         ("test --bin x --nodes a,../b", "a node's name"),
         ("test --bin x --nodes a,a", "named twice"),
         ("test --bin x --concurrency 300n", "at most 1000 clients"),

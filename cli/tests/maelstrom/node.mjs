@@ -1,4 +1,4 @@
-// A node for the tests of `maelstrom test`. It answers echo, generate and txn from its own memory.
+// A node for the tests of `maelstrom test`. It answers requests from its own memory.
 // Its first argument names a mistake to make.
 
 import { spawn } from "node:child_process";
@@ -28,6 +28,7 @@ function flood(file, text) {
 const MISTAKES = {
   exit: () => process.exit(7),
   text: () => write(1, "hello \u001b[2J\n"),
+  indented: () => write(1, `${JSON.stringify({ src: name }, undefined, 2)}\n`),
   bytes: () => write(1, Buffer.from([0x7b, 0xff, 0x0a])),
   endless: () => flood(1, "x"),
   "flood-out": () => flood(1, "\n"),
@@ -45,6 +46,9 @@ if (port) {
 
 /** @type {Record<number, number[]>} */
 const lists = {};
+/** @type {number[]} */
+const values = [];
+let total = 0;
 let count = 0;
 let name = "";
 
@@ -59,7 +63,8 @@ createInterface({ input: process.stdin }).on("line", (line) => {
   /** @param {object} fields */
   const reply = (fields) => {
     const answer = { type: `${body.type}_ok`, in_reply_to: body.msg_id, ...fields };
-    write(1, `${JSON.stringify({ src: name, dest: src, body: answer })}\n`);
+    const ending = mode === "no-newline" && body.type !== "init" ? "" : "\n";
+    write(1, JSON.stringify({ src: name, dest: src, body: answer }) + ending);
   };
   if (body.type === "init") {
     name = body.node_id;
@@ -71,4 +76,10 @@ createInterface({ input: process.stdin }).on("line", (line) => {
   if (body.type === "echo") reply({ echo: body.echo });
   else if (body.type === "generate") reply({ id: [mode === "same-ids" ? "" : name, count++] });
   else if (body.type === "txn") reply({ txn: body.txn.map(transact) });
+  else if (body.type === "read") reply({ messages: values, value: mode === "counter" ? total : values });
+  else {
+    if (body.type !== "topology") values.push(body.message ?? body.element);
+    total += body.delta ?? 0;
+    reply({});
+  }
 });

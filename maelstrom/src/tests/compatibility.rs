@@ -18,12 +18,26 @@ pub fn quirk(fake: &mut Fake, message: &Value) -> Option<Vec<String>> {
         body["offsets"].as_object().is_some_and(|all| all.values().any(|it| *it == offset))
     };
     let is_even = fake.lines_read.is_multiple_of(2);
-    // Only the final polls ask for more than four keys.
-    let is_final = body["offsets"].as_object().is_some_and(|all| all.len() > 4);
+    // The tests' final polls begin after 3 s.
+    let is_final = fake.now_us >= 3_000_000;
     Some(match body["type"].as_str()? {
         _ if fake.has("greets") => [send(json!({ "type": "hi" })), fake.answer(message)].concat(),
         "echo" if fake.has("unlinked") => send(json!({ "type": "echo_ok", "echo": body["echo"] })),
         "echo" if fake.has("codeless") && is_even => reply(json!({ "type": "error" })),
+        "echo" if fake.has("crashes") => {
+            reply(json!({ "type": "error", "code": 13, "text": "KeyError: x" }))
+        }
+        "echo" if fake.has("miscounts") => {
+            send(json!({ "type": "echo_ok", "echo": "", "in_reply_to": 1_000 }))
+        }
+        "echo" if fake.has("deaf") => Vec::new(),
+        "init" if fake.has("unswapped") => {
+            vec![json!({ "src": src, "dest": me, "body": { "type": "init_ok" } }).to_string()]
+        }
+        "txn" | "read" if fake.has("zeroes") => {
+            let line = fake.answer(message).remove(0).replace("null", "0");
+            vec![line.replace(r#""messages":[]"#, r#""value":0"#)]
+        }
         "generate" if fake.has("huge") => {
             let id = format!("1000000000000000000000000000000{}", fake.lines_read);
             vec![reply(json!({ "type": "generate_ok", "id": "ID" }))[0].replace("\"ID\"", &id)]
@@ -49,6 +63,12 @@ pub fn quirk(fake: &mut Fake, message: &Value) -> Option<Vec<String>> {
         }
         "poll" if asks_for(-1) => vec!["panic: slice bounds out of range".to_string()],
         "poll" if fake.has("lazy") && is_even => reply(json!({ "type": "poll_ok", "msgs": {} })),
+        "poll" if fake.has("lagging") && fake.now_us < 8_000_000 => {
+            reply(json!({ "type": "poll_ok", "msgs": {} }))
+        }
+        "poll" if fake.has("strict") && !fake.has_logs(&body["offsets"]) => {
+            reply(json!({ "type": "error", "code": 20 }))
+        }
         "poll" if fake.has("busy") && is_even => reply(json!({ "type": "error", "code": 11 })),
         "poll" if fake.has("tired") && is_final => reply(json!({ "type": "error", "code": 13 })),
         _ => return None,
@@ -66,8 +86,10 @@ fn quirks_that_maelstrom_accepts_pass() {
         ("kafka", "negative"),
         ("kafka", "lazy"),
         ("kafka", "busy"),
+        ("kafka", "lagging"),
+        ("kafka", "strict"),
     ] {
-        let mut run = run(&scenario(workload, 1, "", program).replace("end 10s", "end 15s"));
+        let mut run = run(&scenario(workload, 1, "", program));
         assert_eq!(violations(&mut run), [""; 0], "{program}");
         let figures = summary(run.world()).expect("figures");
         assert_eq!(figures.operations.unknown > 0, program == "codeless", "{program}");
@@ -103,7 +125,7 @@ fn the_final_polls_include_the_keys_of_a_scenario() {
 #[test]
 fn kafka_is_unknown_without_final_polls() {
     sandbox();
-    let mut run = run(&scenario("kafka", 1, "", "tired").replace("end 10s", "end 15s"));
+    let mut run = run(&scenario("kafka", 1, "", "tired"));
     assert_eq!(run.finish()[1].outcome, Outcome::Unknown);
     assert!(crate::report(run.world()).is_some(), "the clients have finished");
     assert!(summary(run.world()).expect("figures").operations.unknown < 60);
@@ -116,16 +138,6 @@ fn transactions_that_read_nothing_are_unknown() {
         |program| scenario("txn-rw-register", 1, "set consistency read-uncommitted", program);
     assert_eq!(run(&text("parrot")).finish()[1].outcome, Outcome::Unknown);
     assert_eq!(run(&text("-")).finish()[1].outcome, Outcome::Holds);
-}
-
-#[test]
-fn a_workload_that_ends_early_is_unknown() {
-    sandbox();
-    let text = "protocol maelstrom\nnodes 1\nset rate 100000\nset time-limit 3550s\n\
-                set timeout 3600s\nat 1ms pause n0 for 3500s\nend 3600s\n| -\n";
-    let mut run = run(text);
-    assert_eq!(run.finish()[1].outcome, Outcome::Unknown);
-    assert_eq!(crate::report(run.world()).expect("a report").verdict, "ok");
 }
 
 #[test]

@@ -18,11 +18,18 @@ pub struct Fake {
     keys: BTreeMap<String, Value>,
     /// How many lines it has read.
     pub lines_read: u64,
+    /// In a sandbox, its clock.
+    pub now_us: u64,
 }
 
 impl Fake {
     pub fn has(&self, word: &str) -> bool {
         self.program.split_whitespace().any(|it| it == word)
+    }
+
+    /// Whether each of these keys has been sent a message.
+    pub fn has_logs(&self, offsets: &Value) -> bool {
+        offsets.as_object().is_some_and(|all| all.keys().all(|key| self.keys.contains_key(key)))
     }
 
     /// The lines that it prints in answer to one.
@@ -50,6 +57,7 @@ impl Fake {
             _ if self.has("mute") => return lines,
             "init" | "topology" => {}
             _ if self.has("proxy") => return vec![print(src, json!("lin-kv"), body)],
+            _ if self.has("sequential") => return vec![print(src, json!("seq-kv"), body)],
             _ if self.has("stale") => return vec![print(src, json!("lww-kv"), body)],
             _ if self.has("chatty") => return vec!["hello".to_string()],
             _ if self.has("astray") => return vec![print(&me, json!("n9"), body)],
@@ -148,6 +156,7 @@ impl Sandbox for FakeSandbox {
         if let Some(source) = input["boot"]["source"].as_str() {
             fake.program = source.to_string();
         }
+        fake.now_us = input["monotonicUs"].as_u64().expect("a time");
         let lines = input["line"].as_str().map(|line| fake.handle(line)).unwrap_or_default();
         let count = fake.values.len();
         let mut output = json!({
@@ -156,6 +165,9 @@ impl Sandbox for FakeSandbox {
             "show": [["values", count.to_string()]],
             "work": if fake.has("heavy") { 12_000_000 } else { 1 },
         });
+        if fake.has("unfinished") {
+            output["unfinished"] = "{}".into();
+        }
         if fake.has("throw") && count == 2 {
             output["error"] = json!({ "message": "TypeError: oops", "line": 2 });
         }

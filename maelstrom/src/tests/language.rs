@@ -59,6 +59,14 @@ fn options_and_challenges_give_valid_scenarios() {
 }
 
 #[test]
+fn the_first_partition_splits_the_nodes_at_once() {
+    for seed in 0..20 {
+        let lines = Nemesis::Partition.lines(seed, 5, 10_000_000, 20_000_000);
+        assert!(lines.starts_with("at 10ms partition "), "{lines}");
+    }
+}
+
+#[test]
 fn in_a_ring_every_node_sees_a_majority() {
     let lines = Nemesis::Partition.lines(1, 5, 1_000_000, 60_000_000);
     let first = lines.lines().find(|line| line.contains("cut")).expect("a ring");

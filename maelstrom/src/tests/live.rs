@@ -1,7 +1,8 @@
 //! A driver with fake processes, which answer after delays that the world does not know.
 
 use super::fake::Fake;
-use crate::{Command, Distribution, Live, Nemesis, Options, Workload, history, summary};
+use crate::declare::check;
+use crate::{Command, Distribution, Live, Nemesis, Options, Targets, Workload, history, summary};
 use happens_before::draw::Purpose;
 use happens_before::recorded::record;
 use happens_before::rng::Rng;
@@ -9,6 +10,16 @@ use std::collections::{BTreeMap, VecDeque};
 
 /// Runs a test until its clients have finished, and counts the processes that it starts.
 fn drive(options: &Options, program: &str) -> (Live, usize) {
+    drive_with_stall(options, program, (0, 0), true)
+}
+
+/// The same with a driver that does nothing during this period, and may admit it.
+fn drive_with_stall(
+    options: &Options,
+    program: &str,
+    stall_us: (u64, u64),
+    admits: bool,
+) -> (Live, usize) {
     let mut live = Live::new(&options.scenario(), &[]).expect("a valid scenario");
     let mut dice = Rng::new(options.seed, Purpose::Generate, 0);
     let mut processes: BTreeMap<u16, (Fake, VecDeque<String>)> = BTreeMap::new();
@@ -30,6 +41,12 @@ fn drive(options: &Options, program: &str) -> (Live, usize) {
             }
         }
         now_us += dice.between(0, 3_000);
+        if (stall_us.0..stall_us.1).contains(&now_us) {
+            if admits {
+                live.note_lag(now_us, stall_us.1);
+            }
+            now_us = stall_us.1;
+        }
         for (node, (_, output)) in &mut processes {
             if let Some(line) = output.pop_front() {
                 live.logged(*node, "about to print", now_us);
@@ -70,12 +87,36 @@ fn a_test_of_processes_can_be_played_again() {
 }
 
 #[test]
+fn a_miss_that_the_drivers_lag_explains_is_unknown() {
+    let availability = Targets { availability_ppm: 1_000_000, ..SHORT.targets };
+    let busy =
+        Options { workload: Workload::UniqueIds, rate: 2_000, time_limit_us: 100_000, ..SHORT };
+    let latency = Targets { median_latency_us: 30_000, ..SHORT.targets };
+    let slow =
+        Options { workload: Workload::Broadcast, latency_us: 200_000, targets: latency, ..SHORT };
+    for (options, stall_us, check, is_excused) in [
+        (Options { targets: availability, ..busy }, (50_000, 6_000_000), check::AVAILABILITY, true),
+        (slow, (500_000, 1_800_000), check::LATENCY, true),
+        (slow, (500_000, 530_000), check::LATENCY, false),
+    ] {
+        for admits in [false, true] {
+            let (live, _) = drive_with_stall(&options, "-", stall_us, admits);
+            let is_violated = live.world().violations().iter().any(|it| it.check == check);
+            let why = live.world().members.undecided(check).unwrap_or_default();
+            let is_unknown = why.starts_with("the driver was late");
+            assert_eq!([is_unknown, !is_violated], [is_excused && admits; 2], "{stall_us:?}");
+        }
+    }
+}
+
+#[test]
 fn its_recording_has_bodies_and_logs() {
     let (live, _) = drive(&Options { workload: Workload::Broadcast, rate: 5, ..SHORT }, "-");
     let (end_us, mut text) = (live.time_us(), String::new());
     live.replay(|run| {
         record(run, end_us, None, &mut |line| text += &serde_json::to_string(line).expect("JSON"));
     });
+    assert!(text.contains(r#""is_hidden":true"#), "the services are unused");
     assert!(text.contains(r#""text":"about to print""#));
     assert!(text.contains(r#"\"type\":\"gossip\""#));
 }

@@ -1,5 +1,7 @@
+mod advice;
 mod compatibility;
 mod fake;
+mod generator;
 mod language;
 mod live;
 mod runs;
@@ -10,7 +12,7 @@ use happens_before::run::{Outcome, Run};
 fn scenario(workload: &str, nodes: u16, lines: &str, program: &str) -> String {
     format!(
         "protocol maelstrom\nnodes {nodes}\nset workload {workload}\nset rate 50\n\
-         set time-limit 2s\nset recovery 1s\n{lines}\nend 10s\n| {program}\n"
+         set time-limit 2s\nset recovery 1s\n{lines}\nend 20s\n| {program}\n"
     )
 }
 

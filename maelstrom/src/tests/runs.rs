@@ -53,7 +53,8 @@ fn an_invalid_result_leads_to_its_reply() {
 fn a_mistake_gets_a_diagnosis() {
     sandbox();
     for (program, expected) in [
-        ("mute", "n0 did not answer init with init_ok within 2s. Its log ends with “<b>0"),
+        ("mute", "n0 did not answer init with init_ok within 2s (call node.main(), or"),
+        ("mute", "). Its log ends with “<b>0"),
         ("chatty", "n0 printed “hello”, which is not a JSON object"),
         ("astray", "n0 sent a message whose “dest” is “n9”, which is not a node"),
         ("terse", "which needs a list in “messages”."),
@@ -69,13 +70,44 @@ fn verdicts_that_are_not_reached_are_unknown() {
     sandbox();
     let outcome = |text: &str| run(text).finish()[1].outcome;
     let text = scenario("broadcast", 3, "", "-");
-    assert_eq!(outcome(&text.replace("end 10s", "end 2500ms")), Outcome::Unknown);
+    assert_eq!(outcome(&text.replace("end 20s", "end 2500ms")), Outcome::Unknown);
     let asking = "goal \"pass\" results are valid\nexpect results are valid at 1s";
     let mut early = run(&scenario("broadcast", 3, asking, "-"));
     assert_eq!(early.finish()[3].outcome, Outcome::Unknown);
     assert!(early.goals()[0].reached >= Some(3_000_000));
     let unhealed = format!("{SPLIT}\nat 2100ms partition n0 | n1 n2");
     assert_eq!(outcome(&scenario("broadcast", 3, &unhealed, "-")), Outcome::Unknown);
+}
+
+#[test]
+fn checks_say_what_they_examined_or_why_they_did_not() {
+    sandbox();
+    let details = |lines: &str| -> Vec<String> {
+        let lines = format!("{lines}\nset availability 100\nset max-latency 1s");
+        let text = scenario("echo", 2, &lines, "-").replace("rate 50", "rate 0");
+        run(&text).finish().into_iter().map(|verdict| verdict.detail).collect()
+    };
+    let no_latency = "not judged: only broadcast and g-set have a stable latency";
+    assert_eq!(
+        details("at 1s c1 echo a\nat 1s c2 echo b"),
+        ["4 messages", "2 operations", "1 type of request", "2 operations", no_latency]
+    );
+    let reasons = ["unknown", "not judged"].map(|it| format!("{it}: the clients made no requests"));
+    assert_eq!(details("")[1..3], reasons);
+}
+
+#[test]
+fn each_value_of_a_set_is_stable_lost_or_never_read() {
+    sandbox();
+    let lines = "latency 100ms\nset timeout 50ms\nat 100ms c1 broadcast 1\nat 150ms c2 read\n\
+                 at 1s partition n0 | n1\nat 1100ms c1 broadcast 2\n\
+                 at 1200ms cut c2->n1\nat 1300ms c2 broadcast 3";
+    let mut run = run(&scenario("broadcast", 2, lines, "-").replace("rate 50", "rate 0"));
+    run.finish();
+    let set = crate::set_results(run.world()).expect("results");
+    assert_eq!((set.attempted, set.stable), (3, 1));
+    assert_eq!([&set.stale, &set.lost, &set.never_read], [&[1], &[2], &[3]]);
+    assert_eq!(set.stable_latency.map(|it| it.min_us), Some(49_000));
 }
 
 #[test]
@@ -99,7 +131,7 @@ fn going_back_runs_no_guest_code_and_an_edit_gives_a_fresh_run() {
     played.finish();
     let (steps, digest) = (host.steps.get(), played.digest());
     played.seek(0);
-    played.seek(10_000_000);
+    played.seek(20_000_000);
     assert_eq!((host.steps.get(), played.digest()), (steps, digest));
     played.seek(1_000_000);
     played.act("cut n0->n1").expect("possible");

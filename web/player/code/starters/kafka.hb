@@ -6,7 +6,7 @@ set workload kafka
 set rate 30
 set concurrency 2
 set time-limit 3s
-end 12s
+end 22s
 
 | const node = require("./node");
 |
