@@ -109,7 +109,7 @@ pub fn for_result(
             for_counter(history, uses("seq-kv") || uses("lin-kv") || uses("lww-kv"), config)?
         }
         Workload::TxnRwRegister if reads_zero(history) => {
-            "Nobody writes 0: a key that has never been written must be read as null."
+            "Nobody writes 0: a missing key must be read as null."
         }
         Workload::LinKv if blamed.is_some_and(|line| is_default_value(line, history)) => {
             "A read of a key that does not exist must get error 20, and not the value 0."

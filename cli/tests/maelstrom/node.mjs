@@ -76,7 +76,8 @@ createInterface({ input: process.stdin }).on("line", (line) => {
   if (body.type === "echo") reply({ echo: body.echo });
   else if (body.type === "generate") reply({ id: [mode === "same-ids" ? "" : name, count++] });
   else if (body.type === "txn") reply({ txn: body.txn.map(transact) });
-  else if (body.type === "read") reply({ messages: values, value: mode === "counter" ? total : values });
+  else if (body.type === "read")
+    reply({ messages: values, value: mode === "counter" ? total : values });
   else {
     if (body.type !== "topology") values.push(body.message ?? body.element);
     total += body.delta ?? 0;

@@ -6,7 +6,7 @@ import type { TemplateResult } from "lit";
 import type { Guide } from "../../player/guide.js";
 import type { HappensBefore } from "../../player/player.js";
 import * as icons from "../../shared/icons.js";
-import * as texts from "../../texts/test-report.js";
+import * as texts from "../../texts/pages.js";
 import { adopt } from "../../widget/sheets.js";
 import type { Visit } from "../address.js";
 import { failureTimeUs, SERVED, servedFile, servedUrl } from "../served-file.js";
@@ -17,7 +17,7 @@ const PACE_US = 200_000;
 /** How many tests are listed before the rest is folded away. */
 const LISTED = 8;
 
-type Status = keyof typeof texts.verdicts;
+type Status = keyof typeof texts.testVerdicts;
 
 /** A test in `store/tests.json`. `cli/src/maelstrom/serve.rs` writes it. */
 interface StoredTest {
@@ -57,13 +57,13 @@ export async function testVisit(lab: HappensBefore, name: string): Promise<Visit
   adopt(lab.root, STYLE);
   const problem = report?.checks.find(({ status }) => status === test.status && status !== "holds");
   const guide: Guide = {
-    label: texts.tab,
-    summary: [texts.verdicts[test.status], problem?.name].filter(Boolean).join(": "),
+    label: texts.testTab,
+    summary: [texts.testVerdicts[test.status], problem?.name].filter(Boolean).join(": "),
     next: undefined,
     content: () =>
       html`<div class="test-report">
         <p class="eyebrow">${report?.test ?? titleOf(test)}</p>
-        <h2 class="guide-title ${test.status}">${texts.verdicts[test.status]}</h2>
+        <h2 class="guide-title ${test.status}">${texts.testVerdicts[test.status]}</h2>
         ${report ? checksTemplate(report) : nothing}
         ${
           failureUs === undefined
@@ -72,8 +72,8 @@ export async function testVisit(lab: HappensBefore, name: string): Promise<Visit
                 ${texts.goToFailure}
               </button>`
         }
-        ${plotTemplate(test, "latency-raw.svg", texts.latency, texts.latencyPlot)}
-        ${plotTemplate(test, "rate.svg", texts.rate, texts.ratePlot)}
+        ${plotTemplate(test, "latency-raw.svg", texts.testLatency, texts.testLatencyPlot)}
+        ${plotTemplate(test, "rate.svg", texts.testRate, texts.testRatePlot)}
         ${report ? figuresTemplate(report) : nothing} ${testsTemplate(tests, test)}
         ${filesTemplate(test)}
       </div>`,
@@ -109,16 +109,20 @@ function checksTemplate({ checks, warnings }: Report): TemplateResult {
         ({ name, status, detail }) =>
           html`<li class=${status}>
             ${ICONS[status]}
-            <span><strong>${name}: ${status}.</strong> ${texts.checkDetail(status, detail)}</span>
+            <span
+              ><strong>${name}: ${status}.</strong> ${texts.testCheckDetail(status, detail)}</span
+            >
           </li>`,
       )}
     </ul>
     ${
       unjudged.length === 0
         ? nothing
-        : html`<p class="test-note">${texts.notJudged(unjudged.map(({ name }) => name))}</p>`
+        : html`<p class="test-note">
+            ${texts.testChecksNotJudged(unjudged.map(({ name }) => name))}
+          </p>`
     }
-    ${warnings.map((warning) => html`<p class="test-note">${texts.warning(warning)}</p>`)}`;
+    ${warnings.map((warning) => html`<p class="test-note">${texts.testWarning(warning)}</p>`)}`;
 }
 
 function plotTemplate(test: StoredTest, file: string, title: string, about: string): unknown {
@@ -131,7 +135,7 @@ function plotTemplate(test: StoredTest, file: string, title: string, about: stri
 
 function figuresTemplate({ figures }: Report): TemplateResult {
   return html`<section>
-    <h3>${texts.figures}</h3>
+    <h3>${texts.testFigures}</h3>
     <dl>
       ${figures.map(
         ({ name, value }) =>
@@ -154,7 +158,7 @@ function testsTemplate(tests: readonly StoredTest[], current: StoredTest): Templ
               aria-current=${test === current ? "page" : "false"}
               >${titleOf(test)}</a
             >
-            <span>${texts.outcomes[test.status]}</span>
+            <span>${texts.testOutcomes[test.status]}</span>
           </li>`,
       )}
     </ul>`;
@@ -177,7 +181,7 @@ function filesTemplate({ folder, files, opens }: StoredTest): TemplateResult {
   const link = (file: string): TemplateResult =>
     html`<li><a href=${servedUrl(`${folder}/${file}`)} target="_blank">${file}</a></li>`;
   return html`<section>
-    <h3>${texts.files}</h3>
+    <h3>${texts.testFiles}</h3>
     <ul class="chips">
       ${files.filter((file) => file !== opens).map(link)}
     </ul>
