@@ -41,10 +41,11 @@ pub fn diagram(view: &View) -> Diagram {
 }
 
 /// How much of the history is shown, in message delays. Real processes usually run without latency
-/// and take far longer than their messages, so their history shows about ten requests.
+/// and take far longer than their messages, so their history shows about ten requests,
+/// and at least a few round trips.
 fn window(config: &Config) -> u64 {
     let gap_us = config.rate_period_us.checked_div(config.rate).filter(|_| config.is_real());
-    gap_us.map_or(0, |gap_us| 10 * gap_us / config.latency_us.max(1)).max(60)
+    gap_us.map_or(60, |gap_us| (10 * gap_us / config.latency_us.max(1)).max(8))
 }
 
 fn node_look(view: &View, id: NodeId) -> Option<Look> {

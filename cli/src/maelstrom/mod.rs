@@ -95,7 +95,8 @@ fn test(flags: &Flags, options: &Options, names: &[String]) -> Result<Status, St
     let numbered: Vec<String> = (0..options.nodes).map(|node| format!("n{node}")).collect();
     let names = if names.is_empty() { &numbered } else { names };
     let rate_period_us = flags.rate_period_us();
-    let scenario = options.scenario_with_rate_period(rate_period_us);
+    let title = format!("scenario \"Test of {}\"\n", options.workload.word());
+    let scenario = title + &options.scenario_with_rate_period(rate_period_us);
     let faults = faults::of(&scenario, names);
     let test = Test { options: *options, rate_period_us, names, scenario, faults };
     let live = Live::new(&test.scenario, names).map_err(|wrong| {

@@ -55,10 +55,9 @@ export async function testVisit(lab: HappensBefore, name: string): Promise<Visit
     : undefined;
   const failureUs = await failureTimeUs(file);
   adopt(lab.root, STYLE);
-  const problem = report?.checks.find(({ status }) => status === test.status && status !== "holds");
   const guide: Guide = {
     label: texts.testTab,
-    summary: [texts.testVerdicts[test.status], problem?.name].filter(Boolean).join(": "),
+    summary: texts.testVerdicts[test.status],
     next: undefined,
     content: () =>
       html`<div class="test-report">
