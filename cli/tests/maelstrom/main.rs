@@ -152,7 +152,7 @@ fn flags_of_maelstrom_that_mean_little_here_are_accepted() {
 fn results_have_the_keys_of_each_workload_and_the_history_has_the_nemesis() {
     for (flags, code, parts) in [
         (
-            "broadcast --node-count 2 --nemesis partition",
+            "broadcast --node-count 2 --nemesis partition --recovery 3",
             1,
             &[":lost (0 1 ", ":stable-count 0"][..],
         ),
