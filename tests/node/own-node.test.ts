@@ -84,14 +84,15 @@ test("a counter in seq-kv is valid only if its reads are made fresh", async () =
   expect(finish(await Run.from(scenario(lines, counter(""))))[1]).toBe("violated");
 });
 
-test("common mistakes get a diagnosis that names the cure", async () => {
-  const echo = (print: string, id = "body.msg_id"): string => `
+const echo = (print: string, id = "body.msg_id"): string => `
 require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
   const { src, dest, body } = JSON.parse(line);
   const reply = { type: body.type + "_ok", echo: body.echo, in_reply_to: ${id} };
   const message = { src: dest, dest: src, body: reply };
   ${print};
 });`;
+
+test("common mistakes get a diagnosis that names the cure", async () => {
   const unended = "process.stdout.write(JSON.stringify(message))";
   const right = "console.log(JSON.stringify(message))";
   for (const [lines, program, cure] of [

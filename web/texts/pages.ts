@@ -169,6 +169,6 @@ export const testRate = "Rate";
 export const testRatePlot = "A plot of the operations per second over the time of the test";
 export const testFigures = "Figures";
 export const allTests = "All tests, latest first";
-export const olderTests = (count: number) => `${count} older ${count === 1 ? "test" : "tests"}`;
+export const olderTests = (tests: number) => count(tests, "older test", "older tests");
 export const testFiles = "Files";
 export const noSuchTest = (name: string) => `${name} is not part of a finished test.`;
