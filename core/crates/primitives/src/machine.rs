@@ -1,6 +1,8 @@
 //! A deterministic state machine, and the key-value machine that replicated logs carry. The
 //! same code is what a server applies and what a history is judged by. Knows no protocol.
 
+mod value;
+
 use crate::chunks::text_weight;
 use crate::draw::HashedOnce;
 use alloc::rc::Rc;
@@ -9,6 +11,7 @@ use core::borrow::Borrow;
 use core::fmt::{self, Debug, Display};
 use core::hash::Hash;
 use litemap::LiteMap;
+use value::Value;
 
 /// A deterministic state machine.
 pub trait Machine: Clone + Default + Eq + Hash + Debug + 'static {
@@ -205,35 +208,35 @@ impl Display for Answer {
 
 /// A map from keys to values.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct KeyValue(LiteMap<Text, Text>);
+pub struct KeyValue(LiteMap<Text, Value>);
 
 impl KeyValue {
     /// The value of a key.
     pub fn get(&self, key: &str) -> Option<&Text> {
-        self.0.get(key)
+        self.0.get(key).map(Value::text)
     }
 
     /// Keys and values as they are, the keys in order.
     pub fn pairs(&self) -> impl Iterator<Item = (&Text, &Text)> {
-        self.0.iter()
+        self.0.iter().map(|(key, value)| (key, value.text()))
     }
 
     /// Keys and values, the keys in order.
     pub fn entries(&self) -> impl Iterator<Item = (String, String)> {
-        self.0.iter().map(|(key, value)| (key.to_string(), value.to_string()))
+        self.pairs().map(|(key, value)| (key.to_string(), value.to_string()))
     }
 
     fn set(&mut self, key: &Text, value: Text) {
         match self.0.get_mut(key) {
-            Some(known) => *known = value,
-            None => _ = self.0.insert(key.clone(), value),
+            Some(known) => *known = Value::Whole(value),
+            None => _ = self.0.insert(key.clone(), Value::Whole(value)),
         }
     }
 
     /// "x = 3", the keys in order.
     pub fn short(&self) -> String {
         let mut out = String::new();
-        for (key, value) in &self.0 {
+        for (key, value) in self.pairs() {
             if !out.is_empty() {
                 out.push_str(", ");
             }
@@ -255,20 +258,19 @@ impl Machine for KeyValue {
                 self.set(key, value.clone());
                 Answer::Done
             }
-            Command::Get(key) => Answer::Value(self.0.get(key).cloned()),
+            Command::Get(key) => Answer::Value(self.get(key).cloned()),
             Command::Cas { key, from, to } => {
-                let found = self.0.get(key) == Some(from);
+                let found = self.get(key) == Some(from);
                 if found {
                     self.set(key, to.clone());
                 }
                 Answer::Swapped(found)
             }
             Command::Append(key, value) => {
-                let joined = match self.0.get(key) {
-                    Some(old) => [&**old, &**value].concat(),
-                    None => value.to_string(),
-                };
-                self.set(key, joined.into());
+                match self.0.get_mut(key) {
+                    Some(old) => old.append(value),
+                    None => self.set(key, value.clone()),
+                }
                 Answer::Done
             }
         }
@@ -295,7 +297,7 @@ impl Machine for KeyValue {
     }
 
     fn weight(&self) -> usize {
-        let of = |(key, value): (&Text, &Text)| text_weight(key) + text_weight(value);
+        let of = |(key, value): (&Text, &Value)| text_weight(key) + value.weight();
         self.0.iter().map(of).sum()
     }
 }
