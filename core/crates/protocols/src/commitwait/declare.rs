@@ -107,7 +107,8 @@ pub(super) const DECLARATION: Declaration = Declaration {
             clock("slew"),
             clock("suspend"),
         ],
-        live_while: "The servers that own the keys are up and connected, and their clocks run.",
+        live_while: "The servers that own the keys are up and connected, and no clock is further \
+                     off than a client waits.",
     },
     ..Declaration::minimal("commit-wait", Kind::TABLE)
 };

@@ -100,6 +100,13 @@ impl Protocol for CommitWait {
         explain::explain(violation, trace, names)
     }
 
+    /// The error that drift has built up stays, and a read waits for all of it.
+    fn adjust_live_run(draft: &mut Draft, _: u64, _: u64) {
+        let text = draft.to_string();
+        let kept: Vec<&str> = text.lines().filter(|line| !line.contains(" drift ")).collect();
+        *draft = Draft::new(&kept.join("\n"));
+    }
+
     fn judgement(view: &WorldView<CommitWait>, check: u8) -> Judgement {
         Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
     }
