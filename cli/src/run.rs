@@ -7,7 +7,7 @@ use crate::output::{out, out_line, plain, warn_ignored};
 use crate::play::{self, Report};
 use crate::status::Status;
 use crate::story::{Happening, Moment, story};
-use happens_before::recorded::{Extra, record_sampled};
+use happens_before::recorded::record;
 use happens_before::run::{Run, Verdict, VerdictStatus, seconds, words_of};
 use happens_before::stamps::{StampKind, Stamps};
 use std::collections::BTreeMap;
@@ -87,20 +87,9 @@ fn save_trace(run: &mut Run, path: &Path) -> std::io::Result<()> {
     if let Some(folder) = path.parent() {
         std::fs::create_dir_all(folder)?;
     }
-    write_recording(run, run.time_us(), 1, None, path)
-}
-
-/// Writes the lines of [`record_sampled`] to a file.
-pub fn write_recording(
-    run: &mut Run,
-    until_us: u64,
-    sample_us: u64,
-    extra: Option<Extra>,
-    path: &Path,
-) -> std::io::Result<()> {
     let mut out = BufWriter::new(File::create(path)?);
     let mut outcome = Ok(());
-    record_sampled(run, until_us, sample_us, extra, &mut |line| {
+    record(run, run.time_us(), None, &mut |line| {
         if outcome.is_ok() {
             outcome = serde_json::to_writer(&mut out, line)
                 .map_err(std::io::Error::from)

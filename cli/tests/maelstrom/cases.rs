@@ -2,7 +2,7 @@
 //! Their nodes are written in Python.
 
 use super::{Place, finish};
-use regex::RegexBuilder;
+use fancy_regex::Regex;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -30,8 +30,8 @@ fn play(name: &str) {
     let (code, text) =
         finish(shell.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("sh"));
     assert_eq!(code.to_string(), row[2], "{text}");
-    let pattern = RegexBuilder::new(row[3]).multi_line(true).build().expect("a pattern");
-    assert!(pattern.is_match(&text), "{pattern} is not in:\n{text}");
+    let pattern = Regex::new(&format!("(?m){}", row[3])).expect("a pattern");
+    assert!(pattern.is_match(&text).expect("a simple pattern"), "{pattern} is not in:\n{text}");
 }
 
 macro_rules! cases {

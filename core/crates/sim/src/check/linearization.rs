@@ -12,6 +12,7 @@ use alloc::collections::{BTreeSet, VecDeque};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::hash::Hasher;
+use core::panic::UnwindSafe;
 use litemap::LiteMap;
 
 /// So many operations at the end of an order can be ordered again.
@@ -71,6 +72,9 @@ pub(crate) struct Linearization<M: Machine> {
     /// How many operations have been handed to their orders.
     distributed: usize,
 }
+
+// `Rc` would demand more of `M` than `Cast` may. A shared state is never changed, only copied.
+impl<M: Machine + UnwindSafe> UnwindSafe for Linearization<M> where M::Answer: UnwindSafe {}
 
 impl<M: Machine> Linearization<M> {
     /// Whether it explains all answers so far in the part that the operation at `place` touches.
