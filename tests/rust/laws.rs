@@ -4,6 +4,7 @@
 
 use crate::test_seeds::test_seeds;
 use happens_before::draw::{Purpose, between, draw};
+use happens_before::explore::HANGING_DISK;
 use happens_before::explore::{Extent, judge_run, random_text};
 use happens_before::process::NodeId;
 use happens_before::protocols::DECLARATIONS;
@@ -531,6 +532,11 @@ fn what_is_synced_survives_a_crash_and_of_the_rest_only_a_prefix() {
                 assert!(left.written <= disk.written, "{}", case.name());
                 partly += u32::from(left.written > disk.durable && left.written < disk.written);
                 crashes += 1;
+                let name = format!(" disk {} ", run.names()[node]);
+                let hangs = |line: &str| line.contains(HANGING_DISK) && line.contains(&name);
+                if disk.written > disk.durable && case.text.lines().any(hangs) {
+                    continue; // its cells show as committed what only the others have synced
+                }
                 let mut again = fresh(&case.text, time_us);
                 again.act(&format!("restart {}", run.names()[node])).expect("parses");
                 again.seek(time_us + 1);

@@ -49,9 +49,9 @@ mod tests {
 
     #[test]
     fn disks_hang_only_where_a_protocol_tolerates_it() {
-        for protocol in ["raft", "zab", "multipaxos", "kafka"] {
+        for protocol in ["raft", "zab", "multipaxos", "dynamo"] {
             assert!((1..50).contains(&hangs(protocol)), "{protocol}");
         }
-        assert_eq!(hangs("gossip"), 0);
+        assert_eq!(hangs("kafka"), 0);
     }
 }

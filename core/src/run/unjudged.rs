@@ -180,7 +180,9 @@ mod tests {
         }
         let (_, verdicts) = finish("expect violated the same order everywhere");
         assert!(verdicts[0].fails && verdicts[0].detail.ends_with(why), "{verdicts:?}");
-        let (_, verdicts) = finish("set order total\nexpect the same order everywhere");
+        let (_, verdicts) = finish(
+            "set order total\nlatency 1ms\nat 1ms tell n1 broadcast 1\nat 2ms tell n2 broadcast 2\nexpect the same order everywhere",
+        );
         assert_eq!(verdicts[0].outcome, Outcome::Holds);
     }
 }

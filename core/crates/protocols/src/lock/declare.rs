@@ -279,7 +279,8 @@ pub(super) const DECLARATION: Declaration = Declaration {
             },
         ],
         live_while: "Storage and a majority of the lock servers are up and connected, and any \
-                     leader that can reach those servers can also hear their replies.",
+                     leader that can reach those servers can also hear their replies. Leases are on, \
+                     and deadlocked clients are detected or stop renewing theirs.",
     },
     ..Declaration::minimal("lock", MESSAGES)
 };

@@ -283,6 +283,14 @@ impl Protocol for LockService {
         Some(Timer::Raft(raft::Timer::Election))
     }
 
+    /// Without leases, a dead client holds its lock for ever. So does a deadlocked one that renews.
+    fn adjust_live_run(draft: &mut Draft, _: u64, _: u64) {
+        draft.put("set leases on");
+        if draft.is_set("keep-alive", "on") {
+            draft.put("set deadlocks detect");
+        }
+    }
+
     fn judgement(view: &WorldView<LockService>, check: u8) -> Judgement {
         Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
     }

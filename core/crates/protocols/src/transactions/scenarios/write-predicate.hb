@@ -13,7 +13,7 @@ set control read-committed
 client c1
 client c2
 
-at 0ms c1 write y 110
+at 0s c1 write y 110
 at 100ms c1 begin
 at 140ms c1 add-all 10
 at 200ms c2 begin
@@ -24,7 +24,7 @@ at 580ms c2 commit
 end 700ms
 
 at 205ms say "T2 adds 10 to every row, so x will be 110 and y will be 120." "Until it commits, other transactions still see 100 and 110." # run: this ba3643781a
-when block say "T3 wants to delete the rows with the value 110. It finds y, and waits for T2's lock." "Its search has already passed over x, whose committed value is 100." # run: this ba364e4517
+when block say "T3 deletes rows with the value 110. It finds y, and waits for T2's lock." "Its search has already passed over x, whose committed value is 100." # run: this ba364e4517
 at 430ms say "T2 has committed. T3 tests y again, finds 120, and deletes nothing." "Read committed tests a locked row again, but does not repeat the search." # run: this ba3648e9a6
 at 525ms say "T3 now sees that x has the value that it has just tried to delete." "In either serial order it would have deleted a row. Snapshot isolation would abort T3 instead." # run: this ba364141d7
 
