@@ -103,7 +103,14 @@ impl Notes {
             return None;
         }
         // A sweep that was stopped may have left half a line: that piece is played again.
-        let known = text.lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
+        let known: Vec<Line> =
+            text.lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
+        if !known.is_empty() && known.iter().all(|line| line.of != of) {
+            eprintln!(
+                "warning: {} has only the results of other scenarios, so every seed is played",
+                path.display()
+            );
+        }
         if !text.is_empty() && !text.ends_with('\n') {
             file.write_all(b"\n").map_err(complain).ok()?;
         }
@@ -113,7 +120,7 @@ impl Notes {
     /// What is known of a piece: of this shard, or of all shards of some number together.
     pub fn of_piece(&self, piece: Seeds, shard: Shard) -> Option<Found> {
         let of_shard = |shard: Shard| {
-            self.known.iter().find(|line| line.is(&self.of, piece, shard)).map(|line| &line.found)
+            self.known.iter().rfind(|line| line.is(&self.of, piece, shard)).map(|line| &line.found)
         };
         if let Some(found) = of_shard(shard) {
             return Some(found.clone());

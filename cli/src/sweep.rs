@@ -223,6 +223,9 @@ fn play_all(
             let next = pieces.lock().ok().and_then(|mut pieces| pieces.next());
             let Some(piece) = next else { return };
             let known = all.lock().ok().and_then(|all| all.1.of_piece(piece, shard));
+            // Release 0.1.0 did not count the checks' verdicts.
+            let known = known
+                .filter(|it| !arguments.require_coverage || it.tally.checks().next().is_some());
             if let Some(known) = known.map(|known| with_current_check_names(known, source))
                 && let Ok(mut all) = all.lock()
             {

@@ -151,7 +151,7 @@ fn a_run_stops_instead_of_dropping_something() {
                 set timeout 10s\nend 1s\n";
     for (text, limit) in [
         (format!("{load}latency 1s"), "65536 messages in flight"),
-        (format!("{load}at 1ms pause n1"), "65536 messages in the inbox"),
+        (format!("{load}at 1ms pause n1 for 900ms"), "65536 messages in the inbox"),
         (
             "protocol raft\nwhen crash again: restart n1\nwhen restart again: crash n1\n\
              at 1s crash n1\nend 1s"
@@ -161,6 +161,12 @@ fn a_run_stops_instead_of_dropping_something() {
     ] {
         assert_says("digest -", &text, UNKNOWN, limit);
     }
+}
+
+#[test]
+fn a_node_that_stays_paused_stops_no_run_and_keeps_the_released_digest() {
+    let text = "protocol raft\nset heartbeat 1ms\nlatency 1ms\nat 1s pause n2\nend 70s";
+    assert_says("digest -", text, HOLDS, "10b936656b323500");
 }
 
 #[test]

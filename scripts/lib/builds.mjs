@@ -17,7 +17,7 @@ export async function loadBuild(name) {
 }
 
 /** The protocol that a scenario names. @param {string} text */
-export const protocolOf = (text) => /^\s*protocol\s+([\w-]+)/m.exec(text)?.[1] ?? "";
+export const protocolOf = (text) => /^\s*protocol\s+([\w/-]+)/m.exec(text)?.[1] ?? "";
 
 /** All builds behind one class, which picks by the scenario's protocol as the page does. */
 export async function loadBuilds() {

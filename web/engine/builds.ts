@@ -55,7 +55,7 @@ export async function startBuild(name: BuildName, module: WebAssembly.Module): P
 
 /** The build for a scenario. The full one also reports an unknown protocol, as it knows them all. */
 export function buildFor(text: string): BuildName {
-  const protocol = /^\s*protocol\s+([\w-]+)/m.exec(text)?.[1];
+  const protocol = /^\s*protocol\s+([\w/-]+)/m.exec(text)?.[1];
   const isInFirst = firstProtocols && (protocol === undefined || firstProtocols.includes(protocol));
   const name = protocol === "maelstrom" ? "nodes_engine" : "full_engine";
   return !isInFirst && name in BUILD_BYTES ? name : "happens_before";

@@ -504,9 +504,9 @@ export interface CheckView {
   /** The name that the check had before it was renamed; missing if it never was. */
   former_name?: string | undefined;
   formal: string;
-  /** "pending" also stands for a check that is not judged, or for which it is too early. */
+  /** "holds" includes what is not judged, and "pending" a check for which it is too early. */
   state: "holds" | "violated" | "unknown" | "pending";
-  /** Tells those cases apart. The engine always gives it. */
+  /** The verdict to show, which tells those cases apart. The engine always gives it. */
   status?: CheckStatus;
   detail: string /* "violated at 1.318 s", "18 operations" */;
   expected: boolean;

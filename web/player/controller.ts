@@ -402,8 +402,8 @@ export class Controller {
   };
 }
 
-/** What the `verdict` event reports changes of. Nearly every check starts as not judged and soon
- * holds, and listeners do not expect an event for that. */
+/** What the `verdict` event reports changes of. A check of convergence is pending after every write,
+ * and listeners do not expect an event for that. */
 function news({ formal, state }: CheckView): CheckView["state"] {
   return formal !== "" && state === "pending" ? "holds" : state;
 }

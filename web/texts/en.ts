@@ -1148,6 +1148,7 @@ export const referenceLibrary = "The node library";
 export const programLines = (lines: number) =>
   `Edit the program (${lines} ${lines === 1 ? "line" : "lines"})`;
 export const verdictOfTheRun = "Verdict";
+export const noViolation = (summary: string) => `No check is violated: ${summary}.`;
 export const everyCheckHolds = "Every check holds.";
 export const testFails = "The test fails.";
 export const noVerdict = "There is no verdict.";

@@ -4,6 +4,8 @@
 
 mod hanging_disk;
 
+pub(super) use hanging_disk::STILL_HANGS;
+
 use crate::declare::{Parameter, Unit};
 use crate::protocols::{DECLARATIONS, profile};
 use crate::scenario::ast::*;
@@ -166,7 +168,7 @@ mod tests {
                 report.broken,
                 report.violations
             );
-            let cores = u64::from(!text.contains(hanging_disk::STILL_HANGS));
+            let cores = u64::from(!text.contains(STILL_HANGS));
             assert_eq!(report.tally.times("faults", "heal core"), cores, "seed {seed}");
         }
     }

@@ -2,6 +2,7 @@
 //! the seeds judged by slower means that must agree: the whole history searched for an
 //! order, the run played twice, the invariants by brute force.
 
+use super::live::STILL_HANGS;
 use super::tally::{Counter, Tally};
 use super::trials::is_promised;
 use super::twin::Twin;
@@ -58,11 +59,11 @@ pub struct Report {
     pub violations: Vec<Violation>,
     /// Violations of checks that are not promised for the text.
     pub beyond: Vec<Violation>,
-    /// `always` and `never` lines that do not hold.
+    /// The lines that were judged and do not hold.
     pub broken: Vec<String>,
     /// Two means that must agree and do not.
     pub disagreements: Vec<String>,
-    /// A budget ran out: nobody knows.
+    /// A budget ran out, or an expectation that counts was still open at the end.
     pub unknown: bool,
     /// What it exercised.
     pub tally: Tally,
@@ -76,7 +77,7 @@ impl Report {
 }
 
 /// Plays a text to its end or its first violation. It ignores `expect` lines, which are usually
-/// written for one seed; [`judge_expectations`] does not.
+/// written for one seed, except `expect progress within TIME of core`. See [`judge_expectations`].
 ///
 /// # Errors
 /// What is wrong with the text.
@@ -195,22 +196,25 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent, expects: boo
 
 /// How many `expect` lines of a scenario [`judge_run`] ignores.
 pub fn ignored_expectations(scenario: &Scenario) -> usize {
+    let is_ignored = is_ignored_in(scenario);
     scenario.lines().filter(|(_, kind)| is_ignored(kind)).count()
 }
 
-/// Of all expectations, only progress must hold for every seed: that of a healed core, and that of a
-/// cluster in which a disk hangs.
-fn is_ignored(kind: &Kind) -> bool {
-    match kind {
+/// Of all expectations, only the progress that `sweep --live` demands must hold for every seed:
+/// that of a healed core, and that of a cluster in which it has made a disk hang.
+fn is_ignored_in(scenario: &Scenario) -> impl Fn(&Kind) -> bool + use<> {
+    let mut comments = scenario.statements.iter().filter_map(|it| it.comment.as_ref());
+    let has_hang = comments.any(|comment| comment.trim() == STILL_HANGS);
+    move |kind| match kind {
         Kind::Expect(Expectation::Within(Property::Progress, _, event)) => {
-            !["core", "disk"].contains(&&*event.name)
+            event.name != "core" && !(has_hang && event.name == "disk")
         }
         kind => matches!(kind, Kind::Expect(_)),
     }
 }
 
 fn without_expectations(scenario: &Scenario) -> Scenario {
-    let mut scenario = scenario.clone();
+    let (is_ignored, mut scenario) = (is_ignored_in(scenario), scenario.clone());
     for statement in scenario.statements.iter_mut().filter(|it| is_ignored(&it.kind)) {
         statement.kind = Kind::Blank;
     }

@@ -41,8 +41,8 @@ struct Item {
     missing: String,
     /// For a line about a check that had no verdict when the line was due: why not, and when.
     no_verdict: NoVerdict,
-    /// For `within`: whether its event has happened.
-    is_triggered: bool,
+    /// For `within`: whether it has been met after any of its events.
+    was_met: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -158,17 +158,8 @@ impl Judge {
             }
             let line = place as u32 + 1;
             let (decided, windows, no_verdict) = (None, Vec::new(), None);
-            let is_triggered = false;
-            items.push(Item {
-                line,
-                what,
-                words,
-                decided,
-                windows,
-                missing,
-                no_verdict,
-                is_triggered,
-            });
+            let was_met = false;
+            items.push(Item { line, what, words, decided, windows, missing, no_verdict, was_met });
         }
         Judge { declaration, items, unjudged }
     }
@@ -186,7 +177,7 @@ impl Judge {
     /// How far it is, to go on from there later.
     pub fn progress(&self) -> Progress {
         let of = |item: &Item| {
-            (item.decided, item.windows.clone(), item.no_verdict.clone(), item.is_triggered)
+            (item.decided, item.windows.clone(), item.no_verdict.clone(), item.was_met)
         };
         Progress(self.items.iter().map(of).collect())
     }
@@ -194,7 +185,7 @@ impl Judge {
     /// Goes on from there.
     pub fn resume(&mut self, progress: &Progress) {
         for (item, state) in self.items.iter_mut().zip(&progress.0) {
-            (item.decided, item.windows, item.no_verdict, item.is_triggered) = state.clone();
+            (item.decided, item.windows, item.no_verdict, item.was_met) = state.clone();
         }
     }
 
@@ -233,11 +224,17 @@ impl Judge {
                 What::Within(property, ..) => {
                     let late = item.windows.iter().find(|&&deadline_us| deadline_us < next_us);
                     if let Some(&late) = late {
-                        item.no_verdict = no_verdict(property, late, world)
-                            .filter(|why| !matches!(why, Judgement::TooEarly(_)))
-                            .map(|why| (why, late));
-                        if item.no_verdict.is_some() {
-                            continue;
+                        match no_verdict(property, late, world) {
+                            // There was nothing to judge in these windows, but later ones count.
+                            Some(Judgement::NotJudged(_)) => {
+                                item.windows.retain(|&deadline_us| deadline_us >= next_us);
+                                continue;
+                            }
+                            Some(why @ Judgement::Unknown(_)) => {
+                                item.no_verdict = Some((why, late));
+                                continue;
+                            }
+                            _ => {}
                         }
                         item.decided = Some((false, late));
                         if item.what.is_progress() {
@@ -286,14 +283,15 @@ impl Judge {
                             && of.is_none_or(|of| of == event.node)
                     };
                     let seen = events.iter().filter(happens).count();
-                    item.is_triggered |= seen > 0;
                     item.windows.extend(core::iter::repeat_n(now_us + span_us, seen));
                     let waits = |deadline_us: &u64| {
                         !holds(property, deadline_us - span_us, now_us, world)
                             || no_verdict(property, now_us, world).is_some()
                     };
                     if !item.windows.is_empty() {
+                        let open = item.windows.len();
                         item.windows.retain(waits);
+                        item.was_met |= item.windows.len() < open;
                     }
                 }
                 What::Break(check) => item.decided = violated(*check, None, world),
@@ -342,15 +340,15 @@ impl Judge {
                     continue;
                 }
                 What::At(..) => false, // the run is over before its time
-                What::Within(..) if !item.is_triggered => {
-                    let why = Judgement::not_judged("its event never happened");
-                    item.no_verdict = Some((why, now_us));
-                    continue;
-                }
-                What::Within(property, ..) if !item.windows.is_empty() => {
-                    let why = no_verdict(property, now_us, world);
-                    let why = why.filter(|why| matches!(why, Judgement::NotJudged(_)));
-                    item.no_verdict = why.map(|why| (why, now_us));
+                What::Within(property, ..) if !item.was_met || !item.windows.is_empty() => {
+                    item.no_verdict = match no_verdict(property, now_us, world) {
+                        Some(why @ Judgement::NotJudged(_)) => Some((why, now_us)),
+                        _ if item.windows.is_empty() => Some((
+                            Judgement::not_judged("no event gave it anything to judge"),
+                            now_us,
+                        )),
+                        _ => None,
+                    };
                     continue;
                 }
                 What::Always(property @ Property::Field { node, field, .. }, _)

@@ -2,20 +2,19 @@
 
 use crate::check::Judgement;
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 
 /// The result of a check or an expectation. [`Verdict::status`] tells more cases apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub enum Outcome {
-    /// It holds, so far or for good.
+    /// Nothing contradicts it so far. That includes a check which was not judged.
     Holds,
     /// It does not hold.
     Violated,
     /// A search ran out of budget, or the scenario asks for a verdict that the run cannot give.
     Unknown,
-    /// There is no result yet: an expectation is not due, or a check has had nothing to judge or
-    /// cannot tell yet.
+    /// There is no result yet: an expectation is not due, or a check cannot tell yet.
     Pending,
 }
 
@@ -74,6 +73,8 @@ const NOT_JUDGED: &str = "not judged: ";
 const TOO_EARLY: &str = "too early to tell: ";
 const UNKNOWN: &str = "unknown: ";
 
+const UNREPORTED: &str = "it reports no violation, but does not say what it examined";
+
 impl Verdict {
     /// Tells apart what holds, is violated, is unknown, is not judged and is not due.
     pub fn status(&self) -> VerdictStatus {
@@ -102,11 +103,8 @@ pub(super) fn describe(judgement: Judgement, is_demanded: bool) -> (Outcome, Str
         Judgement::TooEarly(why) if is_demanded => (Outcome::Unknown, format!("{TOO_EARLY}{why}")),
         Judgement::TooEarly(why) => (Outcome::Pending, format!("{TOO_EARLY}{why}")),
         Judgement::Unknown(why) => (Outcome::Unknown, format!("{UNKNOWN}{why}")),
-        Judgement::NotJudged(why) => (Outcome::Pending, format!("{NOT_JUDGED}{why}")),
-        // Programs with checks of their own compare the outcome, which may well be right.
-        _ => {
-            let why = "it reports no violation, but does not say what it examined";
-            (Outcome::Holds, NOT_JUDGED.to_string() + why)
-        }
+        // Released programs require `Holds` of every check that nothing is wrong with.
+        Judgement::NotJudged(why) => (Outcome::Holds, format!("{NOT_JUDGED}{why}")),
+        _ => describe(Judgement::not_judged(UNREPORTED), is_demanded),
     }
 }

@@ -73,14 +73,14 @@ fn verdict(run: &Run, plain: &str) -> Verdict {
 fn a_check_holds_only_for_what_it_has_examined() {
     let idle = verdict(&finished("end 1s\nexpect counted"), "Counted");
     assert_eq!((idle.status(), idle.reason()), (VerdictStatus::NotJudged, "no requests so far"));
-    assert_eq!((idle.outcome, idle.fails), (Outcome::Pending, false));
+    assert_eq!((idle.outcome, idle.fails), (Outcome::Holds, false));
 
     let busy = verdict(&finished("client c1\nat 10ms c1 echo 1\nend 1s"), "Counted");
     assert_eq!((busy.status(), busy.reason()), (VerdictStatus::Holds, "1 request"));
 }
 
 #[test]
-fn a_silent_check_is_not_judged_but_keeps_its_released_outcome() {
+fn a_check_that_does_not_say_what_it_examined_is_not_judged() {
     let silent = verdict(&finished("end 1s"), "Silent");
     assert_eq!((silent.status(), silent.outcome), (VerdictStatus::NotJudged, Outcome::Holds));
 }
@@ -105,6 +105,15 @@ fn a_line_about_nothing_is_not_judged() {
         assert_eq!((line.status(), line.fails), (VerdictStatus::NotJudged, false), "{line:?}");
     }
     assert_eq!(finished("end 1s\ngoal \"Count\" counted").goals()[0].reached, None);
+}
+
+#[test]
+fn a_window_with_nothing_to_judge_does_not_hide_a_later_one() {
+    let line = "expect settled within 100ms of crash";
+    let lines =
+        "client c1\nat 0s crash all\nat 500ms c1 echo 1\nat 600ms restart n3\nat 601ms crash n3";
+    let line = verdict(&finished(&format!("{lines}\nend 1s\n{line}")), line);
+    assert_eq!((line.status(), line.fails), (VerdictStatus::Violated, true));
 }
 
 #[test]

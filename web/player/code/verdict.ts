@@ -7,6 +7,7 @@ import { summaryOf } from "../../engine/builds.js";
 import type { Quantiles, Summary, Violation } from "../../engine/interface.js";
 import * as icons from "../../shared/icons.js";
 import type { Host } from "../host.js";
+import { STATUS_ICONS, summaryOf as summaryOfChecks } from "../panels/check-status.js";
 
 export function verdictTemplate(host: Host, goToLine: (line: number) => void): TemplateResult {
   const { session, view } = host;
@@ -14,8 +15,9 @@ export function verdictTemplate(host: Host, goToLine: (line: number) => void): T
   const { violation, checks, ended } = view;
   const { limit } = session;
   const open = checks.find(({ status }) => status !== "holds" && status !== "not judged");
+  const overall = summaryOfChecks(checks);
   let verdict: TemplateResult = html`<p class="valid">
-    ${icons.tick}<strong>${texts.everyCheckHolds}</strong>
+    ${STATUS_ICONS[overall.status]}<strong>${overall.text === texts.allHold ? texts.everyCheckHolds : texts.noViolation(overall.text)}</strong>
   </p>`;
   if (violation) verdict = violationTemplate(host, violation, goToLine);
   else if (open && !ended && limit === undefined) verdict = html`<p>${texts.pressRun}</p>`;

@@ -3,7 +3,7 @@
 import * as texts from "#texts";
 import type { Host, Other } from "../host.js";
 
-const PROTOCOL = /^(\s*protocol\s+[\w-]+)(\s+with\s+bugs?\s+[\w-]+(?:\s*,\s*[\w-]+)*)?/m;
+const PROTOCOL = /^(\s*protocol\s+[\w/-]+)(\s+with\s+bugs?\s+[\w-]+(?:\s*,\s*[\w-]+)*)?/m;
 
 /** The text with a mistake more; the same text where no line says the protocol. */
 export function withBug(text: string, bug: string): string {

@@ -56,7 +56,7 @@ function reasonsTemplate(checks: readonly CheckView[]): TemplateResult | typeof 
 function testsTemplate(host: Host, checks: readonly CheckView[]): TemplateResult | typeof nothing {
   const tests = checks.filter(isTest);
   if (tests.length === 0) return nothing;
-  const met = tests.filter(({ state }) => state === "holds").length;
+  const met = tests.filter((check) => statusOf(check) === "holds").length;
   return html`<details class="tests" ?open=${tests.some(({ state }) => state === "violated")}>
     <summary>${texts.expectationsMet(met, tests.length)}</summary>
     <ul>

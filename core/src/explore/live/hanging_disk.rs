@@ -11,7 +11,7 @@ use alloc::string::ToString;
 use alloc::vec;
 
 /// The comment on the line from which progress is demanded.
-pub(super) const STILL_HANGS: &str = "the disk still hangs";
+pub(in crate::explore) const STILL_HANGS: &str = "the disk still hangs";
 
 /// The protocols that promise progress with one hanging disk. Each has the number of servers that
 /// every further faulty one calls for, and the server that its runs crash.
@@ -34,7 +34,7 @@ pub(super) fn demand_progress(random: &Scenario) -> Option<Scenario> {
     let (_, per_fault, victim) = PROMISES.iter().find(|(name, ..)| *name == random.protocol())?;
     let tolerated = (random.nodes() - 1) / per_fault;
     let has_work = random.clients().any(|client| client.every_us.is_some());
-    // Resume files are keyed by the text of seed 0, so that seed is never chosen.
+    // Resume files are keyed by the text of a sweep's first seed, which is usually 0.
     if random.seed() % 4 != 3 || tolerated == 0 || !has_work {
         return None;
     }

@@ -20,7 +20,7 @@ use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 use litemap::LiteMap;
 
-/// A run stops when a message arrives at a paused or slow node that has this many inputs waiting.
+/// A paused or slow node keeps at most this many inputs. The run stops if it reads a full inbox.
 pub const INBOX_MAX: usize = 65_536;
 
 /// The first setting of a timer has number 1.

@@ -116,6 +116,10 @@ pub const GST: u8 = world_event("gst");
 #[doc(hidden)]
 pub const CORE: u8 = world_event("core");
 
+/// Release 0.1.0 lost the messages beyond this many in an inbox. They enter the digest as they did
+/// then, so that a run in which the node never reads them keeps its digest.
+const FORMER_INBOX_MAX: usize = 4_096;
+
 /// A run stops when `when` lines act more often than this at one instant, as in an endless chain.
 const TRIGGERS_PER_INSTANT: u32 = 1_000;
 
@@ -421,11 +425,11 @@ impl World {
                 }
                 self.lose(slot, Loss::Down);
             }
-            None if receiver.inbox.len() >= INBOX_MAX => {
-                self.kernel.stop_if(true, Limit::Inbox(INBOX_MAX as u64));
-                self.lose(slot, Loss::Full);
-            }
+            None if receiver.inbox.len() >= INBOX_MAX => self.lose(slot, Loss::Full),
             None => {
+                if receiver.inbox.len() >= FORMER_INBOX_MAX {
+                    self.kernel.digest(&(self.kernel.now_us, from, to, Loss::Full as u8));
+                }
                 self.kernel.land(slot);
                 self.arrive(to, Input::Message { from, payload, hash, face });
             }
@@ -631,6 +635,9 @@ impl World {
             self.members.release(&mut self.kernel, id);
             self.note_face(id);
         } else if let Some(input) = self.kernel.node_mut(id).inbox.pop_front() {
+            // A full inbox loses messages, which matters only once the node reads it.
+            let was_full = self.kernel.node(id).inbox.len() + 1 >= INBOX_MAX;
+            self.kernel.stop_if(was_full, Limit::Inbox(INBOX_MAX as u64));
             self.process(id, &input);
         }
         self.wake_later(id);
