@@ -3,16 +3,27 @@
 
 use crate::declare::{Conditional, Declaration};
 use crate::faults::chosen;
-use crate::scenario::ast::Scenario;
+use crate::scenario::ast::{Name, Scenario, Value};
 use alloc::string::String;
 
-/// Those that this text leaves out.
+/// The checks that no node's settings ask for.
 pub fn unjudged(
     scenario: &Scenario,
     declaration: &'static Declaration,
 ) -> impl Iterator<Item = &'static Conditional> {
-    let is_out =
-        |one: &&Conditional| !one.words.contains(&chosen(one.parameter, declaration, scenario));
+    let own = scenario.nodes_with_parameters();
+    let is_out = move |one: &&Conditional| {
+        let word_at = |node: Name| match scenario.parameter_of(node, one.parameter)? {
+            Value::Word(word) => Some(word),
+            _ => None,
+        };
+        let mut servers = (0..scenario.nodes()).map(|place| declaration.server(place));
+        let is_shared = own.is_empty() || servers.any(|server| word_at(server).is_none());
+        let by_shared =
+            is_shared && one.words.contains(&chosen(one.parameter, declaration, scenario));
+        let mut own_words = own.iter().filter_map(|&node| word_at(node));
+        !by_shared && !own_words.any(|word| one.words.contains(&&*word))
+    };
     declaration.conditional.iter().filter(is_out)
 }
 
@@ -77,6 +88,17 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn a_node_s_own_setting_counts() {
+        let has_it = |lines: &str| {
+            let listed = listed(&alloc::format!("protocol clocks\nnodes 2\n{lines}\nend 1ms\n"));
+            listed.iter().any(|formal| formal == "HLC bound")
+        };
+        assert!(has_it("set clock lamport\nset n1 clock hlc\nset n2 clock hlc"));
+        assert!(has_it("set clock hlc\nset n1 clock lamport"));
+        assert!(!has_it("set clock hlc\nset n1 clock lamport\nset n2 clock lamport"));
     }
 
     /// Examples with known answers. A new protocol needs no row.

@@ -32,6 +32,13 @@ pub(crate) struct Recorded<'a, M: Machine> {
     pub answers: &'a Chunked<Option<M::Answer>>,
 }
 
+/// Which unanswered writes an attempt may add to the order.
+#[derive(Clone, Copy, PartialEq)]
+enum Unanswered {
+    Awaited,
+    All,
+}
+
 /// An operation in an order, with the answer that it gets there and the state after it.
 #[derive(Clone, Debug)]
 struct Step<M: Machine> {
@@ -136,7 +143,7 @@ impl<M: Machine> Order<M> {
         Some(())
     }
 
-    /// Orders ever more of the tail again, until the answer at `place` fits.
+    /// Finds an order in which the answer at `place` fits.
     fn explain(&mut self, history: &Recorded<M>, place: usize) -> Option<()> {
         let answer = history.answers.get(place)?.as_ref()?;
         let known = self.tail.iter().rposition(|step| step.place == place);
@@ -149,9 +156,9 @@ impl<M: Machine> Order<M> {
             };
             self.unplaced.remove(unplaced);
         }
-        let mut kept = known.unwrap_or(self.tail.len());
-        while !self.reorder(history, kept, known.is_none().then_some(place))? {
-            kept = kept.checked_sub(1)?.saturating_sub(self.tail.len() - kept);
+        // Most abandoned writes never took effect, and their subsets would use up the budget.
+        if !self.fit(history, place, known, Unanswered::Awaited)? {
+            self.fit(history, place, known, Unanswered::All)?.then_some(())?;
         }
         while self.tail.len() > REORDERED_MAX {
             let Step { place, answer, state } = self.tail.pop_front()?;
@@ -163,13 +170,37 @@ impl<M: Machine> Order<M> {
         (self.tail.back()?.state.weight() <= STATE_BYTES_MAX).then_some(())
     }
 
+    /// Orders ever more of the tail again, from the operation's `known` position in it backwards.
+    fn fit(
+        &mut self,
+        history: &Recorded<M>,
+        place: usize,
+        known: Option<usize>,
+        unanswered: Unanswered,
+    ) -> Option<bool> {
+        let mut kept = known.unwrap_or(self.tail.len());
+        while !self.reorder(history, kept, known.is_none().then_some(place), unanswered)? {
+            let Some(fewer) = kept.checked_sub(1) else { return Some(false) };
+            kept = fewer.saturating_sub(self.tail.len() - kept);
+        }
+        Some(true)
+    }
+
     /// Tries to replace all but the first `kept` steps of the tail with an order of the same
     /// operations, the new one, and any unanswered writes.
-    fn reorder(&mut self, history: &Recorded<M>, kept: usize, new: Option<usize>) -> Option<bool> {
+    fn reorder(
+        &mut self,
+        history: &Recorded<M>,
+        kept: usize,
+        new: Option<usize>,
+        unanswered: Unanswered,
+    ) -> Option<bool> {
         let mut places: Vec<usize> = self.tail.range(kept..).map(|step| step.place).collect();
         places.extend(new);
         let required = (1 << places.len()) - 1;
-        places.extend(self.unplaced.iter().rev().take(UNANSWERED_MAX));
+        let is_abandoned = |place| history.operations.get(place).is_some_and(|it| it.given_up);
+        let latest = self.unplaced.iter().rev().take(UNANSWERED_MAX);
+        places.extend(latest.filter(|&&it| unanswered == Unanswered::All || !is_abandoned(it)));
         let mut calls: Vec<Call<M>> = Vec::with_capacity(places.len());
         for place in places {
             let (operation, answer) = (history.operations.get(place)?, history.answers.get(place)?);
