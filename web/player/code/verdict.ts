@@ -17,7 +17,9 @@ export function verdictTemplate(host: Host, goToLine: (line: number) => void): T
   const open = checks.find(({ status }) => status !== "holds" && status !== "not judged");
   const overall = summaryOfChecks(checks);
   let verdict: TemplateResult = html`<p class="valid">
-    ${STATUS_ICONS[overall.status]}<strong>${overall.text === texts.allHold ? texts.everyCheckHolds : texts.noViolation(overall.text)}</strong>
+    ${STATUS_ICONS[overall.status]}<strong
+      >${overall.text === texts.allHold ? texts.everyCheckHolds : texts.noViolation(overall.text)}</strong
+    >
   </p>`;
   if (violation) verdict = violationTemplate(host, violation, goToLine);
   else if (open && !ended && limit === undefined) verdict = html`<p>${texts.pressRun}</p>`;

@@ -33,11 +33,12 @@ export function statusText(check: CheckView): string {
   }[statusOf(check)];
 }
 
+const count = (among: readonly CheckView[], status: CheckStatus): number =>
+  among.filter((check) => statusOf(check) === status).length;
+
 /** The verdict on a run in a few words, and the status whose symbol goes with them. */
 export function summaryOf(all: readonly CheckView[]): { text: string; status: CheckStatus } {
   const checks = all.filter((check) => !isTest(check));
-  const count = (among: readonly CheckView[], status: CheckStatus): number =>
-    among.filter((check) => statusOf(check) === status).length;
   const [broken, unmet] = [count(checks, "violated"), count(all, "violated")];
   if (broken > 0) return { text: texts.violatedCount(broken), status: "violated" };
   if (unmet > 0) return { text: texts.unmetCount(unmet), status: "unknown" };
