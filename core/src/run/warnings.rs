@@ -38,6 +38,11 @@ impl Run {
             warnings.extend(why.map(|why| (line, why)));
         }
         warnings.extend(self.load_without_client());
+        warnings.extend(
+            self.scenario
+                .lines()
+                .filter_map(|(line, kind)| Some((line, self.load_on_server(kind)?))),
+        );
         warnings.extend(self.too_many_captions());
         let hidden = self.story.hidden(self.world.kernel.events, self.now_us);
         warnings.extend(hidden.map(|line| (line, "written for another run".to_string())));
@@ -95,6 +100,24 @@ impl Run {
         let protocol = self.scenario.lines().find(|(_, it)| matches!(it, Kind::Protocol { .. }));
         let (line, _) = asks.or(protocol.filter(|_| has_default))?;
         Some((line, "there is no client to generate the load; add the line “client c1”".into()))
+    }
+
+    /// A rate or a number of users that is set on a node that is not a client.
+    fn load_on_server(&self, kind: &Kind) -> Option<String> {
+        let (node, name) = match kind {
+            Kind::Set { name, .. } => {
+                let (node, name) = split_parameter(name);
+                (node?, name.to_string())
+            }
+            Kind::At { action, .. } | Kind::When { then: action, .. } => {
+                let (node, name, _) = action.setting()?;
+                (node?, name)
+            }
+            _ => return None,
+        };
+        let is_load = matches!(&*name, "rate" | "users") && self.declaration().roles.len() >= 2;
+        (is_load && !self.world.kernel.is_client(find(self.world.names(), node)?))
+            .then(|| format!("only clients generate load, and {node} is not a client"))
     }
 
     fn too_many_captions(&self) -> Option<(u32, String)> {
