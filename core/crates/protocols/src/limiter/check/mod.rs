@@ -40,6 +40,8 @@ pub struct Audit {
     quotas: Vec<Option<Quota>>,
     /// The quota that the spans are judged by: the most generous one that is in use.
     enforced: Option<Quota>,
+    /// Whether the quotas in use differ, so that a client has no single limit.
+    has_mixed_quotas: bool,
     /// For each gateway, when the first and the last request that wait for the counter arrived.
     waits_us: Vec<Option<RangeInclusive<u64>>>,
     examined: Examined,
@@ -62,11 +64,14 @@ impl Audit {
         self.quotas.resize(config.layout.counter().index() + 1, None);
         let is_changed = self.quotas[node.index()].replace(config.quota) != Some(config.quota);
         self.largest_burst = self.largest_burst.max(config.quota.burst);
-        if (is_changed || self.has_booted) && now_us > 0 {
+        let enforced = self.most_generous(node, config, kernel);
+        let is_mixed = self.quotas_in_use(node, config, kernel).any(|quota| quota != enforced);
+        let is_uniform_again =
+            core::mem::replace(&mut self.has_mixed_quotas, is_mixed) && !is_mixed;
+        if (is_changed || is_uniform_again || self.has_booted) && now_us > 0 {
             let refill_us = Quota { burst: self.largest_burst, ..config.quota }.window_us();
             self.excused_until_us = self.excused_until_us.max(now_us + refill_us);
         }
-        let enforced = self.most_generous(node, config, kernel);
         let is_enforced_changed = self.enforced.replace(enforced) != Some(enforced);
         if (is_changed || is_enforced_changed) && now_us > 0 {
             let lease_us = if config.sharing == Sharing::Leases { config.lease_us } else { 0 };
@@ -76,14 +81,23 @@ impl Audit {
     }
 
     /// A gateway that is not running may have missed a change, and an unused counter decides nothing.
-    fn most_generous(&self, node: NodeId, config: &Config, kernel: &Kernel) -> Quota {
-        let is_in_use = |id: NodeId| match config.sharing {
+    fn quotas_in_use(
+        &self,
+        node: NodeId,
+        config: &Config,
+        kernel: &Kernel,
+    ) -> impl Iterator<Item = Quota> {
+        let is_in_use = move |id: NodeId| match config.sharing {
             _ if id != config.layout.counter() => id == node || kernel.node(id).ready(),
             Sharing::Split => false,
             Sharing::Counter | Sharing::Leases => true,
         };
-        let quotas = (0..).map(NodeId).zip(&self.quotas).filter(|(id, _)| is_in_use(*id));
-        let most = quotas.filter_map(|(_, quota)| *quota).reduce(|a, b| Quota {
+        let quotas = (0..).map(NodeId).zip(&self.quotas).filter(move |(id, _)| is_in_use(*id));
+        quotas.filter_map(|(_, quota)| *quota)
+    }
+
+    fn most_generous(&self, node: NodeId, config: &Config, kernel: &Kernel) -> Quota {
+        let most = self.quotas_in_use(node, config, kernel).reduce(|a, b| Quota {
             per_second: a.per_second.max(b.per_second),
             burst: a.burst.max(b.burst),
         });
@@ -103,7 +117,8 @@ impl Audit {
             return None;
         }
         let Quota { per_second, burst } = self.enforced?;
-        self.examined.note(Invariant::Limit.index());
+        // Exceeding the most generous quota is a violation, but staying within it proves nothing.
+        self.examined.add(Invariant::Limit.index(), (!self.has_mixed_quotas).into());
         let spans = &mut self.accounts[usize::from(client)].spans;
         let span = spans.pass(arrived_us, per_second);
         spans.prune(per_second, now_us, &self.waits_us);
@@ -124,7 +139,7 @@ impl Audit {
         per_second: u64,
         now_us: u64,
     ) -> Option<String> {
-        let is_judged = now_us >= self.excused_until_us;
+        let is_judged = now_us >= self.excused_until_us && !self.has_mixed_quotas;
         self.examined.add(Invariant::NoFalseRefusal.index(), is_judged.into());
         let account = &mut self.accounts[usize::from(client)];
         let lead = account.lead(per_second, now_us);
@@ -240,6 +255,9 @@ impl Checker<Node> for Audit {
 pub(super) fn judgement(view: &WorldView<Limiter>, check: u8) -> Judgement {
     let of = |singular, plural| view.checker().examined.judgement(check, singular, plural);
     match Invariant::at(check) {
+        Some(Invariant::Limit | Invariant::NoFalseRefusal) if view.checker().has_mixed_quotas => {
+            Judgement::not_judged("the gateways have different limits")
+        }
         Some(Invariant::Limit) => of("admitted request", "admitted requests"),
         Some(Invariant::NoFalseRefusal) => of("decision", "decisions"),
         Some(Invariant::Assertions) | None => Judgement::Unreported,

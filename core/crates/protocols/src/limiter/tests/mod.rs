@@ -1,7 +1,7 @@
 use super::declare::Rule;
 use super::{Limiter, Node};
 use crate::kit::*;
-use crate::testing::{field, play, process, random_runs_find, violated, world};
+use crate::testing::{field, play, process, random_runs_find, verdict_on, violated, world};
 use alloc::format;
 
 fn number(run: &happens_before::run::Run, node: &str, name: &str) -> u64 {
@@ -89,4 +89,43 @@ fn a_restarted_counter_does_not_lease_a_share_that_is_still_in_use() {
 #[ignore = "long: hundreds of random runs"]
 fn random_runs_find_every_bug() {
     random_runs_find("limiter", Rule::TABLE, 0..500);
+}
+
+#[test]
+fn different_limits_are_not_judged() {
+    for lines in [
+        "with bug each-gateway-in-full\nset rate 100\nset n1 burst 10000\nend 2s",
+        "\nset rate 300\nset n1 limit 1000\nend 1s",
+        "\nset rate 5\nset limit 30\nset n1 limit 3\nend 20s",
+    ] {
+        for check in ["Rate conformance", "No false refusals"] {
+            let verdict = verdict_on(check, &format!("protocol limiter {lines}\nclient c1"));
+            assert_eq!(verdict, "not judged: the gateways have different limits", "{lines}");
+        }
+    }
+}
+
+#[test]
+fn a_limit_that_is_changed_for_all_gateways_is_judged() {
+    for sharing in ["split", "counter", "leases"] {
+        let text = format!(
+            "protocol limiter\nset sharing {sharing}\nclient c1\nset rate 50\nset n1 limit 20\n\
+             at 1s set limit 30\nend 5s"
+        );
+        let verdict = verdict_on("Rate conformance", &text);
+        assert!(verdict.starts_with("holds: "), "{sharing}: {verdict}");
+    }
+}
+
+#[test]
+fn a_rate_on_a_server_gets_a_warning() {
+    let warnings = |line| play(&format!("protocol limiter\nclient c1\n{line}\nend 1s")).warnings();
+    let why = "only clients generate load, and n1 is not a client";
+    for line in ["set n1 rate 100/s", "at 500ms set n1 rate 100/s"] {
+        assert_eq!(warnings(line), [(3, why.into())], "{line}");
+    }
+    for line in ["set rate 10", "set c1 rate 10", "at 500ms set c1 rate 10", "at 500ms set rate 10"]
+    {
+        assert_eq!(warnings(line), [], "{line}");
+    }
 }
