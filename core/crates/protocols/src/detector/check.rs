@@ -64,10 +64,18 @@ impl Watch {
             })
         };
         let is_up = |other: NodeId| view.kernel().node(other).standing() == Status::Up;
+        let is_undetected = |other: &NodeId| {
+            let mut members = view.servers().filter_map(|node| view.process(node));
+            !self.lives[other.index()].up && members.all(|it| trusts(it, other.index()))
+        };
         let (why, singular, plural) = match Invariant::at(check) {
             Some(Invariant::Completeness) => (
                 mistaken(&|it, other| !self.lives[other.index()].up && trusts(it, other.index()))
-                    .map(|(node, other)| format!("{node} does not suspect {other} yet")),
+                    .map(|(node, other)| format!("{node} does not suspect {other} yet"))
+                    .or_else(|| {
+                        let crashed = view.servers().find(is_undetected)?;
+                        Some(format!("no member suspects {} yet", view.name(crashed)))
+                    }),
                 "detected crash",
                 "detected crashes",
             ),

@@ -3,7 +3,7 @@
 extern crate std;
 
 use super::declare::{Event, Invariant};
-use crate::testing::{play, violated};
+use crate::testing::{play, verdict_on, violated};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -145,4 +145,14 @@ fn completeness_holds_only_once_the_crash_is_detected() {
     let text = "protocol detector\nat 1s crash n3\nend 2s\n";
     let verdict = crate::testing::verdict_on("Completeness", text);
     assert_eq!(verdict, "holds: 1 detected crash");
+}
+
+#[test]
+fn completeness_is_unknown_while_no_member_suspects_a_crashed_one() {
+    let verdict = |more: &str| {
+        let faults = "at 1s crash n3\nat 3s pause n1\nat 3s crash n2";
+        verdict_on("Completeness", &format!("protocol detector\n{faults}\n{more}end 9s"))
+    };
+    assert!(verdict("").ends_with("no member suspects n2 yet"), "{}", verdict(""));
+    assert_eq!(verdict("at 3010ms resume n1\n"), "holds: 2 detected crashes");
 }
