@@ -13,7 +13,8 @@ use alloc::{format, vec};
 #[derive(Clone, Default)]
 pub struct Audit {
     config: Option<Rc<Config>>,
-    list_length: usize,
+    /// The length that each server allows its successor list.
+    list_lengths: Vec<usize>,
     /// The longest that any node takes for a round of stabilisation, and to refresh its fingers.
     round_us: u64,
     refresh_us: u64,
@@ -68,7 +69,7 @@ impl Audit {
         if known.as_ref() != pointers {
             self.has_churned |= known.is_some() != pointers.is_some();
             *known = pointers.cloned();
-            self.topology = Topology::new(&config.circle, &self.pointers, self.list_length);
+            self.topology = Topology::new(&config.circle, &self.pointers, &self.list_lengths);
             (self.is_dirty, self.latest) = (true, None);
         }
     }
@@ -119,7 +120,8 @@ impl Audit {
     /// Newcomers in one gap can take a round each, and lists are corrected one entry in a round.
     fn judge_convergence(&self, config: &Config, now_us: u64) -> Option<Violation> {
         let node = self.topology.imperfect?;
-        let rounds = (self.topology.members.len() + 2 * self.list_length) as u64;
+        let longest = self.list_lengths.iter().max()?;
+        let rounds = (self.topology.members.len() + 2 * longest) as u64;
         (now_us > self.churned_us + rounds * self.round_us).then(|| {
             let id = config.circle.id(node);
             let statement = format!("Node {id} still has wrong pointers after {rounds} rounds.");
@@ -158,12 +160,14 @@ impl Audit {
 
 impl Checker<Node> for Audit {
     fn new(servers: u16) -> Audit {
-        Audit { pointers: vec![None; servers.into()], ..Audit::default() }
+        let servers = usize::from(servers);
+        Audit { pointers: vec![None; servers], list_lengths: vec![0; servers], ..Audit::default() }
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, _: &Chunked<()>) {
         let Node::Peer(peer) = process else { return };
-        (self.config, self.list_length) = (Some(peer.config.clone()), peer.list_length);
+        self.config = Some(peer.config.clone());
+        self.list_lengths[node.index()] = peer.list_length;
         let Config { stabilize_us, fix_fingers_us, timeout_us, tries, .. } = *peer.config;
         let hops = u64::from(peer.config.circle.bits) + 1;
         self.round_us = self.round_us.max(stabilize_us + (tries + 1) * timeout_us);

@@ -20,7 +20,7 @@ pub(super) struct Topology {
 }
 
 impl Topology {
-    pub fn new(circle: &Circle, pointers: &[Option<Pointers>], list_length: usize) -> Topology {
+    pub fn new(circle: &Circle, pointers: &[Option<Pointers>], list_lengths: &[usize]) -> Topology {
         let of = |node: NodeId| pointers[node.index()].as_ref();
         let servers = (0..pointers.len() as u16).map(NodeId);
         let members: Vec<NodeId> = servers.clone().filter(|&it| of(it).is_some()).collect();
@@ -43,9 +43,13 @@ impl Topology {
 
         let is_ideal = |place: usize| {
             let after = |steps: usize| members[(place + steps) % members.len()];
+            // A member copies its successor's list, so a short list also shortens those before it.
+            let allowed = |steps: usize| steps + list_lengths[after(steps).index()];
+            let length = (1..allowed(0)).map(allowed).fold(allowed(0), usize::min);
             of(members[place]).is_some_and(|it| {
                 it.predecessor == after(members.len() - 1)
-                    && it.successors.iter().copied().eq((1..=list_length).map(after))
+                    && it.successors.len() >= length
+                    && it.successors.iter().copied().eq((1..=it.successors.len()).map(after))
             })
         };
         let imperfect = (0..members.len()).find(|&place| !is_ideal(place)).map(|it| members[it]);

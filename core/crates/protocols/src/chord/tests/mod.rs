@@ -7,7 +7,7 @@ use super::message::{Lookup, Message, Purpose};
 use super::peer::Pointers;
 use super::topology::Topology;
 use crate::kit::*;
-use crate::testing::{Witness, field, play, random_runs_find, violated, world};
+use crate::testing::{Witness, field, play, random_runs_find, verdict_on, violated, world};
 use alloc::{format, vec};
 use happens_before::run::Run;
 
@@ -121,7 +121,7 @@ fn late_acknowledgements_do_not_flood_the_ring_with_copies_of_a_lookup() {
 #[test]
 fn a_member_without_a_live_successor_is_a_dead_end_beside_the_ring() {
     let to = |next| Some(Pointers { predecessor: NodeId(0), successors: vec![NodeId(next)] });
-    let topology = Topology::new(&Circle::new(6, 4, false), &[to(1), to(0), to(3), None], 1);
+    let topology = Topology::new(&Circle::new(6, 4, false), &[to(1), to(0), to(3), None], &[1; 4]);
     assert_eq!(topology.rings, [[NodeId(0), NodeId(1)]]);
     assert_eq!(topology.dead_end(), Some(NodeId(2)));
 }
@@ -151,4 +151,18 @@ fn convergence_is_unknown_during_a_repair() {
     let text = "protocol chord\nnodes 6\nat 1s crash n3\nend 1010ms\n";
     let verdict = crate::testing::verdict_on("Convergence to the ideal state", text);
     assert_eq!(verdict, "unknown: too early to tell: node 1 has wrong pointers");
+}
+
+#[test]
+fn a_ring_with_lists_of_different_lengths_becomes_ideal() {
+    let check =
+        Chord::DECLARATION.checks[usize::from(super::declare::Invariant::Converges.index())];
+    for setting in ["n2 successors 1", "n2 successors 5", "n6 successors 2"] {
+        for fault in ["", "at 1s crash n5\n"] {
+            let text =
+                format!("protocol chord\nnodes 6\nlatency 10ms\nset {setting}\n{fault}end 30s");
+            let verdict = verdict_on(check.formal, &text);
+            assert!(verdict.starts_with("holds: "), "{verdict} in\n{text}");
+        }
+    }
 }
