@@ -480,8 +480,15 @@ fn check(declaration: &Declaration, name: &str, line: u32, place: Place) -> Opti
     let is_compared = name.rsplit(' ').next().is_some_and(|it| it.starts_with(char::is_numeric));
     if is_compared && (first == MESSAGES || first == "sent" || is_message(&first)) {
         let kind = name.split(' ').find(is_message).map(|kind| format!(" {kind}"));
-        let hint = format!("For example: {MESSAGES}{} <= 10", kind.unwrap_or_default());
-        let message = "a count of messages needs the word “messages” and a comparison.";
+        let sign = name.split(' ').find(|word| ["<", "<=", ">", ">="].contains(word));
+        let count = name.rsplit(' ').next().and_then(|word| word.parse::<u64>().ok());
+        let (kind, sign, count) =
+            (kind.unwrap_or_default(), sign.unwrap_or("="), count.unwrap_or(10));
+        let hint = format!("For example: {MESSAGES}{kind} {sign} {count}");
+        let message = match first {
+            MESSAGES => "a count of messages needs a comparison.",
+            _ => "a count of messages needs the word “messages” and a comparison.",
+        };
         return Some(Diagnostic::new(line, place, message, hint));
     }
     let own: Vec<String> =

@@ -112,6 +112,8 @@ const RELATED: &[(&str, &str)] = &[
     ("consensus", "raft paxos multipaxos zab"),
     ("election elections leader-election", "bully ring raft"),
     ("replication", "primary-backup dynamo raft"),
+    ("chain-replication", "primary-backup"),
+    ("log-replication state-machine-replication", "raft multipaxos zab"),
     ("bft byzantine-fault-tolerance", "pbft byzantine-generals"),
     ("generals", "two-generals byzantine-generals"),
     ("ordered-broadcast", "fifo-broadcast causal-broadcast total-order-broadcast"),
@@ -193,7 +195,14 @@ pub fn suggest_protocol(name: &str, protocols: &[&Declaration]) -> String {
     let find = |wanted: &str| all.iter().copied().find(|known| *known == wanted);
     // `raft-consensus` contains a name, and `zoo` begins one.
     let begun = || all.iter().copied().find(|known| name.len() > 2 && known.starts_with(&name));
-    let near = find(&name).or_else(|| nearest(&name, &all));
+    // A long last word in common does not make `lazy-replication` a typo of `quorum-replication`.
+    let is_typo = |near: &&str| match (name.rsplit_once('-'), near.rsplit_once('-')) {
+        (Some((start, end)), Some((near_start, near_end))) if end == near_end => {
+            nearest(start, &[near_start]).is_some()
+        }
+        _ => true,
+    };
+    let near = find(&name).or_else(|| nearest(&name, &all).filter(is_typo));
     match near.or_else(|| name.split('-').find_map(find)).or_else(begun) {
         Some(near) => format!("Did you mean {near}?"),
         None => suggest("", &own),
@@ -281,6 +290,19 @@ mod tests {
         assert_eq!(read(&scenario.to_string()), scenario);
         let explicit = read("protocol 3pc\nnodes 5\nset variant two-phase");
         assert_eq!((explicit.parameter("variant"), explicit.nodes()), (word("two-phase"), 5));
+    }
+
+    #[test]
+    fn a_shared_last_word_is_not_a_near_miss() {
+        let dynamo = Declaration { name: "dynamo", ..RAFT };
+        let backup = Declaration { name: "primary-backup", ..RAFT };
+        for (name, hint) in [
+            ("chain-replication", "Did you mean primary-backup?"),
+            ("lazy-replication", "Choose from: dynamo, primary-backup."),
+            ("quorom-replication", "Did you mean quorum-replication?"),
+        ] {
+            assert_eq!(suggest_protocol(name, &[&dynamo, &backup]), hint);
+        }
     }
 
     #[test]

@@ -133,13 +133,34 @@ fn count(parameter: &Parameter, written: &Written) -> Option<(String, String)> {
     let count = match written {
         Written::Plain(Value::Count(count)) => *count,
         Written::WithSuffix(count, suffix) if own == Some(*suffix) => *count,
-        Written::Other(..) => {
-            let hint = format!("Use a whole number from {least}{unit} to {most}{unit}.");
+        Written::Other(text, _) => {
+            let whole = format!("a whole number from {least}{unit} to {most}{unit}");
+            let hint = match slow_rate(text).filter(|_| own == Some(Suffix::PerSecond)) {
+                Some((count, seconds))
+                    if count % seconds == 0 && (least..=most).contains(&(count / seconds)) =>
+                {
+                    format!("Write it per second: {}{unit}.", count / seconds)
+                }
+                Some(_) => format!("Write it per second, as {whole}."),
+                None => format!("Use {whole}."),
+            };
             return Some((format!("{name} takes {wanted}."), hint));
         }
         _ => return Some((format!("{name} takes {wanted}."), range)),
     };
     (count < least || count > most).then(|| (format!("{count} is out of range for {name}."), range))
+}
+
+/// The count and the period in seconds of a rate such as `600/min` or `600-per-hour`.
+fn slow_rate(text: &str) -> Option<(u64, u64)> {
+    let (count, period) = text.split_once('/').or_else(|| text.split_once("per"))?;
+    let seconds = match period.trim_matches('-') {
+        "m" | "min" | "minute" => 60,
+        "h" | "hr" | "hour" => 3_600,
+        "d" | "day" => 86_400,
+        _ => return None,
+    };
+    Some((count.trim_matches('-').parse().ok()?, seconds))
 }
 
 fn duration(parameter: &Parameter, written: &Written) -> Option<(String, String)> {
@@ -192,9 +213,10 @@ mod tests {
                 "set error-rate 0.5%",
                 "error-rate takes a percentage. / Use a whole number from 0% to 100%.",
             ),
+            ("set rate 600/min", "rate takes a rate per second. / Write it per second: 10/s."),
             (
-                "set rate 60/min",
-                "rate takes a rate per second. / Use a whole number from 0/s to 500/s.",
+                "set rate 90 per hour",
+                "rate takes a rate per second. / Write it per second, as a whole number from 0/s to 500/s.",
             ),
             (
                 "set service-time 5%",
