@@ -343,16 +343,16 @@ pub(super) fn judgement(view: &WorldView<LoadBalancing>, check: u8) -> Judgement
         Some(Invariant::NoHerd | Invariant::NoSinkhole)
             if is_unexamined && !balancers.iter().any(|&id| compares_loads(view.config_of(id))) =>
         {
-            Judgement::not_judged("it needs `set policy least-outstanding` or `two-choices`")
+            Judgement::not_judged("it needs “set policy least-outstanding” or “two-choices”")
         }
         Some(Invariant::NoHerd) => of("choice between servers", "choices between servers"),
         Some(Invariant::NoSinkhole) => of("choice after an error", "choices after an error"),
         Some(Invariant::Assertions) | None => Judgement::Unreported,
         Some(_) if controller.is_none() => {
-            Judgement::not_judged("there is no controller; use `set controllers 1`")
+            Judgement::not_judged("there is no controller; use “set controllers 1”")
         }
         Some(Invariant::Available) => of("removal from service", "removals from service"),
-        Some(Invariant::Surge) => of("start of servers", "starts of servers"),
+        Some(Invariant::Surge) => of("server start", "server starts"),
         Some(Invariant::OneVersion) => match controller.filter(|it| audit.is_deploying(it.version))
         {
             Some(config) => {
@@ -361,7 +361,7 @@ pub(super) fn judgement(view: &WorldView<LoadBalancing>, check: u8) -> Judgement
             None => of("completed deployment", "completed deployments"),
         },
         Some(Invariant::Stable) if is_unexamined && !controller.is_some_and(|it| it.autoscales) => {
-            Judgement::not_judged("there is no autoscaler; use `set autoscale on`")
+            Judgement::not_judged("there is no autoscaler; use “set autoscale on”")
         }
         Some(Invariant::Stable) => of("scale-in after a scale-out", "scale-ins after a scale-out"),
     }

@@ -93,7 +93,7 @@ impl Protocol for LoadBalancing {
     }
 
     fn overrules(config: &Config, servers: u16, parameter: &str) -> Option<(u64, &'static str)> {
-        const UNMANAGED: &str = "only a controller acts on it, so add `set controllers 1`";
+        const UNMANAGED: &str = "only a controller acts on it, so add “set controllers 1”";
         match parameter {
             "version" if !config.has_controller => Some((1, UNMANAGED)),
             "replicas" | "autoscale" if !config.has_controller => Some((0, UNMANAGED)),

@@ -128,7 +128,7 @@ impl Invariants {
             Some(Invariant::Bounds) => {
                 return Judgement::of(self.clients.counter_reads, "counter read", "counter reads");
             }
-            Some(Invariant::Specification) => ("value", "values"),
+            Some(Invariant::Specification) => ("replica value", "replica values"),
             Some(Invariant::SameValue) => {
                 ("comparison between replicas", "comparisons between replicas")
             }

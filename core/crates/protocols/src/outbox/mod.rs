@@ -126,7 +126,7 @@ impl Protocol for Outbox {
 
     fn waits(view: &WorldView<Self>) -> Vec<WhyNot> {
         let Some(parameter) = view.config().missing_node() else { return Vec::new() };
-        let sentence = format!("This way of publishing needs `set {parameter} 1`.");
+        let sentence = format!("This way of publishing needs “set {parameter} 1”.");
         let question = "Why are no events published?".to_string();
         alloc::vec![WhyNot { question, because: alloc::vec![Reason::new(sentence, "")] }]
     }

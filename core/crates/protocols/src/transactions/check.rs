@@ -124,7 +124,7 @@ impl Observer {
                 examined("read of an earlier commit", "reads of earlier commits")
             }
             Invariant::Versions if !config.control.reads_snapshot() => Judgement::not_judged(
-                "it needs set control snapshot, serializable-snapshot or optimistic",
+                "it needs “set control snapshot”, “serializable-snapshot” or “optimistic”",
             ),
             Invariant::Versions => {
                 examined("commit during an older snapshot", "commits during older snapshots")

@@ -115,7 +115,7 @@ pub(super) fn judgement(view: &WorldView<CircuitBreaker>, check: u8) -> Judgemen
         Some(Invariant::Open | Invariant::Probes | Invariant::Transitions | Invariant::Healthy)
             if is_unexamined && !any(|it| it.breaker == Defence::On) =>
         {
-            Judgement::not_judged("the breakers are off; use `set breaker on`")
+            Judgement::not_judged("the breakers are off; use “set breaker on”")
         }
         Some(Invariant::Open) => of("call at an open breaker", "calls at an open breaker"),
         Some(Invariant::Probes) => {
@@ -123,17 +123,17 @@ pub(super) fn judgement(view: &WorldView<CircuitBreaker>, check: u8) -> Judgemen
         }
         Some(Invariant::Transitions) => of("call result", "call results"),
         Some(Invariant::Healthy) if is_unexamined && !any(|it| it.shards > 1) => {
-            Judgement::not_judged("the database has only one shard; use `set shards 2`")
+            Judgement::not_judged("the database has only one shard; use “set shards 2”")
         }
         Some(Invariant::Healthy) => {
             of("call while a shard was cut off", "calls while a shard was cut off")
         }
         Some(Invariant::Isolation) if audit.was_exhausted => Judgement::not_judged(
-            "one dependency did hold every worker, which only a `bulkhead` from 1 to below \
-             `workers` prevents",
+            "one dependency did hold every worker, which only a “bulkhead” from 1 to below \
+             “workers” prevents",
         ),
         Some(Invariant::Isolation) if is_unexamined && !any(Config::isolates) => {
-            Judgement::not_judged("it needs a `bulkhead` from 1 to below `workers`")
+            Judgement::not_judged("it needs a “bulkhead” from 1 to below “workers”")
         }
         Some(Invariant::Isolation | Invariant::Timeout) => of("call", "calls"),
         Some(Invariant::Honesty) => of("reply after a failed call", "replies after a failed call"),

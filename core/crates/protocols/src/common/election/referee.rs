@@ -93,7 +93,10 @@ impl Referee {
             0 => {
                 let mut leaders = self.live().filter(|(_, it)| it.leads_since_us.is_some());
                 let (Some((a, _)), Some((b, _))) = (leaders.next(), leaders.next()) else {
-                    return Judgement::of(self.leaders, "leader", "leaders");
+                    return match self.leaders {
+                        0 => Judgement::not_judged("no leaders so far"),
+                        count => Judgement::of(count, "leader", "successive leaders"),
+                    };
                 };
                 Judgement::TooEarly(format!("{} and {} both lead", server_name(a), server_name(b)))
             }

@@ -107,7 +107,7 @@ impl Server {
         if self.replicas[0].broker().is_some() {
             Some("is not the controller")
         } else if !self.config.is_resizable {
-            Some("adds partitions only with `set resizable on`")
+            Some("adds partitions only with “set resizable on”")
         } else {
             (self.partitions == PARTITIONS_MAX).then_some("has the most partitions possible")
         }

@@ -124,18 +124,18 @@ fn why_off(view: &WorldView<Retries>, check: Invariant) -> Option<&'static str> 
         | Invariant::Amplification
             if view.config().is_contention =>
         {
-            "it needs `set workload requests`"
+            "it needs “set workload requests”"
         }
         Invariant::Budget if callers(|it| it.budget == Defence::Off) => {
-            "there is no budget; use `set retry-budget on`"
+            "there is no budget; use “set retry-budget on”"
         }
         Invariant::Deadline
             if view.servers().all(|id| view.config_of(id).deadlines == Defence::Off) =>
         {
-            "the servers ignore deadlines; use `set deadlines on`"
+            "the servers ignore deadlines; use “set deadlines on”"
         }
         Invariant::Amplification if view.services().next().is_none() => {
-            "only one layer makes calls; use `set middle-layers 1`"
+            "only one layer makes calls; use “set middle-layers 1”"
         }
         Invariant::Backoff | Invariant::Jitter
             if callers(|it| it.backoff.base_us.min(it.backoff.cap_us) == 0) =>
@@ -143,7 +143,7 @@ fn why_off(view: &WorldView<Retries>, check: Invariant) -> Option<&'static str> 
             "the backoff is 0s"
         }
         Invariant::Jitter if callers(|it| it.backoff.jitter == Jitter::None) => {
-            "there is no jitter; use `set jitter full`"
+            "there is no jitter; use “set jitter full”"
         }
         _ => return None,
     })
