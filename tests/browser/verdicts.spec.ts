@@ -26,19 +26,19 @@ test("a check is not judged until the run has exercised it", async ({ page }) =>
   const row = checks.getByRole("listitem").filter({ hasText: "Replies match their requests" });
   await seek(100_000);
   await expect(row).toContainText("not judged");
-  await expect(checks).toContainText("nothing judged yet");
-  await checks.getByText("Why 1 check has no verdict").click();
+  await expect(checks).toContainText("none judged");
+  await checks.getByText("What each check has examined").click();
   await expect(checks.getByText("no operation has been answered")).toBeVisible();
 
   await seek(900_000);
   await expect(row).toContainText("holds so far");
   await expect(checks).toContainText("checks pass");
-  await expect(checks.getByText("no verdict")).toHaveCount(0);
+  await expect(checks.getByRole("definition")).toHaveText("1 operation");
 });
 
 test("a check that the settings switch off names the setting", async ({ page }) => {
   const text = `${TITLE}\nprotocol broadcast\nset order causal\nend 1s\n`;
   const { checks } = await showChecks(page, text);
-  await checks.getByText("no verdict").click();
+  await checks.getByText("What each check has examined").click();
   await expect(checks.getByText("only checked with set order total")).toBeVisible();
 });

@@ -272,13 +272,12 @@ export const checkedAfterEveryEvent = "Checks so far";
 export const findABreakingSeed = "Find a seed that violates a check";
 export const allHold = "checks pass";
 export const holdsSoFar = "holds so far";
-export const someHold = (holding: number, all: number) =>
-  `${holding} ${holding === 1 ? "holds" : "hold"}, ${all - holding} not judged`;
-export const nothingJudged = "nothing judged yet";
+export const holdingCount = (count: number) => `${count} ${count === 1 ? "holds" : "hold"}`;
+export const notJudgedCount = (count: number) => `${count} not judged`;
+export const nothingJudged = "none judged";
 export const notJudged = "not judged";
 export const tooEarlyToTell = "too early to tell";
-export const withoutVerdict = (count: number) =>
-  `Why ${counted(count, "check has", "checks have")} no verdict`;
+export const whatWasExamined = "What each check has examined";
 export const isUnknown = "unknown";
 export const isViolated = "violated";
 export const notDueYet = "not due yet";

@@ -36,8 +36,16 @@ export function statusText(check: CheckView): string {
 const count = (among: readonly CheckView[], status: CheckStatus): number =>
   among.filter((check) => statusOf(check) === status).length;
 
-/** The verdict on a run in a few words, and the status whose symbol goes with them. */
-export function summaryOf(all: readonly CheckView[]): { text: string; status: CheckStatus } {
+/** The verdict on a run in a few words. */
+interface Summary {
+  readonly text: string;
+  /** A shorter form for a narrow place, if `text` is long. */
+  readonly brief?: string;
+  /** The status whose symbol goes with it. */
+  readonly status: CheckStatus;
+}
+
+export function summaryOf(all: readonly CheckView[]): Summary {
   const checks = all.filter((check) => !isTest(check));
   const [broken, unmet] = [count(checks, "violated"), count(all, "violated")];
   if (broken > 0) return { text: texts.violatedCount(broken), status: "violated" };
@@ -46,6 +54,8 @@ export function summaryOf(all: readonly CheckView[]): { text: string; status: Ch
   if (unknown > 0) return { text: texts.unknownCount(unknown), status: "unknown" };
   const holding = count(checks, "holds");
   if (holding === 0) return { text: texts.nothingJudged, status: "not judged" };
-  const text = holding < checks.length ? texts.someHold(holding, checks.length) : texts.allHold;
-  return { text, status: "holds" };
+  if (holding === checks.length) return { text: texts.allHold, status: "holds" };
+  const brief = texts.holdingCount(holding);
+  const text = `${brief}, ${texts.notJudgedCount(checks.length - holding)}`;
+  return { text, brief, status: "holds" };
 }

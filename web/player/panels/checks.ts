@@ -36,14 +36,14 @@ export function checksTemplate(host: Host, folded: unknown): TemplateResult {
   </section>`;
 }
 
-/** Why checks have no verdict, which has no room beside their names. */
+/** What each check has examined, or why it has no verdict. That has no room beside its name. */
 function reasonsTemplate(checks: readonly CheckView[]): TemplateResult | typeof nothing {
-  const open = checks.filter((check) => !["holds", "violated"].includes(statusOf(check)));
-  if (open.length === 0) return nothing;
+  const explained = checks.filter((check) => !isBroken(check) && check.detail !== "");
+  if (explained.length === 0) return nothing;
   return html`<details class="reasons">
-    <summary>${texts.withoutVerdict(open.length)}</summary>
+    <summary>${texts.whatWasExamined}</summary>
     <dl>
-      ${open.map(
+      ${explained.map(
         ({ plain, detail }) =>
           html`<dt>${plain}</dt>
             <dd>${detail}</dd>`,
@@ -120,5 +120,6 @@ function noteOf(check: CheckView): string {
   const status = statusOf(check);
   if (status !== "holds" && status !== "violated")
     return (isTest(check) && check.detail) || statusText(check);
+  if (!isTest(check) && !isLinearizability(check)) return check.formal;
   return [check.formal, check.detail].filter((part) => part !== "").join(", ");
 }

@@ -127,9 +127,9 @@ function isHeld({ currentTarget, pointerId }: PointerEvent): boolean {
 function verdictPeek(host: Host): TemplateResult | typeof nothing {
   const checks = host.view?.checks;
   if (checks === undefined) return nothing;
-  const { text, status } = summaryOf(checks);
+  const { text, brief = text, status } = summaryOf(checks);
   return html`${STATUS_ICONS[status]}<span class=${status === "violated" ? "violated-word" : ""}
-      >${text}</span
+      >${brief}</span
     >`;
 }
 
