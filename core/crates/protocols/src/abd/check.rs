@@ -3,7 +3,8 @@
 
 use super::declare::Invariant;
 use super::message::{Content, Message, Record, Tag};
-use super::{Client, Node, said};
+use super::{Abd, Client, Node, said};
+use crate::common::survival::{confirm_loss, only_in_transit};
 use crate::kit::*;
 use crate::renaming::Beside;
 use alloc::format;
@@ -22,6 +23,8 @@ struct Known {
     records: Beside<usize>,
     /// What is on its disk and not known to be synced, with the record's position.
     unsynced: Vec<(Text, Tag, u64)>,
+    /// What its disk has kept, while it is down.
+    kept: Beside<Chunked<Record>>,
 }
 
 /// The checks' state.
@@ -43,6 +46,18 @@ fn raise(tags: &mut LiteMap<Text, Tag>, key: &Text, tag: Tag) {
     }
 }
 
+/// Whether a client or its message may still bring this tag, or a higher one, to a replica.
+fn is_in_transit(view: &WorldView<Abd>, key: &Text, tag: Tag) -> bool {
+    let is_held = |id| {
+        let Some(Node::Client(Client { open: Some(open), .. })) = view.process(id) else {
+            return false;
+        };
+        open.command.key() == key && open.tag >= tag
+    };
+    let is_sent = |message: &Message| matches!(message, Message::Update(_, of, sent, _) if of == key && *sent >= tag);
+    view.clients().any(is_held) || view.flights().any(|(_, message)| is_sent(message))
+}
+
 impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
@@ -59,6 +74,7 @@ impl Checker<Node> for Invariants {
         let registers = replica.registers.iter();
         known.tags = registers.map(|(key, register)| (key.clone(), register.tag)).collect();
         known.follow(records);
+        *known.kept = Chunked::default();
     }
 
     fn handled(
@@ -95,6 +111,7 @@ impl Checker<Node> for Invariants {
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         if let Some(known) = self.replicas.get_mut(node.index()) {
             known.follow(records);
+            *known.kept = records.clone();
         }
     }
 
@@ -156,6 +173,49 @@ impl Invariants {
             }
             Some(Invariant::Linearizable | Invariant::Assertions) | None => Judgement::Unreported,
         }
+    }
+
+    /// A returned value, or a newer one, must still be on some replica, even if none restarts.
+    pub(super) fn final_judgement(
+        &self,
+        view: &WorldView<Abd>,
+        check: u8,
+    ) -> Result<Judgement, Violation> {
+        let mut judgement = self.judgement(check);
+        if check != Invariant::Durability.index() {
+            return Ok(judgement);
+        }
+        let stored = self.stored_tags(view);
+        for (key, tag) in self.complete.iter() {
+            if stored.get(key).copied().unwrap_or(Tag::NONE) >= *tag {
+                continue;
+            }
+            judgement = if is_in_transit(view, key, *tag) {
+                only_in_transit()
+            } else {
+                let statement =
+                    format!("No replica has the value of {key} with tag {} any more.", tag.short());
+                let violation = Invariant::Durability.violated_at(NodeId(0), statement);
+                confirm_loss(view, Violation { epoch: tag.number, ..violation })?
+            };
+        }
+        Ok(judgement)
+    }
+
+    /// The highest tag of each register that any replica has, in memory or on disk.
+    fn stored_tags(&self, view: &WorldView<Abd>) -> LiteMap<Text, Tag> {
+        let mut tags = LiteMap::new();
+        for (id, known) in view.servers().zip(&self.replicas) {
+            if let Some(Node::Replica(replica)) = view.process(id) {
+                replica.registers.iter().for_each(|(key, it)| raise(&mut tags, key, it.tag));
+            }
+            for record in known.kept.iter() {
+                if let Record::Stored(key, tag, _) = record {
+                    raise(&mut tags, key, *tag);
+                }
+            }
+        }
+        tags
     }
 
     /// The value that was stored with this tag before. If there is none, `content` becomes it.

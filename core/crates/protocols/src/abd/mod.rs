@@ -84,6 +84,10 @@ impl Protocol for Abd {
         view.checker().judgement(check)
     }
 
+    fn final_judgement(view: &WorldView<Abd>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(view, check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

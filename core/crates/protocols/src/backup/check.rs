@@ -4,8 +4,9 @@
 //! Never looks at messages: only at what servers hold and have on disk.
 
 use super::declare::Invariant;
-use super::{Mode, Node, Record, Server};
+use super::{Mode, Node, PrimaryBackup, Record, Server};
 use crate::common::epoch_log::{Change, Entry, OnDisk, chain};
+use crate::common::survival::{confirm_loss, first_lost};
 use crate::kit::*;
 use crate::renaming::Beside;
 use alloc::format;
@@ -179,6 +180,32 @@ impl Invariants {
             _ => ("acknowledged entry", "acknowledged entries"),
         };
         self.examined.judgement(check, singular, plural)
+    }
+
+    /// An acknowledged entry must still be on some server, even if none takes over again.
+    pub(super) fn final_judgement(
+        &self,
+        view: &WorldView<PrimaryBackup>,
+        check: u8,
+    ) -> Result<Judgement, Violation> {
+        if check == Invariant::Survives.index()
+            && let Some(loss) = self.find_loss()
+        {
+            return confirm_loss(view, loss);
+        }
+        Ok(self.judgement(check))
+    }
+
+    fn find_loss(&self) -> Option<Violation> {
+        let index = first_lost(self.acknowledged.len(), |place| {
+            let hash = self.acknowledged.get(place).copied();
+            self.servers.iter().any(|known| {
+                known.log.get(place).copied() == hash
+                    || known.disk.get(place as u64 + 1).map(|(stored, _)| stored) == hash
+            })
+        })?;
+        let statement = format!("The acknowledged entry {index} is no longer on any server.");
+        Some(Violation { index, ..Invariant::Survives.violated_at(NodeId(0), statement) })
     }
 
     /// No epoch is led twice. It counts from when the epoch is on disk: before, nobody can have

@@ -21,6 +21,7 @@ pub(crate) mod placement;
 pub(crate) mod quorum_table;
 pub(crate) mod random;
 pub(crate) mod signature;
+pub(crate) mod survival;
 pub(crate) mod timeouts;
 pub(crate) mod traffic;
 pub(crate) mod traitor;

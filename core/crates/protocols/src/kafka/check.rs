@@ -5,6 +5,7 @@
 use super::declare::Invariant;
 use super::{Broker, Node, Record, Role};
 use crate::common::epoch_log::{Change, Entry, OnDisk, chain};
+use crate::common::survival::first_lost;
 use crate::kit::*;
 use alloc::format;
 
@@ -207,6 +208,21 @@ impl Invariants {
         for index in told + 1..=broker.acknowledged() {
             self.check_acknowledged(node, index, broker.partition.epoch, found);
         }
+    }
+
+    /// The first acknowledged record that no broker has any more, in memory or on disk.
+    pub(super) fn find_loss(&self, log: Option<String>) -> Option<Violation> {
+        let index = first_lost(self.acknowledged.len(), |place| {
+            let hash = self.acknowledged.get(place).map(|(hash, _)| *hash);
+            self.brokers.iter().any(|known| {
+                known.log.get(place).copied() == hash
+                    || known.disk.get(place as u64 + 1).map(|(stored, _)| stored) == hash
+            })
+        })?;
+        let subject = log.map_or("No".into(), |log| format!("In {log}, no"));
+        let statement = format!("{subject} broker has the acknowledged record {index} any more.");
+        // n2 is the first broker.
+        Some(Violation { index, ..Invariant::Survives.violated_at(NodeId(1), statement) })
     }
 
     /// An epoch has one leader, and it has everything that was acknowledged.

@@ -176,6 +176,10 @@ impl Protocol for Kafka {
         view.checker().judgement(view, check)
     }
 
+    fn final_judgement(view: &WorldView<Kafka>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(view, check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

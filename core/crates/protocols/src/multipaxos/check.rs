@@ -4,10 +4,13 @@
 //! long run.
 
 use super::declare::Invariant;
-use super::message::{Ballot, Message, Record, Value};
-use super::{Node, Role, Server};
+use super::message::{Ballot, Message, Record, Value, Vote};
+use super::{MultiPaxos, Node, Role, Server};
+use crate::common::survival::confirm_loss;
 use crate::draw::StableHasher;
 use crate::kit::*;
+use crate::renaming::Beside;
+use alloc::collections::BTreeSet;
 use alloc::format;
 use core::hash::{Hash, Hasher};
 
@@ -28,6 +31,8 @@ struct Known {
     records: usize,
     /// Votes on its disk that are not known to be synced: slot, ballot, value, record.
     unsynced: Vec<(u64, Ballot, u64, u64)>,
+    /// What its disk has kept, while it is down.
+    kept: Beside<Chunked<Record>>,
 }
 
 /// What is known of one slot.
@@ -82,6 +87,7 @@ impl Checker<Node> for Invariants {
         known.leads = Ballot::NONE;
         known.starts += 1;
         known.applied = 0;
+        *known.kept = Chunked::default();
         known.follow(records);
     }
 
@@ -127,6 +133,7 @@ impl Checker<Node> for Invariants {
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         if let Some(known) = self.servers.get_mut(node.index()) {
             known.follow(records);
+            *known.kept = records.clone();
         }
     }
 
@@ -196,6 +203,50 @@ impl Invariants {
             }
         };
         self.examined.judgement(check, singular, plural)
+    }
+
+    /// A chosen value must still be on some server, even if none restarts.
+    pub(super) fn final_judgement(
+        &self,
+        view: &WorldView<MultiPaxos>,
+        check: u8,
+    ) -> Result<Judgement, Violation> {
+        if check == Invariant::Durability.index()
+            && let Some(loss) = self.find_loss(view)
+        {
+            return confirm_loss(view, loss);
+        }
+        Ok(self.judgement(check))
+    }
+
+    fn find_loss(&self, view: &WorldView<MultiPaxos>) -> Option<Violation> {
+        let copy = |vote: &Vote| (vote.slot, hash(&vote.value));
+        let kept = self.servers.iter().flat_map(|known| known.kept.iter());
+        let mut copies: BTreeSet<_> = kept
+            .filter_map(|record| match record {
+                Record::Accepted { vote, .. } | Record::Chosen(vote) => Some(copy(vote)),
+                Record::Promised(_) => None,
+            })
+            .collect();
+        let mut running = Vec::new();
+        for process in view.servers().filter_map(|id| view.process(id)) {
+            let Node::Server(server) = process else { continue };
+            running.push(&server.log);
+            if let Role::Preparing(preparing) = &server.role {
+                copies.extend(preparing.said.iter().flatten().flat_map(|it| it.iter()).map(copy));
+            }
+        }
+        (1..).zip(self.slots.iter()).find_map(|(slot, known)| {
+            let (ballot, value) = known.chosen?;
+            let slots = running.iter().filter_map(|log| log.get(slot));
+            let mut held = slots.flat_map(|it| it.accepted.iter().chain(&it.chosen));
+            if copies.contains(&(slot, value)) || held.any(|(_, it)| hash(it) == value) {
+                return None;
+            }
+            let statement = format!("No server has the value chosen for slot {slot} any more.");
+            let violation = Invariant::Durability.violated_at(NodeId(0), statement);
+            Some(Violation { epoch: ballot.0, index: slot, ..violation })
+        })
     }
 
     fn slot(&mut self, slot: u64) -> Option<&mut Slot> {

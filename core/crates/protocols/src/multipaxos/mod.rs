@@ -163,6 +163,10 @@ impl Protocol for MultiPaxos {
         view.checker().judgement(check)
     }
 
+    fn final_judgement(view: &WorldView<MultiPaxos>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(view, check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

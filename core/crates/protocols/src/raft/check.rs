@@ -9,10 +9,12 @@ use super::committed::{Committed, Replay};
 use super::configuration::{Configuration, majority};
 use super::declare::{Event, Invariant};
 use super::snapshot::Snapshot;
-use super::{Compacted, Entries, Entry, Node, Record, Role};
+use super::{Compacted, Entries, Entry, Node, Raft, Record, Role};
 use crate::check::{Check, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
+use crate::common::survival::{confirm_loss, first_lost};
 use crate::draw::{StableHasher, mix};
+use crate::kit::WorldView;
 use crate::machine::{KeyValue, Replicated};
 use crate::process::{Effect, EffectOf, NodeId};
 use crate::renaming::Beside;
@@ -565,6 +567,34 @@ impl<M: Replicated> Invariants<M> {
                 ),
             )
         });
+    }
+}
+
+impl Invariants {
+    /// A committed entry must still be on some server, even if no leader is elected again.
+    pub(super) fn final_judgement(
+        &self,
+        view: &WorldView<Raft>,
+        check: u8,
+    ) -> Result<Judgement, Violation> {
+        if check == Invariant::LeaderCompleteness.index()
+            && let Some(loss) = self.find_loss()
+        {
+            return confirm_loss(view, loss);
+        }
+        Ok(self.judgement(check))
+    }
+
+    fn find_loss(&self) -> Option<Violation> {
+        let index = first_lost(self.committed.entries.len(), |place| {
+            let hash = self.committed.hash_at(place);
+            self.servers.iter().any(|known| {
+                known.log.get(place) == Some(&hash)
+                    || known.disk.get(place).is_some_and(|(stored, _)| *stored == hash)
+            })
+        })?;
+        let statement = format!("No server has the committed entry at index {index} any more.");
+        Some(Violation { index, ..Invariant::LeaderCompleteness.violated_at(NodeId(0), statement) })
     }
 }
 

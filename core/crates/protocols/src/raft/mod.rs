@@ -304,6 +304,10 @@ impl Protocol for Raft {
         view.checker().judgement(check)
     }
 
+    fn final_judgement(view: &WorldView<Raft>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(view, check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

@@ -7,6 +7,7 @@ use super::message::{Position, Record, Version};
 use super::server::Server;
 use super::{Node, Replicas};
 use crate::common::client_history::{Checks, ClientHistory, Rank, Seen, quoted, result};
+use crate::common::survival::confirm_loss;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 use alloc::format;
@@ -117,7 +118,7 @@ pub struct Sessions {
     acknowledged: Vec<Known>,
     /// The latest acknowledged write that is known to be committed.
     secured: Option<Known>,
-    /// The end of each server's log when it last ran, or the start if its disk has been wiped.
+    /// The end of each server's log: in memory while it runs, and on disk while it is down.
     ends: Vec<Position>,
     /// A server has stopped or started since `check_survival` last looked.
     has_restarts: bool,
@@ -136,6 +137,19 @@ fn lacking(
     let Position { term, index } = write.version.position;
     let cells = alloc::vec![(server, index)];
     Violation { cells, epoch: term, index, ..check.violated_at(node, text) }
+}
+
+/// The end of the log that a server would recover from these records.
+fn end_on_disk(records: &Chunked<Record>) -> Position {
+    let mut terms = Vec::new();
+    for record in records.iter() {
+        match record {
+            Record::Entry(entry) => terms.push(entry.epoch),
+            Record::Rollback(index) => terms.truncate(index.saturating_sub(1) as usize),
+            Record::Term { .. } => {}
+        }
+    }
+    Position { term: terms.last().copied().unwrap_or(0), index: terms.len() as u64 }
 }
 
 impl Sessions {
@@ -287,11 +301,11 @@ impl Sessions {
         self.acknowledged.append(&mut writes);
     }
 
-    /// A committed write is lost too if no log has it any more, even before another is committed.
-    fn check_survival(&self, node: NodeId, kernel: &Kernel) -> Option<Violation> {
-        let is_kept =
-            |it: &Known| self.ends.iter().any(|end| self.tree.has_write(*end, it.version));
-        let write = self.secured.as_ref().filter(|write| !is_kept(write))?;
+    /// A write is lost too if no log has it any more, even before another is committed.
+    fn check_survival(&self, write: &Known, node: NodeId, kernel: &Kernel) -> Option<Violation> {
+        if self.ends.iter().any(|end| self.tree.has_write(*end, write.version)) {
+            return None;
+        }
         let text = format!(
             "{}'s write of {} to {} was acknowledged, but no replica has it any more.",
             kernel.node(write.version.writer.client).name,
@@ -329,9 +343,11 @@ impl Sessions {
             Some(Invariant::Sequential) => {
                 self.history.final_sequential_judgement(CHECKS, view.kernel())
             }
-            Some(Invariant::Durability) if self.has_restarts => {
-                let violation = self.check_survival(NodeId(self.commit.1), view.kernel());
-                violation.map_or_else(|| Ok(self.judgement(check)), Err)
+            Some(Invariant::Durability) => {
+                let mut writes = self.secured.iter().chain(&self.acknowledged);
+                let loss = writes
+                    .find_map(|it| self.check_survival(it, NodeId(self.commit.1), view.kernel()));
+                loss.map_or_else(|| Ok(self.judgement(check)), |loss| confirm_loss(view, loss))
             }
             _ => Ok(self.judgement(check)),
         }
@@ -353,8 +369,8 @@ impl Checker<Node> for Sessions {
     }
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
-        if let Some(end) = self.ends.get_mut(node.index()).filter(|_| records.is_empty()) {
-            (*end, self.has_restarts) = (Position::default(), true);
+        if let Some(end) = self.ends.get_mut(node.index()) {
+            (*end, self.has_restarts) = (end_on_disk(records), true);
         }
     }
 
@@ -373,7 +389,8 @@ impl Checker<Node> for Sessions {
             Node::Server(server) => server,
         };
         if core::mem::take(&mut self.has_restarts) {
-            found.extend(self.check_survival(node, kernel));
+            found
+                .extend(self.secured.as_ref().and_then(|it| self.check_survival(it, node, kernel)));
         }
         self.ends[node.index()] = server.last();
         let Some(primary) = server.is_primary().then_some(server) else { return };

@@ -3,13 +3,14 @@
 mod placement;
 mod replicas;
 
-use super::Node;
 use super::declare::{Config, Invariant};
 use super::groups::{Group, Servers};
 use super::layout::{Key, KeySpace};
 use super::map::{Map, Part, Route, Routing};
 use super::message::{Message, Record};
 use super::server::Server;
+use super::{Node, Shards};
+use crate::common::survival::confirm_loss;
 use crate::kit::*;
 use alloc::collections::BTreeMap;
 use alloc::{format, vec};
@@ -42,6 +43,8 @@ pub struct Audit {
     space: Option<Rc<KeySpace>>,
     /// Each server's last synced record at its latest step.
     synced: Vec<u64>,
+    /// What each server's disk has kept, while the server is down.
+    kept: Vec<Chunked<Record>>,
     examined: Examined,
 }
 
@@ -64,6 +67,37 @@ impl Audit {
             _ => ("reply or change of replicas", "replies or changes of replicas"),
         };
         self.examined.judgement(check, singular, plural)
+    }
+
+    /// A write that a client has seen, or a later one, must still be on some server.
+    pub(super) fn final_judgement(
+        &self,
+        view: &WorldView<Shards>,
+        check: u8,
+    ) -> Result<Judgement, Violation> {
+        if check == Invariant::NotLost.index()
+            && let Some(loss) = self.find_loss(view)
+        {
+            return confirm_loss(view, loss);
+        }
+        Ok(self.judgement(view.config(), check))
+    }
+
+    fn find_loss(&self, view: &WorldView<Shards>) -> Option<Violation> {
+        let disks: Vec<_> =
+            view.servers().zip(&self.kept).map(|(id, it)| versions_on_disk(id, it)).collect();
+        let survives = |key: &Key, seen: u64| {
+            let is_in_memory = |id| {
+                matches!(view.process(id), Some(Node::Server(server))
+                if server.store.get(key).is_some_and(|entry| entry.version >= seen))
+            };
+            view.servers().any(is_in_memory) || disks.iter().any(|it| it.get(key) >= Some(&seen))
+        };
+        // Version 0 is an initial key, which a server makes again when it starts.
+        let (key, _) = self.seen.iter().find(|(key, seen)| **seen > 0 && !survives(key, **seen))?;
+        let owner = self.newest.as_ref()?.owner(key.point);
+        let statement = format!("No server has the latest write to {} any more.", key.name);
+        Some(Invariant::NotLost.violated_at(owner, statement))
     }
 
     /// Judges the in-sync replicas of the existing keys that `is_affected` picks, by the manager's map.
@@ -208,6 +242,28 @@ impl Audit {
     }
 }
 
+/// The version of each written key that a server would recover from these records.
+fn versions_on_disk(node: NodeId, records: &Chunked<Record>) -> BTreeMap<&Key, u64> {
+    let mut versions = BTreeMap::new();
+    for record in records.iter() {
+        match record {
+            Record::Insert(entries) => {
+                versions.extend(entries.iter().map(|(key, it)| (key, it.version)))
+            }
+            Record::Delete(keys) => {
+                for key in keys {
+                    versions.remove(key);
+                }
+            }
+            Record::Routing(Routing { map, .. }) => {
+                versions.retain(|key, _| map.group(key.point).is_none_or(|it| it.is_kept_by(node)));
+            }
+            Record::Progress(..) => {}
+        }
+    }
+    versions
+}
+
 impl Checker<Node> for Audit {
     fn new(servers: u16) -> Audit {
         let servers = usize::from(servers);
@@ -224,6 +280,7 @@ impl Checker<Node> for Audit {
             writes: 0,
             space: None,
             synced: vec![0; servers],
+            kept: vec![Chunked::default(); servers],
             examined: Examined::default(),
         }
     }
@@ -231,6 +288,7 @@ impl Checker<Node> for Audit {
     fn booted(&mut self, node: NodeId, process: &Node, _: &Chunked<Record>) {
         match process {
             Node::Server(server) => {
+                self.kept[node.index()] = Chunked::default();
                 // The first start needs no examination: the store is made from the map.
                 self.is_fresh[node.index()] = self.planned.is_some();
                 self.routings[node.index()] = Some(server.routing.clone());
@@ -329,9 +387,10 @@ impl Checker<Node> for Audit {
         }
     }
 
-    fn ended(&mut self, node: NodeId, _: &Chunked<Record>) {
+    fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         if let Some(routing) = self.routings.get_mut(node.index()) {
             *routing = None;
+            self.kept[node.index()] = records.clone();
         }
     }
 

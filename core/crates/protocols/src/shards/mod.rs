@@ -147,6 +147,10 @@ impl Protocol for Shards {
         view.checker().judgement(view.config(), check)
     }
 
+    fn final_judgement(view: &WorldView<Shards>, check: u8) -> Result<Judgement, Violation> {
+        view.checker().final_judgement(view, check)
+    }
+
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names)
     }

@@ -5,7 +5,8 @@ use super::database::{Database, Txn};
 use super::declare::Invariant;
 use super::log::{Log, Record};
 use super::server::{Phase, Server};
-use super::{Message, Node, Zxid};
+use super::{Message, Node, Zab, Zxid};
+use crate::common::survival::{confirm_loss, first_lost};
 use crate::kit::*;
 use crate::machine::Command;
 use alloc::format;
@@ -55,6 +56,39 @@ impl Invariants {
             }
         };
         self.examined.judgement(check, singular, plural)
+    }
+
+    /// A committed transaction must still be on some server, even if none restarts.
+    pub(super) fn final_judgement(
+        &self,
+        view: &WorldView<Zab>,
+        check: u8,
+    ) -> Result<Judgement, Violation> {
+        if check == Invariant::Durability.index()
+            && let Some(loss) = self.find_loss(view)
+        {
+            return confirm_loss(view, loss);
+        }
+        Ok(self.judgement(check))
+    }
+
+    fn find_loss(&self, view: &WorldView<Zab>) -> Option<Violation> {
+        let mut logs = Vec::new();
+        for (id, server) in view.servers().zip(&self.servers) {
+            let mut written = server.disk.clone();
+            server.unsynced.iter().for_each(|record| written.apply(record));
+            logs.push(written);
+            if let Some(Node::Server(running)) = view.process(id) {
+                logs.extend([running.log.clone(), server.disk.clone()]);
+            }
+        }
+        let index = first_lost(self.history.len(), |place| {
+            let (index, txn) = (place as u64 + 1, self.history.get(place));
+            logs.iter().any(|log| log.snapshot.index >= index || log.get(index) == txn)
+        })?;
+        let zxid = self.history.get(index as usize - 1)?.zxid;
+        let statement = format!("No server has the committed transaction {zxid} any more.");
+        Some(Violation { index, ..Invariant::Durability.violated_at(NodeId(0), statement) })
     }
 
     fn check_deliveries(

@@ -1,0 +1,31 @@
+//! The final judgement of a write that no server has any more, in memory or on disk. If the servers
+//! stay down, no step reveals such a loss.
+
+use crate::kit::*;
+
+/// Fails with the loss, unless a message that has not been handled yet could bring the write back.
+pub(crate) fn confirm_loss<P: Protocol>(
+    view: &WorldView<P>,
+    loss: Violation,
+) -> Result<Judgement, Violation> {
+    let may_carry_write = view.flights().any(|(flight, _)| {
+        let sign = P::DECLARATION.messages[usize::from(flight.face.kind)].sign;
+        let is_from_server = view.servers().any(|server| server == flight.from);
+        let has_outlived_sender = view.process(flight.from).is_none() && sign != Sign::Pulse;
+        flight.lost.is_none() && is_from_server && (sign == Sign::Carry || has_outlived_sender)
+    });
+    let may_have_unread = view.servers().any(|it| view.process(it).is_some() && !view.runs(it));
+    if may_carry_write || may_have_unread { Ok(only_in_transit()) } else { Err(loss) }
+}
+
+/// The judgement while a write that no server has may still reach one.
+pub(crate) fn only_in_transit() -> Judgement {
+    Judgement::TooEarly("a write is on no server, but a message may still carry it".into())
+}
+
+/// The first index, from 1, of a log of this length that has not survived. Whoever has an entry
+/// must have all earlier ones.
+pub(crate) fn first_lost(length: usize, survives: impl Fn(usize) -> bool) -> Option<u64> {
+    let lost = (0..length).rev().take_while(|place| !survives(*place)).last()?;
+    Some(lost as u64 + 1)
+}
