@@ -16,3 +16,4 @@ expect violated one value per slot and ballot
 expect violated one value per slot
 expect violated promises are kept
 expect violated all servers apply the same commands
+expect violated chosen values are on disk

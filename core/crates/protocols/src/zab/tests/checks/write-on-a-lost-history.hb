@@ -12,3 +12,4 @@ end 1s
 expect violated writes are linearizable
 expect violated all servers deliver the same history
 expect violated linearizable
+expect violated committed writes are on disk
