@@ -24,6 +24,7 @@ pub use message::{Content, Message, Phase, Record, Round, Tag};
 pub use replica::{Register, Replica};
 pub use rules::{Rule, Rules};
 
+use crate::common::survival::explain_loss;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 
@@ -89,7 +90,7 @@ impl Protocol for Abd {
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
+        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
     }
 
     fn diagram(view: &WorldView<Abd>, past: &Past) -> Diagram {

@@ -204,7 +204,7 @@ impl Invariants {
                     || known.disk.get(place as u64 + 1).map(|(stored, _)| stored) == hash
             })
         })?;
-        let statement = format!("The acknowledged entry {index} is no longer on any server.");
+        let statement = format!("No server has the acknowledged entry {index} any more.");
         Some(Violation { index, ..Invariant::Survives.violated_at(NodeId(0), statement) })
     }
 

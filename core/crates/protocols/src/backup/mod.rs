@@ -22,6 +22,7 @@ pub use rules::{Rule, Rules};
 pub use server::{Progress, Role, Server};
 
 use crate::common::epoch_log::Entry;
+use crate::common::survival::explain_loss;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use declare::State;
@@ -129,7 +130,7 @@ impl Protocol for PrimaryBackup {
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
+        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
     }
 
     fn diagram(view: &WorldView<PrimaryBackup>, past: &Past) -> Diagram {

@@ -1,6 +1,7 @@
 //! The final judgement of a write that no server has any more, in memory or on disk. If the servers
 //! stay down, no step reveals such a loss.
 
+use super::evidence::cause;
 use crate::kit::*;
 
 /// Fails with the loss, unless a message that has not been handled yet could bring the write back.
@@ -28,4 +29,11 @@ pub(crate) fn only_in_transit() -> Judgement {
 pub(crate) fn first_lost(length: usize, survives: impl Fn(usize) -> bool) -> Option<u64> {
     let lost = (0..length).rev().take_while(|place| !survives(*place)).last()?;
     Some(lost as u64 + 1)
+}
+
+/// The cause of such a loss, in place of a protocol's account of a failover that never happened.
+/// The statement of every such loss ends in "any more."
+pub(crate) fn explain_loss(violation: &Violation) -> Option<Cause> {
+    let rule = "A write survives only as long as some server keeps it in memory or on disk.";
+    violation.statement.ends_with(" any more.").then(|| cause(None, rule))
 }

@@ -25,6 +25,7 @@ pub use controller::Controller;
 pub use message::{Brokers, EpochEnd, EpochRequest, Fetch, Fetched, Message, Partition, Record};
 pub use rules::{Rule, Rules};
 
+use crate::common::survival::explain_loss;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 use declare::State;
@@ -181,7 +182,7 @@ impl Protocol for Kafka {
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
+        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
     }
 
     fn diagram(view: &WorldView<Kafka>, past: &Past) -> Diagram {

@@ -12,6 +12,7 @@ mod server;
 #[cfg(test)]
 mod tests;
 
+use crate::common::survival::explain_loss;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use alloc::format;
@@ -100,7 +101,7 @@ impl Protocol for Replicas {
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
+        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
     }
 
     fn why_not(view: &WorldView<Replicas>, question: Question) -> Vec<Reason> {

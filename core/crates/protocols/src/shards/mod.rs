@@ -24,6 +24,7 @@ mod server;
 #[cfg(test)]
 mod tests;
 
+use crate::common::survival::explain_loss;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use alloc::format;
@@ -152,7 +153,7 @@ impl Protocol for Shards {
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
+        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
     }
 
     fn diagram(view: &WorldView<Shards>, _: &Past) -> Diagram {

@@ -22,6 +22,7 @@ pub(crate) use log::Record;
 pub(crate) use message::{Message, Packet};
 pub(crate) use server::Server;
 
+use crate::common::survival::explain_loss;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use alloc::format;
@@ -124,7 +125,7 @@ impl Protocol for Zab {
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
+        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
     }
 
     fn diagram(view: &WorldView<Zab>, past: &Past) -> Diagram {
