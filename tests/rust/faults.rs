@@ -7,7 +7,7 @@ use happens_before::process::NodeId;
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 use happens_before::scenario::{Action, Kind, Scenario, Span, expand, parse};
-use happens_before::world::{Event, Loss, NO_NODE, What};
+use happens_before::world::{Event, NO_NODE, What};
 use std::collections::BTreeMap;
 
 /// How many chaotic runs each law is judged by.

@@ -2,7 +2,6 @@
 
 use super::{answers, scenario, statements};
 use crate::common::picture_testing::{diagram_at, rows};
-use crate::kit::*;
 use crate::test_seeds::test_seeds;
 use crate::testing::field;
 use crate::transactions::declare::Control;
