@@ -100,10 +100,12 @@ impl Protocol for CommitWait {
         explain::explain(violation, trace, names)
     }
 
-    /// The error that drift has built up stays, and a read waits for all of it.
+    /// A clock's error outlasts the fault that caused it, and a read waits for all of it.
     fn adjust_live_run(draft: &mut Draft, _: u64, _: u64) {
         let text = draft.to_string();
-        let kept: Vec<&str> = text.lines().filter(|line| !line.contains(" drift ")).collect();
+        let moves_clock =
+            |line: &str| matches!(line.split(' ').nth(2), Some("drift" | "step" | "slew"));
+        let kept: Vec<&str> = text.lines().filter(|line| !moves_clock(line)).collect();
         *draft = Draft::new(&kept.join("\n"));
     }
 
