@@ -66,7 +66,7 @@ test("the story is told on the whole screen with a remote", async ({ page }) => 
 
   await page.keyboard.press("p");
   await expect(page.locator(".head")).toBeVisible();
-  expect(await page.getByRole("region", { name: "Stage" }).boundingBox()).toEqual(before);
+  await expect.poll(() => stage.boundingBox()).toEqual(before);
 });
 
 test("the dock is there while the pointer moves, and for the keyboard", async ({ page }) => {

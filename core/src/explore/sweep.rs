@@ -12,6 +12,7 @@ use crate::protocols::{DECLARATIONS, Registered, find, profile};
 use crate::run::{Judge, Outcome, PLAY_US, VerdictStatus, world_of};
 use crate::scenario::ast::{Expectation, Kind, Property, Scenario};
 use crate::scenario::{Diagnostic, parse};
+use crate::view::Status;
 use crate::world::{Event, LineClass, What, World};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -178,11 +179,15 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent, expects: boo
         is_counted(check) && matches!(world.last_judgement(check), Judgement::Unknown(_))
     };
     let has_unknown_check = (0..protocol.declaration.checks.len() as u8).any(is_unknown);
-    let unmet = verdicts.into_iter().filter(|v| v.line > 0 && v.fails).map(|verdict| {
-        // What is missing follows the words of a line that asks for progress.
-        let why = verdict.detail.split_once(": ").map(|(_, why)| why);
-        why.map_or(verdict.plain.clone(), |why| format!("{}: {why}", verdict.plain))
-    });
+    let is_excused = |verdict: &crate::run::Verdict| {
+        !expects && verdict.plain.ends_with(" of core") && has_lost_a_service(&world)
+    };
+    let unmet =
+        verdicts.into_iter().filter(|v| v.line > 0 && v.fails && !is_excused(v)).map(|verdict| {
+            // What is missing follows the words of a line that asks for progress.
+            let why = verdict.detail.split_once(": ").map(|(_, why)| why);
+            why.map_or(verdict.plain.clone(), |why| format!("{}: {why}", verdict.plain))
+        });
     Report {
         digest: format!("{:016x}", world.kernel.digest_value()),
         violations: world.violations().iter().filter(counts).cloned().collect(),
@@ -192,6 +197,14 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent, expects: boo
         unknown: spent || has_unknown_check || has_open_line,
         tally: counter.finish(scenario, &world, extent.random),
     }
+}
+
+/// Whether a service is down with a corrupt disk. `heal core` cannot start it and has no other to
+/// take its place, so the cluster owes no progress.
+fn has_lost_a_service(world: &World) -> bool {
+    let kernel = &world.kernel;
+    let mut services = kernel.nodes.iter().skip(kernel.servers.into()).take(kernel.services.into());
+    services.any(|node| node.standing() == Status::Down && !node.disk.rotten.is_empty())
 }
 
 /// How many `expect` lines of a scenario [`judge_run`] ignores.
