@@ -61,6 +61,8 @@ fn a_sweep_judges_expectations_on_request_and_says_so_otherwise() {
     assert!(ignoring.err.contains("ignores the scenario's 1 `expect` line"), "{}", ignoring.err);
 
     let judging = call(&[&sweep[..], &["--expect"]].concat(), "");
-    assert_eq!((judging.code, &*judging.err), (VIOLATED, ""));
+    assert_eq!(judging.code, VIOLATED);
+    assert!(judging.err.ends_with("so every seed is played\n"), "{}", judging.err);
+    assert!(!judging.err.contains("ignores"), "{}", judging.err);
     assert!(judging.out.contains("3 runs failed"), "{}", judging.out);
 }
