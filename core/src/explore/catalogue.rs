@@ -10,7 +10,7 @@ use crate::faults;
 use crate::protocols::DECLARATIONS;
 use crate::rng::Rng;
 use crate::scenario::ast::*;
-use crate::scenario::parse;
+use crate::scenario::{TRAITOR, parse};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -50,6 +50,10 @@ pub fn chaos_scenario(seed: u64, bugs: &[String]) -> Scenario {
             | Kind::Title(_)
             | Kind::Chaos(_)
             | Kind::Seed(_) => false,
+            // Chaos adds traitors of its own, and only as many as the protocol tolerates.
+            Kind::At { action: Action::Tell(_, order), .. } if order.name.starts_with(TRAITOR) => {
+                false
+            }
             Kind::At { action, .. } | Kind::When { then: action, .. } => {
                 !matches!(action, Action::Say(..))
                     && faults::of_action(action).is_none_or(tolerated)
