@@ -1,6 +1,6 @@
 //! Scenarios as a newcomer guesses them, and the limits at which a run stops.
 
-#[allow(dead_code)]
+#[expect(dead_code, reason = "each test file uses a part of it")]
 mod common;
 
 use common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call};

@@ -145,7 +145,7 @@ impl Mode {
     }
 }
 
-/// The own name of the built-in protocol that has this other name: `commit` for `2pc`. The name of
+/// The canonical name of the built-in protocol with this alias: `commit` for `2pc`. The name of
 /// a [`Mode`] is not an alias.
 pub fn protocol_of_alias(alias: &str) -> Option<&'static str> {
     ALIASES.iter().find(|(_, aliases)| lists(aliases, alias)).map(|(own, _)| *own)
