@@ -20,7 +20,7 @@ use std::path::PathBuf;
 const USUAL: [&str; 3] = ["raft", "multipaxos", "primary-backup"];
 
 /// The counts of every run are kept for the medians, so the number of seeds is limited.
-const MAX_SEEDS: u64 = 100_000;
+const SEEDS_MAX: u64 = 100_000;
 
 /// What to play under which protocols.
 #[derive(clap::Args)]
@@ -53,8 +53,8 @@ pub fn run(arguments: &Arguments) -> Status {
         Err(status) => return status,
     };
     let Some(protocols) = protocols(&arguments.protocols) else { return Status::Unreadable };
-    if arguments.seeds.is_some_and(|seeds| seeds.to - seeds.from > MAX_SEEDS) {
-        eprintln!("error: compare plays at most {MAX_SEEDS} seeds; use `sweep` for more");
+    if arguments.seeds.is_some_and(|seeds| seeds.to - seeds.from > SEEDS_MAX) {
+        eprintln!("error: compare plays at most {SEEDS_MAX} seeds; use `sweep` for more");
         return Status::Unreadable;
     }
     let seeds = arguments.seeds.map_or(Vec::new(), |seeds| (seeds.from..seeds.to).collect());

@@ -15,7 +15,7 @@ use happens_before::scenario::{Diagnostic, span_us};
 use std::path::{Path, PathBuf};
 
 /// How many errors of one block are printed.
-const MAX_ERRORS: usize = 20;
+const ERRORS_MAX: usize = 20;
 
 /// What to write.
 #[derive(clap::Args)]
@@ -101,7 +101,7 @@ fn block_html(found: &Fenced, path: &Path, lab: &str) -> Result<(String, Status)
             in_file(path, found, &scenario.text).unwrap_or((*found.lines.start(), scenario));
         match wrong {
             Wrong::Text(all) => {
-                all.iter().take(MAX_ERRORS).map(|one| placed(one, &scenario, path)).collect()
+                all.iter().take(ERRORS_MAX).map(|one| placed(one, &scenario, path)).collect()
             }
             wrong => wrong.render("", &place(fence)),
         }

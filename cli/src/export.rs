@@ -12,7 +12,7 @@ use happens_before::stamps::Stamps;
 use std::path::PathBuf;
 
 /// How many vector clock entries one output may have: about 250 MB of ShiViz log.
-const MAX_VECTOR_ENTRIES: usize = 25_000_000;
+const VECTOR_ENTRIES_MAX: usize = 25_000_000;
 
 /// What to write.
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
@@ -82,12 +82,12 @@ pub fn limit_vectors(run: &mut Run, is_printed: impl Fn(&Stamps, u32) -> bool) -
     let nodes = run.names().len();
     let stamps = Stamps::of(nodes, run.events());
     let mut printed = (0..).zip(run.events()).filter(|(id, _)| is_printed(&stamps, *id));
-    let Some((_, event)) = printed.nth(MAX_VECTOR_ENTRIES / nodes) else { return Status::Holds };
+    let Some((_, event)) = printed.nth(VECTOR_ENTRIES_MAX / nodes) else { return Status::Holds };
     let time_us = event.time_us.saturating_sub(1);
     run.seek(time_us);
     eprintln!(
         "warning: the output was cut short at {}: the vector clocks of {nodes} nodes would have \
-         more than {MAX_VECTOR_ENTRIES} entries",
+         more than {VECTOR_ENTRIES_MAX} entries",
         seconds(time_us)
     );
     Status::Unknown

@@ -2,14 +2,14 @@
 //! line came from. Knows mdBook's `{{#include}}`, MkDocs' `--8<--` and VitePress' `<!--@include:-->`.
 
 use crate::file::{Limit, TextFile};
-use happens_before::scenario::LINES_MOST;
+use happens_before::scenario::LINES_MAX;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 /// How deeply includes may nest. mdBook has the same limit.
-const MAX_DEPTH: usize = 10;
+const DEPTH_MAX: usize = 10;
 /// How many includes one scenario may have in all.
-const MAX_INCLUDES: usize = 100;
+const INCLUDES_MAX: usize = 100;
 const SNIPPET: &str = "--8<--";
 
 /// Where a line of a scenario is written.
@@ -55,7 +55,7 @@ impl Expanded {
 pub fn expand(text: &str, page: &Path, first: u32) -> Result<Expanded, Unresolved> {
     let mut expander =
         Expander { out: Expanded::plain(String::new(), first), includes: 0, bytes: 0 };
-    let lines: Vec<(u32, &str)> = (first..).zip(text.lines()).take(LINES_MOST + 1).collect();
+    let lines: Vec<(u32, &str)> = (first..).zip(text.lines()).take(LINES_MAX + 1).collect();
     expander.add(&lines, page, None, 0)?;
     Ok(if expander.includes == 0 { Expanded::plain(text.into(), first) } else { expander.out })
 }
@@ -115,9 +115,9 @@ impl Expander {
             depends_on_site: false,
         };
         self.includes += 1;
-        if depth == MAX_DEPTH || self.includes > MAX_INCLUDES {
+        if depth == DEPTH_MAX || self.includes > INCLUDES_MAX {
             return Err(error(format!(
-                "a scenario may have {MAX_INCLUDES} includes, nested {MAX_DEPTH} deep; does a file \
+                "a scenario may have {INCLUDES_MAX} includes, nested {DEPTH_MAX} deep; does a file \
                  include itself?"
             )));
         }
@@ -189,7 +189,7 @@ impl<'a> Include<'a> {
     /// The numbered lines that are included; none if the file has no such part.
     fn select<'t>(&self, text: &'t str) -> Option<Vec<(u32, &'t str)>> {
         let mut lines = (1u32..).zip(text.lines());
-        let most = LINES_MOST + 1;
+        let most = LINES_MAX + 1;
         if self.part.contains(char::is_alphabetic) {
             let (start, end) = self.section_markers();
             let has = |line: &str, marker: &str| {

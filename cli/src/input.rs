@@ -13,7 +13,7 @@ use std::io::Write;
 use std::path::Path;
 
 /// Who has made so many mistakes has taken the wrong file.
-const COMPLAINTS_MOST: usize = 20;
+const COMPLAINTS_MAX: usize = 20;
 
 /// A file, or standard input. Prints an error if it cannot be read.
 pub fn open(path: &Path, limit: Limit) -> Option<TextFile> {
@@ -63,9 +63,9 @@ pub fn complain(wrong: &[Diagnostic], text: &str, file_name: &str) {
         );
         return;
     }
-    let told = wrong.iter().take(COMPLAINTS_MOST);
+    let told = wrong.iter().take(COMPLAINTS_MAX);
     let mut said: String = told.map(|one| one.render(text, file_name) + "\n").collect();
-    if let Some(more) = wrong.len().checked_sub(COMPLAINTS_MOST).filter(|more| *more > 0) {
+    if let Some(more) = wrong.len().checked_sub(COMPLAINTS_MAX).filter(|more| *more > 0) {
         said += &format!("error: {more} more are not shown.\n");
     }
     // Nobody may be listening any more: that is no reason to panic.

@@ -9,7 +9,7 @@ use std::ops::{Range, RangeInclusive};
 /// What marks a block as ours.
 const INFO: &str = "happens-before";
 /// How deeply indented code is searched for blocks. Each level is parsed again.
-const MAX_DEPTH: usize = 10;
+const DEPTH_MAX: usize = 10;
 
 /// A fenced block of ours.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ impl fmt::Display for TooDeep {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         write!(
             out,
-            "{}: a block is nested in more than {MAX_DEPTH} levels of indented code",
+            "{}: a block is nested in more than {DEPTH_MAX} levels of indented code",
             self.0
         )
     }
@@ -54,7 +54,7 @@ pub fn try_blocks(text: &str) -> Result<Vec<Fenced>, TooDeep> {
     while let Some((text, before, depth)) = pending.pop() {
         if !text.lines().any(opens_ours) {
             continue;
-        } else if depth > MAX_DEPTH {
+        } else if depth > DEPTH_MAX {
             return Err(TooDeep(before + 1));
         }
         let page = as_commonmark(&text);

@@ -4,11 +4,11 @@
 use happens_before::declare::Family;
 use happens_before::run::{Deed, Run};
 use happens_before::view::Status as NodeStatus;
-use happens_before::world::{Event, What};
+use happens_before::world::{TraceEvent, TraceEventKind};
 use serde::Serialize;
 
 /// A longer reply is cut after this many characters: the value of a key can grow without bound.
-const MAX_REPLY: usize = 100;
+const REPLY_CHARS_MAX: usize = 100;
 
 /// The events that concern membership: protocol, event, description. `{peer}` is the other node,
 /// and any other name in braces is that field of the node right after the event.
@@ -82,7 +82,7 @@ fn roles(run: &Run) -> Vec<Moment> {
     let declaration = run.declaration();
     let mut seen = vec![(u8::MAX, 0); run.names().len()];
     let mut story = Vec::new();
-    for event in run.events().iter().filter(|event| event.what == What::Face) {
+    for event in run.events().iter().filter(|event| event.what == TraceEventKind::Face) {
         let node = event.node.index();
         let up = event.b != NodeStatus::Down as u32;
         let face = if up { (event.sub, event.a) } else { (u8::MAX, 0) };
@@ -103,20 +103,23 @@ fn roles(run: &Run) -> Vec<Moment> {
 
 fn replies(run: &Run) -> impl Iterator<Item = Moment> {
     let history = run.world().members.history();
-    let ends = run.events().iter().filter(|it| matches!(it.what, What::Answer | What::GiveUp));
+    let ends = run
+        .events()
+        .iter()
+        .filter(|it| matches!(it.what, TraceEventKind::Answer | TraceEventKind::GiveUp));
     ends.filter_map(move |event| {
         let operation = history.get(event.a as usize)?;
         let what = Happening::Reply {
             client: run.names().get(event.node.index())?.clone(),
             request: operation.request.clone(),
-            reply: (event.what == What::Answer).then(|| shortened(&operation.answer)),
+            reply: (event.what == TraceEventKind::Answer).then(|| shortened(&operation.answer)),
         };
         Some(Moment { time_us: event.time_us, what })
     })
 }
 
 fn exits(run: &Run) -> impl Iterator<Item = Moment> {
-    let exits = (0..).zip(run.events()).filter(|(_, event)| event.what == What::Exit);
+    let exits = (0..).zip(run.events()).filter(|(_, event)| event.what == TraceEventKind::Exit);
     exits.filter_map(|(id, event)| {
         let node = run.names().get(event.node.index())?.clone();
         let (at_start, reason) = (event.sub == 1, run.world().exit_reason(id)?);
@@ -125,7 +128,7 @@ fn exits(run: &Run) -> impl Iterator<Item = Moment> {
 }
 
 fn shortened(reply: &str) -> String {
-    match reply.char_indices().nth(MAX_REPLY) {
+    match reply.char_indices().nth(REPLY_CHARS_MAX) {
         Some((end, _)) => format!("{}…", &reply[..end]),
         None => reply.to_string(),
     }
@@ -133,7 +136,7 @@ fn shortened(reply: &str) -> String {
 
 fn membership(run: &Run) -> Vec<Moment> {
     let declaration = run.declaration();
-    let description = |event: &Event| {
+    let description = |event: &TraceEvent| {
         let key = (declaration.name, declaration.events.get(usize::from(event.sub))?.name);
         MEMBERSHIP.iter().find(|row| (row.0, row.1) == key).map(|row| row.2)
     };
@@ -141,7 +144,9 @@ fn membership(run: &Run) -> Vec<Moment> {
     let Ok(mut replay) = Run::new(run.text()) else { return Vec::new() };
     replay.keep_no_checkpoints();
     let mut story = Vec::new();
-    for (id, event) in run.events().iter().enumerate().filter(|(_, it)| it.what == What::Mark) {
+    for (id, event) in
+        run.events().iter().enumerate().filter(|(_, it)| it.what == TraceEventKind::Mark)
+    {
         let Some(description) = description(event) else { continue };
         let node = run.names()[event.node.index()].clone();
         let peer = run.names().get(event.peer.index()).map_or("", String::as_str);

@@ -11,7 +11,7 @@ const TAG: &[u8] = b"happens-before";
 /// Elements that have no end.
 const VOID: [&[u8]; 6] = [b"img", b"br", b"source", b"hr", b"input", b"wbr"];
 /// Browsers do not nest elements more deeply than this, either.
-const MAX_DEPTH: usize = 512;
+const DEPTH_MAX: usize = 512;
 
 /// What stands in a tag.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -120,7 +120,7 @@ impl Open {
         } else if name == b"br" {
             self.line();
         }
-        if !VOID.contains(&name) && !tag.self_closing && self.within.len() < MAX_DEPTH {
+        if !VOID.contains(&name) && !tag.self_closing && self.within.len() < DEPTH_MAX {
             self.within.push(tag.name.clone());
         }
     }

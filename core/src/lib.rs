@@ -100,6 +100,9 @@ pub mod explore;
 pub mod export;
 pub mod protocols;
 pub mod recorded;
+mod released_explore;
+mod released_recorded;
+mod released_run;
 pub mod run;
 #[cfg(test)]
 #[path = "../../tests/rust/test_seeds.rs"]

@@ -159,13 +159,13 @@ pub fn trace_path(name: &str, seed: u64) -> PathBuf {
 }
 
 /// The longest name that stays as it is: a file's name has at most 255 bytes.
-const NAME_MOST: usize = 100;
+const NAME_MAX: usize = 100;
 
 /// A test's name as part of a file's. Small letters, digits and blanks tell names apart; where
 /// there is anything else, the name's hash does.
 fn file_name(name: &str) -> String {
     let plain = |c: char| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' };
-    let mut file: String = name.chars().take(NAME_MOST).map(plain).collect();
+    let mut file: String = name.chars().take(NAME_MAX).map(plain).collect();
     if file.replace('-', " ") != name {
         let mut hasher = StableHasher::default();
         name.hash(&mut hasher);
@@ -200,7 +200,7 @@ mod tests {
     #[test]
     fn tests_with_different_names_leave_different_files() {
         assert_eq!(file_name("not durable"), "not-durable");
-        let long = "a".repeat(NAME_MOST);
+        let long = "a".repeat(NAME_MAX);
         let (longer, other) = (long.clone() + "b", long.clone() + "c");
         let names = ["очередь", "журнал", "a b", "a-b", "A b", &long, &longer, &other];
         let files: BTreeSet<String> = names.into_iter().map(file_name).collect();

@@ -109,14 +109,14 @@ pub use happens_before::explore::{CheckCounts, Tally};
 
 use guard::caught;
 use happens_before::declare::CheckKind;
-use happens_before::declare::{Argument, Check, Declaration, Operation};
+use happens_before::declare::{Argument, CheckInfo, Declaration, Operation};
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::process::NodeId;
 use happens_before::protocols::{Registered, find};
 use happens_before::recorded::{Extra, record};
 use happens_before::run::{PLAY_US, Run};
 use happens_before::scenario::{Kind, Span, parse, set_seed};
-use happens_before::world::{Cast, Protocol, World};
+use happens_before::world::{Processes, Protocol, World};
 use play::{By, Found};
 use shrink::Failing;
 use std::io::Write;
@@ -160,7 +160,7 @@ pub struct Harness<P: Protocol> {
 impl<P: Protocol> Harness<P> {
     pub(crate) const KNOWN: &'static [Registered] = &[Registered {
         declaration: P::DECLARATION,
-        cast: |setup| Box::new(Cast::<P>::guest(setup, guard::guard)),
+        cast: |setup| Box::new(Processes::<P>::guest(setup, guard::guard)),
     }];
 
     /// Three nodes, two clients that use every declared operation each 20 ms (none where none
@@ -352,7 +352,7 @@ impl<P: Protocol> Harness<P> {
     fn lives_by_answers(&self, text: &str) -> bool {
         let declared = P::DECLARATION;
         let clients = parse(text, &[declared]).is_ok_and(|scenario| scenario.clients().count() > 0);
-        let of_answers = |check: &Check| check.kind() != CheckKind::Invariant;
+        let of_answers = |check: &CheckInfo| check.kind() != CheckKind::Invariant;
         let judged = !self.invariants.is_empty() || !declared.checks.iter().all(of_answers);
         clients || !declared.operations.is_empty() && !judged
     }

@@ -3,8 +3,8 @@
 use crate::live::Transcript;
 use crate::tape::Tape;
 use happens_before::declare::{
-    Argument, Check, Declaration, Family, FaultModel, Field, Operation, Parameter, Role, Sign,
-    State, Unit, choice, event, message, parameter,
+    Argument, CheckInfo, Declaration, Family, FaultModel, Field, NodeKind, Operation, Parameter,
+    StateKind, Symbol, Unit, choice, event, message, parameter,
 };
 use happens_before::process::NodeId;
 use happens_before::world::Setup;
@@ -185,14 +185,14 @@ pub const DECLARATION: Declaration = Declaration {
     title: "Maelstrom",
     version: 2,
     source: "Kingsbury, Maelstrom (github.com/jepsen-io/maelstrom)",
-    roles: &[Role::GUEST, Role { prefix: 'c', name: "client" }],
-    services: Role::NAMED_SERVICES,
+    roles: &[NodeKind::GUEST, NodeKind { prefix: 'c', name: "client" }],
+    services: NodeKind::NAMED_SERVICES,
     nodes: (1, 50),
     states: &[
-        State { name: "running", family: Family::Follows, shown: false },
-        State { name: "starting", family: Family::Seeks, shown: true },
-        State { name: "service", family: Family::Store, shown: false },
-        State { name: "client", family: Family::Client, shown: false },
+        StateKind { name: "running", family: Family::Follows, shown: false },
+        StateKind { name: "starting", family: Family::Seeks, shown: true },
+        StateKind { name: "service", family: Family::Store, shown: false },
+        StateKind { name: "client", family: Family::Client, shown: false },
     ],
     events: &[event("log", &[Field::Node], "A node writes to its log.", "")],
     parameters: PARAMETERS,
@@ -207,13 +207,13 @@ pub const DECLARATION: Declaration = Declaration {
         operation("send", &[Argument::Key, VALUE], "Appends an integer to a log (kafka)."),
     ],
     checks: &[
-        Check { plain: "Nodes follow the protocol", formal: "Well-formed messages" },
-        Check { plain: "Results are valid", formal: "Workload checker" },
-        Check { plain: "Requests are answered", formal: "Each type of operation succeeds" },
-        Check { plain: "Available enough", formal: "Availability" },
-        Check { plain: "Few enough messages", formal: "Messages per operation" },
-        Check { plain: "Values spread fast enough", formal: "Stable latency" },
-        Check::ASSERTIONS,
+        CheckInfo { plain: "Nodes follow the protocol", formal: "Well-formed messages" },
+        CheckInfo { plain: "Results are valid", formal: "Workload checker" },
+        CheckInfo { plain: "Requests are answered", formal: "Each type of operation succeeds" },
+        CheckInfo { plain: "Available enough", formal: "Availability" },
+        CheckInfo { plain: "Few enough messages", formal: "Messages per operation" },
+        CheckInfo { plain: "Values spread fast enough", formal: "Stable latency" },
+        CheckInfo::ASSERTIONS,
     ],
     faults: FaultModel {
         live_while: "That depends on your program.",
@@ -222,11 +222,11 @@ pub const DECLARATION: Declaration = Declaration {
     ..Declaration::minimal(
         "maelstrom",
         &[
-            message("request", Sign::Request, "client request"),
-            message("reply", Sign::Reply, "reply to a client"),
-            message("message", Sign::Carry, "message"),
-            message("response", Sign::Stored, "response"),
-            message("error", Sign::Refuse, "error"),
+            message("request", Symbol::Request, "client request"),
+            message("reply", Symbol::Reply, "reply to a client"),
+            message("message", Symbol::Carry, "message"),
+            message("response", Symbol::Stored, "response"),
+            message("error", Symbol::Refuse, "error"),
         ],
     )
 };

@@ -12,12 +12,12 @@ use crate::service::Service;
 use crate::sets::SetResults;
 use crate::summary::{self, Summary};
 use crate::targets::{self, Miss};
-use happens_before::check::{Check, Judgement, Violation};
+use happens_before::check::{Checker, Judgement, Violation};
 use happens_before::chunks::Chunked;
 use happens_before::process::{Effect, EffectOf, NodeId};
 use happens_before::run::seconds;
 use happens_before::view::Status;
-use happens_before::world::{Cause, Event, Kernel, What};
+use happens_before::world::{Cause, Kernel, TraceEvent, TraceEventKind};
 use happens_before_histories::Report;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -48,7 +48,7 @@ pub struct Judge {
     judgements: BTreeMap<u8, Judgement>,
 }
 
-impl Check<Member> for Judge {
+impl Checker<Member> for Judge {
     fn new(_servers: u16) -> Judge {
         Judge::default()
     }
@@ -109,7 +109,7 @@ impl Check<Member> for Judge {
         }
     }
 
-    fn weight(&self, later: Option<&Judge>) -> usize {
+    fn heap_size(&self, later: Option<&Judge>) -> usize {
         self.history.weight(later.map(|later| &later.history), |_| 0) + 100 * self.logs.len()
     }
 
@@ -287,13 +287,13 @@ impl Judge {
 }
 
 /// Leads from an invalid result to the moment and the messages of its operation.
-pub fn explain(violation: &Violation, trace: &[Event], names: &[String]) -> Option<Cause> {
+pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Option<Cause> {
     let (&[client, node], check::RESULTS) = (&violation.nodes[..], violation.check) else {
         return None;
     };
     let event = trace.get((violation.index as usize).checked_sub(1)?)?;
     let (from, to) =
-        if event.what == What::Receive { (event.peer, client) } else { (client, node) };
+        if event.what == TraceEventKind::Receive { (event.peer, client) } else { (client, node) };
     let what = if to == client { "reply" } else { "request" };
     let (sender, receiver) = (names.get(from.index())?, names.get(to.index())?);
     Some(Cause {

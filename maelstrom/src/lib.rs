@@ -50,7 +50,7 @@ pub use tape::{Sandbox, interruptible, set_sandbox};
 
 use happens_before::declare::Declaration;
 use happens_before::protocols::{self, Registered};
-use happens_before::world::{Cast, World};
+use happens_before::world::{Processes, World};
 use happens_before_histories::Report;
 use process::Maelstrom;
 
@@ -68,7 +68,7 @@ pub static DECLARATIONS: &[&Declaration] = &{
 pub const README: &str = include_str!("../README.md");
 
 fn judge_of(world: &World) -> Option<&judge::Judge> {
-    Some(world.members.as_any().downcast_ref::<Cast<Maelstrom>>()?.checker())
+    Some(world.members.as_any().downcast_ref::<Processes<Maelstrom>>()?.checker())
 }
 
 /// A test's figures so far. None for a world of another protocol.

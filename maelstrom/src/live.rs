@@ -9,12 +9,12 @@ use crate::message::{Mistake, Output};
 use crate::process::{Maelstrom, Member};
 use crate::tape::Input;
 use crate::{DECLARATION, PROTOCOLS, judge_of};
-use happens_before::check::Check;
+use happens_before::check::Checker;
 use happens_before::process::NodeId;
 use happens_before::run::{Run, world_among};
 use happens_before::scenario::Diagnostic;
 use happens_before::view::Status;
-use happens_before::world::{Cast, Event, Loss, What, World};
+use happens_before::world::{Loss, Processes, TraceEvent, TraceEventKind, World};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -196,7 +196,7 @@ impl Live {
     /// The setup message that a node has not answered yet: `init` or `topology`. It is up to the
     /// driver how long to wait for the answer.
     pub fn awaited(&self, node: u16) -> Option<&'static str> {
-        let cast = self.world.members.as_any().downcast_ref::<Cast<Maelstrom>>()?;
+        let cast = self.world.members.as_any().downcast_ref::<Processes<Maelstrom>>()?;
         match cast.process(NodeId(node))? {
             Member::Node(node) => node.awaited(),
             _ => None,
@@ -315,9 +315,12 @@ impl Live {
             self.watch(id, &event);
             let command = match event.what {
                 _ if event.node.0 >= nodes => continue,
-                What::Crash | What::Kill | What::Wipe | What::Exit => Command::Stop,
-                What::Pause => Command::Pause,
-                What::Resume => Command::Resume,
+                TraceEventKind::Crash
+                | TraceEventKind::Kill
+                | TraceEventKind::Wipe
+                | TraceEventKind::Exit => Command::Stop,
+                TraceEventKind::Pause => Command::Pause,
+                TraceEventKind::Resume => Command::Resume,
                 _ => continue,
             };
             self.commands.push(command(event.node.0));
@@ -326,17 +329,20 @@ impl Live {
         self.commands.append(&mut self.transcript.borrow_mut().commands);
     }
 
-    fn watch(&mut self, id: u32, event: &Event) {
+    fn watch(&mut self, id: u32, event: &TraceEvent) {
         let first_client = self.world.kernel.servers + DECLARATION.services();
         let is_between_servers = event.node.0.max(event.peer.0) < first_client;
         self.received_between_servers +=
-            u64::from(event.what == What::Receive && is_between_servers);
+            u64::from(event.what == TraceEventKind::Receive && is_between_servers);
         let traffic = &mut self.traffic;
-        traffic.received += u64::from(event.what == What::Receive);
-        traffic.overflowed += u64::from(event.what == What::Lost && event.sub == Loss::Full as u8);
+        traffic.received += u64::from(event.what == TraceEventKind::Receive);
+        traffic.overflowed +=
+            u64::from(event.what == TraceEventKind::Lost && event.sub == Loss::Full as u8);
         let (word, from, to, send) = match event.what {
-            What::Send if traffic.logs_sends => ("send", event.node, event.peer, id),
-            What::Receive if traffic.logs_receipts => ("recv", event.peer, event.node, event.cause),
+            TraceEventKind::Send if traffic.logs_sends => ("send", event.node, event.peer, id),
+            TraceEventKind::Receive if traffic.logs_receipts => {
+                ("recv", event.peer, event.node, event.cause)
+            }
             _ => return,
         };
         let [from, to] = [from, to].map(|node| {

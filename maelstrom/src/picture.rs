@@ -6,12 +6,12 @@ use crate::process::{Maelstrom, Member};
 use crate::summary::Summary;
 use happens_before::diagram::{Arrangement, Chip, Diagram, Lanes, Look, Row, Table, duration_text};
 use happens_before::process::NodeId;
-use happens_before::world::Scene;
+use happens_before::world::WorldView;
 
 /// With more nodes or clients than this, their table or history would not fit.
 const ROWS_MAX: usize = 6;
 
-type View<'a> = Scene<'a, Maelstrom>;
+type View<'a> = WorldView<'a, Maelstrom>;
 
 pub fn label(message: &Message) -> Option<Chip> {
     let text = short(&message.body.kind, 20);

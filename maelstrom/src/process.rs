@@ -15,11 +15,11 @@ use happens_before::declare::Declaration;
 use happens_before::diagram::{Chip, Diagram, Past};
 use happens_before::machine::Machine;
 use happens_before::process::{
-    Context, DiskEvent, Face, Inspection, NodeId, Process, Refusal, RequestId, Role, Stored,
-    WriteId,
+    BootError, Context, DiskEvent, Inspection, NodeId, NodeStatus, Process, RequestId, Role,
+    Stored, WriteId,
 };
 use happens_before::scenario::{OperationCall, Scenario};
-use happens_before::world::{Activity, Cause, Event, Kernel, Protocol, Scene, Setup};
+use happens_before::world::{Activity, Cause, Kernel, Protocol, Setup, TraceEvent, WorldView};
 use std::rc::Rc;
 
 /// How many of a service's keys its inspection lists.
@@ -61,7 +61,7 @@ impl Process for Member {
         cx: &mut Cx,
         config: &Rc<Config>,
         disk: &mut dyn Iterator<Item = Stored<'_, Rc<str>>>,
-    ) -> Result<Member, Refusal> {
+    ) -> Result<Member, BootError> {
         // A program gets the records before the first damaged one.
         let records = disk.map_while(|stored| match stored {
             Stored::Record(record) => Some(record.clone()),
@@ -110,13 +110,13 @@ impl Process for Member {
         }
     }
 
-    fn face(&self) -> Face {
+    fn status(&self) -> NodeStatus {
         let state = match self {
             Member::Node(node) => u8::from(node.is_starting()),
             Member::Service(..) => 2,
             Member::Client(_) => 3,
         };
-        Face { state, epoch: 0 }
+        NodeStatus { state, epoch: 0 }
     }
 
     fn inspect(&self) -> Inspection<Timer> {
@@ -141,11 +141,11 @@ impl Process for Member {
         Inspection { fields, ..Inspection::default() }
     }
 
-    fn glance(&self) -> Inspection<Timer> {
+    fn summary(&self) -> Inspection<Timer> {
         Inspection::default()
     }
 
-    fn weight(&self, _later: Option<&Member>) -> usize {
+    fn heap_size(&self, _later: Option<&Member>) -> usize {
         match self {
             Member::Service(service, _) => 64 * service.entries().size_hint().1.unwrap_or(0),
             _ => 0,
@@ -237,7 +237,7 @@ impl Protocol for Maelstrom {
         }
     }
 
-    fn judgement(view: &Scene<'_, Maelstrom>, check: u8) -> Judgement {
+    fn judgement(view: &WorldView<'_, Maelstrom>, check: u8) -> Judgement {
         view.checker().judgement(check)
     }
 
@@ -255,11 +255,11 @@ impl Protocol for Maelstrom {
         Some(message.body.text.clone())
     }
 
-    fn explain(violation: &Violation, trace: &[Event], names: &[String]) -> Cause {
+    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         crate::judge::explain(violation, trace, names).unwrap_or_default()
     }
 
-    fn diagram(view: &Scene<'_, Maelstrom>, _: &Past) -> Diagram {
+    fn diagram(view: &WorldView<'_, Maelstrom>, _: &Past) -> Diagram {
         picture::diagram(view)
     }
 

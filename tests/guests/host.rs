@@ -2,15 +2,15 @@
 //! key-value machine, once for each operation, and answers its clients; and the check that all
 //! servers apply the same. Knows neither guest.
 
-use happens_before::check::{Check, Violation};
+use happens_before::check::{Checker, Violation};
 use happens_before::chunks::Chunked;
 use happens_before::declare::{
-    self, Declaration, Family, MessageKind, Parameter, Sign, State, Unit,
+    self, Declaration, Family, MessageKind, Parameter, StateKind, Symbol, Unit,
 };
 use happens_before::machine::{Answer, Command, KeyValue, Machine};
 use happens_before::process::{
-    Cells, Context, DiskEvent, Effect, EffectOf, Face, Inspection, NodeId, Process, Refusal,
-    RequestId, Role, Stored, Wire, WriteId,
+    BootError, Cells, Context, DiskEvent, Effect, EffectOf, Inspection, NodeId, NodeStatus,
+    Process, RequestId, Role, Stored, Wire, WriteId,
 };
 use happens_before::protocols::client::{Client, Patience, Said, Served};
 use happens_before::view::Cell;
@@ -35,7 +35,7 @@ pub trait Guest: Sized + 'static {
     type Packet: Wire;
     type Record: Clone + Debug + Hash;
     /// Its place in the servers' states: (state, term or ballot).
-    fn face(&self) -> Face;
+    fn face(&self) -> NodeStatus;
     fn boot(cx: &mut Context<Node<Self>>, records: Vec<Self::Record>) -> Self;
     fn receive(&mut self, from: NodeId, packet: &Self::Packet, cx: &mut Context<Node<Self>>);
     fn tick(&mut self, cx: &mut Context<Node<Self>>);
@@ -59,9 +59,9 @@ pub enum Message<K> {
 
 /// The guest's own kinds come behind these.
 pub const KINDS: [MessageKind; 3] = [
-    MessageKind { name: "request", sign: Sign::Request, label: "request" },
-    MessageKind { name: "reply", sign: Sign::Reply, label: "reply" },
-    MessageKind { name: "redirect", sign: Sign::Refuse, label: "refused" },
+    MessageKind { name: "request", sign: Symbol::Request, label: "request" },
+    MessageKind { name: "reply", sign: Symbol::Reply, label: "reply" },
+    MessageKind { name: "redirect", sign: Symbol::Refuse, label: "refused" },
 ];
 
 impl<K: Wire> Wire for Message<K> {
@@ -162,7 +162,7 @@ impl<G: Guest> Process for Node<G> {
         cx: &mut Context<Self>,
         patience: &Rc<Patience>,
         disk: &mut dyn Iterator<Item = Stored<'_, G::Record>>,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, BootError> {
         if cx.role() == Role::Client {
             let first = u64::from(cx.servers()) - 1;
             let target = NodeId(cx.random(0, first) as u16);
@@ -173,7 +173,7 @@ impl<G: Guest> Process for Node<G> {
             match stored {
                 Stored::Record(record) => records.push(record.clone()),
                 Stored::Torn => {} // nothing left that waited for it
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
+                Stored::Corrupt => return Err(BootError("a record is corrupt")),
             }
         }
         let guest = G::boot(cx, records);
@@ -229,10 +229,10 @@ impl<G: Guest> Process for Node<G> {
         }
     }
 
-    fn face(&self) -> Face {
+    fn status(&self) -> NodeStatus {
         match self {
             Node::Server(server) => server.guest.face(),
-            Node::Client(_) => Face { state: 0, epoch: 0 },
+            Node::Client(_) => NodeStatus { state: 0, epoch: 0 },
         }
     }
 
@@ -266,20 +266,23 @@ pub struct Agreement {
 /// The place of the leading state.
 pub const LEADS: u8 = 2;
 
-pub const STATES: &[State] = &[
-    State { name: "follower", family: Family::Follows, shown: false },
-    State { name: "candidate", family: Family::Seeks, shown: true },
-    State { name: "leader", family: Family::Leads, shown: true },
+pub const STATES: &[StateKind] = &[
+    StateKind { name: "follower", family: Family::Follows, shown: false },
+    StateKind { name: "candidate", family: Family::Seeks, shown: true },
+    StateKind { name: "leader", family: Family::Leads, shown: true },
 ];
 
-pub const CHECKS: &[declare::Check] = &[
-    declare::Check { plain: "One leader per term", formal: "Election safety" },
-    declare::Check { plain: "All servers apply the same commands", formal: "State machine safety" },
-    declare::Check { plain: "Clients see one copy", formal: "Linearizable" },
-    declare::Check { plain: "Assumptions hold", formal: "Assertions" },
+pub const CHECKS: &[declare::CheckInfo] = &[
+    declare::CheckInfo { plain: "One leader per term", formal: "Election safety" },
+    declare::CheckInfo {
+        plain: "All servers apply the same commands",
+        formal: "State machine safety",
+    },
+    declare::CheckInfo { plain: "Clients see one copy", formal: "Linearizable" },
+    declare::CheckInfo { plain: "Assumptions hold", formal: "Assertions" },
 ];
 
-impl<G: Guest> Check<Node<G>> for Agreement {
+impl<G: Guest> Checker<Node<G>> for Agreement {
     fn new(servers: u16) -> Agreement {
         Agreement { history: Vec::new(), leaders: BTreeMap::new(), servers }
     }
@@ -292,7 +295,7 @@ impl<G: Guest> Check<Node<G>> for Agreement {
         _kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        let face = process.face();
+        let face = process.status();
         if node.0 < self.servers && face.state == LEADS {
             let first = *self.leaders.entry(face.epoch).or_insert(node);
             if first != node {

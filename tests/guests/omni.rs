@@ -3,9 +3,9 @@
 //! the process handles nothing until the disk has it, and nothing that it said leaves before.
 
 use super::host::{Entry, Guest, KINDS, LEADS, Message, Node, declared, patience};
-use happens_before::declare::{Declaration, MessageKind, Sign};
+use happens_before::declare::{Declaration, MessageKind, Symbol};
 use happens_before::machine::{Command, KeyValue};
-use happens_before::process::{Context, Face, NodeId, Process, Wire, WriteId};
+use happens_before::process::{Context, NodeId, NodeStatus, Process, Wire, WriteId};
 use happens_before::scenario::OperationCall;
 use happens_before::view::{Cell, Safety};
 use happens_before::world::{Protocol, Setup};
@@ -286,7 +286,7 @@ impl Guest for OmniServer {
     type Packet = Packet;
     type Record = Vec<Op>;
 
-    fn face(&self) -> Face {
+    fn face(&self) -> NodeStatus {
         let promise = self.omni.get_promise();
         let state = match self.omni.get_current_leader() {
             Some((pid, accepts)) if pid == self.omni.get_pid() => {
@@ -298,7 +298,7 @@ impl Guest for OmniServer {
             }
             _ => 0,
         };
-        Face { state, epoch: epoch_of(promise) }
+        NodeStatus { state, epoch: epoch_of(promise) }
     }
 
     fn boot(cx: &mut Context<Node<Self>>, records: Vec<Vec<Op>>) -> Self {
@@ -386,16 +386,16 @@ const MESSAGES: &[MessageKind] = &[
     KINDS[0],
     KINDS[1],
     KINDS[2],
-    MessageKind { name: "heartbeat", sign: Sign::Pulse, label: "heartbeat" },
-    MessageKind { name: "beat", sign: Sign::Pulse, label: "heartbeat" },
-    MessageKind { name: "prepare", sign: Sign::Ask, label: "prepare" },
-    MessageKind { name: "promise", sign: Sign::Grant, label: "promise" },
-    MessageKind { name: "accept-sync", sign: Sign::Carry, label: "entries" },
-    MessageKind { name: "accept", sign: Sign::Carry, label: "entry" },
-    MessageKind { name: "accepted", sign: Sign::Stored, label: "on disk" },
-    MessageKind { name: "not-accepted", sign: Sign::Refuse, label: "refused" },
-    MessageKind { name: "decide", sign: Sign::Pulse, label: "decide" },
-    MessageKind { name: "other", sign: Sign::Pulse, label: "other" },
+    MessageKind { name: "heartbeat", sign: Symbol::Pulse, label: "heartbeat" },
+    MessageKind { name: "beat", sign: Symbol::Pulse, label: "heartbeat" },
+    MessageKind { name: "prepare", sign: Symbol::Ask, label: "prepare" },
+    MessageKind { name: "promise", sign: Symbol::Grant, label: "promise" },
+    MessageKind { name: "accept-sync", sign: Symbol::Carry, label: "entries" },
+    MessageKind { name: "accept", sign: Symbol::Carry, label: "entry" },
+    MessageKind { name: "accepted", sign: Symbol::Stored, label: "on disk" },
+    MessageKind { name: "not-accepted", sign: Symbol::Refuse, label: "refused" },
+    MessageKind { name: "decide", sign: Symbol::Pulse, label: "decide" },
+    MessageKind { name: "other", sign: Symbol::Pulse, label: "other" },
 ];
 
 /// The protocol.

@@ -4,9 +4,9 @@
 //! `on_persist_ready` is called when the disk says so.
 
 use super::host::{Entry, Guest, KINDS, LEADS, Node, declared, patience};
-use happens_before::declare::{Declaration, MessageKind, Sign};
+use happens_before::declare::{Declaration, MessageKind, Symbol};
 use happens_before::machine::{Command, KeyValue};
-use happens_before::process::{Context, Face, NodeId, Process, RequestId, Wire, WriteId};
+use happens_before::process::{Context, NodeId, NodeStatus, Process, RequestId, Wire, WriteId};
 use happens_before::scenario::OperationCall;
 use happens_before::view::{Cell, Safety};
 use happens_before::world::{Protocol, Setup};
@@ -144,13 +144,13 @@ impl Guest for TikvRaft {
     type Packet = Packet;
     type Record = Record;
 
-    fn face(&self) -> Face {
+    fn face(&self) -> NodeStatus {
         let state = match self.node.raft.state {
             StateRole::Follower => 0,
             StateRole::Candidate | StateRole::PreCandidate => 1,
             StateRole::Leader => LEADS,
         };
-        Face { state, epoch: self.node.raft.term }
+        NodeStatus { state, epoch: self.node.raft.term }
     }
 
     fn boot(cx: &mut Context<Node<Self>>, records: Vec<Record>) -> Self {
@@ -262,15 +262,15 @@ const MESSAGES: &[MessageKind] = &[
     KINDS[0],
     KINDS[1],
     KINDS[2],
-    MessageKind { name: "vote-request", sign: Sign::Ask, label: "vote?" },
-    MessageKind { name: "vote-granted", sign: Sign::Grant, label: "granted" },
-    MessageKind { name: "vote-refused", sign: Sign::Refuse, label: "refused" },
-    MessageKind { name: "append", sign: Sign::Carry, label: "entry" },
-    MessageKind { name: "commit", sign: Sign::Pulse, label: "commit" },
-    MessageKind { name: "stored", sign: Sign::Stored, label: "on disk" },
-    MessageKind { name: "refused", sign: Sign::Refuse, label: "refused" },
-    MessageKind { name: "heartbeat", sign: Sign::Pulse, label: "heartbeat" },
-    MessageKind { name: "other", sign: Sign::Pulse, label: "other" },
+    MessageKind { name: "vote-request", sign: Symbol::Ask, label: "vote?" },
+    MessageKind { name: "vote-granted", sign: Symbol::Grant, label: "granted" },
+    MessageKind { name: "vote-refused", sign: Symbol::Refuse, label: "refused" },
+    MessageKind { name: "append", sign: Symbol::Carry, label: "entry" },
+    MessageKind { name: "commit", sign: Symbol::Pulse, label: "commit" },
+    MessageKind { name: "stored", sign: Symbol::Stored, label: "on disk" },
+    MessageKind { name: "refused", sign: Symbol::Refuse, label: "refused" },
+    MessageKind { name: "heartbeat", sign: Symbol::Pulse, label: "heartbeat" },
+    MessageKind { name: "other", sign: Symbol::Pulse, label: "other" },
 ];
 
 fn kind_of(message: &Message) -> u8 {

@@ -2,14 +2,19 @@
 
 use happens_before::protocols::PROTOCOLS;
 use happens_before::run::world_among;
-use happens_before::world::{What, World};
+use happens_before::world::{TraceEventKind, World};
 
 /// Plays until so many messages have been handled.
 fn deliver(world: &mut World, messages: usize) {
     let mut count = 0;
     while count < messages {
         assert!(world.step());
-        count += world.kernel.out.drain(..).filter(|event| event.what == What::Receive).count();
+        count += world
+            .kernel
+            .out
+            .drain(..)
+            .filter(|event| event.what == TraceEventKind::Receive)
+            .count();
     }
 }
 

@@ -7,7 +7,7 @@ use happens_before::explore::{chaos_text, random_text_of};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 use happens_before::stamps::{Hop, Relation, StampKind, Stamps, WIDE};
-use happens_before::world::{Event, NONE, What};
+use happens_before::world::{NONE, TraceEvent, TraceEventKind};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
@@ -27,27 +27,31 @@ struct Meant {
 }
 
 impl Meant {
-    fn of(trace: &[Event], nodes: usize) -> Meant {
+    fn of(trace: &[TraceEvent], nodes: usize) -> Meant {
         let mut meant = Meant { step: vec![], events: vec![], before: vec![], direct: vec![] };
         let mut last = vec![None; nodes];
         for (id, event) in trace.iter().enumerate() {
             let begins = matches!(
                 event.what,
-                What::Boot
-                    | What::Receive
-                    | What::Timer
-                    | What::Durable
-                    | What::Failed
-                    | What::Told
-                    | What::Request
+                TraceEventKind::Boot
+                    | TraceEventKind::Receive
+                    | TraceEventKind::Timer
+                    | TraceEventKind::Durable
+                    | TraceEventKind::Failed
+                    | TraceEventKind::Told
+                    | TraceEventKind::Request
             );
             let goes_on = matches!(
                 event.what,
-                What::Send | What::Mark | What::Answer | What::GiveUp | What::Exit
+                TraceEventKind::Send
+                    | TraceEventKind::Mark
+                    | TraceEventKind::Answer
+                    | TraceEventKind::GiveUp
+                    | TraceEventKind::Exit
             );
             if begins || is_refusal(trace, event) {
                 let sent = receives(trace, event).then(|| {
-                    assert_eq!(trace[event.cause as usize].what, What::Send);
+                    assert_eq!(trace[event.cause as usize].what, TraceEventKind::Send);
                     meant.step[event.cause as usize].expect("a sending is a process's")
                 });
                 let new = meant.events.len();
@@ -103,24 +107,27 @@ impl Meant {
 }
 
 /// The machine of a killed process answers a message itself, in a step of its own.
-fn is_refusal(trace: &[Event], event: &Event) -> bool {
+fn is_refusal(trace: &[TraceEvent], event: &TraceEvent) -> bool {
     let cause = trace.get(event.cause as usize);
-    event.what == What::Send
-        && cause.is_some_and(|it| it.what == What::Send && it.node != event.node)
+    event.what == TraceEventKind::Send
+        && cause.is_some_and(|it| it.what == TraceEventKind::Send && it.node != event.node)
 }
 
-fn receives(trace: &[Event], event: &Event) -> bool {
-    event.what == What::Receive || is_refusal(trace, event)
+fn receives(trace: &[TraceEvent], event: &TraceEvent) -> bool {
+    event.what == TraceEventKind::Receive || is_refusal(trace, event)
 }
 
 /// The messages really lead from a to b.
-fn assert_way(trace: &[Event], meant: &Meant, a: usize, b: usize, way: &[Hop]) {
+fn assert_way(trace: &[TraceEvent], meant: &Meant, a: usize, b: usize, way: &[Hop]) {
     let step = |event: u32| meant.step[event as usize].expect("a process's");
     let node = |step: usize| trace[meant.events[step][0]].node;
     let mut here = a;
     for hop in way {
         let [send, receive] = [hop.send, hop.receive].map(|event| &trace[event as usize]);
-        assert!(send.what == What::Send && receives(trace, receive), "{send:?}, {receive:?}");
+        assert!(
+            send.what == TraceEventKind::Send && receives(trace, receive),
+            "{send:?}, {receive:?}"
+        );
         assert_eq!(receive.cause, hop.send);
         assert_eq!(node(here), send.node);
         assert!(here <= step(hop.send), "it leaves when it can");
@@ -191,7 +198,7 @@ fn compare(text: &str, seed: u64, seen: &mut Seen) {
 }
 
 /// Causal past and future, by looking at every step.
-fn assert_cone(trace: &[Event], meant: &Meant, stamps: &Stamps, a: usize, event: u32) {
+fn assert_cone(trace: &[TraceEvent], meant: &Meant, stamps: &Stamps, a: usize, event: u32) {
     let past = stamps.past(event).expect("a process's");
     let future = stamps.future(event).expect("a process's");
     for node in 0..past.len() {
@@ -242,12 +249,22 @@ fn wall_clocks_are_read_as_processes_read_them() {
         let mut from = run.events().len();
         while run.events().len() < EVENTS && run.step() {
             let new = &run.events()[from..];
-            let moves = |event: &Event| matches!(event.what, What::Drift | What::Step | What::Slew);
-            let stood = |event: &Event| matches!(event.what, What::Suspend | What::Resume);
+            let moves = |event: &TraceEvent| {
+                matches!(
+                    event.what,
+                    TraceEventKind::Drift | TraceEventKind::Step | TraceEventKind::Slew
+                )
+            };
+            let stood = |event: &TraceEvent| {
+                matches!(event.what, TraceEventKind::Suspend | TraceEventKind::Resume)
+            };
             let is_quiet = !new.iter().any(|event| moves(event) || stood(event));
             moved += u32::from(new.iter().any(moves));
             for (id, event) in new.iter().enumerate().filter(|_| is_quiet) {
-                let begins = matches!(event.what, What::Receive | What::Timer | What::Durable);
+                let begins = matches!(
+                    event.what,
+                    TraceEventKind::Receive | TraceEventKind::Timer | TraceEventKind::Durable
+                );
                 if begins {
                     let node = run.world().kernel.node(event.node);
                     let shown = node.wall.show_us(node.clock.local_us(event.time_us));
@@ -283,7 +300,7 @@ fn stamps_stay_right_when_the_run_goes_back_on_and_elsewhere() {
         let anchor = run.anchor(event);
         assert!(anchor.is_none_or(|anchor| run.stamps().has(anchor) && anchor <= event));
     }
-    let crash = run.all_events().iter().rposition(|event| event.what == What::Crash);
+    let crash = run.all_events().iter().rposition(|event| event.what == TraceEventKind::Crash);
     assert!(run.anchor(crash.expect("one") as u32).is_some_and(|anchor| anchor != NONE));
 }
 

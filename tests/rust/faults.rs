@@ -7,7 +7,7 @@ use happens_before::process::NodeId;
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 use happens_before::scenario::{Action, Kind, Scenario, Span, expand, parse};
-use happens_before::world::{Event, NO_NODE, What};
+use happens_before::world::{NO_NODE, TraceEvent, TraceEventKind};
 use std::collections::BTreeMap;
 
 /// How many chaotic runs each law is judged by.
@@ -81,37 +81,39 @@ impl Monitor {
         *self.seen.entry(what).or_insert(0) += 1;
     }
 
-    fn event(&mut self, id: u32, event: &Event, what: &str) {
+    fn event(&mut self, id: u32, event: &TraceEvent, what: &str) {
         let node = event.node.index();
         match event.what {
-            What::Exit if event.sub == 1 => self.count("refusals to start"),
-            What::Boot => (self.up[node], self.stopped[node]) = (true, false),
-            What::Crash | What::Kill | What::Exit => {
+            TraceEventKind::Exit if event.sub == 1 => self.count("refusals to start"),
+            TraceEventKind::Boot => (self.up[node], self.stopped[node]) = (true, false),
+            TraceEventKind::Crash | TraceEventKind::Kill | TraceEventKind::Exit => {
                 assert!(self.up[node], "{event:?} of a node that is down, {what}");
                 (self.up[node], self.stopped[node]) = (false, false);
-                self.refuses[node] = event.what != What::Crash;
+                self.refuses[node] = event.what != TraceEventKind::Crash;
                 self.handled_us[node] = None;
                 self.count("stops");
             }
-            What::Pause | What::Suspend => self.stopped[node] = true,
-            What::Resume => self.stopped[node] = false,
-            What::Slow => self.slow_us[node] = u64::from(event.a),
-            What::Cut => {
+            TraceEventKind::Pause | TraceEventKind::Suspend => self.stopped[node] = true,
+            TraceEventKind::Resume => self.stopped[node] = false,
+            TraceEventKind::Slow => self.slow_us[node] = u64::from(event.a),
+            TraceEventKind::Cut => {
                 self.cuts.push((event.node, event.peer));
                 if event.a == 1 {
                     self.cuts.push((event.peer, event.node));
                 }
             }
-            What::Clog if event.a == 1 => self.clogs.push((event.node, event.peer)),
-            What::Clog => self.clogs.retain(|clog| *clog != (event.node, event.peer)),
-            What::Send => self.sends(id, event, what),
-            What::Receive => self.receives(id, event, what),
-            What::Timer | What::Durable | What::Failed => self.handles(event, what),
+            TraceEventKind::Clog if event.a == 1 => self.clogs.push((event.node, event.peer)),
+            TraceEventKind::Clog => self.clogs.retain(|clog| *clog != (event.node, event.peer)),
+            TraceEventKind::Send => self.sends(id, event, what),
+            TraceEventKind::Receive => self.receives(id, event, what),
+            TraceEventKind::Timer | TraceEventKind::Durable | TraceEventKind::Failed => {
+                self.handles(event, what)
+            }
             _ => {}
         }
     }
 
-    fn handles(&mut self, event: &Event, what: &str) {
+    fn handles(&mut self, event: &TraceEvent, what: &str) {
         let node = event.node.index();
         assert!(self.up[node] && !self.stopped[node], "{event:?} at a node that stands, {what}");
         if let Some(before_us) = self.handled_us[node].filter(|_| self.slow_us[node] > 0) {
@@ -124,7 +126,7 @@ impl Monitor {
         self.handled_us[node] = (self.slow_us[node] > 0).then_some(event.time_us);
     }
 
-    fn sends(&mut self, id: u32, event: &Event, what: &str) {
+    fn sends(&mut self, id: u32, event: &TraceEvent, what: &str) {
         let node = event.node.index();
         // No handler causes a refusal: the refused message does.
         let is_refusal = self.sent.binary_search(&event.cause).is_ok();
@@ -135,7 +137,7 @@ impl Monitor {
         assert!(self.up[node] && !self.stopped[node], "{event:?} from a node that stands, {what}");
     }
 
-    fn receives(&mut self, id: u32, event: &Event, what: &str) {
+    fn receives(&mut self, id: u32, event: &TraceEvent, what: &str) {
         self.handles(event, what);
         let link = (event.peer, event.node);
         assert!(event.cause < id, "received before it was sent: {event:?}, {what}");
@@ -223,13 +225,17 @@ fn nothing_crosses_a_cut() {
             }
         }
         let events = run.events();
-        for event in events.iter().filter(|event| event.what == What::Receive) {
+        for event in events.iter().filter(|event| event.what == TraceEventKind::Receive) {
             let sent_us = events[event.cause as usize].time_us;
             let (from, to) = (event.peer, event.node);
             // Arrived and waiting in an inbox is across: only what the node could take at once
             // is judged here.
             let idle = !events.iter().any(|other| {
-                other.node == to && matches!(other.what, What::Pause | What::Suspend | What::Slow)
+                other.node == to
+                    && matches!(
+                        other.what,
+                        TraceEventKind::Pause | TraceEventKind::Suspend | TraceEventKind::Slow
+                    )
             });
             if idle {
                 let crossed = broken
@@ -298,7 +304,7 @@ fn chaos_has_the_prefix_law() {
         let mut half = Run::new(&short).expect("parses");
         half.finish();
         let upto = end_us / 2;
-        let before = |run: &Run| -> Vec<Event> {
+        let before = |run: &Run| -> Vec<TraceEvent> {
             run.events().iter().filter(|e| e.time_us < upto).copied().collect()
         };
         let (whole, half) = (before(&run), before(&half));
@@ -323,12 +329,17 @@ fn a_majority_is_kept_when_that_is_asked_for() {
         for event in run.events() {
             let node = event.node.index();
             match event.what {
-                What::Crash | What::Kill | What::Pause | What::Suspend if node < 5 => {
+                TraceEventKind::Crash
+                | TraceEventKind::Kill
+                | TraceEventKind::Pause
+                | TraceEventKind::Suspend
+                    if node < 5 =>
+                {
                     able[node] = false;
                     stops += 1;
                 }
-                What::Boot | What::Resume if node < 5 => able[node] = true,
-                What::Partition => groups.push(event.time_us),
+                TraceEventKind::Boot | TraceEventKind::Resume if node < 5 => able[node] = true,
+                TraceEventKind::Partition => groups.push(event.time_us),
                 _ => {}
             }
             let left = able.iter().filter(|able| **able).count();
@@ -348,14 +359,22 @@ fn a_law_and_its_end_leave_no_trace() {
     let with = format!("{text}at 1s loss n1->n2 100%\nat 1s loss n1->n2 0%\n");
     let mut again = Run::new(&with).expect("parses");
     again.finish();
-    let bare = |run: &Run| -> Vec<Event> {
-        let events = run.events().iter().filter(|e| !matches!(e.what, What::Line | What::Law));
-        let strip = |e: &Event| Event { cause: 0, node: e.node, ..*e };
+    let bare = |run: &Run| -> Vec<TraceEvent> {
+        let events = run
+            .events()
+            .iter()
+            .filter(|e| !matches!(e.what, TraceEventKind::Line | TraceEventKind::Law));
+        let strip = |e: &TraceEvent| TraceEvent { cause: 0, node: e.node, ..*e };
         events.map(strip).collect()
     };
     assert!(bare(&plain) == bare(&again));
     assert!(
-        again.events().iter().filter(|e| e.what == What::Law && e.peer != NO_NODE).count() == 2
+        again
+            .events()
+            .iter()
+            .filter(|e| e.what == TraceEventKind::Law && e.peer != NO_NODE)
+            .count()
+            == 2
     );
 }
 
@@ -367,14 +386,15 @@ fn a_paused_node_keeps_its_messages() {
                 at 100ms pause n2 for 6s\nend 7s\n";
     let mut run = Run::new(text).expect("a text");
     run.finish();
-    let of = |what: What, from_us: u64, until_us: u64| {
-        let between = move |event: &&Event| (from_us..until_us).contains(&event.time_us);
+    let of = |what: TraceEventKind, from_us: u64, until_us: u64| {
+        let between = move |event: &&TraceEvent| (from_us..until_us).contains(&event.time_us);
         run.events().iter().filter(between).filter(move |event| event.what == what)
     };
     let resumed_us = 6_100_000;
     // All that waited are handled at once, before anything else arrives.
-    let kept = of(What::Receive, resumed_us, resumed_us + 1).filter(|e| e.node == NodeId(1));
+    let kept =
+        of(TraceEventKind::Receive, resumed_us, resumed_us + 1).filter(|e| e.node == NodeId(1));
     let kept = kept.count();
     assert!((5_900..6_100).contains(&kept), "{kept} of some 6,000");
-    assert_eq!(of(What::Lost, 0, u64::MAX).count(), 0);
+    assert_eq!(of(TraceEventKind::Lost, 0, u64::MAX).count(), 0);
 }

@@ -11,7 +11,7 @@ use happens_before::protocols::DECLARATIONS;
 use happens_before::run::{BYTES_MAX, Run, compare};
 use happens_before::scenario::{insert_action, parse, parse_action, set_seed};
 use happens_before::view::{Cell, Safety, Status};
-use happens_before::world::{Clock, DiskState, Event, Loss, TimerSlot, What};
+use happens_before::world::{Clock, DiskState, Loss, TimerSlot, TraceEvent, TraceEventKind};
 use std::collections::BTreeMap;
 
 /// A random run and what a failure says of it.
@@ -339,17 +339,17 @@ fn latencies(run: &Run) -> Latencies {
     let mut taken = Latencies::new();
     for (id, event) in (0u32..).zip(events) {
         match event.what {
-            What::Send => {
+            TraceEventKind::Send => {
                 let link = (event.node.0, event.peer.0, event.time_us);
                 let rank = burst.entry(link).or_insert(0);
                 *rank += 1;
                 sent.insert(id, (link.0, link.1, link.2, *rank));
             }
-            What::Receive => {
+            TraceEventKind::Receive => {
                 let key = sent[&event.cause];
                 taken.entry(key).or_default().push(event.time_us - key.2);
             }
-            What::Lost if event.sub != Loss::Drawn as u8 => {
+            TraceEventKind::Lost if event.sub != Loss::Drawn as u8 => {
                 taken.entry(sent[&event.cause]).or_default().push(u64::from(event.b));
             }
             _ => {}
@@ -389,7 +389,7 @@ fn a_line_elsewhere_leaves_what_random_means_as_it_was() {
         let text = format!("protocol raft\nnodes 5\nseed {seed}\nat 2s pause random\nend 3s\n");
         let paused = |text: &str| {
             let run = fresh(text, 3_000_000);
-            let pause = run.events().iter().find(|event| event.what == What::Pause);
+            let pause = run.events().iter().find(|event| event.what == TraceEventKind::Pause);
             pause.map(|event| event.node)
         };
         assert_eq!(paused(&text), paused(&format!("{text}at 1s heal\n")), "seed {seed}");
@@ -398,7 +398,7 @@ fn a_line_elsewhere_leaves_what_random_means_as_it_was() {
 
 /// Plays a case step by step; `look` sees the run before each step, and after it with the
 /// step's events.
-fn watch(case: &Case, mut look: impl FnMut(&Run, Option<&[Event]>)) {
+fn watch(case: &Case, mut look: impl FnMut(&Run, Option<&[TraceEvent]>)) {
     let mut run = case.run();
     loop {
         look(&run, None);
@@ -435,8 +435,9 @@ fn a_timer_is_never_early_by_its_own_clock() {
                 return;
             };
             // A line `timeout` lets a timer run out before its time.
-            let acted = events.iter().any(|event| event.what == What::Line);
-            for event in events.iter().filter(|event| event.what == What::Timer && !acted) {
+            let acted = events.iter().any(|event| event.what == TraceEventKind::Line);
+            for event in events.iter().filter(|event| event.what == TraceEventKind::Timer && !acted)
+            {
                 let (clock, timers) = &before[event.node.index()];
                 let deadline_us = timers[usize::from(event.sub)].deadline_us;
                 assert!(clock.local_us(event.time_us) >= deadline_us, "{}", case.name());
@@ -466,7 +467,7 @@ fn nothing_is_delivered_across_a_cut() {
                 }
             }
             let events = step.unwrap_or(&[]);
-            for event in events.iter().filter(|event| event.what == What::Receive) {
+            for event in events.iter().filter(|event| event.what == TraceEventKind::Receive) {
                 let link = (event.peer.0, event.node.0);
                 let cut = cut_at.get(&link).copied().unwrap_or(0);
                 assert!(event.cause as usize >= cut, "{link:?}, {}", case.name());
@@ -514,7 +515,7 @@ fn what_is_synced_survives_a_crash_and_of_the_rest_only_a_prefix() {
             let from = run.events().len();
             run.seek(time_us);
             let events = run.events()[from..].to_vec();
-            for event in events.iter().filter(|event| event.what == What::Crash) {
+            for event in events.iter().filter(|event| event.what == TraceEventKind::Crash) {
                 let node = event.node.index();
                 let touched = events.iter().filter(|other| other.node == event.node).count();
                 let server = node < usize::from(run.scenario().nodes());
@@ -570,12 +571,18 @@ fn a_paused_node_handles_nothing() {
         for event in run.events() {
             let Some(is_paused) = paused.get_mut(event.node.index()) else { continue };
             match event.what {
-                What::Pause => {
+                TraceEventKind::Pause => {
                     *is_paused = true;
                     pauses += 1;
                 }
-                What::Resume | What::Crash | What::Kill => *is_paused = false,
-                What::Send | What::Receive | What::Timer | What::Durable | What::Mark => {
+                TraceEventKind::Resume | TraceEventKind::Crash | TraceEventKind::Kill => {
+                    *is_paused = false
+                }
+                TraceEventKind::Send
+                | TraceEventKind::Receive
+                | TraceEventKind::Timer
+                | TraceEventKind::Durable
+                | TraceEventKind::Mark => {
                     assert!(!*is_paused, "{event:?}, {}", case.name());
                 }
                 _ => {}

@@ -3,12 +3,12 @@
 use crate::language::{holds, play};
 use happens_before::export::{jepsen, shiviz, shiviz_within};
 use happens_before::protocols::DECLARATIONS;
-use happens_before::scenario::{LINE_BYTES_MOST, TEXT_BYTES_MOST, parse};
+use happens_before::scenario::{LINE_BYTES_MAX, TEXT_BYTES_MAX, parse};
 use happens_before::world::ANSWER_BYTES_MAX;
 
 #[test]
 fn errors_stay_short_and_printable() {
-    let long = "é".repeat(LINE_BYTES_MOST / 4);
+    let long = "é".repeat(LINE_BYTES_MAX / 4);
     for (line, cause) in [
         (long.clone(), "unknown keyword"),
         (format!("at 1s {long}"), "unknown action"),
@@ -17,7 +17,7 @@ fn errors_stay_short_and_printable() {
         (format!("nodes {}", "9".repeat(20_000)), "too large"),
         ("at 1s \u{1b}[2J".to_string(), "unknown action"),
         (long.repeat(3), "the limit is 65536"),
-        ("x".repeat(TEXT_BYTES_MOST), "the limit is 4000000"),
+        ("x".repeat(TEXT_BYTES_MAX), "the limit is 4000000"),
     ] {
         let text = format!("protocol raft\n{line}");
         let error = parse(&text, DECLARATIONS).expect_err(cause)[0].render(&text, "test");

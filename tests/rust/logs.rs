@@ -5,7 +5,7 @@ use crate::recorded::read;
 use happens_before::draw::{Purpose, draw};
 use happens_before::recorded::Recorded;
 use happens_before::run::Order;
-use happens_before::world::What;
+use happens_before::world::TraceEventKind;
 use happens_before_histories::causal::{Options, causal, recorded};
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -52,7 +52,7 @@ fn marks(recording: &Recorded) -> Vec<(String, u32)> {
     let mut counts = vec![0; recording.names().len()];
     let mut marks = Vec::new();
     for (id, event) in recording.all_events().iter().enumerate() {
-        if event.what == What::Mark {
+        if event.what == TraceEventKind::Mark {
             let place = event.node.index();
             counts[place] += 1;
             marks.push((format!("{}#{}", recording.names()[place], counts[place]), id as u32));

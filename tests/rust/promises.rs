@@ -2,7 +2,7 @@
 //! holds in the declared system, what in a wild one, and each mistake hunted. More of them:
 //! `HAPPENS_BEFORE_TRIALS=5000 cargo test --release -p happens-before-tests promises -- --nocapture`.
 
-use happens_before::declare::Check;
+use happens_before::declare::CheckInfo;
 use happens_before::explore::{System, Trial, promised_under};
 use happens_before::protocols::{DECLARATIONS, find};
 use happens_before::run::Run;
@@ -45,7 +45,7 @@ fn runs() -> u64 {
     wanted.unwrap_or(crate::test_seeds::test_runs(RUNS))
 }
 
-fn checks(protocol: &str) -> &'static [Check] {
+fn checks(protocol: &str) -> &'static [CheckInfo] {
     find(protocol).expect("registered").declaration.checks
 }
 

@@ -1,16 +1,18 @@
 //! Nodes beside servers and clients: a storage that servers write to, named s1.
 
-use happens_before::declare::{Check, Declaration, Family, MessageKind, Role, Sign, State};
+use happens_before::declare::{
+    CheckInfo, Declaration, Family, MessageKind, NodeKind, StateKind, Symbol,
+};
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
-    Context, Face, NodeId, Process, Refusal, RequestId, Role as Kind, Stored, Wire, WriteId,
+    BootError, Context, NodeId, NodeStatus, Process, RequestId, Role as Kind, Stored, Wire, WriteId,
 };
 use happens_before::protocols::Registered;
 use happens_before::protocols::client::{Client, Patience, Said, Served};
 use happens_before::run::Run;
 use happens_before::scenario::ast::OperationCall;
 use happens_before::view::Status;
-use happens_before::world::{Event, Protocol, Setup, What};
+use happens_before::world::{Protocol, Setup, TraceEvent, TraceEventKind};
 use std::rc::Rc;
 
 /// Servers pass everything on to the one storage, which keeps it on disk.
@@ -59,7 +61,7 @@ impl Process for Node {
         cx: &mut Context<Self>,
         _config: &Rc<()>,
         disk: &mut dyn Iterator<Item = Stored<'_, Command>>,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, BootError> {
         use happens_before::machine::Machine;
         let patience = Patience { retry_us: 200_000, pause_us: 50_000, tries: 3 };
         Ok(match cx.role() {
@@ -111,30 +113,30 @@ impl Process for Node {
         }
     }
 
-    fn face(&self) -> Face {
+    fn status(&self) -> NodeStatus {
         let state = match self {
             Node::Server => 0,
             Node::Storage(..) => 1,
             Node::Client(_) => 2,
         };
-        Face { state, epoch: 0 }
+        NodeStatus { state, epoch: 0 }
     }
 }
 
 const DECLARATION: Declaration = Declaration {
-    services: &[Role { prefix: 's', name: "storage" }],
+    services: &[NodeKind { prefix: 's', name: "storage" }],
     states: &[
-        State { name: "server", family: Family::Follows, shown: false },
-        State { name: "storage", family: Family::Store, shown: false },
-        State { name: "client", family: Family::Client, shown: false },
+        StateKind { name: "server", family: Family::Follows, shown: false },
+        StateKind { name: "storage", family: Family::Store, shown: false },
+        StateKind { name: "client", family: Family::Client, shown: false },
     ],
-    checks: &[Check { plain: "Assumptions hold", formal: "Assertions" }],
+    checks: &[CheckInfo { plain: "Assumptions hold", formal: "Assertions" }],
     ..Declaration::minimal(
         "store",
         &[
-            MessageKind { name: "ask", sign: Sign::Request, label: "ask" },
-            MessageKind { name: "store", sign: Sign::Carry, label: "put" },
-            MessageKind { name: "back", sign: Sign::Reply, label: "ok" },
+            MessageKind { name: "ask", sign: Symbol::Request, label: "ask" },
+            MessageKind { name: "store", sign: Symbol::Carry, label: "put" },
+            MessageKind { name: "back", sign: Symbol::Reply, label: "ok" },
         ],
     )
 };
@@ -195,8 +197,13 @@ fn chaos_strikes_it_too_and_a_wrong_name_is_told() {
     for seed in 0..30 {
         let text = HEAD.replace("seed 1", &format!("seed {seed}"));
         let run = at_end(&format!("{text}chaos intensity=5 crash pause\nend 2s"));
-        let faults = [What::Crash, What::Kill, What::Pause, What::Suspend];
-        let of_storage = |e: &&Event| e.node == NodeId(3) && faults.contains(&e.what);
+        let faults = [
+            TraceEventKind::Crash,
+            TraceEventKind::Kill,
+            TraceEventKind::Pause,
+            TraceEventKind::Suspend,
+        ];
+        let of_storage = |e: &&TraceEvent| e.node == NodeId(3) && faults.contains(&e.what);
         struck += usize::from(run.events().iter().any(|event| of_storage(&event)));
     }
     assert!(struck >= 10, "{struck}");

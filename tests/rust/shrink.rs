@@ -8,7 +8,7 @@ use happens_before::run::Run;
 use happens_before::scenario::{Kind, Scenario, parse, remove_bug};
 
 /// A text of more lines of faults than this explains little.
-const FAULT_LINES_MOST: usize = 12;
+const FAULT_LINES_MAX: usize = 12;
 /// Seeds searched from the one that is known to fail.
 const SEEDS: u64 = 512;
 
@@ -58,7 +58,7 @@ fn shrinks(bug: &str, seed: u64) {
     let shrink = shrunk(&text);
     let (small, progress) = (shrink.text(), shrink.progress());
     println!("{bug}: {progress:?}\n{small}");
-    assert!(progress.now.faults <= FAULT_LINES_MOST, "{bug}: {small}");
+    assert!(progress.now.faults <= FAULT_LINES_MAX, "{bug}: {small}");
     assert_eq!(scenario_of(&small).seed(), scenario_of(&text).seed(), "{bug}: {small}");
     assert!(holds(&small), "{bug}: it expects what it violates\n{small}");
     let mended = remove_bug(&small, &scenario_of(&small), bug);

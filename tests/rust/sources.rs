@@ -2,12 +2,14 @@
 
 use crate::language::holds;
 use happens_before::run::Run;
-use happens_before::world::What;
+use happens_before::world::TraceEventKind;
 
 fn count_events(run: &Run, name: &str) -> usize {
     let place = run.declaration().events.iter().position(|event| event.name == name).expect(name);
     let events = run.events().iter();
-    events.filter(|event| event.what == What::Mark && usize::from(event.sub) == place).count()
+    events
+        .filter(|event| event.what == TraceEventKind::Mark && usize::from(event.sub) == place)
+        .count()
 }
 
 #[test]

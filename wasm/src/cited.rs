@@ -1,7 +1,7 @@
 //! Explanations for the page, with the paper's name added to each bare section number.
 
 use happens_before::run::{Before, Fired, Handled, Run, cite};
-use happens_before::world::{Because, EventId, WhyNot};
+use happens_before::world::{EventId, Reason, WhyNot};
 use serde::Serialize;
 
 /// A [`WhyNot`] with full citations.
@@ -39,7 +39,7 @@ struct CitedRule {
 
 /// What the run is waiting for, and why.
 pub fn why_not(run: &Run) -> Vec<CitedWhyNot> {
-    let reason = |Because { sentence, source }: Because| CitedBecause {
+    let reason = |Reason { sentence, source }: Reason| CitedBecause {
         sentence,
         source: cite(run.declaration(), source),
     };

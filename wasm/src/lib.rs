@@ -20,7 +20,7 @@ use happens_before::picture::Shape;
 use happens_before::run::{Run, Stop};
 use happens_before::scenario::Diagnostic;
 use happens_before::view::{MovedNode, StageView, Status};
-use happens_before::world::Event;
+use happens_before::world::TraceEvent;
 use js_sys::{Float64Array, Reflect};
 use objects::{Beats, CheckView, Description, ViolationView, object};
 use shown::{Instant, Shown};
@@ -334,13 +334,13 @@ impl Engine {
 
 /// Changes of what is shown of nodes, packed.
 fn pack_lanes<'a>(
-    faces: impl Iterator<Item = &'a Event>,
+    faces: impl Iterator<Item = &'a TraceEvent>,
     declaration: &Declaration,
     servers: u16,
 ) -> Float64Array {
     let mut packed = Vec::new();
     for event in faces {
-        let Event { time_us, node, sub, a, b, .. } = *event;
+        let TraceEvent { time_us, node, sub, a, b, .. } = *event;
         let is_client = node.0 >= servers;
         let family =
             if is_client { Family::Client } else { declaration.states[usize::from(sub)].family };

@@ -1,6 +1,6 @@
 //! Objects that cross to the page: names as TypeScript knows them.
 
-use happens_before::declare::{Declaration, Order};
+use happens_before::declare::{AdminCommand, Declaration};
 use happens_before::run::{Beat, Outcome, Run, Verdict, former_check_name};
 use happens_before::scenario::check_words;
 #[cfg(feature = "nodes")]
@@ -52,7 +52,7 @@ impl Description<'_> {
             servers: scenario.nodes(),
             median_flight: run.median_flight_us() as f64,
             shows_flows: !run.diagram().shows_messages(),
-            has_live_parameters: run.declaration().orders.iter().any(Order::is_setting),
+            has_live_parameters: run.declaration().orders.iter().any(AdminCommand::is_setting),
             bugs: scenario.bugs(),
         }
     }

@@ -4,11 +4,11 @@
 //! state here for each of the specification's.
 
 use happens_before::check::{Check, Violation};
-use happens_before::declare::{self, Declaration, MessageKind, Sign};
+use happens_before::declare::{self, Declaration, MessageKind, Symbol};
 use happens_before::explore::exhaust::{Ends, Explored};
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
-    Context, EffectOf, NodeId, Process, Refusal, RequestId, Stored, Wire, WriteId,
+    BootError, Context, EffectOf, NodeId, Process, RequestId, Stored, Wire, WriteId,
 };
 use happens_before::scenario::OperationCall;
 use happens_before::world::{Kernel, Protocol, Setup};
@@ -72,7 +72,7 @@ impl Process for Node {
         cx: &mut Context<Self>,
         _: &Rc<()>,
         _: &mut dyn Iterator<Item = Stored<'_, ()>>,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, BootError> {
         let choices = match cx.id() {
             MANAGER => [Decision::Commit, Decision::Abort].map(Message::Decide),
             _ => [Message::Prepare, Message::GiveUp],
@@ -140,12 +140,12 @@ impl Protocol for TwoPhase {
     type Check = Consistent;
     const DECLARATION: &'static Declaration = &Declaration {
         checks: &[
-            declare::Check { plain: "All decide the same", formal: "TCConsistent" },
-            declare::Check { plain: "Assumptions hold", formal: "Assertions" },
+            declare::CheckInfo { plain: "All decide the same", formal: "TCConsistent" },
+            declare::CheckInfo { plain: "Assumptions hold", formal: "Assertions" },
         ],
         ..Declaration::minimal(
             "two-phase",
-            &[MessageKind { name: "message", sign: Sign::Carry, label: "message" }],
+            &[MessageKind { name: "message", sign: Symbol::Carry, label: "message" }],
         )
     };
     fn config(_: &Setup) {}

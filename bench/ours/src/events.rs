@@ -44,15 +44,15 @@ pub struct Simulated {
 }
 
 /// An election takes at most so many commands of a span, and a follower is at most so many behind.
-const MISSED_MOST: u64 = 500;
+const MISSED_MAX: u64 = 500;
 
 /// The checksum of so many commands, of which every server has to have applied nearly all in order.
 ///
 /// # Panics
 /// When one has not, or the span has had many more: a run that stalls would be the fastest.
 pub fn verified(span_us: u64, commands: u64, checksums: impl Iterator<Item = u64>) -> u64 {
-    assert!(commands + MISSED_MOST >= span_us / COMMAND_US, "only {commands} commands");
-    let first = commands.saturating_sub(MISSED_MOST);
+    assert!(commands + MISSED_MAX >= span_us / COMMAND_US, "only {commands} commands");
+    let first = commands.saturating_sub(MISSED_MAX);
     let mut digest = (1..=first).fold(0, chain);
     let mut last = vec![digest];
     for number in first + 1..=commands {

@@ -2,15 +2,15 @@
 
 use crate::Done;
 use crate::load::{Load, ROUND_US, listeners};
-use happens_before::declare::{Declaration, MessageKind, Parameter, Sign, Unit};
+use happens_before::declare::{Declaration, MessageKind, Parameter, Symbol, Unit};
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
-    Context, NodeId, Process, Refusal, RequestId, Role, Stored, Wire, WriteId,
+    BootError, Context, NodeId, Process, RequestId, Role, Stored, Wire, WriteId,
 };
 use happens_before::protocols::Registered;
 use happens_before::run::world_among;
 use happens_before::scenario::OperationCall;
-use happens_before::world::{Protocol, Setup, What};
+use happens_before::world::{Protocol, Setup, TraceEventKind};
 use std::rc::Rc;
 
 /// 16 bytes.
@@ -42,7 +42,7 @@ impl Process for Node {
         cx: &mut Context<Self>,
         window: &Rc<u64>,
         _disk: &mut dyn Iterator<Item = Stored<'_, ()>>,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, BootError> {
         if cx.servers() > 1 {
             cx.set_timer((), ROUND_US);
             return Ok(Node::Gossips { highest: cx.id().0.into(), round: 0 });
@@ -89,7 +89,7 @@ impl Protocol for Datagrams {
         }],
         ..Declaration::minimal(
             "datagrams",
-            &[MessageKind { name: "datagram", sign: Sign::Carry, label: "datagram" }],
+            &[MessageKind { name: "datagram", sign: Symbol::Carry, label: "datagram" }],
         )
     };
     fn config(setup: &Setup) -> u64 {
@@ -136,7 +136,7 @@ pub fn exchange(load: Load, messages: u64, trace: Trace) -> Done {
         let seen = world.kernel.out.len();
         assert!((0..STEPS).all(|_| world.step()), "datagrams go to and fro for ever");
         let new = &world.kernel.out[seen..];
-        count += new.iter().filter(|event| event.what == What::Receive).count() as u64;
+        count += new.iter().filter(|event| event.what == TraceEventKind::Receive).count() as u64;
     }
     for id in world.kernel.ids() {
         if let Some(Node::Gossips { highest, .. }) = world.process_of::<Datagrams>(id) {

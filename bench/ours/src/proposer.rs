@@ -7,7 +7,7 @@ use happens_before::check::{Check, Violation};
 use happens_before::chunks::Chunked;
 use happens_before::declare::Declaration;
 use happens_before::process::{
-    Context, DiskEvent, Effect, EffectOf, Face, NodeId, Process, Refusal, RequestId, Stored,
+    BootError, Context, DiskEvent, Effect, EffectOf, NodeId, NodeStatus, Process, RequestId, Stored,
 };
 use happens_before::protocols::client::Said;
 use happens_before::protocols::raft::{self, Config, Raft, Timer};
@@ -79,8 +79,8 @@ impl Process for Proposer {
         cx: &mut Context<Self>,
         config: &Rc<Config>,
         disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
-    ) -> Result<Self, Refusal> {
-        let (mut effects, mut raft) = (Vec::new(), Err(Refusal("it was not asked")));
+    ) -> Result<Self, BootError> {
+        let (mut effects, mut raft) = (Vec::new(), Err(BootError("it was not asked")));
         cx.lend(&mut effects, |inner| raft = Node::boot(inner, config, disk));
         let mut booted = Proposer { raft: raft?, effects, leads: false, proposed: 0, answered: 0 };
         booted.hand_on(cx);
@@ -107,8 +107,8 @@ impl Process for Proposer {
         self.within(cx, |raft, cx| raft.on_disk(event, cx));
     }
 
-    fn face(&self) -> Face {
-        self.raft.face()
+    fn status(&self) -> NodeStatus {
+        self.raft.status()
     }
 }
 

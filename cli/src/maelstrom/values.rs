@@ -78,11 +78,11 @@ pub struct Rate {
 
 /// A rate is approximate, so it is rounded to three decimals and five significant digits.
 pub fn rate(text: &str) -> Result<Rate, String> {
-    const MOST: f64 = 100_000.0;
-    let is_valid = |rate: &f64| *rate == 0.0 || (0.001..=MOST).contains(rate);
+    const RATE_MAX: f64 = 100_000.0;
+    let is_valid = |rate: &f64| *rate == 0.0 || (0.001..=RATE_MAX).contains(rate);
     let rate =
         text.parse().ok().filter(is_valid).ok_or("expected 0, or a number from 0.001 to 100000")?;
-    let suits = |seconds: &f64| (rate * seconds).fract() == 0.0 || rate * seconds * 10.0 > MOST;
+    let suits = |seconds: &f64| (rate * seconds).fract() == 0.0 || rate * seconds * 10.0 > RATE_MAX;
     let seconds = [1.0, 10.0, 100.0].into_iter().find(suits).unwrap_or(1_000.0);
     Ok(Rate { requests: (rate * seconds).round() as u64, period_us: seconds as u64 * 1_000_000 })
 }

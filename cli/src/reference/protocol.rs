@@ -6,7 +6,8 @@ use super::language::events;
 use super::table::{code, plain, table};
 use happens_before::catalogue::{CATALOGUE, Entry, path};
 use happens_before::declare::{
-    Argument, Beyond, Bug, Conditional, Declaration, OrderArgument, Parameter, Promise, Sign, Unit,
+    Argument, Bug, CommandArgument, Conditional, Declaration, Parameter, Promise, Symbol, Unit,
+    UntoleratedFault,
 };
 use happens_before::export::telling_instant;
 use happens_before::faults::FAULTS;
@@ -148,10 +149,10 @@ fn requests(declaration: &Declaration) -> String {
         [code(&format!("{}{arguments}", operation.name)), plain(operation.about)]
     });
     let clients = table(["Operation", "What it does"], operations);
-    let argument = |argument: &OrderArgument| match argument {
-        OrderArgument::Node => " NODE",
-        OrderArgument::Nodes => " NODE ...",
-        OrderArgument::Number => " NUMBER",
+    let argument = |argument: &CommandArgument| match argument {
+        CommandArgument::Node => " NODE",
+        CommandArgument::Nodes => " NODE ...",
+        CommandArgument::Number => " NUMBER",
     };
     let orders = declaration.commands().map(|order| {
         let arguments: String = order.arguments.iter().map(argument).collect();
@@ -212,7 +213,7 @@ fn folded(shown: &Shown) -> String {
 }
 
 fn checks(declaration: &Declaration) -> String {
-    let row = |check: &happens_before::declare::Check| {
+    let row = |check: &happens_before::declare::CheckInfo| {
         let promised = declaration.promises.iter().filter(|promise| promise.check == check.formal);
         let promised: Vec<String> = promised.map(promise).collect();
         let holds = if promised.is_empty() && declaration.promises.is_empty() {
@@ -265,7 +266,7 @@ fn model(declaration: &Declaration) -> String {
     let breaks = |word: &str| faults.beyond.iter().any(|it| it.fault == word);
     let fine = FAULTS.iter().filter(|fault| !breaks(fault.word)).map(|fault| code(fault.word));
     let fine: Vec<String> = fine.collect();
-    let row = |beyond: &Beyond| {
+    let row = |beyond: &UntoleratedFault| {
         [format!("{}{}", code(beyond.fault), chosen(beyond.given)), plain(beyond.because)]
     };
     let breaks = table(["Fault", "Why"], faults.beyond.iter().map(row));
@@ -283,15 +284,15 @@ fn model(declaration: &Declaration) -> String {
 }
 
 fn messages(declaration: &Declaration) -> String {
-    let sign = |sign: Sign| match sign {
-        Sign::Ask => "a circle with ?",
-        Sign::Grant => "a filled circle with a tick",
-        Sign::Refuse => "an open circle with a cross",
-        Sign::Carry => "a filled square with a number",
-        Sign::Stored => "an open square with a tick",
-        Sign::Pulse => "a dot",
-        Sign::Request => "a filled diamond",
-        Sign::Reply => "an open diamond with a tick",
+    let sign = |sign: Symbol| match sign {
+        Symbol::Ask => "a circle with ?",
+        Symbol::Grant => "a filled circle with a tick",
+        Symbol::Refuse => "an open circle with a cross",
+        Symbol::Carry => "a filled square with a number",
+        Symbol::Stored => "an open square with a tick",
+        Symbol::Pulse => "a dot",
+        Symbol::Request => "a filled diamond",
+        Symbol::Reply => "an open diamond with a tick",
     };
     let rows = declaration
         .messages

@@ -1,19 +1,19 @@
 use super::*;
-use crate::declare::Sign;
+use crate::declare::Symbol;
 use crate::explore::is_promised;
 use crate::run::Beat;
 use crate::scenario::{Action, Kind, parse, remove_bug};
 
 /// What fits on two lines of the stage, in characters.
-const CAPTION_MOST: usize = 72;
-const UNDER_MOST: usize = 140;
+const CAPTION_MAX: usize = 72;
+const UNDER_MAX: usize = 140;
 /// What fits on three lines of a phone, behind "Violated:".
-const STATEMENT_MOST: usize = 78;
-const QUESTION_MOST: usize = 80;
-const ANSWER_MOST: usize = 24;
+const STATEMENT_MAX: usize = 78;
+const QUESTION_MAX: usize = 80;
+const ANSWER_MAX: usize = 24;
 
 /// The longest that a story may last on screen, seconds.
-const SCREEN_MOST: u64 = 90;
+const SCREEN_MAX: u64 = 90;
 /// By default a median flight takes this long on screen, ms.
 const FLIGHT_MS: u64 = 600;
 
@@ -83,12 +83,12 @@ fn captions_fit_and_stories_are_short() {
         }
         for beat in run.beats().0.into_iter().chain(after_fix.beats().0) {
             let Beat { text, under, .. } = &beat;
-            assert!(text.chars().count() <= CAPTION_MOST, "{}: {text}", entry.name);
+            assert!(text.chars().count() <= CAPTION_MAX, "{}: {text}", entry.name);
             assert!(lines(text) <= 2, "{}: {text}", entry.name);
-            assert!(under.chars().count() <= UNDER_MOST, "{}: {under}", entry.name);
+            assert!(under.chars().count() <= UNDER_MAX, "{}: {under}", entry.name);
             let asked = beat.question.chars().count();
-            assert!(asked <= QUESTION_MOST, "{}: {}", entry.name, beat.question);
-            let fits = |answer: &String| answer.chars().count() <= ANSWER_MOST;
+            assert!(asked <= QUESTION_MAX, "{}: {}", entry.name, beat.question);
+            let fits = |answer: &String| answer.chars().count() <= ANSWER_MAX;
             assert!(beat.answers.iter().all(fits), "{}: {:?}", entry.name, beat.answers);
             last_us = last_us.max(beat.time);
         }
@@ -96,7 +96,7 @@ fn captions_fit_and_stories_are_short() {
         for violation in run.violations() {
             let said = format!("Violated: {}", violation.statement);
             assert!(lines(&said) <= 2, "{}: {said}", entry.name);
-            assert!(violation.statement.chars().count() <= STATEMENT_MOST, "{said}");
+            assert!(violation.statement.chars().count() <= STATEMENT_MAX, "{said}");
         }
         assert!(run.beats().1 > 0, "{}: says nothing", entry.name);
         // The hero has no end: it goes on for as long as someone watches.
@@ -108,7 +108,7 @@ fn captions_fit_and_stories_are_short() {
         } else {
             length_us / 1_000_000
         };
-        assert!(screen_s <= SCREEN_MOST, "{}: {screen_s} s", entry.name);
+        assert!(screen_s <= SCREEN_MAX, "{}: {screen_s} s", entry.name);
     }
 }
 
@@ -198,7 +198,7 @@ fn the_hero_is_the_story_that_the_page_tells() {
     assert!(run.beats().0.first().expect("a caption").text.starts_with("This is Raft"));
     run.seek(425_000);
     let stage = run.stage();
-    let squares = stage.messages.iter().filter(|m| m.sign == Sign::Carry && m.from == 2);
+    let squares = stage.messages.iter().filter(|m| m.sign == Symbol::Carry && m.from == 2);
     assert_eq!(squares.count(), 4, "four squares leave n3");
     assert_eq!(
         run.beats().0.last().map(|beat| beat.text.clone()).unwrap_or_default(),

@@ -23,7 +23,7 @@ pub fn chaos_text(seed: u64, bugs: &[String]) -> String {
 }
 
 /// Texts with more nodes than this are left out.
-const NODES_MOST: u16 = 100;
+const NODES_MAX: u16 = 100;
 
 /// The chaotic run of this seed: every text of the catalogue in turn, every intensity in turn.
 pub fn chaos_scenario(seed: u64, bugs: &[String]) -> Scenario {
@@ -34,7 +34,7 @@ pub fn chaos_scenario(seed: u64, bugs: &[String]) -> Scenario {
     let from = (seed % many) as usize;
     let texts = CATALOGUE.iter().cycle().skip(from).take(CATALOGUE.len());
     let mut scenarios = texts.map(|entry| parse(entry.text, DECLARATIONS).unwrap_or_default());
-    let small = |scenario: &Scenario| scenario.nodes() <= NODES_MOST;
+    let small = |scenario: &Scenario| scenario.nodes() <= NODES_MAX;
     let mut scenario = scenarios.find(small).unwrap_or_default();
     let protocol = DECLARATIONS.iter().find(|known| known.name == scenario.protocol());
     let text = scenario.clone();

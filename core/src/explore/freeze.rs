@@ -10,7 +10,7 @@ use crate::protocols::{DECLARATIONS, find};
 use crate::run::PLAY_US;
 use crate::scenario::ast::*;
 use crate::scenario::{Diagnostic, expand, parse};
-use crate::world::{Event, EventId, LineClass, Loss, NONE, What, law_code};
+use crate::world::{EventId, LineClass, Loss, NONE, TraceEvent, TraceEventKind, law_code};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
@@ -53,13 +53,19 @@ pub fn freeze(text: &str) -> Result<Frozen, Vec<Diagnostic>> {
 }
 
 /// Everything that happens, but for losses, rates and what lines say of themselves.
-pub(super) fn course(trace: &[Event]) -> u64 {
+pub(super) fn course(trace: &[TraceEvent]) -> u64 {
     let rate_codes = [Law::Loss(0), Law::Duplicate(0), Law::Reorder(0)].map(|law| law_code(law).0);
     let mut hasher = StableHasher::default();
     for event in trace {
-        let is_rate = event.what == What::Law && rate_codes.contains(&event.sub);
+        let is_rate = event.what == TraceEventKind::Law && rate_codes.contains(&event.sub);
         if !is_rate
-            && !matches!(event.what, What::Lost | What::Line | What::Skipped | What::Doubled)
+            && !matches!(
+                event.what,
+                TraceEventKind::Lost
+                    | TraceEventKind::Line
+                    | TraceEventKind::Skipped
+                    | TraceEventKind::Doubled
+            )
         {
             let of = (event.time_us, event.what as u8, event.sub, event.node, event.peer);
             (of, event.a, event.b, event.c).hash(&mut hasher);
@@ -138,11 +144,11 @@ fn drawn_fates(recording: &Recording) -> Vec<Kind> {
     let mut lost = Vec::new();
     for event in trace {
         match event.what {
-            What::Lost if event.sub == Loss::Drawn as u8 => {
+            TraceEventKind::Lost if event.sub == Loss::Drawn as u8 => {
                 lost.push(event.cause);
                 fates.push(fated(event.cause, Fate::Drop));
             }
-            What::Doubled => fates.push(fated(event.cause, Fate::Duplicate)),
+            TraceEventKind::Doubled => fates.push(fated(event.cause, Fate::Duplicate)),
             _ => {}
         }
     }
@@ -209,12 +215,15 @@ fn firings(recording: &Recording, line: u32) -> Vec<Firing> {
     let script = &recording.world.script().when;
     let Some(rank) = script.iter().position(|when| when.line == line) else { return Vec::new() };
     let trace = &recording.trace;
-    let of_rank = |e: &Event| e.sub == LineClass::When as u8 && e.a == rank as u32;
-    let skipped: Vec<u32> =
-        trace.iter().filter(|e| e.what == What::Skipped && of_rank(e)).map(|e| e.cause).collect();
+    let of_rank = |e: &TraceEvent| e.sub == LineClass::When as u8 && e.a == rank as u32;
+    let skipped: Vec<u32> = trace
+        .iter()
+        .filter(|e| e.what == TraceEventKind::Skipped && of_rank(e))
+        .map(|e| e.cause)
+        .collect();
     let mut firings = Vec::new();
     for (id, event) in (0u32..).zip(trace) {
-        if event.what != What::Line || !of_rank(event) || skipped.contains(&id) {
+        if event.what != TraceEventKind::Line || !of_rank(event) || skipped.contains(&id) {
             continue;
         }
         let cause = trace.get(event.cause as usize);
@@ -296,7 +305,7 @@ pub(super) fn workloads(scenario: &Scenario, recording: &Recording) -> Scenario 
     let mut requests = Vec::new();
     for event in &recording.trace {
         // A line's request has that line as its cause.
-        if event.what != What::Request || event.cause != NONE {
+        if event.what != TraceEventKind::Request || event.cause != NONE {
             continue;
         }
         let mut workloads = world.script().workloads.iter();

@@ -13,7 +13,7 @@ use crate::run::{Judge, Outcome, PLAY_US, VerdictStatus, world_of};
 use crate::scenario::ast::{Expectation, Kind, Property, Scenario};
 use crate::scenario::{Diagnostic, parse};
 use crate::view::Status;
-use crate::world::{Event, LineClass, What, World};
+use crate::world::{LineClass, TraceEvent, TraceEventKind, World};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -132,7 +132,7 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent, expects: boo
     let is_counted = |check: u8| counts[usize::from(check)];
     let counts = |violation: &&Violation| is_counted(violation.check);
     let mut disagreements = Vec::new();
-    let mut events: Vec<Event> = Vec::new();
+    let mut events: Vec<TraceEvent> = Vec::new();
     let end_us = scenario.end_us().unwrap_or(PLAY_US);
     let (mut broken, mut has_ended) = (false, false);
     let spent = loop {
@@ -236,13 +236,13 @@ fn without_expectations(scenario: &Scenario) -> Scenario {
 
 /// The twin looks at who was touched; what it finds the incremental checks must have found,
 /// and what they find of elections and of the committed history it must see as well.
-fn compare(twin: &mut Twin, world: &World, events: &[Event]) -> Option<String> {
+fn compare(twin: &mut Twin, world: &World, events: &[TraceEvent]) -> Option<String> {
     let checks = world.members.declaration().checks;
     let formal = |check: u8| checks[usize::from(check)].formal;
     let mut seen = Vec::new();
     let mut found = Vec::new();
     for event in events.iter().filter(|event| event.node.0 < world.kernel.servers) {
-        if event.what == What::Boot {
+        if event.what == TraceEventKind::Boot {
             twin.forget(event.node);
         }
     }
@@ -258,7 +258,8 @@ fn compare(twin: &mut Twin, world: &World, events: &[Event]) -> Option<String> {
             "the brute-force checker found a violation that the incremental one missed: {check}"
         ));
     }
-    let by_trigger = |e: &Event| e.what == What::Line && e.sub == LineClass::When as u8;
+    let by_trigger =
+        |e: &TraceEvent| e.what == TraceEventKind::Line && e.sub == LineClass::When as u8;
     twin.blind |= events.iter().any(by_trigger);
     let must_see = ["Election safety", "State machine safety"];
     let missed = known.iter().find(|check| must_see.contains(check));

@@ -6,7 +6,7 @@ use super::sweep::STEPS_MAX;
 use crate::declare::CheckKind;
 use crate::declare::Declaration;
 use crate::scenario::ast::{Action, DiskFault, Fate, Kind, Law, Scenario};
-use crate::world::{Event, Limit, Loss, What, World};
+use crate::world::{Limit, Loss, TraceEvent, TraceEventKind, World};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -171,17 +171,19 @@ impl Counter {
     }
 
     /// One event.
-    pub fn take(&mut self, event: &Event) {
+    pub fn take(&mut self, event: &TraceEvent) {
         match event.what {
-            What::Mark => self.marks[usize::from(event.sub)] += 1,
-            What::Lost => self.losses[usize::from(event.sub)] += 1,
-            What::Line => *self.lines[usize::from(event.sub)].entry(event.a).or_insert(0) += 1,
-            What::Skipped => {
+            TraceEventKind::Mark => self.marks[usize::from(event.sub)] += 1,
+            TraceEventKind::Lost => self.losses[usize::from(event.sub)] += 1,
+            TraceEventKind::Line => {
+                *self.lines[usize::from(event.sub)].entry(event.a).or_insert(0) += 1
+            }
+            TraceEventKind::Skipped => {
                 *self.lines[usize::from(event.sub)].entry(event.a).or_insert(0) -= 1;
                 self.skipped += 1;
             }
-            What::Boot => self.torn += u64::from(event.b),
-            What::Violated => self.violated += 1,
+            TraceEventKind::Boot => self.torn += u64::from(event.b),
+            TraceEventKind::Violated => self.violated += 1,
             _ => {}
         }
     }

@@ -7,7 +7,7 @@ use crate::process::NodeId;
 use crate::protocols::Registered;
 use crate::run::{EVENTS_MAX, PLAY_US, world_of};
 use crate::scenario::ast::{Action, Name, Scenario, Selector};
-use crate::world::{Event, EventId, LineClass, What, World};
+use crate::world::{EventId, LineClass, TraceEvent, TraceEventKind, World};
 use alloc::vec::Vec;
 
 /// What must be violated for a run to fail in the same way.
@@ -78,7 +78,7 @@ pub(super) fn trial(
 /// A run in full, as far as it was played.
 pub(super) struct Recording {
     /// Its events.
-    pub trace: Vec<Event>,
+    pub trace: Vec<TraceEvent>,
     /// The world at the end.
     pub world: World,
     /// What each line with a time did, in the order of their acting.
@@ -117,8 +117,8 @@ pub(super) fn record(scenario: &Scenario, protocol: &Registered, until_us: u64) 
         trace.append(&mut world.kernel.out);
         overtaken.extend(overtaken_from(first, &trace, &world));
         let Some((number, action)) = meant else { continue };
-        let skipped = |e: &Event| {
-            e.what == What::Skipped && e.sub == LineClass::At as u8 && e.a == rank as u32
+        let skipped = |e: &TraceEvent| {
+            e.what == TraceEventKind::Skipped && e.sub == LineClass::At as u8 && e.a == rank as u32
         };
         let action = if trace[first..].iter().any(skipped) {
             None
@@ -131,18 +131,19 @@ pub(super) fn record(scenario: &Scenario, protocol: &Registered, until_us: u64) 
 }
 
 /// Of the messages sent by the last step, those that others are let overtake.
-fn overtaken_from(first: usize, trace: &[Event], world: &World) -> Vec<(EventId, u64)> {
+fn overtaken_from(first: usize, trace: &[TraceEvent], world: &World) -> Vec<(EventId, u64)> {
     let mut overtaken = Vec::new();
     for (id, event) in trace.iter().enumerate().skip(first) {
-        if event.what != What::Send {
+        if event.what != TraceEventKind::Send {
             continue;
         }
         let laws = world.kernel.links.laws_of(event.node, event.peer);
         if laws.reorder_ppm == 0 {
             continue;
         }
-        let same_link =
-            |e: &&Event| e.what == What::Send && (e.node, e.peer) == (event.node, event.peer);
+        let same_link = |e: &&TraceEvent| {
+            e.what == TraceEventKind::Send && (e.node, e.peer) == (event.node, event.peer)
+        };
         let now = trace[..=id].iter().rev().take_while(|e| e.time_us == event.time_us);
         let rank = now.filter(same_link).count() as u64;
         let by_us = world.kernel.overtaken_us(event.node, event.peer, rank, &laws);
@@ -176,7 +177,7 @@ fn resolve(world: &World, action: &Action, rank: u32) -> Action {
 }
 
 /// Only those of an action's nodes that it did something to.
-fn touched(mut action: Action, trace: &[Event], line: EventId, names: &[Name]) -> Action {
+fn touched(mut action: Action, trace: &[TraceEvent], line: EventId, names: &[Name]) -> Action {
     let runs_out = matches!(action, Action::Timeout(_));
     if let (Some(Selector::Names(meant)), false) = (selector_mut(&mut action), runs_out) {
         let hit = befallen(trace, line);
@@ -188,7 +189,7 @@ fn touched(mut action: Action, trace: &[Event], line: EventId, names: &[Name]) -
 }
 
 /// The nodes to which the line of this event did something.
-pub(super) fn befallen(trace: &[Event], line: EventId) -> Vec<NodeId> {
+pub(super) fn befallen(trace: &[TraceEvent], line: EventId) -> Vec<NodeId> {
     let mut nodes = Vec::new();
     for event in &trace[line as usize..] {
         if event.time_us > trace[line as usize].time_us {
@@ -196,19 +197,19 @@ pub(super) fn befallen(trace: &[Event], line: EventId) -> Vec<NodeId> {
         }
         let done = matches!(
             event.what,
-            What::Crash
-                | What::Kill
-                | What::Wipe
-                | What::Restart
-                | What::Pause
-                | What::Suspend
-                | What::Resume
-                | What::Slow
-                | What::Drift
-                | What::Step
-                | What::Slew
-                | What::Disk
-                | What::Timer
+            TraceEventKind::Crash
+                | TraceEventKind::Kill
+                | TraceEventKind::Wipe
+                | TraceEventKind::Restart
+                | TraceEventKind::Pause
+                | TraceEventKind::Suspend
+                | TraceEventKind::Resume
+                | TraceEventKind::Slow
+                | TraceEventKind::Drift
+                | TraceEventKind::Step
+                | TraceEventKind::Slew
+                | TraceEventKind::Disk
+                | TraceEventKind::Timer
         );
         if event.cause == line && done && !nodes.contains(&event.node) {
             nodes.push(event.node);

@@ -3,7 +3,7 @@
 //! out as lines. Two systems: `Calm` draws the faults that the declaration tolerates, `Wild` all
 //! but disks that forget, so that a promise can be tried where it holds and where it does not.
 
-use crate::declare::{Argument, COMMON_BEYOND, Declaration, FaultModel, Operation, Unit};
+use crate::declare::{Argument, Declaration, FaultModel, LOST_DISKS, Operation, Unit};
 use crate::draw::Purpose;
 use crate::faults::FAULTS;
 use crate::kit::Scale;
@@ -156,7 +156,7 @@ impl Trial<'_> {
         let mut of_disks = FAULTS.iter().filter(|fault| fault.kind == ChaosKind::Disk);
         let own = known.faults.beyond;
         let stores_nothing = of_disks.all(|fault| own.iter().any(|b| b.fault == fault.word));
-        let beyond = if stores_nothing { own } else { COMMON_BEYOND };
+        let beyond = if stores_nothing { own } else { LOST_DISKS };
         let wild = FaultModel { beyond, ..known.faults };
         let faults = if self.system == System::Wild { wild } else { known.faults };
         let model = Declaration { faults, ..**known };

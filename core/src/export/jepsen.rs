@@ -4,7 +4,7 @@
 
 use super::is_fault;
 use crate::run::{FlagView, Run};
-use crate::world::{DISK_WORDS, Event, LAW_WORDS, NO_NODE, Operation, What};
+use crate::world::{DISK_WORDS, LAW_WORDS, NO_NODE, Operation, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -15,10 +15,11 @@ use alloc::vec::Vec;
 /// answered at one instant is concurrent: invocations stand before returns.
 pub fn jepsen(run: &Run) -> String {
     let history: Vec<&Operation> = run.world().members.history().iter().collect();
-    let ends = |what| matches!(what, What::Answer | What::GiveUp);
-    let told =
-        |event: &&Event| ends(event.what) || event.what == What::Request || is_fault(event.what);
-    let mut events: Vec<&Event> = run.events().iter().filter(told).collect();
+    let ends = |what| matches!(what, TraceEventKind::Answer | TraceEventKind::GiveUp);
+    let told = |event: &&TraceEvent| {
+        ends(event.what) || event.what == TraceEventKind::Request || is_fault(event.what)
+    };
+    let mut events: Vec<&TraceEvent> = run.events().iter().filter(told).collect();
     events.sort_by_key(|event| (event.time_us, ends(event.what)));
     let servers = usize::from(run.scenario().nodes());
     let mut processes = Processes::new(run.names().len().saturating_sub(servers).max(1));
@@ -32,12 +33,14 @@ pub fn jepsen(run: &Run) -> String {
                 let client = event.node.index().saturating_sub(servers);
                 // A checker must not take an abridged answer for the real one.
                 let what = match event.what {
-                    What::Answer if run.world().members.is_abridged(place) => What::GiveUp,
+                    TraceEventKind::Answer if run.world().members.is_abridged(place) => {
+                        TraceEventKind::GiveUp
+                    }
                     what => what,
                 };
                 let process = match what {
-                    What::Request => processes.begin(client, place),
-                    what => processes.end(client, place, what == What::Answer),
+                    TraceEventKind::Request => processes.begin(client, place),
+                    what => processes.end(client, place, what == TraceEventKind::Answer),
                 };
                 format!(":process {process}, {}", asked(operation, what))
             }
@@ -92,11 +95,11 @@ impl Processes {
 }
 
 /// `:type`, `:f`, `:key` and `:value` of an operation when this happens to it.
-fn asked(operation: &Operation, what: What) -> String {
+fn asked(operation: &Operation, what: TraceEventKind) -> String {
     let (function, rest) = operation.request.split_once(' ').unwrap_or((&operation.request, ""));
     let (key, value) = rest.split_once(' ').unwrap_or((rest, ""));
     let answer = operation.answer.as_str();
-    let ends = what == What::Answer;
+    let ends = what == TraceEventKind::Answer;
     let (function, key, value) = match function {
         "get" if ends && answer == "nothing" => ("get", Some(key), quoted("")),
         "get" if ends => ("get", Some(key), quoted(answer)),
@@ -113,9 +116,9 @@ fn asked(operation: &Operation, what: What) -> String {
         }
     };
     let kind = match what {
-        What::Request => "invoke",
-        What::Answer if function == "cas" && answer == "not swapped" => "fail",
-        What::Answer => "ok",
+        TraceEventKind::Request => "invoke",
+        TraceEventKind::Answer if function == "cas" && answer == "not swapped" => "fail",
+        TraceEventKind::Answer => "ok",
         _ => "info",
     };
     let key = key.map_or(String::new(), |key| format!(", :key {}", quoted(key)));
@@ -123,7 +126,7 @@ fn asked(operation: &Operation, what: What) -> String {
 }
 
 /// A fault: who did what to whom.
-fn nemesis(run: &Run, flags: &[FlagView], event: &Event) -> String {
+fn nemesis(run: &Run, flags: &[FlagView], event: &TraceEvent) -> String {
     let name = |node: crate::process::NodeId| run.names().get(node.index()).map(|it| quoted(it));
     let whom: Vec<String> = [event.node, event.peer]
         .into_iter()
@@ -132,9 +135,9 @@ fn nemesis(run: &Run, flags: &[FlagView], event: &Event) -> String {
         .collect();
     let sub = usize::from(event.sub);
     let word = match event.what {
-        What::Law => String::from(LAW_WORDS[sub]),
-        What::Disk if event.b == 0 => format!("stop-disk-{}", DISK_WORDS[sub]),
-        What::Disk => format!("disk-{}", DISK_WORDS[sub]),
+        TraceEventKind::Law => String::from(LAW_WORDS[sub]),
+        TraceEventKind::Disk if event.b == 0 => format!("stop-disk-{}", DISK_WORDS[sub]),
+        TraceEventKind::Disk => format!("disk-{}", DISK_WORDS[sub]),
         what => String::from(what.word()),
     };
     // What a line did to the whole network it says in its own words.

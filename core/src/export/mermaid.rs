@@ -2,9 +2,9 @@
 //! it leaves out.
 
 use super::is_fault;
-use crate::declare::{Declaration, Sign};
+use crate::declare::{Declaration, Symbol};
 use crate::run::{Run, seconds, words_of};
-use crate::world::{Event, What};
+use crate::world::{TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -55,29 +55,29 @@ struct Line {
     text: String,
 }
 
-fn line_of(run: &Run, id: u32, event: &Event) -> Option<Line> {
+fn line_of(run: &Run, id: u32, event: &TraceEvent) -> Option<Line> {
     let declaration = run.declaration();
     let name = |node: crate::process::NodeId| run.names().get(node.index());
     let mut is_pulse = false;
     let text = match event.what {
-        What::Receive | What::Lost => {
+        TraceEventKind::Receive | TraceEventKind::Lost => {
             // A loss says less of its message than the sending does.
             let sent = run.events().get(event.cause as usize).unwrap_or(event);
             let kind = declaration.messages.get(usize::from(sent.sub))?;
-            is_pulse = kind.sign == Sign::Pulse;
+            is_pulse = kind.sign == Symbol::Pulse;
             let (from, to, arrow) = match event.what {
-                What::Receive => (event.peer, event.node, "->>"),
+                TraceEventKind::Receive => (event.peer, event.node, "->>"),
                 _ => (event.node, event.peer, "-x"),
             };
             let label = format!("{}{}", kind.name, epoch(declaration, sent.a));
             format!("{}{arrow}{}: {}", name(from)?, name(to)?, plain(&label))
         }
-        What::Face => {
+        TraceEventKind::Face => {
             let state = declaration.states.get(usize::from(event.sub)).filter(|it| it.shown)?;
             let label = format!("{}{}", state.name, epoch(declaration, event.a));
             format!("Note over {}: {}", name(event.node)?, plain(&label))
         }
-        What::Violated => {
+        TraceEventKind::Violated => {
             let check = declaration.checks.get(usize::from(event.sub))?;
             let label = format!("violated: {}", check.plain);
             format!("Note over {}: {}", everybody(run), plain(&label))

@@ -15,28 +15,28 @@ pub use shiviz::{SHIVIZ_BYTES_MAX, shiviz, shiviz_within};
 pub use still::{Still, View, still, telling_instant};
 pub use telling::telling;
 
-use crate::world::What;
+use crate::world::TraceEventKind;
 
 /// Whether an event is something done to the system, and not by it.
-fn is_fault(what: What) -> bool {
+fn is_fault(what: TraceEventKind) -> bool {
     matches!(
         what,
-        What::Crash
-            | What::Kill
-            | What::Restart
-            | What::Wipe
-            | What::Pause
-            | What::Suspend
-            | What::Resume
-            | What::Slow
-            | What::Partition
-            | What::Cut
-            | What::Clog
-            | What::Heal
-            | What::Law
-            | What::Disk
-            | What::Drift
-            | What::Step
-            | What::Slew
+        TraceEventKind::Crash
+            | TraceEventKind::Kill
+            | TraceEventKind::Restart
+            | TraceEventKind::Wipe
+            | TraceEventKind::Pause
+            | TraceEventKind::Suspend
+            | TraceEventKind::Resume
+            | TraceEventKind::Slow
+            | TraceEventKind::Partition
+            | TraceEventKind::Cut
+            | TraceEventKind::Clog
+            | TraceEventKind::Heal
+            | TraceEventKind::Law
+            | TraceEventKind::Disk
+            | TraceEventKind::Drift
+            | TraceEventKind::Step
+            | TraceEventKind::Slew
     )
 }

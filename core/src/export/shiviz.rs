@@ -1,7 +1,7 @@
 //! A run as a ShiViz log: what each process did, with its vector clock.
 
 use crate::run::{Run, words_of};
-use crate::world::{NONE, What};
+use crate::world::{NONE, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -92,7 +92,7 @@ fn steps(run: &Run) -> Vec<Step> {
         if first == id {
             let sender = step_of.get(event.cause as usize).copied();
             // A step that begins with a sending is the refusal of a connection.
-            let receives = matches!(event.what, What::Receive | What::Send);
+            let receives = matches!(event.what, TraceEventKind::Receive | TraceEventKind::Send);
             let sender = sender.filter(|step| *step != NONE && receives);
             let sender = sender.map(|step| step as usize);
             if let Some(sender) = sender {

@@ -8,7 +8,7 @@ use crate::picture::spacetime::{self, Bar, CutLine, Flying, Scene, Span, Window,
 use crate::picture::{self, Shape, Theme, Words};
 use crate::run::{PLAY_US, Run, seconds};
 use crate::view::{Flight, MovedNode, StageView, Status};
-use crate::world::What;
+use crate::world::TraceEventKind;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -194,13 +194,13 @@ fn partitions(run: &Run) -> Vec<(u64, u64)> {
     let mut parts = Vec::new();
     let mut since_us = None;
     for event in run.events() {
-        if !matches!(event.what, What::Partition | What::Heal) {
+        if !matches!(event.what, TraceEventKind::Partition | TraceEventKind::Heal) {
             continue;
         }
         if let Some(since_us) = since_us.take() {
             parts.push((since_us, event.time_us));
         }
-        if event.what == What::Partition {
+        if event.what == TraceEventKind::Partition {
             since_us = Some(event.time_us);
         }
     }

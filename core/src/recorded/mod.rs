@@ -15,9 +15,9 @@ pub use read::{Value, Wrong};
 #[cfg(feature = "serde")]
 pub use write::{Extra, Line, record, record_sampled};
 
-use crate::declare::{Family, Sign};
+use crate::declare::{Family, Symbol};
 use crate::view::{Flight, Safety, Status};
-use crate::world::{DISK_WORDS, LAW_WORDS, What};
+use crate::world::{DISK_WORDS, LAW_WORDS, TraceEventKind};
 
 /// What the first line says it is.
 pub const FORMAT: &str = "happens-before-trace";
@@ -45,22 +45,22 @@ const FAMILIES: [(Family, &str); 6] = [
     (Family::Client, "Client"),
     (Family::Store, "Store"),
 ];
-const SIGNS: [(Sign, &str); 8] = [
-    (Sign::Ask, "Ask"),
-    (Sign::Grant, "Grant"),
-    (Sign::Refuse, "Refuse"),
-    (Sign::Carry, "Carry"),
-    (Sign::Stored, "Stored"),
-    (Sign::Pulse, "Pulse"),
-    (Sign::Request, "Request"),
-    (Sign::Reply, "Reply"),
+const SIGNS: [(Symbol, &str); 8] = [
+    (Symbol::Ask, "Ask"),
+    (Symbol::Grant, "Grant"),
+    (Symbol::Refuse, "Refuse"),
+    (Symbol::Carry, "Carry"),
+    (Symbol::Stored, "Stored"),
+    (Symbol::Pulse, "Pulse"),
+    (Symbol::Request, "Request"),
+    (Symbol::Reply, "Reply"),
 ];
 
 /// The names that tell apart the faults of one kind of event, indexed by the event's `sub`.
-fn fault_names(what: What) -> &'static [&'static str] {
+fn fault_names(what: TraceEventKind) -> &'static [&'static str] {
     match what {
-        What::Law => &LAW_WORDS,
-        What::Disk => &DISK_WORDS,
+        TraceEventKind::Law => &LAW_WORDS,
+        TraceEventKind::Disk => &DISK_WORDS,
         _ => &[],
     }
 }

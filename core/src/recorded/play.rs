@@ -3,7 +3,7 @@
 //! the file says.
 
 use super::diagram::{Edit, is_drawable};
-use crate::declare::{Declaration, Family, Sign};
+use crate::declare::{Declaration, Family, Symbol};
 use crate::diagram::Diagram;
 use crate::run::{
     Beat, Chronicle, FlagView, LineState, LineView, OperationState, OperationView, Outcome, Stop,
@@ -14,7 +14,7 @@ use crate::view::{
     Accused, Ail, Cell, Flight, MessageView, NodeView, OwnLaw, StageView, Status, TimerView, Votes,
     lost_lately,
 };
-use crate::world::{Event, EventId, What};
+use crate::world::{EventId, TraceEvent, TraceEventKind};
 use alloc::boxed::Box;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -103,7 +103,7 @@ pub struct Recorded {
     pub(super) made_by: String,
     pub(super) rack_note: String,
     pub(super) median_flight_us: u64,
-    pub(super) events: Vec<Event>,
+    pub(super) events: Vec<TraceEvent>,
     /// What each event changes on stage.
     pub(super) changes: Vec<Option<Box<Changes>>>,
     /// What marks say beyond their names, in order of the events.
@@ -354,7 +354,10 @@ impl Recorded {
     pub fn step_change(&mut self) -> bool {
         while self.step() {
             let event = &self.events[self.applied - 1];
-            if !matches!(event.what, What::Timer | What::Durable | What::Boot) {
+            if !matches!(
+                event.what,
+                TraceEventKind::Timer | TraceEventKind::Durable | TraceEventKind::Boot
+            ) {
                 return true;
             }
         }
@@ -363,7 +366,8 @@ impl Recorded {
 
     /// Nothing but pulses and timers happens before this time, at most `limit_us`.
     pub fn quiet_until(&self, limit_us: u64) -> u64 {
-        let is_pulse = |kind: u8| self.declaration.messages[usize::from(kind)].sign == Sign::Pulse;
+        let is_pulse =
+            |kind: u8| self.declaration.messages[usize::from(kind)].sign == Symbol::Pulse;
         let in_flight = |id: u32| self.events[id as usize].sub;
         if self
             .flights
@@ -372,9 +376,12 @@ impl Recorded {
         {
             return self.now_us;
         }
-        let loud = |event: &Event| match event.what {
-            What::Send | What::Receive => !is_pulse(event.sub),
-            What::Lost | What::Timer | What::Durable | What::Boot => false,
+        let loud = |event: &TraceEvent| match event.what {
+            TraceEventKind::Send | TraceEventKind::Receive => !is_pulse(event.sub),
+            TraceEventKind::Lost
+            | TraceEventKind::Timer
+            | TraceEventKind::Durable
+            | TraceEventKind::Boot => false,
             _ => true,
         };
         let ahead = self.events[self.applied..].iter();
@@ -450,7 +457,7 @@ impl Recorded {
     // ---- what can be asked of an event ----
 
     /// All events, those behind the cursor and those ahead.
-    pub fn all_events(&self) -> &[Event] {
+    pub fn all_events(&self) -> &[TraceEvent] {
         &self.events
     }
 
@@ -466,7 +473,8 @@ impl Recorded {
 
     /// What a mark says beyond its name, or the body of an event's message; empty if nothing.
     pub fn said(&self, event: EventId) -> &str {
-        let is_arrival = |it: &&Event| matches!(it.what, What::Receive | What::Lost);
+        let is_arrival =
+            |it: &&TraceEvent| matches!(it.what, TraceEventKind::Receive | TraceEventKind::Lost);
         let event = self.events.get(event as usize).filter(is_arrival).map_or(event, |it| it.cause);
         let place = self.texts.binary_search_by_key(&event, |(id, _)| *id);
         place.map_or("", |place| self.texts[place].1.as_str())
@@ -537,7 +545,7 @@ impl Recorded {
     }
 
     /// Changes of what is shown of nodes in the whole recording, from the `from`-th on.
-    pub fn lanes(&self, from: usize) -> impl Iterator<Item = &Event> {
+    pub fn lanes(&self, from: usize) -> impl Iterator<Item = &TraceEvent> {
         self.faces.iter().skip(from).map(|&id| &self.events[id as usize])
     }
 

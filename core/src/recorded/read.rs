@@ -6,7 +6,7 @@ use super::diagram::Part;
 use super::play::{Changes, InFlight, NodeChange, Recorded, Violated};
 use super::{FAMILIES, FATES, FORMAT, SAFETIES, SIGNS, STATUSES, VERSION};
 use crate::declare::{
-    Check, Declaration, EventKind, FaultModel, LOG_CELLS, MessageKind, Role, State,
+    CheckInfo, Declaration, EventKind, FaultModel, LOG_CELLS, MessageKind, NodeKind, StateKind,
 };
 use crate::diagram::Diagram;
 use crate::faults::FAULTS;
@@ -17,7 +17,7 @@ use crate::run::{
 };
 use crate::scenario::shorten;
 use crate::view::{Ail, Cell, OwnLaw, TimerView, Votes};
-use crate::world::{Event, NO_NODE, NONE, What};
+use crate::world::{NO_NODE, NONE, TraceEvent, TraceEventKind};
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -178,7 +178,11 @@ fn declaration<V: Value>(protocol: &V) -> Read<Declaration> {
     let optional = |name: &str| kept(text_or_empty(protocol, name));
     let state = |state: &V| {
         let shown = state.field("shown").and_then(|shown| shown.truth()).unwrap_or(false);
-        Ok(State { name: part("name")(state)?, family: word(state, "family", &FAMILIES)?, shown })
+        Ok(StateKind {
+            name: part("name")(state)?,
+            family: word(state, "family", &FAMILIES)?,
+            shown,
+        })
     };
     let message = |message: &V| {
         let sign = word(message, "sign", &SIGNS)?;
@@ -190,7 +194,7 @@ fn declaration<V: Value>(protocol: &V) -> Read<Declaration> {
         Ok(EventKind { name: part("name")(event)?, fields: &[], about, source, only_with: "" })
     };
     let check = |check: &V| {
-        Ok(Check { plain: part("plain")(check)?, formal: kept(text_or_empty(check, "formal")) })
+        Ok(CheckInfo { plain: part("plain")(check)?, formal: kept(text_or_empty(check, "formal")) })
     };
     let states = kept_list(protocol, "states", state)?;
     if states.is_empty() {
@@ -206,7 +210,10 @@ fn declaration<V: Value>(protocol: &V) -> Read<Declaration> {
         service_epoch: "",
         rack: optional("rack"),
         cells: cells(protocol)?,
-        roles: &[Role { prefix: 'n', name: "server" }, Role { prefix: 'c', name: "client" }],
+        roles: &[
+            NodeKind { prefix: 'n', name: "server" },
+            NodeKind { prefix: 'c', name: "client" },
+        ],
         services: &[],
         nodes: (1, NODES_MAX as u16),
         states,
@@ -235,45 +242,45 @@ fn cells<V: Value>(protocol: &V) -> Read<[&'static str; 3]> {
 // ---- events ----
 
 /// Every word of an event.
-const KINDS: [What; 38] = [
-    What::Told,
-    What::Stable,
-    What::Boot,
-    What::Send,
-    What::Receive,
-    What::Lost,
-    What::Timer,
-    What::Durable,
-    What::Request,
-    What::Answer,
-    What::GiveUp,
-    What::Mark,
-    What::Face,
-    What::Line,
-    What::Skipped,
-    What::Crash,
-    What::Kill,
-    What::Restart,
-    What::Pause,
-    What::Resume,
-    What::Partition,
-    What::Cut,
-    What::Heal,
-    What::Drift,
-    What::Deliver,
-    What::Violated,
-    What::Wipe,
-    What::Suspend,
-    What::Slow,
-    What::Step,
-    What::Slew,
-    What::Clog,
-    What::Disk,
-    What::Law,
-    What::Failed,
-    What::Exit,
-    What::Waits,
-    What::Doubled,
+const KINDS: [TraceEventKind; 38] = [
+    TraceEventKind::Told,
+    TraceEventKind::Stable,
+    TraceEventKind::Boot,
+    TraceEventKind::Send,
+    TraceEventKind::Receive,
+    TraceEventKind::Lost,
+    TraceEventKind::Timer,
+    TraceEventKind::Durable,
+    TraceEventKind::Request,
+    TraceEventKind::Answer,
+    TraceEventKind::GiveUp,
+    TraceEventKind::Mark,
+    TraceEventKind::Face,
+    TraceEventKind::Line,
+    TraceEventKind::Skipped,
+    TraceEventKind::Crash,
+    TraceEventKind::Kill,
+    TraceEventKind::Restart,
+    TraceEventKind::Pause,
+    TraceEventKind::Resume,
+    TraceEventKind::Partition,
+    TraceEventKind::Cut,
+    TraceEventKind::Heal,
+    TraceEventKind::Drift,
+    TraceEventKind::Deliver,
+    TraceEventKind::Violated,
+    TraceEventKind::Wipe,
+    TraceEventKind::Suspend,
+    TraceEventKind::Slow,
+    TraceEventKind::Step,
+    TraceEventKind::Slew,
+    TraceEventKind::Clog,
+    TraceEventKind::Disk,
+    TraceEventKind::Law,
+    TraceEventKind::Failed,
+    TraceEventKind::Exit,
+    TraceEventKind::Waits,
+    TraceEventKind::Doubled,
 ];
 
 fn event<V: Value>(recorded: &mut Recorded, line: &V) -> Read<()> {
@@ -301,7 +308,7 @@ fn event<V: Value>(recorded: &mut Recorded, line: &V) -> Read<()> {
             cause.ok_or_else(|| lacks("cause", "an earlier event"))? as u32
         }
     };
-    let mut event = Event {
+    let mut event = TraceEvent {
         time_us,
         cause,
         a: small(number_or(line, "epoch", 0)?, "epoch")?,
@@ -314,7 +321,7 @@ fn event<V: Value>(recorded: &mut Recorded, line: &V) -> Read<()> {
     };
     details(recorded, line, &mut event)?;
     let said = text_or_empty(line, "text");
-    if matches!(what, What::Mark | What::Send) && !said.is_empty() {
+    if matches!(what, TraceEventKind::Mark | TraceEventKind::Send) && !said.is_empty() {
         recorded.texts.push((id as u32, said));
     }
     let change = line.field("now").map(|now| change(recorded, &now, id, what)).transpose()?;
@@ -345,31 +352,35 @@ fn declared<V: Value>(line: &V, names: impl Iterator<Item = &'static str>) -> Re
         .map_err(|_| "The first line declares more than 256 names in one list.".to_string())
 }
 
-fn details<V: Value>(recorded: &mut Recorded, line: &V, event: &mut Event) -> Read<()> {
+fn details<V: Value>(recorded: &mut Recorded, line: &V, event: &mut TraceEvent) -> Read<()> {
     let declaration = recorded.declaration;
     match event.what {
-        What::Send | What::Receive => {
+        TraceEventKind::Send | TraceEventKind::Receive => {
             event.sub = declared(line, declaration.messages.iter().map(|kind| kind.name))?;
             if event.node == NO_NODE || event.peer == NO_NODE {
                 return Err("A message needs “node” and “peer”.".to_string());
             }
             let sent = recorded.events.get(event.cause as usize);
-            if event.what == What::Receive && sent.is_some_and(|sent| sent.what != What::Send) {
+            if event.what == TraceEventKind::Receive
+                && sent.is_some_and(|sent| sent.what != TraceEventKind::Send)
+            {
                 return Err("The “cause” of a receive event must be a send event.".to_string());
             }
         }
-        What::Lost => {
+        TraceEventKind::Lost => {
             let sent = recorded.events.get(event.cause as usize);
-            if sent.is_none_or(|sent| sent.what != What::Send) {
+            if sent.is_none_or(|sent| sent.what != TraceEventKind::Send) {
                 return Err("The “cause” of a lost message must be a send event.".to_string());
             }
             event.b = small(number_or(line, "planned", 0)?, "planned")?;
         }
-        What::Mark => {
+        TraceEventKind::Mark => {
             event.sub = declared(line, declaration.events.iter().map(|e| e.name))?;
         }
-        What::Violated => event.sub = declared(line, declaration.checks.iter().map(|c| c.plain))?,
-        What::Face => {
+        TraceEventKind::Violated => {
+            event.sub = declared(line, declaration.checks.iter().map(|c| c.plain))?
+        }
+        TraceEventKind::Face => {
             event.sub = declared(line, declaration.states.iter().map(|state| state.name))?;
             event.b = word(line, "status", &STATUSES)? as u32;
             if event.node == NO_NODE {
@@ -377,8 +388,10 @@ fn details<V: Value>(recorded: &mut Recorded, line: &V, event: &mut Event) -> Re
             }
             recorded.faces.push(recorded.events.len() as u32);
         }
-        What::Request | What::Answer | What::GiveUp => operation(recorded, line, event)?,
-        What::Law | What::Disk => {
+        TraceEventKind::Request | TraceEventKind::Answer | TraceEventKind::GiveUp => {
+            operation(recorded, line, event)?
+        }
+        TraceEventKind::Law | TraceEventKind::Disk => {
             let name = text_or_empty(line, "name");
             let known = super::fault_names(event.what).iter().position(|known| *known == name);
             event.sub = known.map_or(u8::MAX, |place| place as u8);
@@ -389,12 +402,12 @@ fn details<V: Value>(recorded: &mut Recorded, line: &V, event: &mut Event) -> Re
     Ok(())
 }
 
-fn operation<V: Value>(recorded: &mut Recorded, line: &V, event: &mut Event) -> Read<()> {
+fn operation<V: Value>(recorded: &mut Recorded, line: &V, event: &mut TraceEvent) -> Read<()> {
     let place = number(line, "operation")?;
     event.a = small(place, "operation")?;
     let said = text_or_empty(line, "text");
     let time_us = event.time_us;
-    if event.what == What::Request {
+    if event.what == TraceEventKind::Request {
         if place != recorded.operations.len() as u64 || event.node == NO_NODE {
             return Err("Operations must be numbered in the order in which they begin.".to_string());
         }
@@ -411,7 +424,7 @@ fn operation<V: Value>(recorded: &mut Recorded, line: &V, event: &mut Event) -> 
     }
     let operation = recorded.operations.get_mut(place as usize);
     let operation = operation.ok_or_else(|| format!("Operation {place} has not begun."))?;
-    if event.what == What::Answer {
+    if event.what == TraceEventKind::Answer {
         operation.returned = Some(time_us);
         operation.answer = said;
         operation.state = OperationState::Answered;
@@ -424,7 +437,12 @@ fn operation<V: Value>(recorded: &mut Recorded, line: &V, event: &mut Event) -> 
 
 // ---- what an event changes on stage ----
 
-fn change<V: Value>(recorded: &mut Recorded, now: &V, id: u64, what: What) -> Read<Changes> {
+fn change<V: Value>(
+    recorded: &mut Recorded,
+    now: &V,
+    id: u64,
+    what: TraceEventKind,
+) -> Read<Changes> {
     let mut change = Changes::default();
     for value in items_or_none(now, "nodes")? {
         change.nodes.push(node_change(recorded, &value)?);
@@ -432,7 +450,7 @@ fn change<V: Value>(recorded: &mut Recorded, now: &V, id: u64, what: What) -> Re
     for value in items_or_none(now, "flights")? {
         let of = number(&value, "id")?;
         let sent = recorded.events.get(of as usize).map(|event| event.what);
-        if sent.or((of == id).then_some(what)) != Some(What::Send) {
+        if sent.or((of == id).then_some(what)) != Some(TraceEventKind::Send) {
             return Err(format!("Flight {of} does not refer to a send event."));
         }
         let copies = items(&value, "copies")?.iter().map(copy).collect::<Read<Vec<InFlight>>>()?;

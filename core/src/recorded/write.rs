@@ -7,7 +7,7 @@ use super::{FORMAT, VERSION, family_word, fate_word, safety_word, status_word};
 use crate::diagram::Diagram;
 use crate::run::Run;
 use crate::view::{Flight, MessageView, NodeView, StageView, Status};
-use crate::world::{Event, NO_NODE, NONE, What};
+use crate::world::{NO_NODE, NONE, TraceEvent, TraceEventKind};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -118,8 +118,8 @@ pub fn record_sampled(
 
 /// Whether the step that made the events from `from` on is the last of its interval, or a fault.
 fn ends_sample(run: &mut Run, from: usize, until_us: u64, sample_us: u64) -> bool {
-    use What::{Answer, GiveUp, Lost, Mark, Receive, Request, Send, Timer};
-    let is_traffic = |event: &Event| {
+    use TraceEventKind::{Answer, GiveUp, Lost, Mark, Receive, Request, Send, Timer};
+    let is_traffic = |event: &TraceEvent| {
         matches!(event.what, Send | Receive | Lost | Timer | Mark | Request | Answer | GiveUp)
     };
     let last_us = until_us.min(run.time_us().saturating_add(1).next_multiple_of(sample_us) - 1);
@@ -169,9 +169,10 @@ impl Known {
     /// Whether the stage is written after the step that made the events from `from` on. Under heavy
     /// traffic that happens only once in each tick, after a fault or a line, and at the end.
     fn is_due(&self, run: &mut Run, from: usize, until_us: u64) -> bool {
-        use What::{Durable, Lost, Mark, Receive, Send, Timer};
-        let is_routine =
-            |event: &Event| matches!(event.what, Send | Receive | Lost | Timer | Durable | Mark);
+        use TraceEventKind::{Durable, Lost, Mark, Receive, Send, Timer};
+        let is_routine = |event: &TraceEvent| {
+            matches!(event.what, Send | Receive | Lost | Timer | Durable | Mark)
+        };
         let events = &run.events()[from..];
         !events.is_empty() && self.stage.time_us / TICK_US != run.time_us() / TICK_US
             || self.diagram.shows_messages()
@@ -222,9 +223,9 @@ impl Known {
     }
 
     /// Messages whose copies in flight are others than was said, those that have landed aside.
-    fn flown(&mut self, trace: &[Event], stage: &StageView) -> Vec<FlightChange> {
+    fn flown(&mut self, trace: &[TraceEvent], stage: &StageView) -> Vec<FlightChange> {
         let mut now: BTreeMap<u32, Copies> = BTreeMap::new();
-        let sent = |message: &&MessageView| trace[message.id as usize].what == What::Send;
+        let sent = |message: &&MessageView| trace[message.id as usize].what == TraceEventKind::Send;
         for message in stage.messages.iter().filter(sent) {
             let copy = (message.until_us, message.planned_us, fate_word(message.flight));
             now.entry(message.id).or_default().push(copy);
@@ -324,20 +325,20 @@ fn line_of<'a>(run: &Run, place: usize, names: &'a [String]) -> EventLine<'a> {
     };
     debug_assert!(line.node.is_some() || event.node == NO_NODE);
     match event.what {
-        What::Send | What::Receive => {
+        TraceEventKind::Send | TraceEventKind::Receive => {
             line.name = declaration.messages.get(sub).map(|kind| kind.name);
             (line.epoch, line.number) = (Some(event.a), Some(event.b));
             line.count = Some(event.c);
         }
-        What::Lost => {
+        TraceEventKind::Lost => {
             (line.epoch, line.planned) = (Some(event.a), Some(event.b));
             line.detail = Some(u32::from(event.sub));
         }
-        What::Mark => {
+        TraceEventKind::Mark => {
             line.name = declaration.events.get(sub).map(|known| known.name);
             (line.epoch, line.number) = (Some(event.a), Some(event.b));
         }
-        What::Face => {
+        TraceEventKind::Face => {
             line.name = declaration.states.get(sub).map(|state| state.name);
             line.epoch = Some(event.a);
             line.status = [Status::Up, Status::Paused, Status::Down]
@@ -345,16 +346,22 @@ fn line_of<'a>(run: &Run, place: usize, names: &'a [String]) -> EventLine<'a> {
                 .find(|&status| status as u32 == event.b)
                 .map(status_word);
         }
-        What::Request | What::Answer | What::GiveUp => {
+        TraceEventKind::Request | TraceEventKind::Answer | TraceEventKind::GiveUp => {
             line.operation = Some(event.a);
             let operation = operations.get(event.a as usize);
             line.text = operation.map(|operation| match event.what {
-                What::Answer => operation.answer.clone(),
+                TraceEventKind::Answer => operation.answer.clone(),
                 _ => operation.request.clone(),
             });
         }
-        What::Violated => line.name = declaration.checks.get(sub).map(|check| check.plain),
-        What::Law | What::Disk | What::Step | What::Slew | What::Cut => {
+        TraceEventKind::Violated => {
+            line.name = declaration.checks.get(sub).map(|check| check.plain)
+        }
+        TraceEventKind::Law
+        | TraceEventKind::Disk
+        | TraceEventKind::Step
+        | TraceEventKind::Slew
+        | TraceEventKind::Cut => {
             line.name = super::fault_names(event.what).get(sub).copied();
             line.detail = Some(event.a);
             line.number = Some(event.b).filter(|b| *b > 0);

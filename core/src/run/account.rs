@@ -5,7 +5,7 @@
 use super::story::{raised_of, value_of};
 use super::{Run, words_of};
 use crate::declare::{EventKind, WORLD_EVENTS};
-use crate::world::{Event, EventId, NONE, Raised, What};
+use crate::world::{EventId, NONE, Raised, TraceEvent, TraceEventKind};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -83,7 +83,7 @@ impl Run {
         let happened = self.all_events().get(event as usize)?;
         let mut steps: Vec<EventId> = self.step_of(event).into_iter().collect();
         if let Some(&synced) = steps.first()
-            && self.trace[synced as usize].what == What::Durable
+            && self.trace[synced as usize].what == TraceEventKind::Durable
         {
             steps.extend(self.cause_of(synced).filter(|&writer| self.is_step(writer)));
         }
@@ -118,13 +118,13 @@ impl Run {
     fn is_step(&self, event: EventId) -> bool {
         matches!(
             self.trace[event as usize].what,
-            What::Receive
-                | What::Timer
-                | What::Durable
-                | What::Failed
-                | What::Told
-                | What::Request
-                | What::Boot
+            TraceEventKind::Receive
+                | TraceEventKind::Timer
+                | TraceEventKind::Durable
+                | TraceEventKind::Failed
+                | TraceEventKind::Told
+                | TraceEventKind::Request
+                | TraceEventKind::Boot
         )
     }
 
@@ -147,7 +147,7 @@ impl Run {
         // On a slow node its effects leave later, and say no more what they come from.
         after
             .take_while(|(event, _)| event.time_us == told.time_us)
-            .filter(|(event, _)| event.what == What::Mark && event.cause == step)
+            .filter(|(event, _)| event.what == TraceEventKind::Mark && event.cause == step)
             .map(|(_, id)| id)
             .collect()
     }
@@ -155,15 +155,15 @@ impl Run {
     fn handled(&self, step: EventId) -> Handled {
         let event = &self.trace[step as usize];
         let what = match event.what {
-            What::Receive => "message",
-            What::Timer => "timer",
-            What::Durable | What::Failed => "disk",
-            What::Told => "order",
-            What::Request => "request",
+            TraceEventKind::Receive => "message",
+            TraceEventKind::Timer => "timer",
+            TraceEventKind::Durable | TraceEventKind::Failed => "disk",
+            TraceEventKind::Told => "order",
+            TraceEventKind::Request => "request",
             _ => "boot",
         };
         let kind = match event.what {
-            What::Receive => self.declaration().messages.get(usize::from(event.sub)),
+            TraceEventKind::Receive => self.declaration().messages.get(usize::from(event.sub)),
             _ => None,
         };
         Handled {
@@ -171,13 +171,17 @@ impl Run {
             words: words_of(self, step),
             what,
             kind: kind.map_or("", |kind| kind.name),
-            timer: if event.what == What::Timer { self.timer_of(step, event) } else { None },
+            timer: if event.what == TraceEventKind::Timer {
+                self.timer_of(step, event)
+            } else {
+                None
+            },
             client: self.world.kernel.is_client(event.node),
         }
     }
 
     /// Which timer has run out: the process knows it until then.
-    fn timer_of(&self, step: EventId, event: &Event) -> Option<u64> {
+    fn timer_of(&self, step: EventId, event: &TraceEvent) -> Option<u64> {
         self.world_before(step)?.members.timer(event.node, event.sub)
     }
 
@@ -215,8 +219,8 @@ mod tests {
     }
 
     fn marks(run: &Run, name: &str) -> Vec<EventId> {
-        let is = |event: &Event| {
-            event.what == What::Mark
+        let is = |event: &TraceEvent| {
+            event.what == TraceEventKind::Mark
                 && run.declaration().events[usize::from(event.sub)].name == name
         };
         (0..).zip(run.all_events()).filter(|(_, event)| is(event)).map(|(id, _)| id).collect()
@@ -232,10 +236,13 @@ mod tests {
         let names: Vec<&str> = rule.operands.iter().map(|(name, _)| *name).collect();
         assert_eq!(names, ["node", "to", "term"]);
         assert_eq!((account.handled[0].what, account.handled[0].kind), ("message", "vote-request"));
-        let led = |what: What| {
+        let led = |what: TraceEventKind| {
             account.causes.iter().any(|before| run.all_events()[before.event as usize].what == what)
         };
-        assert!(led(What::Receive) && led(What::Send) && led(What::Timer), "{account:?}");
+        assert!(
+            led(TraceEventKind::Receive) && led(TraceEventKind::Send) && led(TraceEventKind::Timer),
+            "{account:?}"
+        );
     }
 
     /// What a rule says holds whatever made it fire.
@@ -283,7 +290,7 @@ mod tests {
     fn what_waited_for_the_disk_says_what_had_written() {
         let run = played();
         let granted = run.all_events().iter().position(|event| {
-            event.what == What::Send
+            event.what == TraceEventKind::Send
                 && run.declaration().messages[usize::from(event.sub)].name == "vote-granted"
         });
         let account = run.account(granted.unwrap() as EventId).unwrap();

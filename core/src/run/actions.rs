@@ -2,7 +2,7 @@
 //! off the world, from declared families; knows no protocol.
 
 use super::Run;
-use crate::declare::{Argument, Family, Operation, State};
+use crate::declare::{Argument, Family, Operation, StateKind};
 use crate::process::NodeId;
 use crate::scenario::ast::{Action, Kind, Selector};
 use crate::view::Status;
@@ -147,7 +147,7 @@ impl Run {
     /// What one who leads is called: "leader", "primary"; none where the family's colour stands
     /// for something else, as for those who tell a rumour.
     fn leading_word(&self) -> Option<&'static str> {
-        let leads = |state: &&State| state.family == Family::Leads;
+        let leads = |state: &&StateKind| state.family == Family::Leads;
         let state = self.declaration().states.iter().find(leads)?;
         ["leader", "primary"].contains(&state.name).then_some(state.name)
     }

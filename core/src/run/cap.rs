@@ -3,7 +3,7 @@
 
 use super::Run;
 use crate::process::NodeId;
-use crate::world::{Operation, What};
+use crate::world::{Operation, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -81,12 +81,14 @@ fn is_stale(read: &Operation, writes: &[Write]) -> bool {
 impl Run {
     /// What the first partition has cost. None without one, or if it has no client on any side.
     pub fn partition_report(&self) -> Option<PartitionReport> {
-        let mut changes = self.events().iter().skip_while(|event| event.what != What::Partition);
+        let mut changes =
+            self.events().iter().skip_while(|event| event.what != TraceEventKind::Partition);
         let from_us = changes.next()?.time_us;
-        let mut ends = changes.filter(|event| matches!(event.what, What::Partition | What::Heal));
+        let mut ends = changes
+            .filter(|event| matches!(event.what, TraceEventKind::Partition | TraceEventKind::Heal));
         let end = ends.next();
         let until_us = end.map_or(self.now_us, |event| event.time_us);
-        let is_healed = end.is_some_and(|event| event.what == What::Heal);
+        let is_healed = end.is_some_and(|event| event.what == TraceEventKind::Heal);
 
         let history = self.world.members.history();
         let history: Vec<&Operation> =

@@ -8,7 +8,7 @@ use super::judge::Judge;
 use super::story::Story;
 use crate::scenario::ast::{Kind, Scenario};
 use crate::scenario::{Diagnostic, comment_out, remove_bug};
-use crate::world::{Event, LineClass, Script, What, World};
+use crate::world::{LineClass, Script, TraceEvent, TraceEventKind, World};
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -48,7 +48,7 @@ fn when_at_lines_differ(old: &Script, new: &Script) -> u64 {
 
 /// Triggers that are gone matter from their first time on. Of one that is new nobody knows when
 /// it would have fired: what a handler raised need not stand in the trace.
-fn when_triggers_differ(old: &Script, new: &Script, trace: &[Event]) -> u64 {
+fn when_triggers_differ(old: &Script, new: &Script, trace: &[TraceEvent]) -> u64 {
     let same = |a: &crate::world::WhenLine, b: &crate::world::WhenLine| {
         (a.event, a.of, a.again, a.by_us) == (b.event, b.of, b.again, b.by_us)
             && a.action == b.action
@@ -59,20 +59,22 @@ fn when_triggers_differ(old: &Script, new: &Script, trace: &[Event]) -> u64 {
     if gone == 0 || differ(rest, &new.when[place..], same).is_some() {
         return 0;
     }
-    let fired = |event: &&Event| {
-        event.what == What::Line && event.sub == LineClass::When as u8 && event.a as usize >= place
+    let fired = |event: &&TraceEvent| {
+        event.what == TraceEventKind::Line
+            && event.sub == LineClass::When as u8
+            && event.a as usize >= place
     };
     trace.iter().find(fired).map_or(u64::MAX, |event| event.time_us)
 }
 
 /// Fates matter from the sending of their message on.
-fn when_fates_differ(old: &Script, new: &Script, world: &World, trace: &[Event]) -> u64 {
+fn when_fates_differ(old: &Script, new: &Script, world: &World, trace: &[TraceEvent]) -> u64 {
     let same = differ(&old.fates, &new.fates, |a, b| a.message == b.message && a.fate == b.fate);
     let Some(place) = same else { return u64::MAX };
     let changed = [old, new].into_iter().flat_map(|script| &script.fates[place..]);
     let messages: Vec<_> = changed.filter_map(|line| world.message_key(&line.message)).collect();
-    let sent = |event: &&Event| {
-        event.what == What::Send
+    let sent = |event: &&TraceEvent| {
+        event.what == TraceEventKind::Send
             && messages.contains(&(event.node.0, event.peer.0, event.sub, event.c))
     };
     trace.iter().find(sent).map_or(u64::MAX, |event| event.time_us)
@@ -106,7 +108,7 @@ impl Run {
         }
         let from_end = &self.trace[self.trace.partition_point(|event| event.time_us < old_us)..];
         let mut at_end = from_end.iter().take_while(|event| event.time_us == old_us);
-        let may_have_found = at_end.any(|event| event.what == What::Violated);
+        let may_have_found = at_end.any(|event| event.what == TraceEventKind::Violated);
         if may_have_found { old_us.min(new_us + 1) } else { new_us + 1 }
     }
 

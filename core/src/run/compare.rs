@@ -2,7 +2,7 @@
 //! their numbers. Reads only the traces.
 
 use super::{Run, tell::words_of};
-use crate::world::{Event, What};
+use crate::world::{TraceEvent, TraceEventKind};
 use alloc::string::String;
 
 /// Where two runs part.
@@ -20,9 +20,9 @@ pub struct Parting {
 }
 
 /// What an event says, whatever its number and its cause's; a line by what it does.
-fn content(event: &Event) -> Event {
-    let is_line = matches!(event.what, What::Line | What::Skipped);
-    Event { cause: 0, a: if is_line { 0 } else { event.a }, ..*event }
+fn content(event: &TraceEvent) -> TraceEvent {
+    let is_line = matches!(event.what, TraceEventKind::Line | TraceEventKind::Skipped);
+    TraceEvent { cause: 0, a: if is_line { 0 } else { event.a }, ..*event }
 }
 
 /// Where two runs part, as far as both are known; none when they don't.
@@ -35,7 +35,7 @@ pub fn compare(here: &Run, there: &Run) -> Option<Parting> {
     let words = |run: &Run| {
         // A line is told by what it does.
         let events = &run.all_events()[same..];
-        let told = events.iter().position(|event| event.what != What::Line)?;
+        let told = events.iter().position(|event| event.what != TraceEventKind::Line)?;
         Some(words_of(run, (same + told) as u32))
     };
     let [here, there] = [here, there].map(|run| words(run).unwrap_or_default());

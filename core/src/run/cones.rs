@@ -5,7 +5,7 @@ use super::{Run, seconds};
 use crate::declare::Declaration;
 use crate::process::NodeId;
 use crate::stamps::{Relation, Stamps};
-use crate::world::{Event, EventId, NONE, What};
+use crate::world::{EventId, NONE, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec;
@@ -40,7 +40,7 @@ pub struct Link {
 /// A trace and what is needed to speak of it: of a run that is played, or of one on file.
 pub struct Chronicle<'a> {
     /// Its events in order.
-    pub events: &'a [Event],
+    pub events: &'a [TraceEvent],
     /// Names of the nodes.
     pub names: &'a [String],
     /// What the protocol declares.
@@ -107,11 +107,11 @@ impl Chronicle<'_> {
         let kind =
             || declaration.messages.get(usize::from(event.sub)).map_or("?", |kind| kind.name);
         let what = match event.what {
-            What::Send => format!("send of {} #{}", kind(), event.c),
-            What::Receive => format!("receipt of {} #{}", kind(), event.c),
-            What::Timer => "timeout".to_string(),
-            What::Durable => "sync".to_string(),
-            What::Mark => {
+            TraceEventKind::Send => format!("send of {} #{}", kind(), event.c),
+            TraceEventKind::Receive => format!("receipt of {} #{}", kind(), event.c),
+            TraceEventKind::Timer => "timeout".to_string(),
+            TraceEventKind::Durable => "sync".to_string(),
+            TraceEventKind::Mark => {
                 let mark = declaration.events.get(usize::from(event.sub));
                 format!("“{}”", mark.map_or("?", |mark| mark.name))
             }
@@ -125,7 +125,10 @@ impl Chronicle<'_> {
     pub fn operation_of(&self, event: EventId) -> Option<u32> {
         let mut at = self.events.get(event as usize)?;
         loop {
-            if matches!(at.what, What::Request | What::Answer | What::GiveUp) {
+            if matches!(
+                at.what,
+                TraceEventKind::Request | TraceEventKind::Answer | TraceEventKind::GiveUp
+            ) {
                 return Some(at.a);
             }
             // A cause has a smaller number: the way ends.
@@ -135,9 +138,12 @@ impl Chronicle<'_> {
 
     /// The events of an operation: its request, and its answer or giving up if it came to that.
     pub fn events_of(&self, operation: u32) -> Vec<EventId> {
-        let its = |event: &Event| {
+        let its = |event: &TraceEvent| {
             event.a == operation
-                && matches!(event.what, What::Request | What::Answer | What::GiveUp)
+                && matches!(
+                    event.what,
+                    TraceEventKind::Request | TraceEventKind::Answer | TraceEventKind::GiveUp
+                )
         };
         let found = self.events.iter().zip(0..).filter(|(event, _)| its(event));
         found.map(|(_, id)| id).collect()
@@ -208,11 +214,12 @@ mod tests {
             let Some(operation) = run.operation_of(id) else { continue };
             let its = run.events_of(operation);
             assert!(its.len() <= 2 && its.first().is_some_and(|&request| request <= id), "{id}");
-            assert_eq!(events[its[0] as usize].what, What::Request);
-            led += usize::from(event.what == What::Send && event.node.index() < 3);
+            assert_eq!(events[its[0] as usize].what, TraceEventKind::Request);
+            led += usize::from(event.what == TraceEventKind::Send && event.node.index() < 3);
         }
         // Servers' messages among them; those that elect a leader serve nobody.
-        let sent = |event: &&Event| event.what == What::Send && event.node.index() < 3;
+        let sent =
+            |event: &&TraceEvent| event.what == TraceEventKind::Send && event.node.index() < 3;
         assert!(led > 10 && led < events.iter().filter(sent).count(), "{led}");
     }
 
@@ -259,7 +266,8 @@ mod tests {
         let mut run = Run::new(TEXT).unwrap();
         run.seek(600_000);
         let events = run.all_events();
-        let receive = events.iter().position(|event| event.what == What::Receive).unwrap() as u32;
+        let receive =
+            events.iter().position(|event| event.what == TraceEventKind::Receive).unwrap() as u32;
         let send = events[receive as usize].cause;
         let link = run.link(send, receive).unwrap();
         assert!(link.sentence.ends_with("through 1 message."), "{}", link.sentence);

@@ -5,7 +5,7 @@
 use super::Run;
 use crate::declare::Family;
 use crate::process::NodeId;
-use crate::world::{Event, EventId, NONE, What};
+use crate::world::{EventId, NONE, TraceEvent, TraceEventKind};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -14,7 +14,7 @@ const PATIENCE_US: u64 = 250_000;
 /// The parameter that says how long a client waits before it asks again.
 const PATIENCE: &str = "client-timeout";
 /// No path from a request to its answer is followed beyond so many events.
-const PATH_MOST: usize = 10_000;
+const PATH_MAX: usize = 10_000;
 
 /// The costs of a run up to an instant. A message counts when it is sent, whether it arrives or
 /// not, and once even if the network doubles it.
@@ -133,9 +133,9 @@ impl Run {
         for (id, event) in (0u32..).zip(self.events()) {
             service.see(event, self.is_client(event.node));
             match event.what {
-                What::Durable => counts.syncs += 1,
-                What::GiveUp => counts.given_up += 1,
-                What::Answer => {
+                TraceEventKind::Durable => counts.syncs += 1,
+                TraceEventKind::GiveUp => counts.given_up += 1,
+                TraceEventKind::Answer => {
                     counts.answered += 1;
                     if let Some(path) = self.path_to(id) {
                         rounds.push(u64::from(path.messages));
@@ -166,12 +166,12 @@ impl Run {
     pub fn path_to(&self, answer: EventId) -> Option<Path> {
         let mut path = Path { messages: 0, syncs: 0 };
         let mut at = answer;
-        for _ in 0..PATH_MOST {
+        for _ in 0..PATH_MAX {
             let event = self.all_events().get(at as usize)?;
             match event.what {
-                What::Receive => path.messages += 1,
-                What::Durable => path.syncs += 1,
-                What::Request | What::Timer => return Some(path),
+                TraceEventKind::Receive => path.messages += 1,
+                TraceEventKind::Durable => path.syncs += 1,
+                TraceEventKind::Request | TraceEventKind::Timer => return Some(path),
                 _ => {}
             }
             at = event.cause;
@@ -226,7 +226,7 @@ impl Run {
         let (mut leaders, mut epoch) = (0, 0);
         let mut leading: Vec<Option<u32>> = Vec::new();
         leading.resize(usize::from(self.world().kernel.servers), None);
-        for face in self.events().iter().filter(|event| event.what == What::Face) {
+        for face in self.events().iter().filter(|event| event.what == TraceEventKind::Face) {
             let Some(known) = leading.get_mut(face.node.index()) else { continue };
             epoch = epoch.max(u64::from(face.a));
             let leads = self.world().family(face.sub) == Family::Leads && !is_down(face);
@@ -238,7 +238,7 @@ impl Run {
     }
 }
 
-fn is_down(face: &Event) -> bool {
+fn is_down(face: &TraceEvent) -> bool {
     face.b == crate::view::Status::Down as u32
 }
 
@@ -265,24 +265,29 @@ impl Service {
         Service { patience_us, waiting: Vec::new(), since_us: None, total_us: 0, longest_us: 0 }
     }
 
-    fn see(&mut self, event: &Event, at_client: bool) {
+    fn see(&mut self, event: &TraceEvent, at_client: bool) {
         let place = self.waiting.iter().position(|(client, _)| *client == event.node);
         match event.what {
-            What::Request => match place {
+            TraceEventKind::Request => match place {
                 Some(place) => self.waiting[place].1 += 1,
                 None => self.waiting.push((event.node, 1)),
             },
-            What::Answer | What::GiveUp => {
+            TraceEventKind::Answer | TraceEventKind::GiveUp => {
                 if let Some(place) = place {
                     self.waiting[place].1 -= 1;
                     self.waiting.retain(|(_, operations)| *operations > 0);
                 }
-                if event.what == What::Answer {
+                if event.what == TraceEventKind::Answer {
                     self.end(event.time_us);
                 }
             }
             // A client that is gone waits no more.
-            What::Crash | What::Kill | What::Wipe | What::Exit if at_client => {
+            TraceEventKind::Crash
+            | TraceEventKind::Kill
+            | TraceEventKind::Wipe
+            | TraceEventKind::Exit
+                if at_client =>
+            {
                 self.waiting.retain(|(client, _)| *client != event.node);
             }
             _ => return,
@@ -332,8 +337,11 @@ mod tests {
         let run = played(CALM);
         let counts = run.counts();
         let of = |what| run.events().iter().filter(|event| event.what == what).count() as u64;
-        assert_eq!(counts.messages + counts.client_messages, of(What::Send));
-        assert_eq!((counts.syncs, counts.answered), (of(What::Durable), of(What::Answer)));
+        assert_eq!(counts.messages + counts.client_messages, of(TraceEventKind::Send));
+        assert_eq!(
+            (counts.syncs, counts.answered),
+            (of(TraceEventKind::Durable), of(TraceEventKind::Answer))
+        );
         let by_kind: u64 = counts.kinds.iter().map(|kind| kind.bytes).sum();
         assert_eq!(by_kind, counts.bytes + counts.client_bytes);
         assert!(counts.answered > 20 && counts.given_up == 0);
@@ -447,27 +455,27 @@ mod tests {
     /// The protocols of a replicated log: all that a text can be switched between in earnest.
     const LOGS: [&str; 3] = ["raft", "multipaxos", "primary-backup"];
 
-    fn faults(run: &Run) -> Vec<(u64, What, NodeId, NodeId, u8, u32)> {
-        let fault = |event: &&Event| {
+    fn faults(run: &Run) -> Vec<(u64, TraceEventKind, NodeId, NodeId, u8, u32)> {
+        let fault = |event: &&TraceEvent| {
             let harmless = [
-                What::Boot,
-                What::Send,
-                What::Receive,
-                What::Lost,
-                What::Timer,
-                What::Durable,
-                What::Request,
-                What::Answer,
-                What::GiveUp,
-                What::Mark,
-                What::Face,
-                What::Violated,
-                What::Waits,
-                What::Doubled,
+                TraceEventKind::Boot,
+                TraceEventKind::Send,
+                TraceEventKind::Receive,
+                TraceEventKind::Lost,
+                TraceEventKind::Timer,
+                TraceEventKind::Durable,
+                TraceEventKind::Request,
+                TraceEventKind::Answer,
+                TraceEventKind::GiveUp,
+                TraceEventKind::Mark,
+                TraceEventKind::Face,
+                TraceEventKind::Violated,
+                TraceEventKind::Waits,
+                TraceEventKind::Doubled,
             ];
             !harmless.contains(&event.what)
         };
-        let told = |e: &Event| (e.time_us, e.what, e.node, e.peer, e.sub, e.a);
+        let told = |e: &TraceEvent| (e.time_us, e.what, e.node, e.peer, e.sub, e.a);
         run.events().iter().filter(fault).map(told).collect()
     }
 

@@ -6,7 +6,7 @@
 use super::Run;
 use crate::declare;
 use crate::process::NodeId;
-use crate::world::{Event, EventId, What};
+use crate::world::{EventId, TraceEvent, TraceEventKind};
 use alloc::vec::Vec;
 use litemap::LiteMap;
 
@@ -43,7 +43,7 @@ impl Cut {
     }
 
     /// Where a message lies that goes from one recorded node to another.
-    fn place(&mut self, send: (EventId, &Event), receive: (EventId, &Event)) {
+    fn place(&mut self, send: (EventId, &TraceEvent), receive: (EventId, &TraceEvent)) {
         let (Some(from), Some(to)) = (self.of(send.1.node.0), self.of(receive.1.node.0)) else {
             return;
         };
@@ -64,7 +64,9 @@ impl Run {
     pub fn cuts(&self) -> Vec<Cut> {
         let events = self.events();
         let declared = self.declaration().events;
-        let marks = (0..).zip(events).filter(|(_, event): &(EventId, _)| event.what == What::Mark);
+        let marks = (0..)
+            .zip(events)
+            .filter(|(_, event): &(EventId, _)| event.what == TraceEventKind::Mark);
         let named = marks.filter_map(|(id, event)| {
             Some((id, event, declared.get(usize::from(event.sub))?.name))
         });
@@ -92,7 +94,7 @@ impl Run {
 }
 
 /// A node records its part of a snapshot.
-fn note(cuts: &mut Vec<Cut>, id: EventId, event: &Event) {
+fn note(cuts: &mut Vec<Cut>, id: EventId, event: &TraceEvent) {
     let number = u64::from(event.b);
     let place = cuts.iter().position(|cut| cut.number == number).unwrap_or(cuts.len());
     if place == cuts.len() {

@@ -6,7 +6,7 @@
 use super::Run;
 use super::outages::Outages;
 use crate::diagram::{Diagram, History, Panel, Past, RequestTrace};
-use crate::world::{What, World};
+use crate::world::{TraceEventKind, World};
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -45,7 +45,7 @@ impl Run {
 
         let drawn = &mut *self.drawn.borrow_mut();
         for (place, event) in trace.iter().enumerate().skip(drawn.scanned) {
-            if event.what == What::Send {
+            if event.what == TraceEventKind::Send {
                 drawn.first_sent.entry(event.sub).or_insert(place);
             }
             drawn.outages.follow(place, event, &self.names);

@@ -4,7 +4,7 @@
 use super::{Edit, Run, STEPS_PER_CALL, story};
 use crate::scenario::ast::Action;
 use crate::scenario::{Diagnostic, shorten};
-use crate::world::{Event, LineClass, Script, Skip, What};
+use crate::world::{LineClass, Script, Skip, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -50,7 +50,7 @@ impl Run {
     }
 
     /// Plays a copy of the run up to the new line; the `Skipped` event, if the line causes one.
-    fn try_line(&self, edit: &Edit) -> Result<Option<Event>, Vec<Diagnostic>> {
+    fn try_line(&self, edit: &Edit) -> Result<Option<TraceEvent>, Vec<Diagnostic>> {
         let scenario = self.parsed(&edit.replaced)?;
         let script = Script::new(&scenario, self.declaration(), self.world.names());
         let Some(rank) = script.at.iter().position(|at| at.line == edit.line) else {
@@ -58,8 +58,8 @@ impl Run {
         };
         let mut world = self.world.copy().unwrap_or_else(|| self.copy_of(None));
         world.set_script(Rc::new(script));
-        let is_of_line = |event: &&Event| {
-            matches!(event.what, What::Line | What::Skipped)
+        let is_of_line = |event: &&TraceEvent| {
+            matches!(event.what, TraceEventKind::Line | TraceEventKind::Skipped)
                 && (event.sub, event.a as usize) == (LineClass::At as u8, rank)
         };
         let work_max = if self.yielding.is_on() { self.guest_work_max() } else { u64::MAX };
@@ -69,7 +69,7 @@ impl Run {
             && self.yielding.step(&mut world)
         {
             if let Some(last) = world.kernel.out.iter().rfind(is_of_line) {
-                return Ok((last.what == What::Skipped).then_some(*last));
+                return Ok((last.what == TraceEventKind::Skipped).then_some(*last));
             }
             world.kernel.out.clear();
         }

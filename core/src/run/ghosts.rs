@@ -7,7 +7,7 @@ use super::Run;
 use crate::declare;
 use crate::process::{Cells, NodeId};
 use crate::view::{Cell, Ghost, Gone, Status};
-use crate::world::{Event, EventId, What, World};
+use crate::world::{EventId, TraceEvent, TraceEventKind, World};
 use alloc::vec::Vec;
 use core::cell::RefCell;
 
@@ -37,7 +37,7 @@ impl Run {
     }
 
     /// Events up to the cursor that removed cells a moment ago, the last first.
-    fn removals(&self) -> impl Iterator<Item = (EventId, &Event, Gone)> {
+    fn removals(&self) -> impl Iterator<Item = (EventId, &TraceEvent, Gone)> {
         let shown_us = self.ghost_us();
         let recent = self.events().iter().enumerate().rev().take(EVENTS_BACK);
         recent
@@ -46,13 +46,16 @@ impl Run {
     }
 
     /// How the cells go that an event removes, if it may remove any.
-    fn removes(&self, event: &Event) -> Option<Gone> {
+    fn removes(&self, event: &TraceEvent) -> Option<Gone> {
         if self.world.kernel.is_client(event.node) {
             return None;
         }
         match event.what {
-            What::Crash | What::Kill | What::Wipe | What::Exit => Some(Gone::Lost),
-            What::Mark => {
+            TraceEventKind::Crash
+            | TraceEventKind::Kill
+            | TraceEventKind::Wipe
+            | TraceEventKind::Exit => Some(Gone::Lost),
+            TraceEventKind::Mark => {
                 let kind = self.declaration().events.get(usize::from(event.sub))?;
                 (kind.name == declare::TRUNCATE).then_some(Gone::Overwritten)
             }

@@ -11,7 +11,7 @@ use crate::measure::{INTERVALS, SAMPLE_US};
 use crate::process::NodeId;
 use crate::scenario::ast::{Expectation, Kind, Name, Property, Reached, Scenario};
 use crate::scenario::{Total, check_index};
-use crate::world::{Event, Raised, World, find, raised_by};
+use crate::world::{Raised, TraceEvent, World, find, raised_by};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -248,11 +248,11 @@ impl Judge {
     }
 
     /// A step has been made; `events` are its events.
-    pub fn after(&mut self, events: &[Event], world: &World) {
+    pub fn after(&mut self, events: &[TraceEvent], world: &World) {
         self.look(events, world.kernel.now_us, world);
     }
 
-    fn look(&mut self, events: &[Event], now_us: u64, world: &World) {
+    fn look(&mut self, events: &[TraceEvent], now_us: u64, world: &World) {
         for item in &mut self.items {
             if item.decided.is_some() || item.no_verdict.is_some() {
                 continue;
@@ -278,7 +278,7 @@ impl Judge {
                     item.windows.extend(there.map(|_| now_us));
                 }
                 What::Within(property, span_us, raised, of) => {
-                    let happens = |event: &&Event| {
+                    let happens = |event: &&TraceEvent| {
                         super::story::raised_of(event) == Some(*raised)
                             && of.is_none_or(|of| of == event.node)
                     };
@@ -297,7 +297,7 @@ impl Judge {
                 What::Break(check) => item.decided = violated(*check, None, world),
                 What::Reach(property, after) => {
                     if let Some((_, raised, of)) = after {
-                        let happens = |event: &&Event| {
+                        let happens = |event: &&TraceEvent| {
                             super::story::raised_of(event) == Some(*raised)
                                 && of.is_none_or(|of| of == event.node)
                         };

@@ -8,7 +8,7 @@ use crate::process::{NodeId, Role};
 use crate::view::{
     Accused, Flight as Fate, MessageView, NodeView, StageView, Status, TimerView, lost_lately,
 };
-use crate::world::{Cause, Event, Flight, Held, Skip, TimerSlot, What};
+use crate::world::{Cause, Flight, Held, Skip, TimerSlot, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -219,7 +219,7 @@ impl Run {
         }
     }
 
-    fn lost_view(&self, id: u32, lost: &Event) -> MessageView {
+    fn lost_view(&self, id: u32, lost: &TraceEvent) -> MessageView {
         let sent = &self.trace[lost.cause as usize];
         let kind = self.declaration().messages[usize::from(sent.sub)];
         MessageView {
@@ -341,12 +341,12 @@ impl Run {
     }
 
     /// Changes of what is shown of nodes, up to the head, from the `from`-th on.
-    pub fn lanes(&self, from: usize) -> impl Iterator<Item = &Event> {
+    pub fn lanes(&self, from: usize) -> impl Iterator<Item = &TraceEvent> {
         self.story.faces().iter().skip(from).map(|&id| &self.trace[id as usize])
     }
 
     /// What began or ended to be wrong, up to the head.
-    pub fn troubles(&self) -> impl Iterator<Item = &Event> {
+    pub fn troubles(&self) -> impl Iterator<Item = &TraceEvent> {
         self.story.troubles().iter().map(|&id| &self.trace[id as usize])
     }
 
@@ -360,7 +360,7 @@ impl Run {
     pub fn quiet_until(&self, limit_us: u64) -> u64 {
         const STEPS_AHEAD: u32 = 2_000;
         let messages = self.declaration().messages;
-        let is_pulse = |kind: u8| messages[usize::from(kind)].sign == crate::declare::Sign::Pulse;
+        let is_pulse = |kind: u8| messages[usize::from(kind)].sign == crate::declare::Symbol::Pulse;
         if self.world.kernel.flights().any(|flight| !is_pulse(flight.face.kind)) {
             return self.now_us;
         }
@@ -376,8 +376,11 @@ impl Run {
                 break;
             }
             let loud = world.kernel.out.drain(..).any(|event| match event.what {
-                What::Send | What::Receive => !is_pulse(event.sub),
-                What::Lost | What::Timer | What::Durable | What::Boot => false,
+                TraceEventKind::Send | TraceEventKind::Receive => !is_pulse(event.sub),
+                TraceEventKind::Lost
+                | TraceEventKind::Timer
+                | TraceEventKind::Durable
+                | TraceEventKind::Boot => false,
                 _ => true,
             });
             if loud {
@@ -397,9 +400,12 @@ impl Run {
                 self.advance(self.end_us().unwrap_or(0));
                 return false;
             }
-            let seen = self.trace[before..self.world.kernel.events as usize]
-                .iter()
-                .any(|event| !matches!(event.what, What::Timer | What::Durable | What::Boot));
+            let seen = self.trace[before..self.world.kernel.events as usize].iter().any(|event| {
+                !matches!(
+                    event.what,
+                    TraceEventKind::Timer | TraceEventKind::Durable | TraceEventKind::Boot
+                )
+            });
             self.yielding.has_yielded |= !seen && self.world.kernel.guest_work() > work_max;
             if seen || self.has_yielded() {
                 return true;

@@ -3,7 +3,7 @@
 //! What is offered stands in tables; here is only which rows fit. Knows no protocol.
 
 use super::Run;
-use crate::declare::{Family, OrderArgument};
+use crate::declare::{CommandArgument, Family};
 use crate::faults;
 use crate::process::NodeId;
 use crate::scenario::ast::{Action, Link, Name};
@@ -232,7 +232,7 @@ impl Run {
         for (place, order) in (0..).zip(self.declaration().orders) {
             let about: &[&str] = match order.arguments {
                 [] => &[""],
-                [OrderArgument::Node] => others,
+                [CommandArgument::Node] => others,
                 // Numbers and lists are for the text.
                 _ => continue,
             };

@@ -74,7 +74,7 @@ use crate::scenario::{
     Diagnostic, Switched, insert_action, parse, parse_action, protocol_of_alias, set_time, switch,
 };
 use crate::stamps::Stamps;
-use crate::world::{Event, Limit, What, World};
+use crate::world::{Limit, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 pub(crate) use build::{parameters_at, parameters_of, world_of};
@@ -135,7 +135,7 @@ pub struct Run {
     world: World,
     now_us: u64,
     head_us: u64,
-    trace: Vec<Event>,
+    trace: Vec<TraceEvent>,
     checkpoints: Checkpoints,
     story: Story,
     judge: Judge,
@@ -240,12 +240,12 @@ impl Run {
     }
 
     /// Events up to the cursor.
-    pub fn events(&self) -> &[Event] {
+    pub fn events(&self) -> &[TraceEvent] {
         &self.trace[..self.world.kernel.events as usize]
     }
 
     /// Events up to the head.
-    pub fn all_events(&self) -> &[Event] {
+    pub fn all_events(&self) -> &[TraceEvent] {
         &self.trace
     }
 
@@ -387,7 +387,7 @@ impl Run {
 
     /// What it cost to make the events from this one on.
     fn effort_since(&self, from: usize) -> u64 {
-        let boots = self.trace[from..].iter().filter(|event| event.what == What::Boot);
+        let boots = self.trace[from..].iter().filter(|event| event.what == TraceEventKind::Boot);
         let read = boots.map(|event| self.world.kernel.node(event.node).disk.written);
         1 + read.sum::<u64>() / RECORDS_PER_STEP
     }

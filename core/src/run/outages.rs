@@ -2,7 +2,7 @@
 
 use crate::diagram::{Band, Chip};
 use crate::view::Status;
-use crate::world::{Event, What};
+use crate::world::{TraceEvent, TraceEventKind};
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
@@ -22,16 +22,18 @@ pub(super) struct Outages {
 
 impl Outages {
     /// Takes the next event of the trace.
-    pub fn follow(&mut self, place: usize, event: &Event, names: &[String]) {
+    pub fn follow(&mut self, place: usize, event: &TraceEvent, names: &[String]) {
         let node = event.node.index();
         match event.what {
-            What::Face if event.b == Status::Down as u32 => _ = self.stopped.insert(node, "down"),
-            What::Face if event.b == Status::Paused as u32 => {
+            TraceEventKind::Face if event.b == Status::Down as u32 => {
+                _ = self.stopped.insert(node, "down")
+            }
+            TraceEventKind::Face if event.b == Status::Paused as u32 => {
                 _ = self.stopped.insert(node, "paused")
             }
-            What::Face if self.stopped.remove(&node).is_some() => {}
-            What::Partition => self.is_partitioned = true,
-            What::Heal => self.is_partitioned = false,
+            TraceEventKind::Face if self.stopped.remove(&node).is_some() => {}
+            TraceEventKind::Partition => self.is_partitioned = true,
+            TraceEventKind::Heal => self.is_partitioned = false,
             _ => return,
         }
         let words = match (self.stopped.first_key_value(), self.stopped.len()) {

@@ -5,7 +5,7 @@
 use super::counts::Counts;
 use super::{Path, Run};
 use crate::declare::Family;
-use crate::world::What;
+use crate::world::TraceEventKind;
 use alloc::format;
 use alloc::vec::Vec;
 
@@ -84,7 +84,7 @@ impl Steady {
 
 /// The path to the last answer, and how long that took, µs.
 fn last_answer(run: &Run) -> (Path, u64) {
-    let answers = run.events().iter().rposition(|event| event.what == What::Answer);
+    let answers = run.events().iter().rposition(|event| event.what == TraceEventKind::Answer);
     let path = answers.and_then(|id| run.path_to(id as u32)).expect("a path to the answer");
     let history = run.world().members.history();
     let last = history.iter().rfind(|operation| operation.returned_us.is_some());
@@ -99,8 +99,8 @@ fn takes(messages: u32, syncs: u32) -> (Path, u64) {
 
 /// When a server first leads, µs.
 fn first_leads(run: &Run) -> u64 {
-    let leads = |event: &&crate::world::Event| {
-        event.what == What::Face && run.world().family(event.sub) == Family::Leads
+    let leads = |event: &&crate::world::TraceEvent| {
+        event.what == TraceEventKind::Face && run.world().family(event.sub) == Family::Leads
     };
     run.events().iter().find(leads).map(|event| event.time_us).expect("somebody leads")
 }

@@ -6,9 +6,10 @@ use crate::declare::{Declaration, Field};
 use crate::faults;
 use crate::process::NodeId;
 use crate::scenario::ast::{Action, Caption, Kind, Scenario};
-use crate::scenario::{SPOKEN_MOST, shorten};
+use crate::scenario::{SPOKEN_MAX, shorten};
 use crate::world::{
-    self, Event, LineClass, NO_NODE, NONE, Raised, Skip, What, World, find, raised_by,
+    self, LineClass, NO_NODE, NONE, Raised, Skip, TraceEvent, TraceEventKind, World, find,
+    raised_by,
 };
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -223,7 +224,7 @@ impl Story {
     }
 
     /// Reads the events up to number `upto` that it has not read.
-    pub fn scan(&mut self, upto: u32, trace: &[Event], names: &[String], world: &World) {
+    pub fn scan(&mut self, upto: u32, trace: &[TraceEvent], names: &[String], world: &World) {
         while self.scanned < upto {
             let id = self.scanned;
             let event = &trace[id as usize];
@@ -238,7 +239,7 @@ impl Story {
                     && of.is_none_or(|of| of == event.node)
                     && event.time_us <= saying.by_us
                     && (saying.again || saying.first.is_none())
-                    && self.beats.len() < SPOKEN_MOST;
+                    && self.beats.len() < SPOKEN_MAX;
                 if !due {
                     continue;
                 }
@@ -256,16 +257,19 @@ impl Story {
         }
     }
 
-    fn note(&mut self, id: u32, event: &Event) {
+    fn note(&mut self, id: u32, event: &TraceEvent) {
         if is_trouble(event.what) {
             self.troubles.push(id);
         }
-        if matches!(event.what, What::Violated | What::Wipe | What::Disk) {
+        if matches!(
+            event.what,
+            TraceEventKind::Violated | TraceEventKind::Wipe | TraceEventKind::Disk
+        ) {
             self.unhealthy.get_or_insert((id, event.time_us));
         }
         match event.what {
-            What::Face => self.faces.push(id),
-            What::Line => self.done.push(Done {
+            TraceEventKind::Face => self.faces.push(id),
+            TraceEventKind::Line => self.done.push(Done {
                 class: event.sub,
                 rank: event.a,
                 event: id,
@@ -277,7 +281,7 @@ impl Story {
                 let found = self.done.binary_search_by_key(&event.cause, |done| done.event);
                 let Ok(place) = found else { return };
                 let done = &mut self.done[place];
-                if event.what == What::Skipped {
+                if event.what == TraceEventKind::Skipped {
                     done.skip = Some((event.b, event.node));
                 } else if is_fault(event.what)
                     && event.node != NO_NODE
@@ -379,7 +383,7 @@ impl Story {
 
     /// Whether the first `events` events have used up the limit on captions.
     pub(super) fn is_full(&self, events: u32) -> bool {
-        self.beats.get(SPOKEN_MOST - 1).is_some_and(|beat| beat.event < events)
+        self.beats.get(SPOKEN_MAX - 1).is_some_and(|beat| beat.event < events)
     }
 
     /// Whether a caption is still waiting for its event.
@@ -570,74 +574,74 @@ fn rank_of(world: &World, line: u32) -> Option<(LineClass, u32)> {
 }
 
 /// What the lanes of the timeline show besides that a node is paused or down.
-fn is_trouble(what: What) -> bool {
+fn is_trouble(what: TraceEventKind) -> bool {
     matches!(
         what,
-        What::Suspend
-            | What::Resume
-            | What::Crash
-            | What::Kill
-            | What::Slow
-            | What::Drift
-            | What::Step
-            | What::Slew
-            | What::Disk
-            | What::Clog
+        TraceEventKind::Suspend
+            | TraceEventKind::Resume
+            | TraceEventKind::Crash
+            | TraceEventKind::Kill
+            | TraceEventKind::Slow
+            | TraceEventKind::Drift
+            | TraceEventKind::Step
+            | TraceEventKind::Slew
+            | TraceEventKind::Disk
+            | TraceEventKind::Clog
     )
 }
 
-fn is_fault(what: What) -> bool {
+fn is_fault(what: TraceEventKind) -> bool {
     matches!(
         what,
-        What::Crash
-            | What::Kill
-            | What::Restart
-            | What::Pause
-            | What::Resume
-            | What::Drift
-            | What::Wipe
-            | What::Suspend
-            | What::Slow
-            | What::Step
-            | What::Slew
-            | What::Disk
-            | What::Timer
+        TraceEventKind::Crash
+            | TraceEventKind::Kill
+            | TraceEventKind::Restart
+            | TraceEventKind::Pause
+            | TraceEventKind::Resume
+            | TraceEventKind::Drift
+            | TraceEventKind::Wipe
+            | TraceEventKind::Suspend
+            | TraceEventKind::Slow
+            | TraceEventKind::Step
+            | TraceEventKind::Slew
+            | TraceEventKind::Disk
+            | TraceEventKind::Timer
     )
 }
 
 /// The name under which captions and triggers know an event.
-pub fn raised_of(event: &Event) -> Option<Raised> {
+pub fn raised_of(event: &TraceEvent) -> Option<Raised> {
     Some(Raised::World(match event.what {
-        What::Mark => return Some(Raised::Mark(event.sub)),
-        What::Crash => world::CRASH,
-        What::Kill => world::KILL,
-        What::Restart => world::RESTART,
-        What::Pause => world::PAUSE,
-        What::Resume => world::RESUME,
-        What::Partition => world::PARTITION,
-        What::Cut => world::CUT,
-        What::Heal => world::HEAL,
-        What::Wipe => world::WIPE,
-        What::Suspend => world::SUSPEND,
-        What::Slow => world::SLOW,
-        What::Disk => world::DISK,
-        What::Clog => world::CLOG,
-        What::Step => world::STEP,
-        What::Slew => world::SLEW,
-        What::Drift => world::DRIFT,
-        What::Exit => world::EXIT,
-        What::Request => world::REQUEST,
-        What::Answer => world::ANSWER,
-        What::GiveUp => world::GIVE_UP,
-        What::Lost => world::LOST,
-        What::Stable if event.sub == 1 => world::CORE,
-        What::Stable => world::GST,
+        TraceEventKind::Mark => return Some(Raised::Mark(event.sub)),
+        TraceEventKind::Crash => world::CRASH,
+        TraceEventKind::Kill => world::KILL,
+        TraceEventKind::Restart => world::RESTART,
+        TraceEventKind::Pause => world::PAUSE,
+        TraceEventKind::Resume => world::RESUME,
+        TraceEventKind::Partition => world::PARTITION,
+        TraceEventKind::Cut => world::CUT,
+        TraceEventKind::Heal => world::HEAL,
+        TraceEventKind::Wipe => world::WIPE,
+        TraceEventKind::Suspend => world::SUSPEND,
+        TraceEventKind::Slow => world::SLOW,
+        TraceEventKind::Disk => world::DISK,
+        TraceEventKind::Clog => world::CLOG,
+        TraceEventKind::Step => world::STEP,
+        TraceEventKind::Slew => world::SLEW,
+        TraceEventKind::Drift => world::DRIFT,
+        TraceEventKind::Exit => world::EXIT,
+        TraceEventKind::Request => world::REQUEST,
+        TraceEventKind::Answer => world::ANSWER,
+        TraceEventKind::GiveUp => world::GIVE_UP,
+        TraceEventKind::Lost => world::LOST,
+        TraceEventKind::Stable if event.sub == 1 => world::CORE,
+        TraceEventKind::Stable => world::GST,
         _ => return None,
     }))
 }
 
 /// A caption with its place-holders filled from the event.
-fn fill(text: &str, event: &Event, names: &[String], world: &World) -> String {
+fn fill(text: &str, event: &TraceEvent, names: &[String], world: &World) -> String {
     let mut out = String::new();
     let mut rest = text;
     while let Some((before, behind)) = rest.split_once('{') {
@@ -657,27 +661,32 @@ fn fill(text: &str, event: &Event, names: &[String], world: &World) -> String {
 }
 
 /// The most characters of a request or an answer that a caption quotes.
-const VALUE_MOST: usize = 200;
+const VALUE_MAX: usize = 200;
 
 const FIELDS: [Field; 6] =
     [Field::Node, Field::Term, Field::Index, Field::From, Field::To, Field::Value];
 
 /// What stands for a field of an event in words.
-pub(super) fn value_of(field: Field, event: &Event, names: &[String], world: &World) -> String {
+pub(super) fn value_of(
+    field: Field,
+    event: &TraceEvent,
+    names: &[String],
+    world: &World,
+) -> String {
     let name = |node: NodeId| names.get(node.index()).cloned().unwrap_or_default();
-    let lost = event.what == What::Lost;
+    let lost = event.what == TraceEventKind::Lost;
     match field {
         Field::Node => name(event.node),
         Field::Term => event.a.to_string(),
         Field::Index => event.b.to_string(),
         Field::From if lost => name(event.node),
         Field::From | Field::To => name(event.peer),
-        Field::Value if event.what == What::Mark => event.a.to_string(),
+        Field::Value if event.what == TraceEventKind::Mark => event.a.to_string(),
         Field::Value => {
             let operation = world.members.history().get(event.a as usize);
             operation.map_or(String::new(), |operation| match event.what {
-                What::Answer => shorten(&operation.answer, VALUE_MOST),
-                _ => shorten(&operation.request, VALUE_MOST),
+                TraceEventKind::Answer => shorten(&operation.answer, VALUE_MAX),
+                _ => shorten(&operation.request, VALUE_MAX),
             })
         }
     }

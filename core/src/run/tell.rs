@@ -5,7 +5,7 @@ use crate::declare::Declaration;
 use crate::process::NodeId;
 use crate::scenario::ast::Action;
 use crate::scenario::{Shift, Span};
-use crate::world::{DISK_WORDS, Event, NO_NODE, What};
+use crate::world::{DISK_WORDS, NO_NODE, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
 
@@ -23,14 +23,14 @@ impl Run {
     /// Only guest nodes have these, and only up to the cursor. Long texts are cut short.
     pub fn text_of(&self, event: u32) -> Option<&str> {
         let it = self.all_events().get(event as usize)?;
-        let is_arrival = matches!(it.what, What::Receive | What::Lost);
+        let is_arrival = matches!(it.what, TraceEventKind::Receive | TraceEventKind::Lost);
         self.world.members.text_of(if is_arrival { it.cause } else { event })
     }
 }
 
 /// An event's words together with its text, which may be empty.
 pub(crate) fn with_text(
-    event: &Event,
+    event: &TraceEvent,
     names: &[String],
     declaration: &Declaration,
     text: &str,
@@ -38,13 +38,13 @@ pub(crate) fn with_text(
     let text = text.replace('\n', " ⏎ ").replace(char::is_control, " ");
     match (event.what, names.get(event.node.index())) {
         _ if text.is_empty() => words(event, names, declaration),
-        (What::Mark, node) => format!("{}: {text}", node.map_or("?", String::as_str)),
+        (TraceEventKind::Mark, node) => format!("{}: {text}", node.map_or("?", String::as_str)),
         _ => format!("{}: {text}", words(event, names, declaration)),
     }
 }
 
 /// The same of an event of any trace.
-pub fn words(event: &Event, names: &[String], declaration: &Declaration) -> String {
+pub fn words(event: &TraceEvent, names: &[String], declaration: &Declaration) -> String {
     let name = |node: NodeId| names.get(node.index()).map_or("the network", String::as_str);
     let (node, peer) = (name(event.node), name(event.peer));
     let message = || {
@@ -56,12 +56,12 @@ pub fn words(event: &Event, names: &[String], declaration: &Declaration) -> Stri
         (kind, epoch)
     };
     match event.what {
-        What::Send => {
+        TraceEventKind::Send => {
             let (kind, epoch) = message();
             format!("{node} sends {kind} #{} to {peer}{epoch}", event.c)
         }
-        What::Lost => format!("{node}: a message to {peer} is lost"),
-        What::Law => {
+        TraceEventKind::Lost => format!("{node}: a message to {peer} is lost"),
+        TraceEventKind::Law => {
             let setting = event.law().map(|law| format!("{}", Action::Network(None, law)));
             let setting = setting.as_deref().unwrap_or("a link setting changes");
             match event.peer {
@@ -69,31 +69,33 @@ pub fn words(event: &Event, names: &[String], declaration: &Declaration) -> Stri
                 _ => format!("{node}: {setting} on the link to {peer}"),
             }
         }
-        What::Disk => match DISK_WORDS.get(usize::from(event.sub)) {
+        TraceEventKind::Disk => match DISK_WORDS.get(usize::from(event.sub)) {
             None => format!("{node}: a disk fault begins or ends"),
             Some(word) if event.b == 0 => format!("{node}: “disk {word}” ends"),
             Some(&"slow") => format!("{node}: disk slow by {}", Span(event.a.into())),
             Some(word) => format!("{node}: disk {word}"),
         },
-        What::Slow if event.a == 0 => format!("{node}: back at full speed"),
-        What::Slow => format!("{node}: slow by {}", Span(event.a.into())),
-        What::Drift => format!("{node}: drift {}ppm", event.a as i32),
-        What::Clog if event.a == 0 => format!("{node}: the link to {peer} is no longer clogged"),
-        What::Cut if event.c > 0 => {
+        TraceEventKind::Slow if event.a == 0 => format!("{node}: back at full speed"),
+        TraceEventKind::Slow => format!("{node}: slow by {}", Span(event.a.into())),
+        TraceEventKind::Drift => format!("{node}: drift {}ppm", event.a as i32),
+        TraceEventKind::Clog if event.a == 0 => {
+            format!("{node}: the link to {peer} is no longer clogged")
+        }
+        TraceEventKind::Cut if event.c > 0 => {
             let kind = declaration.messages.get(event.c as usize - 1).map_or("?", |kind| kind.name);
             format!("{node}: {kind} messages to {peer} are cut")
         }
-        What::Receive => {
+        TraceEventKind::Receive => {
             let (kind, epoch) = message();
             format!("{node} receives {kind} #{} from {peer}{epoch}", event.c)
         }
-        What::Mark => {
+        TraceEventKind::Mark => {
             let mark = declaration.events.get(usize::from(event.sub)).map_or("?", |e| e.name);
             format!("{node}: {mark}")
         }
-        What::Step | What::Slew => {
+        TraceEventKind::Step | TraceEventKind::Slew => {
             let much = Shift((u64::from(event.b) << 32 | u64::from(event.a)) as i64);
-            if event.what == What::Step {
+            if event.what == TraceEventKind::Step {
                 format!("{node}: wall clock steps by {much}")
             } else {
                 format!("{node}: wall clock slews by {much} at {}ppm", event.c)
@@ -101,9 +103,9 @@ pub fn words(event: &Event, names: &[String], declaration: &Declaration) -> Stri
         }
         what if event.peer == NO_NODE => {
             let words = match what {
-                What::Durable => "the disk has synced",
-                What::GiveUp => "gives up",
-                What::Face => "changes role",
+                TraceEventKind::Durable => "the disk has synced",
+                TraceEventKind::GiveUp => "gives up",
+                TraceEventKind::Face => "changes role",
                 _ => what.word(),
             };
             format!("{node}: {words}")

@@ -84,7 +84,8 @@ fn what_a_leader_overwrites_is_a_ghost_for_a_moment() {
     let mut run = Run::new(text).expect("parses");
     run.finish();
     let declared = run.declaration().events.iter().position(|e| e.name == crate::declare::TRUNCATE);
-    let is_it = |e: &&Event| e.what == What::Mark && Some(usize::from(e.sub)) == declared;
+    let is_it =
+        |e: &&TraceEvent| e.what == TraceEventKind::Mark && Some(usize::from(e.sub)) == declared;
     let at = run.all_events().iter().find(is_it).expect("n3's entry is overwritten").time_us;
     let gone = [(2, 1, 1, crate::view::Gone::Overwritten)];
     // 30 ms is the median flight, 600 ms of 1 s on screen.
@@ -242,7 +243,7 @@ fn a_run_speaks_so_often_and_no_more() {
     let mut run = Run::new(text).expect("parses");
     run.finish();
     assert!(run.world().kernel.events > 5_000);
-    assert_eq!(run.beats().0.len(), crate::scenario::SPOKEN_MOST);
+    assert_eq!(run.beats().0.len(), crate::scenario::SPOKEN_MAX);
 }
 
 #[test]
@@ -292,7 +293,7 @@ fn lines_are_told_in_their_order_with_whom_they_struck() {
     let [first, second, ..] = &deeds[..] else { panic!("{deeds:?}") };
     assert_eq!((&*first.action, &*first.note), ("crash n1", ""), "the action names it");
     assert_eq!((&*second.action, &*second.note), ("restart all", "n1"));
-    let struck = run.events().iter().filter(|event| event.what == What::Crash);
+    let struck = run.events().iter().filter(|event| event.what == TraceEventKind::Crash);
     let struck: Vec<String> = struck.map(|event| run.names()[event.node.index()].clone()).collect();
     let told = deeds.iter().filter(|deed| deed.action == "crash leader").map(|deed| &deed.note);
     assert!(struck[1..].iter().eq(told), "{struck:?} in {deeds:?}");

@@ -6,9 +6,7 @@ use super::Run;
 use crate::declare::Unit;
 use crate::faults::{self, FAULTS};
 use crate::scenario::ast::{Action, Chaos, ChaosKind, Kind, Name, OperationCall, Property, Value};
-use crate::scenario::{
-    CHAOS, CHAOS_ACTIONS_MOST, RUN_WORDS, RunNote, SPOKEN_MOST, split_parameter,
-};
+use crate::scenario::{CHAOS, CHAOS_ACTIONS_MAX, RUN_WORDS, RunNote, SPOKEN_MAX, split_parameter};
 use crate::world::{Command, LineClass, find};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -125,7 +123,7 @@ impl Run {
             |kind: &Kind| matches!(kind, Kind::When { again: true, then: Action::Say(_), .. });
         let (line, _) = self.scenario.lines().find(|(_, kind)| repeats(kind))?;
         self.story.is_full(self.world.kernel.events).then(|| {
-            (line, format!("the limit of {SPOKEN_MOST} captions is reached, so no more are shown"))
+            (line, format!("the limit of {SPOKEN_MAX} captions is reached, so no more are shown"))
         })
     }
 
@@ -166,9 +164,9 @@ impl Run {
             ));
         }
         let mut drawn = self.world.script().at.iter().filter(|at| at.line == line);
-        if let Some(last) = drawn.clone().skip(CHAOS_ACTIONS_MOST - 1).last() {
+        if let Some(last) = drawn.clone().skip(CHAOS_ACTIONS_MAX - 1).last() {
             return Some(format!(
-                "chaos reaches its limit of {CHAOS_ACTIONS_MOST} actions, and injects no faults \
+                "chaos reaches its limit of {CHAOS_ACTIONS_MAX} actions, and injects no faults \
                  after {}",
                 super::seconds(last.time_us)
             ));

@@ -4,7 +4,7 @@
 use super::Run;
 use crate::declare::Family;
 use crate::process::NodeId;
-use crate::world::{Because, Event, Held, Operation, Question, What, WhyNot};
+use crate::world::{Held, Operation, Question, Reason, TraceEvent, TraceEventKind, WhyNot};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -69,9 +69,9 @@ impl Run {
                 1 => format!("A message from {from} to {to} is held {why}."),
                 _ => format!("{count} messages from {from} to {to} are held, each {why}."),
             };
-            Because::new(sentence, "")
+            Reason::new(sentence, "")
         });
-        let because: Vec<Because> = because.collect();
+        let because: Vec<Reason> = because.collect();
         let question = "What is stuck in the network?".into();
         (!because.is_empty()).then_some(WhyNot { question, because })
     }
@@ -81,7 +81,9 @@ impl Run {
     fn is_awaited(&self, operation: &Operation) -> bool {
         let later = self.events().iter().rev();
         let mut later = later.take_while(|event| event.time_us > operation.invoked_us);
-        let boots = |event: &Event| (event.what, event.node) == (What::Boot, operation.id.client);
+        let boots = |event: &TraceEvent| {
+            (event.what, event.node) == (TraceEventKind::Boot, operation.id.client)
+        };
         operation.returned_us.is_none() && !operation.given_up && !later.any(boots)
     }
 

@@ -1,13 +1,13 @@
 //! For each kind of reason a scenario in which exactly this is the answer.
 
 use super::*;
-use crate::world::Because;
+use crate::world::Reason;
 
 /// The questions at an instant, and the sentences of each answer.
 fn asked(text: &str, time_ms: u64) -> Vec<(String, Vec<String>)> {
     let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:?} in\n{text}"));
     run.seek(time_ms * 1_000 + 999);
-    let sentences = |because: Vec<Because>| because.into_iter().map(|one| one.sentence).collect();
+    let sentences = |because: Vec<Reason>| because.into_iter().map(|one| one.sentence).collect();
     run.why_not().into_iter().map(|one| (one.question, sentences(one.because))).collect()
 }
 

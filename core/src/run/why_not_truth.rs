@@ -7,7 +7,7 @@ use crate::catalogue::{CATALOGUE, FILES, FOLDER};
 use crate::explore::random_text_of;
 use crate::protocols::{FOLDERS, Folder};
 use crate::view::Status;
-use crate::world::{Because, EventId};
+use crate::world::{EventId, Reason};
 use alloc::vec;
 
 /// Claims that were looked up, by what they are about.
@@ -63,14 +63,14 @@ impl Instant<'_> {
     fn letters(&self, from: &[NodeId], to: &[NodeId]) -> Vec<EventId> {
         let among = |nodes: &[NodeId], id: &NodeId| nodes.is_empty() || nodes.contains(id);
         let sent = self.run.events().iter().zip(0..);
-        let is = |event: &Event| {
-            event.what == What::Send && among(from, &event.node) && among(to, &event.peer)
+        let is = |event: &TraceEvent| {
+            event.what == TraceEventKind::Send && among(from, &event.node) && among(to, &event.peer)
         };
         sent.filter(|(event, _)| is(event)).map(|(_, id)| id).collect()
     }
 
     /// Whether one of these messages ends as `what` says, from an event on.
-    fn ends(&self, letters: &[EventId], what: &[What], from: usize) -> bool {
+    fn ends(&self, letters: &[EventId], what: &[TraceEventKind], from: usize) -> bool {
         let later = self.run.all_events()[from..].iter();
         later.into_iter().any(|event| what.contains(&event.what) && letters.contains(&event.cause))
     }
@@ -113,12 +113,14 @@ impl Instant<'_> {
             let letters = self.letters(from, to);
             if lost {
                 seen.losses += 1;
-                self.holds(self.ends(&letters, &[What::Lost], 0), sentence);
+                self.holds(self.ends(&letters, &[TraceEventKind::Lost], 0), sentence);
             } else {
                 // What is on its way ends later, or not before the run does.
-                let open =
-                    |letter: &EventId| !self.ends(&[*letter], &[What::Receive, What::Lost], 0);
-                let ends = self.ends(&letters, &[What::Receive, What::Lost], now);
+                let open = |letter: &EventId| {
+                    !self.ends(&[*letter], &[TraceEventKind::Receive, TraceEventKind::Lost], 0)
+                };
+                let ends =
+                    self.ends(&letters, &[TraceEventKind::Receive, TraceEventKind::Lost], now);
                 seen.ways += usize::from(!held);
                 self.holds(ends || letters.iter().any(open), sentence);
             }
@@ -150,7 +152,7 @@ impl Instant<'_> {
             ready(a) && ready(b) && kernel.links.connected(a, b) && kernel.links.connected(b, a)
         };
         let because = &self.asked.because;
-        for (place, Because { sentence, .. }) in because.iter().enumerate() {
+        for (place, Reason { sentence, .. }) in because.iter().enumerate() {
             if sentence.starts_with("It cannot get that many") {
                 let headline = &because[place - 1].sentence;
                 let need = headline.split(" of the ").nth(1).unwrap().split(' ').next().unwrap();

@@ -1,9 +1,11 @@
 use happens_before_test::Harness;
 use happens_before_test::happens_before::check::{Check, Violation};
-use happens_before_test::happens_before::declare::{self, Argument, Declaration, Operation, Sign};
+use happens_before_test::happens_before::declare::{
+    self, Argument, Declaration, Operation, Symbol,
+};
 use happens_before_test::happens_before::machine::Machine;
 use happens_before_test::happens_before::process::{
-    Context, Effect, EffectOf, NodeId, Process, Refusal, RequestId, Role, Stored, Wire,
+    BootError, Context, Effect, EffectOf, NodeId, Process, RequestId, Role, Stored, Wire,
 };
 use happens_before_test::happens_before::protocols::client::{Client, Patience, Said, Served};
 use happens_before_test::happens_before::scenario::OperationCall;
@@ -133,7 +135,7 @@ impl Process for Node {
         cx: &mut Context<Self>,
         _config: &Rc<()>,
         disk: &mut dyn Iterator<Item = Stored<'_, Command>>,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, BootError> {
         if cx.role() == Role::Client {
             let patience = Patience { retry_us: 150_000, pause_us: 50_000, tries: 20 };
             return Ok(Node::Client(Client::new(NodeId(0), patience)));
@@ -143,7 +145,7 @@ impl Process for Node {
             match stored {
                 Stored::Record(command) => drop(bids.apply(command)),
                 Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
+                Stored::Corrupt => return Err(BootError("a record is corrupt")),
             }
         }
         Ok(Node::Server(bids))
@@ -209,15 +211,15 @@ impl Protocol for Auction {
             },
         ],
         checks: &[
-            declare::Check { plain: "The highest bid never falls", formal: "Monotonic reads" },
-            declare::Check { plain: "Clients see one copy", formal: "Linearizable" },
-            declare::Check { plain: "Assumptions hold", formal: "Assertions" },
+            declare::CheckInfo { plain: "The highest bid never falls", formal: "Monotonic reads" },
+            declare::CheckInfo { plain: "Clients see one copy", formal: "Linearizable" },
+            declare::CheckInfo { plain: "Assumptions hold", formal: "Assertions" },
         ],
         ..Declaration::minimal(
             "auction",
             &[
-                declare::message("ask", Sign::Request, "request"),
-                declare::message("back", Sign::Reply, "reply"),
+                declare::message("ask", Symbol::Request, "request"),
+                declare::message("back", Symbol::Reply, "reply"),
             ],
         )
     };

@@ -1,11 +1,11 @@
 //! A store that makes one mistake, by a parameter, and what the harness says of each.
 
 use happens_before_test::happens_before::declare::{
-    Check, Declaration, MessageKind, Parameter, Sign, Unit,
+    CheckInfo, Declaration, MessageKind, Parameter, Symbol, Unit,
 };
 use happens_before_test::happens_before::machine::{Answer, Command, KeyValue, Machine};
 use happens_before_test::happens_before::process::{
-    Context, Face, NodeId, Process, Refusal, RequestId, Role, Stored, Wire, WriteId,
+    BootError, Context, NodeId, NodeStatus, Process, RequestId, Role, Stored, Wire, WriteId,
 };
 use happens_before_test::happens_before::protocols::client::{Client, Patience, Said, Served};
 use happens_before_test::happens_before::scenario::OperationCall;
@@ -65,7 +65,7 @@ impl Process for Node {
         cx: &mut Context<Self>,
         mistake: &Rc<u64>,
         disk: &mut dyn Iterator<Item = Stored<'_, Self::Record>>,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, BootError> {
         if cx.role() == Role::Client {
             let patience = Patience { retry_us: 150_000, pause_us: 50_000, tries: 20 };
             return Ok(Node::Client(Client::new(NodeId(0), patience)));
@@ -75,7 +75,7 @@ impl Process for Node {
             match stored {
                 Stored::Record((id, command)) => last = Some((*id, store.apply(command))),
                 Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
+                Stored::Corrupt => return Err(BootError("a record is corrupt")),
             }
         }
         if **mistake == SPINS {
@@ -138,11 +138,11 @@ impl Process for Node {
         }
     }
 
-    fn face(&self) -> Face {
+    fn status(&self) -> NodeStatus {
         if let Node::Server { mistake: HAS_NO_FACE, asked, .. } = self {
             assert!(*asked < 10, "ten is too many to look at");
         }
-        Face { state: 0, epoch: 0 }
+        NodeStatus { state: 0, epoch: 0 }
     }
 }
 
@@ -171,8 +171,8 @@ impl Protocol for Mistaken {
         ..Declaration::minimal(
             "mistaken",
             &[
-                MessageKind { name: "ask", sign: Sign::Request, label: "request" },
-                MessageKind { name: "back", sign: Sign::Reply, label: "reply" },
+                MessageKind { name: "ask", sign: Symbol::Request, label: "request" },
+                MessageKind { name: "back", sign: Symbol::Reply, label: "reply" },
             ],
         )
     };
@@ -193,7 +193,7 @@ impl Protocol for Unpromised {
     type Machine = KeyValue;
     type Check = ();
     const DECLARATION: &'static Declaration = &Declaration {
-        checks: &[Check { plain: "Assumptions hold", formal: "Assertions" }],
+        checks: &[CheckInfo { plain: "Assumptions hold", formal: "Assertions" }],
         ..*Mistaken::DECLARATION
     };
     fn config(setup: &Setup) -> u64 {

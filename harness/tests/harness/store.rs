@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 messages! {
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Request(RequestId, Command) = message("request", Sign::Request, "request"),
-        Reply(RequestId, Answer) = message("reply", Sign::Reply, "reply"),
+        Request(RequestId, Command) = message("request", Symbol::Request, "request"),
+        Reply(RequestId, Answer) = message("reply", Symbol::Reply, "reply"),
     }
 }
 

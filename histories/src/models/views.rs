@@ -95,14 +95,14 @@ fn is_linearizable(history: &History, calls: &[&Call]) -> bool {
 }
 
 /// Beyond so many operations none are left out: each takes a check.
-const SHRUNK_MOST: usize = 400;
+const SHRUNK_MAX: usize = 400;
 /// Steps of a search for an order, for each.
 const SHRUNK_BUDGET: usize = 20_000;
 
 /// Operations that are bad by themselves, none of which can be missed; none if there are too many.
 fn fewest(history: &History, wanted: causal::Model, budget: usize) -> Vec<usize> {
     let mut few: Vec<usize> = (0..history.ops.len()).collect();
-    if few.len() > SHRUNK_MOST {
+    if few.len() > SHRUNK_MAX {
         return Vec::new();
     }
     let is_bad = |few: &[usize]| {

@@ -6,7 +6,7 @@ use crate::{PROTOCOLS, summary};
 use happens_before::explore::Shrink;
 use happens_before::export::{Still, still};
 use happens_before::run::{Outcome, Stop, words_of};
-use happens_before::world::What;
+use happens_before::world::TraceEventKind;
 
 const SPLIT: &str = "at 500ms partition n0 | n1 n2";
 
@@ -186,8 +186,8 @@ fn bodies_and_logs_are_shown_as_text() {
     run.seek(500_000);
     let first = |what| run.events().iter().position(|it| it.what == what).expect("an event") as u32;
     let request = r#"n0 receives request #1 from c1: {"type":"broadcast","message":7,"msg_id":1}"#;
-    assert_eq!(words_of(&run, first(What::Receive)), request);
-    assert!(words_of(&run, first(What::Mark)).starts_with("n0: <b>0</b> values"));
+    assert_eq!(words_of(&run, first(TraceEventKind::Receive)), request);
+    assert!(words_of(&run, first(TraceEventKind::Mark)).starts_with("n0: <b>0</b> values"));
     assert!(run.inspect("n0").expect("a node").iter().any(|(name, _)| name == "values"));
     assert!(!still(&run, &Still::default()).contains("<b>"));
 }

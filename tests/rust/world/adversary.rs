@@ -2,7 +2,7 @@
 //! is decided and nothing is unsafe, and each message arrives all the same.
 
 use happens_before::run::Run;
-use happens_before::world::What;
+use happens_before::world::TraceEventKind;
 use std::string::String;
 
 fn paxos(seed: u64, lines: &str, end: &str) -> Run {
@@ -26,7 +26,7 @@ end {end}"
 }
 
 fn ballots(run: &Run) -> usize {
-    run.events().iter().filter(|e| e.what == What::Mark && e.sub == 0).count()
+    run.events().iter().filter(|e| e.what == TraceEventKind::Mark && e.sub == 0).count()
 }
 
 #[test]
@@ -38,8 +38,8 @@ fn it_keeps_paxos_undecided_for_as_long_as_one_likes_and_delivers_all() {
         assert!(ballots(&run) > 150, "seed {seed}: {} ballots", ballots(&run));
         // Admissible: no message waits for long, none is lost.
         let events = run.events();
-        assert!(events.iter().all(|event| event.what != What::Lost));
-        let waits = events.iter().filter(|event| event.what == What::Receive);
+        assert!(events.iter().all(|event| event.what != TraceEventKind::Lost));
+        let waits = events.iter().filter(|event| event.what == TraceEventKind::Receive);
         let longest = waits.map(|e| e.time_us - events[e.cause as usize].time_us).max();
         assert!(longest.unwrap_or(0) < 2_000_000, "seed {seed}: {longest:?} µs");
         let old = |sent_us: u64| sent_us + 2_000_000 < 30_000_000;

@@ -1,15 +1,15 @@
 //! A protocol as somebody's first one may be: more timers than fit, timers that never run out,
 //! messages to nobody, servers that answer the workload themselves.
 
-use happens_before::declare::{Declaration, MessageKind, Sign};
+use happens_before::declare::{Declaration, MessageKind, Symbol};
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
-    Context, NodeId, Process, Refusal, RequestId, Role, Stored, Wire, WriteId,
+    BootError, Context, NodeId, Process, RequestId, Role, Stored, Wire, WriteId,
 };
 use happens_before::protocols::Registered;
 use happens_before::run::Run;
 use happens_before::scenario::ast::OperationCall;
-use happens_before::world::{Protocol, Setup, What};
+use happens_before::world::{Protocol, Setup, TraceEventKind};
 use std::rc::Rc;
 use std::string::String;
 
@@ -37,7 +37,7 @@ impl Process for Clumsy {
         cx: &mut Context<Self>,
         _: &Rc<()>,
         _: &mut dyn Iterator<Item = Stored<'_, ()>>,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, BootError> {
         if cx.role() == Role::Server {
             cx.set_timer(u64::MAX, u64::MAX);
             cx.set_timer(1, 1_000);
@@ -66,7 +66,7 @@ impl Protocol for Clumsies {
     type Check = ();
     const DECLARATION: &'static Declaration = &Declaration::minimal(
         "clumsy",
-        &[MessageKind { name: "ask", sign: Sign::Carry, label: "ask" }],
+        &[MessageKind { name: "ask", sign: Symbol::Carry, label: "ask" }],
     );
     fn config(_: &Setup) {}
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
@@ -89,7 +89,7 @@ fn play(lines: &str) -> (Run, String) {
 fn timers_may_have_any_number_of_names_but_not_all_at_once() {
     let (run, wrong) = play("end 390ms\n");
     assert_eq!(wrong, "");
-    let timers = run.events().iter().filter(|event| event.what == What::Timer);
+    let timers = run.events().iter().filter(|event| event.what == TraceEventKind::Timer);
     assert_eq!(timers.count(), 390, "each has run out, and the one that never does has not");
     let (_, wrong) = play("end 1s\n");
     assert!(wrong.contains("more than 256 timers are set at once"), "{wrong}");
@@ -104,6 +104,6 @@ fn a_message_to_nobody_is_a_broken_assumption() {
 #[test]
 fn a_client_goes_on_whoever_answers() {
     let (run, _) = play("client c1 every 10ms put x\nend 300ms\n");
-    let answers = run.events().iter().filter(|event| event.what == What::Answer).count();
+    let answers = run.events().iter().filter(|event| event.what == TraceEventKind::Answer).count();
     assert!(answers > 5, "{answers} answers");
 }

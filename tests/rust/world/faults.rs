@@ -4,7 +4,7 @@ use super::{play, times};
 use happens_before::process::NodeId;
 use happens_before::run::Run;
 use happens_before::view::Status;
-use happens_before::world::{Event, WALL_START_US, What};
+use happens_before::world::{TraceEvent, TraceEventKind, WALL_START_US};
 use std::format;
 use std::string::String;
 use std::vec::Vec;
@@ -21,12 +21,12 @@ fn steady(lines: &str) -> Run {
 fn flights(run: &Run, from: u16, to: u16, kind: &str) -> Vec<(u64, u64)> {
     let kinds = run.declaration().messages;
     let events = run.events();
-    let is_it = |event: &&Event| {
-        event.what == What::Receive
+    let is_it = |event: &&TraceEvent| {
+        event.what == TraceEventKind::Receive
             && (event.peer, event.node) == (NodeId(from), NodeId(to))
             && kinds[usize::from(event.sub)].name == kind
     };
-    let span = |event: &Event| (events[event.cause as usize].time_us, event.time_us);
+    let span = |event: &TraceEvent| (events[event.cause as usize].time_us, event.time_us);
     events.iter().filter(is_it).map(span).collect()
 }
 
@@ -129,7 +129,7 @@ fn a_slow_node_answers_late_and_one_after_the_other() {
     }
     // A crash in between takes along what had not left.
     let run = steady("at 100ms slow n2 by 50ms\nat 130ms crash n2\nend 200ms\n");
-    let sent = times(&run, What::Send, 1);
+    let sent = times(&run, TraceEventKind::Send, 1);
     assert!(!sent.iter().any(|time_us| (106_000..).contains(time_us)), "{sent:?}");
 }
 
@@ -144,8 +144,9 @@ fn the_timers_of_a_suspended_machine_stand_and_those_of_a_paused_one_run_out() {
     };
     let paused = play(&lines("pause"));
     let suspended = play(&lines("suspend"));
-    let first =
-        |run: &Run| times(run, What::Timer, 1).into_iter().find(|at| *at > 100_000).unwrap();
+    let first = |run: &Run| {
+        times(run, TraceEventKind::Timer, 1).into_iter().find(|at| *at > 100_000).unwrap()
+    };
     assert_eq!(first(&paused), 1_100_000, "due long ago, handled when it can");
     // Heard a leader at about 90 ms: some 190 ms of patience were left.
     assert!((1_280_000..1_301_000).contains(&first(&suspended)), "{}", first(&suspended));
@@ -157,8 +158,8 @@ fn the_timers_of_a_suspended_machine_stand_and_those_of_a_paused_one_run_out() {
 fn a_step_moves_the_wall_clock_and_no_timer() {
     let plain = steady("end 1s\n");
     let stepped = steady("at 100ms step n1 by -5s\nat 200ms step n2 by 1s\nend 1s\n");
-    let strip = |run: &Run| -> Vec<(u64, What)> {
-        let told = |e: &&Event| !matches!(e.what, What::Line | What::Step);
+    let strip = |run: &Run| -> Vec<(u64, TraceEventKind)> {
+        let told = |e: &&TraceEvent| !matches!(e.what, TraceEventKind::Line | TraceEventKind::Step);
         run.events().iter().filter(told).map(|e| (e.time_us, e.what)).collect()
     };
     assert_eq!(strip(&plain), strip(&stepped));
@@ -184,8 +185,8 @@ fn a_failed_sync_ends_the_process_and_a_restart_reads_what_is_there() {
             "at 100ms disk n2 {fault} for 100ms\nat 110ms c1 put x 1\nat 130ms c1 put y 1\nend 190ms\n"
         ));
         assert_eq!(status(&run, 1), Status::Down, "{fault}");
-        assert_eq!(times(&run, What::Failed, 1).len(), 1);
-        assert_eq!(times(&run, What::Exit, 1).len(), 1);
+        assert_eq!(times(&run, TraceEventKind::Failed, 1).len(), 1);
+        assert_eq!(times(&run, TraceEventKind::Exit, 1).len(), 1);
         let back = steady(&format!(
             "at 100ms disk n2 {fault} for 100ms\nat 110ms c1 put x 1\nat 300ms restart n2\n\
              expect n2 log 1\nend 500ms\n"
@@ -231,7 +232,7 @@ fn a_torn_record_is_read_as_torn_and_a_rotten_one_keeps_the_process_from_startin
     let boots: Vec<u32> = run
         .events()
         .iter()
-        .filter(|e| e.what == What::Boot && e.node.0 == 1)
+        .filter(|e| e.what == TraceEventKind::Boot && e.node.0 == 1)
         .map(|e| e.b)
         .collect();
     assert_eq!(boots, [0, 1]);
@@ -251,7 +252,7 @@ fn a_wiped_node_starts_with_nothing() {
          expect n2 term 0\nend 250ms\n",
     );
     assert_eq!(run.world().kernel.nodes[1].disk.written, 0);
-    assert_eq!(times(&run, What::Wipe, 1), [200_000]);
+    assert_eq!(times(&run, TraceEventKind::Wipe, 1), [200_000]);
 }
 
 #[test]

@@ -2,16 +2,16 @@
 //! a record, told to `fold` it writes their sum and compacts what the sum says.
 
 use happens_before::declare::{
-    Declaration, MessageKind, Order, OrderArgument, Parameter, Sign, Unit,
+    AdminCommand, CommandArgument, Declaration, MessageKind, Parameter, Symbol, Unit,
 };
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
-    Context, Inspection, NodeId, Process, Refusal, RequestId, Stored, Wire, WriteId,
+    BootError, Context, Inspection, NodeId, Process, RequestId, Stored, Wire, WriteId,
 };
 use happens_before::protocols::Registered;
 use happens_before::run::Run;
 use happens_before::scenario::ast::OperationCall;
-use happens_before::world::{Protocol, Setup, What};
+use happens_before::world::{Protocol, Setup, TraceEventKind};
 use std::rc::Rc;
 use std::string::ToString;
 
@@ -52,7 +52,7 @@ impl Process for Ledger {
         cx: &mut Context<Self>,
         config: &Rc<bool>,
         disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, BootError> {
         let mut ledger = Ledger { sum: 0, read: 0, first: cx.first_record(), many: **config };
         for stored in disk {
             ledger.read += 1;
@@ -60,7 +60,7 @@ impl Process for Ledger {
                 Stored::Record(Record::Add(amount)) => ledger.sum += amount,
                 Stored::Record(Record::Sum(sum)) => ledger.sum = *sum,
                 Stored::Torn => {}
-                Stored::Corrupt => return Err(Refusal("a record is corrupt")),
+                Stored::Corrupt => return Err(BootError("a record is corrupt")),
             }
         }
         Ok(ledger)
@@ -68,7 +68,7 @@ impl Process for Ledger {
     fn on_message(&mut self, _: NodeId, _: &Silence, _: &mut Context<Self>) {}
     fn on_timer(&mut self, (): (), _: &mut Context<Self>) {}
     fn on_request(&mut self, _: RequestId, _: &Command, _: &mut Context<Self>) {}
-    fn on_order(&mut self, order: u8, arguments: &[u64], cx: &mut Context<Self>) {
+    fn on_command(&mut self, order: u8, arguments: &[u64], cx: &mut Context<Self>) {
         if order == 0 {
             let amount = arguments[0] * if self.many { 2 } else { 1 };
             self.sum += amount;
@@ -94,8 +94,13 @@ impl Protocol for Ledgers {
     type Check = ();
     const DECLARATION: &'static Declaration = &Declaration {
         orders: &[
-            Order { name: "add", arguments: &[OrderArgument::Number], label: "", about: "" },
-            Order { name: "fold", arguments: &[], label: "Fold", about: "" },
+            AdminCommand {
+                name: "add",
+                arguments: &[CommandArgument::Number],
+                label: "",
+                about: "",
+            },
+            AdminCommand { name: "fold", arguments: &[], label: "Fold", about: "" },
         ],
         parameters: &[Parameter {
             name: "amounts",
@@ -106,7 +111,7 @@ impl Protocol for Ledgers {
         }],
         ..Declaration::minimal(
             "ledger",
-            &[MessageKind { name: "none", sign: Sign::Pulse, label: "" }],
+            &[MessageKind { name: "none", sign: Symbol::Pulse, label: "" }],
         )
     };
     fn config(setup: &Setup) -> bool {
@@ -130,7 +135,7 @@ fn play(lines: &str) -> Run {
 #[test]
 fn a_server_does_what_it_is_told() {
     let run = play("at 1ms tell n1 add 3\nat 2ms tell all add 4\nexpect n1 sum 7\n");
-    assert_eq!(run.events().iter().filter(|event| event.what == What::Told).count(), 2);
+    assert_eq!(run.events().iter().filter(|event| event.what == TraceEventKind::Told).count(), 2);
     play("set amounts double\nat 1ms tell n1 add 3\nexpect n1 sum 6\n");
     assert!(run.menu("n1").iter().any(|choice| choice.action == "tell n1 fold"));
 }

@@ -9,7 +9,7 @@ mod model;
 
 use happens_before::process::NodeId;
 use happens_before::run::Run;
-use happens_before::world::What;
+use happens_before::world::TraceEventKind;
 use std::vec::Vec;
 
 fn play(text: &str) -> Run {
@@ -20,7 +20,7 @@ fn play(text: &str) -> Run {
 }
 
 /// Times of all events of a kind at a node, µs.
-fn times(run: &Run, what: What, node: u16) -> Vec<u64> {
+fn times(run: &Run, what: TraceEventKind, node: u16) -> Vec<u64> {
     let events = run.events().iter().filter(|e| e.what == what && e.node == NodeId(node));
     events.map(|event| event.time_us).collect()
 }
@@ -42,7 +42,10 @@ expect n2 vote n2 at 18ms
 expect leader n2 at 90ms
 end 120ms",
     );
-    assert_eq!(times(&run, What::Timer, 1)[0], times(&run, What::Receive, 1)[0]);
+    assert_eq!(
+        times(&run, TraceEventKind::Timer, 1)[0],
+        times(&run, TraceEventKind::Receive, 1)[0]
+    );
     assert!(run.steps() < 300, "an election that sets off itself ends");
 }
 
@@ -65,11 +68,15 @@ end 100ms"
 fn a_trigger_fires_before_effects_leave() {
     for (fault, heard) in [("crash n1", false), ("kill n1", false), ("pause n1 for 50ms", true)] {
         let run = befalls_leader(fault);
-        let beats = times(&run, What::Send, 0);
+        let beats = times(&run, TraceEventKind::Send, 0);
         let first = beats.iter().filter(|&&time_us| time_us > 15_000).min();
         assert_eq!(first.is_some(), heard, "{fault}");
         if let Some(&first) = first {
-            assert_eq!(first, times(&run, What::Resume, 0)[0], "they leave when the pause ends");
+            assert_eq!(
+                first,
+                times(&run, TraceEventKind::Resume, 0)[0],
+                "they leave when the pause ends"
+            );
         }
     }
 }
@@ -98,7 +105,7 @@ expect leader n1
 expect n2 term 1
 end 450ms",
     );
-    let handled = times(&run, What::Receive, 1);
+    let handled = times(&run, TraceEventKind::Receive, 1);
     let late = handled.iter().filter(|&&time_us| time_us == 400_000).count();
     assert!(late >= 5, "the heartbeats of 300 ms: {handled:?}");
     assert!(!handled.iter().any(|time_us| (100_000..400_000).contains(time_us)));

@@ -4,7 +4,7 @@ use super::play;
 use happens_before::process::NodeId;
 use happens_before::run::{LineState, Outcome, Run};
 use happens_before::view::Status;
-use happens_before::world::{Loss, What};
+use happens_before::world::{Loss, TraceEventKind};
 use std::format;
 use std::vec::Vec;
 
@@ -22,14 +22,15 @@ end 6s
 /// How long each message that was sent in this span took, µs; none if it was lost.
 fn flights(run: &Run, from_us: u64, to_us: u64) -> Vec<Option<u64>> {
     let sent = run.events().iter().enumerate().filter(|(_, event)| {
-        event.what == What::Send && event.time_us >= from_us && event.time_us < to_us
+        event.what == TraceEventKind::Send && event.time_us >= from_us && event.time_us < to_us
     });
-    let arrival = |(send, event): (usize, &happens_before::world::Event)| {
+    let arrival = |(send, event): (usize, &happens_before::world::TraceEvent)| {
         let ends = run.events()[send..].iter().find(|later| {
-            later.cause == send as u32 && (later.what == What::Receive || later.what == What::Lost)
+            later.cause == send as u32
+                && (later.what == TraceEventKind::Receive || later.what == TraceEventKind::Lost)
         });
         ends.map(|end| {
-            let arrived = end.what == What::Receive || end.sub == Loss::Down as u8;
+            let arrived = end.what == TraceEventKind::Receive || end.sub == Loss::Down as u8;
             arrived.then(|| end.time_us - event.time_us)
         })
     };
@@ -74,12 +75,14 @@ fn from_the_stabilisation_time_on_a_system_is_synchronous() {
     assert!(after.iter().all(|took| took.is_some_and(|us| us <= 30_000)), "{after:?}");
     // What was on its way then counts as sent then.
     let latest = run.events().iter().filter(|event| {
-        event.what == What::Receive
+        event.what == TraceEventKind::Receive
             && event.time_us > 3_030_000
             && event.cause < run.events().len() as u32
     });
-    let sent = |event: &happens_before::world::Event| run.events()[event.cause as usize];
-    assert!(latest.map(sent).all(|send| send.what != What::Send || send.time_us >= 3_000_000));
+    let sent = |event: &happens_before::world::TraceEvent| run.events()[event.cause as usize];
+    assert!(
+        latest.map(sent).all(|send| send.what != TraceEventKind::Send || send.time_us >= 3_000_000)
+    );
 }
 
 #[test]

@@ -43,8 +43,8 @@ messages! {
     /// What travels between a client and a server.
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Request { request: RequestId } = message("request", Sign::Request, "request"),
-        Reply { request: RequestId, id: u64 } = message("reply", Sign::Reply, "reply"),
+        Request { request: RequestId } = message("request", Symbol::Request, "request"),
+        Reply { request: RequestId, id: u64 } = message("reply", Symbol::Reply, "reply"),
     }
 }
 

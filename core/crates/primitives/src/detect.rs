@@ -78,7 +78,7 @@ const TAIL: [u32; 61] = [
 ];
 
 /// Longer intervals, of more than twelve days, count as this one.
-const INTERVAL_MOST_US: u64 = 1 << 40;
+const INTERVAL_MAX_US: u64 = 1 << 40;
 
 /// Steps of the table between two deviations, and parts of one step.
 const STEPS: i64 = 4;
@@ -98,7 +98,7 @@ impl PhiAccrual {
             if self.window.len() as u64 >= u64::from(self.most) {
                 self.window.pop_front();
             }
-            self.window.push_back(now_us.saturating_sub(last_us).min(INTERVAL_MOST_US));
+            self.window.push_back(now_us.saturating_sub(last_us).min(INTERVAL_MAX_US));
         }
         self.last_us = Some(now_us);
     }

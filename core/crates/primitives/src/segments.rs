@@ -16,7 +16,7 @@ type Segment<T> = Rc<Vec<OnceCell<T>>>;
 
 /// Segments double from one place up to so many: a new one is still in the nearest cache when it is
 /// filled.
-const PLACES_MOST: usize = 512;
+const PLACES_MAX: usize = 512;
 
 /// One or more neighbours in a segment.
 #[derive(Clone)]
@@ -111,7 +111,7 @@ impl<T> Shared<T> {
 
 #[cold]
 fn segment<T>(places: usize) -> Segment<T> {
-    Rc::new((0..places.min(PLACES_MOST)).map(|_| OnceCell::new()).collect())
+    Rc::new((0..places.min(PLACES_MAX)).map(|_| OnceCell::new()).collect())
 }
 
 impl<T> From<T> for Shared<T> {

@@ -4,7 +4,7 @@ use crate::test_seeds::test_seeds;
 use crate::testing::{play, violated};
 use happens_before::catalogue::{CATALOGUE, Entry, FILES, File};
 use happens_before::check::Judgement;
-use happens_before::declare::{Check, CheckKind, Declaration, Given, Unit};
+use happens_before::declare::{CheckInfo, CheckKind, Declaration, Given, Unit};
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::{Extent, System, Trial, judge_run, random_text_of};
 use happens_before::faults::FAULTS;
@@ -239,7 +239,7 @@ fn scenarios_with_tests(folder: &Folder) -> Vec<String> {
 }
 
 /// Every check but the one for assertions, with its place.
-fn checks(folder: &Folder) -> impl Iterator<Item = (u8, &'static Check)> + use<> {
+fn checks(folder: &Folder) -> impl Iterator<Item = (u8, &'static CheckInfo)> + use<> {
     let all = (0..).zip(folder.declaration.checks);
     all.filter(|(_, check)| check.kind() != CheckKind::Assertions)
 }

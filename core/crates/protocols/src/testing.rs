@@ -3,11 +3,11 @@
 //! `Run` comes from the crate `happens-before`, which is built against the ordinary build of this
 //! one. To look inside a process, start from [`world`], which uses the test build's types.
 
-use crate::check::{Check, Violation};
+use crate::check::{Checker, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Bug;
 use crate::process::{EffectOf, NodeId};
-use crate::world::{Event, Protocol, Registered, What, World};
+use crate::world::{Protocol, Registered, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::ops::Range;
@@ -26,7 +26,9 @@ pub(crate) fn play(text: &str) -> Run {
 pub(crate) fn diagram_after(scenario: &str, event: &str) -> Diagram {
     let mut run = play(happens_before::catalogue::find(scenario).expect("in the catalogue").text);
     let kinds = run.declaration().events;
-    let is_it = |it: &&Event| it.what == What::Mark && kinds[usize::from(it.sub)].name == event;
+    let is_it = |it: &&TraceEvent| {
+        it.what == TraceEventKind::Mark && kinds[usize::from(it.sub)].name == event
+    };
     let time_us = run.events().iter().find(is_it).expect("the event happens").time_us;
     run.seek(time_us + 1);
     run.diagram()

@@ -4,7 +4,7 @@
 use super::layout::{Layout, Shape, Size};
 use super::pen::{Anchor, Pen};
 use super::{Group, epoch_class, signs, words};
-use crate::declare::{Declaration, Family, Sign};
+use crate::declare::{Declaration, Family, Symbol};
 use crate::view::{Cell, Ghost, Gone, NodeView, Safety, StageView, Status};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -421,15 +421,15 @@ fn key(
         pen.path("hb-rule", &line.out);
         y += 34.0;
     }
-    const ORDER: [Sign; 8] = [
-        Sign::Carry,
-        Sign::Stored,
-        Sign::Pulse,
-        Sign::Ask,
-        Sign::Grant,
-        Sign::Refuse,
-        Sign::Request,
-        Sign::Reply,
+    const ORDER: [Symbol; 8] = [
+        Symbol::Carry,
+        Symbol::Stored,
+        Symbol::Pulse,
+        Symbol::Ask,
+        Symbol::Grant,
+        Symbol::Refuse,
+        Symbol::Request,
+        Symbol::Reply,
     ];
     let mut written: Vec<(usize, Vec<String>)> =
         ORDER.into_iter().map(|sign| (sign as usize, names(declaration, kinds, sign))).collect();
@@ -484,7 +484,7 @@ fn key(
 }
 
 /// The names of all kinds of message that share a symbol, joined and broken into lines.
-fn names(declaration: &Declaration, kinds: Option<&[u8]>, sign: Sign) -> Vec<String> {
+fn names(declaration: &Declaration, kinds: Option<&[u8]>, sign: Symbol) -> Vec<String> {
     let is_sent = |(kind, _): &(u8, _)| kinds.is_none_or(|kinds| kinds.contains(kind));
     let sent = (0..=u8::MAX).zip(declaration.messages).filter(is_sent).map(|(_, message)| message);
     let (mut seen, mut lines) = (Vec::new(), Vec::<String>::new());

@@ -336,19 +336,19 @@ pub(super) fn write(pen: &mut Pen, sign: usize, at: (f64, f64), scale: f64, numb
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::declare::Sign;
+    use crate::declare::Symbol;
 
     #[test]
     fn the_first_signs_are_those_of_the_declaration() {
         let names = [
-            (Sign::Ask, "ask"),
-            (Sign::Grant, "grant"),
-            (Sign::Refuse, "refuse"),
-            (Sign::Carry, "carry"),
-            (Sign::Stored, "stored"),
-            (Sign::Pulse, "pulse"),
-            (Sign::Request, "request"),
-            (Sign::Reply, "reply"),
+            (Symbol::Ask, "ask"),
+            (Symbol::Grant, "grant"),
+            (Symbol::Refuse, "refuse"),
+            (Symbol::Carry, "carry"),
+            (Symbol::Stored, "stored"),
+            (Symbol::Pulse, "pulse"),
+            (Symbol::Request, "request"),
+            (Symbol::Reply, "reply"),
         ];
         for (sign, name) in names {
             assert_eq!(signs()[sign as usize].name, name);
@@ -365,16 +365,16 @@ mod tests {
     #[test]
     fn a_sign_without_a_number_prints_none() {
         let mut pen = Pen::default();
-        write(&mut pen, Sign::Pulse as usize, (0.0, 0.0), 1.0, 4);
+        write(&mut pen, Symbol::Pulse as usize, (0.0, 0.0), 1.0, 4);
         assert!(!pen.out.contains("<text"));
-        write(&mut pen, Sign::Carry as usize, (0.0, 0.0), 1.0, 4);
+        write(&mut pen, Symbol::Carry as usize, (0.0, 0.0), 1.0, 4);
         assert!(pen.out.contains(">4</text>"));
     }
 
     #[test]
     fn a_number_that_cannot_fit_is_left_out() {
         let mut pen = Pen::default();
-        write(&mut pen, Sign::Request as usize, (0.0, 0.0), 1.0, 100);
+        write(&mut pen, Symbol::Request as usize, (0.0, 0.0), 1.0, 100);
         assert!(!pen.out.contains("<text"));
     }
 }

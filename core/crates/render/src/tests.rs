@@ -2,7 +2,7 @@
 
 use super::layout::{Layout, Outline};
 use super::*;
-use crate::declare::{Family, Sign};
+use crate::declare::{Family, Symbol};
 use crate::view::{
     Accused, Ail, Cell, Flight, Ghost, Gone, MessageView, MovedNode, NodeView, Safety, StageView,
     Status, TimerView, Votes,
@@ -57,7 +57,7 @@ pub(crate) fn message(from: u16, to: u16) -> MessageView {
         from,
         to,
         kind: 0,
-        sign: Sign::Carry,
+        sign: Symbol::Carry,
         epoch: 2,
         number: 5,
         sent_us: 1000,
@@ -256,10 +256,10 @@ fn every_group_is_there_once_and_names_are_escaped() {
 
 fn declaration() -> Declaration {
     const KINDS: &[crate::declare::MessageKind] = &[
-        crate::declare::MessageKind { name: "vote", sign: Sign::Ask, label: "vote?" },
-        crate::declare::MessageKind { name: "append", sign: Sign::Carry, label: "entry" },
-        crate::declare::MessageKind { name: "retry", sign: Sign::Carry, label: "entry" },
-        crate::declare::MessageKind { name: "catch-up", sign: Sign::Carry, label: "snapshot" },
+        crate::declare::MessageKind { name: "vote", sign: Symbol::Ask, label: "vote?" },
+        crate::declare::MessageKind { name: "append", sign: Symbol::Carry, label: "entry" },
+        crate::declare::MessageKind { name: "retry", sign: Symbol::Carry, label: "entry" },
+        crate::declare::MessageKind { name: "catch-up", sign: Symbol::Carry, label: "snapshot" },
     ];
     Declaration {
         name: "test",

@@ -2,13 +2,9 @@
 //! bugs, fault model. Parser, page, completion and docs all read this one declaration.
 //! Never holds behaviour: only names, numbers and sentences.
 
+#[doc(hidden)]
+pub use crate::released::declare::*;
 use crate::scenario::ast::Name;
-
-/// Returns `text` unchanged.
-#[deprecated(note = "write the text itself")]
-pub const fn prose(text: &'static str) -> &'static str {
-    text
-}
 
 /// The unit in which a parameter is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,7 +53,7 @@ pub enum Argument {
 /// What an argument of an order is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub enum OrderArgument {
+pub enum CommandArgument {
     /// A server.
     Node,
     /// One server or more, up to the end of the line.
@@ -69,35 +65,43 @@ pub enum OrderArgument {
 /// What an operator tells a server: `tell leader transfer n3`.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub struct Order {
+pub struct AdminCommand {
     /// The word in the text.
     pub name: &'static str,
     /// Its arguments in order.
-    pub arguments: &'static [OrderArgument],
+    pub arguments: &'static [CommandArgument],
     /// What a menu says, `{n}` standing for the other server: "Hand over to {n}".
     pub label: &'static str,
     /// One sentence.
     pub about: &'static str,
 }
 
-impl Order {
+impl AdminCommand {
     const SETTING_LABEL: &str = "Change the parameter";
 
     /// Listed among a declaration's orders, this lets scenarios change a parameter during a run,
     /// as in `at 5s set rate 280`. Running processes hear of it through `Process::reconfigure`.
-    pub const fn setting(parameter: &Parameter) -> Order {
+    pub const fn setting(parameter: &Parameter) -> AdminCommand {
         let (name, about) = (parameter.name, parameter.about);
-        Order { name, arguments: &[OrderArgument::Number], label: Order::SETTING_LABEL, about }
+        AdminCommand {
+            name,
+            arguments: &[CommandArgument::Number],
+            label: AdminCommand::SETTING_LABEL,
+            about,
+        }
     }
 
     /// Whether it stands for a parameter rather than a command.
     pub const fn is_setting(&self) -> bool {
-        same(self.label, Order::SETTING_LABEL)
+        same(self.label, AdminCommand::SETTING_LABEL)
     }
 }
 
 #[cfg(feature = "serde")]
-fn serialize_commands<S: serde::Serializer>(orders: &[Order], out: S) -> Result<S::Ok, S::Error> {
+fn serialize_commands<S: serde::Serializer>(
+    orders: &[AdminCommand],
+    out: S,
+) -> Result<S::Ok, S::Error> {
     out.collect_seq(orders.iter().filter(|order| !order.is_setting()))
 }
 
@@ -133,7 +137,7 @@ pub struct Bug {
 /// A check that runs after every step.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub struct Check {
+pub struct CheckInfo {
     /// The plain name, as the page and (in lower case) the text say it: "One leader per term".
     pub plain: &'static str,
     /// The field's formal name: "Election safety".
@@ -156,9 +160,9 @@ impl CheckKind {
     /// The kind of the check with this formal name. Two names are reserved for the simulator's own
     /// checks; outside protocols and recordings rely on them, so they never change.
     pub const fn of(formal: &str) -> CheckKind {
-        if same(formal, Check::linearizable("").formal) {
+        if same(formal, CheckInfo::linearizable("").formal) {
             CheckKind::Linearizability
-        } else if same(formal, Check::ASSERTIONS.formal) {
+        } else if same(formal, CheckInfo::ASSERTIONS.formal) {
             CheckKind::Assertions
         } else {
             CheckKind::Invariant
@@ -166,13 +170,13 @@ impl CheckKind {
     }
 }
 
-impl Check {
+impl CheckInfo {
     /// The check that fails when a protocol's own assertion does. Every protocol has it.
-    pub const ASSERTIONS: Check = Check { plain: "Assumptions hold", formal: "Assertions" };
+    pub const ASSERTIONS: CheckInfo = CheckInfo { plain: "Assumptions hold", formal: "Assertions" };
 
     /// The check that the clients' history is linearizable, under the name that users see.
-    pub const fn linearizable(plain: &'static str) -> Check {
-        Check { plain, formal: "Linearizable" }
+    pub const fn linearizable(plain: &'static str) -> CheckInfo {
+        CheckInfo { plain, formal: "Linearizable" }
     }
 
     /// Who judges it.
@@ -320,7 +324,7 @@ pub enum Family {
 /// A state that a node can be in.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub struct State {
+pub struct StateKind {
     /// The protocol's word: "candidate".
     pub name: &'static str,
     /// How it is drawn.
@@ -329,17 +333,17 @@ pub struct State {
     pub shown: bool,
 }
 
-impl State {
+impl StateKind {
     /// Shows the state's name beside the node.
-    pub const fn labelled(self) -> State {
-        State { shown: true, ..self }
+    pub const fn labelled(self) -> StateKind {
+        StateKind { shown: true, ..self }
     }
 }
 
 /// How a message is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub enum Sign {
+pub enum Symbol {
     /// Circle with "?".
     Ask,
     /// Filled circle with a tick.
@@ -365,7 +369,7 @@ pub struct MessageKind {
     /// The word in the text: `drop n3->n1 append #4`.
     pub name: &'static str,
     /// How it is drawn.
-    pub sign: Sign,
+    pub sign: Symbol,
     /// What the key calls it: "entry".
     pub label: &'static str,
 }
@@ -373,7 +377,7 @@ pub struct MessageKind {
 /// A kind of node.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub struct Role {
+pub struct NodeKind {
     /// The letter before the number: `n` for n1.
     pub prefix: char,
     /// The word: "server".
@@ -386,7 +390,7 @@ pub type Given = &'static [(&'static str, &'static str)];
 /// A fault that a protocol does not tolerate.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub struct Beyond {
+pub struct UntoleratedFault {
     /// Its word in `faults::FAULTS`.
     pub fault: &'static str,
     /// What it breaks, one sentence.
@@ -427,7 +431,7 @@ pub struct Promise {
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct FaultModel {
     /// Faults that break its safety. It survives all others of the vocabulary.
-    pub beyond: &'static [Beyond],
+    pub beyond: &'static [UntoleratedFault],
     /// What liveness needs, one sentence.
     pub live_while: &'static str,
 }
@@ -462,13 +466,13 @@ pub struct Declaration {
     /// occur is empty.
     pub cells: [&'static str; 3],
     /// Kinds of nodes: the first is what `nodes` counts, then clients.
-    pub roles: &'static [Role],
+    pub roles: &'static [NodeKind],
     /// Nodes beyond those, one of each, between servers and clients: a storage, s1.
-    pub services: &'static [Role],
+    pub services: &'static [NodeKind],
     /// Smallest and largest number of nodes.
     pub nodes: (u16, u16),
     /// States; a node's view names one by its index.
-    pub states: &'static [State],
+    pub states: &'static [StateKind],
     /// Messages; `Wire::kind` is the index.
     pub messages: &'static [MessageKind],
     /// Events that it marks; `Context::mark` takes the index.
@@ -480,11 +484,11 @@ pub struct Declaration {
     /// What an operator can tell a server; `Process::on_order` takes the index. Settings are not
     /// serialized, because whoever reads a declaration would offer them as commands.
     #[cfg_attr(feature = "serde", serde(serialize_with = "serialize_commands"))]
-    pub orders: &'static [Order],
+    pub orders: &'static [AdminCommand],
     /// Rules that can be off.
     pub bugs: &'static [Bug],
     /// Checks; a violation names one by its index.
-    pub checks: &'static [Check],
+    pub checks: &'static [CheckInfo],
     /// Checks that not every text has judged; all others always are.
     pub conditional: &'static [Conditional],
     /// What holds when; with none at all, every check within the fault model.
@@ -506,7 +510,7 @@ pub const fn event(
 }
 
 /// A kind of message.
-pub const fn message(name: &'static str, sign: Sign, label: &'static str) -> MessageKind {
+pub const fn message(name: &'static str, sign: Symbol, label: &'static str) -> MessageKind {
     MessageKind { name, sign, label }
 }
 
@@ -542,8 +546,8 @@ pub const fn promise(check: &'static str, given: Given, timing: &'static str) ->
 }
 
 /// A fault that a protocol never tolerates.
-pub const fn beyond(fault: &'static str, because: &'static str) -> Beyond {
-    Beyond { fault, because, given: &[] }
+pub const fn untolerated(fault: &'static str, because: &'static str) -> UntoleratedFault {
+    UntoleratedFault { fault, because, given: &[] }
 }
 
 /// The operations of the key-value machine, which `machine::Command::parse` reads.
@@ -566,13 +570,13 @@ pub const KEY_VALUE_OPERATIONS: &[Operation] = &[
 pub const REGISTER_OPERATIONS: &[Operation] = KEY_VALUE_OPERATIONS.split_at(2).0;
 
 /// What a process can hardly tolerate that relies on its disk.
-pub const COMMON_BEYOND: &[Beyond] = &[
-    Beyond {
+pub const LOST_DISKS: &[UntoleratedFault] = &[
+    UntoleratedFault {
         fault: "wipe",
         because: "A server that loses its disk forgets what it has promised.",
         given: &[],
     },
-    Beyond {
+    UntoleratedFault {
         fault: "disk lies",
         because: "A server must not acknowledge data that is not on its disk.",
         given: &[],
@@ -586,7 +590,8 @@ impl Promise {
     }
 }
 
-const MINIMAL_CHECKS: &[Check] = &[Check::linearizable("Clients see one copy"), Check::ASSERTIONS];
+const MINIMAL_CHECKS: &[CheckInfo] =
+    &[CheckInfo::linearizable("Clients see one copy"), CheckInfo::ASSERTIONS];
 
 impl Declaration {
     /// A small protocol of one's own: up to 100 servers without roles, clients that use the
@@ -603,10 +608,13 @@ impl Declaration {
             service_epoch: "",
             rack: "",
             cells: LOG_CELLS,
-            roles: &[Role { prefix: 'n', name: "server" }, Role { prefix: 'c', name: "client" }],
+            roles: &[
+                NodeKind { prefix: 'n', name: "server" },
+                NodeKind { prefix: 'c', name: "client" },
+            ],
             services: &[],
             nodes: (1, 100),
-            states: &[State { name: "server", family: Family::Follows, shown: false }],
+            states: &[StateKind { name: "server", family: Family::Follows, shown: false }],
             messages,
             events: &[],
             parameters: &[],
@@ -617,12 +625,12 @@ impl Declaration {
             conditional: &[],
             promises: &[],
             starting_log: false,
-            faults: FaultModel { beyond: COMMON_BEYOND, live_while: "" },
+            faults: FaultModel { beyond: LOST_DISKS, live_while: "" },
         }
     }
 
     /// The commands that `tell` can give.
-    pub fn commands(&self) -> impl Iterator<Item = &'static Order> + Clone + use<> {
+    pub fn commands(&self) -> impl Iterator<Item = &'static AdminCommand> + Clone + use<> {
         self.orders.iter().filter(|order| !order.is_setting())
     }
 

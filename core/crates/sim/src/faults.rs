@@ -2,7 +2,7 @@
 //! and the kind under which `chaos` draws it. Only names and sentences; what they do stands in
 //! `world`.
 
-use crate::declare::{Beyond, Declaration, Given, Unit};
+use crate::declare::{Declaration, Given, Unit, UntoleratedFault};
 use crate::scenario::ast::{Action, ChaosKind, DiskFault, Fate, Kind, Law, Scenario, Value};
 
 /// One fault of the vocabulary.
@@ -243,8 +243,8 @@ fn of_model(
     fault: &Fault,
     declaration: &Declaration,
     scenario: &Scenario,
-) -> Option<&'static Beyond> {
-    let breaks = |beyond: &&Beyond| {
+) -> Option<&'static UntoleratedFault> {
+    let breaks = |beyond: &&UntoleratedFault| {
         beyond.fault == fault.word && is_given(beyond.given, declaration, scenario)
     };
     declaration.faults.beyond.iter().find(breaks)

@@ -13,6 +13,11 @@ pub mod faults;
 pub mod host;
 pub mod measure;
 pub mod process;
+#[doc(hidden)]
+pub mod released;
+mod released_kit;
+mod released_scenario;
+mod released_world;
 pub mod scenario;
 pub mod stamps;
 #[cfg(test)]

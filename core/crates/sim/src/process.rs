@@ -14,6 +14,8 @@ use alloc::vec::Vec;
 use core::fmt::Debug;
 use core::hash::{Hash, Hasher};
 
+#[doc(hidden)]
+pub use crate::released::process::*;
 pub use happens_before_primitives::node::NodeId;
 
 /// What a node is for.
@@ -93,7 +95,7 @@ pub enum DiskEvent {
 
 /// A process that won't start, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refusal(pub &'static str);
+pub struct BootError(pub &'static str);
 
 /// An event worth a name; `event` is its index in the declaration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -110,7 +112,7 @@ pub struct Mark {
 
 /// What is shown of a process all the time: cheap, asked after every step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Face {
+pub struct NodeStatus {
     /// Index in the declaration's states.
     pub state: u8,
     /// Term, ballot, ...; 0 for none yet.
@@ -175,14 +177,14 @@ pub trait Process: Sized + 'static {
         cx: &mut Context<Self>,
         config: &Rc<Self::Config>,
         disk: &mut dyn Iterator<Item = Stored<'_, Self::Record>>,
-    ) -> Result<Self, Refusal>;
+    ) -> Result<Self, BootError>;
     /// A message arrives.
     fn on_message(&mut self, from: NodeId, message: &Self::Message, cx: &mut Context<Self>);
     /// A timer runs out.
     fn on_timer(&mut self, timer: Self::Timer, cx: &mut Context<Self>);
     /// An operator tells a server: `order` is its index in the declaration, `arguments` are
     /// places of nodes (`NodeId`) and numbers. Not part of the protocol's history.
-    fn on_order(&mut self, order: u8, arguments: &[u64], cx: &mut Context<Self>) {
+    fn on_command(&mut self, order: u8, arguments: &[u64], cx: &mut Context<Self>) {
         let _ = (order, arguments, cx);
     }
     /// A scenario has changed a parameter while the process runs. This happens only for
@@ -200,8 +202,8 @@ pub trait Process: Sized + 'static {
         }
     }
     /// What is shown all the time; by default the first declared state.
-    fn face(&self) -> Face {
-        Face { state: 0, epoch: 0 }
+    fn status(&self) -> NodeStatus {
+        NodeStatus { state: 0, epoch: 0 }
     }
     /// What is shown when someone looks; by default nothing.
     fn inspect(&self) -> Inspection<Self::Timer> {
@@ -209,7 +211,7 @@ pub trait Process: Sized + 'static {
     }
     /// The same without `fields`: what a picture shows of every node, many times a second. Worth a
     /// method of its own where many nodes have many fields.
-    fn glance(&self) -> Inspection<Self::Timer> {
+    fn summary(&self) -> Inspection<Self::Timer> {
         self.inspect()
     }
     /// The end of its log, or all of its register: at most so many cells, and the index of the
@@ -220,15 +222,17 @@ pub trait Process: Sized + 'static {
     }
     /// Takes over from an earlier state of the same node the chunks that say what its own say
     /// (`Chunked::share`): a copy of it then costs less beside one of that.
-    fn share(&mut self, earlier: &Self) {
+    fn share_with(&mut self, earlier: &Self) {
         let _ = earlier;
     }
     /// About how many bytes it owns on the heap that a `later` state of the same node does not
     /// share. A process that keeps much should say so: it bounds the memory of going back.
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let _ = later;
         0
     }
+
+    crate::released::former_methods!(Process);
 }
 
 /// What a process wants done. The effects of one handler leave together when it ends; its

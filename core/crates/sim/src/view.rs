@@ -1,8 +1,8 @@
 //! What can be seen of a run at one instant: plain data, made by `Run` when someone looks,
 //! read by `picture`, the page and the tools. Never holds anything that decides the future.
 
-use crate::declare::{Family, Sign};
-use crate::world::{Event, What};
+use crate::declare::{Family, Symbol};
+use crate::world::{TraceEvent, TraceEventKind};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -162,13 +162,13 @@ const LOST_EVENTS: usize = 2_000;
 /// The losses that a stage still shows among what happened, the last first, with their ids.
 #[doc(hidden)]
 pub fn lost_lately<'a>(
-    happened: impl DoubleEndedIterator<Item = &'a Event> + ExactSizeIterator,
+    happened: impl DoubleEndedIterator<Item = &'a TraceEvent> + ExactSizeIterator,
     now_us: u64,
-) -> impl Iterator<Item = (u32, &'a Event)> {
+) -> impl Iterator<Item = (u32, &'a TraceEvent)> {
     let recent = happened.enumerate().rev().take(LOST_EVENTS);
     recent
         .take_while(move |(_, event)| event.time_us + LOST_SHOWN_US >= now_us)
-        .filter(|(_, event)| event.what == What::Lost)
+        .filter(|(_, event)| event.what == TraceEventKind::Lost)
         .map(|(id, event)| (id as u32, event))
 }
 
@@ -185,7 +185,7 @@ pub struct MessageView {
     /// Index of its kind in the declaration.
     pub kind: u8,
     /// How it is drawn.
-    pub sign: Sign,
+    pub sign: Symbol,
     /// Its epoch; 0 for client messages.
     pub epoch: u64,
     /// The number printed on it (log index, request number); 0 prints none.

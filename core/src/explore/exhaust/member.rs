@@ -1,5 +1,5 @@
 //! One server in an untimed world, and what it does with one thing: the same handlers in the
-//! same order as in a run (`world::Cast`), without a queue. A function of the server and the
+//! same order as in a run (`world::Processes`), without a queue. A function of the server and the
 //! input alone, so that it is computed once for each pair.
 
 use super::{CommandOf, Explored, MessageOf, ProcessOf, RecordOf, TimerOf};

@@ -19,12 +19,13 @@ use super::member::{Ask, Doing, Member, Setting};
 use super::table::{Seen, Table};
 use super::{Bounds, Explored, MessageOf, Outcome, ProcessOf, Unfit};
 use crate::check::Violation;
-use crate::process::{NodeId, Process};
+use crate::process::NodeId;
 use crate::world::{Kernel, World};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use breadth_first::Next;
 use checks::Judged;
+use happens_before_sim::released::forward;
 use state::{Row, Spent};
 use steps::{Step, Told};
 
@@ -158,7 +159,8 @@ impl<P: Explored> Space<P> {
         check: P::Check,
     ) {
         let mut state = State::default();
-        let epoch = |member: &Member<P>| member.process.as_ref().map_or(0, |p| p.face().epoch);
+        let epoch =
+            |member: &Member<P>| member.process.as_ref().map_or(0, |p| forward::status(p).epoch);
         self.epochs_end = members.iter().map(epoch).max().unwrap_or(0) + self.bounds.epochs;
         for (from, to, message) in flights {
             let packet = self.packet(from, to, message);

@@ -6,7 +6,7 @@ use crate::declare::{Argument, Operation};
 use crate::process::{EffectOf, NodeId};
 use crate::scenario::ast::{DiskFault, OperationCall};
 use crate::view::Status;
-use crate::world::{Cast, Input, World};
+use crate::world::{Input, Processes, World};
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
@@ -36,7 +36,7 @@ pub(super) struct Origin {
 /// Reads a world's servers, what is in flight between them, and what the checks remember.
 pub(super) fn read<P: Explored>(world: &World, bounds: &Bounds) -> Result<Start<P>, Unfit> {
     let unfit = |why: &str| Unfit(why.to_string());
-    let Some(cast) = world.members.as_any().downcast_ref::<Cast<P>>() else {
+    let Some(cast) = world.members.as_any().downcast_ref::<Processes<P>>() else {
         return Err(unfit("The run uses a different protocol."));
     };
     if cast.has_own_configs() {

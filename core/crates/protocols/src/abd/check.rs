@@ -115,7 +115,7 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn weight(&self, later: Option<&Invariants>) -> usize {
+    fn heap_size(&self, later: Option<&Invariants>) -> usize {
         let of = |known: &Known| {
             let tags = known.tags.len() + known.acked.len() + known.synced.len();
             tags * size_of::<(Text, Tag)>() + size_of_val(&*known.unsynced)

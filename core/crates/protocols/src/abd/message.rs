@@ -48,12 +48,12 @@ messages! {
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// Phase 1: asks for a register's tag and value.
-        Query(Round, Text) = message("query", Sign::Ask, "Query"),
-        Value(Round, Tag, Content) = message("value", Sign::Grant, "Value"),
+        Query(Round, Text) = message("query", Symbol::Ask, "Query"),
+        Value(Round, Tag, Content) = message("value", Symbol::Grant, "Value"),
         /// Phase 2: asks the replica to store this value unless it has a newer one.
-        Update(Round, Text, Tag, Content) = message("update", Sign::Carry, "Update"),
+        Update(Round, Text, Tag, Content) = message("update", Symbol::Carry, "Update"),
         /// The replica has this tag or a higher one on disk.
-        Ack(Round, Text, Tag) = message("ack", Sign::Stored, "Ack"),
+        Ack(Round, Text, Tag) = message("ack", Symbol::Stored, "Ack"),
     }
 }
 

@@ -143,14 +143,14 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn share(&mut self, earlier: &Invariants) {
+    fn share_with(&mut self, earlier: &Invariants) {
         for (known, before) in self.servers.iter_mut().zip(&earlier.servers) {
             known.log.share(&before.log);
             known.disk.share(&before.disk);
         }
     }
 
-    fn weight(&self, later: Option<&Invariants>) -> usize {
+    fn heap_size(&self, later: Option<&Invariants>) -> usize {
         let servers = self.servers.iter().enumerate().map(|(place, known)| {
             let later = later.and_then(|later| later.servers.get(place));
             known.log.weight(later.map(|later| &later.log), |_| 0)

@@ -85,18 +85,18 @@ pub enum Message {
 
 message_kinds! {
     pub enum Kind {
-        Append = message("append", Sign::Carry, "Append"),
-        Stored = message("stored", Sign::Stored, "Ack"),
-        Refused = message("refused", Sign::Refuse, "refused"),
-        Fenced = message("fenced", Sign::Refuse, "Fenced"),
-        Heartbeat = message("heartbeat", Sign::Pulse, "heartbeat"),
-        Beat = message("beat", Sign::Pulse, "heartbeat"),
-        Poll = message("poll", Sign::Ask, "Poll"),
-        Status = message("status", Sign::Grant, "log status"),
-        Appoint = message("appoint", Sign::Grant, "Take over"),
-        Request = message("request", Sign::Request, "request"),
-        Reply = message("reply", Sign::Reply, "reply"),
-        Redirect = message("redirect", Sign::Refuse, "redirect"),
+        Append = message("append", Symbol::Carry, "Append"),
+        Stored = message("stored", Symbol::Stored, "Ack"),
+        Refused = message("refused", Symbol::Refuse, "refused"),
+        Fenced = message("fenced", Symbol::Refuse, "Fenced"),
+        Heartbeat = message("heartbeat", Symbol::Pulse, "heartbeat"),
+        Beat = message("beat", Symbol::Pulse, "heartbeat"),
+        Poll = message("poll", Symbol::Ask, "Poll"),
+        Status = message("status", Symbol::Grant, "log status"),
+        Appoint = message("appoint", Symbol::Grant, "Take over"),
+        Request = message("request", Symbol::Request, "request"),
+        Reply = message("reply", Symbol::Reply, "reply"),
+        Redirect = message("redirect", Symbol::Refuse, "redirect"),
     }
 }
 

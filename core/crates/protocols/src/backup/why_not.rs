@@ -5,13 +5,13 @@ use super::server::{Progress, Role};
 use super::{Mode, Node, PrimaryBackup, Server, Timer};
 use crate::common::waiting::{self, Asking};
 use crate::process::{NodeId, RequestId, Wire};
-use crate::world::{Because, Question, Scene};
+use crate::world::{Question, Reason, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-type Sight<'a> = Scene<'a, PrimaryBackup>;
+type Sight<'a> = WorldView<'a, PrimaryBackup>;
 
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
+pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
     match question {
         Question::Leader => no_primary(scene),
         Question::Answer(id) => no_answer(scene, id),
@@ -31,12 +31,12 @@ fn primary<'a>(scene: &'a Sight) -> Option<(NodeId, &'a Server)> {
     running(scene).filter(|(_, server)| server.leads()).max_by_key(|(_, server)| server.epoch)
 }
 
-fn no_primary(scene: &Sight) -> Vec<Because> {
+fn no_primary(scene: &Sight) -> Vec<Reason> {
     if primary(scene).is_some() {
         return Vec::new();
     }
     if running(scene).next().is_none() {
-        return alloc::vec![Because::new("No server is running.".into(), "")];
+        return alloc::vec![Reason::new("No server is running.".into(), "")];
     }
     let mut because = Vec::new();
     for (id, server) in running(scene) {
@@ -45,7 +45,7 @@ fn no_primary(scene: &Sight) -> Vec<Because> {
             let due = scene.due_in(id, Timer::Answers);
             let sentence =
                 format!("{name} is polling the others, and will choose a primary {due}.");
-            because.push(Because::new(sentence, ""));
+            because.push(Reason::new(sentence, ""));
             let silent = |other: &NodeId| answers.get(other.index()).is_some_and(Option::is_none);
             because.extend(scene.servers().filter(silent).map(|other| {
                 let hindrance = scene.hindrance(id, other).unwrap_or_else(|| {
@@ -58,7 +58,7 @@ fn no_primary(scene: &Sight) -> Vec<Because> {
                         format!("{other_name} has not answered")
                     }
                 });
-                Because::new(format!("{hindrance}."), "")
+                Reason::new(format!("{hindrance}."), "")
             }));
         }
     }
@@ -79,18 +79,18 @@ fn no_primary(scene: &Sight) -> Vec<Because> {
                  and {down} cannot."
             )
         };
-        because.push(Because::new(sentence, "Skeen 1985"));
+        because.push(Reason::new(sentence, "Skeen 1985"));
     }
     because
 }
 
-fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
+fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
     let client = match scene.process(id.client) {
         Some(Node::Client(client)) if scene.attends(id) => client,
         _ => return scene.unanswered(id),
     };
     let Some((leads, of)) = primary(scene) else {
-        let mut because = alloc::vec![Because::new("There is no primary.".into(), "")];
+        let mut because = alloc::vec![Reason::new("There is no primary.".into(), "")];
         because.extend(no_primary(scene).into_iter().take(1));
         return because;
     };
@@ -115,7 +115,7 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
 }
 
 /// An entry of the primary's log that may not be acknowledged yet.
-fn unacknowledged(scene: &Sight, leads: NodeId, of: &Server, index: u64) -> Vec<Because> {
+fn unacknowledged(scene: &Sight, leads: NodeId, of: &Server, index: u64) -> Vec<Reason> {
     let Role::Primary(all) = &of.role else { return Vec::new() };
     let name = scene.name(leads);
     let waits_for = match of.config.mode {
@@ -125,9 +125,9 @@ fn unacknowledged(scene: &Sight, leads: NodeId, of: &Server, index: u64) -> Vec<
         Mode::Async => "only for its own disk".into(),
     };
     let sentence = format!("{name} has logged entry {index}, and is waiting {waits_for}.");
-    let mut because = alloc::vec![Because::new(sentence, "")];
+    let mut because = alloc::vec![Reason::new(sentence, "")];
     if of.log.durable_index(scene.durable(leads)) < index {
-        because.push(Because::new(format!("{name} has not yet synced it to its own disk."), ""));
+        because.push(Reason::new(format!("{name} has not yet synced it to its own disk."), ""));
     }
     let lacks = |other: &NodeId| {
         let known: Option<&Progress> = all.get(other.index());
@@ -155,7 +155,7 @@ fn unacknowledged(scene: &Sight, leads: NodeId, of: &Server, index: u64) -> Vec<
         } else {
             format!("{backup} has not acknowledged it.")
         };
-        Because::new(sentence, "")
+        Reason::new(sentence, "")
     }));
     because
 }

@@ -87,7 +87,7 @@ impl Checker<Node> for Audit {
         }
     }
 
-    fn weight(&self, _: Option<&Self>) -> usize {
+    fn heap_size(&self, _: Option<&Self>) -> usize {
         2 * size_of_val(&*self.machines)
     }
 }

@@ -72,18 +72,18 @@ messages! {
     /// A request is identified by its sender's timeout, and a probe by the time of its sending.
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Request(AlarmId) = message("request", Sign::Request, "request"),
-        Reply(AlarmId) = message("reply", Sign::Reply, "reply"),
-        Error(AlarmId, Failure) = message("error", Sign::Refuse, "error"),
-        Probe(u64) = message("probe", Sign::Pulse, "health check"),
-        Healthy { probe: u64, load: u64, weight: u64 } = message("healthy", Sign::Grant, "healthy"),
-        Unhealthy(u64) = message("unhealthy", Sign::Refuse, "unhealthy"),
-        Assign(Assignment) = message("assign", Sign::Carry, "version to run"),
+        Request(AlarmId) = message("request", Symbol::Request, "request"),
+        Reply(AlarmId) = message("reply", Symbol::Reply, "reply"),
+        Error(AlarmId, Failure) = message("error", Symbol::Refuse, "error"),
+        Probe(u64) = message("probe", Symbol::Pulse, "health check"),
+        Healthy { probe: u64, load: u64, weight: u64 } = message("healthy", Symbol::Grant, "healthy"),
+        Unhealthy(u64) = message("unhealthy", Symbol::Refuse, "unhealthy"),
+        Assign(Assignment) = message("assign", Symbol::Carry, "version to run"),
         Report { generation: u64, phase: Phase, usage: Usage } =
-            message("report", Sign::Stored, "server's report"),
-        Endpoints(Endpoints) = message("endpoints", Sign::Carry, "servers in service"),
+            message("report", Symbol::Stored, "server's report"),
+        Endpoints(Endpoints) = message("endpoints", Symbol::Carry, "servers in service"),
         Applied { generation: u64, busy: Servers } =
-            message("applied", Sign::Stored, "balancer's report"),
+            message("applied", Symbol::Stored, "balancer's report"),
     }
 }
 

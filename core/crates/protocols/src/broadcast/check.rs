@@ -205,7 +205,7 @@ impl Checker<Node> for Invariants {
         self.known[node.index()].owed.fill(0);
     }
 
-    fn share(&mut self, earlier: &Invariants) {
+    fn share_with(&mut self, earlier: &Invariants) {
         self.sequence.share(&earlier.sequence);
         for (known, before) in self.known.iter_mut().zip(&earlier.known) {
             known.posted.share(&before.posted);
@@ -216,7 +216,7 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn weight(&self, later: Option<&Invariants>) -> usize {
+    fn heap_size(&self, later: Option<&Invariants>) -> usize {
         let of = |(place, known): (usize, &Known)| {
             let later = later.and_then(|later| later.known.get(place));
             let holds = known.holds.iter().enumerate().map(|(place, items)| {

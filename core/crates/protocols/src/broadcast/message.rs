@@ -44,13 +44,13 @@ pub enum Message {
 
 message_kinds! {
     pub enum Kind {
-        Post = message("message", Sign::Carry, "message"),
-        Stamp = message("stamp", Sign::Pulse, "timestamp"),
-        Received = message("received", Sign::Stored, "acknowledgement"),
-        Ask = message("ask", Sign::Request, "request"),
-        Answer = message("answer", Sign::Reply, "reply"),
-        Missing = message("missing", Sign::Ask, "request for a missing message"),
-        Relay = message("relay", Sign::Carry, "relayed message"),
+        Post = message("message", Symbol::Carry, "message"),
+        Stamp = message("stamp", Symbol::Pulse, "timestamp"),
+        Received = message("received", Symbol::Stored, "acknowledgement"),
+        Ask = message("ask", Symbol::Request, "request"),
+        Answer = message("answer", Symbol::Reply, "reply"),
+        Missing = message("missing", Symbol::Ask, "request for a missing message"),
+        Relay = message("relay", Symbol::Carry, "relayed message"),
     }
 }
 

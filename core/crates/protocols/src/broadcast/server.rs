@@ -14,7 +14,7 @@ type Context<'a> = crate::kit::Context<'a, Node>;
 const SHOWN: usize = 64;
 
 /// At most so many items are sent again to a process at a time.
-const RESENT_MOST: u64 = 16;
+const RESENT_MAX: u64 = 16;
 
 /// A sender may be dead once a needed message of it has been missing for this many resend
 /// intervals, with no other message from it either. The other processes are then asked for it.
@@ -308,7 +308,7 @@ impl Server {
         for node in cx.peers() {
             let peer = &mut self.peers[node.index()];
             let from = peer.has + 1;
-            let upto = peer.sent.min(peer.has + RESENT_MOST);
+            let upto = peer.sent.min(peer.has + RESENT_MAX);
             peer.sent = self.group.own.len() as u64;
             for number in from..=upto {
                 let Some(item) = self.group.own.get(number as usize - 1) else { break };
@@ -347,7 +347,7 @@ impl Server {
 
     /// Relays the delivered messages of `origin`, from number `first` on.
     fn on_missing(&self, from: NodeId, origin: NodeId, first: u64, cx: &mut Context) {
-        for number in first..first + RESENT_MOST {
+        for number in first..first + RESENT_MAX {
             let Some(post) = self.group.delivered_post(origin, number) else { break };
             cx.send(from, Message::Relay(origin, number, post.clone()), WriteId::NONE);
         }

@@ -5,14 +5,14 @@ use super::group::HeldBack;
 use super::message::{Item, Message};
 use super::{Broadcast, Node, Order, Server, Timer};
 use crate::process::NodeId;
-use crate::world::{Because, Question, Scene, WhyNot};
+use crate::world::{Question, Reason, WhyNot, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
 /// So many processes are asked about.
-const MOST: usize = 5;
+const QUESTIONS_MAX: usize = 5;
 
-type Sight<'a> = Scene<'a, Broadcast>;
+type Sight<'a> = WorldView<'a, Broadcast>;
 
 fn server<'a>(scene: &'a Sight, id: NodeId) -> Option<&'a Server> {
     match scene.process(id) {
@@ -22,7 +22,7 @@ fn server<'a>(scene: &'a Sight, id: NodeId) -> Option<&'a Server> {
 }
 
 /// A client waits until its process has delivered its own message.
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
+pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
     let mut because = scene.unanswered(id);
     if let Some(Node::Client(client)) = scene.process(id.client)
@@ -32,7 +32,7 @@ pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
     {
         let name = scene.name(client.target());
         let sentence = format!("{name} has broadcast the message, but has not delivered it yet.");
-        because.insert(0, Because::new(sentence, ""));
+        because.insert(0, Reason::new(sentence, ""));
         because.extend(
             undelivered(scene, client.target(), server)
                 .map(|one| one.because)
@@ -46,7 +46,7 @@ pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
 /// Of each process that holds a message back: why not the first of them.
 pub(super) fn waits(scene: &Sight) -> Vec<WhyNot> {
     let of = |id: NodeId| undelivered(scene, id, server(scene, id)?);
-    scene.servers().filter(|&id| scene.runs(id)).filter_map(of).take(MOST).collect()
+    scene.servers().filter(|&id| scene.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
 }
 
 fn undelivered(scene: &Sight, me: NodeId, of: &Server) -> Option<WhyNot> {
@@ -84,7 +84,7 @@ fn undelivered(scene: &Sight, me: NodeId, of: &Server) -> Option<WhyNot> {
                 scene.due_in(other, Timer::Resend)
             )
         };
-        because.push(Because::new(format!("{lacking}: {where_it_is}."), source));
+        because.push(Reason::new(format!("{lacking}: {where_it_is}."), source));
     }
     Some(WhyNot { question, because })
 }

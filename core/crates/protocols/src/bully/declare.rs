@@ -8,10 +8,10 @@ messages! {
     /// No message needs a field, because a node's ID is its number.
     #[derive(Clone, Copy, Debug, Hash)]
     pub enum Message {
-        Election = message("election", Sign::Ask, "Election"),
-        Answer = message("answer", Sign::Refuse, "Answer"),
-        Coordinator = message("coordinator", Sign::Grant, "Coordinator"),
-        Heartbeat = message("heartbeat", Sign::Pulse, "Heartbeat"),
+        Election = message("election", Symbol::Ask, "Election"),
+        Answer = message("answer", Symbol::Refuse, "Answer"),
+        Coordinator = message("coordinator", Symbol::Grant, "Coordinator"),
+        Heartbeat = message("heartbeat", Symbol::Pulse, "Heartbeat"),
     }
 }
 

@@ -19,8 +19,8 @@ impl Order {
 
 message_kinds! {
     pub enum Kind {
-        Order = message("order", Sign::Request, "the commander's order"),
-        Relay = message("relay", Sign::Carry, "a relayed order"),
+        Order = message("order", Symbol::Request, "the commander's order"),
+        Relay = message("relay", Symbol::Carry, "a relayed order"),
     }
 }
 

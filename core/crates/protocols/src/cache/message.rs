@@ -33,25 +33,25 @@ messages! {
     /// An `id` identifies a client's request.
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Get { id: u64, key: Text } = message("get", Sign::Request, "get"),
-        Hit { id: u64, key: Text, value: Value } = message("hit", Sign::Reply, "hit"),
-        Miss { id: u64, key: Text, lease: Option<u64> } = message("miss", Sign::Refuse, "miss"),
-        Wait { id: u64 } = message("wait", Sign::Pulse, "wait for the fill"),
-        CacheDown { id: u64 } = message("cache-down", Sign::Refuse, "connection refused"),
-        Set { key: Text, value: Value, lease: Option<u64> } = message("set", Sign::Carry, "set"),
-        Stored { key: Text, is_stored: bool } = message("stored", Sign::Stored, "stored or rejected"),
+        Get { id: u64, key: Text } = message("get", Symbol::Request, "get"),
+        Hit { id: u64, key: Text, value: Value } = message("hit", Symbol::Reply, "hit"),
+        Miss { id: u64, key: Text, lease: Option<u64> } = message("miss", Symbol::Refuse, "miss"),
+        Wait { id: u64 } = message("wait", Symbol::Pulse, "wait for the fill"),
+        CacheDown { id: u64 } = message("cache-down", Symbol::Refuse, "connection refused"),
+        Set { key: Text, value: Value, lease: Option<u64> } = message("set", Symbol::Carry, "set"),
+        Stored { key: Text, is_stored: bool } = message("stored", Symbol::Stored, "stored or rejected"),
         /// Without an `id` it is not answered.
-        Delete { id: Option<u64>, key: Text } = message("delete", Sign::Carry, "delete"),
-        Deleted { id: u64, key: Text } = message("deleted", Sign::Stored, "deleted"),
-        Query { id: u64, key: Text } = message("query", Sign::Ask, "database query"),
-        Row { id: u64, key: Text, value: Value } = message("row", Sign::Grant, "query result"),
-        Update { id: u64, key: Text, text: Text } = message("update", Sign::Carry, "database write"),
-        Put { id: u64, key: Text, text: Text } = message("put", Sign::Carry, "write to the cache"),
+        Delete { id: Option<u64>, key: Text } = message("delete", Symbol::Carry, "delete"),
+        Deleted { id: u64, key: Text } = message("deleted", Symbol::Stored, "deleted"),
+        Query { id: u64, key: Text } = message("query", Symbol::Ask, "database query"),
+        Row { id: u64, key: Text, value: Value } = message("row", Symbol::Grant, "query result"),
+        Update { id: u64, key: Text, text: Text } = message("update", Symbol::Carry, "database write"),
+        Put { id: u64, key: Text, text: Text } = message("put", Symbol::Carry, "write to the cache"),
         /// Answers an `Update` or a `Put`.
-        Written { id: u64, version: u64 } = message("written", Sign::Stored, "written"),
-        Flush { key: Text, value: Value } = message("flush", Sign::Carry, "buffered write"),
-        Flushed { key: Text, version: u64 } = message("flushed", Sign::Stored, "write confirmed"),
-        Error { id: u64 } = message("error", Sign::Refuse, "error"),
+        Written { id: u64, version: u64 } = message("written", Symbol::Stored, "written"),
+        Flush { key: Text, value: Value } = message("flush", Symbol::Carry, "buffered write"),
+        Flushed { key: Text, version: u64 } = message("flushed", Symbol::Stored, "write confirmed"),
+        Error { id: u64 } = message("error", Symbol::Refuse, "error"),
     }
 }
 

@@ -298,7 +298,7 @@ impl Checker<Node> for Causality {
         self.accepted
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let sessions = self.sessions.iter().enumerate().map(|(node, session)| {
             let later = later.and_then(|later| later.sessions.get(node)).map(|it| &it.writes);
             session

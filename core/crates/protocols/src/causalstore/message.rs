@@ -57,17 +57,17 @@ impl Write {
 messages! {
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Put(Put) = message("put", Sign::Request, "put"),
-        Stored(Rc<Write>) = message("stored", Sign::Reply, "stored"),
+        Put(Put) = message("put", Symbol::Request, "put"),
+        Stored(Rc<Write>) = message("stored", Symbol::Reply, "stored"),
         /// The paper's `get_by_version`. The first round of a read asks for no particular version.
         Get { id: RequestId, key: Text, version: Option<Version> } =
-            message("get", Sign::Request, "get"),
+            message("get", Symbol::Request, "get"),
         Value { id: RequestId, key: Text, is_latest: bool, write: Option<Rc<Write>> } =
-            message("value", Sign::Reply, "value"),
-        Replicate(Rc<Write>) = message("replicate", Sign::Carry, "write for another site"),
-        Confirm(Version) = message("confirm", Sign::Stored, "confirmation"),
-        DepCheck(Dependency) = message("dep-check", Sign::Ask, "dependency check"),
-        DepMet(Version) = message("dep-met", Sign::Grant, "dependency met"),
+            message("value", Symbol::Reply, "value"),
+        Replicate(Rc<Write>) = message("replicate", Symbol::Carry, "write for another site"),
+        Confirm(Version) = message("confirm", Symbol::Stored, "confirmation"),
+        DepCheck(Dependency) = message("dep-check", Symbol::Ask, "dependency check"),
+        DepMet(Version) = message("dep-met", Symbol::Grant, "dependency met"),
     }
 }
 

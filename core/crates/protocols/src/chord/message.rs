@@ -105,20 +105,20 @@ messages! {
     /// What the nodes send each other. A `serial` pairs an answer with its question.
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Request(RequestId, Call) = message("request", Sign::Request, "request"),
-        Reply(RequestId, ClientReply<Answer>) = message("reply", Sign::Reply, "reply"),
-        Find { serial: u64, lookup: Lookup } = message("find", Sign::Carry, "lookup"),
-        Ack { serial: u64 } = message("ack", Sign::Pulse, "lookup received"),
-        Finger(u8) = message("finger", Sign::Grant, "new finger"),
-        Join { serial: u64 } = message("join", Sign::Request, "join"),
+        Request(RequestId, Call) = message("request", Symbol::Request, "request"),
+        Reply(RequestId, ClientReply<Answer>) = message("reply", Symbol::Reply, "reply"),
+        Find { serial: u64, lookup: Lookup } = message("find", Symbol::Carry, "lookup"),
+        Ack { serial: u64 } = message("ack", Symbol::Pulse, "lookup received"),
+        Finger(u8) = message("finger", Symbol::Grant, "new finger"),
+        Join { serial: u64 } = message("join", Symbol::Request, "join"),
         Welcome { serial: u64, successors: Vec<NodeId> } =
-            message("welcome", Sign::Grant, "successor list"),
-        Query { serial: u64 } = message("query", Sign::Ask, "ask for pointers"),
+            message("welcome", Symbol::Grant, "successor list"),
+        Query { serial: u64 } = message("query", Symbol::Ask, "ask for pointers"),
         Pointers { serial: u64, predecessor: NodeId, successors: Vec<NodeId> } =
-            message("pointers", Sign::Stored, "pointers"),
-        Notify = message("notify", Sign::Pulse, "notify"),
-        HandOver(Vec<(Text, Text)>) = message("hand-over", Sign::Carry, "keys"),
-        Taken(Vec<(Text, Text)>) = message("taken", Sign::Stored, "keys taken"),
+            message("pointers", Symbol::Stored, "pointers"),
+        Notify = message("notify", Symbol::Pulse, "notify"),
+        HandOver(Vec<(Text, Text)>) = message("hand-over", Symbol::Carry, "keys"),
+        Taken(Vec<(Text, Text)>) = message("taken", Symbol::Stored, "keys taken"),
     }
 }
 

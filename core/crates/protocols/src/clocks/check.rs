@@ -245,7 +245,7 @@ impl Checker<Node> for Checks {
         }
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let of = |(place, lane): (usize, &Lane)| {
             let later = later.and_then(|later| later.lanes.get(place));
             lane.events.weight(later.map(|lane| &lane.events), |_| 128)

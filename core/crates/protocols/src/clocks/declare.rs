@@ -50,7 +50,7 @@ states! {
 
 message_kinds! {
     pub enum Kind {
-        Message = message("message", Sign::Carry, "message"),
+        Message = message("message", Symbol::Carry, "message"),
     }
 }
 

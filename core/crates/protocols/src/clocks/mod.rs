@@ -203,7 +203,7 @@ impl Process for Node {
         self.send(NodeId(if place >= self.id.0 { place + 1 } else { place }), cx);
     }
 
-    fn on_order(&mut self, command: u8, arguments: &[u64], cx: &mut Context<Self>) {
+    fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context<Self>) {
         match (Admin::at(command), arguments.first()) {
             (Some(Admin::Send), Some(&to)) if to != u64::from(self.id.0) => {
                 self.send(NodeId(to as u16), cx);
@@ -217,7 +217,7 @@ impl Process for Node {
 
     fn on_request(&mut self, _: RequestId, _: &Nothing, _: &mut Context<Self>) {}
 
-    fn face(&self) -> NodeStatus {
+    fn status(&self) -> NodeStatus {
         State::Process.status()
     }
 
@@ -250,7 +250,7 @@ impl Process for Node {
         Cells { first, cells: self.shown[skipped..].iter().map(cell).collect() }
     }
 
-    fn weight(&self, _later: Option<&Self>) -> usize {
+    fn heap_size(&self, _later: Option<&Self>) -> usize {
         self.shown.len() * 48 + 16 * usize::from(self.of)
     }
 }

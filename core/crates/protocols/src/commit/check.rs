@@ -157,7 +157,7 @@ impl Checker<Node> for Audit {
         self.committed
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         self.transactions.weight(later.map(|it| &it.transactions), |_| 0)
     }
 }

@@ -88,22 +88,22 @@ messages! {
     /// Everything that nodes send each other.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
-        Request(RequestId, Request) = message("request", Sign::Request, "request"),
-        Reply(RequestId, Answer) = message("reply", Sign::Reply, "reply"),
+        Request(RequestId, Request) = message("request", Symbol::Request, "request"),
+        Reply(RequestId, Answer) = message("reply", Symbol::Reply, "reply"),
         /// From a replica that does not lead, with the leader that it knows of.
-        Redirect(RequestId, NodeId) = message("redirect", Sign::Refuse, "redirect"),
-        Prepare(Work) = message("prepare", Sign::Ask, "prepare"),
-        Yes(TxnId) = message("yes", Sign::Grant, "yes"),
-        No(TxnId) = message("no", Sign::Refuse, "no"),
-        PreCommit(TxnId) = message("pre-commit", Sign::Carry, "pre-commit"),
-        PreCommitAck(TxnId) = message("pre-commit-ack", Sign::Stored, "acknowledgement"),
-        Commit(TxnId) = message("commit", Sign::Carry, "commit"),
-        Abort(TxnId) = message("abort", Sign::Refuse, "abort"),
-        Ack(TxnId) = message("ack", Sign::Stored, "acknowledgement"),
+        Redirect(RequestId, NodeId) = message("redirect", Symbol::Refuse, "redirect"),
+        Prepare(Work) = message("prepare", Symbol::Ask, "prepare"),
+        Yes(TxnId) = message("yes", Symbol::Grant, "yes"),
+        No(TxnId) = message("no", Symbol::Refuse, "no"),
+        PreCommit(TxnId) = message("pre-commit", Symbol::Carry, "pre-commit"),
+        PreCommitAck(TxnId) = message("pre-commit-ack", Symbol::Stored, "acknowledgement"),
+        Commit(TxnId) = message("commit", Symbol::Carry, "commit"),
+        Abort(TxnId) = message("abort", Symbol::Refuse, "abort"),
+        Ack(TxnId) = message("ack", Symbol::Stored, "acknowledgement"),
         /// Asks for the decision. The answer is Commit, Abort or Undecided.
-        Inquire(TxnId) = message("inquire", Sign::Ask, "inquiry"),
-        Undecided(TxnId, Doubt) = message("undecided", Sign::Reply, "undecided"),
-        Raft(raft::Message) = message("raft", Sign::Pulse, "Raft"),
+        Inquire(TxnId) = message("inquire", Symbol::Ask, "inquiry"),
+        Undecided(TxnId, Doubt) = message("undecided", Symbol::Reply, "undecided"),
+        Raft(raft::Message) = message("raft", Symbol::Pulse, "Raft"),
     }
 }
 

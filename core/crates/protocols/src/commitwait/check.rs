@@ -370,7 +370,7 @@ impl Checker<Node> for Checks {
         }
     }
 
-    fn weight(&self, _later: Option<&Checks>) -> usize {
+    fn heap_size(&self, _later: Option<&Checks>) -> usize {
         let versions = self.keys.iter().map(|(_, truth)| size_of_val(&*truth.versions));
         versions.sum::<usize>()
             + self.keys.len() * size_of::<(Text, Truth)>()

@@ -18,13 +18,13 @@ messages! {
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// Write a value to a key.
-        Write(RequestId, Text, Text) = message("write", Sign::Request, "write"),
+        Write(RequestId, Text, Text) = message("write", Symbol::Request, "write"),
         /// It is written, with this timestamp.
-        Done(RequestId, u64) = message("done", Sign::Reply, "reply"),
+        Done(RequestId, u64) = message("done", Symbol::Reply, "reply"),
         /// Read these keys as they are at this timestamp.
-        Read(RequestId, Vec<Text>, u64) = message("read", Sign::Ask, "read"),
+        Read(RequestId, Vec<Text>, u64) = message("read", Symbol::Ask, "read"),
         /// What they were.
-        Values(RequestId, Vec<Found>) = message("values", Sign::Reply, "reply"),
+        Values(RequestId, Vec<Found>) = message("values", Symbol::Reply, "reply"),
     }
 }
 

@@ -12,8 +12,8 @@ pub(crate) fn confirm_loss<P: Protocol>(
     let may_carry_write = view.flights().any(|(flight, _)| {
         let sign = P::DECLARATION.messages[usize::from(flight.face.kind)].sign;
         let is_from_server = view.servers().any(|server| server == flight.from);
-        let has_outlived_sender = view.process(flight.from).is_none() && sign != Sign::Pulse;
-        flight.lost.is_none() && is_from_server && (sign == Sign::Carry || has_outlived_sender)
+        let has_outlived_sender = view.process(flight.from).is_none() && sign != Symbol::Pulse;
+        flight.lost.is_none() && is_from_server && (sign == Symbol::Carry || has_outlived_sender)
     });
     let may_have_unread = view.servers().any(|it| view.process(it).is_some() && !view.runs(it));
     if may_carry_write || may_have_unread { Ok(only_in_transit()) } else { Err(loss) }

@@ -3,57 +3,57 @@
 
 use crate::kit::client::{Client, Served};
 use crate::process::{NodeId, RequestId};
-use crate::world::{Because, Exchange, Protocol, Scene, Silence};
+use crate::world::{Exchange, Protocol, Reason, Silence, WorldView};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 /// No server speaks with as many as it needs: the largest group, and what keeps the others out.
 /// `what` says what is needed: "A leader needs promises of 3 servers".
-pub fn too_few<P: Protocol>(scene: &Scene<P>, what: &str, source: &'static str) -> Vec<Because> {
+pub fn too_few<P: Protocol>(scene: &WorldView<P>, what: &str, source: &'static str) -> Vec<Reason> {
     let group = |id: NodeId| scene.servers().filter(move |&other| scene.reaches(id, other));
     let runs = scene.servers().filter(|&id| scene.runs(id));
     // Of groups of one size that of the first server.
     let Some(id) = runs.max_by_key(|&id| (group(id).count(), core::cmp::Reverse(id))) else {
-        return alloc::vec![Because::new("No server is running.".into(), "")];
+        return alloc::vec![Reason::new("No server is running.".into(), "")];
     };
     let reached = scene.list(group(id));
     let group = "the largest group of running servers that can reach each other";
     let sentence = format!("{what}, but {group} is {reached}.");
-    let mut because = alloc::vec![Because::new(sentence, source)];
+    let mut because = alloc::vec![Reason::new(sentence, source)];
     let hindered = scene.servers().filter_map(|other| scene.hindrance(id, other));
-    because.extend(hindered.map(|hindrance| Because::hindered(&hindrance)));
+    because.extend(hindered.map(|hindrance| Reason::hindered(&hindrance)));
     because
 }
 
 /// Nobody has begun to lead: whose timer runs out next.
 pub fn timers<P: Protocol>(
-    scene: &Scene<P>,
+    scene: &WorldView<P>,
     servers: impl Iterator<Item = NodeId>,
     timer: <P::Process as crate::process::Process>::Timer,
     what: &str,
     source: &'static str,
-) -> Vec<Because> {
+) -> Vec<Reason> {
     let due = servers.filter_map(|id| Some((scene.due_us(id, timer)?, id)));
     let Some((_, id)) = due.min_by_key(|(due_us, id)| (*due_us, id.0)) else {
-        return alloc::vec![Because::new(
+        return alloc::vec![Reason::new(
             format!("{what}, and no server has a timer running for it."),
             source
         )];
     };
     let (name, due) = (scene.name(id), scene.due_in(id, timer));
     let sentence = format!("{what}: {name} will time out first, {due}.");
-    alloc::vec![Because::new(sentence, source)]
+    alloc::vec![Reason::new(sentence, source)]
 }
 
 /// It is done, and the client has not heard of it.
 pub fn answer_is_lost<P: Protocol<Process: Served>>(
-    scene: &Scene<P>,
+    scene: &WorldView<P>,
     client: &Client<P::Process>,
     id: RequestId,
     done_by: NodeId,
     reply: u8,
-) -> Vec<Because> {
+) -> Vec<Reason> {
     let (name, server) = (scene.name(id.client), scene.name(done_by));
     let answers = |s| Some((scene.name(s), scene.coming_about(id, s, id.client, &[reply])?));
     let sentence = match scene.servers().find_map(answers) {
@@ -66,12 +66,12 @@ pub fn answer_is_lost<P: Protocol<Process: Served>>(
             )
         }
     };
-    alloc::vec![Because::new(sentence, "")]
+    alloc::vec![Reason::new(sentence, "")]
 }
 
 /// "c1 asks n2 again in 40 ms"
 fn again<P: Protocol<Process: Served>>(
-    scene: &Scene<P>,
+    scene: &WorldView<P>,
     client: &Client<P::Process>,
     id: RequestId,
 ) -> String {
@@ -99,9 +99,9 @@ impl Asking {
     /// Whom it asks, and why that is of no use.
     pub fn why<P: Protocol<Process: Served>>(
         &self,
-        scene: &Scene<P>,
+        scene: &WorldView<P>,
         client: &Client<P::Process>,
-    ) -> Vec<Because> {
+    ) -> Vec<Reason> {
         let (me, asked) = (self.id.client, client.target());
         let (name, target, leads) = (scene.name(me), scene.name(asked), scene.name(self.leads));
         let about = |from, to, kinds: &[u8]| scene.coming_about(self.id, from, to, kinds);
@@ -134,7 +134,7 @@ impl Asking {
         } else {
             format!("{name} is trying {target}{elsewhere}; {}.", again(scene, client, self.id))
         };
-        alloc::vec![Because::new(sentence, "")]
+        alloc::vec![Reason::new(sentence, "")]
     }
 }
 
@@ -158,19 +158,19 @@ impl Asked<'_> {
     /// and said no, or can come from others in their place.
     pub fn why<P: Protocol>(
         &self,
-        scene: &Scene<P>,
+        scene: &WorldView<P>,
         exchange: &Exchange<P>,
         sure: usize,
-    ) -> Vec<Because> {
+    ) -> Vec<Reason> {
         let Asked { what, have, need, silent, source } = *self;
         let sentence = format!("{what}, and has {have} of the {need} answers that it needs.");
-        let mut because = alloc::vec![Because::new(sentence, source)];
+        let mut because = alloc::vec![Reason::new(sentence, source)];
         let can_come =
             |other: &&NodeId| !matches!(scene.silence(**other, exchange), Silence::Hindered(_));
         if have + sure + silent.iter().filter(can_come).count() < need {
             let sentence =
                 "It cannot get that many while these nodes and links stay as they are.".into();
-            because.push(Because::new(sentence, source));
+            because.push(Reason::new(sentence, source));
         }
         because.extend(scene.silences(silent, exchange));
         because

@@ -112,7 +112,7 @@ impl Checker<Node> for Invariants {
         self.replicas.iter().map(|replica| replica.acknowledged).sum()
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let of = |(place, replica): (usize, &Replica)| {
             let later = later.map(|later| &later.replicas[place].log);
             replica.model.weight() + replica.log.weight(later, |_| size_of::<Update>())

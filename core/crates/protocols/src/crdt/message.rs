@@ -8,13 +8,13 @@ messages! {
     /// Between a client and its replica, and between replicas.
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Request(RequestId, Call) = message("request", Sign::Request, "request"),
-        Reply(RequestId, Reply) = message("reply", Sign::Reply, "reply"),
-        State(Rc<Store>) = message("state", Sign::Carry, "state"),
+        Request(RequestId, Call) = message("request", Symbol::Request, "request"),
+        Reply(RequestId, Reply) = message("reply", Symbol::Reply, "reply"),
+        State(Rc<Store>) = message("state", Symbol::Carry, "state"),
         /// Updates that any replica may have accepted.
-        Operations(Vec<Rc<Update>>) = message("operations", Sign::Carry, "operations"),
+        Operations(Vec<Rc<Update>>) = message("operations", Symbol::Carry, "operations"),
         /// The sender's version vector. It asks for the updates that the vector lacks.
-        Compare(Vector) = message("compare", Sign::Pulse, "anti-entropy"),
+        Compare(Vector) = message("compare", Symbol::Pulse, "anti-entropy"),
     }
 }
 

@@ -286,7 +286,7 @@ impl Checker<Member> for Watch {
         found.extend(self.risen(node, process));
     }
 
-    fn weight(&self, _later: Option<&Self>) -> usize {
+    fn heap_size(&self, _later: Option<&Self>) -> usize {
         self.lives.len() * (size_of::<Life>() + self.lives.len() * size_of::<(bool, Option<u64>)>())
     }
 

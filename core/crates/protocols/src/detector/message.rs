@@ -33,9 +33,9 @@ messages! {
     /// Between members. Every message carries the sender's view of all members.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
-        Heartbeat(Views) = message("heartbeat", Sign::Pulse, "heartbeat"),
-        Ping(Views) = message("ping", Sign::Ask, "ping"),
-        Ack(Views) = message("ack", Sign::Grant, "ack"),
+        Heartbeat(Views) = message("heartbeat", Symbol::Pulse, "heartbeat"),
+        Ping(Views) = message("ping", Symbol::Ask, "ping"),
+        Ack(Views) = message("ack", Symbol::Grant, "ack"),
     }
 }
 

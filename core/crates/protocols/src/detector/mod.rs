@@ -67,7 +67,7 @@ impl Process for Member {
 
     fn on_request(&mut self, _: RequestId, _: &Order, _: &mut Context<Self>) {}
 
-    fn face(&self) -> NodeStatus {
+    fn status(&self) -> NodeStatus {
         let state = match self.suspects() {
             _ if self.outvoted => State::Outvoted,
             0 => State::Member,

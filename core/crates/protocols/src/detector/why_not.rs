@@ -7,7 +7,7 @@ use crate::kit::*;
 use alloc::format;
 
 /// So many members are asked about.
-const MOST: usize = 5;
+const QUESTIONS_MAX: usize = 5;
 
 /// Of each member that does not run while others take it for alive.
 pub(super) fn waits(scene: &WorldView<Detector>) -> Vec<WhyNot> {
@@ -28,7 +28,7 @@ pub(super) fn waits(scene: &WorldView<Detector>) -> Vec<WhyNot> {
             (None, None) => None,
         }
     };
-    scene.servers().filter(|&id| !scene.runs(id)).filter_map(of).take(MOST).collect()
+    scene.servers().filter(|&id| !scene.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
 }
 
 /// Nobody of these finds it silent: how long a silence is too long.

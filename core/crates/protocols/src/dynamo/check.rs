@@ -131,7 +131,7 @@ impl Checker<Node> for Invariants {
         self.is_less = true;
     }
 
-    fn weight(&self, later: Option<&Invariants>) -> usize {
+    fn heap_size(&self, later: Option<&Invariants>) -> usize {
         let version = |version: &Version| {
             size_of::<Version>() + 16 * super::object::servers(&version.clock.past)
         };

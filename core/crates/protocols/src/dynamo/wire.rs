@@ -13,18 +13,18 @@ const ROUND_BYTES: usize = 10;
 
 message_kinds! {
     pub enum Kind {
-        Put = message("put", Sign::Request, "put"),
-        Get = message("get", Sign::Request, "get"),
-        Written = message("written", Sign::Reply, "reply"),
-        Found = message("found", Sign::Reply, "reply"),
-        Store = message("store", Sign::Carry, "Store"),
-        Taken = message("taken", Sign::Stored, "Ack"),
-        Fetch = message("fetch", Sign::Ask, "Fetch"),
-        Have = message("have", Sign::Grant, "Value"),
-        Compare = message("compare", Sign::Pulse, "anti-entropy"),
-        Differ = message("differ", Sign::Carry, "Diff"),
-        Hashes = message("hashes", Sign::Pulse, "hashes"),
-        Leaves = message("leaves", Sign::Carry, "keys of leaves"),
+        Put = message("put", Symbol::Request, "put"),
+        Get = message("get", Symbol::Request, "get"),
+        Written = message("written", Symbol::Reply, "reply"),
+        Found = message("found", Symbol::Reply, "reply"),
+        Store = message("store", Symbol::Carry, "Store"),
+        Taken = message("taken", Symbol::Stored, "Ack"),
+        Fetch = message("fetch", Symbol::Ask, "Fetch"),
+        Have = message("have", Symbol::Grant, "Value"),
+        Compare = message("compare", Symbol::Pulse, "anti-entropy"),
+        Differ = message("differ", Symbol::Carry, "Diff"),
+        Hashes = message("hashes", Symbol::Pulse, "hashes"),
+        Leaves = message("leaves", Symbol::Carry, "keys of leaves"),
     }
 }
 

@@ -7,8 +7,8 @@ messages! {
     /// A request or its reply.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
-        Ask(RequestId, Shout) = message("ask", Sign::Request, "request"),
-        Back(RequestId, Shout) = message("back", Sign::Reply, "reply"),
+        Ask(RequestId, Shout) = message("ask", Symbol::Request, "request"),
+        Back(RequestId, Shout) = message("back", Symbol::Reply, "reply"),
     }
 }
 

@@ -19,8 +19,8 @@ config! {
 
 message_kinds! {
     pub enum Kind {
-        Plan = message("plan", Sign::Carry, "plan: attack at dawn"),
-        Acknowledgement = message("acknowledgement", Sign::Stored, "acknowledgement"),
+        Plan = message("plan", Symbol::Carry, "plan: attack at dawn"),
+        Acknowledgement = message("acknowledgement", Symbol::Stored, "acknowledgement"),
     }
 }
 

@@ -173,7 +173,7 @@ impl Process for General {
 
     fn on_request(&mut self, _: RequestId, _: &Order, _: &mut Context<Self>) {}
 
-    fn face(&self) -> NodeStatus {
+    fn status(&self) -> NodeStatus {
         match self.decision {
             Decision::None => State::Waiting.status(),
             Decision::Attack => State::Attacks.status(),

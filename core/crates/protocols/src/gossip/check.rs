@@ -216,7 +216,7 @@ impl Checker<Node> for Told {
         }
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let own = |place: usize, last: &Rc<Vec<Last>>| {
             let shared = later.is_some_and(|later| Rc::ptr_eq(last, &later.nodes[place]));
             if shared { 0 } else { last.len() * size_of::<Last>() }

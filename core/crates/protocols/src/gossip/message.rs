@@ -41,17 +41,17 @@ messages! {
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// Hot rumours for a partner. With `pull`, the partner replies with its own.
-        Push { updates: Updates, pull: bool } = message("push", Sign::Carry, "push"),
+        Push { updates: Updates, pull: bool } = message("push", Symbol::Carry, "push"),
         /// Asks a partner for its hot rumours.
-        Pull = message("pull", Sign::Ask, "pull"),
-        Tell(Updates) = message("tell", Sign::Carry, "pull reply"),
+        Pull = message("pull", Symbol::Ask, "pull"),
+        Tell(Updates) = message("tell", Symbol::Carry, "pull reply"),
         /// For each rumour received, whether it was news.
-        Feedback(Rc<[(Stamp, bool)]>) = message("feedback", Sign::Stored, "feedback"),
+        Feedback(Rc<[(Stamp, bool)]>) = message("feedback", Symbol::Stored, "feedback"),
         /// Starts anti-entropy with all the updates that the sender has.
-        Compare(Updates) = message("compare", Sign::Ask, "anti-entropy"),
-        Differ(Updates) = message("differ", Sign::Carry, "anti-entropy reply"),
-        Request(RequestId, Call) = message("request", Sign::Request, "request"),
-        Reply(RequestId, Heard) = message("reply", Sign::Reply, "reply"),
+        Compare(Updates) = message("compare", Symbol::Ask, "anti-entropy"),
+        Differ(Updates) = message("differ", Symbol::Carry, "anti-entropy reply"),
+        Request(RequestId, Call) = message("request", Symbol::Request, "request"),
+        Reply(RequestId, Heard) = message("reply", Symbol::Reply, "reply"),
     }
 }
 

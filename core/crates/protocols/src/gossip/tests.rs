@@ -9,7 +9,7 @@ use super::message::Kind;
 use crate::kit::TraceEvent;
 use crate::process::NodeId;
 use crate::testing::{self, Witness, play};
-use crate::world::What;
+use crate::world::TraceEventKind;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -36,7 +36,7 @@ impl Spread {
         let run = play(&text);
         let carries = |event: &&TraceEvent| {
             let is_rumour = matches!(Kind::at(event.sub), Some(Kind::Push | Kind::Tell));
-            event.what == What::Send && is_rumour && event.a > 0
+            event.what == TraceEventKind::Send && is_rumour && event.a > 0
         };
         let learned = run.events().iter().filter(learns).map(|event| event.time_us / 100_000);
         Spread {

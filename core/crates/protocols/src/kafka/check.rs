@@ -98,14 +98,14 @@ impl Checker<Node> for Invariants {
         self.follow_disk(node, records, change);
     }
 
-    fn share(&mut self, earlier: &Invariants) {
+    fn share_with(&mut self, earlier: &Invariants) {
         for (known, before) in self.brokers.iter_mut().zip(&earlier.brokers) {
             known.log.share(&before.log);
             known.disk.share(&before.disk);
         }
     }
 
-    fn weight(&self, later: Option<&Invariants>) -> usize {
+    fn heap_size(&self, later: Option<&Invariants>) -> usize {
         let brokers = self.brokers.iter().enumerate().map(|(place, known)| {
             let later = later.and_then(|later| later.brokers.get(place));
             known.log.weight(later.map(|later| &later.log), |_| 0)

@@ -7,11 +7,11 @@ use super::{Broker, CONTROLLER, Controller, Kafka, Node};
 use crate::common::waiting::{self, Asking};
 use crate::kit::Client;
 use crate::process::{NodeId, RequestId};
-use crate::world::{Because, Exchange, Scene};
+use crate::world::{Exchange, Reason, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-type Sight<'a> = Scene<'a, Kafka>;
+type Sight<'a> = WorldView<'a, Kafka>;
 
 /// Where the rules of the in-sync replicas stand.
 const REPLICATION: &str = "Kafka documentation, Replication";
@@ -30,15 +30,15 @@ fn controller<'a>(scene: &'a Sight, log: LogId) -> Option<&'a Controller> {
     }
 }
 
-pub(super) fn no_leader(scene: &Sight, log: LogId) -> Vec<Because> {
+pub(super) fn no_leader(scene: &Sight, log: LogId) -> Vec<Reason> {
     let name = scene.name(CONTROLLER);
     if leader(scene, log).is_some() {
         return Vec::new();
     }
     let Some(controller) = controller(scene, log) else {
         let hindrance = scene.hindrance(CONTROLLER, CONTROLLER).unwrap_or_default();
-        let mut because = alloc::vec![Because::hindered(&hindrance)];
-        because.push(Because::new(format!("Only the controller, {name}, can elect a leader."), ""));
+        let mut because = alloc::vec![Reason::hindered(&hindrance)];
+        because.push(Reason::new(format!("Only the controller, {name}, can elect a leader."), ""));
         return because;
     };
     let partition = controller.partition;
@@ -47,7 +47,7 @@ pub(super) fn no_leader(scene: &Sight, log: LogId) -> Vec<Because> {
         let sentence = format!(
             "The leader must be an in-sync replica, but {name} gets no heartbeats from {isr}."
         );
-        return alloc::vec![Because::new(sentence, REPLICATION)];
+        return alloc::vec![Reason::new(sentence, REPLICATION)];
     };
     let chosen_name = scene.name(chosen);
     match scene.hindrance(CONTROLLER, chosen) {
@@ -56,12 +56,12 @@ pub(super) fn no_leader(scene: &Sight, log: LogId) -> Vec<Because> {
                 "The controller, {name}, will not replace {chosen_name} until its session has \
                  timed out."
             );
-            alloc::vec![Because::hindered(&hindrance), Because::new(sentence, REPLICATION)]
+            alloc::vec![Reason::hindered(&hindrance), Reason::new(sentence, REPLICATION)]
         }
         None => {
             let sentence =
                 format!("{name} has elected {chosen_name}, but {chosen_name} does not know yet.");
-            alloc::vec![Because::new(sentence, REPLICATION)]
+            alloc::vec![Reason::new(sentence, REPLICATION)]
         }
     }
 }
@@ -72,9 +72,9 @@ pub(super) fn no_answer(
     log: LogId,
     client: &Client<cluster::Node>,
     id: RequestId,
-) -> Vec<Because> {
+) -> Vec<Reason> {
     let Some((leads, of)) = leader(scene, log) else {
-        let mut because = alloc::vec![Because::new("The partition has no leader.".into(), "")];
+        let mut because = alloc::vec![Reason::new("The partition has no leader.".into(), "")];
         because.extend(no_leader(scene, log));
         return because;
     };
@@ -94,7 +94,7 @@ pub(super) fn no_answer(
             "{name} is a new leader, and delays the read until its high-water mark covers all the \
              records that it had when it was elected."
         );
-        return alloc::vec![Because::new(sentence, "KIP-207")];
+        return alloc::vec![Reason::new(sentence, "KIP-207")];
     }
     let (isr, least) = (of.partition.isr.count(), of.config.min_insync);
     let mut because = Vec::new();
@@ -105,7 +105,7 @@ pub(super) fn no_answer(
             "rejects new records"
         };
         let sentence = format!("{name} {what}: it needs {least} in-sync replicas and has {isr}.");
-        because.push(Because::new(sentence, "min.insync.replicas"));
+        because.push(Reason::new(sentence, "min.insync.replicas"));
     }
     let asking = Asking {
         id,
@@ -125,7 +125,7 @@ pub(super) fn uncommitted(
     leads: NodeId,
     of: &Broker,
     index: u64,
-) -> Vec<Because> {
+) -> Vec<Reason> {
     let name = scene.name(leads);
     let demanded: Vec<NodeId> = of.demanded().iter().collect();
     let lacks = |node: &NodeId| of.end_of(*node, leads) < index;
@@ -135,9 +135,9 @@ pub(super) fn uncommitted(
         "{name} has appended record {index}, but only {have} of the {need} in-sync replicas have \
          confirmed it."
     );
-    let mut because = alloc::vec![Because::new(sentence, REPLICATION)];
+    let mut because = alloc::vec![Reason::new(sentence, REPLICATION)];
     if missing.contains(&leads) {
-        because.push(Because::new(format!("{name} has not yet synced it to its own disk."), ""));
+        because.push(Reason::new(format!("{name} has not yet synced it to its own disk."), ""));
     }
     let others: Vec<NodeId> = missing.into_iter().filter(|&node| node != leads).collect();
     let exchange = Exchange {

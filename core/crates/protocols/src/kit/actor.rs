@@ -195,7 +195,7 @@ macro_rules! nodes {
                 $crate::dispatch!(self, [$($variant)+], on_request(id, request, cx))
             }
 
-            fn on_order(&mut self, command: u8, arguments: &[u64], cx: &mut $crate::kit::Context<Self>) {
+            fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut $crate::kit::Context<Self>) {
                 $crate::dispatch!(self, [$($variant)+], on_command(command, arguments, cx))
             }
 
@@ -214,7 +214,7 @@ macro_rules! nodes {
                 }
             }
 
-            fn face(&self) -> $crate::kit::NodeStatus {
+            fn status(&self) -> $crate::kit::NodeStatus {
                 $crate::dispatch!(self, [$($variant)+], status())
             }
 
@@ -222,7 +222,7 @@ macro_rules! nodes {
                 $crate::dispatch!(self, [$($variant)+], inspect())
             }
 
-            fn glance(&self) -> $crate::kit::Inspection<Self::Timer> {
+            fn summary(&self) -> $crate::kit::Inspection<Self::Timer> {
                 $crate::dispatch!(self, [$($variant)+], summary())
             }
 
@@ -230,7 +230,7 @@ macro_rules! nodes {
                 $crate::dispatch!(self, [$($variant)+], cells(most))
             }
 
-            fn share(&mut self, earlier: &Self) {
+            fn share_with(&mut self, earlier: &Self) {
                 match (self, earlier) {
                     $((Self::$variant(actor), Self::$variant(earlier)) => {
                         $crate::kit::Actor::<Self>::share_with(actor, earlier)
@@ -239,7 +239,7 @@ macro_rules! nodes {
                 }
             }
 
-            fn weight(&self, later: Option<&Self>) -> usize {
+            fn heap_size(&self, later: Option<&Self>) -> usize {
                 match self {
                     $(Self::$variant(actor) => {
                         let later = match later {

@@ -41,6 +41,8 @@ pub use table::{Declared, Synchrony, command, invariant, operation, state};
 pub use unit::{Done, NoMachine, UnitRequest};
 
 #[doc(hidden)]
+pub use crate::declare::Sign;
+#[doc(hidden)]
 pub use {config::count_live, config::declarations, config::with_live, rules::with_masks};
 
 pub use crate::{
@@ -49,19 +51,18 @@ pub use crate::{
 };
 
 // The simulator's interface, under the field's standard names.
-pub use crate::check::{Check as Checker, Examined, Judgement, Violation};
+pub use crate::check::{Checker, Examined, Judgement, Violation};
 pub use crate::chunks::Chunked;
 pub use crate::declare::{
-    Argument, Beyond as UntoleratedFault, Bug, COMMON_BEYOND as LOST_DISKS, Check as CheckInfo,
-    Conditional, Declaration, EventKind, Family, FaultModel, Field, Given, KEY_VALUE_OPERATIONS,
-    LOG_CELLS, MessageKind, Operation, Order as AdminCommand, OrderArgument as CommandArgument,
-    Parameter, Promise, REGISTER_CELLS, REGISTER_OPERATIONS, Role as NodeKind, Sign,
-    State as StateKind, beyond as untolerated, event, message,
+    AdminCommand, Argument, Bug, CheckInfo, CommandArgument, Conditional, Declaration, EventKind,
+    Family, FaultModel, Field, Given, KEY_VALUE_OPERATIONS, LOG_CELLS, LOST_DISKS, MessageKind,
+    NodeKind, Operation, Parameter, Promise, REGISTER_CELLS, REGISTER_OPERATIONS, StateKind,
+    Symbol, UntoleratedFault, event, message, untolerated,
 };
 pub use crate::machine::{Machine, Text};
 pub use crate::process::{
-    Cells, Context, DiskEvent, Effect, EffectOf, Face as NodeStatus, Inspection, NodeId, Process,
-    Refusal as BootError, RequestId, Role, Stored, Wire, WriteId,
+    BootError, Cells, Context, DiskEvent, Effect, EffectOf, Inspection, NodeId, NodeStatus,
+    Process, RequestId, Role, Stored, Wire, WriteId,
 };
 pub use crate::quorum::majority;
 pub use crate::rng::Rng;
@@ -69,8 +70,8 @@ pub use crate::scenario::Draft;
 pub use crate::scenario::ast::OperationCall;
 pub use crate::view::{Cell, Safety, Votes};
 pub use crate::world::{
-    Because as Reason, Cause, Event as TraceEvent, Explored, Kernel, Protocol, Question,
-    Registered, Scene as WorldView, Setup, What as TraceEventKind, WhyNot,
+    Cause, Explored, Kernel, Protocol, Question, Reason, Registered, Setup, TraceEvent,
+    TraceEventKind, WhyNot, WorldView,
 };
 pub use happens_before_sim::diagram::{
     Arrangement, Bar, Bars, Chip, Diagram, Fill, Gauge, Graph, History, KeyRing, Lane, Lanes, Look,

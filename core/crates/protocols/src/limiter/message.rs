@@ -76,26 +76,26 @@ messages! {
     /// A `ticket` identifies a gateway's question to the counter. Lists have one item per client.
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Request(Request) = message("request", Sign::Request, "request"),
-        Reply { id: u64, outcome: Outcome } = message("reply", Sign::Reply, "reply"),
-        Refusal { id: u64, outcome: Outcome } = message("refusal", Sign::Refuse, "refusal"),
+        Request(Request) = message("request", Symbol::Request, "request"),
+        Reply { id: u64, outcome: Outcome } = message("reply", Symbol::Reply, "reply"),
+        Refusal { id: u64, outcome: Outcome } = message("refusal", Symbol::Refuse, "refusal"),
         /// `waited_us` is how long the gateway held the request.
         Forward { request: Request, waited_us: u64 } =
-            message("forward", Sign::Carry, "passed request"),
-        Result { request: Request, outcome: Outcome } = message("result", Sign::Stored, "result"),
-        Take { ticket: u64, client: u16 } = message("take", Sign::Ask, "take a token"),
+            message("forward", Symbol::Carry, "passed request"),
+        Result { request: Request, outcome: Outcome } = message("result", Symbol::Stored, "result"),
+        Take { ticket: u64, client: u16 } = message("take", Symbol::Ask, "take a token"),
         Decision { ticket: u64, client: u16, decision: Decision } =
-            message("decision", Sign::Grant, "decision"),
-        CounterDown { ticket: u64 } = message("counter-down", Sign::Refuse, "connection refused"),
-        Read { ticket: u64, client: u16 } = message("read", Sign::Ask, "read the count"),
+            message("decision", Symbol::Grant, "decision"),
+        CounterDown { ticket: u64 } = message("counter-down", Symbol::Refuse, "connection refused"),
+        Read { ticket: u64, client: u16 } = message("read", Symbol::Ask, "read the count"),
         Count { ticket: u64, allowance: Allowance, now_us: u64 } =
-            message("count", Sign::Grant, "count"),
+            message("count", Symbol::Grant, "count"),
         Write { client: u16, allowance: Allowance } =
-            message("write", Sign::Carry, "write the count"),
+            message("write", Symbol::Carry, "write the count"),
         /// `round` is the time of sending on the gateway's clock.
         Renew { round: u64, held: Vec<u64>, demand: Vec<u64> } =
-            message("renew", Sign::Ask, "lease renewal"),
-        Lease { round: u64, rates: Vec<u64>, lasts_us: u64 } = message("lease", Sign::Grant, "lease"),
+            message("renew", Symbol::Ask, "lease renewal"),
+        Lease { round: u64, rates: Vec<u64>, lasts_us: u64 } = message("lease", Symbol::Grant, "lease"),
     }
 }
 

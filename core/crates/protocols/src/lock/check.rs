@@ -5,7 +5,7 @@
 use super::declare::{Event, Invariant};
 use super::message::Message;
 use super::{Config, Held, Node, Record, Turn};
-use crate::check::{Check, Examined, Judgement, Violation};
+use crate::check::{Checker, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
 use crate::common::deferred::Deferred;
 use crate::common::files::{self, Found, Synced, Watch};
@@ -82,7 +82,7 @@ fn violation(what: Found, store: NodeId) -> Violation {
     check.violated_at(store, statement)
 }
 
-impl Check<Node> for Invariants {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             servers,
@@ -180,7 +180,7 @@ impl Check<Node> for Invariants {
         }
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let grants = self.grants.iter().map(|(lock, grants)| {
             let later = later.and_then(|later| later.grants.get(lock));
             grants.in_order.weight(later.map(|it| &it.in_order), |_| 0) + grants.late.len() * 64

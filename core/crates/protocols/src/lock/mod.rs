@@ -140,7 +140,7 @@ impl Actor<Node> for Server {
 
     /// Raft runs without pre-vote or membership changes here, so it has only these three states.
     fn status(&self) -> NodeStatus {
-        let of_raft = self.raft().face();
+        let of_raft = self.raft().status();
         let state = match raft::State::at(of_raft.state) {
             Some(raft::State::Candidate) => State::Candidate,
             Some(raft::State::Leader) => State::Leader,
@@ -155,11 +155,11 @@ impl Actor<Node> for Server {
     }
 
     fn share_with(&mut self, earlier: &Self) {
-        self.raft_mut().share(earlier.raft());
+        self.raft_mut().share_with(earlier.raft());
     }
 
     fn heap_size(&self, later: Option<&Self>) -> usize {
-        self.raft().weight(later.map(Server::raft))
+        self.raft().heap_size(later.map(Server::raft))
     }
 
     /// Raft's log, its cells saying what a lock's key becomes: "34 c2".

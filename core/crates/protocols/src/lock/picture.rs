@@ -203,7 +203,7 @@ fn client_look(view: &View, id: NodeId) -> Look {
 
 fn server_look(view: &View, id: NodeId) -> Look {
     let look = Look::new(id, Chip::outlined(""));
-    match view.process(id).and_then(|process| State::at(process.face().state)) {
+    match view.process(id).and_then(|process| State::at(process.status().state)) {
         Some(State::Leader) => look.status("leader"),
         Some(State::Candidate) => look.status("candidate"),
         _ => look,

@@ -16,7 +16,7 @@ use crate::fencing::Token;
 use crate::kit::Emit;
 use crate::kit::client::ClientReply;
 use crate::machine::{Answer, Command, Text};
-use crate::process::{Effect, NodeId, Process, Refusal, RequestId, Stored, WriteId};
+use crate::process::{BootError, Effect, NodeId, Process, RequestId, Stored, WriteId};
 use crate::raft;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -93,14 +93,14 @@ impl Server {
         config: &Rc<Config>,
         disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
         cx: &mut Context,
-    ) -> Result<Server, Refusal> {
+    ) -> Result<Server, BootError> {
         let mut of_raft = disk.filter_map(|stored| match stored {
             Stored::Record(Record::Raft(record)) => Some(Stored::Record(record)),
             Stored::Record(Record::File(_)) => None,
             Stored::Torn => Some(Stored::Torn),
             Stored::Corrupt => Some(Stored::Corrupt),
         });
-        let (mut booted, mut effects) = (Err(Refusal("")), Vec::new());
+        let (mut booted, mut effects) = (Err(BootError("")), Vec::new());
         cx.lend(&mut effects, |inner| {
             booted = raft::Node::boot(inner, &config.raft, &mut of_raft);
         });

@@ -10,14 +10,14 @@ use crate::machine::Text;
 use crate::process::{NodeId, Process, RequestId};
 use crate::quorum::majority;
 use crate::raft;
-use crate::world::{Because, Exchange, Question, Scene};
+use crate::world::{Exchange, Question, Reason, WorldView};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-type Sight<'a> = Scene<'a, LockService>;
+type Sight<'a> = WorldView<'a, LockService>;
 
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
+pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
     match question {
         Question::Leader => no_leader(scene),
         Question::Answer(id) => no_answer(scene, id),
@@ -39,7 +39,7 @@ fn leader<'a>(scene: &'a Sight) -> Option<(NodeId, &'a Server)> {
     leads.max_by_key(|(_, server)| server.term())
 }
 
-fn no_leader(scene: &Sight) -> Vec<Because> {
+fn no_leader(scene: &Sight) -> Vec<Reason> {
     if leader(scene).is_some() {
         return Vec::new();
     }
@@ -52,7 +52,7 @@ fn no_leader(scene: &Sight) -> Vec<Because> {
         return waiting::too_few(scene, &what, "Raft §5.2");
     }
     let seeks = |id: &NodeId| {
-        scene.process(*id).is_some_and(|process| process.face().state == State::Candidate.index())
+        scene.process(*id).is_some_and(|process| process.status().state == State::Candidate.index())
     };
     let candidates: Vec<NodeId> = able.iter().copied().filter(seeks).collect();
     if candidates.is_empty() {
@@ -67,10 +67,10 @@ fn no_leader(scene: &Sight) -> Vec<Because> {
     }
     let is = if candidates.len() == 1 { "is" } else { "are" };
     let sentence = format!("{} {is} still collecting votes.", scene.list(candidates));
-    alloc::vec![Because::new(sentence, "Raft §5.2")]
+    alloc::vec![Reason::new(sentence, "Raft §5.2")]
 }
 
-fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
+fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
     let client = match scene.process(id.client) {
         Some(Node::Client(client)) if scene.attends(id) => client,
         _ => return scene.unanswered(id),
@@ -78,7 +78,7 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
     let (me, name) = (id.client, scene.name(id.client));
     if client.operation() != Some(id) {
         let sentence = format!("{name} is still releasing the locks of its previous operation.");
-        let mut because = alloc::vec![Because::new(sentence, "")];
+        let mut because = alloc::vec![Reason::new(sentence, "")];
         because.extend(service(scene, me, client));
         return because;
     }
@@ -108,13 +108,13 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
             service(scene, me, client),
         ),
     };
-    let mut because = alloc::vec![Because::new(sentence, "")];
+    let mut because = alloc::vec![Reason::new(sentence, "")];
     because.extend(more);
     because
 }
 
 /// What has become of its question to the store.
-fn store(scene: &Sight, me: NodeId) -> Vec<Because> {
+fn store(scene: &Sight, me: NodeId) -> Vec<Reason> {
     let exchange = Exchange {
         asks: me,
         question: &|message| matches!(message, Message::ToStore(_)),
@@ -125,7 +125,7 @@ fn store(scene: &Sight, me: NodeId) -> Vec<Because> {
 }
 
 /// What has become of its question to the lock service, or why nobody there can do it.
-fn service(scene: &Sight, me: NodeId, client: &Client) -> Vec<Because> {
+fn service(scene: &Sight, me: NodeId, client: &Client) -> Vec<Reason> {
     let exchange = Exchange {
         asks: me,
         question: &|message| matches!(message, Message::Ask(_)),
@@ -135,12 +135,12 @@ fn service(scene: &Sight, me: NodeId, client: &Client) -> Vec<Because> {
     let mut because = scene.silences(&[client.target()], &exchange);
     match leader(scene) {
         None => {
-            because.push(Because::new("The lock service has no leader.".into(), "Raft §5.2"));
+            because.push(Reason::new("The lock service has no leader.".into(), "Raft §5.2"));
             because.extend(no_leader(scene).into_iter().take(1));
         }
         Some((leads, _)) if leads != client.target() => {
             let (target, leads) = (scene.name(client.target()), scene.name(leads));
-            because.push(Because::new(
+            because.push(Reason::new(
                 format!("The client is asking {target}, but the leader is {leads}."),
                 "",
             ));
@@ -151,7 +151,7 @@ fn service(scene: &Sight, me: NodeId, client: &Client) -> Vec<Because> {
 }
 
 /// Who holds the lock, and who stands before it.
-fn acquiring(scene: &Sight, me: NodeId, client: &Client) -> Vec<Because> {
+fn acquiring(scene: &Sight, me: NodeId, client: &Client) -> Vec<Reason> {
     let Some((lock, turn)) = client.asks_for() else { return Vec::new() };
     let name = scene.name(me);
     let Some((leads, server)) = leader(scene) else { return service(scene, me, client) };
@@ -173,7 +173,7 @@ fn acquiring(scene: &Sight, me: NodeId, client: &Client) -> Vec<Because> {
         }
         None => format!("According to {keeper}'s committed log, the lock on “{lock}” is free."),
     };
-    let mut because = alloc::vec![Because::new(sentence, "")];
+    let mut because = alloc::vec![Reason::new(sentence, "")];
     if let Some((holder, turn)) = holder.filter(|(holder, _)| *holder != me) {
         because.extend(gone(scene, holder, turn));
     }
@@ -183,12 +183,12 @@ fn acquiring(scene: &Sight, me: NodeId, client: &Client) -> Vec<Because> {
             let sentence = format!(
                 "{name} is next, and {keeper} is waiting for a majority to store the grant."
             );
-            because.push(Because::new(sentence, "Raft §5.3"));
+            because.push(Reason::new(sentence, "Raft §5.3"));
         }
-        Some(0) => because.push(Because::new(format!("{name} is next in the queue."), "")),
+        Some(0) => because.push(Reason::new(format!("{name} is next in the queue."), "")),
         Some(place) => {
             let before = scene.list(waiting[..place].iter().copied());
-            because.push(Because::new(format!("{name} is behind {before} in the queue."), ""));
+            because.push(Reason::new(format!("{name} is behind {before} in the queue."), ""));
         }
         None if holder.is_some_and(|(holder, _)| holder == me) => {}
         None => because.extend(service(scene, me, client)),
@@ -206,7 +206,7 @@ fn lease(scene: &Sight, leads: NodeId, server: &Server, lock: &Text) -> String {
 }
 
 /// Whether a holder cannot give its lock back by itself any more.
-fn gone(scene: &Sight, holder: NodeId, turn: Turn) -> Option<Because> {
+fn gone(scene: &Sight, holder: NodeId, turn: Turn) -> Option<Reason> {
     let name = scene.name(holder);
     let sentence = match scene.process(holder) {
         None => format!("{name} is down, so it cannot release the lock."),
@@ -220,5 +220,5 @@ fn gone(scene: &Sight, holder: NodeId, turn: Turn) -> Option<Because> {
         }
         Some(_) => return None,
     };
-    Some(Because::new(sentence, ""))
+    Some(Reason::new(sentence, ""))
 }

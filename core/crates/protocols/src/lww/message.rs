@@ -12,15 +12,15 @@ messages! {
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// Write a value; the client has seen this of the key.
-        Put(RequestId, Text, Text, Context, Hlc) = message("put", Sign::Request, "write"),
+        Put(RequestId, Text, Text, Context, Hlc) = message("put", Symbol::Request, "write"),
         /// Read a key.
-        Get(RequestId, Text, Hlc) = message("get", Sign::Ask, "read"),
+        Get(RequestId, Text, Hlc) = message("get", Symbol::Ask, "read"),
         /// It is written; this is known of the key now.
-        Done(RequestId, Text, Context, Hlc) = message("done", Sign::Reply, "reply"),
+        Done(RequestId, Text, Context, Hlc) = message("done", Symbol::Reply, "reply"),
         /// A key's values, and what they stand for.
-        Value(RequestId, Text, Option<Text>, Context, Hlc) = message("value", Sign::Reply, "reply"),
+        Value(RequestId, Text, Option<Text>, Context, Hlc) = message("value", Symbol::Reply, "reply"),
         /// What a replica stores under a key.
-        State(Text, Register, Hlc) = message("state", Sign::Carry, "replication"),
+        State(Text, Register, Hlc) = message("state", Symbol::Carry, "replication"),
     }
 }
 

@@ -137,11 +137,11 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn share(&mut self, earlier: &Invariants) {
+    fn share_with(&mut self, earlier: &Invariants) {
         self.leaders.share(&earlier.leaders);
     }
 
-    fn weight(&self, later: Option<&Invariants>) -> usize {
+    fn heap_size(&self, later: Option<&Invariants>) -> usize {
         let slot = |slot: &Slot| {
             size_of_val(&*slot.proposals)
                 + size_of_val(&*slot.votes)

@@ -123,18 +123,18 @@ pub enum Record {
 
 message_kinds! {
     pub enum Kind {
-        Prepare = message("prepare", Sign::Ask, "Prepare"),
-        Promise = message("promise", Sign::Grant, "Promise"),
-        Accept = message("accept", Sign::Carry, "Accept"),
-        Accepted = message("accepted", Sign::Stored, "Accepted"),
-        Nack = message("nack", Sign::Refuse, "Nack"),
-        Heartbeat = message("heartbeat", Sign::Pulse, "heartbeat"),
-        Beat = message("beat", Sign::Pulse, "heartbeat"),
-        Missing = message("missing", Sign::Ask, "catch-up"),
-        Chosen = message("chosen", Sign::Carry, "Chosen"),
-        Request = message("request", Sign::Request, "request"),
-        Reply = message("reply", Sign::Reply, "reply"),
-        Redirect = message("redirect", Sign::Refuse, "redirect"),
+        Prepare = message("prepare", Symbol::Ask, "Prepare"),
+        Promise = message("promise", Symbol::Grant, "Promise"),
+        Accept = message("accept", Symbol::Carry, "Accept"),
+        Accepted = message("accepted", Symbol::Stored, "Accepted"),
+        Nack = message("nack", Symbol::Refuse, "Nack"),
+        Heartbeat = message("heartbeat", Symbol::Pulse, "heartbeat"),
+        Beat = message("beat", Symbol::Pulse, "heartbeat"),
+        Missing = message("missing", Symbol::Ask, "catch-up"),
+        Chosen = message("chosen", Symbol::Carry, "Chosen"),
+        Request = message("request", Symbol::Request, "request"),
+        Reply = message("reply", Symbol::Reply, "reply"),
+        Redirect = message("redirect", Symbol::Refuse, "redirect"),
     }
 }
 

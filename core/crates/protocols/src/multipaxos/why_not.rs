@@ -5,13 +5,13 @@ use super::server::{Preparing, Proposal, Role};
 use super::{MultiPaxos, Node, Server, Timer};
 use crate::common::waiting::{self, Asking};
 use crate::process::{NodeId, RequestId};
-use crate::world::{Because, Question, Scene};
+use crate::world::{Question, Reason, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-type Sight<'a> = Scene<'a, MultiPaxos>;
+type Sight<'a> = WorldView<'a, MultiPaxos>;
 
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
+pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
     match question {
         Question::Leader => no_leader(scene),
         Question::Answer(id) => no_answer(scene, id),
@@ -46,7 +46,7 @@ fn leader<'a>(scene: &'a Sight) -> Option<(NodeId, &'a Server)> {
     leads.max_by_key(|(_, server, _)| server.promised).map(|(id, server, _)| (id, server))
 }
 
-fn no_leader(scene: &Sight) -> Vec<Because> {
+fn no_leader(scene: &Sight) -> Vec<Reason> {
     if leader(scene).is_some() {
         return Vec::new();
     }
@@ -82,14 +82,14 @@ fn no_leader(scene: &Sight) -> Vec<Because> {
 }
 
 /// How phase 1 of a ballot stands.
-fn prepares(scene: &Sight, id: NodeId, of: &Server, preparing: &Preparing) -> Vec<Because> {
+fn prepares(scene: &Sight, id: NodeId, of: &Server, preparing: &Preparing) -> Vec<Reason> {
     let (name, ballot) = (scene.name(id), preparing.ballot);
     let (have, need) = (preparing.said.iter().flatten().count(), quorums(scene, of).0);
     let sentence = format!(
         "{name} asks for promises for ballot {}, and has {have} of the {need} that it needs.",
         ballot.0
     );
-    let mut because = alloc::vec![Because::new(sentence, "Paxos Made Simple §2.2")];
+    let mut because = alloc::vec![Reason::new(sentence, "Paxos Made Simple §2.2")];
     let silent = |other: &NodeId| preparing.said.get(other.index()).is_some_and(Option::is_none);
     for other in scene.servers().filter(silent) {
         let acceptor = scene.name(other);
@@ -101,7 +101,7 @@ fn prepares(scene: &Sight, id: NodeId, of: &Server, preparing: &Preparing) -> Ve
         {
             (format!("{acceptor}'s answer is {coming}."), "")
         } else if let Some(hindrance) = scene.hindrance(id, other) {
-            because.push(Because::hindered(&hindrance));
+            because.push(Reason::hindered(&hindrance));
             continue;
         } else if of.promise_write > scene.durable(id) {
             (
@@ -129,19 +129,19 @@ fn prepares(scene: &Sight, id: NodeId, of: &Server, preparing: &Preparing) -> Ve
         } else {
             (format!("{acceptor} has not promised, and no Prepare is on its way to it."), "")
         };
-        because.push(Because::new(sentence, source));
+        because.push(Reason::new(sentence, source));
     }
     because
 }
 
-fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
+fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
     let client = match scene.process(id.client) {
         Some(Node::Client(client)) if scene.attends(id) => client,
         _ => return scene.unanswered(id),
     };
     let Some((leads, of)) = leader(scene) else {
         let sentence = "There is no leader that can get it chosen.".into();
-        let mut because = alloc::vec![Because::new(sentence, "Paxos Made Simple §3")];
+        let mut because = alloc::vec![Reason::new(sentence, "Paxos Made Simple §3")];
         because.extend(no_leader(scene).into_iter().take(1));
         return because;
     };
@@ -163,7 +163,7 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
              gap after slot {prefix}.",
             scene.name(leads)
         );
-        return alloc::vec![Because::new(sentence, "Paxos Made Simple §3")];
+        return alloc::vec![Reason::new(sentence, "Paxos Made Simple §3")];
     }
     let asking = Asking {
         id,
@@ -182,14 +182,14 @@ fn proposed(
     of: &Server,
     slot: u64,
     proposal: &Proposal,
-) -> Vec<Because> {
+) -> Vec<Reason> {
     let (name, need) = (scene.name(leads), quorums(scene, of).1);
     let have = proposal.accepted.iter().filter(|accepted| **accepted).count();
     let sentence = format!(
         "{name} has proposed it for slot {slot}, and has {have} of the {need} acceptances that it \
          needs."
     );
-    let mut because = alloc::vec![Because::new(sentence, "Paxos Made Simple §2.2")];
+    let mut because = alloc::vec![Reason::new(sentence, "Paxos Made Simple §2.2")];
     let lacks = |other: &NodeId| proposal.accepted.get(other.index()) == Some(&false);
     let carries = |message: &Message| match message {
         Message::Accept(it) => (it.first..it.first + it.values.len() as u64).contains(&slot),
@@ -210,7 +210,7 @@ fn proposed(
         let (sentence, source) = if let Some(coming) = scene.coming_if(other, leads, &answers) {
             (format!("{acceptor}'s answer is {coming}."), "")
         } else if let Some(hindrance) = scene.hindrance(leads, other) {
-            because.push(Because::hindered(&hindrance));
+            because.push(Reason::hindered(&hindrance));
             continue;
         } else if has.is_some_and(|write| write > scene.durable(other)) {
             (
@@ -224,7 +224,7 @@ fn proposed(
         } else {
             (format!("{acceptor} has not accepted it, and it is not on its way."), "")
         };
-        because.push(Because::new(sentence, source));
+        because.push(Reason::new(sentence, source));
     }
     because
 }

@@ -110,7 +110,7 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn weight(&self, _later: Option<&Invariants>) -> usize {
+    fn heap_size(&self, _later: Option<&Invariants>) -> usize {
         size_of_val(&*self.wants)
     }
 

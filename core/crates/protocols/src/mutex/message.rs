@@ -37,11 +37,11 @@ pub enum Body {
 
 message_kinds! {
     pub enum Kind {
-        Request = message("request", Sign::Ask, "Request"),
-        Reply = message("reply", Sign::Grant, "Ack or Reply"),
-        Release = message("release", Sign::Pulse, "Release"),
-        Ask = message("ask", Sign::Request, "client's request"),
-        Answer = message("answer", Sign::Reply, "reply to a client"),
+        Request = message("request", Symbol::Ask, "Request"),
+        Reply = message("reply", Symbol::Grant, "Ack or Reply"),
+        Release = message("release", Symbol::Pulse, "Release"),
+        Ask = message("ask", Symbol::Request, "client's request"),
+        Answer = message("answer", Symbol::Reply, "reply to a client"),
     }
 }
 

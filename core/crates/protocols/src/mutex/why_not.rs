@@ -5,14 +5,14 @@ use super::message::{Body, Message};
 use super::server::Want;
 use super::{Algorithm, Mutex, Node, Server, Timer};
 use crate::process::NodeId;
-use crate::world::{Because, Exchange, Question, Scene, WhyNot};
+use crate::world::{Exchange, Question, Reason, WhyNot, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
 /// So many processes are asked about.
-const MOST: usize = 5;
+const QUESTIONS_MAX: usize = 5;
 
-type Sight<'a> = Scene<'a, Mutex>;
+type Sight<'a> = WorldView<'a, Mutex>;
 
 fn server<'a>(scene: &'a Sight, id: NodeId) -> Option<&'a Server> {
     match scene.process(id) {
@@ -22,7 +22,7 @@ fn server<'a>(scene: &'a Sight, id: NodeId) -> Option<&'a Server> {
 }
 
 /// What became of the client's question, and what its process waits for.
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
+pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
     let target = match scene.process(id.client) {
         Some(Node::Client(client)) if scene.attends(id) => client.target(),
@@ -35,7 +35,7 @@ pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
             let (name, due) = (scene.name(target), scene.due_in(target, Timer::Leave));
             let sentence =
                 format!("{name} is in the critical section, and replies when it leaves {due}.");
-            alloc::vec![Because::new(sentence, "")]
+            alloc::vec![Reason::new(sentence, "")]
         }
         _ => scene.unanswered(id),
     }
@@ -48,14 +48,14 @@ pub(super) fn waits(scene: &Sight) -> Vec<WhyNot> {
         let because = not_inside(scene, id, server);
         Some(WhyNot { question: format!("Why has {} not entered yet?", scene.name(id)), because })
     };
-    scene.servers().filter_map(of).take(MOST).collect()
+    scene.servers().filter_map(of).take(QUESTIONS_MAX).collect()
 }
 
-fn not_inside(scene: &Sight, me: NodeId, of: &Server) -> Vec<Because> {
+fn not_inside(scene: &Sight, me: NodeId, of: &Server) -> Vec<Reason> {
     let Some(mine) = of.want.stamp() else { return Vec::new() };
     let name = scene.name(me);
     if !scene.runs(me) {
-        return alloc::vec![Because::new(format!("{name} is paused."), "")];
+        return alloc::vec![Reason::new(format!("{name} is paused."), "")];
     }
     let (heard, others) = (of.heard_from(), of.others());
     let source = match of.algorithm() {
@@ -69,7 +69,7 @@ fn not_inside(scene: &Sight, me: NodeId, of: &Server) -> Vec<Because> {
     let inside: Vec<NodeId> = scene.servers().filter(inside).collect();
     if !inside.is_empty() {
         let verb = if inside.len() == 1 { "is" } else { "are" };
-        because.push(Because::new(
+        because.push(Reason::new(
             format!("{} {verb} in the critical section.", scene.list(inside)),
             "",
         ));
@@ -84,12 +84,12 @@ fn not_inside(scene: &Sight, me: NodeId, of: &Server) -> Vec<Because> {
             scene.list(before),
             mine.time
         );
-        because.push(Because::new(sentence, source));
+        because.push(Reason::new(sentence, source));
     }
     if heard < others {
         let sentence =
             format!("{name} has heard back from {heard} of the {others} other processes.");
-        because.push(Because::new(sentence, source));
+        because.push(Reason::new(sentence, source));
     }
     let lacks = of.lacks();
     let (puts_off, silent): (Vec<NodeId>, Vec<NodeId>) = lacks.into_iter().partition(|other| {
@@ -101,7 +101,7 @@ fn not_inside(scene: &Sight, me: NodeId, of: &Server) -> Vec<Because> {
             _ => "defer their replies until they have left the critical section",
         };
         let sentence = format!("{} {rest}.", scene.list(puts_off));
-        because.push(Because::new(sentence, source));
+        because.push(Reason::new(sentence, source));
     }
     let exchange = Exchange {
         asks: me,

@@ -121,7 +121,7 @@ impl Checker<Node> for Audit {
         self.finality.ended(node);
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         self.finality.heap_size() + self.blocks.heap_size(later.map(|later| &later.blocks))
     }
 }

@@ -55,14 +55,14 @@ messages! {
     /// What travels between nodes.
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Request(RequestId, u32) = message("request", Sign::Request, "deposit"),
-        Reply(RequestId, u32, Outcome) = message("reply", Sign::Reply, "reply"),
-        Payment(Payment) = message("payment", Sign::Pulse, "payment"),
-        Block(Rc<Block>) = message("block", Sign::Carry, "block"),
+        Request(RequestId, u32) = message("request", Symbol::Request, "deposit"),
+        Reply(RequestId, u32, Outcome) = message("reply", Symbol::Reply, "reply"),
+        Payment(Payment) = message("payment", Symbol::Pulse, "payment"),
+        Block(Rc<Block>) = message("block", Symbol::Carry, "block"),
         /// Asks for the last `count` blocks of the chain that ends in `tip`.
-        Fetch { tip: BlockId, count: u32 } = message("fetch", Sign::Ask, "request for blocks"),
+        Fetch { tip: BlockId, count: u32 } = message("fetch", Symbol::Ask, "request for blocks"),
         /// Consecutive blocks, the oldest first.
-        Branch(Vec<Rc<Block>>) = message("branch", Sign::Stored, "several blocks"),
+        Branch(Vec<Rc<Block>>) = message("branch", Symbol::Stored, "several blocks"),
     }
 }
 

@@ -73,7 +73,7 @@ struct Pair {
 }
 
 /// So many of each are remembered: a sample from an older exchange makes verdicts unknown.
-const KNOWN_MOST: usize = 64;
+const KNOWN_MAX: usize = 64;
 
 fn remember<T>(list: &mut Vec<T>, most: usize, item: T) {
     if list.len() >= most {
@@ -104,7 +104,7 @@ impl Checks {
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         match Invariant::at(check) {
             Some(Invariant::Offset | Invariant::Agreement) if self.has_unknown_sample => {
-                Judgement::Unknown(format!("a host accepted a reply over {KNOWN_MOST} polls late"))
+                Judgement::Unknown(format!("a host accepted a reply over {KNOWN_MAX} polls late"))
             }
             Some(Invariant::Agreement) if self.has_wrong_sample => {
                 Judgement::not_judged("it assumes correct offsets, and a host has a wrong one")
@@ -123,7 +123,7 @@ impl Checks {
     fn sent(&mut self, from: NodeId, to: NodeId, message: &Message, now: Shown) {
         match message {
             Message::Poll { number, .. } => {
-                remember(&mut self.pair(from, to).polls, KNOWN_MOST, (*number, now));
+                remember(&mut self.pair(from, to).polls, KNOWN_MAX, (*number, now));
             }
             Message::Stamps { number, received, .. } => {
                 let pair = self.pair(to, from);
@@ -131,7 +131,7 @@ impl Checks {
                     known.0 == *number && known.1.wall_us == *received as i64
                 };
                 let then = pair.received.iter().rev().find(came).map_or(now, |known| known.1);
-                remember(&mut pair.answers, KNOWN_MOST, (*number, then, now));
+                remember(&mut pair.answers, KNOWN_MAX, (*number, then, now));
             }
             _ => {}
         }
@@ -325,7 +325,7 @@ impl Checker<Node> for Checks {
                 Effect::Mark(mark) if mark.event == Event::Work.index() => {
                     if let Some(host) = mark.peer {
                         let received = &mut self.pair(host, node).received;
-                        remember(received, KNOWN_MOST, (mark.index, now));
+                        remember(received, KNOWN_MAX, (mark.index, now));
                     }
                 }
                 Effect::Mark(mark) if mark.event == Event::Begin.index() => {
@@ -354,7 +354,7 @@ impl Checker<Node> for Checks {
         }
     }
 
-    fn weight(&self, _later: Option<&Self>) -> usize {
+    fn heap_size(&self, _later: Option<&Self>) -> usize {
         let of = |pair: &Pair| {
             size_of_val(&*pair.polls)
                 + size_of_val(&*pair.received)

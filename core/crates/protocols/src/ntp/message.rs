@@ -83,7 +83,7 @@ messages! {
             number: u64,
             /// t1: the node's clock.
             origin: u64,
-        } = message("poll", Sign::Ask, "poll"),
+        } = message("poll", Symbol::Ask, "poll"),
         /// The source answers (mode 4).
         Stamps {
             /// Of the poll.
@@ -94,11 +94,11 @@ messages! {
             received: u64,
             /// t3: the source's clock now.
             transmitted: u64,
-        } = message("stamps", Sign::Carry, "reply with t1 to t3"),
+        } = message("stamps", Symbol::Carry, "reply with t1 to t3"),
         /// A client asks.
-        Ask(RequestId, Call) = message("ask", Sign::Request, "request"),
+        Ask(RequestId, Call) = message("ask", Symbol::Request, "request"),
         /// It is answered.
-        Told(RequestId, Answer) = message("told", Sign::Reply, "reply"),
+        Told(RequestId, Answer) = message("told", Symbol::Reply, "reply"),
     }
 }
 

@@ -4,15 +4,15 @@ use super::message::Message;
 use super::server::Duty;
 use super::{NetworkTime, Node, Timer};
 use crate::process::NodeId;
-use crate::world::{Because, Exchange, Scene, WhyNot};
+use crate::world::{Exchange, Reason, WhyNot, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
 /// So many hosts are asked about.
-const MOST: usize = 5;
+const QUESTIONS_MAX: usize = 5;
 
 /// Of each host that no majority of its sources tells the time.
-pub(super) fn waits(scene: &Scene<NetworkTime>) -> Vec<WhyNot> {
+pub(super) fn waits(scene: &WorldView<NetworkTime>) -> Vec<WhyNot> {
     let of = |me: NodeId| {
         let Some(Node::Server(server)) = scene.process(me) else { return None };
         let Duty::Host(host) = &server.duty else { return None };
@@ -39,7 +39,7 @@ pub(super) fn waits(scene: &Scene<NetworkTime>) -> Vec<WhyNot> {
         } else {
             format!("{name} has replies from {heard} of {all} sources, and needs a majority.")
         };
-        let mut because = alloc::vec![Because::new(sentence, "RFC 5905, section 11.2.1")];
+        let mut because = alloc::vec![Reason::new(sentence, "RFC 5905, section 11.2.1")];
         let exchange = Exchange {
             asks: me,
             question: &|message| matches!(message, Message::Poll { .. }),
@@ -48,8 +48,8 @@ pub(super) fn waits(scene: &Scene<NetworkTime>) -> Vec<WhyNot> {
         };
         because.extend(scene.silences(&silent, &exchange));
         let due = scene.due_in(me, Timer::Poll);
-        because.push(Because::new(format!("{name} polls all of them again {due}."), ""));
+        because.push(Reason::new(format!("{name} polls all of them again {due}."), ""));
         Some(WhyNot { question, because })
     };
-    scene.servers().filter(|&id| scene.runs(id)).filter_map(of).take(MOST).collect()
+    scene.servers().filter(|&id| scene.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
 }

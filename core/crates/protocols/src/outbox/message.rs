@@ -57,23 +57,23 @@ messages! {
     /// What travels between the nodes.
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Request(Change) = message("request", Sign::Request, "request"),
+        Request(Change) = message("request", Symbol::Request, "request"),
         /// Reads a key once it has at least this version.
-        Query { number: u32, key: Text, version: u32 } = message("query", Sign::Request, "request"),
-        Reply { number: u32, answer: Answer, version: u32 } = message("reply", Sign::Reply, "reply"),
+        Query { number: u32, key: Text, version: u32 } = message("query", Symbol::Request, "request"),
+        Reply { number: u32, answer: Answer, version: u32 } = message("reply", Symbol::Reply, "reply"),
         /// The version is the one that the service has loaded.
         Statement { step: Step, change: Change, version: u32 } =
-            message("statement", Sign::Ask, "statement"),
+            message("statement", Symbol::Ask, "statement"),
         Result { step: Step, number: u32, outcome: Outcome } =
-            message("result", Sign::Grant, "result"),
+            message("result", Symbol::Grant, "result"),
         /// Asks for the next event. The database does not reply while it has none.
-        Poll { cursor: u64 } = message("poll", Sign::Pulse, "poll"),
+        Poll { cursor: u64 } = message("poll", Symbol::Pulse, "poll"),
         /// The event that follows `cursor`. The reader continues from `next`.
-        Fetched { cursor: u64, next: u64, change: Change } = message("fetched", Sign::Carry, "event"),
-        Publish(Notice) = message("publish", Sign::Carry, "event"),
-        Confirm { number: u32 } = message("confirm", Sign::Stored, "ack"),
-        Deliver { tag: u64, notice: Notice } = message("delivery", Sign::Carry, "event"),
-        Ack { tag: u64, number: u32 } = message("ack", Sign::Stored, "ack"),
+        Fetched { cursor: u64, next: u64, change: Change } = message("fetched", Symbol::Carry, "event"),
+        Publish(Notice) = message("publish", Symbol::Carry, "event"),
+        Confirm { number: u32 } = message("confirm", Symbol::Stored, "ack"),
+        Deliver { tag: u64, notice: Notice } = message("delivery", Symbol::Carry, "event"),
+        Ack { tag: u64, number: u32 } = message("ack", Symbol::Stored, "ack"),
     }
 }
 

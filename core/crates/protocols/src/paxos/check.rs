@@ -128,7 +128,7 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn weight(&self, later: Option<&Invariants>) -> usize {
+    fn heap_size(&self, later: Option<&Invariants>) -> usize {
         let vote = |(_, of): (&Ballot, &Vec<(Value, Vec<NodeId>)>)| {
             size_of_val(&**of) + of.iter().map(|(_, who)| size_of_val(&**who)).sum::<usize>()
         };

@@ -39,21 +39,21 @@ messages! {
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// Phase 1 (a): a proposer asks for promises.
-        Prepare(Ballot) = message("prepare", Sign::Ask, "Prepare"),
+        Prepare(Ballot) = message("prepare", Symbol::Ask, "Prepare"),
         /// Phase 1 (b): an acceptor will refuse lower ballots, and reports what it has accepted.
-        Promise(Ballot, Option<Proposal>) = message("promise", Sign::Grant, "Promise"),
+        Promise(Ballot, Option<Proposal>) = message("promise", Symbol::Grant, "Promise"),
         /// Phase 2 (a): a proposer asks the acceptors to accept a value.
-        Accept(Ballot, Value) = message("accept", Sign::Carry, "Accept"),
+        Accept(Ballot, Value) = message("accept", Symbol::Carry, "Accept"),
         /// Phase 2 (b): an acceptor has accepted it.
-        Accepted(Ballot, Value) = message("accepted", Sign::Stored, "Accepted"),
+        Accepted(Ballot, Value) = message("accepted", Symbol::Stored, "Accepted"),
         /// An acceptor refuses the first ballot because it has promised the second (§2.5).
-        Nack(Ballot, Ballot) = message("nack", Sign::Refuse, "Nack"),
+        Nack(Ballot, Ballot) = message("nack", Symbol::Refuse, "Nack"),
         /// A learner tells the others (§2.3).
-        Chosen(Ballot, Value) = message("chosen", Sign::Pulse, "Chosen"),
+        Chosen(Ballot, Value) = message("chosen", Symbol::Pulse, "Chosen"),
         /// A client asks.
-        Request(RequestId, Propose) = message("request", Sign::Request, "request"),
+        Request(RequestId, Propose) = message("request", Symbol::Request, "request"),
         /// A server answers a client.
-        Reply(RequestId, ClientReply<Chosen>) = message("reply", Sign::Reply, "reply"),
+        Reply(RequestId, ClientReply<Chosen>) = message("reply", Symbol::Reply, "reply"),
     }
 }
 

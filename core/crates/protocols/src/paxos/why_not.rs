@@ -6,13 +6,13 @@ use super::server::Attempt;
 use super::{Node, Paxos, Server, Timer};
 use crate::common::waiting::{self, Asked, Asking};
 use crate::process::{NodeId, RequestId};
-use crate::world::{Because, Exchange, Question, Scene};
+use crate::world::{Exchange, Question, Reason, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-type Sight<'a> = Scene<'a, Paxos>;
+type Sight<'a> = WorldView<'a, Paxos>;
 
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
+pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
     match question {
         // Every server may propose: nobody is missed while none does.
         Question::Leader => Vec::new(),
@@ -28,7 +28,7 @@ fn running<'a>(scene: &'a Sight) -> impl Iterator<Item = (NodeId, &'a Server)> {
     })
 }
 
-fn no_answer(scene: &Sight, id: RequestId) -> Vec<Because> {
+fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
     let client = match scene.process(id.client) {
         Some(Node::Client(client)) if scene.attends(id) => client,
         _ => return scene.unanswered(id),
@@ -61,7 +61,7 @@ fn asks(message: &Message, id: RequestId) -> bool {
 }
 
 /// How far a proposer is with a client's value.
-fn proposes(scene: &Sight, me: NodeId, of: &Server, id: RequestId) -> Vec<Because> {
+fn proposes(scene: &Sight, me: NodeId, of: &Server, id: RequestId) -> Vec<Reason> {
     let name = scene.name(me);
     let (ballot, mut because) = match &of.attempt {
         Attempt::None => {
@@ -71,7 +71,7 @@ fn proposes(scene: &Sight, me: NodeId, of: &Server, id: RequestId) -> Vec<Becaus
                  {due}.",
                 tried.0, of.heard.0
             );
-            return alloc::vec![Because::new(sentence, "Paxos Made Simple §2.5")];
+            return alloc::vec![Reason::new(sentence, "Paxos Made Simple §2.5")];
         }
         Attempt::Preparing(ballot, said, count) => {
             let what = format!("{name} asks for promises for ballot {}", ballot.0);
@@ -98,7 +98,7 @@ fn proposes(scene: &Sight, me: NodeId, of: &Server, id: RequestId) -> Vec<Becaus
                     "An acceptor had already accepted “{}”, so {name} must propose that value.",
                     value.text
                 );
-                because.push(Because::new(sentence, "Paxos Made Simple §2.2"));
+                because.push(Reason::new(sentence, "Paxos Made Simple §2.2"));
             }
             (*ballot, because)
         }
@@ -115,7 +115,7 @@ fn phase(
     what: &str,
     have: u16,
     silent: &[NodeId],
-) -> Vec<Because> {
+) -> Vec<Reason> {
     let others: Vec<NodeId> = silent.iter().copied().filter(|&other| other != me).collect();
     let first = matches!(of.attempt, Attempt::Preparing(..));
     let exchange = Exchange {
@@ -147,13 +147,13 @@ fn phase(
     if own > 0 {
         let sentence =
             format!("{}'s own answer will count once its disk has synced.", scene.name(me));
-        because.push(Because::new(sentence, "Paxos Made Simple §2.5"));
+        because.push(Reason::new(sentence, "Paxos Made Simple §2.5"));
     }
     because
 }
 
 /// Acceptors that have promised a higher ballot take no part in this one.
-fn outbid(scene: &Sight, ballot: Ballot) -> Option<Because> {
+fn outbid(scene: &Sight, ballot: Ballot) -> Option<Reason> {
     let higher = running(scene).filter(|(_, server)| server.promised > ballot);
     let (others, promised): (Vec<NodeId>, Vec<Ballot>) =
         higher.map(|(id, server)| (id, server.promised)).unzip();
@@ -161,5 +161,5 @@ fn outbid(scene: &Sight, ballot: Ballot) -> Option<Because> {
     let who = scene.list(others);
     let sentence =
         format!("Meanwhile, {who} promised a higher ballot. The highest is {}.", highest.0);
-    Some(Because::new(sentence, "Paxos Made Simple §2.2"))
+    Some(Reason::new(sentence, "Paxos Made Simple §2.2"))
 }

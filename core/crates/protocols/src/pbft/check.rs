@@ -191,7 +191,7 @@ impl Checker<Node> for Agreement {
         self.executed
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         self.sequences.weight(later.map(|it| &it.sequences), |it| size_of_val(&*it.prepared))
     }
 }

@@ -121,16 +121,16 @@ messages! {
     /// Everything that travels.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
-        Request(Rc<Request>) = message("request", Sign::Request, "request"),
-        PrePrepare(PrePrepare) = message("pre-prepare", Sign::Carry, "pre-prepare"),
-        Prepare(Vote) = message("prepare", Sign::Stored, "prepare"),
-        Commit(Vote) = message("commit", Sign::Grant, "commit"),
-        Reply { view: u64, id: RequestId, answer: Answer } = message("reply", Sign::Reply, "reply"),
-        Checkpoint(Vote) = message("checkpoint", Sign::Pulse, "checkpoint"),
-        ViewChange(Rc<ViewChange>) = message("view-change", Sign::Ask, "view-change"),
-        NewView(Rc<NewView>) = message("new-view", Sign::Carry, "new-view"),
-        Status(Rc<Status>) = message("status", Sign::Pulse, "status"),
-        State(Rc<Proof>, Rc<Snapshot>) = message("state", Sign::Carry, "state"),
+        Request(Rc<Request>) = message("request", Symbol::Request, "request"),
+        PrePrepare(PrePrepare) = message("pre-prepare", Symbol::Carry, "pre-prepare"),
+        Prepare(Vote) = message("prepare", Symbol::Stored, "prepare"),
+        Commit(Vote) = message("commit", Symbol::Grant, "commit"),
+        Reply { view: u64, id: RequestId, answer: Answer } = message("reply", Symbol::Reply, "reply"),
+        Checkpoint(Vote) = message("checkpoint", Symbol::Pulse, "checkpoint"),
+        ViewChange(Rc<ViewChange>) = message("view-change", Symbol::Ask, "view-change"),
+        NewView(Rc<NewView>) = message("new-view", Symbol::Carry, "new-view"),
+        Status(Rc<Status>) = message("status", Symbol::Pulse, "status"),
+        State(Rc<Proof>, Rc<Snapshot>) = message("state", Symbol::Carry, "state"),
     }
 }
 

@@ -399,7 +399,7 @@ impl Checker<Node> for Ledger {
         self.processed
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         self.fates.weight(later.map(|later| &later.fates), |_| 0)
     }
 }

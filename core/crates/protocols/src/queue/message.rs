@@ -102,16 +102,16 @@ messages! {
     /// What travels to and from the broker.
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Publish(Envelope) = message("publish", Sign::Request, "publish"),
-        Confirm { number: u32, answer: Answer } = message("confirm", Sign::Reply, "confirm"),
-        Bind { request: u64, queue: Text, pattern: Text } = message("bind", Sign::Request, "bind"),
-        Bound { request: u64, answer: Answer } = message("bound", Sign::Reply, "confirm"),
+        Publish(Envelope) = message("publish", Symbol::Request, "publish"),
+        Confirm { number: u32, answer: Answer } = message("confirm", Symbol::Reply, "confirm"),
+        Bind { request: u64, queue: Text, pattern: Text } = message("bind", Symbol::Request, "bind"),
+        Bound { request: u64, answer: Answer } = message("bound", Symbol::Reply, "confirm"),
         /// Subscribes a consumer to its queue, and extends the timeouts of these delivery tags.
         Heartbeat { session: u64, prefetch: u16, tags: Vec<u64> } =
-            message("heartbeat", Sign::Pulse, "heartbeat"),
-        Deliver { session: u64, delivery: Delivery } = message("delivery", Sign::Carry, "delivery"),
-        Ack { tag: u64, number: u32 } = message("ack", Sign::Stored, "ack"),
-        Nack { tag: u64, number: u32 } = message("nack", Sign::Refuse, "nack"),
+            message("heartbeat", Symbol::Pulse, "heartbeat"),
+        Deliver { session: u64, delivery: Delivery } = message("delivery", Symbol::Carry, "delivery"),
+        Ack { tag: u64, number: u32 } = message("ack", Symbol::Stored, "ack"),
+        Nack { tag: u64, number: u32 } = message("nack", Symbol::Refuse, "nack"),
     }
 }
 

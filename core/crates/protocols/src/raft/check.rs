@@ -10,7 +10,7 @@ use super::configuration::{Configuration, majority};
 use super::declare::{Event, Invariant};
 use super::snapshot::Snapshot;
 use super::{Compacted, Entries, Entry, Node, Raft, Record, Role};
-use crate::check::{Check, Examined, Judgement, Violation};
+use crate::check::{Checker, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
 use crate::common::survival::{confirm_loss, first_lost};
 use crate::draw::{StableHasher, mix};
@@ -172,7 +172,7 @@ fn name(node: NodeId) -> String {
     format!("n{}", node.0 + 1)
 }
 
-impl<M: Replicated> Check<Node<M>> for Invariants<M> {
+impl<M: Replicated> Checker<Node<M>> for Invariants<M> {
     fn new(servers: u16) -> Self {
         Invariants {
             servers: Beside(alloc::vec![Known::default(); usize::from(servers)]),
@@ -299,14 +299,14 @@ impl<M: Replicated> Check<Node<M>> for Invariants<M> {
         }
     }
 
-    fn share(&mut self, earlier: &Self) {
+    fn share_with(&mut self, earlier: &Self) {
         for (known, before) in self.servers.iter_mut().zip(&*earlier.servers) {
             known.log.share(&before.log);
             known.disk.share(&before.disk);
         }
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let servers = self.servers.iter().enumerate().map(|(place, known)| {
             let later = later.and_then(|later| later.servers.get(place));
             known.log.weight(later.map(|later| &later.log), |_| 0)

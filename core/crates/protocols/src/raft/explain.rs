@@ -3,7 +3,7 @@
 use super::declare::{Event, Invariant};
 use crate::check::Violation;
 use crate::common::local_read;
-use crate::world::{Cause, Event as TraceEvent, What};
+use crate::world::{Cause, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
 
@@ -34,7 +34,7 @@ fn double_vote(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
         let Some(first) = votes[..place].iter().find(twice) else { continue };
         let lost = trace.iter().find(|event| {
             event.node == second.node
-                && matches!(event.what, What::Crash | What::Kill)
+                && matches!(event.what, TraceEventKind::Crash | TraceEventKind::Kill)
                 && (first.time_us..=second.time_us).contains(&event.time_us)
         });
         let voter = &names[second.node.index()];
@@ -91,10 +91,15 @@ fn history_of_entry(
             && u64::from(event.b) >= violation.index
     });
     let elected = trace.iter().rev().find(|event| Event::of(event) == Some(Event::Leader));
-    let fault = trace
-        .iter()
-        .rev()
-        .find(|event| matches!(event.what, What::Crash | What::Kill | What::Partition | What::Cut));
+    let fault = trace.iter().rev().find(|event| {
+        matches!(
+            event.what,
+            TraceEventKind::Crash
+                | TraceEventKind::Kill
+                | TraceEventKind::Partition
+                | TraceEventKind::Cut
+        )
+    });
     if let Some(committed) = committed {
         let who = &names[committed.node.index()];
         let mut sentence = format!(
@@ -120,9 +125,9 @@ fn history_of_entry(
     }
     let fault = fault?;
     let what = match fault.what {
-        What::Crash => "crash",
-        What::Kill => "killed process",
-        What::Partition => "partition",
+        TraceEventKind::Crash => "crash",
+        TraceEventKind::Kill => "killed process",
+        TraceEventKind::Partition => "partition",
         _ => "link failure",
     };
     Some(Cause {

@@ -128,7 +128,7 @@ impl<M: Replicated> Server<M> {
         config: &Rc<Config>,
         disk: &mut dyn Iterator<Item = Stored<'_, Record<M>>>,
         cx: &mut Context<M>,
-    ) -> Result<Server<M>, crate::process::Refusal> {
+    ) -> Result<Server<M>, crate::process::BootError> {
         let mut server = Server {
             me: cx.id(),
             config: config.clone(),
@@ -175,7 +175,7 @@ impl<M: Replicated> Server<M> {
                 // Not torn but rotten: what stood there may have been acknowledged, and so may
                 // what stands behind it (Alagappan et al., "Protocol-Aware Recovery", 2018).
                 Stored::Corrupt if config.rules.is_on(Rule::RotIsNotATornEnd) => {
-                    return Err(crate::process::Refusal("a record is corrupt"));
+                    return Err(crate::process::BootError("a record is corrupt"));
                 }
                 Stored::Corrupt => break,
             }

@@ -4,7 +4,7 @@
 use super::Node;
 use super::declare::Invariant;
 use super::message::Record;
-use crate::check::{Check, Examined, Judgement, Violation};
+use crate::check::{Checker, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
 use crate::common::deferred::Deferred;
 use crate::common::files::{self, Found, Synced, Watch};
@@ -38,7 +38,7 @@ fn violation(what: Found, store: NodeId) -> Option<Violation> {
     Some(Invariant::NoLostUpdate.violated_at(store, statement))
 }
 
-impl Check<Node> for Invariants {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             servers,

@@ -43,17 +43,17 @@ states! {
 
 message_kinds! {
     pub enum Kind {
-        Set = message("set", Sign::Ask, "SET NX"),
-        Yes = message("yes", Sign::Grant, "OK"),
-        No = message("no", Sign::Refuse, "already set"),
-        Delete = message("delete", Sign::Request, "DEL"),
-        Fetch = message("fetch", Sign::Request, "read"),
-        Fetched = message("fetched", Sign::Reply, "contents"),
-        Write = message("write", Sign::Carry, "write"),
-        Written = message("written", Sign::Stored, "written"),
-        Conflict = message("conflict", Sign::Refuse, "conflict"),
-        Read = message("read", Sign::Request, "read"),
-        Content = message("content", Sign::Reply, "contents"),
+        Set = message("set", Symbol::Ask, "SET NX"),
+        Yes = message("yes", Symbol::Grant, "OK"),
+        No = message("no", Symbol::Refuse, "already set"),
+        Delete = message("delete", Symbol::Request, "DEL"),
+        Fetch = message("fetch", Symbol::Request, "read"),
+        Fetched = message("fetched", Symbol::Reply, "contents"),
+        Write = message("write", Symbol::Carry, "write"),
+        Written = message("written", Symbol::Stored, "written"),
+        Conflict = message("conflict", Symbol::Refuse, "conflict"),
+        Read = message("read", Symbol::Request, "read"),
+        Content = message("content", Symbol::Reply, "contents"),
     }
 }
 

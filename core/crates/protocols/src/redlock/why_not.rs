@@ -6,13 +6,13 @@ use super::message::{Message, Mine};
 use super::{Node, Redlock, Timer};
 use crate::common::waiting::Asked;
 use crate::process::NodeId;
-use crate::world::{Because, Exchange, Question, Scene};
+use crate::world::{Exchange, Question, Reason, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
 const SOURCE: &str = "Distributed Locks with Redis";
 
-pub(super) fn why_not(scene: &Scene<Redlock>, question: Question) -> Vec<Because> {
+pub(super) fn why_not(scene: &WorldView<Redlock>, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
     let client = match scene.process(id.client) {
         Some(Node::Client(client)) if scene.attends(id) => client,
@@ -35,7 +35,7 @@ pub(super) fn why_not(scene: &Scene<Redlock>, question: Question) -> Vec<Because
         }
         Phase::Writing => format!("{name} is waiting for storage to confirm its write."),
     };
-    let mut because = alloc::vec![Because::new(sentence, SOURCE)];
+    let mut because = alloc::vec![Reason::new(sentence, SOURCE)];
     if matches!(phase, Phase::Fetching | Phase::Reading | Phase::Writing) {
         let exchange = Exchange {
             asks: me,
@@ -49,7 +49,7 @@ pub(super) fn why_not(scene: &Scene<Redlock>, question: Question) -> Vec<Because
 }
 
 /// Which instances have not given it the lock.
-fn locking(scene: &Scene<Redlock>, me: NodeId, client: &super::Client) -> Vec<Because> {
+fn locking(scene: &WorldView<Redlock>, me: NodeId, client: &super::Client) -> Vec<Reason> {
     let Some((lock, mine, said, need)) = client.asks_for() else { return Vec::new() };
     let with = |wanted: Option<bool>| {
         let is = |server: &NodeId| said.get(server.index()) == Some(&wanted);
@@ -85,7 +85,7 @@ fn locking(scene: &Scene<Redlock>, me: NodeId, client: &super::Client) -> Vec<Be
             }
             _ => format!("{name} refused because the key was already set."),
         };
-        because.push(Because::new(sentence, SOURCE));
+        because.push(Reason::new(sentence, SOURCE));
     }
     because
 }

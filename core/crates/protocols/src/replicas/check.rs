@@ -413,7 +413,7 @@ impl Checker<Node> for Sessions {
         self.commit.0.index
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let sessions = self.sessions.iter().chain(&self.uncommitted);
         let known: usize = sessions.map(|it| it.wrote.len() + it.read.len()).sum();
         let copies = self.tree.copies.iter().enumerate().map(|(client, copies)| {

@@ -57,20 +57,20 @@ pub struct Append {
 messages! {
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Request(Request) = message("request", Sign::Request, "request"),
+        Request(Request) = message("request", Symbol::Request, "request"),
         Reply { id: RequestId, answer: Answer, version: Option<Version> } =
-            message("reply", Sign::Reply, "reply"),
+            message("reply", Symbol::Reply, "reply"),
         Redirect { id: RequestId, primary: Option<NodeId> } =
-            message("redirect", Sign::Refuse, "not the primary"),
-        Refusal { id: RequestId } = message("refusal", Sign::Refuse, "rolled back"),
-        Append(Append) = message("append", Sign::Carry, "entries"),
-        Heartbeat(Append) = message("heartbeat", Sign::Pulse, "heartbeat"),
+            message("redirect", Symbol::Refuse, "not the primary"),
+        Refusal { id: RequestId } = message("refusal", Symbol::Refuse, "rolled back"),
+        Append(Append) = message("append", Symbol::Carry, "entries"),
+        Heartbeat(Append) = message("heartbeat", Symbol::Pulse, "heartbeat"),
         /// If the logs do not match, `index` is where the primary should try next.
         Appended { term: u64, is_match: bool, index: u64 } =
-            message("appended", Sign::Stored, "acknowledgement"),
+            message("appended", Symbol::Stored, "acknowledgement"),
         VoteRequest { term: u64, last: Position } =
-            message("vote-request", Sign::Ask, "vote request"),
-        Vote { term: u64 } = message("vote", Sign::Grant, "vote"),
+            message("vote-request", Symbol::Ask, "vote request"),
+        Vote { term: u64 } = message("vote", Symbol::Grant, "vote"),
     }
 }
 

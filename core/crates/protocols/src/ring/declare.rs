@@ -22,9 +22,9 @@ messages! {
     /// A token for the next node, or that node's receipt for it.
     #[derive(Clone, Copy, Debug, Hash)]
     pub enum Message {
-        Election(Token) = message("election", Sign::Carry, "Election"),
-        Elected(Token) = message("elected", Sign::Grant, "Elected"),
-        Ack(Token) = message("ack", Sign::Pulse, "acknowledgement"),
+        Election(Token) = message("election", Symbol::Carry, "Election"),
+        Elected(Token) = message("elected", Symbol::Grant, "Elected"),
+        Ack(Token) = message("ack", Symbol::Pulse, "acknowledgement"),
     }
 }
 

@@ -206,7 +206,7 @@ impl Checker<Node> for Effects {
         self.examined.count(Invariant::AtLeastOnce.index())
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let mut weight = 0;
         for (place, log) in self.servers.iter().enumerate() {
             for (client, operations) in log.operations.iter() {

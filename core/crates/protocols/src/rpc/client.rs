@@ -19,7 +19,7 @@ pub struct Client {
 }
 
 /// Tries that share a number under the bug `key-per-try`.
-pub(super) const TRIES_MOST: u64 = 1_000_000;
+pub(super) const TRIES_MAX: u64 = 1_000_000;
 
 impl Actor<Node> for Client {
     const ROLE: Role = Role::Client;
@@ -93,7 +93,7 @@ impl Client {
     /// The same for every try, and nobody else's.
     fn key(&self, id: RequestId, attempt: u32) -> Key {
         let rules = self.config.rules;
-        let of_try = id.number * TRIES_MOST + u64::from(attempt);
+        let of_try = id.number * TRIES_MAX + u64::from(attempt);
         let per_operation = rules.is_on(Rule::KeyPerOperation);
         Key {
             client: if rules.is_on(Rule::KeyNamesClient) { id.client.0 } else { 0 },

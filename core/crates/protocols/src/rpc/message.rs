@@ -75,8 +75,8 @@ messages! {
     pub enum Message {
         /// `attempt` counts from 1 and is only for display. The key identifies a retry.
         Request { id: RequestId, attempt: u32, key: Option<Key>, call: Call } =
-            message("request", Sign::Request, "request"),
-        Reply { id: RequestId, total: Total } = message("reply", Sign::Reply, "reply"),
+            message("request", Symbol::Request, "request"),
+        Reply { id: RequestId, total: Total } = message("reply", Symbol::Reply, "reply"),
     }
 }
 

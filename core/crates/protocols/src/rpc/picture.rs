@@ -1,7 +1,7 @@
 //! The picture: each client under its server, the failure that came between them, and each server's
 //! effects and idempotency keys. Colour is the client.
 
-use super::client::{Client, TRIES_MOST};
+use super::client::{Client, TRIES_MAX};
 use super::declare::{Event, Invariant};
 use super::message::Kind;
 use super::server::{Entry, Server};
@@ -59,9 +59,9 @@ fn clients_of<'a>(view: &'a View, server: NodeId) -> impl Iterator<Item = NodeId
 
 /// "key 1", or "key 1.2" for the second attempt if each attempt has its own key.
 fn key_text(key: Key) -> String {
-    match key.number / TRIES_MOST {
+    match key.number / TRIES_MAX {
         0 => format!("key {}", key.number),
-        operation => format!("key {operation}.{}", key.number % TRIES_MOST),
+        operation => format!("key {operation}.{}", key.number % TRIES_MAX),
     }
 }
 

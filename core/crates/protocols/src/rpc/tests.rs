@@ -1,7 +1,7 @@
 //! Six different failures look the same to a client.
 
 use crate::testing::play;
-use crate::world::What;
+use crate::world::TraceEventKind;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::catalogue::find;
@@ -9,24 +9,25 @@ use happens_before::run::Run;
 
 /// All that a client can know: what it handled, what it sent, and its clock at that. The place
 /// of an operation in the history is ours, not the client's.
-fn seen_by(run: &Run, client: &str) -> Vec<(u64, What, u32, u32)> {
+fn seen_by(run: &Run, client: &str) -> Vec<(u64, TraceEventKind, u32, u32)> {
     let place = run.names().iter().position(|name| name == client).expect("a client");
     let own = run.events().iter().filter(|event| event.node.index() == place);
     own.filter(|event| {
         let own = [
-            What::Boot,
-            What::Send,
-            What::Receive,
-            What::Timer,
-            What::Mark,
-            What::Request,
-            What::Answer,
-            What::GiveUp,
+            TraceEventKind::Boot,
+            TraceEventKind::Send,
+            TraceEventKind::Receive,
+            TraceEventKind::Timer,
+            TraceEventKind::Mark,
+            TraceEventKind::Request,
+            TraceEventKind::Answer,
+            TraceEventKind::GiveUp,
         ];
         own.contains(&event.what)
     })
     .map(|event| {
-        let ours = [What::Request, What::Answer, What::GiveUp].contains(&event.what);
+        let ours = [TraceEventKind::Request, TraceEventKind::Answer, TraceEventKind::GiveUp]
+            .contains(&event.what);
         (event.time_us, event.what, if ours { 0 } else { event.a }, event.b)
     })
     .collect()
@@ -39,12 +40,19 @@ fn the_six_silences_are_the_same_to_the_client() {
     let run = play(find("six-silences").expect("in the catalogue").text);
     let until_gave_up = |client| -> Vec<_> {
         let seen = seen_by(&run, client);
-        let end = seen.iter().position(|(_, what, ..)| *what == What::GiveUp);
+        let end = seen.iter().position(|(_, what, ..)| *what == TraceEventKind::GiveUp);
         seen[..=end.expect("it gives up")].to_vec()
     };
     let first = until_gave_up("c1");
-    let kinds: Vec<What> = first.iter().map(|(_, what, ..)| *what).collect();
-    let expected = [What::Boot, What::Request, What::Send, What::Timer, What::Mark, What::GiveUp];
+    let kinds: Vec<TraceEventKind> = first.iter().map(|(_, what, ..)| *what).collect();
+    let expected = [
+        TraceEventKind::Boot,
+        TraceEventKind::Request,
+        TraceEventKind::Send,
+        TraceEventKind::Timer,
+        TraceEventKind::Mark,
+        TraceEventKind::GiveUp,
+    ];
     assert_eq!(kinds, expected);
     for client in CLIENTS {
         assert_eq!(until_gave_up(client), first, "{client}");
@@ -52,7 +60,7 @@ fn the_six_silences_are_the_same_to_the_client() {
     // And yet six different things have happened: n1 and n3 have done nothing, n5 and n6 have
     // added 1 before that, n2 and n4 after it.
     let executed = |server: usize| {
-        let marks = run.events().iter().filter(|event| event.what == What::Mark);
+        let marks = run.events().iter().filter(|event| event.what == TraceEventKind::Mark);
         marks.filter(|event| event.node.index() == server).map(|event| event.time_us).next()
     };
     let gave_up_us = first.last().map_or(0, |(time_us, ..)| *time_us);

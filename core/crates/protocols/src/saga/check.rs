@@ -81,7 +81,7 @@ impl Checker<Node> for Audit {
         self.completed
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         self.orders.weight(later.map(|it| &it.orders), |it| size_of_val(&*it.records))
     }
 }

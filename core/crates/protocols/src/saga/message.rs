@@ -67,15 +67,15 @@ messages! {
     /// Everything that nodes send each other.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
-        Request(RequestId, Purchase) = message("request", Sign::Request, "request"),
-        Reply(RequestId, Answer) = message("reply", Sign::Reply, "reply"),
-        Step(Order, Step) = message("step", Sign::Carry, "step"),
-        Compensate(Order, Step) = message("compensate", Sign::Carry, "compensation"),
-        Result(Order, Step, Status) = message("result", Sign::Stored, "result"),
+        Request(RequestId, Purchase) = message("request", Symbol::Request, "request"),
+        Reply(RequestId, Answer) = message("reply", Symbol::Reply, "reply"),
+        Step(Order, Step) = message("step", Symbol::Carry, "step"),
+        Compensate(Order, Step) = message("compensate", Symbol::Carry, "compensation"),
+        Result(Order, Step, Status) = message("result", Symbol::Stored, "result"),
         /// A compensation has failed for now.
-        Error(Order) = message("error", Sign::Refuse, "error"),
-        Event(Order, News) = message("event", Sign::Carry, "event"),
-        Ack(Order, News) = message("ack", Sign::Pulse, "acknowledgement"),
+        Error(Order) = message("error", Symbol::Refuse, "error"),
+        Event(Order, News) = message("event", Symbol::Carry, "event"),
+        Ack(Order, News) = message("ack", Symbol::Pulse, "acknowledgement"),
     }
 }
 

@@ -398,7 +398,7 @@ impl Checker<Node> for Audit {
         self.writes
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         self.seen.len() * size_of::<(Key, u64)>() * 3 / 2
             + self.replicas.weight(later.map(|it| &it.replicas))
     }

@@ -89,37 +89,37 @@ messages! {
     /// What the nodes send each other.
     #[derive(Clone, Debug, Hash)]
     pub enum Message {
-        Request(Request) = message("request", Sign::Request, "request"),
-        Query(Ticket) = message("query", Sign::Request, "query to every shard"),
+        Request(Request) = message("request", Symbol::Request, "request"),
+        Query(Ticket) = message("query", Symbol::Request, "query to every shard"),
         /// The version is `None` if the key does not exist.
         Reply { ticket: Ticket, key: Key, value: Option<Text>, version: Option<u64> } =
-            message("reply", Sign::Reply, "reply"),
-        Rows(Ticket) = message("rows", Sign::Reply, "one shard's result"),
+            message("reply", Symbol::Reply, "reply"),
+        Rows(Ticket) = message("rows", Symbol::Reply, "one shard's result"),
         Moved { ticket: Ticket, key: Key, to: NodeId, map: Map } =
-            message("moved", Sign::Refuse, "MOVED"),
-        Ask { ticket: Ticket, key: Key, to: NodeId, epoch: u64 } = message("ask", Sign::Ask, "ASK"),
-        Refused(Ticket) = message("refused", Sign::Refuse, "try again later"),
-        Change { joins: bool, epoch: u64 } = message("change", Sign::Ask, "join or leave"),
-        Configure(Routing) = message("configure", Sign::Carry, "map and state"),
+            message("moved", Symbol::Refuse, "MOVED"),
+        Ask { ticket: Ticket, key: Key, to: NodeId, epoch: u64 } = message("ask", Symbol::Ask, "ASK"),
+        Refused(Ticket) = message("refused", Symbol::Refuse, "try again later"),
+        Change { joins: bool, epoch: u64 } = message("change", Symbol::Ask, "join or leave"),
+        Configure(Routing) = message("configure", Symbol::Carry, "map and state"),
         /// The server has stored its part. A source says so only once it has no keys left to move.
-        Done { epoch: u64, part: Part } = message("done", Sign::Grant, "done"),
-        Copy { epoch: u64, entries: Entries } = message("copy", Sign::Carry, "keys"),
+        Done { epoch: u64, part: Part } = message("done", Symbol::Grant, "done"),
+        Copy { epoch: u64, entries: Entries } = message("copy", Symbol::Carry, "keys"),
         Stored { epoch: u64, entries: Entries } =
-            message("stored", Sign::Stored, "keys stored"),
+            message("stored", Symbol::Stored, "keys stored"),
         /// A primary's entry for the key of a request, if it has one.
         Replicate { map: Map, round: RoundId, key: Key, entry: Option<Entry> } =
-            message("replicate", Sign::Carry, "replication"),
+            message("replicate", Symbol::Carry, "replication"),
         /// The backup has stored an entry with at least this stamp, and knew of no later epoch.
         Replicated { epoch: u64, round: RoundId, stamp: Stamp } =
-            message("replicated", Sign::Stored, "replicated"),
+            message("replicated", Symbol::Stored, "replicated"),
         /// A batch of a copy that began in the epoch `since`.
         CatchUp { map: Map, since: u64, entries: Entries } =
-            message("catch-up", Sign::Carry, "keys for a replica"),
-        Received { since: u64, last: Key } = message("received", Sign::Stored, "keys stored"),
+            message("catch-up", Symbol::Carry, "keys for a replica"),
+        Received { since: u64, last: Key } = message("received", Symbol::Stored, "keys stored"),
         /// A primary tells the manager that a replica has received the whole copy.
-        Copied { replica: NodeId, since: u64 } = message("copied", Sign::Grant, "replica has caught up"),
+        Copied { replica: NodeId, since: u64 } = message("copied", Symbol::Grant, "replica has caught up"),
         /// A node tells the manager that a server does not answer. The epoch is that of its map.
-        Suspect { server: NodeId, epoch: u64 } = message("suspect", Sign::Ask, "failure report"),
+        Suspect { server: NodeId, epoch: u64 } = message("suspect", Symbol::Ask, "failure report"),
     }
 }
 

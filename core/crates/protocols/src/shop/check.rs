@@ -88,7 +88,7 @@ impl Checker<Node> for Audit {
         }
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let roots = self.roots.iter().map(|(client, roots)| {
             roots.weight(later.and_then(|later| later.roots.get(client)), |_| 0)
         });

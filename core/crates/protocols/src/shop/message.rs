@@ -27,8 +27,8 @@ message_kinds! {
         Retry = *service::Kind::Retry.row(),
         Reply = *service::Kind::Reply.row(),
         Error = *service::Kind::Error.row(),
-        Spans = message("spans", Sign::Carry, "spans"),
-        Histogram = message("histogram", Sign::Pulse, "histogram"),
+        Spans = message("spans", Symbol::Carry, "spans"),
+        Histogram = message("histogram", Symbol::Pulse, "histogram"),
     }
 }
 

@@ -111,14 +111,14 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn share(&mut self, earlier: &Invariants) {
+    fn share_with(&mut self, earlier: &Invariants) {
         for (channel, before) in self.channels.iter_mut().zip(&earlier.channels) {
             channel.sent.share(&before.sent);
             channel.received.share(&before.received);
         }
     }
 
-    fn weight(&self, later: Option<&Invariants>) -> usize {
+    fn heap_size(&self, later: Option<&Invariants>) -> usize {
         let channels = self.channels.iter().enumerate().map(|(place, channel)| {
             let later = later.and_then(|later| later.channels.get(place));
             channel.sent.weight(later.map(|later| &later.sent), |_| 0)

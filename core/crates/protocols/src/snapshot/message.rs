@@ -39,13 +39,13 @@ pub struct Report {
 
 message_kinds! {
     pub enum Kind {
-        Transfer = message("transfer", Sign::Carry, "transfer"),
-        Marker = message("marker", Sign::Ask, "Marker"),
-        Report = message("report", Sign::Grant, "report to the initiator"),
-        Appointment = message("appointment", Sign::Pulse, "record at this time"),
-        Request = message("request", Sign::Request, "request"),
-        Reply = message("reply", Sign::Reply, "reply"),
-        Rollback = message("rollback", Sign::Refuse, "roll back"),
+        Transfer = message("transfer", Symbol::Carry, "transfer"),
+        Marker = message("marker", Symbol::Ask, "Marker"),
+        Report = message("report", Symbol::Grant, "report to the initiator"),
+        Appointment = message("appointment", Symbol::Pulse, "record at this time"),
+        Request = message("request", Symbol::Request, "request"),
+        Reply = message("reply", Symbol::Reply, "reply"),
+        Rollback = message("rollback", Symbol::Refuse, "roll back"),
     }
 }
 

@@ -3,15 +3,15 @@
 use super::message::{Body, Message};
 use super::{Node, Packet, Snapshot};
 use crate::process::NodeId;
-use crate::world::{Because, Exchange, Scene, WhyNot};
+use crate::world::{Exchange, Reason, WhyNot, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
 /// So many branches are asked about.
-const MOST: usize = 5;
+const QUESTIONS_MAX: usize = 5;
 
 /// Of each branch that records: why its part of the oldest snapshot is not complete.
-pub(super) fn waits(scene: &Scene<Snapshot>) -> Vec<WhyNot> {
+pub(super) fn waits(scene: &WorldView<Snapshot>) -> Vec<WhyNot> {
     let of = |me: NodeId| {
         let Some(Node::Branch(branch)) = scene.process(me) else { return None };
         if branch.recovery.is_stopped() {
@@ -19,7 +19,7 @@ pub(super) fn waits(scene: &Scene<Snapshot>) -> Vec<WhyNot> {
             let (name, silent) = (scene.name(me), scene.list(silent));
             let question = format!("Why has {name} not completed its rollback?");
             let sentence = format!("{name} still needs the list of checkpoints from {silent}.");
-            return Some(WhyNot { question, because: alloc::vec![Because::new(sentence, "")] });
+            return Some(WhyNot { question, because: alloc::vec![Reason::new(sentence, "")] });
         }
         let recording = branch.open.first()?;
         let (name, snapshot) = (scene.name(me), recording.snapshot);
@@ -30,7 +30,7 @@ pub(super) fn waits(scene: &Scene<Snapshot>) -> Vec<WhyNot> {
             "{name} has recorded its own state, and still needs a marker from {}.",
             scene.list(silent.iter().copied())
         );
-        let mut because = alloc::vec![Because::new(sentence, "Chandy and Lamport 1985, §3.2")];
+        let mut because = alloc::vec![Reason::new(sentence, "Chandy and Lamport 1985, §3.2")];
         // Who has not recorded itself sends no marker before it has had one.
         let exchange = Exchange {
             asks: me,
@@ -41,7 +41,7 @@ pub(super) fn waits(scene: &Scene<Snapshot>) -> Vec<WhyNot> {
         because.extend(scene.silences(&silent, &exchange));
         Some(WhyNot { question, because })
     };
-    scene.servers().filter_map(of).take(MOST).collect()
+    scene.servers().filter_map(of).take(QUESTIONS_MAX).collect()
 }
 
 fn is_marker(packet: &Packet, snapshot: u64) -> bool {

@@ -98,7 +98,7 @@ impl Checker<Node> for Observer {
         self.ledger.commits()
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         self.ledger.weight(later.map(|later| &later.ledger))
             + self.isolation.dependencies.weight(later.map(|later| &later.isolation.dependencies))
     }

@@ -47,38 +47,38 @@ messages! {
     /// A message between a client and a server, or between servers.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
-        Begin(Attempt) = message("begin", Sign::Request, "request"),
+        Begin(Attempt) = message("begin", Symbol::Request, "request"),
         Begun { attempt: Attempt, id: TxnId, snapshot: u64 } =
-            message("begun", Sign::Reply, "reply"),
-        Statement(Statement) = message("statement", Sign::Request, "request"),
+            message("begun", Symbol::Reply, "reply"),
+        Statement(Statement) = message("statement", Symbol::Request, "request"),
         Rows { id: TxnId, step: u32, boots: u64, rows: Vec<Version> } =
-            message("rows", Sign::Reply, "reply"),
+            message("rows", Symbol::Reply, "reply"),
         /// Answers the repetition of a statement that is still blocked.
-        Waiting { id: TxnId } = message("waiting", Sign::Pulse, "still waiting"),
+        Waiting { id: TxnId } = message("waiting", Symbol::Pulse, "still waiting"),
         /// A shard has aborted the transaction.
         Aborted { id: TxnId, cause: Cause } =
-            message("aborted", Sign::Refuse, "aborted"),
+            message("aborted", Symbol::Refuse, "aborted"),
         Commit { id: TxnId, visits: Vec<Visit>, is_read_only: bool } =
-            message("commit", Sign::Request, "request"),
-        Rollback { id: TxnId, shards: Vec<NodeId> } = message("rollback", Sign::Request, "request"),
-        Ended { id: TxnId, outcome: Outcome } = message("outcome", Sign::Reply, "reply"),
+            message("commit", Symbol::Request, "request"),
+        Rollback { id: TxnId, shards: Vec<NodeId> } = message("rollback", Symbol::Request, "request"),
+        Ended { id: TxnId, outcome: Outcome } = message("outcome", Symbol::Reply, "reply"),
         Prepare { id: TxnId, boots: u64, is_read_only: bool } =
-            message("prepare", Sign::Ask, "prepare"),
-        Vote { id: TxnId, vote: Result<Footprint, Cause> } = message("vote", Sign::Grant, "vote"),
+            message("prepare", Symbol::Ask, "prepare"),
+        Vote { id: TxnId, vote: Result<Footprint, Cause> } = message("vote", Symbol::Grant, "vote"),
         /// Without a commit, the decision is to abort.
         Decision { id: TxnId, commit: Option<Commit> } =
-            message("decision", Sign::Carry, "decision"),
-        Ack { id: TxnId } = message("ack", Sign::Stored, "ack"),
+            message("decision", Symbol::Carry, "decision"),
+        Ack { id: TxnId } = message("ack", Symbol::Stored, "ack"),
         /// A shard asks what has become of these transactions.
-        Inquiry(Vec<TxnId>) = message("inquiry", Sign::Pulse, "inquiry"),
+        Inquiry(Vec<TxnId>) = message("inquiry", Symbol::Pulse, "inquiry"),
         /// A shard's part of the wait-for graph.
-        Report(Vec<Edge>) = message("report", Sign::Pulse, "deadlock detection"),
+        Report(Vec<Edge>) = message("report", Symbol::Pulse, "deadlock detection"),
         /// The path starts at the transaction that sent the probe. `round` increases each time
         /// that it sends one.
-        Probe { round: u64, path: Vec<Edge> } = message("probe", Sign::Pulse, "deadlock detection"),
+        Probe { round: u64, path: Vec<Edge> } = message("probe", Symbol::Pulse, "deadlock detection"),
         /// Asks a shard whether its edges of a cycle still exist. The first edge is the victim's.
         Confirm { cycle: Vec<Edge>, confirmed: Vec<NodeId> } =
-            message("confirm", Sign::Pulse, "deadlock detection"),
+            message("confirm", Symbol::Pulse, "deadlock detection"),
     }
 }
 

@@ -229,14 +229,14 @@ impl Checker<Node> for Invariants {
         disk.extend((known + 1..).zip(records.iter_from(known as usize).cloned()));
     }
 
-    fn share(&mut self, earlier: &Invariants) {
+    fn share_with(&mut self, earlier: &Invariants) {
         self.requests.share(&earlier.requests);
         for (observed, earlier) in self.servers.iter_mut().zip(&earlier.servers) {
             observed.writes.share(&earlier.writes);
         }
     }
 
-    fn weight(&self, later: Option<&Invariants>) -> usize {
+    fn heap_size(&self, later: Option<&Invariants>) -> usize {
         let servers = self.servers.iter().enumerate().map(|(place, observed)| {
             let writes = later.map(|later| &later.servers[place].writes);
             observed.writes.weight(writes, |_| 0) + size_of_val(&*observed.disk)

@@ -25,8 +25,8 @@ messages! {
     /// What a client and its server send each other.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
-        Request(RequestId, Command) = message("request", Sign::Request, "request"),
-        Reply(RequestId, Answer) = message("reply", Sign::Reply, "reply"),
+        Request(RequestId, Command) = message("request", Symbol::Request, "request"),
+        Reply(RequestId, Answer) = message("reply", Symbol::Reply, "reply"),
     }
 }
 

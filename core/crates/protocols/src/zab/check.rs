@@ -274,11 +274,11 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn share(&mut self, earlier: &Self) {
+    fn share_with(&mut self, earlier: &Self) {
         self.history.share(&earlier.history);
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         self.history.weight(later.map(|it| &it.history), |_| 0) + self.database.values.weight()
     }
 

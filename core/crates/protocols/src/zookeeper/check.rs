@@ -239,7 +239,7 @@ impl Checker<Node> for Invariants {
         self.holders.retain(|holder| holder.session.owner != node);
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let woken = self.woken.iter().map(|(path, woken)| {
             woken.weight(later.and_then(|it| it.woken.get(path)), |nodes| size_of_val(&**nodes))
         });

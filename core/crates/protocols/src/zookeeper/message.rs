@@ -142,22 +142,22 @@ pub enum Record {
 
 message_kinds! {
     pub enum Kind {
-        Proposal = message("proposal", Sign::Carry, "Zab proposal"),
-        Zab = message("zab", Sign::Pulse, "Zab"),
-        Touch = message("touch", Sign::Pulse, "ping"),
-        Connect = message("connect", Sign::Ask, "connect"),
-        Connected = message("connected", Sign::Grant, "connected"),
-        Close = message("close", Sign::Refuse, "refused"),
-        Expired = message("expired", Sign::Refuse, "refused"),
-        Ping = message("ping", Sign::Pulse, "ping"),
-        Request = message("request", Sign::Request, "request"),
-        Reply = message("reply", Sign::Reply, "reply"),
-        Notification = message("notification", Sign::Stored, "notification"),
-        Call = message("call", Sign::Request, "request"),
-        Served = message("served", Sign::Reply, "reply"),
-        Write = message("write", Sign::Request, "request"),
-        Written = message("written", Sign::Reply, "reply"),
-        Fenced = message("fenced", Sign::Refuse, "refused"),
+        Proposal = message("proposal", Symbol::Carry, "Zab proposal"),
+        Zab = message("zab", Symbol::Pulse, "Zab"),
+        Touch = message("touch", Symbol::Pulse, "ping"),
+        Connect = message("connect", Symbol::Ask, "connect"),
+        Connected = message("connected", Symbol::Grant, "connected"),
+        Close = message("close", Symbol::Refuse, "refused"),
+        Expired = message("expired", Symbol::Refuse, "refused"),
+        Ping = message("ping", Symbol::Pulse, "ping"),
+        Request = message("request", Symbol::Request, "request"),
+        Reply = message("reply", Symbol::Reply, "reply"),
+        Notification = message("notification", Symbol::Stored, "notification"),
+        Call = message("call", Symbol::Request, "request"),
+        Served = message("served", Symbol::Reply, "reply"),
+        Write = message("write", Symbol::Request, "request"),
+        Written = message("written", Symbol::Reply, "reply"),
+        Fenced = message("fenced", Symbol::Refuse, "refused"),
     }
 }
 

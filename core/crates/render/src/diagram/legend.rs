@@ -2,7 +2,7 @@
 
 use super::ink::{Ink, around};
 use super::text::Style;
-use crate::declare::{Declaration, Sign};
+use crate::declare::{Declaration, Symbol};
 use crate::pen::Anchor;
 use crate::signs;
 use alloc::string::String;
@@ -12,9 +12,9 @@ use happens_before_sim::diagram::{Chip, Diagram, Panel, Queue};
 const LINE: f64 = 18.0;
 const SWATCH: f64 = 24.0;
 
-enum Symbol {
+enum Sample {
     Swatch(Chip),
-    Message(Sign),
+    Message(Symbol),
 }
 
 /// Every chip of a panel.
@@ -54,8 +54,8 @@ fn chips<'a>(panel: &'a Panel) -> Vec<&'a Chip> {
 }
 
 /// Each sign that has been sent, with the names of the kinds that have it.
-fn message_signs(declaration: &Declaration, kinds: &[u8]) -> Vec<(Sign, String)> {
-    let mut signs: Vec<(Sign, Vec<&str>)> = Vec::new();
+fn message_signs(declaration: &Declaration, kinds: &[u8]) -> Vec<(Symbol, String)> {
+    let mut signs: Vec<(Symbol, Vec<&str>)> = Vec::new();
     for kind in kinds.iter().filter_map(|&kind| declaration.messages.get(usize::from(kind))) {
         match signs.iter_mut().find(|(sign, _)| *sign == kind.sign) {
             _ if kind.label.is_empty() => {}
@@ -82,7 +82,7 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
         let is_like =
             |it: &&&Chip| it.fill == entry.fill && (entry.colour == 0 || it.colour == entry.colour);
         let colour = shown.iter().find(is_like)?.colour;
-        Some((Symbol::Swatch(entry.clone().colour(colour)), entry.text.clone()))
+        Some((Sample::Swatch(entry.clone().colour(colour)), entry.text.clone()))
     };
     let fault = Chip::faulty("fault");
     // A protocol that explains hatching itself needs no second entry for it.
@@ -94,7 +94,7 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
     let messages = message_signs(declaration, kinds).into_iter();
     let [left, top, right, bottom] = ink.bounds;
     let (mut x, mut y) = (left, top + LINE / 2.0);
-    for (symbol, text) in swatches.chain(messages.map(|(sign, text)| (Symbol::Message(sign), text)))
+    for (symbol, text) in swatches.chain(messages.map(|(sign, text)| (Sample::Message(sign), text)))
     {
         let lines = super::text::wrap(Style::NOTE, &text, right - left - SWATCH);
         let width = SWATCH + lines.iter().map(|line| Style::NOTE.width(line)).fold(0.0, f64::max);
@@ -106,8 +106,8 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
         }
         let at = (x + 9.0, y);
         match symbol {
-            Symbol::Swatch(chip) => ink.chip_box(&chip, around(at, 18.0, 12.0)),
-            Symbol::Message(sign) => {
+            Sample::Swatch(chip) => ink.chip_box(&chip, around(at, 18.0, 12.0)),
+            Sample::Message(sign) => {
                 ink.pen.open("g", "hb-ei").raw(">");
                 signs::write(&mut ink.pen, sign as usize, at, 0.8, 0);
                 ink.pen.raw("</g>");

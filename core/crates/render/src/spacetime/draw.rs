@@ -3,13 +3,13 @@
 
 use super::scene::{Arrow, Scene};
 use super::{MEASURES, Shape, answers, bands, labels, lanes, number_of};
-use crate::declare::{Family, Sign};
+use crate::declare::{Family, Symbol};
 use crate::layout::Size;
 use crate::pen::{Anchor, Pen};
 use crate::plane::{Point, direction, distance};
 use crate::process::NodeId;
 use crate::sheet::{Theme, Words, sheet};
-use crate::world::Event;
+use crate::world::TraceEvent;
 use crate::{epoch_class, signs};
 use alloc::string::String;
 
@@ -78,7 +78,7 @@ pub(super) fn ink_or_epoch(epoch: u64) -> &'static str {
 
 // ---- Messages ----------------------------------------------------------------------------------
 
-fn sign_of(scene: &Scene, sent: &Event) -> Option<Sign> {
+fn sign_of(scene: &Scene, sent: &TraceEvent) -> Option<Symbol> {
     scene.declaration.messages.get(usize::from(sent.sub)).map(|kind| kind.sign)
 }
 
@@ -96,7 +96,7 @@ fn arrows(pen: &mut Pen, scene: &Scene) {
         }
         pen.raw("<g class=\"").raw(ink_or_epoch(u64::from(sent.a))).raw("\">");
         line(pen, scene, arrow, (sign, signed), (from, to));
-        if signed && sign != Sign::Pulse {
+        if signed && sign != Symbol::Pulse {
             let at = (
                 from.0 + (to.0 - from.0) * MEASURES.sign_at,
                 from.1 + (to.1 - from.1) * MEASURES.sign_at,
@@ -115,7 +115,7 @@ fn line(
     pen: &mut Pen,
     scene: &Scene,
     arrow: &Arrow,
-    (sign, signed): (Sign, bool),
+    (sign, signed): (Symbol, bool),
     (from, to): (Point, Point),
 ) {
     let sent = &scene.events[arrow.send];
@@ -129,7 +129,7 @@ fn line(
         (from.0 + (to.0 - from.0) * share, from.1 + across * share)
     };
     let kind = match (sign, signed) {
-        (Sign::Pulse, _) => "hb-sent hb-pulse",
+        (Symbol::Pulse, _) => "hb-sent hb-pulse",
         (_, true) if answers(sign) => "hb-sent hb-answer",
         (_, true) => "hb-sent",
         (_, false) if answers(sign) => "hb-sent hb-answer hb-many",

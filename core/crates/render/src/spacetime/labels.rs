@@ -6,7 +6,7 @@ use super::scene::Scene;
 use super::{Shape, number_of};
 use crate::pen::Pen;
 use crate::place::width;
-use crate::world::Event;
+use crate::world::TraceEvent;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -67,7 +67,7 @@ pub(super) fn write(pen: &mut Pen, scene: &Scene) {
 }
 
 /// What an event says, and how much it matters.
-fn said(scene: &Scene, event: &Event) -> Option<(u64, String)> {
+fn said(scene: &Scene, event: &TraceEvent) -> Option<(u64, String)> {
     match scene.shape(event) {
         Shape::Violated => Some((0, "violated".into())),
         Shape::Mark | Shape::Commit => {

@@ -16,8 +16,8 @@ pub use draw::document;
 pub use scene::{Bar, CutLine, Flying, Scene, Span, Window};
 pub use troubles::{Ailment, Trouble, ailment, troubles};
 
-use crate::declare::{Declaration, Field, Sign};
-use crate::world::{Event, NO_NODE, What};
+use crate::declare::{Declaration, Field, Symbol};
+use crate::world::{NO_NODE, TraceEvent, TraceEventKind};
 use alloc::vec::Vec;
 
 /// The measures of the diagram, CSS px where nothing else is said.
@@ -141,46 +141,49 @@ pub const RECORD: usize = 8;
 const DECISIONS: &[&str] = &["commit", "chosen", "decide", "decided"];
 
 /// What an event is.
-pub fn shape_of(event: &Event, declaration: &Declaration) -> Shape {
+pub fn shape_of(event: &TraceEvent, declaration: &Declaration) -> Shape {
     if event.node == NO_NODE {
         return Shape::None;
     }
     match event.what {
-        What::Send => Shape::Send,
-        What::Receive => Shape::Receive,
-        What::Lost => Shape::Lost,
-        What::Timer => Shape::Timeout,
-        What::Mark => {
+        TraceEventKind::Send => Shape::Send,
+        TraceEventKind::Receive => Shape::Receive,
+        TraceEventKind::Lost => Shape::Lost,
+        TraceEventKind::Timer => Shape::Timeout,
+        TraceEventKind::Mark => {
             let mark = declaration.events.get(usize::from(event.sub));
             let decides = mark.is_some_and(|mark| DECISIONS.contains(&mark.name));
             if decides { Shape::Commit } else { Shape::Mark }
         }
-        What::Request => Shape::Request,
-        What::Answer => Shape::Answer,
-        What::GiveUp => Shape::GiveUp,
-        What::Violated => Shape::Violated,
-        What::Crash
-        | What::Kill
-        | What::Restart
-        | What::Pause
-        | What::Resume
-        | What::Wipe
-        | What::Suspend
-        | What::Exit => Shape::Fault,
-        What::Boot | What::Durable | What::Failed | What::Told => Shape::Dot,
+        TraceEventKind::Request => Shape::Request,
+        TraceEventKind::Answer => Shape::Answer,
+        TraceEventKind::GiveUp => Shape::GiveUp,
+        TraceEventKind::Violated => Shape::Violated,
+        TraceEventKind::Crash
+        | TraceEventKind::Kill
+        | TraceEventKind::Restart
+        | TraceEventKind::Pause
+        | TraceEventKind::Resume
+        | TraceEventKind::Wipe
+        | TraceEventKind::Suspend
+        | TraceEventKind::Exit => Shape::Fault,
+        TraceEventKind::Boot
+        | TraceEventKind::Durable
+        | TraceEventKind::Failed
+        | TraceEventKind::Told => Shape::Dot,
         _ => Shape::None,
     }
 }
 
 /// An answer, whose line is dashed.
-pub const fn answers(sign: Sign) -> bool {
-    matches!(sign, Sign::Grant | Sign::Refuse | Sign::Stored | Sign::Reply)
+pub const fn answers(sign: Symbol) -> bool {
+    matches!(sign, Symbol::Grant | Symbol::Refuse | Symbol::Stored | Symbol::Reply)
 }
 
 /// How the line of a message is: 0 plain, 1 dashed, 2 thin.
-const fn line_of(sign: Sign) -> u32 {
+const fn line_of(sign: Symbol) -> u32 {
     match sign {
-        Sign::Pulse => 2,
+        Symbol::Pulse => 2,
         _ if answers(sign) => 1,
         _ => 0,
     }
@@ -188,8 +191,8 @@ const fn line_of(sign: Sign) -> u32 {
 
 /// The number that stands beside an event: the index or the value of a mark, what is printed
 /// on a message; 0 for none.
-fn number_of(event: &Event, declaration: &Declaration) -> u32 {
-    if event.what != What::Mark {
+fn number_of(event: &TraceEvent, declaration: &Declaration) -> u32 {
+    if event.what != TraceEventKind::Mark {
         return event.b;
     }
     let mark = declaration.events.get(usize::from(event.sub));
@@ -201,7 +204,7 @@ fn number_of(event: &Event, declaration: &Declaration) -> u32 {
 
 /// An event as the page has it: time (low, high), cause, node and peer, what it is (shape, what
 /// the protocol calls it, sign, line, each 8 bits), epoch, number, count on its link.
-pub fn record(event: &Event, declaration: &Declaration) -> [u32; RECORD] {
+pub fn record(event: &TraceEvent, declaration: &Declaration) -> [u32; RECORD] {
     let shape = shape_of(event, declaration);
     let carried = matches!(shape, Shape::Send | Shape::Receive | Shape::Lost);
     // Of a lost message the kind stands at its sending.
@@ -221,7 +224,10 @@ pub fn record(event: &Event, declaration: &Declaration) -> [u32; RECORD] {
 }
 
 /// Events, packed one record after the other.
-pub fn records<'a>(events: impl Iterator<Item = &'a Event>, declaration: &Declaration) -> Vec<u32> {
+pub fn records<'a>(
+    events: impl Iterator<Item = &'a TraceEvent>,
+    declaration: &Declaration,
+) -> Vec<u32> {
     let mut packed = Vec::new();
     for event in events {
         packed.extend(record(event, declaration));

@@ -6,7 +6,7 @@ use super::{MEASURES, Shape, shape_of};
 use crate::declare::{Declaration, Family};
 use crate::process::NodeId;
 use crate::view::Status;
-use crate::world::{Event, NONE, What};
+use crate::world::{NONE, TraceEvent, TraceEventKind};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -117,7 +117,7 @@ pub struct Scene<'a> {
     /// Clients begin here; they have the first lanes.
     pub clients_from: usize,
     /// All that has happened.
-    pub events: &'a [Event],
+    pub events: &'a [TraceEvent],
     /// How each node was.
     pub spans: Vec<Vec<Span>>,
     /// What clients asked.
@@ -227,7 +227,7 @@ impl Scene<'_> {
             .is_some_and(|span| span.status != Status::Down && families.contains(&span.family))
     }
 
-    pub(super) fn shape(&self, event: &Event) -> Shape {
+    pub(super) fn shape(&self, event: &TraceEvent) -> Shape {
         shape_of(event, self.declaration)
     }
 
@@ -236,8 +236,8 @@ impl Scene<'_> {
         let (first, beyond) = self.between(self.window.from_us, self.to_us());
         let mut arrows = Vec::new();
         for event in &self.events[first..] {
-            let lost = event.what == What::Lost;
-            let ends = lost || event.what == What::Receive;
+            let lost = event.what == TraceEventKind::Lost;
+            let ends = lost || event.what == TraceEventKind::Receive;
             if ends && event.cause != NONE && (event.cause as usize) < beyond {
                 let send = event.cause as usize;
                 arrows.push(Arrow { send, until_us: event.time_us, lost });

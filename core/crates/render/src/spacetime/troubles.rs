@@ -1,7 +1,7 @@
 //! What is wrong with nodes and links besides that they are paused or down, as spans in lanes.
 
 use crate::process::NodeId;
-use crate::world::{Event, What};
+use crate::world::{TraceEvent, TraceEventKind};
 use alloc::vec::Vec;
 
 /// A kind of trouble, by the sign that a lane has for it.
@@ -48,20 +48,20 @@ impl Trouble {
 }
 
 /// What of a node or link an event makes better or worse, and whether that begins with it.
-pub fn ailment(event: &Event) -> (Ailment, bool) {
+pub fn ailment(event: &TraceEvent) -> (Ailment, bool) {
     match event.what {
-        What::Suspend => (Ailment::Stands, true),
-        What::Slow => (Ailment::Slow, event.a > 0),
-        What::Drift => (Ailment::Clock, event.a != 0),
-        What::Step | What::Slew => (Ailment::Clock, true),
-        What::Disk => (Ailment::Disk, event.b > 0),
-        What::Clog => (Ailment::Clogged, event.a > 0),
+        TraceEventKind::Suspend => (Ailment::Stands, true),
+        TraceEventKind::Slow => (Ailment::Slow, event.a > 0),
+        TraceEventKind::Drift => (Ailment::Clock, event.a != 0),
+        TraceEventKind::Step | TraceEventKind::Slew => (Ailment::Clock, true),
+        TraceEventKind::Disk => (Ailment::Disk, event.b > 0),
+        TraceEventKind::Clog => (Ailment::Clogged, event.a > 0),
         _ => (Ailment::Stands, false),
     }
 }
 
 /// Spans out of the events that begin or end something.
-pub fn troubles<'a>(events: impl Iterator<Item = &'a Event>) -> Vec<Trouble> {
+pub fn troubles<'a>(events: impl Iterator<Item = &'a TraceEvent>) -> Vec<Trouble> {
     let mut all: Vec<Trouble> = Vec::new();
     for event in events {
         let (kind, begins) = ailment(event);

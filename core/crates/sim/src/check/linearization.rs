@@ -80,7 +80,7 @@ pub(crate) struct Linearization<M: Machine> {
     distributed: usize,
 }
 
-// `Rc` would demand more of `M` than `Cast` may. A shared state is never changed, only copied.
+// `Rc` would demand more of `M` than `Processes` may. A shared state is never changed, only copied.
 impl<M: Machine + UnwindSafe> UnwindSafe for Linearization<M> where M::Answer: UnwindSafe {}
 
 impl<M: Machine> Linearization<M> {

@@ -8,6 +8,8 @@ mod live;
 mod tags;
 mod witness;
 
+#[doc(hidden)]
+pub use crate::released::check::*;
 pub use happens_before_consistency::{causal, linear, tallies, transactions};
 pub use judgement::{Examined, Judgement};
 pub(crate) use linearization::{Linearization, Recorded};
@@ -65,7 +67,7 @@ impl Violation {
 ///
 /// A check that finds no violation holds only if
 /// [`Protocol::judgement`](crate::world::Protocol::judgement) says what it has examined.
-pub trait Check<P: Process>: Clone {
+pub trait Checker<P: Process>: Clone {
     /// For a cluster of so many servers.
     fn new(servers: u16) -> Self;
     /// A process has started; `records` is its disk.
@@ -99,11 +101,11 @@ pub trait Check<P: Process>: Clone {
         let _ = (node, records);
     }
     /// Takes over from an earlier state the chunks that say what its own say.
-    fn share(&mut self, earlier: &Self) {
+    fn share_with(&mut self, earlier: &Self) {
         let _ = earlier;
     }
     /// About how many bytes it owns on the heap that a `later` state does not share.
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         let _ = later;
         0
     }
@@ -122,9 +124,11 @@ pub trait Check<P: Process>: Clone {
     fn committed(&self) -> u64 {
         0
     }
+
+    crate::released::former_methods!(Checker);
 }
 
 /// No invariants: what the clients see says it all.
-impl<P: Process> Check<P> for () {
+impl<P: Process> Checker<P> for () {
     fn new(_servers: u16) {}
 }

@@ -5,7 +5,7 @@
 use super::{Arrow, Chip, Diagram, Lanes, Panel, Point, Span};
 use crate::process::NodeId;
 use crate::view::Status;
-use crate::world::{Event, EventId, NO_NODE, What, World};
+use crate::world::{EventId, NO_NODE, TraceEvent, TraceEventKind, World};
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -71,8 +71,8 @@ impl History {
     }
 
     /// The label of the message that an event receives, if it receives one.
-    pub fn received(&self, event: &Event) -> Option<&Chip> {
-        self.labels.get(&event.cause).filter(|_| event.what == What::Receive)
+    pub fn received(&self, event: &TraceEvent) -> Option<&Chip> {
+        self.labels.get(&event.cause).filter(|_| event.what == TraceEventKind::Receive)
     }
 
     /// The latest value of a series.
@@ -82,7 +82,7 @@ impl History {
 
     /// Takes notes on a world that has just made the events of `trace` from `from` on. The first
     /// time it looks at every node, and after that at those that the events concern.
-    pub fn follow(&mut self, world: &World, trace: &[Event], from: usize, is_first: bool) {
+    pub fn follow(&mut self, world: &World, trace: &[TraceEvent], from: usize, is_first: bool) {
         let kernel = &world.kernel;
         (self.events, self.now_us) = (kernel.events, kernel.now_us);
         let fresh = trace.get(from..).unwrap_or_default();
@@ -100,15 +100,15 @@ impl History {
                 Status::Down => Some(Chip::faulty("down")),
             };
             self.state(FAULT, node, fault);
-            let own: Vec<Event> = fresh.iter().filter(|it| it.node == node).copied().collect();
+            let own: Vec<TraceEvent> = fresh.iter().filter(|it| it.node == node).copied().collect();
             world.members.observe(world, trace, node, &own, self);
         }
-        let has = |what: What| fresh.iter().any(|event| event.what == what);
-        if is_first || has(What::Partition) || has(What::Heal) {
+        let has = |what: TraceEventKind| fresh.iter().any(|event| event.what == what);
+        if is_first || has(TraceEventKind::Partition) || has(TraceEventKind::Heal) {
             let is_split = kernel.links.groups.iter().any(|&group| group > 1);
             self.state(PARTITION, NO_NODE, is_split.then(|| Chip::faulty("partitioned")));
         }
-        if has(What::Send) {
+        if has(TraceEventKind::Send) {
             self.labels.extend(labels(world, from as EventId));
         }
     }
@@ -180,7 +180,7 @@ impl<'a> Past<'a> {
     }
 
     /// Adds what the simulator knows to a protocol's diagram: messages, faults and partitions.
-    pub fn complete(&self, diagram: &mut Diagram, world: &World, trace: &[Event]) {
+    pub fn complete(&self, diagram: &mut Diagram, world: &World, trace: &[TraceEvent]) {
         if diagram.shows_messages() {
             diagram.messages = labels(world, 0);
         }
@@ -206,7 +206,7 @@ impl<'a> Past<'a> {
     }
 
     /// The latest messages between the lanes, in the order in which they were sent.
-    fn arrows(&self, lanes: &Lanes, world: &World, trace: &[Event]) -> Vec<Arrow> {
+    fn arrows(&self, lanes: &Lanes, world: &World, trace: &[TraceEvent]) -> Vec<Arrow> {
         let arrow = |send: EventId, end_us: Option<u64>, planned_us: u64, lost_us| {
             let sent = trace.get(send as usize).filter(|sent| lanes.kinds.contains(&sent.sub))?;
             let (from, to) = (lanes.lane_of(sent.node)?, lanes.lane_of(sent.peer)?);
@@ -216,8 +216,8 @@ impl<'a> Past<'a> {
             (from != to).then_some((send, arrow))
         };
         let ended = trace.iter().rev().take(EVENTS_SEARCHED).filter_map(|event| match event.what {
-            What::Receive => arrow(event.cause, Some(event.time_us), 0, None),
-            What::Lost => arrow(event.cause, None, event.b.into(), Some(event.time_us)),
+            TraceEventKind::Receive => arrow(event.cause, Some(event.time_us), 0, None),
+            TraceEventKind::Lost => arrow(event.cause, None, event.b.into(), Some(event.time_us)),
             _ => None,
         });
         let now_us = world.kernel.now_us;

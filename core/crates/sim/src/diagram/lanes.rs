@@ -2,7 +2,7 @@
 
 use super::{Chip, Fill};
 use crate::process::NodeId;
-use crate::world::{Operation, Protocol, Scene};
+use crate::world::{Operation, Protocol, WorldView};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -117,7 +117,7 @@ impl Lane {
     }
 
     /// An empty lane for a node, which shows when the node was paused or down.
-    pub fn of<P: Protocol>(view: &Scene<P>, node: NodeId) -> Lane {
+    pub fn of<P: Protocol>(view: &WorldView<P>, node: NodeId) -> Lane {
         Lane::new(view.name(node)).for_nodes([node])
     }
 
@@ -150,7 +150,7 @@ const OPERATIONS_MAX: usize = 80;
 impl Lanes {
     /// The clients' history: a lane for each client, and a bar from each request to its reply. The
     /// operation whose reply violated a check is ringed in red.
-    pub fn history<P: Protocol>(view: &Scene<P>, colour: impl Fn(&Operation) -> u64) -> Lanes {
+    pub fn history<P: Protocol>(view: &WorldView<P>, colour: impl Fn(&Operation) -> u64) -> Lanes {
         let bar = |operation: &Operation| {
             let Operation { request, answer, returned_us, .. } = operation;
             let chip = match returned_us {

@@ -14,12 +14,12 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 /// How far a clock may be off, parts per million.
-pub(super) const DRIFT_MOST_PPM: i32 = 500_000;
+pub(super) const DRIFT_MAX_PPM: i32 = 500_000;
 /// How fast a wall clock is led to the right time unless said, parts per million.
 pub(super) const SLEW_PPM: u32 = 500;
 
 /// More names than any run has nodes.
-const NAMES_MOST: usize = 1_200;
+const NAMES_MAX: usize = 1_200;
 
 type Read<T> = Result<T, Diagnostic>;
 
@@ -157,8 +157,8 @@ fn selector_of(cursor: &mut Cursor, seen: &mut Vec<Name>) -> Read<Selector> {
             let message = format!("{name} is named twice.");
             return Err(cursor.wrong(place, message, "Remove the duplicate."));
         }
-        if seen.len() == NAMES_MOST {
-            let message = format!("a line can name at most {NAMES_MOST} nodes.");
+        if seen.len() == NAMES_MAX {
+            let message = format!("a line can name at most {NAMES_MAX} nodes.");
             return Err(cursor.wrong(place, message, "Remove the rest."));
         }
         seen.push(name);
@@ -291,11 +291,11 @@ fn slew(cursor: &mut Cursor) -> Read<Action> {
     if !cursor.take_word("at") {
         return Ok(Action::Slew(whom, by_us, SLEW_PPM));
     }
-    let hint = format!("Use a rate from 1ppm to {DRIFT_MOST_PPM}ppm.");
+    let hint = format!("Use a rate from 1ppm to {DRIFT_MAX_PPM}ppm.");
     let (raw, place) = cursor.with_unit("a rate", &hint, |unit| unit == "ppm")?;
     let ppm: Option<u32> = raw.strip_suffix("ppm").and_then(|number| number.parse().ok());
     match ppm {
-        Some(ppm) if (1..=DRIFT_MOST_PPM.unsigned_abs()).contains(&ppm) => {
+        Some(ppm) if (1..=DRIFT_MAX_PPM.unsigned_abs()).contains(&ppm) => {
             Ok(Action::Slew(whom, by_us, ppm))
         }
         _ => Err(cursor.wrong(place, format!("“{raw}” is not a rate."), hint)),
@@ -336,11 +336,11 @@ fn partition(cursor: &mut Cursor) -> Read<Action> {
 
 fn drift(cursor: &mut Cursor) -> Read<Action> {
     let whom = selector(cursor)?;
-    let hint = format!("Use a drift from -{DRIFT_MOST_PPM}ppm to {DRIFT_MOST_PPM}ppm.");
+    let hint = format!("Use a drift from -{DRIFT_MAX_PPM}ppm to {DRIFT_MAX_PPM}ppm.");
     let (raw, place) = cursor.with_unit("a drift", &hint, |unit| unit == "ppm")?;
     let ppm: Option<i32> = raw.strip_suffix("ppm").and_then(|number| number.parse().ok());
     match ppm {
-        Some(ppm) if ppm.unsigned_abs() <= DRIFT_MOST_PPM.unsigned_abs() => {
+        Some(ppm) if ppm.unsigned_abs() <= DRIFT_MAX_PPM.unsigned_abs() => {
             Ok(Action::Drift(whom, ppm))
         }
         Some(_) => Err(cursor.wrong(place, format!("{raw} is out of range."), hint)),
@@ -422,8 +422,8 @@ fn question(cursor: &mut Cursor) -> Read<Question> {
             let message = format!("the answer “{answer}” is listed twice.");
             return Err(cursor.wrong(token.place, message, "Make each answer different."));
         }
-        if answers.len() == ANSWERS_MOST {
-            let message = format!("a question can have at most {ANSWERS_MOST} answers.");
+        if answers.len() == ANSWERS_MAX {
+            let message = format!("a question can have at most {ANSWERS_MAX} answers.");
             return Err(cursor.wrong(token.place, message, "Remove the rest."));
         }
         answers.push(answer);
@@ -437,7 +437,7 @@ fn question(cursor: &mut Cursor) -> Read<Question> {
 }
 
 /// Answers to choose from.
-const ANSWERS_MOST: usize = 3;
+const ANSWERS_MAX: usize = 3;
 
 /// A text whose `{words}` are place-holders.
 fn caption(cursor: &mut Cursor) -> Read<String> {

@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 /// Without `until` and `end` the faults stop here, µs.
 const HORIZON_US: u64 = 60_000_000;
 /// A chaos line makes at most so many actions.
-pub const CHAOS_ACTIONS_MOST: usize = 10_000;
+pub const CHAOS_ACTIONS_MAX: usize = 10_000;
 
 /// Faults that chaos never draws: a transport's order is no accident, and a single message has
 /// no name before it is sent.
@@ -64,7 +64,7 @@ pub fn expand(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, Actio
     }
     // In the order of time over all kinds: whether a majority is left depends on what was before.
     while let Some(source) = sources.iter_mut().min_by_key(|source| source.next_us) {
-        if source.next_us >= until_us || plan.timed.len() >= CHAOS_ACTIONS_MOST {
+        if source.next_us >= until_us || plan.timed.len() >= CHAOS_ACTIONS_MAX {
             break;
         }
         let from_us = source.next_us;

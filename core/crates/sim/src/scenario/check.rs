@@ -7,17 +7,17 @@ use super::cursor::Mention;
 use super::diagnose::{Diagnostic, Place, nearest, suggest};
 use super::protocol_names::{NODES, default_nodes, resolve, suggest_protocol};
 use super::words::{self, LINEARIZABLE, TRAITOR};
-use crate::declare::{Argument, Declaration, OrderArgument, WORLD_EVENTS};
+use crate::declare::{Argument, CommandArgument, Declaration, WORLD_EVENTS};
 use crate::measure::Measure;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 /// Largest number of a client.
-pub(super) const CLIENTS_MOST: u16 = 100;
+pub(super) const CLIENTS_MAX: u16 = 100;
 
 /// Checking stops after this many mistakes.
-const MISTAKES_MOST: usize = 1_000;
+const MISTAKES_MAX: usize = 1_000;
 
 /// A line as it was read.
 pub(super) struct Line {
@@ -108,7 +108,7 @@ pub(super) fn whole(
                 mention => judge(mention, &context, number, *place),
             };
             wrong.extend(found);
-            if wrong.len() >= MISTAKES_MOST {
+            if wrong.len() >= MISTAKES_MAX {
                 return wrong;
             }
         }
@@ -362,12 +362,12 @@ fn new_client(
         return Some(Diagnostic::new(line, place, message, "Remove this line."));
     };
     let known = declaration.roles.iter().skip(1).any(|role| role.prefix == name.prefix);
-    if known && name.number <= CLIENTS_MOST {
+    if known && name.number <= CLIENTS_MAX {
         return None;
     }
     let message = format!("{name} is not a valid client name.");
     let prefix = role.prefix;
-    let hint = format!("Clients are named {prefix}1 to {prefix}{CLIENTS_MOST}.");
+    let hint = format!("Clients are named {prefix}1 to {prefix}{CLIENTS_MAX}.");
     Some(Diagnostic::new(line, place, message, hint))
 }
 
@@ -437,9 +437,9 @@ fn order(
     let mut fits = true;
     for argument in known.arguments {
         let (word, taken) = match argument {
-            OrderArgument::Node => (" n3", matches!(given.next(), Some(OrderWord::Node(_)))),
-            OrderArgument::Number => (" 5", matches!(given.next(), Some(OrderWord::Number(_)))),
-            OrderArgument::Nodes => {
+            CommandArgument::Node => (" n3", matches!(given.next(), Some(OrderWord::Node(_)))),
+            CommandArgument::Number => (" 5", matches!(given.next(), Some(OrderWord::Number(_)))),
+            CommandArgument::Nodes => {
                 let all = given.clone().all(|word| matches!(word, OrderWord::Node(_)));
                 (" n1 n2 n3", given.by_ref().count() > 0 && all)
             }

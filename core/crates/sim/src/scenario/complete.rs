@@ -37,7 +37,7 @@ pub struct Completions {
 }
 
 /// At most so many nodes of one kind are offered by name.
-const NAMES_MOST: u16 = 30;
+const NAMES_MAX: u16 = 30;
 /// A word that no line has: it stands for what is still to be typed.
 const GAP: &str = "\u{1}";
 
@@ -185,14 +185,14 @@ impl<'a> Around<'a> {
 
     fn names(&self, all: bool, add: &mut impl FnMut(&str, &str)) {
         let Some(declaration) = self.declaration else { return };
-        let servers = (0..self.nodes.min(NAMES_MOST)).map(|place| declaration.server(place));
+        let servers = (0..self.nodes.min(NAMES_MAX)).map(|place| declaration.server(place));
         servers.for_each(|name| add(&name.to_string(), "A server."));
         if !all {
             return;
         }
         let services = super::services::named(declaration, self.settings.iter());
         services.iter().for_each(|name| add(&name.to_string(), "A service."));
-        let clients = self.clients.iter().take(usize::from(NAMES_MOST));
+        let clients = self.clients.iter().take(usize::from(NAMES_MAX));
         clients.for_each(|name| add(&name.to_string(), "A client."));
     }
 }

@@ -8,9 +8,9 @@ use alloc::vec::Vec;
 use core::fmt::Write;
 
 /// The most characters of a message, of a hint, and of the line that is shown with them.
-const MESSAGE_MOST: usize = 240;
-const HINT_MOST: usize = 800;
-const SHOWN_MOST: usize = 160;
+const MESSAGE_MAX: usize = 240;
+const HINT_MAX: usize = 800;
+const SHOWN_MAX: usize = 160;
 
 /// The text itself if it has at most `most` characters, otherwise its beginning and its end.
 pub fn shorten(text: &str, most: usize) -> String {
@@ -70,7 +70,7 @@ impl Diagnostic {
     ) -> Self {
         let Place { column, length } = place;
         let clean = |text: String, most| shorten(&text, most).chars().map(printable).collect();
-        let (message, hint) = (clean(message.into(), MESSAGE_MOST), clean(hint.into(), HINT_MOST));
+        let (message, hint) = (clean(message.into(), MESSAGE_MAX), clean(hint.into(), HINT_MAX));
         Diagnostic { line, column, length, message, hint }
     }
 
@@ -85,14 +85,14 @@ impl Diagnostic {
         let _ = writeln!(out, "{margin} |");
         // Of a long line, only the part around the mistake is shown.
         let before = self.column.saturating_sub(1) as usize;
-        let skipped = if before < SHOWN_MOST * 3 / 4 { 0 } else { before - SHOWN_MOST / 2 };
+        let skipped = if before < SHOWN_MAX * 3 / 4 { 0 } else { before - SHOWN_MAX / 2 };
         let mut rest = source.trim_end().chars().skip(skipped).map(printable);
         let mut shown = String::from(if skipped > 0 { "…" } else { "" });
-        shown.extend(rest.by_ref().take(SHOWN_MOST));
+        shown.extend(rest.by_ref().take(SHOWN_MAX));
         shown.extend(rest.next().map(|_| '…'));
         let _ = writeln!(out, "{number} | {shown}");
         let indent = " ".repeat(before - skipped + usize::from(skipped > 0));
-        let carets = (self.length as usize).clamp(1, SHOWN_MOST + skipped - before);
+        let carets = (self.length as usize).clamp(1, SHOWN_MAX + skipped - before);
         let _ = writeln!(out, "{margin} | {indent}{}", "^".repeat(carets));
         if !self.hint.is_empty() {
             let _ = writeln!(out, "{margin} = {}", self.hint);

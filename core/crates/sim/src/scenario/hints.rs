@@ -4,7 +4,7 @@
 use super::diagnose::{Diagnostic, Place, nearest};
 use super::lex::is_blank;
 use super::words::{self, ACTIONS, STATEMENTS};
-use crate::declare::{Declaration, Order, OrderArgument};
+use crate::declare::{AdminCommand, CommandArgument, Declaration};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -42,7 +42,7 @@ pub(super) fn improve(
     let mut has_program = false;
     errors.retain_mut(|error| {
         let Some(source) = lines.get(error.line as usize - 1) else { return true };
-        if source.len() > super::LINE_BYTES_MOST {
+        if source.len() > super::LINE_BYTES_MAX {
             return true;
         }
         let first = source.split(is_blank).find(|word| !word.is_empty()).unwrap_or_default();
@@ -120,7 +120,7 @@ fn action(word: &str, usual: &str, declaration: &Declaration) -> Option<String> 
     })
 }
 
-fn told_commands(declaration: &Declaration) -> impl Iterator<Item = &'static Order> {
+fn told_commands(declaration: &Declaration) -> impl Iterator<Item = &'static AdminCommand> {
     declaration.commands().filter(|order| !order.name.starts_with(words::TRAITOR))
 }
 
@@ -130,12 +130,12 @@ pub(super) fn command(word: &str, declaration: &Declaration) -> Option<String> {
     Some(format!("{word} is a command. For example: {}", example(order)))
 }
 
-fn example(order: &Order) -> String {
+fn example(order: &AdminCommand) -> String {
     let mut line = "tell NODE ".to_string() + order.name;
     line.extend(order.arguments.iter().map(|argument| match argument {
-        OrderArgument::Node => " n3",
-        OrderArgument::Number => " 5",
-        OrderArgument::Nodes => " n1 n2 n3",
+        CommandArgument::Node => " n3",
+        CommandArgument::Number => " 5",
+        CommandArgument::Nodes => " n1 n2 n3",
     }));
     line
 }
@@ -144,11 +144,11 @@ fn example(order: &Order) -> String {
 mod tests {
     use super::super::parse;
     use super::super::sample::RAFT;
-    use crate::declare::{Declaration, Role};
+    use crate::declare::{Declaration, NodeKind};
 
     #[test]
     fn a_program_without_bars_is_one_error() {
-        let guests = Declaration { roles: &[Role::GUEST], ..RAFT };
+        let guests = Declaration { roles: &[NodeKind::GUEST], ..RAFT };
         let text = "protocol raft\nconst node = require(\"./node\");\nif (a) {\n  b = '\"';\n}\n\
                     end soon\n";
         let wrong = parse(text, &[&guests]).expect_err("no bars");

@@ -7,7 +7,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The most bytes that a line may have.
-pub const LINE_BYTES_MOST: usize = 65_536;
+pub const LINE_BYTES_MAX: usize = 65_536;
 
 /// What a token is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -92,10 +92,9 @@ pub(super) fn is_blank(c: char) -> bool {
 
 /// Cuts a line into tokens. It fails on a line that is too long and on a text without its end.
 pub(super) fn lex(number: u32, line: &str) -> Result<Lexed<'_>, Diagnostic> {
-    if line.len() > LINE_BYTES_MOST {
+    if line.len() > LINE_BYTES_MAX {
         let bytes = line.len();
-        let message =
-            alloc::format!("this line has {bytes} bytes; the limit is {LINE_BYTES_MOST}.");
+        let message = alloc::format!("this line has {bytes} bytes; the limit is {LINE_BYTES_MAX}.");
         let hint = "Check that this file is a scenario, with one statement per line.";
         return Err(Diagnostic::new(number, Place { column: 1, length: 1 }, message, hint));
     }

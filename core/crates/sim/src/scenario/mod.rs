@@ -37,9 +37,11 @@ mod tests;
 mod units;
 mod words;
 
+#[doc(hidden)]
+pub use crate::released::scenario::*;
 pub use ast::*;
 #[doc(hidden)]
-pub use chaos::CHAOS_ACTIONS_MOST;
+pub use chaos::CHAOS_ACTIONS_MAX;
 pub use chaos::{NEVER_DRAWN, expand};
 #[doc(hidden)]
 pub use comparison::{Comparison, MessageCount, Total, is_same_time, is_value};
@@ -51,8 +53,8 @@ pub use draft::Draft;
 pub use edit::{
     comment_out, freeze_chaos, insert_action, parse_action, remove_bug, set_chaos, set_seed,
 };
-pub use lex::LINE_BYTES_MOST;
-pub use parse::{LINES_MOST, SPOKEN_MOST, TEXT_BYTES_MOST, parse};
+pub use lex::LINE_BYTES_MAX;
+pub use parse::{LINES_MAX, SPOKEN_MAX, TEXT_BYTES_MAX, parse};
 pub use print::{Shift, Span};
 pub use program::set_program;
 pub use protocol_names::{Mode, other_names, protocol_of_alias, suggest_protocol};

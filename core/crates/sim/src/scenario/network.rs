@@ -12,7 +12,7 @@ use alloc::string::ToString;
 use alloc::vec::Vec;
 
 /// The fastest link that a text can name, bytes a second.
-pub(super) const BANDWIDTH_MOST: u64 = 1_000_000_000_000;
+pub(super) const BANDWIDTH_MAX: u64 = 1_000_000_000_000;
 
 type Read<T> = Result<T, Diagnostic>;
 
@@ -77,7 +77,7 @@ fn bandwidth(cursor: &mut Cursor) -> Read<u64> {
     };
     let bytes = number.parse::<u64>().ok().and_then(|number| number.checked_mul(unit));
     match bytes {
-        Some(bytes) if (1..=BANDWIDTH_MOST).contains(&bytes) => Ok(bytes),
+        Some(bytes) if (1..=BANDWIDTH_MAX).contains(&bytes) => Ok(bytes),
         _ => Err(cursor.wrong(place, format!("the bandwidth {raw} is out of range."), HINT)),
     }
 }

@@ -22,18 +22,18 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 /// Most lines a text may have.
-pub const LINES_MOST: usize = 10_000;
+pub const LINES_MAX: usize = 10_000;
 /// Most bytes a text may have.
-pub const TEXT_BYTES_MOST: usize = 4_000_000;
+pub const TEXT_BYTES_MAX: usize = 4_000_000;
 /// Most bugs that one line may name.
-const BUGS_MOST: usize = 64;
+const BUGS_MAX: usize = 64;
 /// So many captions are spoken on events in one run, at most: who looks at it reads them all, and
 /// `when append again say` would say more than a page can hold.
-pub const SPOKEN_MOST: usize = 500;
+pub const SPOKEN_MAX: usize = 500;
 /// Most servers that a text can ask for.
-pub(super) const NODES_MOST: u64 = 1_000;
+pub(super) const NODES_MAX: u64 = 1_000;
 /// Most entries of a starting log.
-pub(super) const LOG_MOST: usize = 1_000;
+pub(super) const LOG_MAX: usize = 1_000;
 /// Shortest time between two operations of a client, µs.
 pub(super) const EVERY_LEAST_US: u64 = 1_000;
 
@@ -41,9 +41,9 @@ type Read<T> = Result<T, Diagnostic>;
 
 /// The scenario that a text says, or everything that is wrong with it, in order of lines.
 pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Diagnostic>> {
-    if text.len() > TEXT_BYTES_MOST {
+    if text.len() > TEXT_BYTES_MAX {
         let message =
-            format!("this scenario has {} bytes; the limit is {TEXT_BYTES_MOST}.", text.len());
+            format!("this scenario has {} bytes; the limit is {TEXT_BYTES_MAX}.", text.len());
         let (place, hint) = (Place { column: 1, length: 1 }, "Check that this file is a scenario.");
         return Err(alloc::vec![Diagnostic::new(1, place, message, hint)]);
     }
@@ -51,9 +51,9 @@ pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Dia
     let mut wrong = Vec::new();
     for (k, source) in text.lines().enumerate() {
         let number = k as u32 + 1;
-        if k >= LINES_MOST {
+        if k >= LINES_MAX {
             let place = Place { column: 1, length: 1 };
-            let message = format!("a scenario can have at most {LINES_MOST} lines.");
+            let message = format!("a scenario can have at most {LINES_MAX} lines.");
             wrong.push(Diagnostic::new(
                 number,
                 place,
@@ -69,7 +69,7 @@ pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Dia
     }
     let declaration = resolve_protocol(&mut lines, protocols);
     if !wrong.is_empty() {
-        let sources: Vec<&str> = text.lines().take(LINES_MOST).collect();
+        let sources: Vec<&str> = text.lines().take(LINES_MAX).collect();
         hints::improve(&mut wrong, &sources, declaration);
     }
     wrong.extend(check::whole(&lines, declaration, protocols));
@@ -104,7 +104,7 @@ pub(super) fn kind_of(source: &str) -> Option<Kind> {
 
 /// One line by itself.
 fn line(number: u32, source: &str) -> Read<Line> {
-    let code = super::program::read(source).filter(|_| source.len() <= super::LINE_BYTES_MOST);
+    let code = super::program::read(source).filter(|_| source.len() <= super::LINE_BYTES_MAX);
     let lexed = lex(number, if code.is_some() { "" } else { source })?;
     // With old Mac line endings, one comment would swallow the rest of the file.
     if let Some(before) = source.trim_end().chars().position(|c| c == '\r') {
@@ -144,7 +144,7 @@ pub(super) fn kind(cursor: &mut Cursor) -> Read<Kind> {
         "protocol" => protocol(cursor),
         "nodes" => {
             let place = cursor.place();
-            let nodes = cursor.number("a number of nodes", 1, NODES_MOST)? as u16;
+            let nodes = cursor.number("a number of nodes", 1, NODES_MAX)? as u16;
             cursor.mention(place, Mention::Nodes(nodes));
             Ok(Kind::Nodes(nodes))
         }
@@ -222,8 +222,8 @@ fn protocol(cursor: &mut Cursor) -> Read<Kind> {
                 let message = format!("“{bug}” is named twice.");
                 return Err(cursor.wrong(place, message, "Remove the duplicate."));
             }
-            if bugs.len() == BUGS_MOST {
-                let message = format!("a line can name at most {BUGS_MOST} bugs.");
+            if bugs.len() == BUGS_MAX {
+                let message = format!("a line can name at most {BUGS_MAX} bugs.");
                 return Err(cursor.wrong(place, message, "Remove the rest."));
             }
             cursor.mention(place, Mention::Bug(bug.to_string()));
@@ -315,8 +315,8 @@ fn log(cursor: &mut Cursor) -> Read<Kind> {
                 format!("terms in a log cannot decrease, but term {term} follows a higher one.");
             return Err(cursor.wrong(place, message, "For example: log n1 1 1 4"));
         }
-        if terms.len() >= LOG_MOST {
-            let message = format!("an initial log can have at most {LOG_MOST} entries.");
+        if terms.len() >= LOG_MAX {
+            let message = format!("an initial log can have at most {LOG_MAX} entries.");
             return Err(cursor.wrong(place, message, "Remove the rest."));
         }
         terms.push(term);

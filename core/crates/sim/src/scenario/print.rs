@@ -443,7 +443,7 @@ impl Display for OrderCall {
 
 impl Display for Name {
     fn fmt(&self, f: &mut Formatter) -> Result {
-        let mut services = crate::declare::Role::NAMED_SERVICES.iter();
+        let mut services = crate::declare::NodeKind::NAMED_SERVICES.iter();
         if let Some(service) = services.find(|service| service.prefix == self.prefix) {
             return f.write_str(service.name);
         }

@@ -9,31 +9,31 @@ use super::check::Line;
 use super::diagnose::Diagnostic;
 use super::lex::is_blank;
 use super::split_parameter;
-use crate::declare::{Declaration, Role};
+use crate::declare::{Declaration, NodeKind};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 const BAR: &str = "|";
 
-impl Role {
+impl NodeKind {
     /// As a declaration's first role, this says that the nodes run the scenario's program. They are
     /// then numbered from `n0`, and the parameters `concurrency` and `clients` count the clients.
-    pub const GUEST: Role = Role { prefix: 'n', name: "guest node" };
+    pub const GUEST: NodeKind = NodeKind { prefix: 'n', name: "guest node" };
 
     /// The services that Maelstrom addresses by a word. Their prefixes cannot be typed.
-    pub const NAMED_SERVICES: &[Role] = &[
-        Role { prefix: '\u{e000}', name: "lin-kv" },
-        Role { prefix: '\u{e001}', name: "seq-kv" },
-        Role { prefix: '\u{e002}', name: "lww-kv" },
-        Role { prefix: '\u{e003}', name: "lin-tso" },
+    pub const NAMED_SERVICES: &[NodeKind] = &[
+        NodeKind { prefix: '\u{e000}', name: "lin-kv" },
+        NodeKind { prefix: '\u{e001}', name: "seq-kv" },
+        NodeKind { prefix: '\u{e002}', name: "lww-kv" },
+        NodeKind { prefix: '\u{e003}', name: "lin-tso" },
     ];
 }
 
 impl Declaration {
     /// Whether its nodes run the scenario's program. See [`Role::GUEST`].
     pub const fn has_guests(&self) -> bool {
-        matches!(self.roles, [first, ..] if crate::declare::same(first.name, Role::GUEST.name))
+        matches!(self.roles, [first, ..] if crate::declare::same(first.name, NodeKind::GUEST.name))
     }
 
     /// The name of the server at this place, counted from 0.

@@ -3,11 +3,11 @@
 //! holds it against the parser: no word is missing, none is invented, every line parses, and what
 //! is said to hold without a line does. Never reads a text.
 
-use super::action::DRIFT_MOST_PPM;
-use super::check::CLIENTS_MOST;
+use super::action::DRIFT_MAX_PPM;
+use super::check::CLIENTS_MAX;
 use super::cursor::{LARGEST, LONGEST_US};
-use super::network::BANDWIDTH_MOST;
-use super::parse::{EVERY_LEAST_US, LINES_MOST, LOG_MOST, NODES_MOST, SPOKEN_MOST};
+use super::network::BANDWIDTH_MAX;
+use super::parse::{EVERY_LEAST_US, LINES_MAX, LOG_MAX, NODES_MAX, SPOKEN_MAX};
 use super::print::Span;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -496,30 +496,30 @@ pub fn limits() -> Vec<Limit> {
         most: most.to_string(),
     };
     let ppm = |ppm: i32| format!("{ppm}ppm");
-    let bandwidth = format!("{}MB/s", BANDWIDTH_MOST / 1_000_000);
+    let bandwidth = format!("{}MB/s", BANDWIDTH_MAX / 1_000_000);
     alloc::vec![
         limit("a time", "`250us`, `20ms`, `1.5s`", &Span(0), &Span(LONGEST_US)),
         limit("a range of times", "`20ms..40ms`, or one time", &Span(0), &Span(LONGEST_US)),
         limit("a probability", "`1%`, `0.5%`", &"0.0001%", &"100%"),
         limit("a bandwidth", "`500B/s`, `100KB/s`, `10MB/s`", &"1B/s", &bandwidth),
-        limit("a drift", "`500ppm`, `-500ppm`", &ppm(-DRIFT_MOST_PPM), &ppm(DRIFT_MOST_PPM)),
-        limit("the rate of a slew", "`500ppm`", &"1ppm", &ppm(DRIFT_MOST_PPM)),
+        limit("a drift", "`500ppm`, `-500ppm`", &ppm(-DRIFT_MAX_PPM), &ppm(DRIFT_MAX_PPM)),
+        limit("the rate of a slew", "`500ppm`", &"1ppm", &ppm(DRIFT_MAX_PPM)),
         limit("a seed", "`42`", &0, &u64::MAX),
-        limit("servers", "`nodes 5`; each protocol has its own limit", &1, &NODES_MOST),
-        limit("clients", "`c1`", &1, &CLIENTS_MOST),
+        limit("servers", "`nodes 5`; each protocol has its own limit", &1, &NODES_MAX),
+        limit("clients", "`c1`", &1, &CLIENTS_MAX),
         limit(
             "time between a client's operations",
             "`every 100ms`",
             &Span(EVERY_LEAST_US),
             &Span(LONGEST_US)
         ),
-        limit("entries in an initial log", "`log n1 1 1 4`", &1, &LOG_MOST),
+        limit("entries in an initial log", "`log n1 1 1 4`", &1, &LOG_MAX),
         limit("counts, terms, indexes", "`#4`, `committed 5`", &0, &LARGEST),
         limit("the intensity of chaos", "`intensity=5`", &1, &10),
-        limit("lines in a scenario", "", &1, &LINES_MOST),
-        limit("bytes in a scenario", "", &1, &super::TEXT_BYTES_MOST),
-        limit("bytes in a line", "", &0, &super::LINE_BYTES_MOST),
-        limit("captions triggered by events in one run", "", &0, &SPOKEN_MOST),
+        limit("lines in a scenario", "", &1, &LINES_MAX),
+        limit("bytes in a scenario", "", &1, &super::TEXT_BYTES_MAX),
+        limit("bytes in a line", "", &0, &super::LINE_BYTES_MAX),
+        limit("captions triggered by events in one run", "", &0, &SPOKEN_MAX),
     ]
 }
 
@@ -573,7 +573,7 @@ mod tests {
 
     #[test]
     fn limits_are_where_the_parser_draws_them() {
-        let clients = format!("client c{CLIENTS_MOST}");
+        let clients = format!("client c{CLIENTS_MAX}");
         for fine in ["nodes 9", "end 3600s", "loss 0.0001%", "at 1s drift n1 -500000ppm", &clients]
         {
             parses(fine);

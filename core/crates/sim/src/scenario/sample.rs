@@ -7,7 +7,7 @@ const KEY: &[Argument] = &[Argument::Key];
 const KEY_VALUE: &[Argument] = &[Argument::Key, Argument::Value];
 const FROM_TO: &[Argument] = &[Argument::Key, Argument::Value, Argument::Value];
 
-const fn message(name: &'static str, sign: Sign) -> MessageKind {
+const fn message(name: &'static str, sign: Symbol) -> MessageKind {
     MessageKind { name, sign, label: "" }
 }
 
@@ -19,16 +19,16 @@ const fn operation(name: &'static str, arguments: &'static [Argument]) -> Operat
     Operation { name, arguments, about: "" }
 }
 
-const fn order(name: &'static str, arguments: &'static [OrderArgument]) -> Order {
-    Order { name, arguments, label: "", about: "" }
+const fn order(name: &'static str, arguments: &'static [CommandArgument]) -> AdminCommand {
+    AdminCommand { name, arguments, label: "", about: "" }
 }
 
 const fn bug(name: &'static str, rule: u32) -> Bug {
     Bug { name, rule, repair: "", about: "", source: "" }
 }
 
-const fn check(plain: &'static str, formal: &'static str) -> Check {
-    Check { plain, formal }
+const fn check(plain: &'static str, formal: &'static str) -> CheckInfo {
+    CheckInfo { plain, formal }
 }
 
 const fn parameter(name: &'static str, unit: Unit, low: u64, high: u64) -> Parameter {
@@ -48,7 +48,7 @@ pub static LOADED: Declaration = Declaration {
         Parameter { name: "error-rate", range: (0, 100), about: "A percentage.", ..RATE },
         choice("control", Unit::Choice(&["locking", "read-committed"]), ""),
     ],
-    orders: &[Order::setting(&RATE), Order::setting(&SERVICE_TIME)],
+    orders: &[AdminCommand::setting(&RATE), AdminCommand::setting(&SERVICE_TIME)],
     ..RAFT
 };
 
@@ -63,21 +63,21 @@ pub static RAFT: Declaration = Declaration {
     service_epoch: "",
     rack: "Logs",
     cells: crate::declare::LOG_CELLS,
-    roles: &[Role { prefix: 'n', name: "server" }, Role { prefix: 'c', name: "client" }],
+    roles: &[NodeKind { prefix: 'n', name: "server" }, NodeKind { prefix: 'c', name: "client" }],
     services: &[],
     nodes: (1, 9),
-    states: &[State { name: "follower", family: Family::Follows, shown: false }],
+    states: &[StateKind { name: "follower", family: Family::Follows, shown: false }],
     messages: &[
-        message("vote-request", Sign::Ask),
-        message("vote-granted", Sign::Grant),
-        message("vote-refused", Sign::Refuse),
-        message("append", Sign::Carry),
-        message("heartbeat", Sign::Pulse),
-        message("stored", Sign::Stored),
-        message("refused", Sign::Refuse),
-        message("beat", Sign::Pulse),
-        message("request", Sign::Request),
-        message("reply", Sign::Reply),
+        message("vote-request", Symbol::Ask),
+        message("vote-granted", Symbol::Grant),
+        message("vote-refused", Symbol::Refuse),
+        message("append", Symbol::Carry),
+        message("heartbeat", Symbol::Pulse),
+        message("stored", Symbol::Stored),
+        message("refused", Symbol::Refuse),
+        message("beat", Symbol::Pulse),
+        message("request", Symbol::Request),
+        message("reply", Symbol::Reply),
     ],
     events: &[
         marked("election", NODE),
@@ -109,9 +109,9 @@ pub static RAFT: Declaration = Declaration {
         operation("append", KEY_VALUE),
     ],
     orders: &[
-        Order { name: "traitor-lies", arguments: &[], label: "", about: "" },
-        order("transfer", &[OrderArgument::Node]),
-        order("members", &[OrderArgument::Nodes]),
+        AdminCommand { name: "traitor-lies", arguments: &[], label: "", about: "" },
+        order("transfer", &[CommandArgument::Node]),
+        order("members", &[CommandArgument::Nodes]),
         order("snapshot", &[]),
     ],
     bugs: &[bug("forget-vote", 1), bug("forget-term", 2), bug("commit-earlier-term", 4)],

@@ -2,11 +2,11 @@
 //! count parameter with its plural name: `set consumers 3` gives three of the service `consumer`.
 
 use super::ast::{Kind, Name, Scenario, Value};
-use crate::declare::{Declaration, Role, Unit};
+use crate::declare::{Declaration, NodeKind, Unit};
 use alloc::vec::Vec;
 
 /// The place among the declared parameters of the one that counts this service.
-pub fn counting_parameter(declaration: &Declaration, service: &Role) -> Option<usize> {
+pub fn counting_parameter(declaration: &Declaration, service: &NodeKind) -> Option<usize> {
     declaration.parameters.iter().position(|parameter| {
         let singular = parameter.name.strip_suffix('s');
         let is_named = singular.is_some_and(|it| it.split('-').eq(service.name.split(' ')));
@@ -65,7 +65,10 @@ mod tests {
     use alloc::string::ToString;
 
     const COUNTED: Declaration = Declaration {
-        services: &[Role { prefix: 'b', name: "broker" }, Role { prefix: 'k', name: "consumer" }],
+        services: &[
+            NodeKind { prefix: 'b', name: "broker" },
+            NodeKind { prefix: 'k', name: "consumer" },
+        ],
         parameters: &[parameter("consumers", Unit::Count, (2, 2), (0, 5), "")],
         ..RAFT
     };

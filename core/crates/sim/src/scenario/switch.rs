@@ -281,13 +281,16 @@ fn notes_of(tail: &str) -> (&str, Vec<(&str, String)>) {
 mod tests {
     use super::super::sample::RAFT;
     use super::*;
-    use crate::declare::{Beyond, Bug, FaultModel, MessageKind, Sign};
+    use crate::declare::{Bug, FaultModel, MessageKind, Symbol, UntoleratedFault};
 
     /// Knows little of what `RAFT` knows, and a mistake of its own.
     const OTHER: Declaration = Declaration {
         bugs: &[Bug { name: "hasty", rule: 1, repair: "", about: "", source: "" }],
         nodes: (2, 9),
-        ..Declaration::minimal("other", &[MessageKind { name: "ask", sign: Sign::Ask, label: "" }])
+        ..Declaration::minimal(
+            "other",
+            &[MessageKind { name: "ask", sign: Symbol::Ask, label: "" }],
+        )
     };
 
     fn there(text: &str) -> Switched {
@@ -366,7 +369,7 @@ mod tests {
     fn chaos_is_the_same_even_where_the_other_tolerates_less() {
         const FRAIL: Declaration = Declaration {
             faults: FaultModel {
-                beyond: &[Beyond { fault: "crash", because: "", given: &[] }],
+                beyond: &[UntoleratedFault { fault: "crash", because: "", given: &[] }],
                 live_while: "",
             },
             ..OTHER

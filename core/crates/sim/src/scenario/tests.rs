@@ -195,7 +195,7 @@ fn a_protocol_that_has_little() {
 
 #[test]
 fn a_text_has_an_end() {
-    let text = format!("protocol raft\n{}", "at 1s heal\n".repeat(LINES_MOST - 1));
+    let text = format!("protocol raft\n{}", "at 1s heal\n".repeat(LINES_MAX - 1));
     assert!(read(&text).is_ok());
     assert_eq!(
         told(&format!("{text}# one more\n\n")),

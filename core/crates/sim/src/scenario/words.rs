@@ -2,7 +2,7 @@
 //! and the reference lists. Never a word of a protocol; those are declared.
 
 use super::ast::{ChaosKind, Name, Selector};
-use crate::declare::{Check, Declaration, EventKind, WORLD_EVENTS};
+use crate::declare::{CheckInfo, Declaration, EventKind, WORLD_EVENTS};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -121,7 +121,9 @@ pub fn name(word: &str) -> Option<Name> {
     if word == "n0" {
         return Some(Name { prefix: 'n', number: 0 });
     }
-    if let Some(service) = crate::declare::Role::NAMED_SERVICES.iter().find(|it| it.name == word) {
+    if let Some(service) =
+        crate::declare::NodeKind::NAMED_SERVICES.iter().find(|it| it.name == word)
+    {
         return Some(Name { prefix: service.prefix, number: 1 });
     }
     let mut rest = word.chars();
@@ -159,11 +161,11 @@ pub const LINEARIZABLE: &str = "linearizable";
 
 /// The place in `Declaration::checks` of the check with this plain, former or formal name.
 pub fn check_index(declaration: &Declaration, name: &str) -> Option<usize> {
-    let meant = |check: &Check| {
+    let meant = |check: &CheckInfo| {
         check_words(check.plain) == name
             || name == LINEARIZABLE && check.kind() == crate::declare::CheckKind::Linearizability
     };
-    let renamed = |check: &Check| {
+    let renamed = |check: &CheckInfo| {
         super::former_names::current(name).any(|current| check_words(check.plain) == current)
     };
     let checks = declaration.checks;

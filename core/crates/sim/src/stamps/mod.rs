@@ -23,7 +23,7 @@ pub use relation::{Hop, Relation};
 
 use crate::clocks::{Hlc, Lamport, VectorClock};
 use crate::process::NodeId;
-use crate::world::{Clock, Event, EventId, NO_NODE, NONE, Wall, What};
+use crate::world::{Clock, EventId, NO_NODE, NONE, TraceEvent, TraceEventKind, Wall};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -105,7 +105,7 @@ impl Stamps {
     }
 
     /// Of a whole trace.
-    pub fn of(nodes: usize, trace: &[Event]) -> Stamps {
+    pub fn of(nodes: usize, trace: &[TraceEvent]) -> Stamps {
         let mut stamps = Stamps::new(nodes);
         stamps.extend(trace);
         stamps
@@ -113,14 +113,14 @@ impl Stamps {
 
     /// Like [`Stamps::of`], for a caller that will ask for the vector of every step. All vectors
     /// are kept, at 4 bytes per node and step, so that none has to be computed from its past.
-    pub fn with_all_vectors(nodes: usize, trace: &[Event]) -> Stamps {
+    pub fn with_all_vectors(nodes: usize, trace: &[TraceEvent]) -> Stamps {
         let mut stamps = Stamps { keeps_all: true, ..Stamps::new(nodes) };
         stamps.extend(trace);
         stamps
     }
 
     /// Reads on: `trace` is what has been read and more.
-    pub fn extend(&mut self, trace: &[Event]) {
+    pub fn extend(&mut self, trace: &[TraceEvent]) {
         for (id, event) in trace.iter().enumerate().skip(self.step_of.len()) {
             let step = self.read(id as EventId, event, trace.get(event.cause as usize));
             self.step_of.push(step);
@@ -133,34 +133,37 @@ impl Stamps {
     }
 
     /// The step of an event that is being read.
-    fn read(&mut self, id: EventId, event: &Event, cause: Option<&Event>) -> u32 {
+    fn read(&mut self, id: EventId, event: &TraceEvent, cause: Option<&TraceEvent>) -> u32 {
         let place = event.node.index();
         if event.node == NO_NODE || place >= self.lanes.len() {
             return NONE;
         }
         match event.what {
-            What::Receive => self.begin(id, event, event.cause),
+            TraceEventKind::Receive => self.begin(id, event, event.cause),
             // Only a refusal is sent as the direct result of another node's sending.
-            What::Send
-                if cause.is_some_and(|it| it.what == What::Send && it.node != event.node) =>
+            TraceEventKind::Send
+                if cause
+                    .is_some_and(|it| it.what == TraceEventKind::Send && it.node != event.node) =>
             {
                 self.begin(id, event, event.cause)
             }
-            What::Boot
-            | What::Timer
-            | What::Durable
-            | What::Failed
-            | What::Told
-            | What::Request => self.begin(id, event, NONE),
-            What::Send | What::Mark | What::Answer | What::GiveUp | What::Exit => {
-                match self.lanes[place].steps.last() {
-                    Some(&step) => {
-                        self.steps[step as usize].last = id;
-                        step
-                    }
-                    None => self.begin(id, event, NONE),
+            TraceEventKind::Boot
+            | TraceEventKind::Timer
+            | TraceEventKind::Durable
+            | TraceEventKind::Failed
+            | TraceEventKind::Told
+            | TraceEventKind::Request => self.begin(id, event, NONE),
+            TraceEventKind::Send
+            | TraceEventKind::Mark
+            | TraceEventKind::Answer
+            | TraceEventKind::GiveUp
+            | TraceEventKind::Exit => match self.lanes[place].steps.last() {
+                Some(&step) => {
+                    self.steps[step as usize].last = id;
+                    step
                 }
-            }
+                None => self.begin(id, event, NONE),
+            },
             _ => {
                 self.set_clock(place, event);
                 NONE
@@ -168,7 +171,7 @@ impl Stamps {
         }
     }
 
-    fn begin(&mut self, id: EventId, event: &Event, sent: EventId) -> u32 {
+    fn begin(&mut self, id: EventId, event: &TraceEvent, sent: EventId) -> u32 {
         let lane = &self.lanes[event.node.index()];
         let wall_us = lane.wall.show_us(lane.clock.local_us(event.time_us));
         let before = lane.steps.last().map(|&step| self.steps[step as usize]);
@@ -223,16 +226,20 @@ impl Stamps {
     }
 
     /// A clock is moved: the node's clocks are read as its process reads them.
-    fn set_clock(&mut self, place: usize, event: &Event) {
+    fn set_clock(&mut self, place: usize, event: &TraceEvent) {
         let Lane { clock, wall, .. } = &mut self.lanes[place];
         let time_us = event.time_us;
         let by_us = || (u64::from(event.b) << 32 | u64::from(event.a)) as i64;
         match event.what {
-            What::Drift => clock.drift(time_us, event.a as i32),
-            What::Suspend if !clock.is_stopped() => clock.stop(time_us),
-            What::Resume | What::Crash | What::Kill if clock.is_stopped() => clock.go_on(time_us),
-            What::Step => wall.step(by_us()),
-            What::Slew => wall.slew(clock.local_us(time_us), by_us(), event.c),
+            TraceEventKind::Drift => clock.drift(time_us, event.a as i32),
+            TraceEventKind::Suspend if !clock.is_stopped() => clock.stop(time_us),
+            TraceEventKind::Resume | TraceEventKind::Crash | TraceEventKind::Kill
+                if clock.is_stopped() =>
+            {
+                clock.go_on(time_us)
+            }
+            TraceEventKind::Step => wall.step(by_us()),
+            TraceEventKind::Slew => wall.slew(clock.local_us(time_us), by_us(), event.c),
             _ => {}
         }
     }
@@ -301,12 +308,12 @@ impl Stamps {
     /// The event of a process that stands for any event of the trace: itself; for what befalls a
     /// message its sending; for what befalls a node the last that its process did before. None
     /// for lines, for the network, and before a node's first step.
-    pub fn anchor(&self, trace: &[Event], event: EventId) -> Option<EventId> {
+    pub fn anchor(&self, trace: &[TraceEvent], event: EventId) -> Option<EventId> {
         if self.has(event) {
             return Some(event);
         }
         let found = trace.get(event as usize)?;
-        if let What::Lost | What::Waits | What::Doubled = found.what {
+        if let TraceEventKind::Lost | TraceEventKind::Waits | TraceEventKind::Doubled = found.what {
             return Some(found.cause).filter(|&cause| self.has(cause));
         }
         let steps = &self.lanes.get(found.node.index())?.steps;

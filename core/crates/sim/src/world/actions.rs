@@ -5,8 +5,8 @@ use super::kernel::ANY_SETTING;
 use super::trace::{disk_code, with_law};
 use super::{
     CLOG, CRASH, CUT, DISK, DRIFT, EXIT, HEAL, Held, Input, KILL, LineClass, Loss, PARTITION,
-    PAUSE, Pending, PlannedFate, RESTART, RESUME, Raised, SLEW, SLOW, STEP, SUSPEND, Skip, WIPE,
-    What, World, find,
+    PAUSE, Pending, PlannedFate, RESTART, RESUME, Raised, SLEW, SLOW, STEP, SUSPEND, Skip,
+    TraceEventKind, WIPE, World, find,
 };
 use crate::declare::Family;
 use crate::draw::{Purpose, below, draw};
@@ -30,8 +30,12 @@ impl World {
         let place = (class, rank);
         self.permitted(action)?;
         match action {
-            Action::Crash(who) => self.each(who, place, |world, id| world.stop(id, What::Crash)),
-            Action::Kill(who) => self.each(who, place, |world, id| world.stop(id, What::Kill)),
+            Action::Crash(who) => {
+                self.each(who, place, |world, id| world.stop(id, TraceEventKind::Crash))
+            }
+            Action::Kill(who) => {
+                self.each(who, place, |world, id| world.stop(id, TraceEventKind::Kill))
+            }
             Action::Wipe(who) => self.each(who, place, World::wipe),
             Action::Restart(who) => self.each(who, place, World::restart),
             Action::Pause(who, span_us) => {
@@ -198,7 +202,7 @@ impl World {
     }
 
     /// Records a fault: digest, trace, and the event that triggers may wait for.
-    fn fault(&mut self, event: super::Event, raised: Option<u8>) {
+    fn fault(&mut self, event: super::TraceEvent, raised: Option<u8>) {
         self.kernel.digest(&(event.time_us, event.what as u8, event.node, event.peer, event.a));
         self.kernel.emit(event);
         if let Some(world_event) = raised {
@@ -210,7 +214,7 @@ impl World {
     }
 
     /// Power cut or process death.
-    fn stop(&mut self, id: NodeId, what: What) -> Done {
+    fn stop(&mut self, id: NodeId, what: TraceEventKind) -> Done {
         if self.kernel.node(id).status == Status::Down {
             return Err((Skip::IsDown, Some(id)));
         }
@@ -219,9 +223,9 @@ impl World {
     }
 
     /// A node that is up goes down.
-    pub(super) fn stop_because(&mut self, id: NodeId, what: What) {
+    pub(super) fn stop_because(&mut self, id: NodeId, what: TraceEventKind) {
         let loose = self.kernel.node(id).disk.written - self.kernel.node(id).disk.safe;
-        let crash = what == What::Crash;
+        let crash = what == TraceEventKind::Crash;
         let (keep, torn) = if crash { self.kernel.draw_survivors(id) } else { (loose, false) };
         self.is_powered_off[id.index()] = crash;
         let node = self.kernel.node_mut(id);
@@ -232,38 +236,38 @@ impl World {
             node.disk.syncing = None;
             node.disk.session += 1;
         }
-        let refused = what == What::Exit && self.members.face(id).is_none();
+        let refused = what == TraceEventKind::Exit && self.members.face(id).is_none();
         self.kernel.stand(id, false);
         self.members.end(&mut self.kernel, id, keep, torn);
         let raised = match what {
-            What::Crash => CRASH,
-            What::Exit => EXIT,
+            TraceEventKind::Crash => CRASH,
+            TraceEventKind::Exit => EXIT,
             _ => KILL,
         };
-        if what == What::Exit {
+        if what == TraceEventKind::Exit {
             self.exits.push((self.kernel.events, self.kernel.node(id).parting));
         }
-        let event = super::Event { sub: u8::from(refused), ..self.kernel.event(what, id) };
+        let event = super::TraceEvent { sub: u8::from(refused), ..self.kernel.event(what, id) };
         self.fault(event, Some(raised));
     }
 
     /// A node's clocks run at another rate.
     pub(super) fn drift(&mut self, id: NodeId, ppm: i32) {
         self.kernel.drift(id, ppm);
-        let event = self.kernel.event(What::Drift, id);
-        self.fault(super::Event { a: ppm as u32, ..event }, Some(DRIFT));
+        let event = self.kernel.event(TraceEventKind::Drift, id);
+        self.fault(super::TraceEvent { a: ppm as u32, ..event }, Some(DRIFT));
     }
 
     /// The disk is gone, and with it a process that runs.
     fn wipe(&mut self, id: NodeId) -> Done {
         if self.kernel.node(id).status != Status::Down {
-            self.stop_because(id, What::Kill);
+            self.stop_because(id, TraceEventKind::Kill);
         }
         let disk = &mut self.kernel.node_mut(id).disk;
         let (session, faults) = (disk.session + 1, core::mem::take(&mut disk.faults));
         *disk = super::DiskState { session, faults, ..super::DiskState::default() };
         self.members.wipe(id);
-        self.fault(self.kernel.event(What::Wipe, id), Some(WIPE));
+        self.fault(self.kernel.event(TraceEventKind::Wipe, id), Some(WIPE));
         Ok(())
     }
 
@@ -273,8 +277,8 @@ impl World {
         }
         let lapse = self.kernel.lapse(span_us);
         self.kernel.node_mut(id).slow = (by_us, lapse);
-        let event = self.kernel.event(What::Slow, id);
-        self.fault(super::Event { a: by_us as u32, ..event }, Some(SLOW));
+        let event = self.kernel.event(TraceEventKind::Slow, id);
+        self.fault(super::TraceEvent { a: by_us as u32, ..event }, Some(SLOW));
         Ok(())
     }
 
@@ -311,8 +315,8 @@ impl World {
 
     fn disk_event(&mut self, id: NodeId, fault: DiskFault, begins: bool) {
         let (sub, a) = disk_code(fault);
-        let event = self.kernel.event(What::Disk, id);
-        self.fault(super::Event { sub, a, b: u32::from(begins), ..event }, Some(DISK));
+        let event = self.kernel.event(TraceEventKind::Disk, id);
+        self.fault(super::TraceEvent { sub, a, b: u32::from(begins), ..event }, Some(DISK));
     }
 
     /// These faults of a disk are over. One that lied empties its cache to the medium.
@@ -334,7 +338,7 @@ impl World {
         for id in self.kernel.ids() {
             if self.kernel.node(id).slow == (self.kernel.node(id).slow.0, lapse) {
                 self.kernel.node_mut(id).slow = (0, 0);
-                self.fault(self.kernel.event(What::Slow, id), Some(SLOW));
+                self.fault(self.kernel.event(TraceEventKind::Slow, id), Some(SLOW));
             }
             let of = |known: &&(DiskFault, u32)| known.1 == lapse;
             if let Some(&(fault, _)) = self.kernel.node(id).disk.faults.iter().find(of) {
@@ -355,7 +359,7 @@ impl World {
             let keep = disk.written - disk.safe;
             self.members.end(&mut self.kernel, id, keep, false);
         }
-        self.fault(self.kernel.event(What::Restart, id), Some(RESTART));
+        self.fault(self.kernel.event(TraceEventKind::Restart, id), Some(RESTART));
         self.start(id);
         Ok(())
     }
@@ -376,9 +380,9 @@ impl World {
         }
         if suspend {
             self.kernel.stand(id, true);
-            self.fault(self.kernel.event(What::Suspend, id), Some(SUSPEND));
+            self.fault(self.kernel.event(TraceEventKind::Suspend, id), Some(SUSPEND));
         } else {
-            self.fault(self.kernel.event(What::Pause, id), Some(PAUSE));
+            self.fault(self.kernel.event(TraceEventKind::Pause, id), Some(PAUSE));
         }
         Ok(())
     }
@@ -398,7 +402,7 @@ impl World {
         let waits = node.effects_wait || !node.inbox.is_empty();
         let (incarnation, busy_until_us) = (node.incarnation, node.busy_until_us);
         self.kernel.stand(id, false);
-        self.fault(self.kernel.event(What::Resume, id), Some(RESUME));
+        self.fault(self.kernel.event(TraceEventKind::Resume, id), Some(RESUME));
         if waits {
             let wake_us = self.kernel.now_us.max(busy_until_us);
             self.kernel.schedule(wake_us, Pending::Wake { node: id.0, incarnation });
@@ -434,7 +438,11 @@ impl World {
         if !new {
             return Err((Skip::IsCut, Some(a)));
         }
-        let event = super::Event { peer: b, a: u32::from(both), ..self.kernel.event(What::Cut, a) };
+        let event = super::TraceEvent {
+            peer: b,
+            a: u32::from(both),
+            ..self.kernel.event(TraceEventKind::Cut, a)
+        };
         self.fault(event, Some(CUT));
         self.lose_what_is_cut();
         Ok(())
@@ -448,15 +456,18 @@ impl World {
         }
         self.kernel.links.kind_cuts.push((from, to, kind));
         self.kernel.digest(&kind);
-        let event = self.kernel.event(What::Cut, NodeId(from));
-        self.fault(super::Event { peer: NodeId(to), c: u32::from(kind) + 1, ..event }, Some(CUT));
+        let event = self.kernel.event(TraceEventKind::Cut, NodeId(from));
+        self.fault(
+            super::TraceEvent { peer: NodeId(to), c: u32::from(kind) + 1, ..event },
+            Some(CUT),
+        );
         self.lose_what_is_cut();
         Ok(())
     }
 
     /// Another law of the network, for what is sent from now on.
     fn set_law(&mut self, link: Option<Link>, law: Law) -> Done {
-        let mut event = with_law(self.kernel.event(What::Law, super::NO_NODE), law);
+        let mut event = with_law(self.kernel.event(TraceEventKind::Law, super::NO_NODE), law);
         let ends = match link {
             None => None,
             Some(link) => {
@@ -485,8 +496,8 @@ impl World {
             let clogs = &mut self.kernel.links.clogs;
             clogs.retain(|clog| (clog.0, clog.1) != (from.0, to.0));
             clogs.push((from.0, to.0, lapse));
-            let event = self.kernel.event(What::Clog, from);
-            self.fault(super::Event { peer: to, a: 1, ..event }, Some(CLOG));
+            let event = self.kernel.event(TraceEventKind::Clog, from);
+            self.fault(super::TraceEvent { peer: to, a: 1, ..event }, Some(CLOG));
         }
         Ok(())
     }
@@ -497,8 +508,8 @@ impl World {
         let ended: Vec<(u16, u16, u32)> = clogs.iter().filter(|clog| over(clog)).copied().collect();
         clogs.retain(|clog| !over(clog));
         for &(from, to, _) in &ended {
-            let event = self.kernel.event(What::Clog, NodeId(from));
-            self.fault(super::Event { peer: NodeId(to), ..event }, Some(CLOG));
+            let event = self.kernel.event(TraceEventKind::Clog, NodeId(from));
+            self.fault(super::TraceEvent { peer: NodeId(to), ..event }, Some(CLOG));
             self.kernel.let_go(|flight| {
                 (flight.from.0, flight.to.0) == (from, to) && flight.held == Some(Held::ByClog)
             });
@@ -531,7 +542,7 @@ impl World {
         if !healed {
             return Err((Skip::Whole, None));
         }
-        self.fault(self.kernel.event(What::Heal, super::NO_NODE), Some(HEAL));
+        self.fault(self.kernel.event(TraceEventKind::Heal, super::NO_NODE), Some(HEAL));
         Ok(())
     }
 
@@ -556,7 +567,7 @@ impl World {
         }
         self.kernel.digest(&group_of);
         self.kernel.links.groups = group_of;
-        self.fault(self.kernel.event(What::Partition, super::NO_NODE), Some(PARTITION));
+        self.fault(self.kernel.event(TraceEventKind::Partition, super::NO_NODE), Some(PARTITION));
         self.lose_what_is_cut();
         Ok(())
     }
@@ -635,8 +646,8 @@ impl World {
         if slots.is_empty() {
             return Err((Skip::NoMessage, Some(NodeId(message.1))));
         }
-        let event = self.kernel.event(What::Deliver, NodeId(message.0));
-        self.fault(super::Event { peer: NodeId(message.1), ..event }, None);
+        let event = self.kernel.event(TraceEventKind::Deliver, NodeId(message.0));
+        self.fault(super::TraceEvent { peer: NodeId(message.1), ..event }, None);
         for slot in slots {
             let now_us = self.kernel.now_us;
             if let Some(flight) = self.kernel.flight_mut(slot) {

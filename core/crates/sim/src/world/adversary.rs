@@ -6,7 +6,7 @@
 //! text allows. Nothing is lost, and each message arrives in the end. Knows no protocol: what
 //! is decided the protocol's own check counts (`Members::committed`).
 
-use super::{Event, NONE, Skip, What, World};
+use super::{NONE, Skip, TraceEvent, TraceEventKind, World};
 use crate::scenario::ast::Adversary;
 
 /// How often it tries a message again that it holds back, µs.
@@ -14,7 +14,7 @@ const TRIES_EVERY_US: u64 = 1_000;
 /// A patient adversary holds no message longer than that, µs.
 const PATIENCE_US: u64 = 60_000_000;
 /// In a copy the disks finish what they have been given: at most so many syncs.
-const SYNCS_MOST: u32 = 64;
+const SYNCS_MAX: u32 = 64;
 
 impl World {
     /// Another adversary, or none.
@@ -49,7 +49,8 @@ impl World {
         let again_us = (now_us + TRIES_EVERY_US).min(latest_us);
         if flight.until_us <= flight.planned_us {
             let (cause, peer) = (flight.face.send, flight.to);
-            let waits = Event { cause, peer, ..self.kernel.event(What::Waits, flight.from) };
+            let waits =
+                TraceEvent { cause, peer, ..self.kernel.event(TraceEventKind::Waits, flight.from) };
             self.kernel.emit(waits);
         }
         self.kernel.digest(&(now_us, flight.from, flight.to, again_us));
@@ -64,7 +65,7 @@ impl World {
         copy.kernel.adversary = Adversary::Off;
         copy.kernel.cause = NONE;
         copy.end_flight(slot);
-        for _ in 0..SYNCS_MOST {
+        for _ in 0..SYNCS_MAX {
             let waits = |node: &super::Node| node.disk.syncing.is_some();
             let Some(place) = copy.kernel.nodes.iter().position(waits) else { break };
             let Some(id) = copy.kernel.ids().nth(place) else { break };

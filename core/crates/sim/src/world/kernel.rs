@@ -7,11 +7,11 @@ use super::flights::Flights;
 use super::model::Model;
 use super::network::{FlightFace, Links, PlannedFate};
 use super::queue::{Queue, Turn};
-use super::trace::{Event, EventId, NO_NODE, NONE, What};
-use super::traffic::{NODES_MOST, Traffic};
+use super::trace::{EventId, NO_NODE, NONE, TraceEvent, TraceEventKind};
+use super::traffic::{NODES_MAX, Traffic};
 use crate::check::Violation;
 use crate::draw::{Purpose, StableHasher, below, between, chance, draw};
-use crate::process::{Face, NodeId, RequestId, Role, WriteId};
+use crate::process::{NodeId, NodeStatus, RequestId, Role, WriteId};
 use crate::scenario::ast::{Adversary, DiskFault, Name, Range};
 use crate::view::Status;
 use alloc::collections::VecDeque;
@@ -153,7 +153,7 @@ pub struct Node {
     /// It halted itself: a violation, or a refusal to boot.
     pub halted: bool,
     /// What its process showed after the last thing it handled; none while there is no process.
-    pub face: Option<Face>,
+    pub face: Option<NodeStatus>,
     /// Counts its boots.
     pub incarnation: u32,
     /// Its monotonic clock.
@@ -289,7 +289,7 @@ pub struct Kernel {
     /// Steps so far.
     pub steps: u64,
     /// Events not yet taken by whoever keeps the trace.
-    pub out: Vec<Event>,
+    pub out: Vec<TraceEvent>,
     /// Named events of this step that triggers have not seen.
     pub raised: Vec<(Raised, NodeId)>,
     /// What checks have found in this step.
@@ -318,7 +318,7 @@ impl Kernel {
     /// # Panics
     /// With more than 4,096 nodes, which no text can have.
     pub fn new(seed: u64, nodes: Vec<Node>, servers: u16, links: Links, sync_us: Range) -> Kernel {
-        assert!(nodes.len() <= NODES_MOST, "too many nodes");
+        assert!(nodes.len() <= NODES_MAX, "too many nodes");
         Kernel {
             seed,
             now_us: 0,
@@ -410,7 +410,7 @@ impl Kernel {
 
     /// Records a given event.
     #[cfg_attr(not(debug_assertions), inline(always))]
-    pub fn emit(&mut self, event: Event) -> EventId {
+    pub fn emit(&mut self, event: TraceEvent) -> EventId {
         let id = self.events;
         self.events += 1;
         self.out.push(event);
@@ -419,8 +419,8 @@ impl Kernel {
 
     /// An event with this world's time and cause, to be filled in.
     #[inline]
-    pub fn event(&self, what: What, node: NodeId) -> Event {
-        Event {
+    pub fn event(&self, what: TraceEventKind, node: NodeId) -> TraceEvent {
+        TraceEvent {
             time_us: self.now_us,
             cause: self.cause,
             a: 0,
@@ -587,21 +587,21 @@ impl Kernel {
 
     /// The wall clock is led by so much at `ppm`, or without a rate jumps; gives the event that
     /// says so, which is not recorded yet.
-    pub fn move_wall(&mut self, id: NodeId, by_us: i64, ppm: Option<u32>) -> Event {
+    pub fn move_wall(&mut self, id: NodeId, by_us: i64, ppm: Option<u32>) -> TraceEvent {
         let now_us = self.now_us;
         let node = self.node_mut(id);
         let what = match ppm {
             None => {
                 node.wall.step(by_us);
-                What::Step
+                TraceEventKind::Step
             }
             Some(ppm) => {
                 node.wall.slew(node.clock.local_us(now_us), by_us, ppm);
-                What::Slew
+                TraceEventKind::Slew
             }
         };
         let (a, b) = (by_us as u32, (by_us >> 32) as u32);
-        Event { a, b, c: ppm.unwrap_or(0), ..self.event(what, id) }
+        TraceEvent { a, b, c: ppm.unwrap_or(0), ..self.event(what, id) }
     }
 
     /// A process moves its own node's wall clock. The end of a slew that is over is no event.

@@ -15,17 +15,17 @@ use super::kernel::{Input, Kernel, Operation, Raised};
 use super::network::Printed;
 use super::protocol::{Guard, Judged, MachineOf, Members, Protocol, Seen, Setup};
 use super::settings::Settings;
-use super::trace::{Event, NO_NODE, What};
+use super::trace::{NO_NODE, TraceEvent, TraceEventKind};
 use super::whereabouts::Place;
-use crate::check::{Check, Linearization, Tags, Violation, Witness};
+use crate::check::{Checker, Linearization, Tags, Violation, Witness};
 use crate::chunks::Chunked;
 use crate::draw::Apart;
 use crate::host::Host;
 use crate::machine::Machine;
 use crate::measure::Meter;
 use crate::process::{
-    Context, Effect, EffectOf, Inspection, Mark, NodeId, Process, Refusal, RequestId, Stored, Wire,
-    WriteId,
+    BootError, Context, Effect, EffectOf, Inspection, Mark, NodeId, Process, RequestId, Stored,
+    Wire, WriteId,
 };
 use alloc::boxed::Box;
 use alloc::rc::Rc;
@@ -78,7 +78,7 @@ impl<P: Protocol<Process: Clone>> Clone for Member<P> {
 }
 
 /// The typed side of a world.
-pub struct Cast<P: Protocol> {
+pub struct Processes<P: Protocol> {
     pub(super) config: Rc<<P::Process as Process>::Config>,
     settings: Rc<Settings>,
     pub(super) meter: Meter,
@@ -99,14 +99,14 @@ pub struct Cast<P: Protocol> {
     judged: Judged,
     refused: u64,
     /// How to clone it, if that can be done.
-    copy: fn(&Cast<P>) -> Option<Box<dyn Members>>,
+    copy: fn(&Processes<P>) -> Option<Box<dyn Members>>,
     /// None where a protocol is trusted: what panics, panics.
     guard: Option<Guard>,
 }
 
-impl<P: Protocol<Process: Clone>> Clone for Cast<P> {
+impl<P: Protocol<Process: Clone>> Clone for Processes<P> {
     fn clone(&self) -> Self {
-        Cast {
+        Processes {
             config: self.config.clone(),
             settings: self.settings.clone(),
             meter: self.meter.clone(),
@@ -139,22 +139,22 @@ type Sent<'a, P> = Effect<
     <<P as Protocol>::Process as Process>::Timer,
 >;
 
-impl<P: Protocol> Cast<P> {
+impl<P: Protocol> Processes<P> {
     /// Nothing has started yet; a run of it goes back by its checkpoints.
-    pub fn new(setup: &Setup) -> Cast<P>
+    pub fn new(setup: &Setup) -> Processes<P>
     where
         P::Process: Clone,
     {
-        Cast { copy: |cast| Some(Box::new(cast.clone())), ..Cast::unguarded(setup) }
+        Processes { copy: |cast| Some(Box::new(cast.clone())), ..Processes::unguarded(setup) }
     }
 
     /// The same for processes that cannot be cloned, or are not trusted: a run of it goes back
     /// by starting over.
-    pub fn guest(setup: &Setup, guard: Guard) -> Cast<P> {
-        Cast { guard: Some(guard), ..Cast::unguarded(setup) }
+    pub fn guest(setup: &Setup, guard: Guard) -> Processes<P> {
+        Processes { guard: Some(guard), ..Processes::unguarded(setup) }
     }
 
-    fn unguarded(setup: &Setup) -> Cast<P> {
+    fn unguarded(setup: &Setup) -> Processes<P> {
         let member = |place| Member {
             process: None,
             config: None,
@@ -168,7 +168,7 @@ impl<P: Protocol> Cast<P> {
             requests: Chunked::default(),
             outstanding: 0,
         };
-        Cast {
+        Processes {
             config: Rc::new(P::config(setup)),
             settings: Rc::new(Settings { shared: setup.clone(), own: Vec::new() }),
             meter: Meter::default(),
@@ -230,13 +230,13 @@ impl<P: Protocol> Cast<P> {
         self.commands.push(command);
         self.answers.push(None);
         kernel.raised.push((Raised::World(super::REQUEST), client));
-        let event = Event { a: place, ..kernel.event(What::Request, client) };
+        let event = TraceEvent { a: place, ..kernel.event(TraceEventKind::Request, client) };
         let event = kernel.emit(event);
         Input::Request { place, event }
     }
 
     /// A boot that nobody sees: what it would do is thrown away.
-    fn rehearse(&self, kernel: &Kernel, id: NodeId) -> Result<P::Process, Refusal> {
+    fn rehearse(&self, kernel: &Kernel, id: NodeId) -> Result<P::Process, BootError> {
         let member = &self.members[id.index()];
         let node = kernel.node(id);
         let mut effects = Vec::new();
@@ -249,18 +249,18 @@ impl<P: Protocol> Cast<P> {
         let mut disk = kept.map(|(place, record)| {
             if rotten.contains(&place) { Stored::Corrupt } else { Stored::Record(record) }
         });
-        let mut booted = Err(Refusal("the process panics when it reads this disk"));
+        let mut booted = Err(BootError("the process panics when it reads this disk"));
         let config = member.config.as_ref().unwrap_or(&self.config);
         let mut call = || booted = P::Process::boot(&mut cx, config, &mut disk);
         match guarded(self.guard, &mut call) {
             Ok(()) => booted,
-            Err(_) => Err(Refusal("the process panics when it reads this disk")),
+            Err(_) => Err(BootError("the process panics when it reads this disk")),
         }
     }
 
     /// Makes the disk ready to be booted from; whether its last record is torn. A process that
     /// starts in spite of a corrupt record cuts its log there.
-    fn read_disk(&mut self, kernel: &mut Kernel, id: NodeId) -> Result<bool, Refusal> {
+    fn read_disk(&mut self, kernel: &mut Kernel, id: NodeId) -> Result<bool, BootError> {
         let torn = core::mem::take(&mut self.members[id.index()].torn);
         let Some(&first) = kernel.node(id).disk.rotten.iter().min() else { return Ok(torn) };
         self.rehearse(kernel, id)?;
@@ -442,7 +442,7 @@ impl<P: Protocol> Cast<P> {
                 self.tags.given_up(request, command);
             }
             kernel.raised.push((Raised::World(super::GIVE_UP), id));
-            let event = Event { a: place as u32, ..kernel.event(What::GiveUp, id) };
+            let event = TraceEvent { a: place as u32, ..kernel.event(TraceEventKind::GiveUp, id) };
             kernel.emit(event);
             return;
         };
@@ -450,7 +450,7 @@ impl<P: Protocol> Cast<P> {
         let is_whole;
         (operation.answer, is_whole) = self.volume.keep_answer(answer.to_string());
         kernel.raised.push((Raised::World(super::ANSWER), id));
-        let event = Event { a: place as u32, ..kernel.event(What::Answer, id) };
+        let event = TraceEvent { a: place as u32, ..kernel.event(TraceEventKind::Answer, id) };
         kernel.emit(event);
         self.judged.answers += 1;
         self.refused += u64::from(MachineOf::<P>::is_refusal(&answer));
@@ -486,5 +486,11 @@ impl<P: Protocol> Cast<P> {
 fn emit_mark(kernel: &mut Kernel, id: NodeId, mark: Mark) {
     let (a, b) = (mark.epoch as u32, mark.index as u32);
     let peer = mark.peer.unwrap_or(NO_NODE);
-    kernel.emit(Event { a, b, peer, sub: mark.event, ..kernel.event(What::Mark, id) });
+    kernel.emit(TraceEvent {
+        a,
+        b,
+        peer,
+        sub: mark.event,
+        ..kernel.event(TraceEventKind::Mark, id)
+    });
 }

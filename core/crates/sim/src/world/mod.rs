@@ -26,29 +26,33 @@ mod traffic;
 mod verdicts;
 mod whereabouts;
 
+#[doc(hidden)]
+pub use crate::released::world::*;
 pub use clock::{Clock, WALL_START_US, Wall};
 pub use explored::{CommandOf, ConfigOf, Ends, Explored, MessageOf, ProcessOf, RecordOf, TimerOf};
 pub use kernel::{
     DiskState, INBOX_MAX, Input, Kernel, Node, Operation, Pending, Raised, TimerSlot,
 };
 pub use limit::Limit;
-pub use members::{ANSWER_BYTES_MAX, Activity, Cast};
+pub use members::{ANSWER_BYTES_MAX, Activity, Processes};
 pub use model::Model;
 pub use network::{Flight, FlightFace, Held, Laws, Links, PlannedFate, Printed};
 pub use protocol::{
     Cause, Guard, Judged, MachineOf, Members, Protocol, Registered, Seen, Setup, role_at,
 };
 pub use random_runs::{Pace, RandomRuns};
-pub use scene::{Because, Coming, Question, Scene, WhyNot};
+pub use scene::{Coming, Question, Reason, WhyNot, WorldView};
 pub use script::{Script, WhenLine, Workload, find, raised_by};
 #[doc(hidden)]
 pub use trace::{DISK_WORDS, LAW_WORDS};
-pub use trace::{Event, EventId, LineClass, Loss, NO_NODE, NONE, Skip, What, law_code};
+pub use trace::{
+    EventId, LineClass, Loss, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, law_code,
+};
 pub use whereabouts::{Exchange, Place, Silence};
 
 use crate::check::Violation;
 use crate::declare::{WORLD_EVENTS, same};
-use crate::process::{Face, NodeId, WriteId};
+use crate::process::{NodeId, NodeStatus, WriteId};
 use crate::scenario::ast::{Action, Adversary, DiskFault, Name};
 use crate::view::Status;
 use alloc::boxed::Box;
@@ -137,7 +141,7 @@ pub struct World {
     at: usize,
     /// Triggers that have fired.
     fired: Vec<bool>,
-    faces: Vec<(Option<Face>, Status)>,
+    faces: Vec<(Option<NodeStatus>, Status)>,
     violations: Vec<Violation>,
     /// The instant of the last trigger, and how many have gone off at it.
     triggers: (u64, u32),
@@ -257,7 +261,7 @@ impl World {
     /// A node's process, typed: for checks of one's own. None while it is down, or when the
     /// run is of another protocol.
     pub fn process_of<P: Protocol>(&self, node: NodeId) -> Option<&P::Process> {
-        self.members.as_any().downcast_ref::<Cast<P>>()?.process(node)
+        self.members.as_any().downcast_ref::<Processes<P>>()?.process(node)
     }
 
     /// Other lines from now on. Up to now both say the same: lines that only one of them has
@@ -375,7 +379,7 @@ impl World {
                 continue;
             }
             let node = violation.nodes.first().copied().unwrap_or(NO_NODE);
-            let mut event = self.kernel.event(What::Violated, node);
+            let mut event = self.kernel.event(TraceEventKind::Violated, node);
             event.sub = violation.check;
             violation.time_us = self.kernel.now_us;
             violation.event = self.kernel.emit(event);
@@ -444,7 +448,8 @@ impl World {
         {
             flight.held = Some(held);
             let (cause, peer, from) = (flight.face.send, flight.to, flight.from);
-            let waits = Event { cause, peer, ..self.kernel.event(What::Waits, from) };
+            let waits =
+                TraceEvent { cause, peer, ..self.kernel.event(TraceEventKind::Waits, from) };
             self.kernel.emit(waits);
             return true;
         }
@@ -535,7 +540,7 @@ impl World {
     /// A node handles one thing.
     #[cfg_attr(not(debug_assertions), inline(always))]
     fn process(&mut self, id: NodeId, input: &Input) {
-        let mut event = self.kernel.event(What::Receive, id);
+        let mut event = self.kernel.event(TraceEventKind::Receive, id);
         match *input {
             Input::Message { from, face, .. } => {
                 event.cause = face.send;
@@ -551,16 +556,16 @@ impl World {
                     return;
                 }
                 timer.armed = false;
-                (event.what, event.sub) = (What::Timer, slot);
+                (event.what, event.sub) = (TraceEventKind::Timer, slot);
             }
             Input::Durable(upto) => {
-                (event.what, event.a) = (What::Durable, upto.0 as u32);
+                (event.what, event.a) = (TraceEventKind::Durable, upto.0 as u32);
                 event.cause = self.kernel.node(id).disk.writers.1.unwrap_or(NONE);
             }
-            Input::Failed(from) => (event.what, event.a) = (What::Failed, from.0 as u32),
+            Input::Failed(from) => (event.what, event.a) = (TraceEventKind::Failed, from.0 as u32),
             Input::Order { place } => {
                 let order = self.kernel.orders.get(place as usize).map_or(0, |(order, _)| *order);
-                (event.what, event.sub) = (What::Told, order);
+                (event.what, event.sub) = (TraceEventKind::Told, order);
                 self.note_if_ignored(place as usize);
             }
             Input::Request { .. } => {}
@@ -620,7 +625,7 @@ impl World {
     /// A process ends itself: what it did last is not done, what it wrote before survives.
     #[inline(never)]
     fn part(&mut self, id: NodeId) {
-        self.stop_because(id, What::Exit);
+        self.stop_because(id, TraceEventKind::Exit);
         self.fire_triggers();
     }
 
@@ -645,7 +650,7 @@ impl World {
 
     /// Boots a node.
     fn start(&mut self, id: NodeId) {
-        self.kernel.digest(&(self.kernel.now_us, What::Boot as u8, id));
+        self.kernel.digest(&(self.kernel.now_us, TraceEventKind::Boot as u8, id));
         let node = self.kernel.node_mut(id);
         node.status = Status::Up;
         node.halted = false;
@@ -667,10 +672,10 @@ impl World {
     }
 
     #[cold]
-    fn record_face(&mut self, id: NodeId, face: Option<Face>, status: Status) {
+    fn record_face(&mut self, id: NodeId, face: Option<NodeStatus>, status: Status) {
         self.faces[id.index()] = (face, status);
-        let shown = face.unwrap_or(Face { state: 0, epoch: 0 });
-        let mut event = self.kernel.event(What::Face, id);
+        let shown = face.unwrap_or(NodeStatus { state: 0, epoch: 0 });
+        let mut event = self.kernel.event(TraceEventKind::Face, id);
         (event.sub, event.a, event.b) = (shown.state, shown.epoch as u32, status as u32);
         self.kernel.emit(event);
     }
@@ -717,11 +722,11 @@ impl World {
     /// What an action writes into the trace about the line it stands in.
     #[cold]
     fn act(&mut self, action: &Action, class: LineClass, rank: u32) {
-        let mut event = self.kernel.event(What::Line, NO_NODE);
+        let mut event = self.kernel.event(TraceEventKind::Line, NO_NODE);
         (event.sub, event.a) = (class as u8, rank);
         self.kernel.cause = self.kernel.emit(event);
         if let Err((why, node)) = self.execute(action, class, rank) {
-            let mut event = self.kernel.event(What::Skipped, node.unwrap_or(NO_NODE));
+            let mut event = self.kernel.event(TraceEventKind::Skipped, node.unwrap_or(NO_NODE));
             (event.sub, event.a, event.b) = (class as u8, rank, why as u32);
             self.kernel.emit(event);
         }

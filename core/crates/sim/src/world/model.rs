@@ -5,7 +5,8 @@
 //! TigerBeetle's VOPR. A line that would break the word has no effect and says so.
 
 use super::{
-    CORE, Flight, GST, Held, Kernel, LineClass, Links, NO_NODE, Pending, Raised, Skip, What, World,
+    CORE, Flight, GST, Held, Kernel, LineClass, Links, NO_NODE, Pending, Raised, Skip,
+    TraceEventKind, World,
 };
 use crate::draw::{Purpose, draw};
 use crate::measure::Meter;
@@ -112,8 +113,8 @@ impl World {
     /// The global stabilisation time: whatever disturbed is over, and what is on its way
     /// arrives within the bound.
     pub(super) fn stabilise(&mut self) {
-        self.kernel.digest(&(self.kernel.now_us, What::Stable as u8));
-        let event = self.kernel.event(What::Stable, NO_NODE);
+        self.kernel.digest(&(self.kernel.now_us, TraceEventKind::Stable as u8));
+        let event = self.kernel.event(TraceEventKind::Stable, NO_NODE);
         self.kernel.cause = self.kernel.emit(event);
         self.kernel.raised.push((Raised::World(GST), NO_NODE));
         self.rejoin(|_| true);
@@ -187,7 +188,8 @@ impl World {
         let whole = groups.iter().all(|group| *group == 1);
         self.kernel.links.groups = if whole { Vec::new() } else { groups };
         self.lose_what_is_cut();
-        let event = super::Event { sub: 1, ..self.kernel.event(What::Stable, NO_NODE) };
+        let event =
+            super::TraceEvent { sub: 1, ..self.kernel.event(TraceEventKind::Stable, NO_NODE) };
         self.kernel.emit(event);
         self.kernel.raised.push((Raised::World(CORE), NO_NODE));
         Ok(())

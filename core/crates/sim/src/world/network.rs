@@ -2,7 +2,7 @@
 //! by its own key. Payloads are handles; knows no protocol and never reads a content.
 
 use super::kernel::{Kernel, Node, Pending, Raised};
-use super::trace::{Event, EventId, Loss, What};
+use super::trace::{EventId, Loss, TraceEvent, TraceEventKind};
 use crate::draw::{Draws, Purpose, between, mix};
 use crate::process::NodeId;
 use crate::scenario::ast::{Fate, Law, Range, Spread, Timing};
@@ -307,13 +307,13 @@ impl Kernel {
     ) -> u32 {
         let of_link = || link_draws(self.seed, &self.nodes, from, to);
         let (count, of_link) = self.traffic.add((from, to), face.kind, face.bytes, of_link);
-        let send = self.emit(Event {
+        let send = self.emit(TraceEvent {
             peer: to,
             sub: face.kind,
             a: face.epoch as u32,
             b: face.number as u32,
             c: count,
-            ..self.event(What::Send, from)
+            ..self.event(TraceEventKind::Send, from)
         });
         let (kind, epoch, number, bytes) = (face.kind, face.epoch, face.number, face.bytes);
         let face = FlightFace { send, kind, epoch, number, count };
@@ -398,7 +398,11 @@ impl Kernel {
         self.launch(&flight);
         if twice {
             if drawn_twice {
-                let doubled = Event { cause: send, peer: to, ..self.event(What::Doubled, from) };
+                let doubled = TraceEvent {
+                    cause: send,
+                    peer: to,
+                    ..self.event(TraceEventKind::Doubled, from)
+                };
                 self.emit(doubled);
             }
             let mut copy = flight;
@@ -434,11 +438,11 @@ impl Kernel {
                 flight.planned_us = flight.until_us;
             }
         }
-        self.emit(Event {
+        self.emit(TraceEvent {
             sub: class,
             a: line,
             peer: flight.to,
-            ..self.event(What::Line, flight.from)
+            ..self.event(TraceEventKind::Line, flight.from)
         });
     }
 
@@ -611,13 +615,13 @@ impl Kernel {
     /// Records that a message will not arrive.
     pub fn emit_loss(&mut self, flight: &Flight, why: Loss) {
         self.raised.push((Raised::World(crate::world::LOST), flight.from));
-        self.emit(Event {
+        self.emit(TraceEvent {
             cause: flight.face.send,
             peer: flight.to,
             sub: why as u8,
             a: flight.face.epoch as u32,
             b: (flight.planned_us - flight.sent_us) as u32,
-            ..self.event(What::Lost, flight.from)
+            ..self.event(TraceEventKind::Lost, flight.from)
         });
     }
 }

@@ -3,17 +3,17 @@
 
 use super::World;
 use super::kernel::{Input, Kernel, Operation};
-use super::members::{Activity, Cast};
+use super::members::{Activity, Processes};
 use super::random_runs::RandomRuns;
-use super::scene::{Because, Question, Scene, WhyNot};
-use super::trace::{Event, EventId};
-use crate::check::{Check, Judgement, Violation};
+use super::scene::{Question, Reason, WhyNot, WorldView};
+use super::trace::{EventId, TraceEvent};
+use crate::check::{Checker, Judgement, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
 use crate::machine::Machine;
 use crate::measure::Meter;
-use crate::process::{Cells, Face, Inspection, NodeId, Process, Refusal, Role};
+use crate::process::{BootError, Cells, Inspection, NodeId, NodeStatus, Process, Role};
 use crate::quorum::majority;
 use crate::rng::Rng;
 use crate::scenario::Draft;
@@ -55,7 +55,7 @@ pub trait Protocol: 'static {
     /// What its clients believe that they talk to.
     type Machine: Machine<Command: Display, Answer: Display>;
     /// Its invariants.
-    type Check: Check<Self::Process>;
+    type Check: Checker<Self::Process>;
     /// Everything else that it says of itself.
     const DECLARATION: &'static Declaration;
     /// Hints for its random scenarios. Without them it gets generic ones.
@@ -117,10 +117,6 @@ pub trait Protocol: 'static {
     fn election_timer() -> Option<<Self::Process as Process>::Timer> {
         None
     }
-    /// The older name of [`election_timer`](Protocol::election_timer). Implement either.
-    fn patience() -> Option<<Self::Process as Process>::Timer> {
-        Self::election_timer()
-    }
     /// Whether a leader that reaches these of so many servers, itself among them, can commit:
     /// of one that can't it is said.
     fn can_commit(
@@ -136,7 +132,7 @@ pub trait Protocol: 'static {
     /// method, invariants are shown as not judged.
     ///
     /// The page calls it for every frame, so keep it cheap. The view has no events.
-    fn judgement(view: &Scene<'_, Self>, check: u8) -> Judgement
+    fn judgement(view: &WorldView<'_, Self>, check: u8) -> Judgement
     where
         Self: Sized,
     {
@@ -149,21 +145,21 @@ pub trait Protocol: 'static {
     /// # Errors
     /// A violation of this check, which is recorded at the end's time. It must be one that no
     /// continuation of the run could undo; anything else is [`Judgement::TooEarly`].
-    fn final_judgement(view: &Scene<'_, Self>, check: u8) -> Result<Judgement, Violation>
+    fn final_judgement(view: &WorldView<'_, Self>, check: u8) -> Result<Judgement, Violation>
     where
         Self: Sized,
     {
         Ok(Self::judgement(view, check))
     }
     /// Why a violation came about: reads only the trace.
-    fn explain(violation: &Violation, trace: &[Event], names: &[String]) -> Cause {
+    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         let _ = (violation, trace, names);
         Cause::default()
     }
     /// Why something has not happened, read from the true state of all nodes: the answer, then
     /// what it follows from. Never a guess; nothing if it has happened, or for a leader if there is
     /// no such thing. Of itself it says what became of the client's messages.
-    fn why_not(scene: &Scene<'_, Self>, question: Question) -> Vec<Because>
+    fn why_not(scene: &WorldView<'_, Self>, question: Question) -> Vec<Reason>
     where
         Self: Sized,
     {
@@ -173,7 +169,7 @@ pub trait Protocol: 'static {
         }
     }
     /// What else somebody waits for now, in the protocol's own terms, each with its answer.
-    fn waits(scene: &Scene<'_, Self>) -> Vec<WhyNot>
+    fn waits(scene: &WorldView<'_, Self>) -> Vec<WhyNot>
     where
         Self: Sized,
     {
@@ -181,7 +177,7 @@ pub trait Protocol: 'static {
         Vec::new()
     }
     /// The protocol's picture at one instant. By default it is a ring beside the nodes' logs.
-    fn diagram(view: &Scene<'_, Self>, past: &Past) -> Diagram
+    fn diagram(view: &WorldView<'_, Self>, past: &Past) -> Diagram
     where
         Self: Sized,
     {
@@ -191,14 +187,18 @@ pub trait Protocol: 'static {
     /// Takes notes for [`diagram`](Protocol::diagram) after a step that concerned this node.
     /// `events` are the node's events in that step. It is also called once for every node, at the
     /// start and now and then in a long run.
-    fn observe(view: &Scene<'_, Self>, node: NodeId, events: &[Event], history: &mut History)
-    where
+    fn observe(
+        view: &WorldView<'_, Self>,
+        node: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) where
         Self: Sized,
     {
         let _ = (view, node, events, history);
     }
     /// The latest traced requests, newest first. The page lists them and draws their waterfalls.
-    fn traces(view: &Scene<'_, Self>) -> Vec<RequestTrace>
+    fn traces(view: &WorldView<'_, Self>) -> Vec<RequestTrace>
     where
         Self: Sized,
     {
@@ -250,6 +250,8 @@ pub trait Protocol: 'static {
         let _ = message;
         None
     }
+
+    crate::released::former_methods!(Protocol);
 }
 
 /// A protocol with its types erased.
@@ -264,7 +266,10 @@ pub struct Registered {
 impl Registered {
     /// Registers a protocol, built in or your own.
     pub const fn of<P: Protocol<Process: Clone>>() -> Registered {
-        Registered { declaration: P::DECLARATION, cast: |setup| Box::new(Cast::<P>::new(setup)) }
+        Registered {
+            declaration: P::DECLARATION,
+            cast: |setup| Box::new(Processes::<P>::new(setup)),
+        }
     }
 }
 
@@ -290,7 +295,7 @@ pub type Seen = Inspection<u8>;
 pub trait Members {
     /// A copy with its own state, if the processes can be cloned.
     fn copy(&self) -> Option<Box<dyn Members>>;
-    /// The typed side itself, a `Cast`.
+    /// The typed side itself, a `Processes`.
     fn as_any(&self) -> &dyn Any;
     /// Takes over from an earlier state of the same run what says the same.
     fn lean_on(&mut self, earlier: &dyn Members);
@@ -304,7 +309,7 @@ pub trait Members {
     ///
     /// # Errors
     /// Its process won't start.
-    fn boot(&mut self, kernel: &mut Kernel, node: NodeId) -> Result<(), Refusal>;
+    fn boot(&mut self, kernel: &mut Kernel, node: NodeId) -> Result<(), BootError>;
     /// The process handles one thing; its effects wait.
     fn handle(&mut self, kernel: &mut Kernel, node: NodeId, input: &Input);
     /// What a handler has marked is in the trace, though its effects still wait.
@@ -332,7 +337,7 @@ pub trait Members {
     /// Which of the protocol's timers has this slot, by its place in their declaration.
     fn timer(&self, node: NodeId, slot: u8) -> Option<u64>;
     /// What is shown of a node all the time; none when it is down.
-    fn face(&self, node: NodeId) -> Option<Face>;
+    fn face(&self, node: NodeId) -> Option<NodeStatus>;
     /// What is shown when someone looks; none when it is down.
     fn inspect(&self, node: NodeId) -> Option<Seen>;
     /// The same without fields.
@@ -362,13 +367,13 @@ pub trait Members {
     /// Searches for an order that explains the whole history, spending at most `budget`.
     fn search(&self, budget: u64) -> crate::check::Verdict;
     /// Why a violation came about.
-    fn explain(&self, violation: &Violation, trace: &[Event], names: &[String]) -> Cause;
+    fn explain(&self, violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause;
     /// Why something has not happened.
-    fn why_not(&self, kernel: &Kernel, trace: &[Event], question: Question) -> Vec<Because>;
+    fn why_not(&self, kernel: &Kernel, trace: &[TraceEvent], question: Question) -> Vec<Reason>;
     /// What else somebody waits for.
-    fn waits(&self, kernel: &Kernel, trace: &[Event]) -> Vec<WhyNot>;
+    fn waits(&self, kernel: &Kernel, trace: &[TraceEvent]) -> Vec<WhyNot>;
     /// See [`Protocol::diagram`]. `now_us` may be later than the world's last step.
-    fn diagram(&self, world: &World, trace: &[Event], now_us: u64, past: &Past) -> Diagram {
+    fn diagram(&self, world: &World, trace: &[TraceEvent], now_us: u64, past: &Past) -> Diagram {
         let _ = (world, trace, now_us, past);
         Diagram::default()
     }
@@ -376,9 +381,9 @@ pub trait Members {
     fn observe(
         &self,
         world: &World,
-        trace: &[Event],
+        trace: &[TraceEvent],
         node: NodeId,
-        events: &[Event],
+        events: &[TraceEvent],
         history: &mut History,
     ) {
         let _ = (world, trace, node, events, history);
@@ -442,7 +447,7 @@ pub trait Members {
         None
     }
     /// See [`Protocol::traces`].
-    fn traces(&self, kernel: &Kernel, trace: &[Event]) -> Vec<RequestTrace> {
+    fn traces(&self, kernel: &Kernel, trace: &[TraceEvent]) -> Vec<RequestTrace> {
         let _ = (kernel, trace);
         Vec::new()
     }

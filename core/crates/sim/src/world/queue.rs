@@ -17,7 +17,7 @@ const BUCKETS: usize = 64 * 64;
 /// An entry passes at most so many in its bucket.
 const CROWD: usize = 8;
 /// So a storm of messages does not stay in every later checkpoint.
-const CELLS_MOST: usize = 4_096;
+const CELLS_MAX: usize = 4_096;
 /// No cell.
 const END: u16 = u16::MAX;
 
@@ -158,7 +158,7 @@ impl<T: Copy + Default> Queue<T> {
     /// One more cell is free, unless there are enough.
     #[cold]
     fn grow(&mut self) -> bool {
-        if self.cells.len() < CELLS_MOST {
+        if self.cells.len() < CELLS_MAX {
             self.free = self.cells.len() as u16;
             self.cells.push(Entry { next: END, ..Entry::default() });
         }

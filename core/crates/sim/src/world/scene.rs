@@ -2,10 +2,10 @@
 //! processes, who reaches whom, what is under way. Only looks.
 
 use super::kernel::{Kernel, Node, Operation};
-use super::members::Cast;
+use super::members::Processes;
 use super::network::Flight;
 use super::protocol::Protocol;
-use super::trace::{Event, What};
+use super::trace::{TraceEvent, TraceEventKind};
 use super::whereabouts::Place;
 use crate::check::Violation;
 use crate::chunks::Chunked;
@@ -33,36 +33,36 @@ pub struct WhyNot {
     /// "Why is there no leader?"
     pub question: String,
     /// The answer, then what it follows from.
-    pub because: Vec<Because>,
+    pub because: Vec<Reason>,
 }
 
 /// One reason why something has not happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub struct Because {
+pub struct Reason {
     /// One sentence.
     pub sentence: String,
     /// Where the paper states the rule behind it; may be empty.
     pub source: &'static str,
 }
 
-impl Because {
+impl Reason {
     /// A reason by a rule of the paper; `source` is empty for one of the world.
-    pub fn new(sentence: String, source: &'static str) -> Because {
-        Because { sentence, source }
+    pub fn new(sentence: String, source: &'static str) -> Reason {
+        Reason { sentence, source }
     }
 
-    /// What keeps two nodes from speaking to each other, as [`Scene::hindrance`] says it.
-    pub fn hindered(hindrance: &str) -> Because {
-        Because::new(format!("{}.", hindrance.replacen("nothing gets", "Nothing gets", 1)), "")
+    /// What keeps two nodes from speaking to each other, as [`WorldView::hindrance`] says it.
+    pub fn hindered(hindrance: &str) -> Reason {
+        Reason::new(format!("{}.", hindrance.replacen("nothing gets", "Nothing gets", 1)), "")
     }
 
     /// Reasons of several nodes, each said once for all of which it holds: `say` is given the
     /// reason and those nodes.
     pub fn grouped<K: PartialEq>(
         reasons: &[(NodeId, K)],
-        say: impl Fn(&K, Vec<NodeId>) -> Because,
-    ) -> Vec<Because> {
+        say: impl Fn(&K, Vec<NodeId>) -> Reason,
+    ) -> Vec<Reason> {
         let first = |(place, (_, reason)): &(usize, &(NodeId, K))| {
             !reasons[..*place].iter().any(|(_, earlier)| earlier == reason)
         };
@@ -93,11 +93,11 @@ impl core::fmt::Display for Coming {
 }
 
 /// See the file's head.
-pub struct Scene<'a, P: Protocol> {
-    pub(super) cast: &'a Cast<P>,
+pub struct WorldView<'a, P: Protocol> {
+    pub(super) cast: &'a Processes<P>,
     pub(super) kernel: &'a Kernel,
     /// All that has happened so far.
-    pub(super) trace: &'a [Event],
+    pub(super) trace: &'a [TraceEvent],
     pub(super) now_us: u64,
     pub(super) violations: &'a [Violation],
 }
@@ -105,9 +105,9 @@ pub struct Scene<'a, P: Protocol> {
 type MessageOf<P> = <<P as Protocol>::Process as Process>::Message;
 type TimerOf<P> = <<P as Protocol>::Process as Process>::Timer;
 
-impl<'a, P: Protocol> Scene<'a, P> {
-    pub(super) fn new(cast: &'a Cast<P>, kernel: &'a Kernel, trace: &'a [Event]) -> Self {
-        Scene { cast, kernel, trace, now_us: kernel.now_us, violations: &[] }
+impl<'a, P: Protocol> WorldView<'a, P> {
+    pub(super) fn new(cast: &'a Processes<P>, kernel: &'a Kernel, trace: &'a [TraceEvent]) -> Self {
+        WorldView { cast, kernel, trace, now_us: kernel.now_us, violations: &[] }
     }
 
     /// The virtual time.
@@ -146,7 +146,7 @@ impl<'a, P: Protocol> Scene<'a, P> {
     }
 
     /// Every event so far. Search only its end: it can be very long.
-    pub fn events(&self) -> &'a [Event] {
+    pub fn events(&self) -> &'a [TraceEvent] {
         self.trace
     }
 
@@ -172,7 +172,7 @@ impl<'a, P: Protocol> Scene<'a, P> {
     }
 }
 
-impl<P: Protocol> Scene<'_, P> {
+impl<P: Protocol> WorldView<'_, P> {
     fn node(&self, id: NodeId) -> &Node {
         self.kernel.node(id)
     }
@@ -282,8 +282,8 @@ impl<P: Protocol> Scene<'_, P> {
         (node, answer): (NodeId, u8),
         (about, question): (NodeId, u8),
     ) -> bool {
-        let is = |event: &Event, node, mark| {
-            (event.what, event.node, event.sub) == (What::Mark, node, mark)
+        let is = |event: &TraceEvent, node, mark| {
+            (event.what, event.node, event.sub) == (TraceEventKind::Mark, node, mark)
         };
         let mut later = self.trace.iter().rev().take_while(|event| !is(event, about, question));
         later.any(|event| is(event, node, answer) && event.peer == about)
@@ -321,14 +321,14 @@ impl<P: Protocol> Scene<'_, P> {
     }
 }
 
-fn message_rates(trace: &[Event], now_us: u64) -> BTreeMap<(NodeId, NodeId, u8), u64> {
+fn message_rates(trace: &[TraceEvent], now_us: u64) -> BTreeMap<(NodeId, NodeId, u8), u64> {
     const SECOND_US: u64 = 1_000_000;
     // The window moves in steps, so that the numbers stay still long enough to be read.
     let until_us = now_us - now_us % crate::measure::SAMPLE_US;
     let from_us = until_us.saturating_sub(SECOND_US);
     let [first, end] = [from_us, until_us].map(|us| trace.partition_point(|it| it.time_us < us));
     let mut rates = BTreeMap::new();
-    for event in trace[first..end].iter().filter(|event| event.what == What::Send) {
+    for event in trace[first..end].iter().filter(|event| event.what == TraceEventKind::Send) {
         *rates.entry((event.node, event.peer, event.sub)).or_insert(0) += 1;
     }
     rates.values_mut().for_each(|count| *count = *count * SECOND_US / (until_us - from_us));

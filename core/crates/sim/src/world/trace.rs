@@ -16,7 +16,7 @@ pub const NO_NODE: NodeId = NodeId(u16::MAX);
 /// What kind of thing happened. The meaning of `a`, `b`, `c`, `sub` stands at each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[repr(u8)]
-pub enum What {
+pub enum TraceEventKind {
     /// A process starts; a = incarnation, b = 1 if its last record was torn.
     Boot,
     /// A message leaves: node to peer; sub = kind, a = epoch, b = number, c = count of its
@@ -101,48 +101,48 @@ pub enum What {
     Stable,
 }
 
-impl What {
+impl TraceEventKind {
     /// Its word, as recordings and reports have it.
     pub const fn word(self) -> &'static str {
         match self {
-            What::Boot => "boot",
-            What::Send => "send",
-            What::Receive => "receive",
-            What::Lost => "lost",
-            What::Timer => "timer",
-            What::Told => "told",
-            What::Stable => "stable",
-            What::Durable => "durable",
-            What::Request => "request",
-            What::Answer => "answer",
-            What::GiveUp => "give-up",
-            What::Mark => "mark",
-            What::Face => "face",
-            What::Line => "line",
-            What::Skipped => "skipped",
-            What::Crash => "crash",
-            What::Kill => "kill",
-            What::Restart => "restart",
-            What::Pause => "pause",
-            What::Resume => "resume",
-            What::Partition => "partition",
-            What::Cut => "cut",
-            What::Heal => "heal",
-            What::Drift => "drift",
-            What::Deliver => "deliver",
-            What::Violated => "violated",
-            What::Wipe => "wipe",
-            What::Suspend => "suspend",
-            What::Slow => "slow",
-            What::Step => "step",
-            What::Slew => "slew",
-            What::Clog => "clog",
-            What::Disk => "disk",
-            What::Law => "law",
-            What::Failed => "failed",
-            What::Exit => "exit",
-            What::Waits => "waits",
-            What::Doubled => "doubled",
+            TraceEventKind::Boot => "boot",
+            TraceEventKind::Send => "send",
+            TraceEventKind::Receive => "receive",
+            TraceEventKind::Lost => "lost",
+            TraceEventKind::Timer => "timer",
+            TraceEventKind::Told => "told",
+            TraceEventKind::Stable => "stable",
+            TraceEventKind::Durable => "durable",
+            TraceEventKind::Request => "request",
+            TraceEventKind::Answer => "answer",
+            TraceEventKind::GiveUp => "give-up",
+            TraceEventKind::Mark => "mark",
+            TraceEventKind::Face => "face",
+            TraceEventKind::Line => "line",
+            TraceEventKind::Skipped => "skipped",
+            TraceEventKind::Crash => "crash",
+            TraceEventKind::Kill => "kill",
+            TraceEventKind::Restart => "restart",
+            TraceEventKind::Pause => "pause",
+            TraceEventKind::Resume => "resume",
+            TraceEventKind::Partition => "partition",
+            TraceEventKind::Cut => "cut",
+            TraceEventKind::Heal => "heal",
+            TraceEventKind::Drift => "drift",
+            TraceEventKind::Deliver => "deliver",
+            TraceEventKind::Violated => "violated",
+            TraceEventKind::Wipe => "wipe",
+            TraceEventKind::Suspend => "suspend",
+            TraceEventKind::Slow => "slow",
+            TraceEventKind::Step => "step",
+            TraceEventKind::Slew => "slew",
+            TraceEventKind::Clog => "clog",
+            TraceEventKind::Disk => "disk",
+            TraceEventKind::Law => "law",
+            TraceEventKind::Failed => "failed",
+            TraceEventKind::Exit => "exit",
+            TraceEventKind::Waits => "waits",
+            TraceEventKind::Doubled => "doubled",
         }
     }
 }
@@ -247,17 +247,17 @@ pub const LAW_WORDS: [&str; 6] = ["latency", "loss", "duplicate", "reorder", "ba
 const SPREADS: [Spread; 3] = [Spread::Uniform, Spread::Normal, Spread::Heavy];
 
 /// Stores a link setting in an event, so that [`Event::law`] can read it back.
-pub(super) fn with_law(event: Event, law: Law) -> Event {
+pub(super) fn with_law(event: TraceEvent, law: Law) -> TraceEvent {
     let (sub, a) = law_code(law);
     let (b, c) = match law {
         Law::Latency(range, spread) => (range.low as u32, spread as u32),
         Law::Bandwidth(bytes) => ((bytes >> 32) as u32, 0),
         _ => (0, 0),
     };
-    Event { sub, a, b, c, ..event }
+    TraceEvent { sub, a, b, c, ..event }
 }
 
-impl Event {
+impl TraceEvent {
     /// The link setting of a `Law` event. Older recordings do not say which it was.
     #[doc(hidden)]
     pub fn law(&self) -> Option<Law> {
@@ -276,7 +276,7 @@ impl Event {
 
 /// One event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Event {
+pub struct TraceEvent {
     /// Virtual time, µs.
     pub time_us: u64,
     /// The event that caused it, or `NONE`.
@@ -292,9 +292,9 @@ pub struct Event {
     /// The other node, or `NO_NODE`.
     pub peer: NodeId,
     /// What.
-    pub what: What,
+    pub what: TraceEventKind,
     /// See `What`.
     pub sub: u8,
 }
 
-const _: () = assert!(size_of::<Event>() == 32, "the bound on a trace's memory counts on it");
+const _: () = assert!(size_of::<TraceEvent>() == 32, "the bound on a trace's memory counts on it");

@@ -27,7 +27,7 @@ pub struct Traffic {
 }
 
 /// The key of a row tells so many nodes apart.
-pub const NODES_MOST: usize = 1 << 12;
+pub const NODES_MAX: usize = 1 << 12;
 
 fn key(from: u16, to: u16, kind: u8) -> u32 {
     u32::from(from) << 20 | u32::from(to) << 8 | u32::from(kind)

@@ -4,8 +4,8 @@
 use super::kernel::Input;
 use super::network::Flight;
 use super::protocol::Protocol;
-use super::scene::{Because, Scene};
-use super::trace::{Event, EventId, What};
+use super::scene::{Reason, WorldView};
+use super::trace::{EventId, TraceEvent, TraceEventKind};
 use crate::process::{NodeId, Process, RequestId};
 use alloc::format;
 use alloc::string::String;
@@ -59,7 +59,7 @@ impl Place {
 pub enum Silence {
     /// The answer is there.
     Answer(Place),
-    /// The two cannot speak to each other: why, as [`Scene::hindrance`] says it.
+    /// The two cannot speak to each other: why, as [`WorldView::hindrance`] says it.
     Hindered(String),
     /// The question is there.
     Question(Place),
@@ -87,7 +87,7 @@ pub struct Exchange<'a, P: Protocol> {
     pub word: &'static str,
 }
 
-impl<P: Protocol> Scene<'_, P> {
+impl<P: Protocol> WorldView<'_, P> {
     /// Where a message between two nodes is of which `is` holds; of several the one that is
     /// nearest to being handled.
     pub fn whereabouts(
@@ -113,8 +113,8 @@ impl<P: Protocol> Scene<'_, P> {
 
     /// Whether a message of this number has ever left for another node.
     pub fn has_sent(&self, from: NodeId, to: NodeId, number: u64) -> bool {
-        let is = |event: &Event| {
-            (event.what, event.node, event.peer) == (What::Send, from, to)
+        let is = |event: &TraceEvent| {
+            (event.what, event.node, event.peer) == (TraceEventKind::Send, from, to)
                 && event.b == number as u32
         };
         self.trace.iter().any(is)
@@ -153,19 +153,19 @@ impl<P: Protocol> Scene<'_, P> {
     }
 
     /// Why these have not answered: those together that have not for one reason.
-    pub fn silences(&self, of: &[NodeId], exchange: &Exchange<P>) -> Vec<Because> {
+    pub fn silences(&self, of: &[NodeId], exchange: &Exchange<P>) -> Vec<Reason> {
         let silent: Vec<(NodeId, Silence)> =
             of.iter().map(|&other| (other, self.silence(other, exchange))).collect();
         self.said(exchange.asks, exchange.word, &silent)
     }
 
-    fn said(&self, asks: NodeId, word: &str, silent: &[(NodeId, Silence)]) -> Vec<Because> {
+    fn said(&self, asks: NodeId, word: &str, silent: &[(NodeId, Silence)]) -> Vec<Reason> {
         let me = self.name(asks);
-        Because::grouped(silent, |silence, others| {
+        Reason::grouped(silent, |silence, others| {
             let many = others.len() > 1;
             let names = self.list(others);
             let sentence = match silence {
-                Silence::Hindered(hindrance) => return Because::hindered(hindrance),
+                Silence::Hindered(hindrance) => return Reason::hindered(hindrance),
                 Silence::Answer(place) => answer_is(&me, word, &names, many, *place),
                 Silence::Question(place) => question_is(&me, &names, many, *place),
                 Silence::Has if many => {
@@ -186,7 +186,7 @@ impl<P: Protocol> Scene<'_, P> {
                 Silence::Answered => format!("{me} has an answer from {names}, but needs more."),
                 Silence::Nothing => format!("No {word} from {names} is on its way to {me}."),
             };
-            Because::new(sentence, "")
+            Reason::new(sentence, "")
         })
     }
 
@@ -194,7 +194,7 @@ impl<P: Protocol> Scene<'_, P> {
 
     /// Why an operation has no answer, as far as that can be seen of any protocol: what its client
     /// has sent since it began, and what became of it.
-    pub fn unanswered(&self, id: RequestId) -> Vec<Because> {
+    pub fn unanswered(&self, id: RequestId) -> Vec<Reason> {
         let (me, name) = (id.client, self.name(id.client));
         if let Some(because) = self.client_cannot(id) {
             return because;
@@ -204,11 +204,11 @@ impl<P: Protocol> Scene<'_, P> {
         let mut because = self.said(me, "answer", &asked);
         if because.is_empty() {
             because
-                .push(Because::new(format!("{name} has not sent the request to anyone yet."), ""));
+                .push(Reason::new(format!("{name} has not sent the request to anyone yet."), ""));
         }
         if let Some(due_us) = self.next_timer_us(me) {
             let due = self.span(due_us);
-            because.push(Because::new(format!("{name}'s next timer fires {due}."), ""));
+            because.push(Reason::new(format!("{name}'s next timer fires {due}."), ""));
         }
         because
     }
@@ -218,7 +218,7 @@ impl<P: Protocol> Scene<'_, P> {
         self.client_cannot(id).is_none()
     }
 
-    fn client_cannot(&self, id: RequestId) -> Option<Vec<Because>> {
+    fn client_cannot(&self, id: RequestId) -> Option<Vec<Reason>> {
         let name = self.name(id.client);
         let place = self.cast.place_of(id);
         let unread = |input: &Input| match input {
@@ -234,16 +234,16 @@ impl<P: Protocol> Scene<'_, P> {
         } else {
             return None;
         };
-        Some(alloc::vec![Because::new(sentence, "")])
+        Some(alloc::vec![Reason::new(sentence, "")])
     }
 
     /// From which event on what a client sends is about its oldest open operation: that began, and
     /// so it has done with the one before.
     fn began(&self, id: RequestId) -> usize {
         let place = self.cast.place_of(id);
-        let begins = |event: &Event| match event.what {
-            What::Request => Some(event.a as usize) == place,
-            What::Answer | What::GiveUp => event.node == id.client,
+        let begins = |event: &TraceEvent| match event.what {
+            TraceEventKind::Request => Some(event.a as usize) == place,
+            TraceEventKind::Answer | TraceEventKind::GiveUp => event.node == id.client,
             _ => false,
         };
         self.trace.iter().rposition(begins).unwrap_or(0)
@@ -258,7 +258,7 @@ impl<P: Protocol> Scene<'_, P> {
         let mut letters: Vec<(NodeId, Letters)> = Vec::new();
         for (place, event) in events.iter().enumerate() {
             let caused = (event.cause as usize).checked_sub(since);
-            let sent = event.what == What::Send && event.node == me;
+            let sent = event.what == TraceEventKind::Send && event.node == me;
             follows[place] = sent || caused.is_some_and(|cause| follows.get(cause) == Some(&true));
             if sent && event.peer != me {
                 let known = letters.iter().position(|(peer, _)| *peer == event.peer);
@@ -267,7 +267,7 @@ impl<P: Protocol> Scene<'_, P> {
                     letters.len() - 1
                 });
                 letters[at].1.asked = id_of(place);
-            } else if event.what == What::Send
+            } else if event.what == TraceEventKind::Send
                 && event.peer == me
                 && follows[place]
                 && let Some((_, known)) = letters.iter_mut().find(|(peer, _)| *peer == event.node)
@@ -289,7 +289,7 @@ impl<P: Protocol> Scene<'_, P> {
             return silence;
         }
         let Ok(handled) = question else { return Silence::Nothing };
-        let boots = |event: &Event| event.what == What::Boot && event.node == peer;
+        let boots = |event: &TraceEvent| event.what == TraceEventKind::Boot && event.node == peer;
         if letters.answered.is_some_and(|answer| answer > letters.asked) {
             Silence::Answered
         } else if self.trace[handled as usize..].iter().any(boots) {
@@ -301,8 +301,9 @@ impl<P: Protocol> Scene<'_, P> {
 
     /// When a message was handled, by the event of its sending, or where it is.
     fn letter(&self, to: NodeId, send: EventId) -> Result<EventId, Place> {
-        let handled =
-            |event: &Event| (event.what, event.cause, event.node) == (What::Receive, send, to);
+        let handled = |event: &TraceEvent| {
+            (event.what, event.cause, event.node) == (TraceEventKind::Receive, send, to)
+        };
         if let Some(place) = self.trace[send as usize..].iter().position(handled) {
             return Ok(send + place as EventId);
         }
@@ -313,7 +314,7 @@ impl<P: Protocol> Scene<'_, P> {
             .iter()
             .any(|input| matches!(input, Input::Message { face, .. } if face.send == send));
         let flies = self.kernel.flights().filter(|flight| flight.face.send == send);
-        let lost = |event: &Event| (event.what, event.cause) == (What::Lost, send);
+        let lost = |event: &TraceEvent| (event.what, event.cause) == (TraceEventKind::Lost, send);
         let gone = || if self.trace.iter().any(lost) { Place::Lost } else { Place::Gone };
         Err(if came { Place::Inbox } else { flies.map(Place::of).min().unwrap_or_else(gone) })
     }

@@ -4,6 +4,7 @@ use super::checks::Judged;
 use super::{Act, Space, Spent, State};
 use crate::explore::exhaust::Explored;
 use alloc::vec::Vec;
+use happens_before_sim::released::forward;
 
 /// What an act changes of a state.
 pub(super) struct Change {
@@ -42,7 +43,7 @@ impl<P: Explored> Space<P> {
                 continue;
             }
             for (place, timer) in member.timers.iter().enumerate() {
-                let campaign = Some(*timer) == P::patience();
+                let campaign = Some(*timer) == forward::election_timer::<P>();
                 let left = if campaign {
                     spent.campaigns < bounds.campaigns
                 } else {
@@ -138,7 +139,8 @@ impl<P: Explored> Space<P> {
     pub(in crate::explore::exhaust) fn is_campaign(&self, state: &State, act: Act) -> bool {
         let Act::Timer { server, place } = act else { return false };
         let timers = &self.member_at(state, server).timers;
-        P::patience().is_some() && timers.get(usize::from(place)).copied() == P::patience()
+        forward::election_timer::<P>().is_some()
+            && timers.get(usize::from(place)).copied() == forward::election_timer::<P>()
     }
 
     pub(super) fn server_of(&self, act: Act) -> u16 {

@@ -1,7 +1,7 @@
 //! Shows a step to the protocol's checks, and caches their verdict.
 
 use super::{Act, Space, State};
-use crate::check::{Check, Violation};
+use crate::check::{Checker, Violation};
 use crate::draw::mix;
 use crate::explore::exhaust::Explored;
 use crate::explore::exhaust::member::{Call, Moment};

@@ -2,7 +2,8 @@
 
 use super::{Packet, Space, State};
 use crate::explore::exhaust::{Ends, Explored};
-use crate::process::{NodeId, Process, Wire};
+use crate::process::{NodeId, Wire};
+use happens_before_sim::released::forward;
 
 impl<P: Explored> Space<P> {
     /// Drops what is inert; only what this server has to do with can have become so.
@@ -23,7 +24,8 @@ impl<P: Explored> Space<P> {
 
     /// Nobody gets beyond this epoch: without a campaign it is the highest there is.
     fn epochs_end(&self, state: &State) -> u64 {
-        if state.spent.campaigns < self.bounds.campaigns || P::patience().is_none() {
+        if state.spent.campaigns < self.bounds.campaigns || forward::election_timer::<P>().is_none()
+        {
             return self.epochs_end;
         }
         let process = |&id: &u32| self.members[id as usize].process.as_ref();
@@ -33,7 +35,8 @@ impl<P: Explored> Space<P> {
         if goes_on {
             return self.epochs_end;
         }
-        let known = state.members.iter().filter_map(process).map(|process| process.face().epoch);
+        let known =
+            state.members.iter().filter_map(process).map(|process| forward::status(process).epoch);
         let told = state.net.iter().map(message).map(|message| message.epoch());
         known.chain(told).max().unwrap_or(0).min(self.epochs_end)
     }

@@ -4,9 +4,9 @@ use super::{Act, Space, State};
 use crate::draw::mix;
 use crate::explore::exhaust::Explored;
 use crate::explore::exhaust::member::{Doing, Input, Moment};
-use crate::process::Process;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+use happens_before_sim::released::forward;
 
 /// What a step of one server comes to.
 pub(super) struct Step {
@@ -57,7 +57,7 @@ impl<P: Explored> Space<P> {
         let (member, sent) = (doing.member, doing.sent);
         let node = member.node;
         let (moments, broken) = (doing.moments, doing.broken);
-        let epoch = member.process.as_ref().map_or(0, |process| process.face().epoch);
+        let epoch = member.process.as_ref().map_or(0, |process| forward::status(process).epoch);
         let to = self.member(member);
         let sends = sent.into_iter().map(|(to, message)| self.packet(node, to, message)).collect();
         let id = self.steps.len();

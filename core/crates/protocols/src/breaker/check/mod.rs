@@ -83,7 +83,7 @@ impl Checker<Node> for Audit {
         found.extend(self.overdue_call(kernel, kernel.now_us));
     }
 
-    fn weight(&self, _: Option<&Self>) -> usize {
+    fn heap_size(&self, _: Option<&Self>) -> usize {
         self.servers.iter().map(|it| it.calls.heap_size() + it.breakers.heap_size()).sum()
     }
 }

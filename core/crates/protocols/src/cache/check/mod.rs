@@ -279,7 +279,7 @@ impl Checker<Node> for Audit {
         }
     }
 
-    fn weight(&self, _: Option<&Self>) -> usize {
+    fn heap_size(&self, _: Option<&Self>) -> usize {
         let versions: usize = self.keys.values().map(|known| known.stored.len()).sum();
         let remains: usize = self.remains.values().map(BTreeMap::len).sum();
         let entries =

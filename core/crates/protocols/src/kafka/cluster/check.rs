@@ -133,19 +133,19 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn share(&mut self, earlier: &Invariants) {
+    fn share_with(&mut self, earlier: &Invariants) {
         for ledger in &mut self.ledgers {
             if let Some(before) = earlier.find(ledger.log) {
-                ledger.replication.share(&before.replication);
+                ledger.replication.share_with(&before.replication);
             }
         }
     }
 
-    fn weight(&self, later: Option<&Invariants>) -> usize {
+    fn heap_size(&self, later: Option<&Invariants>) -> usize {
         let weight = |ledger: &Ledger| {
             let later = later.and_then(|later| later.find(ledger.log));
             size_of::<Ledger>()
-                + ledger.replication.weight(later.map(|later| &later.replication))
+                + ledger.replication.heap_size(later.map(|later| &later.replication))
                 + ledger.records.weight(later.map(|later| &later.records), |_| 0)
                 + ledger.owners.weight(later.map(|later| &later.owners), |_| 0)
         };

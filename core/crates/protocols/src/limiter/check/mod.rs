@@ -246,7 +246,7 @@ impl Checker<Node> for Audit {
         self.has_booted = false;
     }
 
-    fn weight(&self, _: Option<&Self>) -> usize {
+    fn heap_size(&self, _: Option<&Self>) -> usize {
         let served: usize = self.accounts.iter().map(|it| it.served.heap_size()).sum();
         served + self.forwarded.heap_size() + self.shed.heap_size()
     }

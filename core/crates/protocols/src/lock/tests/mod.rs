@@ -5,7 +5,7 @@ mod figures;
 mod promises;
 
 use crate::testing::{play, violated};
-use crate::world::What;
+use crate::world::TraceEventKind;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -24,8 +24,8 @@ fn told(run: &Run, names: &[&str]) -> Vec<String> {
     let name = |node: crate::process::NodeId| {
         world.names().get(node.index()).map_or(String::new(), |name| format!("{name}"))
     };
-    let line = |event: &crate::world::Event| match event.what {
-        What::Mark => {
+    let line = |event: &crate::world::TraceEvent| match event.what {
+        TraceEventKind::Mark => {
             let event_name = run.declaration().events[usize::from(event.sub)].name;
             let who = match event_name {
                 "hold" | "work" | "check" | "late" | "rejected" => name(event.node),
@@ -33,9 +33,9 @@ fn told(run: &Run, names: &[&str]) -> Vec<String> {
             };
             names.contains(&event_name).then(|| format!("{event_name} {who} {}", event.b))
         }
-        What::Pause => Some(format!("pause {}", name(event.node))),
-        What::Resume => Some(format!("resume {}", name(event.node))),
-        What::Answer => Some(format!("answer {}", name(event.node))),
+        TraceEventKind::Pause => Some(format!("pause {}", name(event.node))),
+        TraceEventKind::Resume => Some(format!("resume {}", name(event.node))),
+        TraceEventKind::Answer => Some(format!("answer {}", name(event.node))),
         _ => None,
     };
     run.events().iter().filter_map(line).collect()

@@ -48,7 +48,10 @@ end 400ms",
     );
     let sent = |kind: &str| {
         let name = |k: &u8| run.declaration().messages[usize::from(*k)].name == kind;
-        run.events().iter().filter(|e| e.what == crate::world::What::Send && name(&e.sub)).count()
+        run.events()
+            .iter()
+            .filter(|e| e.what == crate::world::TraceEventKind::Send && name(&e.sub))
+            .count()
     };
     assert_eq!((sent("prepare"), sent("promise")), (4, 4), "phase 1 once");
     assert_eq!((sent("accept"), sent("accepted")), (12, 12), "2 (n - 1) messages a command");
@@ -74,7 +77,8 @@ end 9s",
     let chosen: u64 = field(&run, "n1", "chosen").parse().unwrap();
     let behind = chosen - field(&run, "n3", "chosen").parse::<u64>().unwrap();
     assert!(chosen > 150 && behind <= 3, "{chosen}, {behind} behind");
-    let kinds = run.events().iter().filter(|event| event.what == crate::world::What::Send);
+    let kinds =
+        run.events().iter().filter(|event| event.what == crate::world::TraceEventKind::Send);
     let told = kinds.filter(|event| event.sub == Kind::Chosen.index()).count();
     assert!((3..20).contains(&told), "{told} messages");
 }

@@ -4,7 +4,7 @@
 use super::{play, violated};
 use crate::kit::TraceEvent;
 use crate::mutex::declare::Event;
-use crate::world::{NONE, What};
+use crate::world::{NONE, TraceEventKind};
 use alloc::vec::Vec;
 use happens_before::explore::random_text_of;
 use happens_before::run::Run;
@@ -18,7 +18,8 @@ fn pasts(events: &[TraceEvent], nodes: usize) -> Vec<Vec<u64>> {
     for (id, event) in events.iter().enumerate() {
         let mut past = alloc::vec![0u64; words];
         let at_node = last.get(event.node.index()).copied().flatten();
-        let sent = (event.what == What::Receive && event.cause != NONE).then_some(event.cause);
+        let sent =
+            (event.what == TraceEventKind::Receive && event.cause != NONE).then_some(event.cause);
         for before in at_node.into_iter().chain(sent.map(|send| send as usize)) {
             for (word, known) in past.iter_mut().zip(&pasts[before]) {
                 *word |= known;

@@ -9,7 +9,7 @@ use crate::process::NodeId;
 use crate::rng::Rng;
 use crate::stamps::Stamps;
 use crate::testing::{field, play, violated};
-use crate::world::{WALL_START_US, What};
+use crate::world::{TraceEventKind, WALL_START_US};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -27,7 +27,7 @@ fn wrong_us(run: &Run, node: usize) -> i64 {
 }
 
 /// Times and amounts of what moved a node's wall clock.
-fn moves(run: &Run, node: u16, what: What) -> Vec<(u64, i64)> {
+fn moves(run: &Run, node: u16, what: TraceEventKind) -> Vec<(u64, i64)> {
     let by = |a: u32, b: u32| (u64::from(b) << 32 | u64::from(a)) as i64;
     let of = run.events().iter().filter(|e| e.what == what && e.node == NodeId(node));
     of.map(|event| (event.time_us, by(event.a, event.b))).collect()
@@ -38,20 +38,24 @@ const TWO: &str = "protocol ntp\nnodes 2\nlatency 20ms\nset poll 100ms\n";
 #[test]
 fn a_process_sets_its_clock_as_a_line_does_and_the_trace_says_so() {
     let run = play(&format!("{TWO}at 0ms step n2 by -5s\nend 150ms\n"));
-    assert_eq!(moves(&run, 1, What::Step), [(0, -5_000_000), (140_000, 5_000_000)]);
-    assert_eq!(moves(&run, 1, What::Slew), [], "the end of a slew that there was none of");
+    assert_eq!(moves(&run, 1, TraceEventKind::Step), [(0, -5_000_000), (140_000, 5_000_000)]);
+    assert_eq!(
+        moves(&run, 1, TraceEventKind::Slew),
+        [],
+        "the end of a slew that there was none of"
+    );
     assert_eq!(wrong_us(&run, 1), 0);
-    let step = run.events().iter().rposition(|e| e.what == What::Step).expect("a step");
+    let step = run.events().iter().rposition(|e| e.what == TraceEventKind::Step).expect("a step");
     assert_eq!(words_of(&run, step as u32), "n2: wall clock steps by +5s");
     let cause = run.events()[run.events()[step].cause as usize];
-    assert_eq!((cause.what, cause.node), (What::Receive, NodeId(1)));
+    assert_eq!((cause.what, cause.node), (TraceEventKind::Receive, NodeId(1)));
 
     let run = play(&format!(
         "{TWO}set correction slew\nset slew-rate 100000\nat 0ms step n2 by 5s\nend 190ms\n"
     ));
-    assert_eq!(moves(&run, 1, What::Slew), [(140_000, -5_000_000)]);
+    assert_eq!(moves(&run, 1, TraceEventKind::Slew), [(140_000, -5_000_000)]);
     assert_eq!(wrong_us(&run, 1), 5_000_000 - 5_000, "a tenth of 50 ms");
-    let slew = run.events().iter().rposition(|e| e.what == What::Slew).expect("a slew");
+    let slew = run.events().iter().rposition(|e| e.what == TraceEventKind::Slew).expect("a slew");
     assert_eq!(words_of(&run, slew as u32), "n2: wall clock slews by -5s at 100000ppm");
     // Whoever reads the trace alone knows what the clocks showed.
     let stamps = Stamps::of(2, run.events());
@@ -72,8 +76,8 @@ fn a_step_ends_a_slew_that_is_under_way() {
     let run = play(&format!(
         "{TWO}set slew-rate 500000\nat 0ms step n2 by 100ms\nat 190ms step n2 by -400ms\nend 900ms\n"
     ));
-    assert_eq!(moves(&run, 1, What::Slew)[..1], [(140_000, -100_000)]);
-    let (at_us, by_us) = moves(&run, 1, What::Step)[2];
+    assert_eq!(moves(&run, 1, TraceEventKind::Slew)[..1], [(140_000, -100_000)]);
+    let (at_us, by_us) = moves(&run, 1, TraceEventKind::Step)[2];
     assert_eq!((at_us, by_us), (240_000, 350_000));
     assert_eq!(wrong_us(&run, 1), 0);
     assert_eq!(violated(&run), [""; 0]);
@@ -124,8 +128,8 @@ fn a_clock_that_is_only_led_never_goes_back() {
             }
         }
         assert_eq!(violated(&run), [""; 0]);
-        assert!(!moves(&run, 1, What::Slew).is_empty());
-        assert_eq!(moves(&run, 1, What::Step).len(), 1, "that of the line");
+        assert!(!moves(&run, 1, TraceEventKind::Slew).is_empty());
+        assert_eq!(moves(&run, 1, TraceEventKind::Step).len(), 1, "that of the line");
     }
 }
 
@@ -135,12 +139,12 @@ fn the_sample_with_the_least_delay_counts() {
     let late: String =
         (2..30).step_by(3).map(|k| format!("delay n1->n2 stamps #{k} by 55ms\n")).collect();
     let run = play(&format!("{TWO}{late}set slew-rate 500000\nend 3s\n"));
-    assert_eq!((wrong_us(&run, 1), moves(&run, 1, What::Slew)), (0, Vec::new()));
+    assert_eq!((wrong_us(&run, 1), moves(&run, 1, TraceEventKind::Slew)), (0, Vec::new()));
     let naive = play(
         &format!("{TWO}{late}set slew-rate 500000\nend 3s\n")
             .replace("protocol ntp", "protocol ntp with bug no-filter"),
     );
-    assert!(!moves(&naive, 1, What::Slew).is_empty());
+    assert!(!moves(&naive, 1, TraceEventKind::Slew).is_empty());
 }
 
 #[test]

@@ -281,7 +281,7 @@ impl Checker<Node> for Audit {
         self.commits
     }
 
-    fn weight(&self, later: Option<&Self>) -> usize {
+    fn heap_size(&self, later: Option<&Self>) -> usize {
         self.fates.weight(later.map(|later| &later.fates), |_| 0)
             + self.log.weight(later.map(|later| &later.log), |_| 0)
             + self.open.len() * size_of::<u32>()

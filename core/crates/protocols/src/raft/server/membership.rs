@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
 /// "The algorithm waits a fixed number of rounds (such as 10)" (§4.2.1).
-const ROUNDS_MOST: u32 = 10;
+const ROUNDS_MAX: u32 = 10;
 
 /// A change of the configuration that a leader was told to bring about, until it is in its log.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -324,9 +324,9 @@ impl<M: Replicated> Server<M> {
     /// server is too slow, or does not answer at all (§4.2.1). Asked with every heartbeat.
     pub(super) fn give_up_change(&mut self, cx: &mut Context<M>) {
         let Some(change) = &self.change else { return };
-        let patience_us = u64::from(ROUNDS_MOST) * self.config.election_us.1;
+        let patience_us = u64::from(ROUNDS_MAX) * self.config.election_us.1;
         let late = cx.now_us() - change.round_us > patience_us;
-        if late || change.rounds > ROUNDS_MOST {
+        if late || change.rounds > ROUNDS_MAX {
             cx.emit(Event::GiveUpChange, None, self.current_term, change.round_end);
             self.change = None;
         }

@@ -257,7 +257,7 @@ at 400ms kill n1
         while world.next_time().is_some_and(|time_us| time_us < 600_000) {
             world.step();
         }
-        let votes = process::<Raft>(&world, NodeId(3)).glance().votes;
+        let votes = process::<Raft>(&world, NodeId(3)).summary().votes;
         assert_eq!(votes, Some(Votes { have: of_old, need: 2, of: 3 }), "{back}");
     }
 }
@@ -346,7 +346,7 @@ fn a_removed_server_disturbs_those_that_do_not_ignore_it() {
         let text = "protocol raft\nnodes 4\nseed 1\nclient c1 every 50ms put x\n\
                     at 1s tell leader remove n4\nend 6s\n";
         let run = play(&format!("{text}{set}"));
-        let late = |event: &&crate::world::Event| {
+        let late = |event: &&crate::world::TraceEvent| {
             Event::of(event) == Some(Event::Leader) && event.time_us > 1_000_000
         };
         run.events().iter().filter(late).count()

@@ -7,20 +7,20 @@ use crate::process::{NodeId, RequestId};
 use crate::raft::message::{Message, Outcome};
 use crate::raft::server::Role;
 use crate::raft::{Kind, Node, Rule, Server, Timer};
-use crate::world::{Because, Coming, Place};
+use crate::world::{Coming, Place, Reason};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 /// Nothing if it has its answer.
-pub fn why_none(scene: &Sight, id: RequestId) -> Vec<Because> {
+pub fn why_none(scene: &Sight, id: RequestId) -> Vec<Reason> {
     let client = match scene.process(id.client) {
         Some(Node::Client(client)) if scene.attends(id) => client,
         _ => return scene.unanswered(id),
     };
     let Some((leads, of)) = leader(scene) else {
         let sentence = "There is no leader that can commit it.".into();
-        let mut because = alloc::vec![Because::new(sentence, "Raft §5.3")];
+        let mut because = alloc::vec![Reason::new(sentence, "Raft §5.3")];
         because.extend(kept_by(scene, id, None));
         because.extend(super::leader::why_none(scene).into_iter().take(1));
         return because;
@@ -42,7 +42,7 @@ pub fn why_none(scene: &Sight, id: RequestId) -> Vec<Because> {
         let (leads, target) = (scene.name(leads), scene.name(target));
         let sentence =
             format!("{leads} is transferring leadership to {target} and is not taking commands.");
-        because.push(Because::new(sentence, "Raft dissertation §3.10"));
+        because.push(Reason::new(sentence, "Raft dissertation §3.10"));
     }
     because.extend(kept_by(scene, id, Some((leads, of))));
     let asking = Asking {
@@ -66,7 +66,7 @@ fn index_of(server: &Server, id: RequestId) -> Option<u64> {
 }
 
 /// Servers that have it in their logs, though the one that leads does not.
-fn kept_by(scene: &Sight, id: RequestId, leader: Option<(NodeId, &Server)>) -> Option<Because> {
+fn kept_by(scene: &Sight, id: RequestId, leader: Option<(NodeId, &Server)>) -> Option<Reason> {
     let has = |(_, server): &(NodeId, &Server)| index_of(server, id).is_some();
     let holders: Vec<NodeId> = running(scene).filter(has).map(|(id, _)| id).collect();
     if holders.is_empty() {
@@ -76,7 +76,7 @@ fn kept_by(scene: &Sight, id: RequestId, leader: Option<(NodeId, &Server)>) -> O
     let logs = if holders.len() == 1 { "the log" } else { "the logs" };
     Some(match leader {
         None => {
-            Because::new(format!("It is in {logs} of {whose}, but is not committed."), "Raft §5.3")
+            Reason::new(format!("It is in {logs} of {whose}, but is not committed."), "Raft §5.3")
         }
         Some((leads, of)) => {
             let (leads, term) = (scene.name(leads), of.current_term);
@@ -84,13 +84,13 @@ fn kept_by(scene: &Sight, id: RequestId, leader: Option<(NodeId, &Server)>) -> O
                 "It is in {logs} of {whose}, but {leads} leads term {term} without it and will \
                  overwrite it."
             );
-            Because::new(sentence, "Raft §5.3")
+            Reason::new(sentence, "Raft §5.3")
         }
     })
 }
 
 /// A read that its leader has taken, without a place in the log.
-fn reading(scene: &Sight, leads: NodeId, of: &Server, id: RequestId) -> Option<Vec<Because>> {
+fn reading(scene: &Sight, leads: NodeId, of: &Server, id: RequestId) -> Option<Vec<Reason>> {
     let (index, confirmed) = of.reads.waits_for(id)?;
     let name = scene.name(leads);
     Some(alloc::vec![if confirmed {
@@ -99,12 +99,12 @@ fn reading(scene: &Sight, leads: NodeId, of: &Server, id: RequestId) -> Option<V
              up to index {}.",
             of.last_applied
         );
-        Because::new(sentence, "Raft dissertation §6.4")
+        Reason::new(sentence, "Raft dissertation §6.4")
     } else {
         let sentence = format!(
             "{name} has the read and is waiting for a majority to confirm that it still leads."
         );
-        Because::new(sentence, "Raft dissertation §6.4")
+        Reason::new(sentence, "Raft dissertation §6.4")
     }])
 }
 
@@ -144,7 +144,7 @@ impl Entry<'_> {
         server(self.scene, id).is_some_and(|server| self.of.is_forgotten_by(id, server))
     }
 
-    fn why_uncommitted(&self) -> Vec<Because> {
+    fn why_uncommitted(&self) -> Vec<Reason> {
         let Entry { scene, leads, of, index } = self;
         let (name, term) = (scene.name(*leads), self.term());
         let configuration = of.configuration();
@@ -159,7 +159,7 @@ impl Entry<'_> {
                  entry from the current term, {}.",
                 of.current_term
             );
-            let mut because = alloc::vec![Because::new(sentence, "Raft §5.4.2")];
+            let mut because = alloc::vec![Reason::new(sentence, "Raft §5.4.2")];
             because.push(self.own_entry());
             return because;
         }
@@ -175,25 +175,25 @@ impl Entry<'_> {
             }
             _ => format!("{place}, {on}. {name} needs acknowledgements from {need} servers."),
         };
-        let mut because = alloc::vec![Because::new(sentence, "Raft §5.3")];
+        let mut because = alloc::vec![Reason::new(sentence, "Raft §5.3")];
         let lacks: Vec<(NodeId, Lack)> =
             voters().filter_map(|voter| Some((voter, self.lack(voter)?))).collect();
-        because.extend(Because::grouped(&lacks, |lack, voters| self.of_lack(lack, &voters)));
+        because.extend(Reason::grouped(&lacks, |lack, voters| self.of_lack(lack, &voters)));
         because
     }
 
     /// The entry of its own term that a leader waits for.
-    fn own_entry(&self) -> Because {
+    fn own_entry(&self) -> Reason {
         let Entry { scene, leads, of, .. } = self;
         let (name, term) = (scene.name(*leads), of.current_term);
         let own = of.log.range_of(term).map(|(first, _)| first);
         match own {
             None if !of.config.rules.is_on(Rule::CommitOwnTerm) => {
-                Because::new(format!("{name} has not counted it yet."), "Raft §5.3")
+                Reason::new(format!("{name} has not counted it yet."), "Raft §5.3")
             }
             None => {
                 let sentence = format!("{name} has no entry from term {term} yet.");
-                Because::new(sentence, "Raft §8")
+                Reason::new(sentence, "Raft §8")
             }
             Some(first) => {
                 let on: Vec<NodeId> = running(scene)
@@ -209,7 +209,7 @@ impl Entry<'_> {
                 };
                 let sentence =
                     format!("Its first entry from term {term}, at index {first}, is on {disks}.");
-                Because::new(sentence, "Raft §5.4.2")
+                Reason::new(sentence, "Raft §5.4.2")
             }
         }
     }
@@ -292,7 +292,7 @@ impl Entry<'_> {
         })
     }
 
-    fn of_lack(&self, lack: &Lack, voters: &[NodeId]) -> Because {
+    fn of_lack(&self, lack: &Lack, voters: &[NodeId]) -> Reason {
         let Entry { scene, leads, .. } = self;
         let (names, leads_name) = (scene.list(voters.iter().copied()), scene.name(*leads));
         let many = voters.len() > 1;
@@ -314,7 +314,7 @@ impl Entry<'_> {
                 );
                 (sentence, "Raft §5.3")
             }
-            Lack::Hindered(hindrance) => return Because::hindered(hindrance),
+            Lack::Hindered(hindrance) => return Reason::hindered(hindrance),
             Lack::Forgotten => {
                 let have = if many { "have" } else { "has" };
                 let sentence = format!(
@@ -366,7 +366,7 @@ impl Entry<'_> {
                 (sentence, "Raft §5.3")
             }
         };
-        Because::new(sentence, source)
+        Reason::new(sentence, source)
     }
 }
 

@@ -6,7 +6,7 @@ use crate::process::{NodeId, Wire};
 use crate::raft::message::Message;
 use crate::raft::server::Role;
 use crate::raft::{Event, Kind, ReadMode, Rule, Server, Timer};
-use crate::world::{Because, Coming, Place};
+use crate::world::{Coming, Place, Reason};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -18,7 +18,7 @@ const VOTES: [u8; 2] = [Kind::VoteGranted.index(), Kind::VoteRefused.index()];
 const PRE_VOTES: [u8; 2] = [Kind::PreVoteGranted.index(), Kind::PreVoteRefused.index()];
 
 /// Nothing if somebody leads and can commit.
-pub fn why_none(scene: &Sight) -> Vec<Because> {
+pub fn why_none(scene: &Sight) -> Vec<Reason> {
     if leader(scene).is_some() {
         return Vec::new();
     }
@@ -32,19 +32,19 @@ pub fn why_none(scene: &Sight) -> Vec<Because> {
 }
 
 /// Leaders that can commit nothing.
-fn helpless(scene: &Sight) -> Vec<Because> {
+fn helpless(scene: &Sight) -> Vec<Reason> {
     let leads = |id: &NodeId| server(scene, *id).is_some_and(Server::leads);
     let stands = scene.servers().filter(leads).filter_map(|id| {
         let (name, term) = (scene.name(id), server(scene, id)?.current_term);
         let why = if scene.runs(id) { "cannot reach a majority" } else { "is paused" };
         let sentence = format!("{name} still leads term {term}, but {why}.");
-        Some(Because::new(sentence, ""))
+        Some(Reason::new(sentence, ""))
     });
     stands.collect()
 }
 
 /// No server that runs reaches a majority: the largest group, and what keeps the others out.
-fn no_majority(scene: &Sight) -> Vec<Because> {
+fn no_majority(scene: &Sight) -> Vec<Reason> {
     let group = |id: NodeId| scene.servers().filter(move |&other| scene.reaches(id, other));
     let size = |(id, server): &(NodeId, &Server)| {
         group(*id).filter(|&other| server.configuration().votes(other)).count()
@@ -56,7 +56,7 @@ fn no_majority(scene: &Sight) -> Vec<Because> {
         running(scene).max_by_key(|one| (votes(one), size(one), core::cmp::Reverse(one.0)));
     let Some((id, of)) = largest else {
         let sentence = "No server is running.".into();
-        return alloc::vec![Because::new(sentence, "")];
+        return alloc::vec![Reason::new(sentence, "")];
     };
     let configuration = of.configuration();
     let need = of_each(of).unwrap_or_else(|| {
@@ -70,18 +70,18 @@ fn no_majority(scene: &Sight) -> Vec<Because> {
         format!("but the largest group of servers that run and reach each other is {reached}")
     };
     let sentence = format!("A leader needs the votes of {need}, {but}.");
-    let mut because = alloc::vec![Because::new(sentence, "Raft §5.2")];
+    let mut because = alloc::vec![Reason::new(sentence, "Raft §5.2")];
     let everyone = configuration.everyone();
     let lacking = everyone.iter().filter(|&&other| configuration.votes(other));
     because.extend(lacking.filter_map(|&other| {
         let hindrance = scene.hindrance(id, other)?;
-        Some(Because::hindered(&hindrance))
+        Some(Reason::hindered(&hindrance))
     }));
     because
 }
 
 /// A majority is in reach: how the elections stand.
-fn elections(scene: &Sight, able: &[(NodeId, &Server)]) -> Vec<Because> {
+fn elections(scene: &Sight, able: &[(NodeId, &Server)]) -> Vec<Reason> {
     let term = able.iter().map(|(_, server)| server.current_term).max().unwrap_or(0);
     let mut because = Vec::new();
     let mut open = false;
@@ -109,7 +109,7 @@ fn elections(scene: &Sight, able: &[(NodeId, &Server)]) -> Vec<Because> {
 }
 
 /// A candidate of this term that is none any more: who voted for whom.
-fn lost_election(scene: &Sight, able: &[(NodeId, &Server)], term: u64) -> Vec<Because> {
+fn lost_election(scene: &Sight, able: &[(NodeId, &Server)], term: u64) -> Vec<Reason> {
     // A term that had a leader was won.
     if able.iter().any(|(_, server)| server.current_term == term && server.leader.is_some()) {
         return Vec::new();
@@ -126,7 +126,7 @@ fn lost_election(scene: &Sight, able: &[(NodeId, &Server)], term: u64) -> Vec<Be
         })
         .collect();
     let sentence = format!("Nobody won term {term}: {}.", shares.join("; "));
-    let mut because = alloc::vec![Because::new(sentence, "Raft §5.2")];
+    let mut because = alloc::vec![Reason::new(sentence, "Raft §5.2")];
     if let Some(first) = server(scene, first) {
         let none = of_term().filter(|(_, server)| server.voted_for.is_none());
         because.extend(none.filter_map(|(id, voter)| shorter(scene, (id, voter), first)));
@@ -135,7 +135,7 @@ fn lost_election(scene: &Sight, able: &[(NodeId, &Server)], term: u64) -> Vec<Be
 }
 
 /// Nobody asks any more, or yet: whose timer runs out next.
-fn waits(scene: &Sight, able: &[(NodeId, &Server)], term: u64, first: bool) -> Vec<Because> {
+fn waits(scene: &Sight, able: &[(NodeId, &Server)], term: u64, first: bool) -> Vec<Reason> {
     let mut because = Vec::new();
     // Heartbeats wind up the timer of who still hears a leader.
     let hears = |id: NodeId, server: &Server| {
@@ -154,28 +154,28 @@ fn waits(scene: &Sight, able: &[(NodeId, &Server)], term: u64, first: bool) -> V
             }
             None => "No server is asking for votes, and no election timer is running.",
         };
-        because.push(Because::new(sentence.into(), "Raft §5.2"));
+        because.push(Reason::new(sentence.into(), "Raft §5.2"));
     }
     if let Some((_, _, id)) = next {
         let due = scene.due_in(id, Timer::Election);
         let sentence = format!("{} will time out next, {due}.", scene.name(id));
-        because.push(Because::new(sentence, "Raft §5.2"));
+        because.push(Reason::new(sentence, "Raft §5.2"));
     }
     let follows = able.iter().filter(|(_, server)| server.current_term == term);
     let cut_off: Vec<(NodeId, (NodeId, String))> = follows
         .filter_map(|(id, server)| Some((*id, server.leader?)))
         .filter_map(|(id, leader)| Some((id, (leader, scene.hindrance(id, leader)?))))
         .collect();
-    because.extend(Because::grouped(&cut_off, |(leader, hindrance), who| {
+    because.extend(Reason::grouped(&cut_off, |(leader, hindrance), who| {
         let follow = if who.len() == 1 { "follows" } else { "follow" };
         let (who, leader) = (scene.list(who), scene.name(*leader));
-        Because::new(format!("{who} still {follow} {leader}, but {hindrance}."), "")
+        Reason::new(format!("{who} still {follow} {leader}, but {hindrance}."), "")
     }));
     because
 }
 
 /// The voter's log is more up to date than the candidate's.
-fn shorter(scene: &Sight, voter: (NodeId, &Server), candidate: &Server) -> Option<Because> {
+fn shorter(scene: &Sight, voter: (NodeId, &Server), candidate: &Server) -> Option<Reason> {
     let (id, voter) = voter;
     let end = |server: &Server| (server.log.last_term(), server.log.last_index());
     let ((own_term, own_index), (term, index)) = (end(voter), end(candidate));
@@ -192,7 +192,7 @@ fn shorter(scene: &Sight, voter: (NodeId, &Server), candidate: &Server) -> Optio
          candidate's at index {index} in term {term}.",
         scene.name(id)
     );
-    Some(Because::new(sentence, "Raft §5.4.1"))
+    Some(Reason::new(sentence, "Raft §5.4.1"))
 }
 
 /// A server that asks for votes, or whether it would get them.
@@ -219,7 +219,7 @@ impl Asked<'_> {
 
     /// How it stands, then those that have not said yes, those together that do not for one
     /// reason.
-    fn stands(&self) -> Vec<Because> {
+    fn stands(&self) -> Vec<Reason> {
         let Asked { scene, id, server, .. } = self;
         let configuration = server.configuration();
         let everyone = configuration.everyone();
@@ -239,7 +239,7 @@ impl Asked<'_> {
             let asks = format!("{name} asks for votes in term {term}");
             (format!("{asks} and has {have}{each}."), "Raft §5.2")
         };
-        let mut because = alloc::vec![Because::new(sentence, source)];
+        let mut because = alloc::vec![Reason::new(sentence, source)];
         let refused = voters().filter(|&voter| self.said(voter) == Some(false));
         because.extend(refused.map(|voter| self.refusal(voter)));
         let silent: Vec<(NodeId, Silence)> = voters()
@@ -247,11 +247,11 @@ impl Asked<'_> {
             .filter_map(|voter| Some((voter, self.silence(voter)?)))
             .collect();
         because
-            .extend(Because::grouped(&silent, |silence, voters| self.of_silence(silence, voters)));
+            .extend(Reason::grouped(&silent, |silence, voters| self.of_silence(silence, voters)));
         because
     }
 
-    fn of_silence(&self, silence: &Silence, voters: Vec<NodeId>) -> Because {
+    fn of_silence(&self, silence: &Silence, voters: Vec<NodeId>) -> Reason {
         let Asked { scene, id, .. } = self;
         let (me, many) = (scene.name(*id), voters.len() > 1);
         let names = scene.list(voters);
@@ -282,22 +282,22 @@ impl Asked<'_> {
                 );
                 (sentence, "Raft dissertation §4.2.3")
             }
-            Silence::Hindered(hindrance) => return Because::hindered(hindrance),
+            Silence::Hindered(hindrance) => return Reason::hindered(hindrance),
             Silence::Lost((_, what)) if many => {
                 (format!("The {what} {names} were lost on their way."), "")
             }
             Silence::Lost((what, _)) => (format!("The {what} {names} was lost on its way."), ""),
         };
-        Because::new(sentence, source)
+        Reason::new(sentence, source)
     }
 
     /// Why a voter has said no: what it rests on lasts as long as the term.
-    fn refusal(&self, id: NodeId) -> Because {
+    fn refusal(&self, id: NodeId) -> Reason {
         let Asked { scene, server: candidate, .. } = self;
         let name = scene.name(id);
-        let refused = |why: String, source| Because::new(format!("{name} refused: {why}."), source);
+        let refused = |why: String, source| Reason::new(format!("{name} refused: {why}."), source);
         let Some(voter) = server(scene, id) else {
-            return Because::new(format!("{name} refused, and is down now."), "");
+            return Reason::new(format!("{name} refused, and is down now."), "");
         };
         let term = candidate.current_term + u64::from(self.pre);
         if voter.current_term > term {
@@ -319,7 +319,7 @@ impl Asked<'_> {
         if self.pre {
             return refused("it had recently heard from a leader".into(), PRE_VOTE);
         }
-        Because::new(format!("{name} refused."), "Raft §5.2")
+        Reason::new(format!("{name} refused."), "Raft §5.2")
     }
 
     /// Why a voter has not answered.

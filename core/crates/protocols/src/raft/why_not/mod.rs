@@ -6,14 +6,14 @@ mod leader;
 
 use super::{Configuration, Node, Raft, Rule, Server};
 use crate::process::NodeId;
-use crate::world::{Because, Question, Scene};
+use crate::world::{Question, Reason, WorldView};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-type Sight<'a> = Scene<'a, Raft>;
+type Sight<'a> = WorldView<'a, Raft>;
 
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Because> {
+pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
     match question {
         Question::Leader => leader::why_none(scene),
         Question::Answer(id) => answer::why_none(scene, id),

@@ -90,7 +90,7 @@ impl Checker<Node> for Audit {
         }
     }
 
-    fn weight(&self, _: Option<&Self>) -> usize {
+    fn heap_size(&self, _: Option<&Self>) -> usize {
         self.amplification.heap_size() + self.storms.heap_size()
     }
 }

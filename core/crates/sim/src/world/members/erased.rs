@@ -1,27 +1,28 @@
-//! A [`Cast`] as the world sees it: the [`Members`] trait, in which no protocol's types appear.
+//! A [`Processes`] as the world sees it: the [`Members`] trait, in which no protocol's types appear.
 
 use super::handler::guarded;
-use super::{Cast, emit_mark, variant};
+use super::{Processes, emit_mark, variant};
 use crate::check::Judgement;
-use crate::check::{Check, Violation};
+use crate::check::{Checker, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
 use crate::measure::Meter;
-use crate::process::{Cells, Effect, Face, NodeId, Process, Refusal, Stored, WriteId};
+use crate::process::{BootError, Cells, Effect, NodeId, NodeStatus, Process, Stored, WriteId};
+use crate::released::forward;
 use crate::scenario::ast::{DiskFault, OperationCall, Scenario};
 use crate::world::World;
 use crate::world::kernel::{Input, Kernel, Operation};
 use crate::world::protocol::{Cause, Judged, MachineOf, Members, Protocol, Seen, Setup};
-use crate::world::scene::{Because, Question, Scene, WhyNot};
-use crate::world::trace::{Event, EventId, What};
+use crate::world::scene::{Question, Reason, WhyNot, WorldView};
+use crate::world::trace::{EventId, TraceEvent, TraceEventKind};
 use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::any::Any;
 
-impl<P: Protocol> Members for Cast<P> {
+impl<P: Protocol> Members for Processes<P> {
     fn copy(&self) -> Option<Box<dyn Members>> {
         (self.copy)(self)
     }
@@ -52,7 +53,7 @@ impl<P: Protocol> Members for Cast<P> {
         self.members[node.index()].records = records.into_iter().collect();
     }
 
-    fn boot(&mut self, kernel: &mut Kernel, id: NodeId) -> Result<(), Refusal> {
+    fn boot(&mut self, kernel: &mut Kernel, id: NodeId) -> Result<(), BootError> {
         let node = kernel.node_mut(id);
         node.incarnation += 1;
         node.timers.clear();
@@ -84,7 +85,7 @@ impl<P: Protocol> Members for Cast<P> {
         });
         self.review(kernel, id, outcome);
         let (a, b) = (incarnation, u32::from(torn));
-        let event = Event { a, b, ..kernel.event(What::Boot, id) };
+        let event = TraceEvent { a, b, ..kernel.event(TraceEventKind::Boot, id) };
         kernel.cause = kernel.emit(event);
         if const { P::DECLARATION.has_guests() } {
             self.follow_guest(kernel, id);
@@ -204,7 +205,7 @@ impl<P: Protocol> Members for Cast<P> {
     }
 
     fn patience(&self, node: NodeId) -> Option<u8> {
-        self.slot_of(node, P::patience()?)
+        self.slot_of(node, forward::election_timer::<P>()?)
     }
 
     fn timer(&self, node: NodeId, slot: u8) -> Option<u64> {
@@ -212,8 +213,8 @@ impl<P: Protocol> Members for Cast<P> {
         timers.get(usize::from(slot)).map(variant::variant_of)
     }
 
-    fn face(&self, node: NodeId) -> Option<Face> {
-        self.members[node.index()].process.as_ref().map(Process::face)
+    fn face(&self, node: NodeId) -> Option<NodeStatus> {
+        self.members[node.index()].process.as_ref().map(forward::status)
     }
 
     fn inspect(&self, node: NodeId) -> Option<Seen> {
@@ -223,7 +224,7 @@ impl<P: Protocol> Members for Cast<P> {
 
     fn glance(&self, node: NodeId) -> Option<Seen> {
         let process = self.members[node.index()].process.as_ref()?;
-        Some(self.with_slot(node, process.glance()))
+        Some(self.with_slot(node, forward::summary(process)))
     }
 
     fn cells(&self, node: NodeId, most: usize) -> Option<Cells> {
@@ -274,33 +275,33 @@ impl<P: Protocol> Members for Cast<P> {
         crate::check::search::<MachineOf<P>>(history, commands, &self.answers, None, budget)
     }
 
-    fn explain(&self, violation: &Violation, trace: &[Event], names: &[String]) -> Cause {
+    fn explain(&self, violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         P::explain(violation, trace, names)
     }
 
-    fn why_not(&self, kernel: &Kernel, trace: &[Event], question: Question) -> Vec<Because> {
-        P::why_not(&Scene::new(self, kernel, trace), question)
+    fn why_not(&self, kernel: &Kernel, trace: &[TraceEvent], question: Question) -> Vec<Reason> {
+        P::why_not(&WorldView::new(self, kernel, trace), question)
     }
 
-    fn waits(&self, kernel: &Kernel, trace: &[Event]) -> Vec<WhyNot> {
-        P::waits(&Scene::new(self, kernel, trace))
+    fn waits(&self, kernel: &Kernel, trace: &[TraceEvent]) -> Vec<WhyNot> {
+        P::waits(&WorldView::new(self, kernel, trace))
     }
 
-    fn diagram(&self, world: &World, trace: &[Event], now_us: u64, past: &Past) -> Diagram {
-        let (view, violations) = (Scene::new(self, &world.kernel, trace), world.violations());
-        P::diagram(&Scene { now_us, violations, ..view }, past)
+    fn diagram(&self, world: &World, trace: &[TraceEvent], now_us: u64, past: &Past) -> Diagram {
+        let (view, violations) = (WorldView::new(self, &world.kernel, trace), world.violations());
+        P::diagram(&WorldView { now_us, violations, ..view }, past)
     }
 
     fn observe(
         &self,
         world: &World,
-        trace: &[Event],
+        trace: &[TraceEvent],
         node: NodeId,
-        events: &[Event],
+        events: &[TraceEvent],
         history: &mut History,
     ) {
-        let (view, violations) = (Scene::new(self, &world.kernel, trace), world.violations());
-        P::observe(&Scene { violations, ..view }, node, events, history);
+        let (view, violations) = (WorldView::new(self, &world.kernel, trace), world.violations());
+        P::observe(&WorldView { violations, ..view }, node, events, history);
     }
 
     fn label(&self, payload: u32) -> Option<Chip> {
@@ -333,8 +334,8 @@ impl<P: Protocol> Members for Cast<P> {
     }
 
     fn judgement(&self, world: &World, check: u8, now_us: u64) -> Judgement {
-        let (view, violations) = (Scene::new(self, &world.kernel, &[]), world.violations());
-        P::judgement(&Scene { now_us, violations, ..view }, check)
+        let (view, violations) = (WorldView::new(self, &world.kernel, &[]), world.violations());
+        P::judgement(&WorldView { now_us, violations, ..view }, check)
     }
 
     fn final_judgement(
@@ -343,8 +344,8 @@ impl<P: Protocol> Members for Cast<P> {
         check: u8,
         now_us: u64,
     ) -> Result<Judgement, Violation> {
-        let (view, violations) = (Scene::new(self, &world.kernel, &[]), world.violations());
-        P::final_judgement(&Scene { now_us, violations, ..view }, check)
+        let (view, violations) = (WorldView::new(self, &world.kernel, &[]), world.violations());
+        P::final_judgement(&WorldView { now_us, violations, ..view }, check)
     }
 
     fn load(&mut self, scenario: &Scenario, kernel: &mut Kernel) {
@@ -361,8 +362,8 @@ impl<P: Protocol> Members for Cast<P> {
         self.meter.is_used().then_some(&self.meter)
     }
 
-    fn traces(&self, kernel: &Kernel, trace: &[Event]) -> Vec<RequestTrace> {
-        P::traces(&Scene::new(self, kernel, trace))
+    fn traces(&self, kernel: &Kernel, trace: &[TraceEvent]) -> Vec<RequestTrace> {
+        P::traces(&WorldView::new(self, kernel, trace))
     }
 
     fn refuse_connection(&mut self, kernel: &mut Kernel, from: NodeId, to: NodeId, payload: u32) {

@@ -1,7 +1,7 @@
 //! What a protocol with guest nodes needs beyond others: clients that start their own operations,
 //! the texts of messages and logs, and limits on the programs' work and output.
 
-use super::{Cast, Kernel, MachineOf, Protocol, Raised};
+use super::{Kernel, MachineOf, Processes, Protocol, Raised};
 use crate::chunks::Chunked;
 use crate::machine::Machine;
 use crate::process::{Mark, NodeId};
@@ -67,7 +67,7 @@ impl Guests {
     }
 }
 
-impl<P: Protocol> Cast<P> {
+impl<P: Protocol> Processes<P> {
     /// Follows up a handler of a protocol with guest nodes.
     pub(super) fn follow_guest(&mut self, kernel: &mut Kernel, id: NodeId) {
         let Some(process) = &mut self.members[id.index()].process else { return };

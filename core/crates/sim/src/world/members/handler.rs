@@ -1,11 +1,14 @@
 //! One handler of a process: what it is given, and what is asked of it afterwards. Its effects do
 //! not leave here.
 
-use super::{Cast, Guard, Input, Kernel, Protocol, Raised};
-use crate::check::{Check, Violation};
+use super::{Guard, Input, Kernel, Processes, Protocol, Raised};
+use crate::check::{Checker, Violation};
 use crate::host::Host;
 use crate::measure::Meter;
-use crate::process::{Context, DiskEvent, Effect, EffectOf, Face, NodeId, Process, Wire, WriteId};
+use crate::process::{
+    Context, DiskEvent, Effect, EffectOf, NodeId, NodeStatus, Process, Wire, WriteId,
+};
+use crate::released::forward;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -38,7 +41,7 @@ impl Kernel {
     }
 }
 
-impl<P: Protocol> Cast<P> {
+impl<P: Protocol> Processes<P> {
     /// A node's parameters and rules.
     pub(in crate::world) fn config_of(&self, id: NodeId) -> &<P::Process as Process>::Config {
         self.members[id.index()].config.as_ref().unwrap_or(&self.config)
@@ -79,7 +82,7 @@ impl<P: Protocol> Cast<P> {
                 if P::DECLARATION.orders[usize::from(order)].is_setting() {
                     process.reconfigure(member.config.as_ref().unwrap_or(&self.config), cx);
                 } else {
-                    process.on_order(order, &arguments, cx);
+                    forward::on_command(process, order, &arguments, cx);
                 }
             }
             Input::Request { place, .. } => {
@@ -99,7 +102,7 @@ impl<P: Protocol> Cast<P> {
         let member = &mut self.members[id.index()];
         member.told = false;
         let node = &mut kernel.nodes[id.index()];
-        node.face = member.process.as_ref().map(Process::face);
+        node.face = member.process.as_ref().map(forward::status);
         let mut flawed = outcome.is_err() || Flaw::of_face::<P>(node.face).is_some();
         for effect in &member.fresh {
             flawed |= Flaw::of_effect::<P>(effect, nodes).is_some();
@@ -176,7 +179,7 @@ enum Flaw {
 
 impl Flaw {
     #[inline]
-    fn of_face<P: Protocol>(face: Option<Face>) -> Option<Flaw> {
+    fn of_face<P: Protocol>(face: Option<NodeStatus>) -> Option<Flaw> {
         Flaw::undeclared("state", face?.state, const { P::DECLARATION.states.len() })
     }
 

@@ -1,7 +1,7 @@
 //! The history of client operations: how much memory it may take, and the verdict on an answer that
 //! the protocol's own order does not explain.
 
-use super::{Cast, Kernel, MachineOf, Protocol};
+use super::{Kernel, MachineOf, Processes, Protocol};
 use crate::check::{Recorded, Verdict, Violation, conflict, search};
 use crate::declare::CheckKind;
 use crate::machine::{Edit, Machine};
@@ -28,7 +28,7 @@ const SEARCH_BUDGET: u64 = 200_000;
 /// Up to so many operations, searching the whole history for each answer is cheap enough.
 const SHORT_HISTORY: usize = 64;
 /// The most characters of a request or answer that a violation quotes.
-const QUOTED_MOST: usize = 60;
+const QUOTED_MAX: usize = 60;
 
 /// Bytes of client data that a run has accumulated.
 #[derive(Clone, Copy, Debug, Default)]
@@ -49,11 +49,11 @@ impl Volume {
         if self.long_answers <= ANSWER_BYTES_MAX {
             return (answer, true);
         }
-        (format!("{} ({} bytes)", shorten(&answer, QUOTED_MOST), answer.len()), false)
+        (format!("{} ({} bytes)", shorten(&answer, QUOTED_MAX), answer.len()), false)
     }
 }
 
-impl<P: Protocol> Cast<P> {
+impl<P: Protocol> Processes<P> {
     /// Without such a check, nobody needs a search, whose cost grows with the history.
     pub(super) const fn checks_linearizability() -> bool {
         let mut checks = P::DECLARATION.checks;
@@ -120,8 +120,8 @@ impl<P: Protocol> Cast<P> {
         let describe = |place: usize| {
             let operation = self.history.get(place)?;
             let client = kernel.node(operation.id.client).name;
-            let request = shorten(&operation.request, QUOTED_MOST);
-            Some((format!("{client}'s “{request}”"), shorten(&operation.answer, QUOTED_MOST)))
+            let request = shorten(&operation.request, QUOTED_MAX);
+            Some((format!("{client}'s “{request}”"), shorten(&operation.answer, QUOTED_MAX)))
         };
         let (request, answer) = describe(place)?;
         let other = conflict::<MachineOf<P>>(&self.history, &self.commands, &self.answers, place);

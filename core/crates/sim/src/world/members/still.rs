@@ -1,6 +1,6 @@
 //! What exhaustive exploration reads of a run to begin with.
 
-use super::Cast;
+use super::Processes;
 use crate::chunks::Chunked;
 use crate::process::{EffectOf, NodeId, Process};
 use crate::world::Protocol;
@@ -21,7 +21,7 @@ pub struct Still<P: Process> {
     pub held: Vec<EffectOf<P>>,
 }
 
-impl<P: Protocol<Process: Clone>> Cast<P> {
+impl<P: Protocol<Process: Clone>> Processes<P> {
     /// A copy of a node.
     pub fn still(&self, node: NodeId) -> Still<P::Process> {
         let member = &self.members[node.index()];

@@ -1,10 +1,10 @@
 //! What a checkpoint of the typed side owns, and what it shares with those beside it. Never
 //! changes what happens.
 
-use super::{Cast, Member, Protocol};
-use crate::check::Check;
+use super::{Member, Processes, Protocol};
 use crate::chunks::text_weight;
 use crate::process::{Effect, EffectOf, Process, Wire};
+use crate::released::forward;
 
 /// A message on the heap is about what it is on the wire.
 fn in_full(message: &impl Wire) -> usize {
@@ -22,7 +22,10 @@ fn of_effects<P: Process>(effects: &[EffectOf<P>]) -> usize {
 impl<P: Protocol> Member<P> {
     fn weight(&self, later: Option<&Self>) -> usize {
         let process_later = later.and_then(|later| later.process.as_ref());
-        let process = self.process.as_ref().map_or(0, |process| process.weight(process_later));
+        let process = self
+            .process
+            .as_ref()
+            .map_or(0, |process| forward::process_heap_size(process, process_later));
         // What a record holds on the heap it has from a message, and the log has it as well.
         size_of::<Self>()
             + process
@@ -34,15 +37,15 @@ impl<P: Protocol> Member<P> {
     }
 }
 
-impl<P: Protocol> Cast<P> {
+impl<P: Protocol> Processes<P> {
     /// Takes over from an earlier state what says the same.
     pub(super) fn share_with(&mut self, earlier: &Self) {
         for (member, earlier) in self.members.iter_mut().zip(&earlier.members) {
             if let (Some(process), Some(earlier)) = (&mut member.process, &earlier.process) {
-                process.share(earlier);
+                forward::share_process(process, earlier);
             }
         }
-        self.check.share(&earlier.check);
+        forward::share_checker::<P>(&mut self.check, &earlier.check);
     }
 
     /// About how many bytes it owns that a `later` state does not share.
@@ -60,7 +63,7 @@ impl<P: Protocol> Cast<P> {
             + self.history.weight(later.map(|later| &later.history), |operation| {
                 2 * (text_weight(&operation.request) + text_weight(&operation.answer))
             })
-            + self.check.weight(later.map(|later| &later.check))
+            + forward::checker_heap_size::<P>(&self.check, later.map(|later| &later.check))
             + self.meter.weight(later.map(|later| &later.meter))
             + self.witness.weight()
             + self.tags.weight()

@@ -70,10 +70,10 @@ pub enum Rpc {
 
 message_kinds! {
     pub enum Kind {
-        Request = message("request", Sign::Request, "request"),
-        Retry = message("retry", Sign::Request, "retry"),
-        Reply = message("reply", Sign::Reply, "reply"),
-        Error = message("error", Sign::Refuse, "error"),
+        Request = message("request", Symbol::Request, "request"),
+        Retry = message("retry", Symbol::Request, "retry"),
+        Reply = message("reply", Symbol::Reply, "reply"),
+        Error = message("error", Symbol::Refuse, "error"),
     }
 }
 

@@ -66,7 +66,7 @@ impl Actor<Node> for Server {
     /// A broker that leads any log counts as a leader.
     fn status(&self) -> NodeStatus {
         let led = self.replicas.iter().find(|replica| replica.leader.is_some());
-        led.unwrap_or(&self.replicas[0]).node.face()
+        led.unwrap_or(&self.replicas[0]).node.status()
     }
 
     fn inspect(&self) -> Inspection<Timer> {
@@ -93,7 +93,7 @@ impl Actor<Node> for Server {
     fn share_with(&mut self, earlier: &Self) {
         for replica in &mut self.replicas {
             if let Ok(place) = earlier.place_of(replica.log) {
-                replica.node.share(&earlier.replicas[place].node);
+                replica.node.share_with(&earlier.replicas[place].node);
             }
         }
     }
@@ -102,7 +102,7 @@ impl Actor<Node> for Server {
         let weight = |replica: &Replica| {
             let later =
                 later.and_then(|it| Some(&it.replicas[it.place_of(replica.log).ok()?].node));
-            size_of::<Replica>() + replica.node.weight(later)
+            size_of::<Replica>() + replica.node.heap_size(later)
         };
         self.replicas.iter().map(weight).sum()
     }
