@@ -13,10 +13,10 @@ mod weight;
 
 use super::kernel::{Input, Kernel, Operation, Raised};
 use super::network::Printed;
-use super::protocol::{Guard, Judged, MachineOf, Members, Protocol, Seen, Setup};
 use super::settings::Settings;
 use super::trace::{NO_NODE, TraceEvent, TraceEventKind};
 use super::whereabouts::Place;
+use super::{Guard, Judged, MachineOf, Members, Protocol, Seen, Setup};
 use crate::check::{Checker, Linearization, Tags, Violation, Witness};
 use crate::chunks::Chunked;
 use crate::draw::Apart;

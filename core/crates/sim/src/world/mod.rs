@@ -9,6 +9,7 @@ mod clock;
 mod explored;
 mod flights;
 mod guests;
+mod interface;
 mod kernel;
 mod lanes;
 mod limit;
@@ -30,6 +31,7 @@ mod whereabouts;
 pub use crate::released::world::*;
 pub use clock::{Clock, WALL_START_US, Wall};
 pub use explored::{CommandOf, ConfigOf, Ends, Explored, MessageOf, ProcessOf, RecordOf, TimerOf};
+pub use interface::{Guard, Judged, Members, Seen};
 pub use kernel::{
     DiskState, INBOX_MAX, Input, Kernel, Node, Operation, Pending, Raised, TimerSlot,
 };
@@ -37,9 +39,7 @@ pub use limit::Limit;
 pub use members::{ANSWER_BYTES_MAX, Activity, Processes};
 pub use model::Model;
 pub use network::{Flight, FlightFace, Held, Laws, Links, PlannedFate, Printed};
-pub use protocol::{
-    Cause, Guard, Judged, MachineOf, Members, Protocol, Registered, Seen, Setup, role_at,
-};
+pub use protocol::{Cause, MachineOf, Protocol, Registered, Setup, role_at};
 pub use random_runs::{Pace, RandomRuns};
 pub use scene::{Coming, Question, Reason, WhyNot, WorldView};
 pub use script::{Script, WhenLine, Workload, find, raised_by};
