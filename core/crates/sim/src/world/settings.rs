@@ -21,20 +21,23 @@ impl Settings {
         own.map_or(&self.shared, |(_, setup)| setup)
     }
 
-    pub fn configure(&mut self, node: NodeId, setup: Setup) {
-        self.own.retain(|(id, _)| *id != node);
-        self.own.push((node, setup));
+    /// Gives a node its own parameters. Checkpoints share the settings, so they are copied on write.
+    pub fn configure(settings: &mut Rc<Settings>, node: NodeId, setup: &Setup) {
+        let own = &mut Rc::make_mut(settings).own;
+        own.retain(|(id, _)| *id != node);
+        own.push((node, setup.clone()));
     }
 
     /// Without a node, the value also replaces those that single nodes had.
-    pub fn change(&mut self, node: Option<NodeId>, parameter: usize, value: (u64, u64)) {
+    pub fn change(settings: &mut Rc<Settings>, node: Option<NodeId>, parameter: usize, value: (u64, u64)) {
         if let Some(node) = node {
-            let mut setup = self.of(Some(node)).clone();
+            let mut setup = settings.of(Some(node)).clone();
             setup.parameters[parameter] = value;
-            return self.configure(node, setup);
+            return Settings::configure(settings, node, &setup);
         }
-        self.shared.parameters[parameter] = value;
-        self.own.iter_mut().for_each(|(_, setup)| setup.parameters[parameter] = value);
+        let Settings { shared, own } = Rc::make_mut(settings);
+        shared.parameters[parameter] = value;
+        own.iter_mut().for_each(|(_, setup)| setup.parameters[parameter] = value);
     }
 }
 

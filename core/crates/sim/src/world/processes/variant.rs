@@ -1,4 +1,4 @@
-//! Which variant of an enum a value is, as its derived `Hash` tells: that comes first in it.
+//! Finds which variant of an enum a value is. A derived `Hash` writes that first.
 
 use core::hash::{Hash, Hasher};
 
@@ -20,7 +20,7 @@ impl Hasher for First {
     }
 }
 
-/// Its place among the variants, in the order in which they are declared.
+/// The index of a value's variant, in the order of their declaration.
 pub fn variant_of<T: Hash>(value: &T) -> u64 {
     let mut first = First::default();
     value.hash(&mut first);

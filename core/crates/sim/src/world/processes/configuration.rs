@@ -1,0 +1,67 @@
+//! The [`Configuration`] job.
+
+use super::Processes;
+use crate::declare::Declaration;
+use crate::process::NodeId;
+use crate::world::jobs::Configuration;
+use crate::world::settings::Settings;
+use crate::world::{ConfigOf, Protocol, Setup};
+use alloc::rc::Rc;
+
+impl<P: Protocol> Configuration for Processes<P> {
+    fn declaration(&self) -> &'static Declaration {
+        P::DECLARATION
+    }
+
+    fn configure(&mut self, node: NodeId, setup: &Setup) {
+        self.nodes[node.index()].config = Some(config::<P>(setup));
+        Settings::configure(&mut self.runtime.settings, node, setup);
+    }
+
+    fn set_parameter(&mut self, node: Option<NodeId>, parameter: usize, value: (u64, u64)) {
+        Settings::change(&mut self.runtime.settings, node, parameter, value);
+        self.config = config::<P>(&self.runtime.settings.shared);
+        for (node, setup) in &self.runtime.settings.own {
+            self.nodes[node.index()].config = Some(config::<P>(setup));
+        }
+    }
+
+    fn parameters(&self, node: Option<NodeId>) -> &[(u64, u64)] {
+        &self.runtime.settings.of(node).parameters
+    }
+
+    fn overrules(
+        &self,
+        node: Option<NodeId>,
+        servers: u16,
+        parameter: &str,
+    ) -> Option<(u64, &'static str)> {
+        P::overrules(node.map_or(&self.config, |node| self.config_of(node)), servers, parameter)
+    }
+}
+
+impl<P: Protocol> Processes<P> {
+    /// The parameters and rules that the nodes share.
+    pub fn config(&self) -> Rc<ConfigOf<P>> {
+        self.config.clone()
+    }
+
+    /// Whether any node has parameters of its own.
+    #[doc(hidden)]
+    pub fn has_own_configs(&self) -> bool {
+        self.nodes.iter().any(|node| node.config.is_some())
+    }
+
+    pub(in crate::world) fn shared_config(&self) -> &ConfigOf<P> {
+        &self.config
+    }
+
+    pub(in crate::world) fn config_of(&self, id: NodeId) -> &Rc<ConfigOf<P>> {
+        self.nodes[id.index()].config.as_ref().unwrap_or(&self.config)
+    }
+}
+
+#[inline(never)]
+pub(super) fn config<P: Protocol>(setup: &Setup) -> Rc<ConfigOf<P>> {
+    Rc::new(P::config(setup))
+}

@@ -1,0 +1,82 @@
+//! The [`Pictures`] job.
+
+use super::Processes;
+use super::variant::variant_of;
+use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
+use crate::measure::Meter;
+use crate::process::{Cells, Inspection, NodeId, NodeStatus, Process};
+use crate::released::forward;
+use crate::world::jobs::Pictures;
+use crate::world::{Kernel, NodeInspection, Protocol, TimerOf, TraceEvent, World, WorldView};
+use alloc::vec::Vec;
+
+impl<P: Protocol> Pictures for Processes<P> {
+    fn status(&self, node: NodeId) -> Option<NodeStatus> {
+        self.process(node).map(forward::status)
+    }
+
+    fn inspect(&self, node: NodeId) -> Option<NodeInspection> {
+        self.inspect_with(node, Process::inspect)
+    }
+
+    fn summary(&self, node: NodeId) -> Option<NodeInspection> {
+        self.inspect_with(node, forward::summary)
+    }
+
+    fn cells(&self, node: NodeId, count: usize) -> Option<Cells> {
+        Some(self.process(node)?.cells(count))
+    }
+
+    fn cells_on_disk(&self, kernel: &Kernel, node: NodeId, count: usize) -> Cells {
+        match self.dry_boot(kernel, node) {
+            Ok(process) => process.cells(count),
+            Err(_) => Cells::default(),
+        }
+    }
+
+    fn timer_variant(&self, node: NodeId, slot: u8) -> Option<u64> {
+        self.nodes[node.index()].timers.0.get(usize::from(slot)).map(variant_of)
+    }
+
+    fn diagram(&self, world: &World, trace: &[TraceEvent], now_us: u64, past: &Past) -> Diagram {
+        P::diagram(&WorldView::of_world(self, world, trace, now_us), past)
+    }
+
+    fn observe(
+        &self,
+        world: &World,
+        trace: &[TraceEvent],
+        node: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        let view = WorldView::of_world(self, world, trace, world.kernel.now_us);
+        P::observe(&view, node, events, history);
+    }
+
+    fn label(&self, payload: u32) -> Option<Chip> {
+        P::label(self.payloads.get(payload)?)
+    }
+
+    fn meter(&self) -> Option<&Meter> {
+        self.runtime.meter.is_used().then_some(&self.runtime.meter)
+    }
+
+    fn traces(&self, kernel: &Kernel, trace: &[TraceEvent]) -> Vec<RequestTrace> {
+        P::traces(&WorldView::of_kernel(self, kernel, trace))
+    }
+}
+
+impl<P: Protocol> Processes<P> {
+    /// Inspects a process, and replaces the timer in the result by its slot.
+    #[inline(never)]
+    fn inspect_with(
+        &self,
+        node: NodeId,
+        inspect: fn(&P::Process) -> Inspection<TimerOf<P>>,
+    ) -> Option<NodeInspection> {
+        let Inspection { arc, votes, note, state, fields } = inspect(self.process(node)?);
+        let arc = arc.and_then(|timer| self.timer_slot(node, timer));
+        Some(Inspection { arc, votes, note, state, fields })
+    }
+}
