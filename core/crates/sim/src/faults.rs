@@ -1,18 +1,20 @@
-//! The vocabulary of faults: each with its word in a text, what it models in the real world,
-//! and the kind under which `chaos` draws it. Only names and sentences; what they do stands in
-//! `world`.
+//! The catalogue of faults: each one's name in scenarios, what it models in the real world, and
+//! whether a protocol tolerates it. Their effects are implemented in [`world`](crate::world).
+
+#[doc(hidden)]
+pub use crate::released_world::faults::*;
 
 use crate::declare::{Declaration, Given, Unit, UntoleratedFault};
 use crate::scenario::ast::{Action, ChaosKind, DiskFault, Fate, Kind, Law, Scenario, Value};
 
-/// One fault of the vocabulary.
+/// One kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// Its word in a text: `pause`, `disk lies`.
+    /// Its name in scenarios: `pause`, `disk lies`.
     pub word: &'static str,
     /// What it models in the real world.
     pub models: &'static str,
-    /// Under which kind `chaos` draws it.
+    /// The group that it belongs to in a `chaos` line.
     pub kind: ChaosKind,
 }
 
@@ -20,7 +22,7 @@ const fn fault(word: &'static str, kind: ChaosKind, models: &'static str) -> Fau
     Fault { word, models, kind }
 }
 
-/// All of them.
+/// All kinds of fault.
 pub const FAULTS: &[Fault] = &[
     fault(
         "crash",
@@ -164,9 +166,9 @@ fn named(word: &str) -> Option<&'static Fault> {
     FAULTS.iter().find(|fault| fault.word == word)
 }
 
-/// The fault that a law is; none for one that lets everything through.
-fn law(law: &Law) -> Option<&'static str> {
-    Some(match law {
+/// The name of the fault that a link setting injects, or `None` if the setting switches one off.
+fn setting_name(setting: &Law) -> Option<&'static str> {
+    Some(match setting {
         Law::Loss(0) | Law::Duplicate(0) | Law::Reorder(0) | Law::Bandwidth(0) => return None,
         Law::Latency(..) => "latency",
         Law::Loss(_) => "loss",
@@ -177,7 +179,7 @@ fn law(law: &Law) -> Option<&'static str> {
     })
 }
 
-fn fate(fate: Fate) -> &'static str {
+fn fate_name(fate: Fate) -> &'static str {
     match fate {
         Fate::Drop => "drop",
         Fate::Hold => "hold",
@@ -186,7 +188,7 @@ fn fate(fate: Fate) -> &'static str {
     }
 }
 
-/// The fault that an action is; none for what ends a fault, a request, a caption.
+/// The fault that an action injects. Repairs, requests and captions inject none.
 pub fn of_action(action: &Action) -> Option<&'static Fault> {
     named(match action {
         Action::Crash(_) => "crash",
@@ -201,9 +203,9 @@ pub fn of_action(action: &Action) -> Option<&'static Fault> {
         Action::Drift(_, ppm) if *ppm != 0 => "drift",
         Action::Step(..) => "step",
         Action::Slew(..) => "slew",
-        Action::Network(_, of) => law(of)?,
+        Action::Network(_, setting) => setting_name(setting)?,
         Action::Fate(_, message) if message.is_whole_kind() => "cut",
-        Action::Fate(of, _) => fate(*of),
+        Action::Fate(fate, _) => fate_name(*fate),
         Action::Disk(_, fault, _) => match fault {
             DiskFault::Lies => "disk lies",
             DiskFault::Fails => "disk fails",
@@ -217,55 +219,60 @@ pub fn of_action(action: &Action) -> Option<&'static Fault> {
     })
 }
 
-/// The fault that a line is, whenever it acts.
+/// The fault that a line injects, whenever it acts.
 pub fn of_line(kind: &Kind) -> Option<&'static Fault> {
     match kind {
         Kind::At { action, .. } | Kind::When { then: action, .. } => of_action(action),
-        Kind::Fate { fate: of, .. } => named(fate(*of)),
-        // How long the way is when a run begins is no fault.
+        Kind::Fate { fate, .. } => named(fate_name(*fate)),
+        // The initial latency is not a fault.
         Kind::Network { law: Law::Latency(..), .. } => None,
-        Kind::Network { law: of, .. } => named(law(of)?),
+        Kind::Network { law: setting, .. } => named(setting_name(setting)?),
         _ => None,
     }
 }
 
-/// Whether a protocol tolerates a fault, with what the text sets.
+/// Whether a protocol tolerates a fault with the scenario's settings.
 pub fn tolerated(fault: &Fault, declaration: &Declaration, scenario: &Scenario) -> bool {
-    of_model(fault, declaration, scenario).is_none()
+    find_untolerated(fault, declaration, scenario).is_none()
 }
 
-/// Why a protocol does not tolerate a fault; empty when it does.
-pub fn beyond(fault: &Fault, declaration: &Declaration, scenario: &Scenario) -> &'static str {
-    of_model(fault, declaration, scenario).map_or("", |beyond| beyond.because)
+/// Why a protocol does not tolerate a fault with the scenario's settings. It is empty if it does.
+pub fn why_untolerated(
+    fault: &Fault,
+    declaration: &Declaration,
+    scenario: &Scenario,
+) -> &'static str {
+    find_untolerated(fault, declaration, scenario).map_or("", |untolerated| untolerated.because)
 }
 
-fn of_model(
+fn find_untolerated(
     fault: &Fault,
     declaration: &Declaration,
     scenario: &Scenario,
 ) -> Option<&'static UntoleratedFault> {
-    let breaks = |beyond: &&UntoleratedFault| {
-        beyond.fault == fault.word && is_given(beyond.given, declaration, scenario)
+    let applies = |untolerated: &&UntoleratedFault| {
+        untolerated.fault == fault.word && is_given(untolerated.given, declaration, scenario)
     };
-    declaration.faults.beyond.iter().find(breaks)
+    declaration.faults.beyond.iter().find(applies)
 }
 
-/// Whether a text makes all these choices.
+/// Whether a scenario gives all these parameters these values.
 #[doc(hidden)]
 pub fn is_given(given: Given, declaration: &Declaration, scenario: &Scenario) -> bool {
     given.iter().all(|(name, word)| chosen(name, declaration, scenario) == *word)
 }
 
-/// The word that a text chooses for a parameter.
+/// The value of a choice parameter in a scenario, or else its default. It is empty if there is
+/// neither.
 #[doc(hidden)]
 pub fn chosen<'a>(name: &str, declaration: &Declaration, scenario: &'a Scenario) -> &'a str {
     let set = scenario.lines().find_map(|(_, kind)| match kind {
-        Kind::Set { name: of, value: Value::Word(word) } if of == name => Some(word.as_str()),
+        Kind::Set { name: other, value: Value::Word(word) } if other == name => Some(word.as_str()),
         _ => None,
     });
     let parameter = declaration.parameters.iter().find(|parameter| parameter.name == name);
     set.or_else(|| match parameter.map(|parameter| (parameter.unit, parameter.default.0)) {
-        Some((Unit::Choice(words), place)) => words.get(place as usize).copied(),
+        Some((Unit::Choice(words), index)) => words.get(index as usize).copied(),
         _ => None,
     })
     .unwrap_or("")

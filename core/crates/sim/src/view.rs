@@ -1,5 +1,8 @@
-//! What can be seen of a run at one instant: plain data, made by `Run` when someone looks,
-//! read by `picture`, the page and the tools. Never holds anything that decides the future.
+//! What can be seen of a run at one instant, as plain data. `Run` builds it on demand, and the
+//! renderer, the page and the tools read it. Nothing here affects the run.
+
+#[doc(hidden)]
+pub use crate::released_world::view::*;
 
 use crate::declare::{Family, Symbol};
 use crate::world::{TraceEvent, TraceEventKind};
@@ -10,118 +13,120 @@ use alloc::vec::Vec;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub enum Status {
-    /// Running.
+    /// It is running.
     Up,
-    /// Stopped, keeps its memory.
+    /// It is paused, and keeps its memory.
     Paused,
-    /// Crashed or killed.
+    /// It has crashed, been killed or stopped itself.
     Down,
 }
 
-/// How safe an entry is, as its node knows.
+/// How safe a log entry is, as far as its node knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub enum Safety {
-    /// In memory or handed to the disk.
+    /// It is in memory, or written but not yet synced.
     Written,
-    /// Synced.
+    /// It is synced to the disk.
     OnDisk,
-    /// Committed as far as this node knows.
+    /// The node knows that it is committed.
     Committed,
 }
 
-/// One cell of the rack.
+/// One log entry, as the log table shows it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Cell {
     /// Its term.
     pub epoch: u64,
-    /// How safe.
+    /// How safe it is.
     pub safety: Safety,
-    /// The command, short: "x = 3".
+    /// A short form of its command: "x = 3".
     pub label: String,
 }
 
-/// A timer that runs out.
+/// A running timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct TimerView {
-    /// When it was set, virtual µs.
+    /// When it was set, in virtual time.
     pub since_us: u64,
-    /// When it is due, virtual µs.
+    /// When it is due, in virtual time.
     pub due_us: u64,
 }
 
-/// Votes or promises that a seeking node has.
+/// The votes or promises that a candidate has collected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Votes {
-    /// So many.
+    /// How many it has.
     pub have: u16,
-    /// So many are enough.
+    /// How many it needs.
     pub need: u16,
-    /// So many could vote.
+    /// How many nodes could vote.
     pub of: u16,
 }
 
-/// Something that is wrong with a node, besides that it is paused or down.
+/// A fault that affects a node, other than being paused or down.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub struct Ail {
-    /// Its word in `faults::FAULTS`; empty for why a process has ended itself.
+pub struct NodeFault {
+    /// The fault's name in [`FAULTS`](crate::faults::FAULTS). It is empty if `words` is the reason
+    /// why the process exited.
     pub fault: &'static str,
-    /// "disk slow by 20ms"
+    /// A description: "disk slow by 20ms".
     pub words: String,
 }
 
-/// A direction of a link that has laws of its own.
+/// One direction of a link that behaves differently from the default.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub struct OwnLaw {
-    /// Index of the sender in `StageView::nodes`.
+pub struct LinkOverride {
+    /// The sender's index in [`StageView::nodes`].
     pub from: u16,
-    /// Index of the receiver.
+    /// The receiver's index.
     pub to: u16,
-    /// "200ms, loss 20%"
+    /// A description of the differences: "200ms, loss 20%".
     pub words: String,
 }
 
-/// A node (server or client) at one instant.
+/// A server, service or client at one instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct NodeView {
-    /// `n3`, `c1`
+    /// Its name: `n3`, `c1`.
     pub name: String,
     /// Whether it can act.
     pub status: Status,
-    /// What else is wrong with it.
-    pub ails: Vec<Ail>,
+    /// The other faults that affect it.
+    pub ails: Vec<NodeFault>,
     /// How its state is drawn.
     pub family: Family,
-    /// The word beside the node, or empty: "leader", "leader, cannot commit".
+    /// The text beside the node, which may be empty: "leader", "leader, cannot commit".
     pub role: String,
-    /// Term, ballot, ...; 0 is none yet. Clients have none.
+    /// Its term, ballot or other epoch. It is 0 before the first one, and for clients.
     pub epoch: u64,
-    /// "term 2"
+    /// The epoch as text: "term 2".
     pub epoch_label: String,
-    /// The timer whose arc is drawn; none on a leader.
+    /// The timer that is drawn as an arc around it. A leader has none.
     pub timer: Option<TimerView>,
-    /// Votes of a seeking node.
+    /// Its votes, while it is a candidate.
     pub votes: Option<Votes>,
-    /// Cells of its log from index `first`.
+    /// The end of its log, starting at index `first`.
     pub cells: Vec<Cell>,
-    /// Index of the first cell.
+    /// The log index of the first cell.
     pub first: u64,
-    /// Its state machine in a few characters: "x = 3". For clients the last request: "put x 4".
+    /// A short form of its state machine: "x = 3". For a client, its last request: "put x 4".
     pub state: String,
-    /// For clients: since when the request is unanswered, virtual µs.
+    /// For a client, the virtual time since which it has been waiting for an answer.
     pub waiting_since_us: Option<u64>,
-    /// For clients: the last answer, "ok".
+    /// For a client, its last answer: "ok".
     pub answer: String,
 }
 
 impl NodeView {
-    /// Whether both look alike but for how far their timers are, which are drawn apart.
+    /// Whether both look the same, apart from the progress of their timers, which is drawn
+    /// separately.
     pub fn looks_like(&self, other: &NodeView) -> bool {
         let NodeView { name, status, ails, family, role, epoch, epoch_label, timer, .. } = self;
         let NodeView { votes, cells, first, state, waiting_since_us, answer, .. } = self;
@@ -134,9 +139,9 @@ impl NodeView {
             && (epoch_label, answer) == (&other.epoch_label, &other.answer)
     }
 
-    /// Whether it is paused together with its clocks.
+    /// Whether it is suspended, which means that its clocks are paused too.
     pub fn suspended(&self) -> bool {
-        self.ails.iter().any(|ail| ail.fault == "suspend")
+        self.ails.iter().any(|it| it.fault == "suspend")
     }
 }
 
@@ -146,138 +151,142 @@ impl NodeView {
 pub enum Flight {
     /// It will arrive at its `until_us`.
     Arrives,
-    /// It is lost at its `until_us`, on the way.
+    /// It will be lost on the way, or has been, at its `until_us`.
     Lost,
-    /// It waits in the network (held).
+    /// It is held in the network.
     Held,
-    /// It waits at the end of its link: that is clogged, or an earlier one has to arrive first.
+    /// It waits at the end of its link, because of a clog or because an earlier message must arrive
+    /// first.
     Waits,
 }
 
-/// How far back lost messages are shown, virtual µs; the page shows them for 600 ms of its own.
+/// How long a lost message stays in the view, in virtual time. The page shows it for 600 ms of real
+/// time.
 const LOST_SHOWN_US: u64 = 1_000_000;
-/// And how many events back.
-const LOST_EVENTS: usize = 2_000;
+/// Only this many of the latest events are searched for losses.
+const EVENTS_SEARCHED_MAX: usize = 2_000;
 
-/// The losses that a stage still shows among what happened, the last first, with their ids.
+/// The `Lost` events that are recent enough to be shown, newest first, with their ids.
 #[doc(hidden)]
-pub fn lost_lately<'a>(
-    happened: impl DoubleEndedIterator<Item = &'a TraceEvent> + ExactSizeIterator,
+pub fn recent_losses<'a>(
+    events: impl DoubleEndedIterator<Item = &'a TraceEvent> + ExactSizeIterator,
     now_us: u64,
 ) -> impl Iterator<Item = (u32, &'a TraceEvent)> {
-    let recent = happened.enumerate().rev().take(LOST_EVENTS);
+    let recent = events.enumerate().rev().take(EVENTS_SEARCHED_MAX);
     recent
         .take_while(move |(_, event)| event.time_us + LOST_SHOWN_US >= now_us)
         .filter(|(_, event)| event.what == TraceEventKind::Lost)
         .map(|(id, event)| (id as u32, event))
 }
 
-/// A message on the way at one instant, or lost less than a moment ago.
+/// A message that is in flight or was lost a moment ago.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct MessageView {
-    /// Its number in the run, stable.
+    /// An id that stays the same throughout the run.
     pub id: u32,
-    /// Index of the sender in `StageView::nodes`.
+    /// The sender's index in [`StageView::nodes`].
     pub from: u16,
-    /// Index of the receiver.
+    /// The receiver's index.
     pub to: u16,
-    /// Index of its kind in the declaration.
+    /// The index of its kind in the protocol's declaration.
     pub kind: u8,
-    /// How it is drawn.
+    /// The symbol that it is drawn with.
     pub sign: Symbol,
-    /// Its epoch; 0 for client messages.
+    /// Its epoch, which is 0 for client messages.
     pub epoch: u64,
-    /// The number printed on it (log index, request number); 0 prints none.
+    /// The number that is shown on it, such as a log index or request number. A 0 is not shown.
     pub number: u64,
-    /// Sent at, virtual µs.
+    /// When it was sent, in virtual time.
     pub sent_us: u64,
-    /// Arrival planned when it was sent, virtual µs.
+    /// The arrival time that was planned when it was sent.
     pub planned_us: u64,
-    /// When it arrives or is lost, virtual µs.
+    /// When it really arrives or is lost.
     pub until_us: u64,
     /// What becomes of it.
     pub flight: Flight,
 }
 
-/// Who and what a violation is about.
+/// The parts of the picture that a violation is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Accused {
-    /// Nodes with a double red ring (indexes in `StageView::nodes`).
+    /// The nodes that get a double red ring, as indexes in [`StageView::nodes`].
     pub nodes: Vec<u16>,
-    /// Cells with a double red ring: (node, log index).
+    /// The cells that get a double red ring, each as a node and a log index.
     pub cells: Vec<(u16, u64)>,
-    /// Red arrows (from, to).
+    /// The red arrows, each from one node to another.
     pub arrows: Vec<(u16, u16)>,
 }
 
-/// How a cell went.
+/// Why an entry has disappeared from a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub enum Gone {
-    /// With the memory of its node, or with its disk.
+    /// It was lost with its node's memory or disk.
     Lost,
-    /// A leader has another entry there.
+    /// A leader has replaced it with another entry.
     Overwritten,
 }
 
-/// A cell that was in a node's log a moment ago.
+/// An entry that was in a node's log a moment ago.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Ghost {
-    /// Index of the node in `StageView::nodes`.
+    /// The node's index in [`StageView::nodes`].
     pub node: u16,
-    /// Index in its log.
+    /// Its log index.
     pub index: u64,
     /// Its term.
     pub epoch: u64,
-    /// The command, short: "x = 3".
+    /// A short form of its command: "x = 3".
     pub label: String,
-    /// How it went.
+    /// Why it has disappeared.
     pub gone: Gone,
 }
 
-/// The whole stage at one instant.
+/// Everything that is shown of a run at one instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct StageView {
-    /// Virtual µs.
+    /// The instant, in virtual time.
     pub time_us: u64,
-    /// Servers in order, then clients in order.
+    /// The servers, then the services, then the clients.
     pub nodes: Vec<NodeView>,
-    /// Heading of the rack ("Logs"), empty when the protocol has none.
+    /// The heading of the log table, such as "Logs". It is empty if the protocol has no such table.
     pub rack: String,
-    /// "numbers are terms"
+    /// A note on how to read the log table: "numbers are terms".
     pub rack_note: String,
-    /// Really committed indexes (as the check counts them): 1..=this.
+    /// The highest log index that is really committed, according to the protocol's checker.
     pub committed: u64,
-    /// Groups of the partition in force (indexes in `nodes`); empty when whole.
+    /// The sides of the current partition, as indexes in `nodes`. It is empty if there is no
+    /// partition.
     pub groups: Vec<Vec<u16>>,
-    /// Directed links that are cut, the partition's excluded.
+    /// The directed links that are cut, not counting the partition.
     pub cuts: Vec<(u16, u16)>,
-    /// Directed links that are clogged.
+    /// The directed links that are clogged.
     pub clogs: Vec<(u16, u16)>,
-    /// Directed links with laws of their own.
-    pub laws: Vec<OwnLaw>,
-    /// Messages in flight.
+    /// The directed links that behave differently from the default.
+    pub laws: Vec<LinkOverride>,
+    /// The messages in flight, and those that were lost a moment ago.
     pub messages: Vec<MessageView>,
-    /// Cells that went a moment ago.
+    /// The log entries that disappeared a moment ago.
     pub ghosts: Vec<Ghost>,
-    /// Set when a violation has been found at or before this instant.
+    /// What to highlight, if a violation has been found at or before this instant.
     pub accused: Option<Accused>,
-    /// Nodes that a hand has put somewhere else. No part of the run.
+    /// The nodes that the user has dragged elsewhere. This is not part of the run.
     pub moved: Vec<MovedNode>,
 }
 
-/// A node that stands where a hand has put it.
+/// The position to which the user has dragged a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct MovedNode {
-    /// Index in `nodes`.
+    /// The node's index in [`StageView::nodes`].
     pub node: u16,
-    /// In thousandths of the drawing's width: so the place means the same in every shape.
+    /// The horizontal position, in thousandths of the picture's width, so that it suits any aspect
+    /// ratio.
     pub x: u16,
-    /// In thousandths of its height.
+    /// The vertical position, in thousandths of the picture's height.
     pub y: u16,
 }

@@ -1,8 +1,9 @@
-//! A third kind of witness, for protocols that name no order of their own: one linearization of the
-//! answers so far, which each new answer extends. If an answer does not fit at the end, the last
-//! few operations are ordered again, so an answer costs the same in a long run.
+//! An incremental witness of linearizability, for protocols that report no order of their own.
 //!
-//! It never says that a history is wrong. What it cannot explain goes to the full search in `live`.
+//! It keeps one linearization of the answers so far, which each new answer extends. If an answer
+//! does not fit at the end, only the last few operations are reordered, so the cost of an answer
+//! does not grow with the run. It never reports a violation: an answer that it cannot explain goes
+//! to the full search in `live`.
 
 use crate::chunks::Chunked;
 use crate::draw::StableHasher;
@@ -15,17 +16,17 @@ use core::hash::Hasher;
 use core::panic::UnwindSafe;
 use litemap::LiteMap;
 
-/// So many operations at the end of an order can be ordered again.
+/// The number of operations at the end of an order that can still be reordered.
 const REORDERED_MAX: usize = 95;
-/// So many of the latest unanswered writes may be added to it. With those and the new answer, the
-/// operations of one search fit the bits of a `u128`.
+/// The number of recent unanswered writes that may be added to the order. Together with the
+/// reordered operations and the new answer, they fit the bits of a `u128`.
 const UNANSWERED_MAX: usize = 32;
-/// Machine steps for one attempt to order them.
+/// The state machine steps that one attempt to reorder them may take.
 const ATTEMPT_BUDGET: u32 = 4_000;
 /// Larger states are not worth keeping for each operation.
 const STATE_BYTES_MAX: usize = 64 << 10;
 
-/// The clients' operations, each with its command and its answer at the same place.
+/// The clients' operations, with their commands and answers at the same indexes.
 pub(crate) struct Recorded<'a, M: Machine> {
     pub operations: &'a Chunked<Operation>,
     pub commands: &'a Chunked<M::Command>,
@@ -42,7 +43,7 @@ enum Unanswered {
 /// An operation in an order, with the answer that it gets there and the state after it.
 #[derive(Clone, Debug)]
 struct Step<M: Machine> {
-    place: usize,
+    index: usize,
     answer: M::Answer,
     state: Rc<M>,
 }
@@ -55,7 +56,7 @@ struct Order<M: Machine> {
     tail: VecDeque<Step<M>>,
     /// Operations that have begun since the last look at this part.
     begun: Vec<usize>,
-    /// Earlier ones that had no answer then.
+    /// Earlier operations that had no answer at that time.
     awaited: Vec<usize>,
     /// Writes that are not in the order, oldest first.
     unplaced: Vec<usize>,
@@ -80,12 +81,13 @@ pub(crate) struct Linearization<M: Machine> {
     distributed: usize,
 }
 
-// `Rc` would demand more of `M` than `Processes` may. A shared state is never changed, only copied.
+// The automatic impl would require `M: RefUnwindSafe` because of the `Rc`, and `Processes` must not
+// require that. A shared state is never changed, only copied.
 impl<M: Machine + UnwindSafe> UnwindSafe for Linearization<M> where M::Answer: UnwindSafe {}
 
 impl<M: Machine> Linearization<M> {
-    /// Whether it explains all answers so far in the part that the operation at `place` touches.
-    pub fn explains(&mut self, history: &Recorded<M>, place: usize) -> bool {
+    /// Whether it explains all answers so far in the part that the operation at `index` touches.
+    pub fn explains(&mut self, history: &Recorded<M>, index: usize) -> bool {
         let machine = M::default();
         for (new, command) in (self.distributed..).zip(history.commands.iter_from(self.distributed))
         {
@@ -95,7 +97,7 @@ impl<M: Machine> Linearization<M> {
             }
         }
         self.distributed = history.commands.len();
-        let part = history.commands.get(place).map(|command| machine.part(command));
+        let part = history.commands.get(index).map(|command| machine.part(command));
         let order = part.and_then(|part| self.orders.get_mut(part));
         let Some(order) = order.filter(|order| !order.has_failed).map(Rc::make_mut) else {
             return false;
@@ -106,8 +108,8 @@ impl<M: Machine> Linearization<M> {
         !order.has_failed
     }
 
-    /// About how many bytes it owns on the heap.
-    pub fn weight(&self) -> usize {
+    /// Estimates the bytes that it owns on the heap.
+    pub fn heap_size(&self) -> usize {
         let step = |order: &Order<M>| size_of::<Step<M>>() + order.settled.weight();
         self.orders.iter().map(|(_, order)| order.tail.len() * step(order)).sum()
     }
@@ -117,69 +119,70 @@ impl<M: Machine> Order<M> {
     /// Explains the new answers, in the order in which they came.
     fn catch_up(&mut self, history: &Recorded<M>) -> Option<()> {
         let mut writes = VecDeque::new();
-        for place in self.begun.drain(..) {
-            if !M::default().only_reads(history.commands.get(place)?) {
-                writes.push_back((history.operations.get(place)?.invoked_us, place));
+        for index in self.begun.drain(..) {
+            if !M::default().only_reads(history.commands.get(index)?) {
+                writes.push_back((history.operations.get(index)?.invoked_us, index));
             }
-            self.awaited.push(place);
+            self.awaited.push(index);
         }
         let mut answered = Vec::new();
-        for place in core::mem::take(&mut self.awaited) {
-            let operation = history.operations.get(place)?;
+        for index in core::mem::take(&mut self.awaited) {
+            let operation = history.operations.get(index)?;
             match operation.returned_us {
-                Some(returned_us) => answered.push((returned_us, place)),
-                None if !operation.given_up => self.awaited.push(place),
+                Some(returned_us) => answered.push((returned_us, index)),
+                None if !operation.given_up => self.awaited.push(index),
                 None => {}
             }
         }
         answered.sort_unstable();
-        for (returned_us, place) in answered {
+        for (returned_us, index) in answered {
             while let Some((_, write)) = writes.pop_front_if(|(at_us, _)| *at_us <= returned_us) {
                 self.unplaced.push(write);
             }
-            self.explain(history, place)?;
+            self.explain(history, index)?;
         }
         self.unplaced.extend(writes.iter().map(|(_, write)| write));
         Some(())
     }
 
-    /// Finds an order in which the answer at `place` fits.
-    fn explain(&mut self, history: &Recorded<M>, place: usize) -> Option<()> {
-        let answer = history.answers.get(place)?.as_ref()?;
-        let known = self.tail.iter().rposition(|step| step.place == place);
-        if known.is_some_and(|known| self.tail[known].answer == *answer) {
+    /// Finds an order in which the answer at `index` fits.
+    fn explain(&mut self, history: &Recorded<M>, index: usize) -> Option<()> {
+        let answer = history.answers.get(index)?.as_ref()?;
+        let position = self.tail.iter().rposition(|step| step.index == index);
+        if position.is_some_and(|position| self.tail[position].answer == *answer) {
             return Some(());
         }
-        if known.is_none() && !M::default().only_reads(history.commands.get(place)?) {
-            let Ok(unplaced) = self.unplaced.binary_search(&place) else {
-                return self.predicted.remove(&place).is_none_or(|it| it == *answer).then_some(());
+        if position.is_none() && !M::default().only_reads(history.commands.get(index)?) {
+            let Ok(found) = self.unplaced.binary_search(&index) else {
+                return self.predicted.remove(&index).is_none_or(|it| it == *answer).then_some(());
             };
-            self.unplaced.remove(unplaced);
+            self.unplaced.remove(found);
         }
         // Most abandoned writes never took effect, and their subsets would use up the budget.
-        if !self.fit(history, place, known, Unanswered::Awaited)? {
-            self.fit(history, place, known, Unanswered::All)?.then_some(())?;
+        if !self.fit(history, index, position, Unanswered::Awaited)? {
+            self.fit(history, index, position, Unanswered::All)?.then_some(())?;
         }
         while self.tail.len() > REORDERED_MAX {
-            let Step { place, answer, state } = self.tail.pop_front()?;
-            if history.answers.get(place)?.as_ref() != Some(&answer) {
-                self.predicted.insert(place, answer);
+            let Step { index, answer, state } = self.tail.pop_front()?;
+            if history.answers.get(index)?.as_ref() != Some(&answer) {
+                self.predicted.insert(index, answer);
             }
             self.settled = state;
         }
         (self.tail.back()?.state.weight() <= STATE_BYTES_MAX).then_some(())
     }
 
-    /// Orders ever more of the tail again, from the operation's `known` position in it backwards.
+    /// Reorders longer and longer suffixes of the tail until the answer fits. The first one starts
+    /// at the operation's `position` in the tail, if it has one.
     fn fit(
         &mut self,
         history: &Recorded<M>,
-        place: usize,
-        known: Option<usize>,
+        index: usize,
+        position: Option<usize>,
         unanswered: Unanswered,
     ) -> Option<bool> {
-        let mut kept = known.unwrap_or(self.tail.len());
-        while !self.reorder(history, kept, known.is_none().then_some(place), unanswered)? {
+        let mut kept = position.unwrap_or(self.tail.len());
+        while !self.reorder(history, kept, position.is_none().then_some(index), unanswered)? {
             let Some(fewer) = kept.checked_sub(1) else { return Some(false) };
             kept = fewer.saturating_sub(self.tail.len() - kept);
         }
@@ -195,20 +198,20 @@ impl<M: Machine> Order<M> {
         new: Option<usize>,
         unanswered: Unanswered,
     ) -> Option<bool> {
-        let mut places: Vec<usize> = self.tail.range(kept..).map(|step| step.place).collect();
-        places.extend(new);
-        let required = (1 << places.len()) - 1;
-        let is_abandoned = |place| history.operations.get(place).is_some_and(|it| it.given_up);
+        let mut indexes: Vec<usize> = self.tail.range(kept..).map(|step| step.index).collect();
+        indexes.extend(new);
+        let required = (1 << indexes.len()) - 1;
+        let is_abandoned = |index| history.operations.get(index).is_some_and(|it| it.given_up);
         let latest = self.unplaced.iter().rev().take(UNANSWERED_MAX);
-        places.extend(latest.filter(|&&it| unanswered == Unanswered::All || !is_abandoned(it)));
-        let mut calls: Vec<Call<M>> = Vec::with_capacity(places.len());
-        for place in places {
-            let (operation, answer) = (history.operations.get(place)?, history.answers.get(place)?);
+        indexes.extend(latest.filter(|&&it| unanswered == Unanswered::All || !is_abandoned(it)));
+        let mut calls: Vec<Call<M>> = Vec::with_capacity(indexes.len());
+        for index in indexes {
+            let (operation, answer) = (history.operations.get(index)?, history.answers.get(index)?);
             if operation.returned_us.is_some() && answer.is_none() {
                 return None; // The answer was too long to keep.
             }
-            let command = history.commands.get(place)?;
-            calls.push(Call { place, operation, command, answer: answer.as_ref() });
+            let command = history.commands.get(index)?;
+            calls.push(Call { index, operation, command, answer: answer.as_ref() });
         }
         let (steps, visited) = (Vec::new(), BTreeSet::new());
         let mut attempt = Attempt { calls, required, steps, visited, budget: ATTEMPT_BUDGET };
@@ -218,8 +221,8 @@ impl<M: Machine> Order<M> {
         }
         self.tail.truncate(kept);
         for step in attempt.steps.into_iter().rev() {
-            if let Ok(unplaced) = self.unplaced.binary_search(&step.place) {
-                self.unplaced.remove(unplaced);
+            if let Ok(found) = self.unplaced.binary_search(&step.index) {
+                self.unplaced.remove(found);
             }
             self.tail.push_back(step);
         }
@@ -228,7 +231,7 @@ impl<M: Machine> Order<M> {
 }
 
 struct Call<'a, M: Machine> {
-    place: usize,
+    index: usize,
     operation: &'a Operation,
     command: &'a M::Command,
     answer: Option<&'a M::Answer>,
@@ -261,7 +264,7 @@ impl<M: Machine> Attempt<'_, M> {
         let waiting = self.calls.iter().enumerate().filter(|(bit, _)| missing >> bit & 1 == 1);
         let first_return_us = waiting.filter_map(|(_, call)| call.operation.returned_us).min();
         for bit in (0..self.calls.len()).filter(|bit| placed >> bit & 1 == 0) {
-            let Call { place, operation, command, answer: seen } = self.calls[bit];
+            let Call { index, operation, command, answer: seen } = self.calls[bit];
             if first_return_us.is_some_and(|it| it < operation.invoked_us) || self.budget == 0 {
                 continue;
             }
@@ -272,7 +275,7 @@ impl<M: Machine> Attempt<'_, M> {
                 continue;
             }
             if self.extend(placed | 1 << bit, &next) {
-                self.steps.push(Step { place, answer, state: Rc::new(next) });
+                self.steps.push(Step { index, answer, state: Rc::new(next) });
                 return true;
             }
             // A read that fits changes nothing, so postponing it cannot help.
@@ -325,11 +328,11 @@ mod tests {
                     });
                     answers.push(None);
                 }
-                Some((place, None)) => {
-                    let answer = copy.apply(commands.get(place).expect("recorded"));
-                    clients[client] = Some((place, Some(answer)));
+                Some((index, None)) => {
+                    let answer = copy.apply(commands.get(index).expect("recorded"));
+                    clients[client] = Some((index, Some(answer)));
                 }
-                Some((place, Some(mut answer))) => {
+                Some((index, Some(mut answer))) => {
                     if rng.between(1, wrong_in) == 1 {
                         answer = match answer {
                             Answer::Swapped(swapped) => Answer::Swapped(!swapped),
@@ -337,15 +340,15 @@ mod tests {
                             other => other,
                         };
                     }
-                    operations.get_mut(place).expect("recorded").returned_us = Some(now_us);
-                    *answers.get_mut(place).expect("recorded") = Some(answer);
+                    operations.get_mut(index).expect("recorded").returned_us = Some(now_us);
+                    *answers.get_mut(index).expect("recorded") = Some(answer);
                     let history = Recorded {
                         operations: &operations,
                         commands: &commands,
                         answers: &answers,
                     };
                     // Another witness may have explained the answer, so this one has to catch up.
-                    if rng.percent(70) && !witness.explains(&history, place) {
+                    if rng.percent(70) && !witness.explains(&history, index) {
                         is_explained = false;
                         break;
                     }
@@ -361,7 +364,7 @@ mod tests {
     }
 
     #[test]
-    fn it_explains_exactly_what_the_full_search_does() {
+    fn the_witness_agrees_with_the_full_search() {
         let mut explained = 0;
         for seed in 0..200 {
             let (is_explained, verdict) = play(seed, 500, 60);
@@ -373,7 +376,7 @@ mod tests {
     }
 
     #[test]
-    fn it_keeps_up_with_a_long_run() {
+    fn the_witness_keeps_up_with_a_long_run() {
         assert_eq!(play(1, 20_000, u64::MAX >> 1), (true, Verdict::Linearizable));
     }
 }

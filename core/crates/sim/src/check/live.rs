@@ -1,7 +1,9 @@
-//! Whether any order explains what clients of a run saw (linearizability, Herlihy and Wing
-//! 1990), for answers that the protocol's own order does not explain: part by part, by the
-//! search of `linear`, which needs no search where no value can be there twice. The machine is
-//! handed to it as numbers, so that it is compiled once, whatever is replicated.
+//! The full search for a linearization of a run's history (Herlihy and Wing 1990), for answers that
+//! the cheaper witnesses do not explain.
+//!
+//! Each part of the state goes separately to the checker in `linear`, which avoids searching if no
+//! value can occur twice. That checker sees states and operations only as numbers, so it is
+//! compiled once for all state machines.
 
 use super::linear::{
     Budget, Effects, History, Outcomes, Progress, Search, Specification, Verdict as Found, of_text,
@@ -17,7 +19,7 @@ use core::cell::RefCell;
 use core::hash::{Hash, Hasher};
 use litemap::LiteMap;
 
-/// What a search finds.
+/// The result of a search for a linearization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// Some order explains every answer.
@@ -28,16 +30,16 @@ pub enum Verdict {
     Unknown,
 }
 
-/// Bytes that the states of a search may take.
-const BYTES: usize = 64 << 20;
+/// The memory that the states of one search may take.
+const STATE_BYTES_MAX: usize = 64 << 20;
 
-/// Machine steps for each of the searches that look for a conflicting operation.
+/// The state machine steps for each of the searches that look for a conflicting operation.
 const CONFLICT_BUDGET: u64 = 50_000;
 
 #[derive(Clone)]
 struct Op<'a, M: Machine> {
-    /// Its place in the history.
-    place: usize,
+    /// Its index in the history.
+    index: usize,
     client: u64,
     call_us: u64,
     return_us: u64,
@@ -45,9 +47,11 @@ struct Op<'a, M: Machine> {
     answer: Option<&'a M::Answer>,
 }
 
-/// Searches for an order that explains the history: all of it, or only the part of the state
-/// that the operation at place `only` touches. Open operations may have happened or not;
-/// operations that touch at one instant are concurrent. `budget` counts machine steps.
+/// Searches for an order that explains the history. With `only`, it searches just the part of the
+/// state that the operation at that index touches.
+///
+/// A pending operation may or may not have taken effect. If one operation returns at the instant at
+/// which another begins, they are concurrent. `budget` counts steps of the state machine.
 pub fn search<M: Machine>(
     history: &Chunked<Operation>,
     commands: &Chunked<M::Command>,
@@ -55,13 +59,13 @@ pub fn search<M: Machine>(
     only: Option<usize>,
     budget: u64,
 ) -> Verdict {
-    let mut left = budget;
+    let mut steps_left = budget;
     let mut verdict = Verdict::Linearizable;
     for (_, ops) in parts::<M>(history, commands, answers, only).iter() {
         // An answer that was too long to keep counts as open. That can hide a violation, but it
         // cannot cause one.
         let complete = ops.iter().all(|op| op.answer.is_some() || op.return_us == u64::MAX);
-        match search_part(&Copies::new(ops), history_of(ops), &mut left) {
+        match search_part(&PartMachine::new(ops), history_of(ops), &mut steps_left) {
             Verdict::Linearizable if complete => {}
             Verdict::Violated => return Verdict::Violated,
             Verdict::Linearizable | Verdict::Unknown => verdict = Verdict::Unknown,
@@ -77,19 +81,20 @@ pub(crate) fn conflict<M: Machine>(
     history: &Chunked<Operation>,
     commands: &Chunked<M::Command>,
     answers: &Chunked<Option<M::Answer>>,
-    place: usize,
+    index: usize,
 ) -> Option<usize> {
-    let parts = parts::<M>(history, commands, answers, Some(place));
+    let parts = parts::<M>(history, commands, answers, Some(index));
     let (_, ops) = parts.iter().next()?;
-    let is_other = |k: &usize| ops[*k].answer.is_some() && ops[*k].place != place;
+    let is_other = |k: &usize| ops[*k].answer.is_some() && ops[*k].index != index;
     let mut returned: Vec<usize> = (0..ops.len()).filter(is_other).collect();
     returned.sort_by_key(|&k| ops[k].return_us);
     // Whether it is still a violation if only the first `kept` of the others have returned.
     let violated = |kept: usize| {
         let mut relaxed = ops.clone();
         returned[kept..].iter().for_each(|&k| relaxed[k].answer = None);
-        let mut left = CONFLICT_BUDGET;
-        search_part(&Copies::new(&relaxed), history_of(&relaxed), &mut left) == Verdict::Violated
+        let mut steps_left = CONFLICT_BUDGET;
+        search_part(&PartMachine::new(&relaxed), history_of(&relaxed), &mut steps_left)
+            == Verdict::Violated
     };
     // The conflict is usually recent, so step back in growing strides before bisecting.
     let (mut low, mut high, mut stride) = (0, returned.len(), 1);
@@ -101,10 +106,11 @@ pub(crate) fn conflict<M: Machine>(
             low = kept + 1;
         }
     }
-    Some(ops[returned[high.checked_sub(1)?]].place)
+    Some(ops[returned[high.checked_sub(1)?]].index)
 }
 
-/// The operations by the part of the state that they touch; with `only`, just that operation's part.
+/// Groups the operations by the part of the state that they touch. With `only`, it keeps just that
+/// operation's part.
 fn parts<'a, M: Machine>(
     history: &'a Chunked<Operation>,
     commands: &'a Chunked<M::Command>,
@@ -112,16 +118,16 @@ fn parts<'a, M: Machine>(
     only: Option<usize>,
 ) -> LiteMap<&'a str, Vec<Op<'a, M>>> {
     let machine = M::default();
-    let wanted = only.and_then(|place| commands.get(place)).map(|command| machine.part(command));
+    let wanted = only.and_then(|index| commands.get(index)).map(|command| machine.part(command));
     let mut parts: LiteMap<&str, Vec<Op<M>>> = LiteMap::new();
     let all = history.iter().zip(commands.iter()).zip(answers.iter());
-    for (place, ((operation, command), answer)) in all.enumerate() {
+    for (index, ((operation, command), answer)) in all.enumerate() {
         let part = machine.part(command);
         if wanted.is_some_and(|wanted| wanted != part) {
             continue;
         }
         let op = Op {
-            place,
+            index,
             client: u64::from(operation.id.client.0),
             call_us: operation.invoked_us,
             return_us: operation.returned_us.unwrap_or(u64::MAX),
@@ -136,58 +142,58 @@ fn parts<'a, M: Machine>(
     parts
 }
 
-/// Numbers for things, in the order in which they are met.
-struct Numbers<T> {
+/// Gives each distinct value a number, in the order in which they are first seen.
+struct Interner<T> {
     all: Vec<T>,
-    /// By their hashes.
+    /// The values' numbers, grouped by hash.
     buckets: Vec<Vec<u32>>,
 }
 
 const BUCKETS: usize = 1_024;
 
-impl<T: Eq + Hash> Numbers<T> {
+impl<T: Eq + Hash> Interner<T> {
     fn new() -> Self {
-        Numbers { all: Vec::new(), buckets: alloc::vec![Vec::new(); BUCKETS] }
+        Interner { all: Vec::new(), buckets: alloc::vec![Vec::new(); BUCKETS] }
     }
 
-    fn of(&mut self, it: T) -> u32 {
+    fn intern(&mut self, value: T) -> u32 {
         let mut hasher = StableHasher::with_state(0);
-        it.hash(&mut hasher);
+        value.hash(&mut hasher);
         let bucket = &mut self.buckets[hasher.finish() as usize % BUCKETS];
-        let known = bucket.iter().find(|&&number| self.all[number as usize] == it);
-        known.copied().unwrap_or_else(|| {
+        let existing = bucket.iter().find(|&&number| self.all[number as usize] == value);
+        existing.copied().unwrap_or_else(|| {
             let number = self.all.len() as u32;
             bucket.push(number);
-            self.all.push(it);
+            self.all.push(value);
             number
         })
     }
 }
 
-/// A machine as the search sees it: states and operations are their numbers. An operation has
-/// the answer that was seen, if it has any.
-trait Steps {
+/// A state machine without its types: states and operations are numbers. If `answered` is true, the
+/// operation must give the answer that its client saw.
+trait ErasedMachine {
     fn step(&self, state: u32, operation: u32, answered: bool) -> Outcomes<u32>;
     fn edit(&self, operation: u32, answered: bool) -> Option<Edit<'_>>;
     fn command(&self, operation: u32) -> String;
-    fn weight(&self, state: u32) -> usize;
+    fn state_size(&self, state: u32) -> usize;
 }
 
-/// The operations of one part, and all states met so far.
-struct Copies<'a, M: Machine> {
+/// The operations of one part of the state, and all states that the search has reached.
+struct PartMachine<'a, M: Machine> {
     ops: &'a [Op<'a, M>],
-    states: RefCell<Numbers<M>>,
+    states: RefCell<Interner<M>>,
 }
 
-impl<'a, M: Machine> Copies<'a, M> {
+impl<'a, M: Machine> PartMachine<'a, M> {
     fn new(ops: &'a [Op<'a, M>]) -> Self {
-        let mut states = Numbers::new();
-        states.of(M::default());
-        Copies { ops, states: RefCell::new(states) }
+        let mut states = Interner::new();
+        states.intern(M::default());
+        PartMachine { ops, states: RefCell::new(states) }
     }
 }
 
-impl<M: Machine> Steps for Copies<'_, M> {
+impl<M: Machine> ErasedMachine for PartMachine<'_, M> {
     fn step(&self, state: u32, operation: u32, answered: bool) -> Outcomes<u32> {
         let op = &self.ops[operation as usize];
         let mut states = self.states.borrow_mut();
@@ -196,7 +202,7 @@ impl<M: Machine> Steps for Copies<'_, M> {
         if answered && op.answer.is_some_and(|seen| *seen != answer) {
             return Outcomes::Illegal;
         }
-        match states.of(next) {
+        match states.intern(next) {
             same if same == state => Outcomes::Same,
             next => Outcomes::One(next),
         }
@@ -211,31 +217,31 @@ impl<M: Machine> Steps for Copies<'_, M> {
         format!("{:?}", self.ops[operation as usize].command)
     }
 
-    fn weight(&self, state: u32) -> usize {
+    fn state_size(&self, state: u32) -> usize {
         size_of::<M>() + self.states.borrow().all[state as usize].weight()
     }
 }
 
-/// An operation of a part: its place, and a number that operations with equal commands share.
+/// An operation's index in its part, and a number that operations with equal commands share.
 #[derive(Clone, Debug)]
-struct Asked {
-    place: u32,
-    alike: u32,
+struct Call {
+    index: u32,
+    command_id: u32,
 }
 
-impl PartialEq for Asked {
-    fn eq(&self, other: &Asked) -> bool {
-        self.alike == other.alike
+impl PartialEq for Call {
+    fn eq(&self, other: &Call) -> bool {
+        self.command_id == other.command_id
     }
 }
 
-/// A copy of a machine, by numbers.
+/// Presents an [`ErasedMachine`] as a specification for the checker.
 #[derive(Clone, Copy)]
-struct Numbered<'a>(&'a dyn Steps);
+struct ErasedSpecification<'a>(&'a dyn ErasedMachine);
 
-impl Specification for Numbered<'_> {
+impl Specification for ErasedSpecification<'_> {
     type State = u32;
-    type Input = Asked;
+    type Input = Call;
     type Output = ();
     type Key = ();
 
@@ -243,22 +249,22 @@ impl Specification for Numbered<'_> {
         0
     }
 
-    fn step(&self, state: &u32, input: &Asked, output: Option<&()>) -> Outcomes<u32> {
-        self.0.step(*state, input.place, output.is_some())
+    fn step(&self, state: &u32, input: &Call, output: Option<&()>) -> Outcomes<u32> {
+        self.0.step(*state, input.index, output.is_some())
     }
 
-    fn only_reads(&self, input: &Asked, output: Option<&()>) -> bool {
-        matches!(self.0.edit(input.place, output.is_some()), Some(Edit::Reads(_)))
+    fn only_reads(&self, input: &Call, output: Option<&()>) -> bool {
+        matches!(self.0.edit(input.index, output.is_some()), Some(Edit::Reads(_)))
     }
 
-    fn effects(&self, operations: &[(&Asked, Option<&()>)]) -> Option<Effects> {
+    fn effects(&self, operations: &[(&Call, Option<&()>)]) -> Option<Effects> {
         let edit =
-            |(input, output): &(&Asked, Option<&()>)| self.0.edit(input.place, output.is_some());
+            |(input, output): &(&Call, Option<&()>)| self.0.edit(input.index, output.is_some());
         of_text(None, &operations.iter().map(edit).collect::<Option<Vec<_>>>()?)
     }
 
-    fn name_input(&self, input: &Asked) -> String {
-        self.0.command(input.place)
+    fn name_input(&self, input: &Call) -> String {
+        self.0.command(input.index)
     }
 
     fn name_output(&self, (): &()) -> String {
@@ -270,31 +276,36 @@ impl Specification for Numbered<'_> {
     }
 
     fn weight(&self, state: &u32) -> usize {
-        self.0.weight(*state)
+        self.0.state_size(*state)
     }
 }
 
-fn history_of<M: Machine>(ops: &[Op<M>]) -> History<Asked, ()> {
-    let mut commands: Numbers<&M::Command> = Numbers::new();
+fn history_of<M: Machine>(ops: &[Op<M>]) -> History<Call, ()> {
+    let mut commands: Interner<&M::Command> = Interner::new();
     let mut history = History::new();
-    for (place, op) in (0..).zip(ops) {
-        let (source, alike) = (u64::from(place), commands.of(op.command));
-        let called = history.call(op.client, op.call_us, source, Asked { place, alike });
+    for (index, op) in (0..).zip(ops) {
+        let (source, command_id) = (u64::from(index), commands.intern(op.command));
+        let called = history.call(op.client, op.call_us, source, Call { index, command_id });
         if op.answer.is_some() {
-            // It has been called, returns once, and not before its call.
+            // This cannot fail: the operation has been called, returns once, and not before its
+            // call.
             let _ = history.returns(called, op.return_us, source, ());
         }
     }
     history
 }
 
-fn search_part(copies: &dyn Steps, history: History<Asked, ()>, left: &mut u64) -> Verdict {
-    // Why it is bad nobody asks here.
-    let budget = Budget { steps: *left, bytes: BYTES, explanation_steps: 0 };
-    let mut search = Search::new(Numbered(copies), history, budget);
+fn search_part(
+    machine: &dyn ErasedMachine,
+    history: History<Call, ()>,
+    steps_left: &mut u64,
+) -> Verdict {
+    // No caller needs an explanation of a violation.
+    let budget = Budget { steps: *steps_left, bytes: STATE_BYTES_MAX, explanation_steps: 0 };
+    let mut search = Search::new(ErasedSpecification(machine), history, budget);
     loop {
         let Progress::Done(found) = search.advance(u64::MAX) else { continue };
-        *left = left.saturating_sub(search.steps());
+        *steps_left = steps_left.saturating_sub(search.steps());
         return match found {
             Found::Linearizable => Verdict::Linearizable,
             Found::Violated(_) => Verdict::Violated,
@@ -315,9 +326,9 @@ mod tests {
         let mut history = Chunked::default();
         let mut commands = Chunked::default();
         let mut answers = Chunked::default();
-        for (place, (call, end, command, answer)) in rows.iter().enumerate() {
+        for (index, (call, end, command, answer)) in rows.iter().enumerate() {
             history.push(Operation {
-                id: RequestId { client: NodeId(place as u16), number: 1 },
+                id: RequestId { client: NodeId(index as u16), number: 1 },
                 invoked_us: *call,
                 returned_us: answer.is_some().then_some(*end),
                 given_up: answer.is_none(),
@@ -355,7 +366,7 @@ mod tests {
         assert_eq!(
             judge(&[(0, 5, put("1"), done.clone()), (5, 9, get(), nothing)]),
             Verdict::Linearizable,
-            "touching is concurrent"
+            "operations that meet at one instant are concurrent"
         );
     }
 
@@ -387,8 +398,8 @@ mod tests {
 
     type Row = (u64, u64, Command, Option<Answer>);
 
-    /// By definition: some order of all answered and any open operations that gives every
-    /// answer and keeps what ended before something else began before it.
+    /// Tests linearizability by brute force, straight from the definition: some order of all
+    /// answered operations and any pending ones gives every answer and respects real time.
     fn by_definition(rows: &[Row], order: &mut Vec<usize>) -> bool {
         let ends_us = |k: usize| if rows[k].3.is_some() { rows[k].1 } else { u64::MAX };
         let mut copy = KeyValue::default();
@@ -397,7 +408,7 @@ mod tests {
             rows[k].3.as_ref().is_none_or(|seen| *seen == answer)
         });
         let early =
-            |place: usize| order[place..].iter().any(|&k| ends_us(k) < rows[order[place]].0);
+            |index: usize| order[index..].iter().any(|&k| ends_us(k) < rows[order[index]].0);
         if !legal || (0..order.len()).any(early) {
             return false;
         }
@@ -416,8 +427,8 @@ mod tests {
         false
     }
 
-    /// Up to six operations at random times on one key, with the answers of a random order or
-    /// a wrong one.
+    /// Up to six operations on one key at random times. Most answers come from one sequential
+    /// order, and the others are missing or made up.
     fn random_rows(seed: u64) -> Vec<Row> {
         let pick = |k: u64, high: u64| between(draw(seed, Purpose::Generate, &[k]), 0, high);
         let mut copy = KeyValue::default();
@@ -445,7 +456,7 @@ mod tests {
     }
 
     #[test]
-    fn the_search_finds_what_the_definition_says() {
+    fn the_search_agrees_with_the_definition() {
         let mut counts = [0; 2];
         for seed in 0..4_000 {
             let rows = random_rows(seed);

@@ -1,8 +1,10 @@
-//! A second kind of witness, for protocols whose own order is no log: each write of a register
-//! has a tag, and each read the tag of the write whose value it returns. If tags respect real
-//! time, and each read returns what was written with its tag, the history is linearizable
-//! (Lynch, "Distributed Algorithms", 1996, lemma 13.16): O(log n) per answer, however many
-//! operations stay open. Never says that a history is wrong: what it can't explain is searched.
+//! A witness of linearizability for registers that have no log.
+//!
+//! Each write has a tag, and each read has the tag of the write whose value it returns. The history
+//! is linearizable if the tags respect real time and each read returns the value that was written
+//! with its tag (Lynch, "Distributed Algorithms", 1996, lemma 13.16). This costs O(log n) per
+//! answer, however many operations are pending. It never reports a violation: an answer that it
+//! cannot explain goes to the search in `live`.
 
 use crate::chunks::Chunked;
 use crate::machine::{Machine, Text};
@@ -11,33 +13,33 @@ use alloc::vec::Vec;
 use core::marker::PhantomData;
 use litemap::LiteMap;
 
-/// The number that a writer chose, and what tells it from another's of the same number. All
-/// zero: nothing has been written.
+/// The sequence number that a writer chose, and the writer's id to break ties. `(0, 0)` is the tag
+/// of the initial value.
 pub type Tag = (u64, u64);
 
-/// So many writes of one register are kept: a read that returns an older one is searched for.
-const WRITES_KEPT: usize = 64;
+/// The number of writes that are kept for each register. A read of an older one goes to the search.
+const WRITES_MAX: usize = 64;
 
-/// One register.
 #[derive(Clone, Debug, Default)]
 struct Register {
-    /// The highest tag among returned operations.
+    /// The highest tag of any operation that has returned.
     floor: Tag,
-    /// Writes by tag: whose, and the place of its command.
+    /// The writes by tag, each with its request and the index of its command.
     writes: LiteMap<Tag, (RequestId, usize)>,
-    /// Its tags failed to explain something: they explain nothing of this register any more.
+    /// The tags have failed to explain an answer, so they no longer count for this register.
     refuted: bool,
 }
 
-/// The order of tags, register by register.
+/// Checks whether the order of tags explains the clients' answers, separately for each register.
 #[derive(Clone, Debug)]
 pub struct Tags<M> {
     registers: LiteMap<Text, Register>,
-    /// The highest tag among returned operations when one began.
+    /// For each pending operation, its register's `floor` when it began.
     floors: LiteMap<RequestId, Tag>,
-    /// Tags of operations that have not returned; one that was asked for twice may have two.
+    /// The tags of pending operations. One that was retried may have several.
     placed: LiteMap<RequestId, Vec<Tag>>,
-    /// Something returned from a register without tags: they explain nothing any more.
+    /// An operation has returned from a register that had no tags, so tags no longer count
+    /// anywhere.
     untagged: bool,
     machine: PhantomData<M>,
 }
@@ -55,8 +57,8 @@ impl<M> Default for Tags<M> {
 }
 
 impl<M: Machine> Tags<M> {
-    /// About how many bytes it owns on the heap.
-    pub fn weight(&self) -> usize {
+    /// Estimates the bytes that it owns on the heap.
+    pub fn heap_size(&self) -> usize {
         let writes = self.registers.iter().map(|(_, register)| register.writes.len());
         self.registers.len() * size_of::<(Text, Register)>()
             + writes.sum::<usize>() * size_of::<(Tag, (RequestId, usize))>()
@@ -64,7 +66,7 @@ impl<M: Machine> Tags<M> {
             + self.placed.iter().map(|(_, tags)| size_of_val(&**tags)).sum::<usize>()
     }
 
-    /// An operation begins. Costs nothing before the first tag.
+    /// Records that an operation begins. This stores nothing until the protocol uses tags.
     pub fn invoked(&mut self, id: RequestId, command: &M::Command) {
         let register = self.registers.get(M::default().part(command));
         if let Some(register) = register.filter(|register| register.floor != (0, 0)) {
@@ -72,15 +74,16 @@ impl<M: Machine> Tags<M> {
         }
     }
 
-    /// An operation has this tag: a write its own, a read that of the write it returns.
+    /// Records an operation's tag: a write's own, or for a read that of the write whose value it
+    /// returns. `index` is the operation's index in `commands`.
     pub fn placed(
         &mut self,
         id: RequestId,
         tag: Tag,
-        place: usize,
+        index: usize,
         commands: &Chunked<M::Command>,
     ) {
-        let Some(command) = commands.get(place) else { return };
+        let Some(command) = commands.get(index) else { return };
         let machine = M::default();
         let part = machine.part(command);
         if self.registers.get(part).is_none() {
@@ -89,12 +92,13 @@ impl<M: Machine> Tags<M> {
         let Some(register) = self.registers.get_mut(part) else { return };
         if !machine.only_reads(command) {
             let floor = self.floors.get(&id).copied().unwrap_or_default();
-            let other = register.writes.get(&tag).is_some_and(|(whose, _)| *whose != id);
-            let twice = self.placed.get(&id).is_some_and(|tags| !tags.contains(&tag));
-            // Two writes with one tag, one write with two, one that began after what it precedes.
-            register.refuted |= other || twice || tag <= floor;
-            register.writes.insert(tag, (id, place));
-            if register.writes.len() > WRITES_KEPT
+            let is_tag_taken = register.writes.get(&tag).is_some_and(|(writer, _)| *writer != id);
+            let has_other_tag = self.placed.get(&id).is_some_and(|tags| !tags.contains(&tag));
+            // Tags fail if two writes share one, if a write has two, or if a write's tag is not
+            // above those that had returned when it began.
+            register.refuted |= is_tag_taken || has_other_tag || tag <= floor;
+            register.writes.insert(tag, (id, index));
+            if register.writes.len() > WRITES_MAX
                 && let Some(lowest) = register.writes.iter().next().map(|(tag, _)| *tag)
             {
                 register.writes.remove(&lowest);
@@ -107,32 +111,34 @@ impl<M: Machine> Tags<M> {
         }
     }
 
-    /// An operation returns: do the tags explain its answer and its place in time?
+    /// Records that an operation returns. Returns whether the tags explain its answer and respect
+    /// real time.
     pub fn returned(
         &mut self,
         id: RequestId,
         answer: &M::Answer,
-        place: usize,
+        index: usize,
         commands: &Chunked<M::Command>,
     ) -> bool {
         let floor = self.floors.remove(&id).unwrap_or_default();
         let tags = self.placed.remove(&id).unwrap_or_default();
-        let Some(command) = commands.get(place) else { return false };
+        let Some(command) = commands.get(index) else { return false };
         let machine = M::default();
         let Some(register) = self.registers.get_mut(machine.part(command)) else {
             self.untagged = true;
             return false;
         };
-        // What it can't explain some other order has to, and that one then all else of this
-        // register as well. Registers are judged one by one (Herlihy and Wing 1990, locality).
-        let known = !core::mem::replace(&mut register.refuted, true) && !self.untagged;
-        let reads = machine.only_reads(command);
+        // If the tags cannot explain this answer, another order must explain it and the rest of
+        // this register's history. So the register counts as refuted until the answer is explained.
+        // Registers are judged independently (locality, Herlihy and Wing 1990).
+        let was_valid = !core::mem::replace(&mut register.refuted, true) && !self.untagged;
+        let is_read = machine.only_reads(command);
         let explains = |tag: &Tag| {
             let mut copy = M::default();
             if *tag != (0, 0) {
-                let known = register.writes.get(tag).and_then(|(_, place)| commands.get(*place));
-                let Some(write) = known else { return false };
-                if !reads {
+                let write = register.writes.get(tag).and_then(|(_, index)| commands.get(*index));
+                let Some(write) = write else { return false };
+                if !is_read {
                     return copy.apply(write) == *answer;
                 }
                 copy.apply(write);
@@ -141,11 +147,12 @@ impl<M: Machine> Tags<M> {
         };
         let Some(tag) = tags.into_iter().filter(explains).min() else { return false };
         register.floor = register.floor.max(tag);
-        register.refuted = !known;
-        known
+        register.refuted = !was_valid;
+        was_valid
     }
 
-    /// A client stops waiting. A write may still happen: it keeps its floor and its tag.
+    /// Records that a client has stopped waiting. A write may still take effect, so it keeps its
+    /// floor and its tag.
     pub fn given_up(&mut self, id: RequestId, command: &M::Command) {
         if M::default().only_reads(command) {
             self.floors.remove(&id);
@@ -160,7 +167,7 @@ mod tests {
     use crate::machine::{Answer, Command, KeyValue};
     use crate::process::NodeId;
 
-    struct Story {
+    struct Fixture {
         tags: Tags<KeyValue>,
         commands: Chunked<Command>,
     }
@@ -169,9 +176,9 @@ mod tests {
         RequestId { client: NodeId(3), number: number as u64 }
     }
 
-    impl Story {
-        fn new() -> Story {
-            Story { tags: Tags::default(), commands: Chunked::default() }
+    impl Fixture {
+        fn new() -> Fixture {
+            Fixture { tags: Tags::default(), commands: Chunked::default() }
         }
         fn begins(&mut self, command: Command) -> usize {
             self.tags.invoked(id(self.commands.len()), &command);
@@ -198,52 +205,52 @@ mod tests {
     }
 
     #[test]
-    fn tags_that_respect_time_explain() {
-        let mut story = Story::new();
-        let first = story.get();
-        assert!(story.saw(first, (0, 0), None));
-        let (one, reader) = (story.put("1"), story.get());
-        story.placed(one, (1, 5));
-        assert!(story.saw(reader, (1, 5), Some("1")), "read while the write is open");
-        let two = story.put("2");
-        story.placed(two, (2, 6));
-        assert!(story.done(two) && story.done(one), "returned in another order");
-        let last = story.get();
-        assert!(story.saw(last, (2, 6), Some("2")));
+    fn tags_that_respect_real_time_explain_the_answers() {
+        let mut fixture = Fixture::new();
+        let first = fixture.get();
+        assert!(fixture.saw(first, (0, 0), None));
+        let (one, reader) = (fixture.put("1"), fixture.get());
+        fixture.placed(one, (1, 5));
+        assert!(fixture.saw(reader, (1, 5), Some("1")), "read while the write is open");
+        let two = fixture.put("2");
+        fixture.placed(two, (2, 6));
+        assert!(fixture.done(two) && fixture.done(one), "returned in another order");
+        let last = fixture.get();
+        assert!(fixture.saw(last, (2, 6), Some("2")));
     }
 
     #[test]
-    fn tags_that_do_not_explain_nothing_more() {
-        let story = || {
-            let mut story = Story::new();
-            let one = story.put("1");
-            story.placed(one, (1, 5));
-            assert!(story.done(one));
-            story
+    fn wrong_tags_explain_nothing_from_then_on() {
+        let fixture = || {
+            let mut fixture = Fixture::new();
+            let one = fixture.put("1");
+            fixture.placed(one, (1, 5));
+            assert!(fixture.done(one));
+            fixture
         };
-        let mut old = story();
+        let mut old = fixture();
         let reader = old.get();
-        assert!(!old.saw(reader, (0, 0), None), "it was written before it was read");
+        assert!(!old.saw(reader, (0, 0), None), "the write completed before the read began");
         let reader = old.get();
         assert!(!old.saw(reader, (1, 5), Some("1")), "once refuted it stays so");
-        let mut wrong = story();
+        let mut wrong = fixture();
         let reader = wrong.get();
         assert!(!wrong.saw(reader, (1, 5), Some("2")), "that was not written with this tag");
-        let mut same = story();
+        let mut same = fixture();
         let two = same.put("2");
         same.placed(two, (1, 5));
         assert!(!same.done(two), "two writes with one tag");
-        let mut late = story();
+        let mut late = fixture();
         let two = late.put("2");
         late.placed(two, (1, 4));
-        assert!(!late.done(two), "it began after what it precedes");
+        assert!(!late.done(two), "its tag is below that of a completed write");
     }
 
     #[test]
-    fn without_tags_nothing_is_explained_nor_kept() {
-        let mut story = Story::new();
-        let one = story.put("1");
-        assert!(!story.done(one));
-        assert_eq!(story.tags.weight(), 0);
+    fn without_tags_nothing_is_explained_or_stored() {
+        let mut fixture = Fixture::new();
+        let one = fixture.put("1");
+        assert!(!fixture.done(one));
+        assert_eq!(fixture.tags.heap_size(), 0);
     }
 }

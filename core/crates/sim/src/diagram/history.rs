@@ -11,12 +11,12 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::cell::OnceCell;
 
-/// A track yields at most so many of its latest intervals or events.
+/// The most intervals or events that a track yields. They are its latest ones.
 const ITEMS_MAX: usize = 60;
-/// A series is thinned to at most about so many samples.
+/// A series is thinned to roughly this many samples at most.
 const SAMPLES_MAX: usize = 300;
-/// Arrows are looked for among so many of the latest events.
-const EVENTS_SEARCHED: usize = 4_000;
+/// Only this many of the latest events are searched for arrows.
+const EVENTS_SEARCHED_MAX: usize = 4_000;
 /// With more messages in flight than this, none gets a label.
 const LABELLED_FLIGHTS_MAX: usize = 64;
 
@@ -38,8 +38,8 @@ pub struct History {
 }
 
 impl History {
-    /// Notes what a track is from now on. Each change ends one interval and begins the next;
-    /// `None` leaves a gap.
+    /// Notes a track's state from now on. Each change ends one interval and begins the next; `None`
+    /// leaves a gap.
     pub fn state(&mut self, name: &'static str, node: NodeId, state: Option<Chip>) {
         let track = self.states.entry((name, node)).or_default();
         if track.last().and_then(|(_, (_, last))| last.as_ref()) != state.as_ref() {
@@ -131,7 +131,8 @@ pub struct Past<'a> {
 }
 
 impl<'a> Past<'a> {
-    /// The past of so many events. `source` is called when it is first needed.
+    /// The past up to the first `events` events of the trace. `source` is called when it is first
+    /// needed.
     pub fn new(events: EventId, source: &'a dyn Fn() -> Rc<History>) -> Past<'a> {
         Past { source, history: OnceCell::new(), events }
     }
@@ -153,8 +154,8 @@ impl<'a> Past<'a> {
     pub fn spans(&self, name: &'static str, node: NodeId) -> Vec<Span> {
         let notes = self.track(&self.history().states, (name, node));
         let notes = &notes[notes.len().saturating_sub(2 * ITEMS_MAX)..];
-        let span = |(place, (_, (from_us, chip))): (usize, &(EventId, (u64, Option<Chip>)))| {
-            let to_us = notes.get(place + 1).map(|(_, (time_us, _))| *time_us);
+        let span = |(index, (_, (from_us, chip))): (usize, &(EventId, (u64, Option<Chip>)))| {
+            let to_us = notes.get(index + 1).map(|(_, (time_us, _))| *time_us);
             Some(Span::new(*from_us, to_us, chip.clone()?)).filter(|_| to_us != Some(*from_us))
         };
         notes.iter().enumerate().filter_map(span).collect()
@@ -215,11 +216,14 @@ impl<'a> Past<'a> {
             let arrow = Arrow { from: (from, sent.time_us), to: (to, end_us), chip, lost_us };
             (from != to).then_some((send, arrow))
         };
-        let ended = trace.iter().rev().take(EVENTS_SEARCHED).filter_map(|event| match event.what {
-            TraceEventKind::Receive => arrow(event.cause, Some(event.time_us), 0, None),
-            TraceEventKind::Lost => arrow(event.cause, None, event.b.into(), Some(event.time_us)),
-            _ => None,
-        });
+        let ended =
+            trace.iter().rev().take(EVENTS_SEARCHED_MAX).filter_map(|event| match event.what {
+                TraceEventKind::Receive => arrow(event.cause, Some(event.time_us), 0, None),
+                TraceEventKind::Lost => {
+                    arrow(event.cause, None, event.b.into(), Some(event.time_us))
+                }
+                _ => None,
+            });
         let now_us = world.kernel.now_us;
         let flying = world.kernel.flights().filter_map(|flight| {
             // A message that is held has no arrival time yet, so it is shown half way.

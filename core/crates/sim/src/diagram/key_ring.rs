@@ -15,7 +15,7 @@ pub struct KeyRing {
     pub title: String,
     /// How to read it.
     pub subtitle: String,
-    /// Who owns which part.
+    /// The parts of the ring, each with its owner.
     pub arcs: Vec<RingArc>,
     /// Nodes or virtual nodes on the ring, each with a text of up to three characters. If there are
     /// too many to read, they become ticks.

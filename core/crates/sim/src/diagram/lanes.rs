@@ -144,7 +144,7 @@ impl Lane {
     }
 }
 
-/// So many of the latest operations are shown.
+/// Only this many of the latest operations are shown.
 const OPERATIONS_MAX: usize = 80;
 
 impl Lanes {

@@ -45,8 +45,8 @@ pub struct Queue {
     pub label: String,
     /// A few words at its end.
     pub note: String,
-    /// The waiting requests, the next to be served first, as runs of equal chips with their lengths.
-    /// In a long queue one drawn cell stands for several requests.
+    /// The waiting requests, the next to be served first, as runs of equal chips with their
+    /// lengths. In a long queue one drawn cell stands for several requests.
     pub waiting: Vec<(u64, Chip)>,
     /// How many requests can wait. It is 0 if there is no queue, and `None` if there is no bound.
     pub capacity: Option<u64>,

@@ -44,7 +44,8 @@ pub enum Arrangement {
     Pairs,
     /// The first [`Lanes`] panel is the main view, with each node at the start of its lane.
     SpaceTime,
-    /// The nodes stand in [`Diagram::columns`], in the order in which requests pass through them.
+    /// The nodes are placed in [`Diagram::columns`], in the order in which requests pass through
+    /// them.
     Columns,
     /// The first [`KeyRing`] panel is the main view, and the nodes are small, in a row beside it.
     KeyRing,
@@ -69,7 +70,7 @@ pub struct Look {
     /// It is drawn in a column to the right of the ring.
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "is_default"))]
     pub is_aside: bool,
-    /// It is not drawn, and takes no place in the ring.
+    /// It is not drawn, and leaves no gap in the ring.
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "is_default"))]
     pub is_hidden: bool,
 }
@@ -136,9 +137,11 @@ macro_rules! panels_from {
         }
 
         $(impl $kind {
-            /// An empty panel. The subtitle says how to read it, and is left out where it does not fit.
+            /// An empty panel. The subtitle says how to read it, and is left out where it does not
+            /// fit.
             pub fn new(title: impl Display, subtitle: impl Display) -> $kind {
-                $kind { title: title.to_string(), subtitle: subtitle.to_string(), ..$kind::default() }
+                let (title, subtitle) = (title.to_string(), subtitle.to_string());
+                $kind { title, subtitle, ..$kind::default() }
             }
         })*
     };
@@ -191,11 +194,11 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-/// Among more nodes than this, links would hide the picture.
+/// With more nodes than this, links would hide the picture.
 const LINKED_NODES_MAX: usize = 15;
 
 impl Diagram {
-    /// The `window` that stands for the whole run.
+    /// The `window` that means the whole run.
     pub const WHOLE_RUN: u64 = u32::MAX as u64;
 
     /// A diagram without links, looks or panels.
@@ -228,7 +231,7 @@ impl Diagram {
         self
     }
 
-    /// Adds a flow of so many messages per second. See [`Flow::chip`].
+    /// Adds a flow of messages from one node to another. See [`Flow::chip`].
     pub fn flow(mut self, from: NodeId, to: NodeId, per_second: u64, chip: Chip) -> Diagram {
         self.flows.push(Flow { from: from.0, to: to.0, per_second, chip });
         self
@@ -274,7 +277,7 @@ impl Diagram {
         self
     }
 
-    /// Shows at most so many typical message delays of the past.
+    /// Limits how much of the past is shown, in typical message delays.
     pub fn window(self, delays: u64) -> Diagram {
         Diagram { window: delays, ..self }
     }
@@ -292,7 +295,7 @@ pub fn duration_text(us: u64) -> String {
     alloc::format!("{} {unit}", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
-/// The same with a sign, for a clock's offset: "+40 ms", "-1.2 s".
+/// A duration with a sign, such as a clock's offset: "+40 ms", "-1.2 s".
 pub fn offset_text(us: i64) -> String {
     let sign = ["-", "", "+"][(us.signum() + 1) as usize];
     alloc::format!("{sign}{}", duration_text(us.unsigned_abs()))

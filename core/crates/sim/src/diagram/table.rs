@@ -22,7 +22,8 @@ pub struct Table {
     pub rows: Vec<Row>,
     /// What it says while it has no rows.
     pub placeholder: String,
-    /// If not 0, it is drawn below the nodes at full width, with room for so many rows.
+    /// If this is not 0, the table is drawn below the nodes at full width, with room for this many
+    /// rows.
     pub wide_rows: u8,
 }
 
@@ -43,7 +44,7 @@ impl Table {
         Table { placeholder: text.to_string(), ..self }
     }
 
-    /// Moves it below the nodes, at full width, with room for so many rows.
+    /// Moves it below the nodes, at full width, with room for `rows` rows.
     pub fn wide(self, rows: u8) -> Table {
         Table { wide_rows: rows, ..self }
     }
@@ -69,9 +70,9 @@ pub struct Row {
     pub quorum: Vec<u16>,
     /// The quorum is not complete yet, so its outline is dashed.
     pub is_quorum_pending: bool,
-    /// Dots after the cells, with a bar where there are enough.
+    /// Votes, drawn as dots after the cells, with a bar at the number that is needed.
     pub votes: Option<Votes>,
-    /// A vertical rule after so many cells, such as a high-water mark.
+    /// A vertical rule after this many cells, such as a high-water mark.
     pub rule_after: Option<u16>,
 }
 
@@ -122,7 +123,7 @@ impl Row {
         Row { votes: Some(Votes { have, need, of }), ..self }
     }
 
-    /// Draws a vertical rule after so many cells.
+    /// Draws a vertical rule after the first `cells` cells.
     pub fn rule_after(self, cells: u16) -> Row {
         Row { rule_after: Some(cells), ..self }
     }

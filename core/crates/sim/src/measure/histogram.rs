@@ -2,7 +2,8 @@
 
 use alloc::vec::Vec;
 
-/// Each doubling of a value is split into 2^6 buckets, so a bucket's middle is within 1% of its values.
+/// Each doubling of a value is split into 2^6 buckets, so a bucket's middle is within 1% of its
+/// values.
 const PRECISION_BITS: u32 = 6;
 
 #[derive(Clone, Debug, Default)]

@@ -99,8 +99,8 @@ impl Measure {
 
     /// Whether its values are microseconds.
     pub const fn is_duration(self) -> bool {
-        let place = self as usize;
-        Measure::MeanLatency as usize <= place && place <= Measure::OverallP99 as usize
+        let index = self as usize;
+        Measure::MeanLatency as usize <= index && index <= Measure::OverallP99 as usize
     }
 
     /// Whether [`Meter::series`] has its values over time.
@@ -144,8 +144,8 @@ impl Meter {
         self.progress.observe(node, now_us, observation);
         let number = now_us / SAMPLE_US;
         if self.recent.back().is_none_or(|latest| latest.number < number) {
-            for due in self.samples.len() as u64..=number {
-                self.samples.push(self.sample(due));
+            for missing in self.samples.len() as u64..=number {
+                self.samples.push(self.sample(missing));
             }
             self.recent.retain(|interval| interval.number + INTERVALS > number);
             self.recent.push_back(Interval { number, ..Interval::default() });
@@ -241,7 +241,7 @@ impl Meter {
     }
 
     /// About how many heap bytes it owns that a `later` state does not share.
-    pub(crate) fn weight(&self, later: Option<&Meter>) -> usize {
+    pub(crate) fn heap_size(&self, later: Option<&Meter>) -> usize {
         let recent = self.recent.iter().map(|interval| size_of_val(&*interval.latencies_us));
         recent.sum::<usize>()
             + self.latencies_us.heap_size()

@@ -20,7 +20,8 @@ impl Progress {
         match (previous, observation) {
             (_, Arrival) => self.last_arrival_us = now_us,
             (Some((.., Success)), Latency(us)) | (Some((.., Latency(us))), Success) => {
-                // A slow clock understates the latency, but no request began after the last arrival.
+                // A slow clock understates the latency, but no request began after the last
+                // arrival.
                 let began_us = now_us.saturating_sub(us).min(self.last_arrival_us);
                 self.newest_success_began_us = self.newest_success_began_us.max(Some(began_us));
                 self.previous = None;

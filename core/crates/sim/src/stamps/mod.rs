@@ -1,52 +1,59 @@
-//! What happened before what, on any run of any protocol: Lamport, vector and hybrid stamps of
-//! its events, read off the trace. Knows no protocol and holds nothing that decides the future.
+//! The happens-before relation of a run: Lamport, vector and hybrid logical timestamps for its
+//! events. They are derived from the trace, so they work for any protocol and never affect the run.
 //!
-//! An event here is a step of a process, in the sense of Lamport 1978: a handler is one atomic
-//! step, and its effects leave together when it ends. So what begins it (a start, a receipt, a
-//! timer, a word from the disk, an order, a request) and what it does (sendings, named events,
-//! answers) have one stamp, and of two events of one step neither is before the other. One step
-//! is before the next of its node, and a step that sends is before the one that receives. What
-//! the environment does (crashes, cuts, clocks that are moved) is no event of any process and
-//! has no stamp. A node is one process for all its life: what it did before a crash counts as
-//! known after it, though it may have forgotten; happened-before says what can have influenced
+//! The unit is a *step* of a process, which is an event in the sense of Lamport 1978. A handler is
+//! one atomic step, and its effects leave together when it ends. The trace event that begins it (a
+//! boot, receive, timer, disk result, command or request) and those that it produces (sends, named
+//! events, answers) therefore share one timestamp, and none of them happens before another. A step
+//! happens before the next step of its node, and a step that sends a message happens before the one
+//! that receives it. What the environment does, such as crashes, cuts and clock changes, belongs to
+//! no process and has no timestamp.
+//!
+//! A node counts as one process across restarts. What it did before a crash is in its past
+//! afterwards, even if it has forgotten it, because happens-before says what could have influenced
 //! what, not what did. When the machine of a dead process refuses a connection, that is a step of
 //! its own, which both receives the message and sends the refusal.
 //!
-//! Cost: reading is linear in the trace, once, and goes on where it stopped when the trace has
-//! grown; 4 bytes an event and 60 a step. Up to `WIDE` nodes each step also keeps its vector
-//! (4 bytes a node, 32 MB in all at most); beyond, a vector is made when it is asked for, in time
-//! linear in the steps of its past, as are `relation`, `past` and `future` always.
+//! # Cost
+//!
+//! The trace is read once, in linear time, and reading continues where it stopped when the trace
+//! grows. This takes 4 bytes per event and 60 per step. With up to [`VECTOR_NODES_MAX`] nodes each
+//! step also stores its vector, at 4 bytes per node and at most 32 MB in all. Other vectors are
+//! computed on demand, in time linear in the steps of their past. [`Stamps::relation`],
+//! [`Stamps::past`] and [`Stamps::future`] also take at most linear time.
 
 mod relation;
 
+#[doc(hidden)]
+pub use crate::released_world::stamps::*;
 pub use relation::{Hop, Relation};
 
 use crate::clocks::{Hlc, Lamport, VectorClock};
 use crate::process::NodeId;
-use crate::world::{Clock, EventId, NO_NODE, NONE, TraceEvent, TraceEventKind, Wall};
+use crate::world::{Clock, EventId, NO_NODE, NONE, TraceEvent, TraceEventKind, WallClock};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// Vectors are kept for runs of at most so many nodes.
-pub const WIDE: usize = 32;
+/// Vectors are stored for runs with at most this many nodes.
+pub const VECTOR_NODES_MAX: usize = 32;
 
-/// Vectors are kept while they have at most so many entries in all.
-const ENTRIES_MAX: usize = 8_000_000;
+/// Vectors are stored until they have this many entries in all.
+const VECTOR_ENTRIES_MAX: usize = 8_000_000;
 
-/// Which stamps to show.
+/// A kind of timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StampKind {
-    /// One number.
+    /// A Lamport timestamp, which is one number.
     Lamport,
-    /// One number a node.
+    /// A vector timestamp, with one number for each node.
     Vector,
-    /// A wall time and a count.
+    /// A hybrid logical timestamp: a wall clock time and a counter.
     Hlc,
 }
 
 impl StampKind {
-    /// The kind of this word.
+    /// Parses `lamport`, `vector` or `hlc`.
     pub fn of(word: &str) -> Option<StampKind> {
         match word {
             "lamport" => Some(StampKind::Lamport),
@@ -60,51 +67,51 @@ impl StampKind {
 /// A step of a process.
 #[derive(Clone, Copy, Debug)]
 struct Step {
-    /// What begins it.
+    /// The event that begins it.
     first: EventId,
-    /// The last that it does, as far as is known.
+    /// Its last event in the trace so far.
     last: EventId,
-    /// The sending of the message that it receives, or `NONE`.
+    /// The send event of the message that it receives, or `NONE`.
     sent: EventId,
-    /// Its place among its node's, from 1: its own entry in its vector.
+    /// Its position among its node's steps, starting at 1. This is its node's entry in its vector.
     rank: u32,
     node: NodeId,
     lamport: Lamport,
-    /// Its node's wall clock, µs.
+    /// The reading of its node's wall clock.
     wall_us: u64,
     hlc: Hlc,
 }
 
-/// A node while the trace is read.
+/// A node's steps and clocks, as far as the trace has been read.
 #[derive(Clone, Debug, Default)]
-struct Lane {
-    /// Its steps in order.
+struct Timeline {
+    /// The indexes of its steps, in order.
     steps: Vec<u32>,
     clock: Clock,
-    wall: Wall,
+    wall: WallClock,
 }
 
-/// Stamps of all events of a trace. See the file's head.
+/// The timestamps of a trace's events. The [module](self) explains what they mean and cost.
 #[derive(Clone, Debug, Default)]
 pub struct Stamps {
-    lanes: Vec<Lane>,
-    /// In the order in which they begin: a step comes after all that happened before it.
+    timelines: Vec<Timeline>,
+    /// In the order in which they begin, so each comes after all steps that happened before it.
     steps: Vec<Step>,
-    /// The step of each event, or `NONE`.
+    /// The index of each event's step, or `NONE`.
     step_of: Vec<u32>,
-    /// Vectors of the first steps, one after the other.
+    /// The vectors of the first steps, concatenated.
     vectors: Vec<u32>,
     /// Whether the vector of every step is kept, whatever memory that takes.
     keeps_all: bool,
 }
 
 impl Stamps {
-    /// Of a run of so many nodes, servers and clients together.
+    /// Creates an empty set of timestamps. `nodes` counts all nodes, including clients.
     pub fn new(nodes: usize) -> Stamps {
-        Stamps { lanes: alloc::vec![Lane::default(); nodes], ..Stamps::default() }
+        Stamps { timelines: alloc::vec![Timeline::default(); nodes], ..Stamps::default() }
     }
 
-    /// Of a whole trace.
+    /// Computes the timestamps of a whole trace.
     pub fn of(nodes: usize, trace: &[TraceEvent]) -> Stamps {
         let mut stamps = Stamps::new(nodes);
         stamps.extend(trace);
@@ -119,7 +126,7 @@ impl Stamps {
         stamps
     }
 
-    /// Reads on: `trace` is what has been read and more.
+    /// Reads the new events of `trace`, which must begin with those that have already been read.
     pub fn extend(&mut self, trace: &[TraceEvent]) {
         for (id, event) in trace.iter().enumerate().skip(self.step_of.len()) {
             let step = self.read(id as EventId, event, trace.get(event.cause as usize));
@@ -127,20 +134,20 @@ impl Stamps {
         }
     }
 
-    /// So many events have been read.
+    /// How many events have been read.
     pub fn known(&self) -> usize {
         self.step_of.len()
     }
 
-    /// The step of an event that is being read.
+    /// Reads one event, and returns the index of its step or `NONE`.
     fn read(&mut self, id: EventId, event: &TraceEvent, cause: Option<&TraceEvent>) -> u32 {
-        let place = event.node.index();
-        if event.node == NO_NODE || place >= self.lanes.len() {
+        let index = event.node.index();
+        if event.node == NO_NODE || index >= self.timelines.len() {
             return NONE;
         }
         match event.what {
             TraceEventKind::Receive => self.begin(id, event, event.cause),
-            // Only a refusal is sent as the direct result of another node's sending.
+            // Only a connection refusal is sent as the direct result of another node's send.
             TraceEventKind::Send
                 if cause
                     .is_some_and(|it| it.what == TraceEventKind::Send && it.node != event.node) =>
@@ -157,7 +164,7 @@ impl Stamps {
             | TraceEventKind::Mark
             | TraceEventKind::Answer
             | TraceEventKind::GiveUp
-            | TraceEventKind::Exit => match self.lanes[place].steps.last() {
+            | TraceEventKind::Exit => match self.timelines[index].steps.last() {
                 Some(&step) => {
                     self.steps[step as usize].last = id;
                     step
@@ -165,20 +172,20 @@ impl Stamps {
                 None => self.begin(id, event, NONE),
             },
             _ => {
-                self.set_clock(place, event);
+                self.replay_clock_change(index, event);
                 NONE
             }
         }
     }
 
     fn begin(&mut self, id: EventId, event: &TraceEvent, sent: EventId) -> u32 {
-        let lane = &self.lanes[event.node.index()];
-        let wall_us = lane.wall.show_us(lane.clock.local_us(event.time_us));
-        let before = lane.steps.last().map(|&step| self.steps[step as usize]);
+        let timeline = &self.timelines[event.node.index()];
+        let wall_us = timeline.wall.read_us(timeline.clock.local_us(event.time_us));
+        let previous = timeline.steps.last().map(|&step| self.steps[step as usize]);
         let sender = self.step_of.get(sent as usize).filter(|&&step| step != NONE);
         let sender = sender.map(|&step| (step, self.steps[step as usize]));
         let (mut lamport, mut hlc) =
-            before.map_or((Lamport::new(), Hlc::default()), |step| (step.lamport, step.hlc));
+            previous.map_or((Lamport::new(), Hlc::default()), |step| (step.lamport, step.hlc));
         match &sender {
             Some((_, sender)) => {
                 lamport.receive(sender.lamport.now());
@@ -190,44 +197,45 @@ impl Stamps {
             }
         }
         let step = self.steps.len() as u32;
-        let rank = before.map_or(0, |before| before.rank) + 1;
+        let rank = previous.map_or(0, |previous| previous.rank) + 1;
         let sent = if sender.is_some() { sent } else { NONE };
         let node = event.node;
-        self.keep_vector(node, rank, sender.map(|(step, _)| step));
-        self.lanes[node.index()].steps.push(step);
+        self.store_vector(node, rank, sender.map(|(step, _)| step));
+        self.timelines[node.index()].steps.push(step);
         self.steps.push(Step { first: id, last: id, sent, rank, node, lamport, wall_us, hlc });
         step
     }
 
-    /// Adds the vector of the next step, while vectors are kept.
-    fn keep_vector(&mut self, node: NodeId, rank: u32, sender: Option<u32>) {
-        let width = self.lanes.len();
+    /// Stores the vector of the next step, unless a limit has been reached.
+    fn store_vector(&mut self, node: NodeId, rank: u32, sender: Option<u32>) {
+        let width = self.timelines.len();
         let from = self.vectors.len();
-        let fits = self.keeps_all || width <= WIDE && from + width <= ENTRIES_MAX;
+        let fits =
+            self.keeps_all || width <= VECTOR_NODES_MAX && from + width <= VECTOR_ENTRIES_MAX;
         if !fits || from != self.steps.len() * width {
             return;
         }
-        match self.lanes[node.index()].steps.last() {
-            Some(&before) => {
-                let before = before as usize * width;
-                self.vectors.extend_from_within(before..before + width);
+        match self.timelines[node.index()].steps.last() {
+            Some(&previous) => {
+                let previous = previous as usize * width;
+                self.vectors.extend_from_within(previous..previous + width);
             }
             None => self.vectors.resize(from + width, 0),
         }
         if let Some(sender) = sender {
             let sender = sender as usize * width;
-            for place in 0..width {
-                let known = self.vectors[sender + place];
-                let own = &mut self.vectors[from + place];
-                *own = (*own).max(known);
+            for index in 0..width {
+                let theirs = self.vectors[sender + index];
+                let own = &mut self.vectors[from + index];
+                *own = (*own).max(theirs);
             }
         }
         self.vectors[from + node.index()] = rank;
     }
 
-    /// A clock is moved: the node's clocks are read as its process reads them.
-    fn set_clock(&mut self, place: usize, event: &TraceEvent) {
-        let Lane { clock, wall, .. } = &mut self.lanes[place];
+    /// Replays a change to a node's clocks, so that they read as they did for its process.
+    fn replay_clock_change(&mut self, index: usize, event: &TraceEvent) {
+        let Timeline { clock, wall, .. } = &mut self.timelines[index];
         let time_us = event.time_us;
         let by_us = || (u64::from(event.b) << 32 | u64::from(event.a)) as i64;
         match event.what {
@@ -236,7 +244,7 @@ impl Stamps {
             TraceEventKind::Resume | TraceEventKind::Crash | TraceEventKind::Kill
                 if clock.is_stopped() =>
             {
-                clock.go_on(time_us)
+                clock.resume(time_us)
             }
             TraceEventKind::Step => wall.step(by_us()),
             TraceEventKind::Slew => wall.slew(clock.local_us(time_us), by_us(), event.c),
@@ -248,47 +256,47 @@ impl Stamps {
         self.steps.get(*self.step_of.get(event as usize)? as usize)
     }
 
-    // ---- stamps ----
-
     /// Whether an event belongs to a process, and hence has stamps.
     pub fn has(&self, event: EventId) -> bool {
         self.step(event).is_some()
     }
 
-    /// The events of the step that an event belongs to: the first, which begins it, and the
-    /// last. Events of other nodes may lie between them.
+    /// The first and last events of the step that an event belongs to. Events of other nodes may
+    /// lie between them.
     pub fn step_of(&self, event: EventId) -> Option<(EventId, EventId)> {
         self.step(event).map(|step| (step.first, step.last))
     }
 
-    /// Its Lamport number. None for what is no event of a process.
+    /// An event's Lamport timestamp, or `None` if it belongs to no process.
     pub fn lamport(&self, event: EventId) -> Option<u64> {
         self.step(event).map(|step| step.lamport.now())
     }
 
-    /// Its hybrid stamp, µs.
+    /// An event's hybrid logical timestamp, in microseconds.
     pub fn hlc(&self, event: EventId) -> Option<Hlc> {
         self.step(event).map(|step| step.hlc)
     }
 
-    /// What its node's wall clock shows, µs since midnight.
+    /// The reading of the node's wall clock at an event, counted from midnight.
     pub fn wall_us(&self, event: EventId) -> Option<u64> {
         self.step(event).map(|step| step.wall_us)
     }
 
-    /// Its vector: for each node in order how many of its steps happened before or are this one.
+    /// An event's vector timestamp. For each node, it counts the steps that happened before the
+    /// event or contain it.
     pub fn counts(&self, event: EventId) -> Option<Vec<u32>> {
         let step = *self.step_of.get(event as usize)?;
         (step != NONE).then(|| self.counts_of(step))
     }
 
-    /// The same as a vector clock.
+    /// [`Stamps::counts`] as a [`VectorClock`].
     pub fn vector(&self, event: EventId) -> Option<VectorClock<NodeId>> {
         let counts = self.counts(event)?.into_iter().enumerate();
-        Some(counts.map(|(place, count)| (NodeId(place as u16), u64::from(count))).collect())
+        Some(counts.map(|(index, count)| (NodeId(index as u16), u64::from(count))).collect())
     }
 
-    /// As text: `7`; `[1 0 2]`, in the order of the nodes; `10:00:00.012345 +3`.
+    /// An event's timestamp as text: `7`, `[1 0 2]` (in the order of the nodes) or
+    /// `10:00:00.012345 +3`.
     pub fn text(&self, event: EventId, kind: StampKind) -> Option<String> {
         match kind {
             StampKind::Lamport => self.lamport(event).map(|number| number.to_string()),
@@ -305,9 +313,12 @@ impl Stamps {
         }
     }
 
-    /// The event of a process that stands for any event of the trace: itself; for what befalls a
-    /// message its sending; for what befalls a node the last that its process did before. None
-    /// for lines, for the network, and before a node's first step.
+    /// Maps any event of the trace to one that has a timestamp.
+    ///
+    /// An event of a process maps to itself, something that happens to a message maps to its send,
+    /// and something that happens to a node maps to the start of that node's previous step.
+    /// Scenario lines, changes to the whole network and events before a node's first step map to
+    /// `None`.
     pub fn anchor(&self, trace: &[TraceEvent], event: EventId) -> Option<EventId> {
         if self.has(event) {
             return Some(event);
@@ -316,14 +327,14 @@ impl Stamps {
         if let TraceEventKind::Lost | TraceEventKind::Waits | TraceEventKind::Doubled = found.what {
             return Some(found.cause).filter(|&cause| self.has(cause));
         }
-        let steps = &self.lanes.get(found.node.index())?.steps;
-        let before = |&step: &u32| self.steps[step as usize].first < event;
-        let step = steps.partition_point(before).checked_sub(1)?;
+        let steps = &self.timelines.get(found.node.index())?.steps;
+        let is_earlier = |&step: &u32| self.steps[step as usize].first < event;
+        let step = steps.partition_point(is_earlier).checked_sub(1)?;
         Some(self.steps[steps[step] as usize].first)
     }
 }
 
-/// Microseconds since midnight as a time of day.
+/// Formats microseconds since midnight as a time of day.
 pub fn wall_text(wall_us: u64) -> String {
     let (seconds, us) = (wall_us / 1_000_000, wall_us % 1_000_000);
     let (minutes, hours) = (seconds / 60 % 60, seconds / 3_600);

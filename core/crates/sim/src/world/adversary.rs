@@ -1,27 +1,25 @@
-//! A scheduler that wants nothing to be decided, as in the proof that in an asynchronous system
-//! no protocol that tolerates one crash always decides (Fischer, Lynch and Paterson 1985).
-//! Before a message is let in, the adversary tries on a copy of the world what it would do. If
-//! something would be decided that is not, the message waits and others go first; it is tried
-//! again and again, and let in when it decides nothing any more, or has waited as long as the
-//! text allows. Nothing is lost, and each message arrives in the end. Knows no protocol: what
-//! is decided the protocol's own check counts (`Members::committed`).
+//! A scheduler that tries to prevent decisions, as in the proof that no protocol that tolerates one
+//! crash always decides in an asynchronous system (Fischer, Lynch and Paterson 1985).
+//!
+//! Before it delivers a message, the adversary tries the delivery on a copy of the world. If that
+//! would decide something new, it holds the message back and lets others go first. It retries until
+//! the message no longer decides anything, or has waited as long as the scenario allows, so no
+//! message is lost. It works with any protocol, because the protocol's own checker counts the
+//! decisions (`Checker::committed`).
 
-use super::{NONE, Skip, TraceEvent, TraceEventKind, World};
+use super::actions::Skipped;
+use super::{NONE, Node, Skip, TraceEvent, TraceEventKind, World};
 use crate::scenario::ast::Adversary;
 
-/// How often it tries a message again that it holds back, µs.
-const TRIES_EVERY_US: u64 = 1_000;
-/// A patient adversary holds no message longer than that, µs.
-const PATIENCE_US: u64 = 60_000_000;
-/// In a copy the disks finish what they have been given: at most so many syncs.
+/// The time between two attempts to deliver a message that is held back.
+const RETRY_INTERVAL_US: u64 = 1_000;
+/// The longest time for which [`Adversary::Patient`] holds a message.
+const HOLD_MAX_US: u64 = 60_000_000;
+/// The maximum number of syncs that a trial completes.
 const SYNCS_MAX: u32 = 64;
 
 impl World {
-    /// Another adversary, or none.
-    pub(super) fn set_adversary(
-        &mut self,
-        adversary: Adversary,
-    ) -> Result<(), super::actions::Skipped> {
+    pub(super) fn set_adversary(&mut self, adversary: Adversary) -> Result<(), Skipped> {
         if self.kernel.adversary == adversary {
             return Err((Skip::IsSo, None));
         }
@@ -30,47 +28,47 @@ impl World {
         Ok(())
     }
 
-    /// Whether the adversary holds back a message that is due. It then comes again.
+    /// Whether the adversary holds back a message that is due. If so, the message is rescheduled.
     pub(super) fn holds_back(&mut self, slot: u32) -> bool {
-        let patience_us = match self.kernel.adversary {
+        let hold_max_us = match self.kernel.adversary {
             Adversary::Off => return false,
-            Adversary::Patient => PATIENCE_US,
+            Adversary::Patient => HOLD_MAX_US,
             Adversary::Within(us) => us,
         };
         let Some(flight) = self.kernel.flight(slot).copied() else { return false };
         let now_us = self.kernel.now_us;
-        // What the system promises about time the adversary keeps as well.
-        let latest_us = flight.sent_us.saturating_add(patience_us);
+        // The adversary also respects the timing model's bound.
+        let latest_us = flight.sent_us.saturating_add(hold_max_us);
         let latest_us =
             self.kernel.model.latest_us(flight.sent_us).unwrap_or(u64::MAX).min(latest_us);
         if flight.lost.is_some() || now_us >= latest_us || !self.would_decide(slot) {
             return false;
         }
-        let again_us = (now_us + TRIES_EVERY_US).min(latest_us);
+        let retry_us = (now_us + RETRY_INTERVAL_US).min(latest_us);
         if flight.until_us <= flight.planned_us {
             let (cause, peer) = (flight.face.send, flight.to);
             let waits =
                 TraceEvent { cause, peer, ..self.kernel.event(TraceEventKind::Waits, flight.from) };
             self.kernel.emit(waits);
         }
-        self.kernel.digest(&(now_us, flight.from, flight.to, again_us));
-        self.kernel.redirect(slot, again_us);
+        self.kernel.digest(&(now_us, flight.from, flight.to, retry_us));
+        self.kernel.reschedule(slot, retry_us);
         true
     }
 
-    /// Whether something is decided once this message is handled, and all that is written by
-    /// then is on disk. False where processes cannot be copied.
+    /// Whether something new is decided once this message has been handled and all pending writes
+    /// are on disk. It is false if the processes cannot be cloned.
     fn would_decide(&self, slot: u32) -> bool {
-        let Some(mut copy) = self.copy() else { return false };
-        copy.kernel.adversary = Adversary::Off;
-        copy.kernel.cause = NONE;
-        copy.end_flight(slot);
+        let Some(mut trial) = self.copy() else { return false };
+        trial.kernel.adversary = Adversary::Off;
+        trial.kernel.cause = NONE;
+        trial.end_flight(slot);
         for _ in 0..SYNCS_MAX {
-            let waits = |node: &super::Node| node.disk.syncing.is_some();
-            let Some(place) = copy.kernel.nodes.iter().position(waits) else { break };
-            let Some(id) = copy.kernel.ids().nth(place) else { break };
-            copy.end_sync(id);
+            let is_syncing = |node: &Node| node.disk.syncing.is_some();
+            let Some(index) = trial.kernel.nodes.iter().position(is_syncing) else { break };
+            let Some(id) = trial.kernel.ids().nth(index) else { break };
+            trial.end_sync(id);
         }
-        copy.members.committed() > self.members.committed()
+        trial.members.committed() > self.members.committed()
     }
 }

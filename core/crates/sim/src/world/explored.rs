@@ -12,58 +12,59 @@ pub type ProcessOf<P> = <P as Protocol>::Process;
 pub type MessageOf<P> = <ProcessOf<P> as Process>::Message;
 /// A protocol's disk record.
 pub type RecordOf<P> = <ProcessOf<P> as Process>::Record;
-/// Parameters and rules of a protocol's processes.
+/// The parameters and rules of a protocol's processes.
 pub type ConfigOf<P> = <ProcessOf<P> as Process>::Config;
 /// A protocol's timer.
 pub type TimerOf<P> = <ProcessOf<P> as Process>::Timer;
-/// A command of the machine that a protocol replicates.
+/// A command of the state machine that a protocol replicates.
 pub type CommandOf<P> = <MachineOf<P> as Machine>::Command;
 
-/// What exhaustive exploration asks of a protocol beyond what a run does.
+/// What the model checker needs from a protocol, in addition to [`Protocol`].
 pub trait Explored: Protocol<Process: Clone + Hash, Check: Hash> + Sized {
-    /// Servers that differ by nothing but their names: no rule compares these or goes by their
-    /// order, and what a process keeps for each is in a `PerNode` or a set. By default none.
+    /// The servers that are symmetric, which means that they differ only in their ids. No rule may
+    /// compare these ids or depend on their order, and whatever a process stores for each of them
+    /// must be in a `PerNode` or a set. By default there are none.
     fn alike(config: &ConfigOf<Self>, servers: u16) -> Vec<u16> {
         let _ = (config, servers);
         Vec::new()
     }
 
-    /// What synced records amount to: two disks that say the same here boot the same process,
-    /// whatever records follow. By default every record counts.
+    /// Hashes the meaning of a disk's synced records. Two disks with the same hash must boot the
+    /// same process, whatever records are appended to them. By default every record is hashed.
     fn disk<H: Hasher>(records: &mut dyn Iterator<Item = &RecordOf<Self>>, state: &mut H) {
         records.for_each(|record| record.hash(state));
     }
 
-    /// Whether a server may make another one campaign without its timer.
+    /// Whether this server may make another one start an election without waiting for its timer.
     fn incites(process: &ProcessOf<Self>) -> bool {
         let _ = process;
         false
     }
 
-    /// Whether a message makes its receiver campaign.
+    /// Whether this message makes its receiver start an election.
     fn is_inciting(message: &MessageOf<Self>) -> bool {
         let _ = message;
         false
     }
 
-    /// Whether a message in flight can change nothing any more, now or ever, but for what
-    /// goes to clients: not at its receiver, and not by the answers to it.
+    /// Whether a message in flight can never have an effect again, either at its receiver or
+    /// through the replies to it. Messages to clients do not count as effects.
     fn is_inert(message: &MessageOf<Self>, ends: &Ends<Self>) -> bool {
         let _ = (message, ends);
         false
     }
 }
 
-/// The two ends of a message, and what can still happen to them.
+/// The sender and receiver of a message, and what can still happen to them.
 pub struct Ends<'a, P: Explored> {
-    /// Sender; none while it is down, or if it is a client.
+    /// The sender, or `None` if it is down or is a client.
     pub from: Option<&'a ProcessOf<P>>,
-    /// Receiver; none while it is down.
+    /// The receiver, or `None` if it is down.
     pub to: Option<&'a ProcessOf<P>>,
-    /// The place of the sender.
+    /// The sender's id.
     pub sender: crate::process::NodeId,
-    /// Nobody gets beyond this epoch any more.
+    /// The highest epoch that any node can still reach.
     pub epochs_end: u64,
-    /// Whether power can still fail.
+    /// Whether a node can still crash.
     pub may_crash: bool,
 }

@@ -1,4 +1,4 @@
-//! Messages on their way, each in a slot of its own. Knows no law and no time.
+//! Storage for the messages in flight. It knows nothing about link settings or time.
 
 use super::lanes::Lanes;
 use super::network::Flight;
@@ -6,44 +6,43 @@ use crate::chunks::Chunked;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-/// A place for a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Slot {
     Taken(Flight),
-    /// The slot that became free before this one.
+    /// Holds the next slot of the free list.
     Free(Option<u32>),
 }
 
-/// So many are mostly all there are: then they stand in a plain vector, the tail.
-const CHUNK: usize = 4_096;
+/// Most runs never have more messages in flight than this, so they all stay in the `Chunked`'s
+/// tail, which is a plain vector.
+const SLOTS_PER_CHUNK: usize = 4_096;
 
-/// See the file's head. The slot that became free last is taken first: sending costs no memory
-/// once so many messages have been on their way together.
+/// A slab of messages. The most recently freed slot is reused first, so sending allocates only when
+/// more messages are in flight than ever before.
 #[derive(Clone, Debug, Default)]
 pub struct Flights {
-    slots: Chunked<Slot, CHUNK>,
+    slots: Chunked<Slot, SLOTS_PER_CHUNK>,
     free: Option<u32>,
     count: usize,
-    /// Kept from when they are first asked for: datagrams need none.
+    /// Built when it is first needed, because only FIFO links use it.
     lanes: Option<Box<Lanes>>,
 }
 
 impl Flights {
-    /// So many messages.
     pub fn len(&self) -> usize {
         self.count
     }
 
-    /// One more; its slot.
+    /// Adds a message and returns its slot.
     #[cfg_attr(not(debug_assertions), inline(always))]
-    pub fn put(&mut self, flight: Flight) -> u32 {
+    pub fn insert(&mut self, flight: Flight) -> u32 {
         self.count += 1;
         let slot = self.free.unwrap_or_else(|| self.grow());
-        if let Some(place) = self.slots.get_mut(slot as usize)
-            && let Slot::Free(before) = *place
+        if let Some(entry) = self.slots.get_mut(slot as usize)
+            && let Slot::Free(next_free) = *entry
         {
-            self.free = before;
-            *place = Slot::Taken(flight);
+            self.free = next_free;
+            *entry = Slot::Taken(flight);
         }
         if self.lanes.is_some() {
             self.enter_lane(slot);
@@ -57,24 +56,25 @@ impl Flights {
         self.slots.len() as u32 - 1
     }
 
-    /// Takes one out.
+    /// Removes the message in a slot.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn take(&mut self, slot: u32) -> Option<Flight> {
         if self.lanes.is_some() {
             self.leave_lane(slot);
         }
-        let place = self.slots.get_mut(slot as usize)?;
-        let Slot::Taken(flight) = *place else { return None };
-        *place = Slot::Free(self.free.replace(slot));
+        let entry = self.slots.get_mut(slot as usize)?;
+        let Slot::Taken(flight) = *entry else { return None };
+        *entry = Slot::Free(self.free.replace(slot));
         self.count -= 1;
         Some(flight)
     }
 
-    /// The order of all that are not lost on the way.
+    /// The sending order on each link of the messages that will not be lost on the way.
     pub fn lanes(&mut self) -> &Lanes {
         if self.lanes.is_none() {
-            let mut all: Vec<_> = self.iter().map(|(slot, it)| (it.face.send, slot)).collect();
-            // So that each finds its place at once.
+            let mut all: Vec<_> =
+                self.iter().map(|(slot, flight)| (flight.face.send, slot)).collect();
+            // In sending order, each message goes to the end of its lane without a search.
             all.sort_unstable();
             all.into_iter().for_each(|(_, slot)| self.enter_lane(slot));
         }
@@ -95,7 +95,6 @@ impl Flights {
         }
     }
 
-    /// The message in a slot.
     #[inline]
     pub fn get(&self, slot: u32) -> Option<&Flight> {
         match self.slots.get(slot as usize) {
@@ -112,22 +111,22 @@ impl Flights {
         }
     }
 
-    /// All of them with their slots, in order of these.
+    /// All messages with their slots, in the order of the slots.
     pub fn iter(&self) -> impl Iterator<Item = (u32, &Flight)> {
-        (0..).zip(self.slots.iter()).filter_map(|(slot, place)| match place {
+        (0..).zip(self.slots.iter()).filter_map(|(slot, entry)| match entry {
             Slot::Taken(flight) => Some((slot, flight)),
             Slot::Free(_) => None,
         })
     }
 
-    /// Takes over from an earlier state what says the same.
-    pub fn share(&mut self, earlier: &Flights) {
+    /// Shares the chunks that are equal to those of an earlier state of the run.
+    pub fn share_with(&mut self, earlier: &Flights) {
         self.slots.share(&earlier.slots);
     }
 
-    /// About how many bytes it owns that a `later` state does not share.
-    pub fn weight(&self, later: &Flights) -> usize {
-        let lanes = self.lanes.as_ref().map_or(0, |lanes| lanes.weight(later.lanes.as_deref()));
+    /// Estimates the heap bytes that it owns and does not share with a `later` state.
+    pub fn heap_size(&self, later: &Flights) -> usize {
+        let lanes = self.lanes.as_ref().map_or(0, |lanes| lanes.heap_size(later.lanes.as_deref()));
         self.slots.weight(Some(&later.slots), |_| 0) + lanes
     }
 }

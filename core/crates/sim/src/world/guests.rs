@@ -1,6 +1,7 @@
-//! The network and the recovery phase of a test with guest nodes, as Maelstrom has them.
+//! What Maelstrom's tests of guest nodes need from the world: direct links, exponential latencies,
+//! turns for clients and a recovery phase.
 
-use super::{Kernel, Laws, LineClass, Links, Pending, World};
+use super::{Kernel, LineClass, LinkSettings, Links, Pending, World};
 use crate::draw::Purpose;
 use crate::process::NodeId;
 use crate::rng::Rng;
@@ -8,13 +9,14 @@ use crate::scenario::ast::{Action, Range, Selector, Spread};
 use crate::view::Status;
 use alloc::vec::Vec;
 
-/// `Pending` cannot gain variants, so the recovery is the tick of a workload that cannot exist.
+/// `Pending` is public and cannot gain variants, so the recovery is queued as the tick of a
+/// workload that cannot exist.
 pub(super) const RECOVERY: u16 = u16::MAX;
-/// The same for a client's turn.
+/// A client's turn is queued in the same way.
 pub(super) const TURN: u16 = u16::MAX - 1;
 
-/// The laws of a link that takes no time and never fails by itself.
-pub(super) const DIRECT: Laws = Laws {
+/// The settings of a link that takes no time and never fails at random.
+pub(super) const DIRECT: LinkSettings = LinkSettings {
     latency: (Range { low: 1, high: 1 }, Spread::Uniform),
     loss_ppm: 0,
     duplicate_ppm: 0,
@@ -24,25 +26,26 @@ pub(super) const DIRECT: Laws = Laws {
 };
 
 impl Links {
-    /// The links of this node and all later ones have no latency, loss or duplication.
+    /// Removes latency, loss and duplication from the links of this node and all later ones.
     pub fn make_direct_from(&mut self, first: NodeId) {
         self.direct_from = first.0;
     }
 
-    /// Latencies are drawn from an exponential distribution whose mean is the middle of their range.
+    /// Draws latencies from an exponential distribution whose mean is the middle of their range.
     pub fn make_exponential(&mut self) {
         self.is_exponential = true;
     }
 }
 
 impl Kernel {
-    /// At this time the network heals, and servers that are down or paused come back.
+    /// Schedules the recovery, in which the network heals and servers that are down or paused come
+    /// back.
     pub fn schedule_recovery(&mut self, time_us: u64) {
         self.schedule(time_us, Pending::Tick { workload: RECOVERY });
     }
 
-    /// At this time the first timer of a random client fires, among those that are not waiting for
-    /// a reply.
+    /// Schedules a turn, which fires the first timer of a random client that is not waiting for a
+    /// reply.
     pub fn schedule_turn(&mut self, time_us: u64) {
         self.schedule(time_us, Pending::Tick { workload: TURN });
     }
@@ -55,17 +58,18 @@ impl Kernel {
 }
 
 impl World {
-    /// If all free clients are paused, one of them gets the turn when it resumes.
+    /// Gives a turn to a random idle client. If all idle clients are paused, one of them gets the
+    /// turn when it resumes.
     #[cold]
     pub(super) fn give_turn(&mut self) {
         let (kernel, members) = (&mut self.kernel, &self.members);
         let first_client = kernel.servers + members.declaration().services();
-        let free = |status: Status| -> Vec<NodeId> {
+        let idle_clients = |status: Status| -> Vec<NodeId> {
             let clients = kernel.ids().skip(first_client.into());
-            let is_free = |id: &NodeId| members.outstanding(*id) == 0;
-            clients.filter(|id| kernel.node(*id).standing() == status).filter(is_free).collect()
+            let is_idle = |id: &NodeId| members.outstanding(*id) == 0;
+            clients.filter(|id| kernel.node(*id).standing() == status).filter(is_idle).collect()
         };
-        let mut candidates = [Status::Up, Status::Paused].into_iter().map(free);
+        let mut candidates = [Status::Up, Status::Paused].into_iter().map(idle_clients);
         let Some(clients) = candidates.find(|clients| !clients.is_empty()) else { return };
         let client = *Rng::new(kernel.seed, Purpose::Workload, kernel.now_us).pick(&clients);
         let local_us = kernel.node(client).clock.local_us(kernel.now_us);
@@ -87,13 +91,13 @@ impl World {
 pub(super) fn exponential_us(drawn: u64, mean_us: u64) -> u64 {
     const LN_2: u128 = 45_426; // In units of 2^-16, like the logarithm.
     let uniform = drawn >> 32 | 1;
-    let whole = uniform.ilog2();
-    let (mut rest, mut log2) = (uniform << (31 - whole), u64::from(whole));
+    let exponent = uniform.ilog2();
+    let (mut mantissa, mut log2) = (uniform << (31 - exponent), u64::from(exponent));
     for _ in 0..16 {
-        rest = (rest * rest) >> 31;
-        let bit = rest >> 32;
+        mantissa = (mantissa * mantissa) >> 31;
+        let bit = mantissa >> 32;
         log2 = log2 << 1 | bit;
-        rest >>= bit;
+        mantissa >>= bit;
     }
     let scaled = u128::from((32 << 16) - log2) * LN_2 * u128::from(mean_us);
     ((scaled >> 32) as u64).max(1)

@@ -20,7 +20,7 @@ pub enum Limit {
     RequestBytes(u64),
     /// Bytes that clients have appended.
     AppendedBytes(u64),
-    /// The same, multiplied by the number of servers.
+    /// Bytes that clients have appended, multiplied by the number of servers.
     ReplicatedBytes(u64),
     /// Bytes of appended text in all snapshots.
     SnapshotBytes(u64),
@@ -33,25 +33,25 @@ pub enum Limit {
 impl Display for Limit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         const MB: u64 = 1_000_000;
-        let (size, what) = match *self {
-            Limit::Events(most) => (most, "events"),
-            Limit::Steps(most) => (most, "steps"),
-            Limit::MessagesInFlight(most) => (most, "messages in flight"),
-            Limit::Inbox(most) => (most, "messages in the inbox of a paused or slow node"),
-            Limit::Triggers(most) => (most, "actions of “when” lines at one instant"),
-            Limit::RequestBytes(most) => (most / MB, "MB of client requests"),
-            Limit::AppendedBytes(most) => (most / MB, "MB of appended text"),
-            Limit::ReplicatedBytes(most) => (most / MB, "MB of appended text over all servers"),
-            Limit::SnapshotBytes(most) => (most / MB, "MB of appended text in snapshots"),
-            Limit::ProgramWork(most) => (most, "units of work by the nodes' programs"),
-            Limit::ProgramOutputBytes(most) => (most / MB, "MB of output from the nodes' programs"),
+        let (size, unit) = match *self {
+            Limit::Events(max) => (max, "events"),
+            Limit::Steps(max) => (max, "steps"),
+            Limit::MessagesInFlight(max) => (max, "messages in flight"),
+            Limit::Inbox(max) => (max, "messages in the inbox of a paused or slow node"),
+            Limit::Triggers(max) => (max, "actions of “when” lines at one instant"),
+            Limit::RequestBytes(max) => (max / MB, "MB of client requests"),
+            Limit::AppendedBytes(max) => (max / MB, "MB of appended text"),
+            Limit::ReplicatedBytes(max) => (max / MB, "MB of appended text over all servers"),
+            Limit::SnapshotBytes(max) => (max / MB, "MB of appended text in snapshots"),
+            Limit::ProgramWork(max) => (max, "units of work by the nodes' programs"),
+            Limit::ProgramOutputBytes(max) => (max / MB, "MB of output from the nodes' programs"),
         };
-        write!(f, "the limit of {size} {what}")
+        write!(f, "the limit of {size} {unit}")
     }
 }
 
 impl super::Kernel {
-    /// Notes a limit if it is exceeded. The first one is the reason why the run stops.
+    /// Records a limit if it is exceeded. The first one recorded is the reason why the run stops.
     #[inline]
     pub(super) fn stop_if(&mut self, is_exceeded: bool, limit: Limit) {
         if is_exceeded {

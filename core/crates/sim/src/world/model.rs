@@ -1,11 +1,15 @@
-//! What the text says of the system that it runs on, kept by the world: in a synchronous one
-//! nothing is lost, late or slow; in a partially synchronous one from the global stabilisation
-//! time on (Dwork, Lynch and Stockmeyer 1988, §2); with crash-stop nobody comes back. And the
-//! core: servers that suffice, made whole for good while the rest stays broken, as in
-//! TigerBeetle's VOPR. A line that would break the word has no effect and says so.
+//! Enforces the system model that a scenario declares.
+//!
+//! In a synchronous system nothing is lost, late or slow. In a partially synchronous one that holds
+//! from the global stabilisation time on (Dwork, Lynch and Stockmeyer 1988, §2). With crash-stop
+//! failures no node restarts. A line that would break the model is skipped, and the trace says why.
+//!
+//! `heal core` is here too. It repairs enough servers to make progress and leaves the rest broken,
+//! as TigerBeetle's VOPR does.
 
+use super::actions::{LineId, Skipped};
 use super::{
-    CORE, Flight, GST, Held, Kernel, LineClass, Links, NO_NODE, Pending, Raised, Skip,
+    CORE, Flight, GST, Held, Kernel, Links, NO_NODE, Pending, Raised, Skip, TraceEvent,
     TraceEventKind, World,
 };
 use crate::draw::{Purpose, draw};
@@ -16,17 +20,17 @@ use crate::view::Status;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
-/// What the system promises.
+/// The system model: what a protocol may assume about timing and failures.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Model {
-    /// About time; nothing is said when there is none.
+    /// The timing model, or `None` if the scenario declares none.
     pub timing: Option<Timing>,
     /// How processes fail.
     pub failures: Failures,
 }
 
 impl Model {
-    /// The longest time on the way of what is sent now, µs; none when there is no bound.
+    /// The bound on the latency of a message that is sent at `now_us`, if there is one.
     pub fn bound_us(&self, now_us: u64) -> Option<u64> {
         match self.timing {
             Some(Timing::Synchronous { bound_us }) => Some(bound_us),
@@ -35,8 +39,8 @@ impl Model {
         }
     }
 
-    /// When what is sent now must have arrived, µs: what is sent before the stabilisation time
-    /// counts as sent then.
+    /// The time by which a message must have arrived, if there is one. A message that is sent
+    /// before the global stabilisation time counts as sent at that time.
     pub fn latest_us(&self, sent_us: u64) -> Option<u64> {
         match self.timing {
             Some(Timing::Synchronous { bound_us }) => Some(sent_us + bound_us),
@@ -45,14 +49,14 @@ impl Model {
         }
     }
 
-    /// Why an action can't be at this time.
+    /// Why the model forbids an action at this time, if it does.
     fn forbids(&self, action: &Action, now_us: u64) -> Option<Skip> {
-        let stops = self.failures == Failures::CrashStop;
-        if stops && matches!(action, Action::Restart(_)) {
+        let is_crash_stop = self.failures == Failures::CrashStop;
+        if is_crash_stop && matches!(action, Action::Restart(_)) {
             return Some(Skip::IsStopped);
         }
         self.bound_us(now_us)?;
-        let breaks = match action {
+        let breaks_bound = match action {
             Action::Pause(..)
             | Action::Suspend(..)
             | Action::Cut { .. }
@@ -65,13 +69,13 @@ impl Model {
             Action::Network(_, Law::Loss(ppm)) => *ppm > 0,
             _ => false,
         };
-        breaks.then_some(Skip::IsSynchronous)
+        breaks_bound.then_some(Skip::IsSynchronous)
     }
 }
 
 impl Kernel {
-    /// Keeps the word of a text: to be said before anything happens.
-    pub fn promise(&mut self, model: Model) {
+    /// Sets the system model. Call this before the first step.
+    pub fn set_model(&mut self, model: Model) {
         self.model = model;
         if let Some(Timing::Partial { gst_us, .. }) = model.timing {
             self.schedule(gst_us, Pending::Stable);
@@ -88,71 +92,69 @@ impl World {
             return true;
         }
         let history = self.members.history();
-        let mut place = history.len();
-        while let Some(operation) = place.checked_sub(1).and_then(|last| history.get(last)) {
+        let mut index = history.len();
+        while let Some(operation) = index.checked_sub(1).and_then(|last| history.get(last)) {
             if operation.invoked_us < since_us {
                 return false;
             }
             if operation.returned_us.is_some() {
                 return true;
             }
-            place -= 1;
+            index -= 1;
         }
         false
     }
 
-    /// Whether the system's word lets this be.
+    /// Checks that the system model allows this action now.
     #[doc(hidden)]
-    pub fn permitted(&self, action: &Action) -> Result<(), super::actions::Skipped> {
+    pub fn permitted(&self, action: &Action) -> Result<(), Skipped> {
         self.kernel
             .model
             .forbids(action, self.kernel.now_us)
             .map_or(Ok(()), |skip| Err((skip, None)))
     }
 
-    /// The global stabilisation time: whatever disturbed is over, and what is on its way
-    /// arrives within the bound.
+    /// Handles the global stabilisation time: all disturbances end, and the messages in flight
+    /// arrive within the bound.
     pub(super) fn stabilise(&mut self) {
         self.kernel.digest(&(self.kernel.now_us, TraceEventKind::Stable as u8));
         let event = self.kernel.event(TraceEventKind::Stable, NO_NODE);
         self.kernel.cause = self.kernel.emit(event);
         self.kernel.raised.push((Raised::World(GST), NO_NODE));
-        self.rejoin(|_| true);
+        self.reconnect(|_| true);
         for id in self.kernel.ids() {
-            self.freshen(id);
+            self.clear_faults(id);
         }
         let model = self.kernel.model;
-        let late = |flight: &Flight| {
+        let is_late = |flight: &Flight| {
             flight.lost.is_none()
                 && (flight.held.is_some()
                     || model
                         .latest_us(flight.sent_us)
                         .is_some_and(|latest| flight.until_us > latest))
         };
-        for slot in self.kernel.find_flights(late) {
+        for slot in self.kernel.find_flights(is_late) {
             let Some(flight) = self.kernel.flight(slot).copied() else { continue };
             if let Some(latest_us) = model.latest_us(flight.sent_us) {
-                self.kernel.redirect(slot, flight.until_us.clamp(self.kernel.now_us, latest_us));
+                self.kernel.reschedule(slot, flight.until_us.clamp(self.kernel.now_us, latest_us));
             }
         }
         self.fire_triggers();
     }
 
-    /// `heal core`: drawn servers, as many as suffice, come back and hear each other, all
-    /// services, which come back too, and all clients; everybody else is left as it is and cut off from them.
-    pub(super) fn heal_core(
-        &mut self,
-        place: (LineClass, u32),
-    ) -> Result<(), super::actions::Skipped> {
+    /// Executes `heal core`. Randomly chosen servers, as many as the protocol needs for progress,
+    /// come back up. They can reach each other, all clients, and all services, which come back too.
+    /// The other servers stay as they are, and are cut off from the core.
+    pub(super) fn heal_core(&mut self, line: LineId) -> Result<(), Skipped> {
         let servers = self.kernel.servers;
-        let mut order: Vec<NodeId> = (0..servers).map(NodeId).collect();
-        let key = [self.kernel.now_us, place.0 as u64, u64::from(place.1)];
-        let drawn = |id: &NodeId| {
+        let mut candidates: Vec<NodeId> = (0..servers).map(NodeId).collect();
+        let key = [self.kernel.now_us, line.0 as u64, u64::from(line.1)];
+        let random_key = |id: &NodeId| {
             draw(self.kernel.seed, Purpose::Selector, &[key[0], key[1], key[2], u64::from(id.0)])
         };
-        order.sort_by_key(drawn);
+        candidates.sort_by_key(random_key);
         let mut core: Vec<NodeId> = Vec::new();
-        for id in order {
+        for id in candidates {
             if self.members.suffices(servers, &core) {
                 break;
             }
@@ -172,63 +174,63 @@ impl World {
         if !needed.is_empty() && !needed.iter().any(|id| core.contains(id)) {
             return Err((Skip::NoCore, None));
         }
-        let member = |id: NodeId| id.0 >= servers || core.contains(&id);
-        self.rejoin(member);
+        let is_member = |id: NodeId| id.0 >= servers || core.contains(&id);
+        self.reconnect(is_member);
         for id in core.iter().copied() {
-            self.freshen(id);
+            self.clear_faults(id);
         }
         let services = (servers..servers + self.kernel.services).map(NodeId);
         for id in services {
             self.revive(id);
-            self.freshen(id);
+            self.clear_faults(id);
         }
-        let group = |id: NodeId| if member(id) { 1 } else { 2 };
+        let group = |id: NodeId| if is_member(id) { 1 } else { 2 };
         let groups: Vec<u16> = self.kernel.ids().map(group).collect();
         self.kernel.digest(&groups);
-        let whole = groups.iter().all(|group| *group == 1);
-        self.kernel.links.groups = if whole { Vec::new() } else { groups };
-        self.lose_what_is_cut();
-        let event =
-            super::TraceEvent { sub: 1, ..self.kernel.event(TraceEventKind::Stable, NO_NODE) };
+        let is_everyone = groups.iter().all(|group| *group == 1);
+        self.kernel.links.groups = if is_everyone { Vec::new() } else { groups };
+        self.lose_severed_flights();
+        let event = TraceEvent { sub: 1, ..self.kernel.event(TraceEventKind::Stable, NO_NODE) };
         self.kernel.emit(event);
         self.kernel.raised.push((Raised::World(CORE), NO_NODE));
         Ok(())
     }
 
-    /// Brings a server up; whether it is.
+    /// Restarts a node if it is down and may restart. Returns whether it is then up or paused.
     fn revive(&mut self, id: NodeId) -> bool {
         if self.kernel.node(id).standing() == Status::Down {
             if self.kernel.model.failures == Failures::CrashStop || self.kernel.node(id).halted {
                 return false;
             }
-            self.freshen(id);
-            // One that refuses to start from its disk is no member of a core.
+            self.clear_faults(id);
+            // A node that refuses to boot from its disk stays down, so it cannot join the core.
             let _ = self.restart(id);
         }
         self.kernel.node(id).standing() != Status::Down
     }
 
-    /// A node at full speed, with its clocks at their rate and a sound disk.
-    fn freshen(&mut self, id: NodeId) {
+    /// Ends a node's pause, slowness, clock drift and disk faults.
+    fn clear_faults(&mut self, id: NodeId) {
         let _ = self.end_pause(id);
         let _ = self.slow(id, 0, None);
         if self.kernel.node(id).clock.ppm() != 0 {
             self.drift(id, 0);
         }
         if !self.kernel.node(id).disk.faults.is_empty() {
-            let _ = self.harm_disk(id, DiskFault::Sound, None);
+            let _ = self.set_disk_fault(id, DiskFault::Sound, None);
         }
     }
 
-    /// The links between these nodes are as the text's laws have them, and nothing waits there.
-    fn rejoin(&mut self, member: impl Fn(NodeId) -> bool) {
-        let between = |a: u16, b: u16| member(NodeId(a)) && member(NodeId(b));
-        let whole = self.whole.clone();
+    /// Repairs the links between the nodes that `is_member` accepts, restores their initial
+    /// settings, and releases the messages that are held on them.
+    fn reconnect(&mut self, is_member: impl Fn(NodeId) -> bool) {
+        let between = |a: u16, b: u16| is_member(NodeId(a)) && is_member(NodeId(b));
+        let initial = self.whole.clone();
         let links = &mut self.kernel.links;
         links.uncut(between);
         if !links.groups.is_empty() {
             for id in 0..links.groups.len() as u16 {
-                if member(NodeId(id)) {
+                if is_member(NodeId(id)) {
                     links.groups[usize::from(id)] = 0;
                 }
             }
@@ -236,14 +238,14 @@ impl World {
         if links.groups.iter().all(|group| *group == 0) {
             links.groups.clear();
         }
-        links.relax(&whole, &between);
+        links.restore_settings(&initial, &between);
         self.unclog(|&(a, b, _)| between(a, b));
-        self.kernel.let_overtake();
-        self.kernel.let_go(|flight| {
+        self.kernel.release_unordered_flights();
+        self.kernel.release_flights(|flight| {
             flight.held == Some(Held::ByLine) && between(flight.from.0, flight.to.0)
         });
     }
 }
 
-/// The links of a text, before any line has touched them.
-pub(super) type Whole = Rc<Links>;
+/// The links as the scenario's header sets them up, before any action has changed them.
+pub(super) type InitialLinks = Rc<Links>;

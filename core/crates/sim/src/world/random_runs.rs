@@ -8,7 +8,8 @@ use alloc::vec::Vec;
 /// How to generate random scenarios for one protocol. Build it with `..RandomRuns::DEFAULT`,
 /// because fields may be added. A name that is listed twice is picked twice as often.
 pub struct RandomRuns {
-    /// How many steps an operation takes with so many servers. It decides the length of a run.
+    /// How many steps an operation takes, given the number of servers. It decides the length of a
+    /// run.
     pub operation_steps: fn(u64) -> u64,
     /// Whether a leader sends heartbeats.
     pub heartbeats: bool,
@@ -16,7 +17,7 @@ pub struct RandomRuns {
     pub parameters: fn(&Pace, u64, &mut Vec<Kind>),
     /// Adds lines that switch on optional features. Most runs call it.
     pub features: fn(&Pace, &mut Rng, &mut Vec<Kind>),
-    /// Draws an operator's command for a cluster of so many servers, and its recipient.
+    /// Draws an admin command and its recipient, given the number of servers.
     pub command: fn(&mut Rng, u64) -> Option<(Selector, OrderCall)>,
     /// The only client operation. If it is empty, clients use the key-value operations.
     pub operation: &'static str,
@@ -26,9 +27,9 @@ pub struct RandomRuns {
     pub replies: &'static [&'static str],
     /// Events that can trigger a fault.
     pub events: &'static [&'static str],
-    /// More of them, too rare to be picked as often.
+    /// Further events, which are too rare to be picked as often.
     pub rare: &'static [&'static str],
-    /// Those of both lists that happen so often that they trigger a fault only once.
+    /// The events of both lists that happen so often that they may trigger a fault only once.
     pub frequent: &'static [&'static str],
     /// Whether sweeps compare the protocol's checks with a brute-force check of Raft's properties.
     pub reference_checker: bool,
@@ -68,7 +69,7 @@ pub struct Pace {
 }
 
 impl Pace {
-    /// From its fields, in their order.
+    /// Creates a pace from all its fields.
     pub fn new(
         latency: Range,
         disk: Range,

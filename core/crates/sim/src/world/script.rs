@@ -1,6 +1,8 @@
-//! What the text lets happen, compiled: names are node ids, lines stand in lists whose
-//! members keep their rank when other lines are added (that is what the trace refers to).
-//! Captions and expectations are not here: they decide nothing.
+//! The compiled form of a scenario's actions, with node names resolved to ids.
+//!
+//! Each class of line has its own list, and the trace refers to a line by its class and its index
+//! there. Adding lines of other classes does not change that index. Captions and expectations are
+//! left out, because they do not affect the run.
 
 use super::kernel::{Kernel, Raised};
 use crate::declare::{Declaration, WORLD_EVENTS};
@@ -10,58 +12,59 @@ use crate::scenario::ast::{Action, Fate, Kind, MessageName, Name, OperationCall,
 use crate::scenario::expand;
 use alloc::vec::Vec;
 
-/// A line with a time.
+/// An `at` line.
 #[derive(Clone, Debug)]
 pub struct AtLine {
-    /// When, µs.
+    /// When it acts.
     pub time_us: u64,
-    /// What.
+    /// What it does.
     pub action: Action,
-    /// Its number in the text, from 1.
+    /// Its line number in the scenario, starting at 1.
     pub line: u32,
 }
 
-/// A line that waits for an event.
+/// A `when` line, which waits for an event.
 #[derive(Clone, Debug)]
 pub struct WhenLine {
-    /// For which.
+    /// The event that triggers it.
     pub event: Raised,
-    /// Only at this node.
+    /// The node at which the event must happen, or `None` for any node.
     pub of: Option<NodeId>,
-    /// Every time.
+    /// Whether it acts every time, and not only the first time.
     pub again: bool,
-    /// Not later, µs.
+    /// The latest time at which it can act.
     pub by_us: Option<u64>,
-    /// What then.
+    /// What it does.
     pub action: Action,
-    /// Its number in the text.
+    /// Its line number in the scenario, starting at 1.
     pub line: u32,
 }
 
-/// The fate of a message named before it is sent.
+/// A line that decides the fate of a message before it is sent.
 #[derive(Clone, Debug)]
 pub struct FateLine {
-    /// Which message.
+    /// The message.
     pub message: MessageName,
-    /// What befalls it.
+    /// What happens to it.
     pub fate: Fate,
-    /// Its number in the text.
+    /// Its line number in the scenario, starting at 1.
     pub line: u32,
 }
 
-/// A client's regular operations.
+/// The operations that a client issues at regular intervals.
 #[derive(Clone, Debug)]
 pub struct Workload {
     /// The client.
     pub client: NodeId,
-    /// Time between them, µs.
+    /// The interval between two operations.
     pub every_us: u64,
-    /// One of these, drawn; there is at least one.
+    /// The operations to choose from at random. There is at least one.
     pub operations: Vec<OperationCall>,
 }
 
 impl Workload {
-    /// What the client asks at this time, one of those at which it does.
+    /// The operation that the client issues at `time_us`, which must be the time of one of its
+    /// ticks.
     pub fn drawn(&self, kernel: &Kernel, time_us: u64) -> &OperationCall {
         let key = [kernel.node(self.client).key(), time_us / self.every_us];
         let drawn = draw(kernel.seed, Purpose::Workload, &key);
@@ -69,25 +72,27 @@ impl Workload {
     }
 }
 
-/// The lines of a text that decide something.
+/// The lines of a scenario that affect its run.
 #[derive(Clone, Debug, Default)]
 pub struct Script {
-    /// By time, then place.
+    /// The `at` lines and the faults that `chaos` has drawn, ordered by time and then by line
+    /// number.
     pub at: Vec<AtLine>,
-    /// By place.
+    /// The `when` lines, in the scenario's order.
     pub when: Vec<WhenLine>,
-    /// By place.
+    /// The fates of messages, in the scenario's order.
     pub fates: Vec<FateLine>,
-    /// By place.
+    /// The clients' workloads, in the scenario's order.
     pub workloads: Vec<Workload>,
 }
 
 impl Script {
-    /// Compiles a checked text; `names` are the run's nodes in order.
+    /// Compiles a scenario that has been checked. `names` are the names of the run's nodes, in
+    /// order.
     pub fn new(scenario: &Scenario, declaration: &Declaration, names: &[Name]) -> Script {
         let mut script = Script::default();
-        for (place, statement) in scenario.statements.iter().enumerate() {
-            let line = place as u32 + 1;
+        for (index, statement) in scenario.statements.iter().enumerate() {
+            let line = index as u32 + 1;
             match &statement.kind {
                 Kind::At { action: Action::Say(..), .. } => {}
                 Kind::When { then: Action::Say(..), .. } => {}
@@ -133,14 +138,14 @@ impl Script {
     }
 }
 
-/// The event of this name: the protocol's own first.
+/// Finds the event with this name. The protocol's events take precedence over the world's.
 pub fn raised_by(name: &str, declaration: &Declaration) -> Option<Raised> {
     let own = declaration.events.iter().position(|event| event.name == name);
     let world = WORLD_EVENTS.iter().position(|event| event.name == name);
-    own.map(|place| Raised::Mark(place as u8)).or(world.map(|place| Raised::World(place as u8)))
+    own.map(|index| Raised::Mark(index as u8)).or(world.map(|index| Raised::World(index as u8)))
 }
 
-/// The node of this name.
+/// Finds the node with this name.
 pub fn find(names: &[Name], name: Name) -> Option<NodeId> {
-    names.iter().position(|&known| known == name).map(|place| NodeId(place as u16))
+    names.iter().position(|&other| other == name).map(|index| NodeId(index as u16))
 }

@@ -1,108 +1,117 @@
-//! What happened: fixed-size records, append-only, with causes. Happens-before is read off
-//! them: program order at a node, and send before receive. Holds nothing that decides the
-//! future.
+//! The trace: an append-only list of fixed-size events, each with its cause.
+//!
+//! The happens-before relation can be derived from it, using the order of events at each node and
+//! the rule that a send precedes its receive. Nothing in the trace affects the rest of the run.
 
 use crate::process::NodeId;
 use crate::scenario::ast::{DiskFault, Law, Range, Spread};
 
-/// Number of an event: its place in the trace.
+/// An event's index in the trace.
 pub type EventId = u32;
 
-/// No cause, no peer.
+/// The id that means "no event", as in the cause of an event that has none.
 pub const NONE: u32 = u32::MAX;
-/// No other node.
+/// The id that means "no node".
 pub const NO_NODE: NodeId = NodeId(u16::MAX);
 
-/// What kind of thing happened. The meaning of `a`, `b`, `c`, `sub` stands at each.
+/// The kind of a [`TraceEvent`]. Each variant says what the fields `sub`, `a`, `b` and `c` hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[repr(u8)]
 pub enum TraceEventKind {
-    /// A process starts; a = incarnation, b = 1 if its last record was torn.
+    /// A process boots. `a` is its incarnation, and `b` is 1 if its last record was torn.
     Boot,
-    /// A message leaves: node to peer; sub = kind, a = epoch, b = number, c = count of its
-    /// kind on its link.
+    /// `node` sends a message to `peer`. `sub` is its kind, `a` its epoch, `b` its number, and `c`
+    /// its count among the messages of that kind on the link.
     Send,
-    /// A message is handled; cause = its Send; fields as there.
+    /// `node` handles a message from `peer`. The cause is the `Send`, and `sub`, `a`, `b` and `c`
+    /// are the same as there.
     Receive,
-    /// A message will not arrive; cause = its Send; node, peer, a as there; sub = `Loss`, b =
-    /// the flight's planned length in µs.
+    /// A message is lost. The cause is the `Send`, and `node`, `peer` and `a` are the same as
+    /// there. `sub` is the [`Loss`], and `b` is the planned latency in microseconds.
     Lost,
-    /// A timer runs out; sub = slot.
+    /// A timer fires. `sub` is its slot.
     Timer,
-    /// Records are synced; cause = where the last of them was written, a = up to which.
+    /// A sync completes. `a` is the last record that it covers, and the cause is the event that
+    /// wrote that record.
     Durable,
-    /// A client begins an operation; a = place in the history.
+    /// A client invokes an operation. `a` is its index in the history.
     Request,
-    /// A client has its answer; a = place in the history.
+    /// A client gets its answer. `a` is the operation's index in the history.
     Answer,
-    /// A client stops waiting; a = place in the history.
+    /// A client stops waiting for an answer. `a` is the operation's index in the history.
     GiveUp,
-    /// The protocol names what happened; sub = event, a = epoch, b = index, peer.
+    /// A process emits one of its protocol's events, which may name a `peer`. `sub` is the event's
+    /// index in the declaration, `a` is an epoch and `b` an index.
     Mark,
-    /// What is shown of a node changes; sub = state, a = epoch, b = `Status` as number.
+    /// A node's status changes. `sub` is its state, `a` its epoch, and `b` its
+    /// [`Status`](crate::view::Status) as a number.
     Face,
-    /// A line acts; sub = `LineClass`, a = rank within its class.
+    /// A scenario line acts. `sub` is its [`LineClass`], and `a` is its index in that class.
     Line,
-    /// A line has no effect; sub = `LineClass`, a = rank, b = `Skip`, peer = concerned node.
+    /// A scenario line has no effect. `sub` and `a` are as for `Line`, `b` is the [`Skip`], and
+    /// `node` is the node concerned, if any.
     Skipped,
-    /// Power cut.
+    /// A node loses power.
     Crash,
-    /// Process death.
+    /// A node's process is killed.
     Kill,
-    /// Boots again.
+    /// A node restarts.
     Restart,
-    /// Stops.
+    /// A node is paused.
     Pause,
-    /// Goes on.
+    /// A paused or suspended node resumes.
     Resume,
-    /// The network falls into groups.
+    /// The network is partitioned.
     Partition,
-    /// A link is cut: node to peer; c = 1 + the kind of message, if it is cut only for that.
+    /// The link from `node` to `peer` is cut. `a` is 1 if both directions are. If only one kind of
+    /// message is cut, `c` is that kind plus 1.
     Cut,
-    /// Cuts and partition are undone.
+    /// Cuts, clogs or the partition are healed.
     Heal,
-    /// A clock runs at another rate; a = ppm as i32.
+    /// A node's clocks change their rate. `a` is the drift in ppm, as an `i32`.
     Drift,
-    /// A held message goes on.
+    /// A held message is released.
     Deliver,
-    /// A check fails; sub = check.
+    /// A check is violated. `sub` is its index in the declaration.
     Violated,
-    /// The disk is gone, and the process with it.
+    /// A node's disk is erased. Its process has been killed first.
     Wipe,
-    /// The machine stops, its clocks too.
+    /// A node's machine is suspended, which also stops its clocks.
     Suspend,
-    /// Handling takes longer; a = by how much, µs, 0 when that is over.
+    /// A node becomes slow. `a` is the time that each input takes in microseconds, or 0 when the
+    /// slowness ends.
     Slow,
-    /// The wall clock jumps; a and b = the low and the high half of an i64 of µs.
+    /// A wall clock jumps. `a` and `b` are the low and high halves of the amount, an `i64` of
+    /// microseconds.
     Step,
-    /// The wall clock is led; a and b as at Step, c = ppm.
+    /// A wall clock starts to slew. `a` and `b` are as for `Step`, and `c` is the rate in ppm.
     Slew,
-    /// What is sent on the link waits: node to peer; a = 0 when that is over.
+    /// The link from `node` to `peer` becomes clogged (`a` is 1) or clear again (`a` is 0).
     Clog,
-    /// Something is wrong with the disk; sub = `disk_code`, a = its parameter, b = 0 when that
-    /// is over.
+    /// A disk fault begins (`b` is 1) or ends (`b` is 0). `sub` is its code, and `a` is its
+    /// parameter.
     Disk,
-    /// Another law of the network: node to peer, or of all; sub = `law_code`, a = its parameter,
-    /// b and c = the rest of a latency or a bandwidth.
+    /// A setting changes for the link from `node` to `peer`, or for all links. `sub` and `a` are
+    /// its [`link_setting_code`]. `b` and `c` hold the rest of a latency or a bandwidth.
     Law,
-    /// A sync fails; a = from which record on.
+    /// A sync fails. `a` is the first record that it should have stored.
     Failed,
-    /// The process ends itself, or will not start from its disk (sub = 1).
+    /// A process exits, or refuses to boot from its disk (`sub` is 1).
     Exit,
-    /// A message waits at the end of its link, which is clogged or keeps the order: node to
-    /// peer; cause = its Send.
+    /// A message from `node` to `peer` is due but has to wait, because of a clog, FIFO order or the
+    /// adversary. The cause is the `Send`.
     Waits,
-    /// A message is drawn to arrive twice: node to peer; cause = its Send.
+    /// A message from `node` to `peer` is duplicated at random. The cause is the `Send`.
     Doubled,
-    /// A server hears an operator's order; sub = which.
+    /// A node handles an admin command. `sub` is its index in the declaration.
     Told,
-    /// The system keeps its word from now on: the global stabilisation time has come, or a
-    /// core is healed (sub = 1).
+    /// The system is stable from now on: the global stabilisation time has come, or a core has been
+    /// healed (`sub` is 1).
     Stable,
 }
 
 impl TraceEventKind {
-    /// Its word, as recordings and reports have it.
+    /// The name that recordings and reports use for this kind.
     pub const fn word(self) -> &'static str {
         match self {
             TraceEventKind::Boot => "boot",
@@ -151,11 +160,11 @@ impl TraceEventKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Loss {
-    /// Drawn.
+    /// The link's loss rate chose it at random.
     Drawn,
     /// The link is cut.
     Cut,
-    /// A line drops it.
+    /// A scenario line drops it.
     Dropped,
     /// The receiver is down.
     Down,
@@ -163,15 +172,16 @@ pub enum Loss {
     Full,
 }
 
-/// The lists that lines stand in; within a list they keep their rank when others are added.
+/// The classes of scenario lines that act. A line is identified by its class and its index in that
+/// class.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum LineClass {
-    /// `at` lines, by time then place.
+    /// `at` lines, ordered by time and then by line number.
     At,
-    /// `when` lines, by place.
+    /// `when` lines, in the scenario's order.
     When,
-    /// Fates of messages, by place.
+    /// Lines that decide the fate of a message, in the scenario's order.
     Fate,
 }
 
@@ -179,7 +189,7 @@ pub enum LineClass {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Skip {
-    /// Nobody matches the selector.
+    /// No node matches the selector.
     Nobody,
     /// The node is down already.
     IsDown,
@@ -189,7 +199,7 @@ pub enum Skip {
     IsPaused,
     /// The node is not paused.
     NotPaused,
-    /// The node is down and has no timers.
+    /// The node has no election timer running.
     NoTimer,
     /// The link is cut already.
     IsCut,
@@ -197,23 +207,23 @@ pub enum Skip {
     Whole,
     /// No such message is in flight.
     NoMessage,
-    /// The groups leave the network as it is.
+    /// The partition would separate no nodes, or is already in force.
     NotDivided,
     /// The disk has no such record.
     NoRecord,
     /// There is nothing wrong with the disk.
     IsSound,
-    /// It is so already.
+    /// What the line asks for is already the case.
     IsSo,
-    /// In a synchronous system nothing is lost, late or slow.
+    /// The timing model forbids it: in a synchronous system nothing is lost, late or slow.
     IsSynchronous,
-    /// Processes fail for good.
+    /// Failures are crash-stop, so no node restarts.
     IsStopped,
-    /// No servers are left that would suffice.
+    /// Too few servers can be brought back to make progress.
     NoCore,
 }
 
-/// What is wrong with a disk, as a number in the trace.
+/// Encodes a disk fault for the trace, as a code and a parameter.
 pub fn disk_code(fault: DiskFault) -> (u8, u32) {
     match fault {
         DiskFault::Lies => (0, 0),
@@ -226,9 +236,9 @@ pub fn disk_code(fault: DiskFault) -> (u8, u32) {
     }
 }
 
-/// A law of the network, as a number in the trace.
-pub fn law_code(law: Law) -> (u8, u32) {
-    match law {
+/// Encodes a link setting for the trace, as a code and a parameter.
+pub fn link_setting_code(setting: Law) -> (u8, u32) {
+    match setting {
         Law::Latency(range, _) => (0, range.high as u32),
         Law::Loss(ppm) => (1, ppm),
         Law::Duplicate(ppm) => (2, ppm),
@@ -241,15 +251,16 @@ pub fn law_code(law: Law) -> (u8, u32) {
 /// The scenario's words for disk faults, indexed by `disk_code`.
 pub const DISK_WORDS: [&str; 7] = ["lies", "fails", "full", "tears", "slow", "corrupts", "sound"];
 
-/// The scenario's words for link settings, indexed by [`law_code`].
-pub const LAW_WORDS: [&str; 6] = ["latency", "loss", "duplicate", "reorder", "bandwidth", "order"];
+/// The scenario's words for link settings, indexed by [`link_setting_code`].
+pub const LINK_SETTING_WORDS: [&str; 6] =
+    ["latency", "loss", "duplicate", "reorder", "bandwidth", "order"];
 
 const SPREADS: [Spread; 3] = [Spread::Uniform, Spread::Normal, Spread::Heavy];
 
-/// Stores a link setting in an event, so that [`Event::law`] can read it back.
-pub(super) fn with_law(event: TraceEvent, law: Law) -> TraceEvent {
-    let (sub, a) = law_code(law);
-    let (b, c) = match law {
+/// Stores a link setting in an event, so that [`TraceEvent::link_setting`] can read it back.
+pub(super) fn with_link_setting(event: TraceEvent, setting: Law) -> TraceEvent {
+    let (sub, a) = link_setting_code(setting);
+    let (b, c) = match setting {
         Law::Latency(range, spread) => (range.low as u32, spread as u32),
         Law::Bandwidth(bytes) => ((bytes >> 32) as u32, 0),
         _ => (0, 0),
@@ -260,7 +271,7 @@ pub(super) fn with_law(event: TraceEvent, law: Law) -> TraceEvent {
 impl TraceEvent {
     /// The link setting of a `Law` event. Older recordings do not say which it was.
     #[doc(hidden)]
-    pub fn law(&self) -> Option<Law> {
+    pub fn link_setting(&self) -> Option<Law> {
         let (a, b) = (u64::from(self.a), u64::from(self.b));
         Some(match self.sub {
             0 => Law::Latency(Range { low: b, high: a }, *SPREADS.get(self.c as usize)?),
@@ -274,27 +285,28 @@ impl TraceEvent {
     }
 }
 
-/// One event.
+/// One event of the trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TraceEvent {
-    /// Virtual time, µs.
+    /// When it happened, in virtual time.
     pub time_us: u64,
-    /// The event that caused it, or `NONE`.
+    /// The event that caused it, or [`NONE`].
     pub cause: EventId,
-    /// See `What`.
+    /// The first argument. [`TraceEventKind`] gives its meaning for each kind.
     pub a: u32,
-    /// See `What`.
+    /// The second argument.
     pub b: u32,
-    /// See `What`.
+    /// The third argument.
     pub c: u32,
-    /// Where, or `NO_NODE`.
+    /// The node at which it happened, or [`NO_NODE`].
     pub node: NodeId,
-    /// The other node, or `NO_NODE`.
+    /// The other node involved, or [`NO_NODE`].
     pub peer: NodeId,
-    /// What.
+    /// Its kind.
     pub what: TraceEventKind,
-    /// See `What`.
+    /// A subtype, such as the kind of a message. [`TraceEventKind`] gives its meaning for each
+    /// kind.
     pub sub: u8,
 }
 
-const _: () = assert!(size_of::<TraceEvent>() == 32, "the bound on a trace's memory counts on it");
+const _: () = assert!(size_of::<TraceEvent>() == 32, "the trace's memory limit assumes this size");

@@ -30,14 +30,15 @@ impl Ending {
 }
 
 impl World {
-    /// Sets the time after whose last step the checks make their
-    /// [final judgement](super::Protocol::final_judgement). Call it again after changing the script.
+    /// Sets the end of the run. After the last step up to that time, the checks make their [final
+    /// judgement](super::Protocol::final_judgement). Call it again after changing the script.
     pub fn set_end(&mut self, end_us: u64) {
         self.ending = if self.kernel.now_us <= end_us { Ending::at(end_us) } else { Ending::NEVER };
     }
 
-    /// What the check at this place of the declaration has judged by `now_us`, which is no earlier
-    /// than the last step and earlier than the next. It means nothing once the check is violated.
+    /// What the check with this index in the declaration has judged by `now_us`, which must be no
+    /// earlier than the last step and earlier than the next. The result is meaningless once the
+    /// check is violated.
     pub fn judgement(&self, check: u8, now_us: u64) -> Judgement {
         let is_over = now_us == self.ending.end_us;
         match self.ending.judgements.get(usize::from(check)).filter(|_| is_over) {
@@ -48,14 +49,15 @@ impl World {
         }
     }
 
-    /// The check's final judgement, or that at the last step if the run has stopped before its end.
+    /// The check's final judgement, or its judgement at the last step if the run stopped before its
+    /// end.
     pub fn last_judgement(&self, check: u8) -> Judgement {
         let has_ended = !self.ending.judgements.is_empty();
         let end_us = if has_ended { self.ending.end_us } else { 0 };
         self.judgement(check, end_us.max(self.kernel.now_us))
     }
 
-    /// The judgement of a check that does not need the protocol's.
+    /// The judgement that the simulator can make without asking the protocol, if any.
     fn simulator_judgement(&self, check: u8) -> Option<Judgement> {
         if !self.members.applies(check) {
             return Some(Judgement::not_judged("it does not apply to these settings"));
