@@ -2,11 +2,11 @@
 //! inboxes, trace, digest. Payloads are handles. Everything that decides the future of a
 //! run, except the processes themselves, is here, and can be cloned.
 
-use super::clock::{Clock, Wall};
+use super::clock::{Clock, WallClock};
 use super::flights::Flights;
 use super::model::Model;
-use super::network::{FlightFace, Links, PlannedFate};
-use super::queue::{Queue, Turn};
+use super::network::{Links, MessageHeader, PlannedFate};
+use super::queue::{Queue, QueueKey};
 use super::trace::{EventId, NO_NODE, NONE, TraceEvent, TraceEventKind};
 use super::traffic::{NODES_MAX, Traffic};
 use crate::check::Violation;
@@ -38,7 +38,7 @@ pub enum Input {
         /// Its content's hash.
         hash: u64,
         /// What travelled, for the trace.
-        face: FlightFace,
+        face: MessageHeader,
     },
     /// A timer of this slot, if it still has this generation.
     Timer {
@@ -77,9 +77,9 @@ pub struct TimerSlot {
     /// Virtual time of its setting, µs.
     pub since_us: u64,
     /// When it is due; never, while its clock stands.
-    due: Option<Turn>,
+    due: Option<QueueKey>,
     /// The entry of the queue that stands for it. It may come before the timer is due.
-    queued: Option<Turn>,
+    queued: Option<QueueKey>,
 }
 
 /// Progress of a node's disk; the records themselves are typed and stand elsewhere.
@@ -159,7 +159,7 @@ pub struct Node {
     /// Its monotonic clock.
     pub clock: Clock,
     /// Its wall clock.
-    pub wall: Wall,
+    pub wall: WallClock,
     /// Handling one thing takes so long, µs, until this lapse ends it.
     pub slow: (u64, u32),
     /// Until when it is busy with what it handled last, µs.
@@ -388,9 +388,9 @@ impl Kernel {
             + size_of_val(&*self.fates)
             + size_of_val(&*self.out)
             + size_of_val(&*self.raised)
-            + self.queue.weight()
-            + self.flights.weight(&later.flights)
-            + self.traffic.weight()
+            + self.queue.heap_size()
+            + self.flights.heap_size(&later.flights)
+            + self.traffic.heap_size()
             + self.burst.1.len() * size_of::<((u16, u16), u64)>()
             + self.busy_until.len() * size_of::<((u16, u16), u64)>()
     }
@@ -473,7 +473,7 @@ impl Kernel {
     /// Whether a timer is due with this entry of the queue. Most timers are set anew before they
     /// run out, so that costs no entry: the one that is there comes too early and goes back.
     #[inline(never)]
-    fn is_due(&mut self, node: u16, slot: u8, turn: Turn) -> bool {
+    fn is_due(&mut self, node: u16, slot: u8, turn: QueueKey) -> bool {
         let node_is_down = self.nodes[usize::from(node)].standing() == Status::Down;
         let timers = &mut self.nodes[usize::from(node)].timers;
         let timer = timers.get_mut(usize::from(slot)).filter(|timer| timer.queued == Some(turn));
@@ -490,7 +490,7 @@ impl Kernel {
     }
 
     #[cfg_attr(not(debug_assertions), inline(always))]
-    fn is_alive(&mut self, pending: &Pending, turn: Turn) -> bool {
+    fn is_alive(&mut self, pending: &Pending, turn: QueueKey) -> bool {
         match *pending {
             Pending::Flight { slot, send } => self
                 .flight(slot)

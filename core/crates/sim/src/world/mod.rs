@@ -29,7 +29,9 @@ mod whereabouts;
 
 #[doc(hidden)]
 pub use crate::released::world::*;
-pub use clock::{Clock, WALL_START_US, Wall};
+#[doc(hidden)]
+pub use crate::released_world::world::*;
+pub use clock::{Clock, WALL_START_US, WallClock};
 pub use explored::{CommandOf, ConfigOf, Ends, Explored, MessageOf, ProcessOf, RecordOf, TimerOf};
 pub use interface::{Guard, Judged, Members, Seen};
 pub use kernel::{
@@ -38,15 +40,15 @@ pub use kernel::{
 pub use limit::Limit;
 pub use members::{ANSWER_BYTES_MAX, Activity, Processes};
 pub use model::Model;
-pub use network::{Flight, FlightFace, Held, Laws, Links, PlannedFate, Printed};
+pub use network::{Flight, Held, LinkSettings, Links, MessageHeader, OutgoingHeader, PlannedFate};
 pub use protocol::{Cause, MachineOf, Protocol, Registered, Setup, role_at};
 pub use random_runs::{Pace, RandomRuns};
 pub use scene::{Coming, Question, Reason, WhyNot, WorldView};
 pub use script::{Script, WhenLine, Workload, find, raised_by};
 #[doc(hidden)]
-pub use trace::{DISK_WORDS, LAW_WORDS};
+pub use trace::{DISK_WORDS, LINK_SETTING_WORDS};
 pub use trace::{
-    EventId, LineClass, Loss, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, law_code,
+    EventId, LineClass, Loss, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, link_setting_code,
 };
 pub use whereabouts::{Exchange, Place, Silence};
 
@@ -136,7 +138,7 @@ pub struct World {
     script: Rc<Script>,
     names: Rc<[Name]>,
     /// The links before any line has touched them.
-    whole: model::Whole,
+    whole: model::InitialLinks,
     /// Next line with a time.
     at: usize,
     /// Triggers that have fired.
@@ -242,7 +244,7 @@ impl World {
     /// Takes over from an earlier state of the same run what says the same: a copy of this
     /// world then costs less beside one of that.
     pub fn lean_on(&mut self, earlier: &World) {
-        self.kernel.flights.share(&earlier.kernel.flights);
+        self.kernel.flights.share_with(&earlier.kernel.flights);
         self.members.lean_on(&*earlier.members);
     }
 
@@ -403,7 +405,7 @@ impl World {
             Pending::Wake { node, .. } => self.wake(NodeId(node)),
             Pending::Resume { node, .. } => self.resume(NodeId(node)),
             Pending::Stable => self.stabilise(),
-            Pending::Lapse { lapse } => self.end_lapse(lapse),
+            Pending::Lapse { lapse } => self.expire_faults(lapse),
         }
     }
 
@@ -625,7 +627,7 @@ impl World {
     /// A process ends itself: what it did last is not done, what it wrote before survives.
     #[inline(never)]
     fn part(&mut self, id: NodeId) {
-        self.stop_because(id, TraceEventKind::Exit);
+        self.take_down(id, TraceEventKind::Exit);
         self.fire_triggers();
     }
 
