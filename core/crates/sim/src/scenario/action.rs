@@ -1,4 +1,4 @@
-//! What can happen at a time or on an event, read from tokens. Never decides when.
+//! Parses an action: the part of a line after `at TIME` or `when EVENT:`.
 
 use super::ast::*;
 use super::cursor::{Cursor, LARGEST, Mention, Offer};
@@ -13,17 +13,17 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// How far a clock may be off, parts per million.
+/// The largest rate at which a clock can drift or slew.
 pub(super) const DRIFT_MAX_PPM: i32 = 500_000;
-/// How fast a wall clock is led to the right time unless said, parts per million.
+/// The rate of a `slew` without `at`. The kernel's clock discipline uses the same rate.
 pub(super) const SLEW_PPM: u32 = 500;
 
-/// More names than any run has nodes.
+/// The most nodes that one line can name. No run has this many.
 const NAMES_MAX: usize = 1_200;
 
 type Read<T> = Result<T, Diagnostic>;
 
-/// An action, up to the end of the line.
+/// Parses an action, which extends to the end of the line.
 pub(super) fn action(cursor: &mut Cursor) -> Read<Action> {
     cursor.offer(Offer::Action);
     let (word, place) = cursor.word("an action", "For example: crash n1")?;
@@ -119,13 +119,13 @@ fn cut(cursor: &mut Cursor) -> Read<Action> {
     Ok(Action::Fate(Fate::Drop, MessageName { link, kind: kind.to_string(), count: 0 }))
 }
 
-/// `leader`, `all`, ..., or names.
+/// A selector such as `leader` or `all`, or a list of node names.
 fn selector(cursor: &mut Cursor) -> Read<Selector> {
     let mut seen = Vec::new();
     selector_of(cursor, &mut seen)
 }
 
-/// A selector none of whose names is among `seen`; they are added to it.
+/// Parses a selector that must not repeat any name in `seen`, and adds its names to `seen`.
 fn selector_of(cursor: &mut Cursor, seen: &mut Vec<Name>) -> Read<Selector> {
     cursor.offer(Offer::Selector);
     let word = cursor.word_ahead(0);
@@ -137,7 +137,7 @@ fn selector_of(cursor: &mut Cursor, seen: &mut Vec<Name>) -> Read<Selector> {
     let is_name =
         |word: Option<&str>| word.and_then(|it| words::name(it).or(wildcard(it))).is_some();
     loop {
-        // `n1, n2` is as good as `n1 n2`.
+        // Commas between names are optional.
         if !names.is_empty() && cursor.comes(Sort::Comma) && is_name(cursor.word_ahead(1)) {
             cursor.skip();
         }
@@ -181,7 +181,7 @@ fn wildcard(word: &str) -> Option<Name> {
     Some(Name { prefix: char::from(letter), number: 0 }).filter(|name| name.is_wildcard())
 }
 
-/// `for 300ms`; the `for` may be left out, the time too.
+/// An optional duration, `for 300ms` or just `300ms`, in µs.
 fn span_for(cursor: &mut Cursor) -> Read<Option<u64>> {
     let said = cursor.take_word("for");
     let timed = cursor.word_ahead(0).is_some_and(|w| w.starts_with(|c: char| c.is_ascii_digit()));
@@ -200,7 +200,7 @@ fn adversary(cursor: &mut Cursor) -> Read<Action> {
     Ok(Action::Adversary(Adversary::Patient))
 }
 
-/// `tell leader transfer n3`; what it can be told, the declaration knows.
+/// `tell leader transfer n3`. The command is validated later, against the declaration.
 fn tell(cursor: &mut Cursor) -> Read<Action> {
     let whom = selector(cursor)?;
     cursor.offer(Offer::Order);
@@ -208,7 +208,7 @@ fn tell(cursor: &mut Cursor) -> Read<Action> {
     command(cursor, whom, name.to_string(), place)
 }
 
-/// `traitor n2 lies`; the declaration knows how its traitors can behave.
+/// `traitor n2 lies`. The behaviour is validated later, against the declaration.
 fn traitor(cursor: &mut Cursor) -> Read<Action> {
     let whom = selector(cursor)?;
     cursor.offer(Offer::Manner);
@@ -217,7 +217,7 @@ fn traitor(cursor: &mut Cursor) -> Read<Action> {
     command(cursor, whom, format!("{}{manner}", words::TRAITOR), place)
 }
 
-/// The arguments of a command whose name is at `place`.
+/// Parses the arguments of the command whose name is at `location`.
 fn command(cursor: &mut Cursor, whom: Selector, name: String, place: Place) -> Read<Action> {
     let mut order = OrderCall { name, arguments: Vec::new() };
     while let Some(word) = cursor.word_ahead(0) {
@@ -273,7 +273,7 @@ fn disk(cursor: &mut Cursor) -> Read<Action> {
     Ok(Action::Disk(whom, fault, span_us))
 }
 
-/// `by -5s` or `by 20ms`, µs.
+/// `by -5s` or `by 20ms`, in µs.
 fn by_signed(cursor: &mut Cursor) -> Read<i64> {
     cursor.keyword("by", "For example: by 20ms, or by -5s")?;
     let place = cursor.place();
@@ -284,7 +284,7 @@ fn by_signed(cursor: &mut Cursor) -> Read<i64> {
     Ok(if back { -(us as i64) } else { us as i64 })
 }
 
-/// `slew n2 by 20ms at 500ppm`; 500 ppm, as the kernel's clock discipline does, unless said.
+/// `slew n2 by 20ms` or `slew n2 by 20ms at 500ppm`
 fn slew(cursor: &mut Cursor) -> Read<Action> {
     let whom = selector(cursor)?;
     let by_us = by_signed(cursor)?;
@@ -355,7 +355,7 @@ fn drift(cursor: &mut Cursor) -> Read<Action> {
     }
 }
 
-/// What stands behind `drop`, `hold`, `delay` or `duplicate`.
+/// Parses what follows `word`, which is `drop`, `hold`, `delay` or `duplicate`.
 pub(super) fn fate_of(cursor: &mut Cursor, word: &str) -> Read<(Fate, MessageName)> {
     let message = message_name(cursor)?;
     let fate = match word {
@@ -392,7 +392,7 @@ pub(super) fn message_name(cursor: &mut Cursor) -> Read<MessageName> {
     }
 }
 
-/// `say "caption" "under"`, `say "caption" ask "question" "answer" "answer"`,
+/// `say "caption" "second line"`, `say "caption" ask "question" "answer" "answer"` or
 /// `say "caption" bears out "answer"`
 fn say(cursor: &mut Cursor) -> Read<Action> {
     let text = caption(cursor)?;
@@ -436,10 +436,10 @@ fn question(cursor: &mut Cursor) -> Read<Question> {
     Ok(Question { text, answers })
 }
 
-/// Answers to choose from.
+/// The most answers that a question can offer.
 const ANSWERS_MAX: usize = 3;
 
-/// A text whose `{words}` are place-holders.
+/// One line of a caption, which may contain placeholders such as `{node}`.
 fn caption(cursor: &mut Cursor) -> Read<String> {
     let token = cursor.text("a caption")?;
     mention_placeholders(cursor, &token);

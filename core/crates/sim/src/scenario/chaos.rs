@@ -1,6 +1,9 @@
-//! What a `chaos` line lets happen: a list of timed actions that depends on nothing but the
-//! line and the text's header, so that writing the list out gives the same run. Faults come
-//! and go with quiet times between them, as in TigerBeetle's VOPR. Never looks at a run.
+//! Expands a `chaos` line into a list of timed actions. Faults come and go with quiet periods
+//! between them, as in TigerBeetle's VOPR.
+//!
+//! The list depends only on the line, the scenario's settings and earlier `traitor` lines, and
+//! never on the state of a run, so writing it out gives the same run. Changing the number or the
+//! order of the random draws here changes the run of every scenario with a `chaos` line.
 
 use super::TRAITOR;
 use super::ast::*;
@@ -11,17 +14,17 @@ use crate::rng::Rng;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Without `until` and `end` the faults stop here, µs.
+/// When the faults stop if the scenario has neither `until` nor `end`.
 const HORIZON_US: u64 = 60_000_000;
-/// A chaos line makes at most so many actions.
+/// A `chaos` line stops adding faults once it has generated this many actions.
 pub const CHAOS_ACTIONS_MAX: usize = 10_000;
 
-/// Faults that chaos never draws: a transport's order is no accident, and a single message has
-/// no name before it is sent.
+/// The faults that `chaos` never injects. Delivery order is a property of the transport rather than
+/// a fault, and the others need a particular message, which is not known before the run.
 pub const NEVER_DRAWN: [&str; 4] = ["order", "drop", "hold", "delay"];
 
-/// The kinds, each with the mean quiet time between two of its faults at intensity 1, in
-/// highest latencies.
+/// Each kind of fault, with the mean quiet period between two such faults at intensity 1, as a
+/// multiple of the maximum latency.
 const KINDS: [(ChaosKind, u64); 6] = [
     (ChaosKind::Crash, 120),
     (ChaosKind::Partition, 200),
@@ -31,7 +34,8 @@ const KINDS: [(ChaosKind, u64); 6] = [
     (ChaosKind::Link, 150),
 ];
 
-/// The actions of a text's `chaos` line in order of time, µs; none without such a line.
+/// The actions that the scenario's `chaos` line generates, each with its time in µs and sorted by
+/// time. The list is empty if there is no such line.
 pub fn expand(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, Action)> {
     let Some((_, chaos)) = scenario.chaos() else { return Vec::new() };
     let until_us = chaos.until_us.or(scenario.end_us()).unwrap_or(HORIZON_US);
@@ -62,7 +66,8 @@ pub fn expand(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, Actio
         let next_us = chaos.from_us + round(dice.between(quiet_us / 4, quiet_us * 7 / 4));
         sources.push(Source { kind, dice, next_us, quiet_us });
     }
-    // In the order of time over all kinds: whether a majority is left depends on what was before.
+    // Faults of all kinds are generated in time order, because whether a fault leaves a majority
+    // depends on the earlier ones.
     while let Some(source) = sources.iter_mut().min_by_key(|source| source.next_us) {
         if source.next_us >= until_us || plan.timed.len() >= CHAOS_ACTIONS_MAX {
             break;
@@ -78,31 +83,34 @@ pub fn expand(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, Actio
     plan.timed
 }
 
-/// A span that reads well: whole milliseconds, at least one.
+/// Rounds a duration down to whole milliseconds, but to at least one, so that it is easy to read.
 fn round(us: u64) -> u64 {
     (us / 1_000).max(1) * 1_000
 }
 
-/// One kind of fault and when it strikes next.
+/// The generator for one kind of fault.
 struct Source {
     kind: ChaosKind,
     dice: Rng,
+    /// When its next fault begins.
     next_us: u64,
+    /// The mean time between the end of one fault and the start of the next.
     quiet_us: u64,
 }
 
+/// The schedule of faults while it is being generated.
 struct Plan<'a> {
     scenario: &'a Scenario,
     declaration: &'a Declaration,
     chaos: &'a Chaos,
     servers: u64,
-    /// Servers and services.
+    /// The number of servers and services.
     nodes: u64,
     services: Vec<Name>,
     clients: Vec<Name>,
-    /// The highest latency, µs: what all spans are measured by.
+    /// The maximum latency, and at least 1 ms. The durations of faults are multiples of it.
     unit_us: u64,
-    /// Servers that cannot work with the others, from when to when.
+    /// Each node that a fault takes out of service, with the start and end of that outage in µs.
     out: Vec<(Name, u64, u64)>,
     timed: Vec<(u64, Action)>,
 }
@@ -112,7 +120,7 @@ fn one(name: Name) -> Selector {
 }
 
 impl Plan<'_> {
-    /// A server by its number, or a service by what is left of it.
+    /// The node with this number, counting from 1 through the servers and then the services.
     fn server(&self, number: u64) -> Name {
         if number > self.servers {
             return self.services[(number - self.servers - 1) as usize];
@@ -158,7 +166,8 @@ impl Plan<'_> {
         }
     }
 
-    /// Does it unless the protocol does not tolerate it; whether it was done.
+    /// Adds an action and returns true, unless it is a fault that the protocol does not tolerate
+    /// and the line lacks `beyond-model`.
     fn act(&mut self, time_us: u64, action: Action) -> bool {
         let fault = faults::of_action(&action);
         let beyond = fault.is_some_and(|f| !faults::tolerated(f, self.declaration, self.scenario));
@@ -169,7 +178,7 @@ impl Plan<'_> {
         done
     }
 
-    /// Servers that are out at some time of this span.
+    /// The nodes that are out of service at any time in this period.
     fn out_between(&self, from_us: u64, to_us: u64) -> Vec<Name> {
         let mut names: Vec<Name> = Vec::new();
         for &(name, out_us, back_us) in &self.out {
@@ -180,8 +189,8 @@ impl Plan<'_> {
         names
     }
 
-    /// Takes these servers out for a span, if none of them is out already and, where that is
-    /// asked for, more than half of all are left.
+    /// Records an outage of these nodes and returns true. It refuses if one of them is already out
+    /// in that period, or if `keep-majority` is set and no majority of servers would be left.
     fn take_out(&mut self, names: &[Name], from_us: u64, to_us: u64) -> bool {
         let out = self.out_between(from_us, to_us);
         let letter = self.declaration.roles.first().map(|role| role.prefix);
@@ -207,7 +216,8 @@ impl Plan<'_> {
         }
     }
 
-    /// One server, sometimes two, now and then all of them or a client.
+    /// Picks the nodes to crash or pause: usually one, sometimes two, and occasionally all of them
+    /// or a client.
     fn victims(&self, dice: &mut Rng) -> Vec<Name> {
         let first = dice.between(1, self.nodes);
         let second = dice.between(1, self.nodes);
@@ -279,7 +289,7 @@ impl Plan<'_> {
         if !self.take_out(&few.clone(), from_us, to_us) {
             return;
         }
-        // A client on the lonely side keeps its leader busy; else clients reach everyone.
+        // A client on the minority side keeps a leader there busy. Other clients reach everyone.
         few.extend(self.clients.first().filter(|_| client_moves));
         let groups = vec![Selector::Names(few), Selector::Names(many)];
         self.act(from_us, Action::Partition(groups));
@@ -318,7 +328,7 @@ impl Plan<'_> {
                 self.act(from_us, Action::Disk(who, DiskFault::Slow(by_us), span_us));
             }
             8..=11 => {
-                // Power fails while it tears: that is what makes it seen.
+                // A torn write shows only if the power fails during the fault.
                 if self.take_out(&[name], from_us, to_us) {
                     self.act(from_us, Action::Disk(who.clone(), DiskFault::Tears, span_us));
                     self.act(from_us + round((to_us - from_us) / 2), Action::Crash(who.clone()));
@@ -333,7 +343,7 @@ impl Plan<'_> {
                 }
             }
             16 => {
-                // A server that finds a rotten record never starts again: only one of them.
+                // A server that finds a corrupt record never starts again, so corrupt only one.
                 let rotten = |(_, action): &(u64, Action)| {
                     matches!(action, Action::Disk(_, DiskFault::Corrupts(_), _))
                 };
@@ -352,7 +362,7 @@ impl Plan<'_> {
         if ends < 2 {
             return;
         }
-        // One end at least is a server: clients do not speak to each other.
+        // At least one end is a server or a service, because clients do not talk to each other.
         let (server, other) = (dice.between(1, self.nodes), dice.between(1, ends - 1));
         let other = if other >= server { other + 1 } else { other };
         let (first, second) = if dice.percent(50) { (server, other) } else { (other, server) };
@@ -365,7 +375,7 @@ impl Plan<'_> {
         let (a, b) = (name(first), name(second));
         let law = match which {
             0..=7 => {
-                // Cuts of servers count: two of them may leave nobody a majority.
+                // A cut counts as an outage, because two cuts can leave no server with a majority.
                 let lonely: Vec<Name> = if first <= self.nodes { vec![a] } else { Vec::new() };
                 if !self.take_out(&lonely, from_us, to_us) {
                     return;

@@ -1,5 +1,6 @@
-//! Judges what the lines of a text mention: against the protocol's declaration, and against
-//! one another (a node that is not there, a seed set twice). Never judges the form of a line.
+//! Validates the parsed lines against the protocol's declaration and against each other. It finds
+//! errors such as an unknown parameter, a node that does not exist or a seed that is set twice.
+//! Syntax errors are the parser's job.
 
 use super::ast::*;
 use super::comparison::MESSAGES;
@@ -13,20 +14,20 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// Largest number of a client.
+/// The highest number that a client can have.
 pub(super) const CLIENTS_MAX: u16 = 100;
 
-/// Checking stops after this many mistakes.
+/// Validation stops after this many errors.
 const MISTAKES_MAX: usize = 1_000;
 
-/// A line as it was read.
+/// A parsed line, with what validation needs to know about it.
 pub(super) struct Line {
     pub statement: Statement,
-    /// Its first word.
+    /// The location of its first word.
     pub head: Place,
     pub mentions: Vec<(Place, Mention)>,
-    /// The first word of a line that could not be read: what it would have said is not
-    /// missed elsewhere.
+    /// If the line has a syntax error, its first word. Other lines are then not blamed for the
+    /// absence of what this line would have declared.
     pub unreadable: Option<String>,
 }
 
@@ -42,7 +43,7 @@ impl Line {
     }
 }
 
-/// What mentions are judged against; what is unknown is not judged.
+/// What mentions are validated against. Validation that needs a field is skipped if it is `None`.
 pub(super) struct Context<'a> {
     pub declaration: Option<&'a Declaration>,
     pub nodes: Option<u16>,
@@ -50,7 +51,7 @@ pub(super) struct Context<'a> {
     pub services: Vec<Name>,
 }
 
-/// Everything wrong with lines that each have the right form.
+/// Finds the errors in a scenario other than syntax errors.
 pub(super) fn whole(
     lines: &[Line],
     declaration: Option<&Declaration>,
@@ -116,7 +117,8 @@ pub(super) fn whole(
     wrong
 }
 
-/// What may be said only once, as it stands behind "sets".
+/// If a scenario may have this setting only once, its description, worded to follow "line 3 already
+/// sets".
 pub(super) fn single(kind: &Kind) -> Option<String> {
     let of_link = |what: &str, link: &Option<Link>| match link {
         Some(link) => format!("the {what} of {link}"),
@@ -164,7 +166,8 @@ fn duplicates(lines: &[Line], wrong: &mut Vec<Diagnostic>) {
     }
 }
 
-/// What is borne out must have been an answer, and of each question some answer must be.
+/// Checks that each `bears out` names an answer to an earlier question, and that each question has
+/// an answer that some caption confirms.
 fn questions(lines: &[Line], wrong: &mut Vec<Diagnostic>) {
     let mentions = || {
         let numbered = (1u32..).zip(lines);
@@ -201,7 +204,7 @@ fn questions(lines: &[Line], wrong: &mut Vec<Diagnostic>) {
     }
 }
 
-/// What is wrong with one thing that a line mentions.
+/// Validates one mention.
 pub(super) fn judge(
     mention: &Mention,
     context: &Context,
@@ -266,7 +269,7 @@ pub(super) fn judge(
     }
 }
 
-/// A complaint if a word is not among the known ones.
+/// An error if `word` is not one of the known words.
 fn unknown<'a>(
     what: &str,
     word: &str,
@@ -300,7 +303,7 @@ pub(super) fn nodes_in_range(
     Some(Diagnostic::new(line, place, message, hint))
 }
 
-/// Whether a node is there, and is what it must be.
+/// Checks that a node exists and is of the required kind.
 fn node(
     mention: &Mention,
     name: Name,
@@ -309,7 +312,7 @@ fn node(
     place: Place,
 ) -> Option<Diagnostic> {
     let (Some(nodes), Some(clients)) = (context.nodes, &context.clients) else { return None };
-    // Without a declaration nobody knows the letter of a server.
+    // Only the declaration says which letter the servers have.
     let declaration = context.declaration?;
     let (first, last) = (declaration.server(0), declaration.server(nodes.saturating_sub(1)));
     let servers = if nodes == 1 { first.to_string() } else { format!("{first} to {last}") };
@@ -526,7 +529,7 @@ fn placeholder(
         let hint = "Placeholders only work in captions of the form `when EVENT say`.";
         return Some(Diagnostic::new(line, place, message, hint));
     };
-    // An unknown event is told of where it stands.
+    // An unknown event gets its own error, at the event's name.
     let known = words::event(declaration, event)?;
     let names: Vec<&str> = known.fields.iter().map(|field| field.name()).collect();
     if names.contains(&field) {

@@ -50,8 +50,9 @@ impl<'a> Comparison<'a> {
         is_operator.then_some(Comparison { operator, operand })
     }
 
-    /// Whether it holds with this text on its left. None if the text cannot be compared: it is not
-    /// a number, or the two have different units.
+    /// Evaluates the comparison with `text` as its left side. Returns `None` if the operator needs
+    /// an ordering and there is none: `text` is not a number, or the two sides have different
+    /// units.
     pub fn holds_of(&self, text: &str) -> Option<bool> {
         let ((left, left_unit), (right, right_unit)) = (unitless(text), unitless(self.operand));
         let numbers = magnitude(left).zip(magnitude(right));
@@ -70,7 +71,7 @@ impl<'a> Comparison<'a> {
     }
 }
 
-/// A number without its `%`, `/s` or `ppm`, and that unit.
+/// Splits off a number's `%`, `/s` or `ppm`, if it has one.
 fn unitless(text: &str) -> (&str, Option<Suffix>) {
     Suffix::split(text).map_or((text, None), |(number, unit)| (number, Some(unit)))
 }
@@ -118,11 +119,11 @@ impl Total {
     }
 }
 
-/// The number of messages sent so far: `messages`, or for one kind `messages append`.
+/// The number of messages sent so far: `messages`, or for one type `messages append`.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct MessageCount<'a> {
-    /// The kind, as the protocol declares it.
+    /// The message type as the protocol declares it, or `None` for all types.
     pub kind: Option<&'a str>,
 }
 
@@ -147,7 +148,7 @@ impl<'a> MessageCount<'a> {
 /// What a subject can be compared with.
 #[derive(Clone, Copy, PartialEq)]
 enum Operand {
-    /// A number, perhaps with this unit.
+    /// A number, optionally with this unit.
     Number(Option<Suffix>),
     Time,
     /// A field can have any value.
@@ -190,7 +191,7 @@ fn written(cursor: &Cursor, count: usize) -> Option<Written> {
     (!is_literal).then(|| Written { subject: subject.trim_end().to_string(), operator, operand })
 }
 
-/// Takes the `count` tokens of a comparison, and gives its canonical form without the subject.
+/// Takes the `count` tokens of a comparison, and returns its canonical form without the subject.
 fn take(
     cursor: &mut Cursor,
     count: usize,
@@ -262,7 +263,7 @@ pub(super) fn of_field(
 pub(super) fn of_total(cursor: &mut Cursor, count: usize) -> Result<Option<String>, Diagnostic> {
     let Some(mut written) = written(cursor, count) else { return Ok(None) };
     let mut kind_token = cursor.ahead(1);
-    // `append messages` is as good as `messages append`. After a node's name, it is a field.
+    // `append messages` means `messages append`, but `n1 messages` is a field of a node.
     let before = written.subject.strip_suffix(MESSAGES).and_then(|it| it.strip_suffix(' '));
     if let Some(kind) = before.filter(|word| super::name(word).is_none()) {
         (written.subject, kind_token) = (format!("{MESSAGES} {kind}"), cursor.ahead(0));

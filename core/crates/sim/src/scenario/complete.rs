@@ -1,5 +1,6 @@
-//! What could be typed at a place of a line: what the parser looks for there, in the words of the
-//! protocol that the text names. Never reads a line in another way than the parser does.
+//! Completion for editors. It runs the real parser up to the caret, records what the parser would
+//! accept there, and looks up those words in the declaration of the scenario's protocol. There is
+//! no second grammar that could disagree with the parser.
 
 use super::ast::{Kind, Name, Range};
 use super::comparison::MESSAGES;
@@ -16,33 +17,37 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// A word that could stand there.
+/// One word that can be typed at the caret.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Completion {
     /// What to type.
     pub word: String,
-    /// What it means or how it goes on; may be empty.
+    /// A description or an example of its use. It may be empty.
     pub about: String,
 }
 
-/// All of them.
+/// The result of [`completions`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Completions {
-    /// Characters of the line before the word that they would be.
+    /// Where a completion starts, as the number of characters before it on the line. It replaces
+    /// everything from there to the caret.
     pub from: u32,
-    /// In the order of the language.
+    /// The possible words, in the order in which the language and the protocol list them.
     pub words: Vec<Completion>,
 }
 
-/// At most so many nodes of one kind are offered by name.
+/// The most servers, and the most clients, that are offered by name.
 const NAMES_MAX: u16 = 30;
-/// A word that no line has: it stands for what is still to be typed.
+/// A word that no real line contains, which marks the caret.
 const GAP: &str = "\u{1}";
 
-/// What could stand at the end of `prefix`, the beginning of a line of `text`: instead of the word
-/// that it ends with, or behind its last blank.
+/// The words that can be typed at the caret.
+///
+/// `text` is the whole scenario, and `prefix` is the current line up to the caret. If `prefix` ends
+/// in a word, the completions replace that word. They are not filtered by what has been typed of
+/// it.
 pub fn completions(text: &str, prefix: &str, protocols: &[&Declaration]) -> Completions {
     let around = Around::of(text, protocols);
     let nothing = |from: usize| Completions { from: from as u32, words: Vec::new() };
@@ -62,7 +67,7 @@ pub fn completions(text: &str, prefix: &str, protocols: &[&Declaration]) -> Comp
     tokens.push(Token { sort: Sort::Word, raw: GAP, start: prefix.len(), place });
     let mut cursor = Cursor::new(1, Lexed { tokens, comment: None, end });
     cursor.gap = gap;
-    // The gap is no word of the language: what is said of it is of no interest.
+    // The caret is not a valid word, so the parser's result does not matter. Only its offers do.
     let _ = kind(&mut cursor);
     let mut found = Completions { from: from as u32, words: Vec::new() };
     for offer in &cursor.offers {
@@ -79,7 +84,7 @@ fn run_words(prefix: &str) -> Option<Completions> {
     Some(Completions { from: from as u32, words: words.into() })
 }
 
-/// What the rest of a text says that matters for one of its lines.
+/// What completion needs to know about the rest of the scenario.
 struct Around<'a> {
     protocols: &'a [&'a Declaration],
     declaration: Option<&'a Declaration>,
@@ -117,7 +122,7 @@ impl<'a> Around<'a> {
         around
     }
 
-    /// Inside a caption: the fields of its event, behind a brace that is open.
+    /// After an open brace in a caption, the fields of the caption's event.
     fn placeholders(&self, prefix: &str) -> Option<Completions> {
         let quote = prefix.rfind(['"', '“', '„'])?;
         let open = quote + prefix.get(quote..)?.rfind('{')?;
@@ -197,7 +202,7 @@ impl<'a> Around<'a> {
     }
 }
 
-/// Words that a protocol declares.
+/// Resolves the offers whose words come from the protocol's declaration.
 fn of_protocol(offer: &Offer, declaration: &Declaration, add: &mut impl FnMut(&str, &str)) {
     match offer {
         Offer::Bug => declaration.bugs.iter().for_each(|bug| add(bug.name, bug.about)),
@@ -249,7 +254,7 @@ fn of_protocol(offer: &Offer, declaration: &Declaration, add: &mut impl FnMut(&s
     }
 }
 
-/// What is left of the checks' names that begin so.
+/// Adds the rest of each check name that starts with `begun`.
 fn checks(begun: &str, declaration: &Declaration, add: &mut impl FnMut(&str, &str)) {
     for check in declaration.checks {
         let name = words::check_words(check.plain);
@@ -263,7 +268,7 @@ fn checks(begun: &str, declaration: &Declaration, add: &mut impl FnMut(&str, &st
     }
 }
 
-/// The words of a choice, or the value that holds unless said.
+/// Adds a parameter's choices, or its default value if it is not a choice.
 fn settings(parameter: &Parameter, add: &mut impl FnMut(&str, &str)) {
     let (low, high) = parameter.default;
     match parameter.unit {

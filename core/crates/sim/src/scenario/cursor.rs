@@ -1,6 +1,8 @@
-//! Reading the tokens of one line from left to right: the small values (names,
-//! numbers, texts) and what to say when something else stands there. Also collects what the
-//! line mentions, for `check` to judge against a declaration. Never looks at another line.
+//! A cursor over the tokens of one line, with parsers for the basic values: names, numbers and
+//! strings. It never looks at another line.
+//!
+//! While a line is parsed, the cursor collects its [`Mention`]s for validation and its [`Offer`]s
+//! for completion.
 
 use super::ast::{Link, Name, OperationCall, OrderCall};
 use super::diagnose::{Diagnostic, Place};
@@ -10,12 +12,13 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The longest time a text can name: one hour.
+/// The largest time or duration in a scenario: one hour.
 pub(super) const LONGEST_US: u64 = 3_600_000_000;
-/// The largest plain number but for seeds: counts, terms, indexes.
+/// The largest count, term or index. Seeds may be larger.
 pub(super) const LARGEST: u64 = 1_000_000;
 
-/// Something on a line that only a declaration or the rest of the text can judge.
+/// A name or value on a line that can be validated only against the protocol's declaration or the
+/// other lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Mention {
     Protocol(String),
@@ -30,7 +33,7 @@ pub(super) enum Mention {
     Operation(OperationCall),
     Order(OrderCall),
     Check(String),
-    /// A server or a client.
+    /// Any node: a server, a service or a client.
     Node(Name),
     Server(Name),
     Client(Name),
@@ -38,16 +41,16 @@ pub(super) enum Mention {
     StartingLog,
     /// The answers of a question.
     Question(Vec<String>),
-    /// The answer that a caption bears out.
+    /// The answer that a caption confirms with `bears out`.
     BearsOut(String),
-    /// A place-holder in a caption, and the event that the caption hangs on.
+    /// A placeholder in a caption, and the event that triggers the caption.
     Placeholder {
         event: Option<String>,
         field: String,
     },
 }
 
-/// What could stand where a line is still to be typed on.
+/// Something that the parser would accept at the caret, and that completion can therefore offer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Offer {
     Word(&'static str),
@@ -67,32 +70,31 @@ pub(super) enum Offer {
     Message,
     Operation,
     Order,
-    /// What a traitor does.
     Manner,
-    /// What must hold.
     Property,
-    /// The rest of a check's name that begins so.
+    /// The rest of the name of a check that begins with these words.
     Check(String),
     Chaos,
     /// Servers, services and clients.
     Node,
     Server,
-    /// Words that stand for nodes.
+    /// A node's name, or a selector such as `leader`.
     Selector,
 }
 
-/// A line being read.
+/// The parser's state within one line.
 pub(super) struct Cursor<'a> {
     pub line: u32,
     tokens: Vec<Token<'a>>,
     next: usize,
+    /// The column after the last token.
     end: u32,
-    /// The event of the `when` that is being read.
+    /// The event of the `when` line that is being parsed.
     pub event: Option<String>,
     pub mentions: Vec<(Place, Mention)>,
-    /// The token that stands for what is still to be typed; none is at `usize::MAX`.
+    /// During completion, the index of the token that marks the caret. Otherwise `usize::MAX`.
     pub gap: usize,
-    /// What the reader looked for there.
+    /// What the parser would have accepted at the caret.
     pub offers: Vec<Offer>,
 }
 
@@ -105,12 +107,12 @@ impl<'a> Cursor<'a> {
         Cursor { line, tokens, next: 0, end, event: None, mentions, gap: usize::MAX, offers }
     }
 
-    /// Whether what is still to be typed comes next.
+    /// Whether the next token marks the caret.
     pub(super) fn at_gap(&self) -> bool {
         self.next == self.gap
     }
 
-    /// Says what the reader looks for here.
+    /// Records what the parser accepts here, if the caret is here.
     pub(super) fn offer(&mut self, what: Offer) {
         if self.at_gap() {
             self.offers.push(what);
@@ -121,7 +123,7 @@ impl<'a> Cursor<'a> {
         self.mentions.push((place, what));
     }
 
-    /// The k-th token from here.
+    /// The token `k` positions ahead, where 0 is the next one.
     pub(super) fn ahead(&self, k: usize) -> Option<Token<'a>> {
         self.tokens.get(self.next + k).copied()
     }
@@ -130,12 +132,12 @@ impl<'a> Cursor<'a> {
         self.next >= self.tokens.len()
     }
 
-    /// Place of the next token, or behind the last one.
+    /// The location of the next token, or the column after the last one.
     pub(super) fn place(&self) -> Place {
         self.ahead(0).map_or(Place { column: self.end, length: 1 }, |token| token.place)
     }
 
-    /// The word that comes k-th from here.
+    /// The token `k` positions ahead, if it is a word.
     pub(super) fn word_ahead(&self, k: usize) -> Option<&'a str> {
         self.ahead(k).filter(|token| token.sort == Sort::Word).map(|token| token.raw)
     }
@@ -148,7 +150,7 @@ impl<'a> Cursor<'a> {
         self.next += 1;
     }
 
-    /// Takes the next token if it is of this sort.
+    /// Takes the next token if it is of this kind.
     pub(super) fn take(&mut self, sort: Sort) -> bool {
         let comes = self.comes(sort);
         self.next += usize::from(comes);
@@ -172,7 +174,7 @@ impl<'a> Cursor<'a> {
         Diagnostic::new(self.line, place, message, hint)
     }
 
-    /// Something else stands here than what must, or nothing.
+    /// The error for a missing or unexpected token where `what` is required.
     pub(super) fn wanted(&self, what: &str, hint: impl Into<String>) -> Diagnostic {
         let message = match self.ahead(0) {
             None => format!("{what} is missing here."),
@@ -181,7 +183,7 @@ impl<'a> Cursor<'a> {
         self.wrong(self.place(), message, hint)
     }
 
-    /// The line must be over.
+    /// Fails if any tokens are left.
     pub(super) fn finish(&self) -> Read<()> {
         let Some(token) = self.ahead(0) else { return Ok(()) };
         let message = format!("unexpected “{}”.", shown(&token));
@@ -195,7 +197,7 @@ impl<'a> Cursor<'a> {
         Err(self.wanted(&format!("the word “{word}”"), hint))
     }
 
-    /// Any word, with its place.
+    /// Takes any word, and returns it with its location.
     pub(super) fn word(&mut self, what: &str, hint: &str) -> Read<(&'a str, Place)> {
         match self.ahead(0) {
             Some(token) if token.sort == Sort::Word => {
@@ -217,7 +219,7 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// A name that anything can have: server or client.
+    /// The name of any node: a server, a service or a client.
     pub(super) fn node(&mut self) -> Read<Name> {
         let place = self.place();
         self.offer(Offer::Node);
@@ -234,7 +236,7 @@ impl<'a> Cursor<'a> {
         Ok(name)
     }
 
-    /// Whether `n1->` or `n1--` comes.
+    /// Whether a link comes next: `n1->` or `n1--`.
     pub(super) fn link_comes(&self) -> bool {
         // A dash after a number makes a range.
         !self.word_ahead(0).is_some_and(|word| word.starts_with(|c: char| c.is_ascii_digit()))
@@ -251,7 +253,7 @@ impl<'a> Cursor<'a> {
         Err(self.wanted("a one-way arrow", format!("Name one direction: {from}->{to}.")))
     }
 
-    /// `n1->n2` or `n1--n2`, and whether it is the second.
+    /// Parses `n1->n2` or `n1--n2`. Returns the two ends, and whether both directions are meant.
     pub(super) fn ends(&mut self) -> Read<(Name, Name, bool)> {
         let from = self.node()?;
         let both = self.comes(Sort::Both);
@@ -285,7 +287,7 @@ impl<'a> Cursor<'a> {
         Err(self.wrong(place, message, format!("The range is {least} to {most}.")))
     }
 
-    /// A quoted text; its token too, for places inside it.
+    /// Takes a quoted string. Returns its token, so that an error can point inside it.
     pub(super) fn text(&mut self, what: &str) -> Read<Token<'a>> {
         match self.ahead(0) {
             Some(token) if token.sort == Sort::Text => {
@@ -296,17 +298,17 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Replaces each of the remaining tokens with what `split` makes of it.
+    /// Replaces each remaining token with the tokens that `split` returns for it.
     pub(super) fn split_rest(&mut self, split: impl Fn(Token<'a>) -> Vec<Token<'a>>) {
         let before = self.tokens.len();
         let rest = self.tokens.split_off(self.next.min(before));
         self.tokens.extend(rest.into_iter().flat_map(split));
-        // The gap is the last token.
+        // The caret is the last token, so it moves by the number of tokens added.
         self.gap = self.gap.saturating_add(self.tokens.len() - before);
     }
 }
 
-/// A token as it stands in a message: not longer than a line's worth.
+/// A token's source for an error message, cut off after 40 characters.
 fn shown(token: &Token) -> String {
     let mut out: String = token.raw.chars().take(40).collect();
     if out.len() < token.raw.len() {

@@ -1,5 +1,5 @@
-//! What is wrong with a text, said so that its author can mend it: the place, what was
-//! found, and what would be right. Never decides what is wrong; that is for `parse` and `check`.
+//! Errors in a scenario: where they are, how they are printed, and "Did you mean" suggestions. The
+//! parser and `validate` decide what is an error.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -7,12 +7,13 @@ use alloc::vec;
 use alloc::vec::Vec;
 use core::fmt::Write;
 
-/// The most characters of a message, of a hint, and of the line that is shown with them.
+/// The most characters in a message, in a hint, and in the source line that is shown with them.
 const MESSAGE_MAX: usize = 240;
 const HINT_MAX: usize = 800;
 const SHOWN_MAX: usize = 160;
 
-/// The text itself if it has at most `most` characters, otherwise its beginning and its end.
+/// Returns the text unchanged if it has at most `max` characters, and otherwise its beginning and
+/// its end with an ellipsis between them.
 pub fn shorten(text: &str, most: usize) -> String {
     if text.chars().nth(most).is_none() {
         return text.to_string();
@@ -31,7 +32,7 @@ fn printable(c: char) -> char {
     }
 }
 
-/// Where on a line something stands. Counts characters (not bytes) from 1.
+/// A range of columns within a line. Columns count characters, not bytes, and start at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Place {
     pub column: u32,
@@ -39,25 +40,26 @@ pub(super) struct Place {
 }
 
 impl Place {
-    /// From the beginning of this one to the end of `last`.
+    /// The range from the start of this location to the end of `last`.
     pub(super) fn to(self, last: Place) -> Place {
         Place { column: self.column, length: last.column + last.length - self.column }
     }
 }
 
-/// One mistake in a text.
+/// An error in a scenario, with its position and a hint on how to fix it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Diagnostic {
-    /// Line, from 1.
+    /// The line number, from 1.
     pub line: u32,
-    /// Column of the first wrong character, from 1.
+    /// The column of the first offending character, from 1.
     pub column: u32,
-    /// How many characters are wrong; at least 1, also behind the end of a line.
+    /// The number of offending characters. It is at least 1, even if the error is past the end of
+    /// the line.
     pub length: u32,
-    /// What is wrong, to be read after "Line 12, column 11: ".
+    /// What is wrong, worded to follow "Line 12, column 11: ".
     pub message: String,
-    /// What would be right.
+    /// How to fix it, such as "Did you mean partition?".
     pub hint: String,
 }
 
@@ -74,7 +76,8 @@ impl Diagnostic {
         Diagnostic { line, column, length, message, hint }
     }
 
-    /// As a compiler prints it: message, place, the line itself with what is wrong underlined.
+    /// Formats the error as a compiler would: the message, the position, the source line with the
+    /// error underlined, and the hint. `text` is the source of the whole scenario.
     pub fn render(&self, text: &str, file_name: &str) -> String {
         let source = text.split('\n').nth(self.line.saturating_sub(1) as usize).unwrap_or("");
         let number = self.line.to_string();
@@ -83,7 +86,7 @@ impl Diagnostic {
         // Writing into a String cannot fail.
         let _ = writeln!(out, "{margin}--> {file_name}:{}:{}", self.line, self.column);
         let _ = writeln!(out, "{margin} |");
-        // Of a long line, only the part around the mistake is shown.
+        // If the line is long, only the part around the error is shown.
         let before = self.column.saturating_sub(1) as usize;
         let skipped = if before < SHOWN_MAX * 3 / 4 { 0 } else { before - SHOWN_MAX / 2 };
         let mut rest = source.trim_end().chars().skip(skipped).map(printable);
@@ -101,7 +104,8 @@ impl Diagnostic {
     }
 }
 
-/// What stands behind a wrong word: the nearest right one, or all that are possible.
+/// The hint for an unknown word. It names the closest valid word, or lists them all if none is
+/// close.
 pub fn suggest(word: &str, possible: &[&str]) -> String {
     match nearest(word, possible) {
         Some(near) => format!("Did you mean {near}?"),
@@ -110,9 +114,11 @@ pub fn suggest(word: &str, possible: &[&str]) -> String {
     }
 }
 
-/// The one candidate that begins with these words: somebody stopped early. Where none or several
-/// do, the one that differs from `word` least, if at most a third of it differs; the first of
-/// equals.
+/// The candidate that was probably meant by `word`.
+///
+/// If exactly one candidate begins with these whole words, the author stopped early and meant that
+/// one. Otherwise it is the first candidate with the smallest edit distance, provided that the
+/// distance is 1 or at most a third of the candidate's length.
 pub(super) fn nearest<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
     let word = word.to_ascii_lowercase();
     let goes_on = |candidate: &&&str| {
@@ -138,8 +144,8 @@ pub(super) fn nearest<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str>
     best.map(|(_, candidate)| candidate)
 }
 
-/// Fewest insertions, deletions, replacements and swaps of neighbours that make `a` into `b`
-/// (the "optimal string alignment" distance).
+/// The fewest insertions, deletions, replacements and swaps of adjacent characters that turn `a`
+/// into `b` (the "optimal string alignment" distance).
 fn edit_distance(a: &[char], b: &[char]) -> usize {
     let mut before_last = vec![0; b.len() + 1];
     let mut last: Vec<usize> = (0..=b.len()).collect();

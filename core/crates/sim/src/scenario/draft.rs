@@ -1,4 +1,4 @@
-//! A scenario's text while a program edits it line by line.
+//! Builds or changes a scenario's source line by line, for tools that generate scenarios.
 
 use super::check::single;
 use super::parse::kind_of;
@@ -7,12 +7,12 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt::{self, Display};
 
-/// A scenario's lines. Nothing is checked until the result is parsed.
+/// The lines of a scenario that is being edited. Nothing is validated until the result is parsed.
 #[derive(Clone, Debug)]
 pub struct Draft(Vec<String>);
 
 impl Draft {
-    /// Starts from this text.
+    /// Starts from this source.
     pub fn new(text: &str) -> Draft {
         Draft(text.lines().map(ToString::to_string).collect())
     }
@@ -35,7 +35,7 @@ impl Draft {
         }
     }
 
-    /// Removes every line that begins with these whole words, and says whether there was one.
+    /// Removes every line that begins with these whole words, and returns whether there was one.
     pub fn remove(&mut self, words: &str) -> bool {
         let before = self.0.len();
         self.0.retain(|line| after(line, words).is_none());

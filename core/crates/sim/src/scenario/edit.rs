@@ -1,5 +1,5 @@
-//! Changes of a text that touch single lines and keep everything else byte for byte: what a
-//! click writes, another seed, a bug mended. Never reformats.
+//! Edits to a scenario's source, such as adding an action, changing the seed or fixing a bug. An
+//! edit changes only the lines that it concerns, and keeps the rest byte for byte.
 
 use super::action;
 use super::ast::*;
@@ -14,9 +14,11 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// Writes `at TIME ACTION` where it belongs in time: behind the last line of at most that time,
-/// else before the first timed line, else before what is expected, else at the end. Gives the
-/// new text and the number of the new line. `scenario` is what `text` parses to.
+/// Inserts the line `at TIME ACTION`, and returns the new source and the number of the new line.
+/// `scenario` must be the result of parsing `text`.
+///
+/// The line goes after the last `at` line whose time is not later. If there is none, it goes before
+/// the first `at` line, or else before the expectations, goals and `end`, or else at the end.
 pub fn insert_action(
     text: &str,
     scenario: &Scenario,
@@ -27,7 +29,7 @@ pub fn insert_action(
     (insert_line(text, line, &format!("at {} {action}", Span(time_us))), line)
 }
 
-/// The number that a line for this time would have.
+/// The line number at which to insert an action with this time.
 pub(super) fn place_for(scenario: &Scenario, time_us: u64) -> u32 {
     let timed = || {
         scenario.lines().filter_map(|(line, kind)| match kind {
@@ -51,7 +53,7 @@ pub(super) fn place_for(scenario: &Scenario, time_us: u64) -> u32 {
     let Some(mut k) = statements.iter().position(|s| closes(&s.kind)) else {
         return statements.len() as u32 + 1;
     };
-    // A comment right above belongs to that line; the blank lines above part it from the rest.
+    // Insert above the comments that belong to that line, and above the blank lines before them.
     let above = |k: usize, comment: bool| {
         k > 0
             && statements[k - 1].kind == Kind::Blank
@@ -66,7 +68,7 @@ pub(super) fn place_for(scenario: &Scenario, time_us: u64) -> u32 {
     k as u32 + 1
 }
 
-/// Puts a line so that it is number `line`, with the line ending of its neighbour.
+/// Inserts `content` so that it becomes line number `line`, with the scenario's line ending.
 pub(super) fn insert_line(text: &str, line: u32, content: &str) -> String {
     let ending = ending_of(text);
     let above = text.split_inclusive('\n').take(line.saturating_sub(1) as usize);
@@ -75,16 +77,20 @@ pub(super) fn insert_line(text: &str, line: u32, content: &str) -> String {
     if before.is_empty() || before.ends_with('\n') {
         return format!("{before}{content}{ending}{after}");
     }
-    // Behind a last line without its newline: that stays so.
+    // The scenario did not end with a newline, so the result does not either.
     format!("{before}{ending}{content}{after}")
 }
 
-/// How the lines of a text end.
+/// The line ending that the scenario uses: CRLF if any line has it, and otherwise LF.
 fn ending_of(text: &str) -> &'static str {
     if text.split('\n').any(|line| line.ends_with('\r')) { "\r\n" } else { "\n" }
 }
 
-/// An action by itself, as a button writes it (`crash n3`), judged within a scenario.
+/// Parses a single action such as `crash n3`, and validates it against a scenario and its protocol.
+///
+/// # Errors
+///
+/// Returns the syntax error, or all validation errors. They are reported on line 1.
 pub fn parse_action(
     text: &str,
     scenario: &Scenario,
@@ -108,8 +114,8 @@ pub fn parse_action(
     if wrong.is_empty() { Ok(action) } else { Err(wrong) }
 }
 
-/// The text with another seed: its `seed` line changed, or one written below the lines that
-/// say what runs.
+/// Returns the source with another seed. If it has no `seed` line, one is added below the
+/// `scenario`, `protocol` and `nodes` lines. `scenario` must be the result of parsing `text`.
 pub fn set_seed(text: &str, scenario: &Scenario, seed: u64) -> String {
     let find = |wanted: fn(&Kind) -> bool| {
         scenario.lines().filter(|(_, kind)| wanted(kind)).map(|(line, _)| line).last()
@@ -125,7 +131,8 @@ pub fn set_seed(text: &str, scenario: &Scenario, seed: u64) -> String {
     insert_line(text, line, &format!("seed {seed}"))
 }
 
-/// The text with this bug no longer switched on; the same text if it was not.
+/// Returns the source with this bug switched off, or unchanged if the bug was not on. `scenario`
+/// must be the result of parsing `text`.
 pub fn remove_bug(text: &str, scenario: &Scenario, bug: &str) -> String {
     let line = scenario.lines().find(|(_, kind)| matches!(kind, Kind::Protocol { .. }));
     let (Some((line, _)), true) = (line, scenario.bugs().iter().any(|known| known == bug)) else {
@@ -135,18 +142,20 @@ pub fn remove_bug(text: &str, scenario: &Scenario, bug: &str) -> String {
         scenario.bugs().iter().map(String::as_str).filter(|known| *known != bug).collect();
     let list =
         if kept.is_empty() { String::new() } else { format!(" with bug {}", kept.join(", ")) };
-    // From behind the protocol's name to behind the last bug.
+    // Replace everything from the end of the protocol's name to the end of the last bug.
     replace(text, line, &list, |tokens| Some((tokens.get(1)?.end(), tokens.last()?.end())))
 }
 
-/// The text with this line as a comment that begins with the reason.
+/// Returns the source with one line turned into the comment `# WHY: LINE`. Lines count from 1.
 pub fn comment_out(text: &str, line: u32, why: &str) -> String {
     let before = |tokens: &[Token]| statement(tokens).map(|(start, _)| (start, start));
     replace(text, line, &format!("# {why}: "), before)
 }
 
-/// The text with this `chaos` line in the place of the one that it has, or without any; and the
-/// number of that line, 0 for none. Whether the line is a right one, `parse` tells.
+/// Adds or replaces the `chaos` line, or removes it if `chaos` is `None`. Returns the new source
+/// and the number of that line, or 0 if there is none.
+///
+/// The new line is not validated until the result is parsed.
 pub fn set_chaos(text: &str, scenario: &Scenario, chaos: Option<&str>) -> (String, u32) {
     match (scenario.chaos(), chaos) {
         (Some((line, _)), Some(chaos)) => (replace(text, line, chaos, statement), line),
@@ -159,8 +168,9 @@ pub fn set_chaos(text: &str, scenario: &Scenario, chaos: Option<&str>) -> (Strin
     }
 }
 
-/// The text with its `chaos` line written out: what it draws as lines of their own, and the line
-/// itself as a comment above them. The same run, to the bit. None without a `chaos` line.
+/// Replaces the `chaos` line with one `at` line for each action that it generates, and keeps the
+/// original above them as a comment. The result gives exactly the same run. Returns `None` if there
+/// is no `chaos` line.
 pub fn freeze_chaos(text: &str, scenario: &Scenario, declaration: &Declaration) -> Option<String> {
     let (line, chaos) = scenario.chaos()?;
     let ending = ending_of(text);
@@ -171,12 +181,12 @@ pub fn freeze_chaos(text: &str, scenario: &Scenario, declaration: &Declaration) 
     Some(splice(text, line, &lines))
 }
 
-/// From the first to the last token of a line.
+/// The byte range from the first to the last token of a line.
 fn statement(tokens: &[Token]) -> Option<(usize, usize)> {
     Some((tokens.first()?.start, tokens.last()?.end()))
 }
 
-/// Puts finished lines in the place of a line, its ending included.
+/// Replaces a line, including its line ending, with `lines`, which must have their own endings.
 pub(super) fn splice(text: &str, line: u32, lines: &str) -> String {
     let mut out = String::new();
     for (place, old) in (1..).zip(text.split_inclusive('\n')) {
@@ -185,7 +195,7 @@ pub(super) fn splice(text: &str, line: u32, lines: &str) -> String {
     out
 }
 
-/// Replaces the bytes of one line that `which` picks by its tokens.
+/// Replaces part of one line. `select` picks the byte range from the line's tokens.
 pub(super) fn replace(
     text: &str,
     line: u32,

@@ -1,5 +1,5 @@
-//! Better hints for lines that cannot be read, once the protocol is known: a parameter without
-//! `set`, a command without `tell`, an operation without a client, a program without its bars.
+//! Better hints for syntax errors, once the protocol is known: a parameter without `set`, a command
+//! without `tell`, an operation without a client, or a program whose lines lack their `|`.
 
 use super::diagnose::{Diagnostic, Place, nearest};
 use super::lex::is_blank;
@@ -32,7 +32,7 @@ const ACTION_GUESSES: &[(&[&str], &str)] = &[
     (&["skew"], "step n2 by 5s"),
 ];
 
-/// Improves the errors of unreadable lines. `lines` are all lines of the scenario.
+/// Improves the hints of syntax errors. `lines` is the source of the whole scenario.
 pub(super) fn improve(
     errors: &mut Vec<Diagnostic>,
     lines: &[&str],
@@ -47,7 +47,7 @@ pub(super) fn improve(
         }
         let first = source.split(is_blank).find(|word| !word.is_empty()).unwrap_or_default();
         let is_statement = !words::form_of(STATEMENTS, first).is_empty();
-        // One error stands for the whole program.
+        // Report only one error for the whole program.
         if !is_statement && !first.starts_with('|') && (has_program || is_code(source, first)) {
             *error = missing_bar(error.line, source, runs_program);
             return !core::mem::replace(&mut has_program, true);

@@ -1,26 +1,24 @@
-//! One line cut into tokens with their places. Takes the forms that editors and messengers
-//! make of a text (typographic quotes, dashes and arrows, non-breaking spaces) as the plain
-//! ones. Never knows what a word means.
+//! Splits one line into tokens, without interpreting any word. Typographic quotes, dashes, arrows
+//! and non-breaking spaces, which editors and chat programs substitute, count as their plain forms.
 
 use super::diagnose::{Diagnostic, Place};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The most bytes that a line may have.
+/// The maximum length of a line, in bytes.
 pub const LINE_BYTES_MAX: usize = 65_536;
 
-/// What a token is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Sort {
-    /// Anything without blanks and signs: `crash`, `20ms`, `n3`, `-500ppm`.
+    /// A run of characters without spaces or separators: `crash`, `20ms`, `n3`, `-500ppm`.
     Word,
     /// `"..."`
     Text,
-    /// A text that never ends; `lex` gives none away.
+    /// A string without its closing quote. `lex` returns an error instead of such a token.
     OpenText,
     /// `->`
     Arrow,
-    /// `--`
+    /// `--` or `<->`
     Both,
     /// `..`
     Dots,
@@ -32,28 +30,27 @@ pub(super) enum Sort {
     Comma,
     /// `=`
     Equals,
-    /// `#4` behind a message's kind.
+    /// The `#4` after a message type.
     Count,
 }
 
-/// A piece of a line.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Token<'a> {
     pub sort: Sort,
-    /// As written; texts with their quotes.
+    /// The token's source. A string includes its quotes.
     pub raw: &'a str,
-    /// First byte, counted in the line.
+    /// The byte offset of its start within the line.
     pub start: usize,
     pub place: Place,
 }
 
 impl Token<'_> {
-    /// First byte after it.
+    /// The byte offset just after the token.
     pub(super) fn end(&self) -> usize {
         self.start + self.raw.len()
     }
 
-    /// The characters of a quoted text with the place of each, quotes and escapes taken off.
+    /// The characters of a string, each with its column, after removing the quotes and escapes.
     pub(super) fn characters(&self) -> Vec<(u32, char)> {
         let inner = self.raw.chars().zip(self.place.column..).skip(1);
         let inner: Vec<(u32, char)> = inner.map(|(c, column)| (column, c)).collect();
@@ -71,26 +68,27 @@ impl Token<'_> {
         out
     }
 
-    /// The content of a quoted text.
+    /// The value of a string.
     pub(super) fn content(&self) -> String {
         self.characters().into_iter().map(|(_, c)| c).collect()
     }
 }
 
-/// The tokens of a line and what stands behind `#` or `//`.
+/// The tokens of a line, and the comment after `#` or `//`.
 pub(super) struct Lexed<'a> {
     pub tokens: Vec<Token<'a>>,
     pub comment: Option<&'a str>,
-    /// Column behind the last token: where something missing is missing.
+    /// The column after the last token, where an error about a missing token points.
     pub end: u32,
 }
 
-/// Blank in any script, and the marks without width that come along when text is copied.
+/// Whether this is Unicode whitespace, or a zero-width character of the kind that copied text often
+/// contains.
 pub(super) fn is_blank(c: char) -> bool {
     c.is_whitespace() || matches!(c, '\u{feff}' | '\u{200b}' | '\u{2060}')
 }
 
-/// Cuts a line into tokens. It fails on a line that is too long and on a text without its end.
+/// Splits a line into tokens. Fails if the line is too long or a string has no closing quote.
 pub(super) fn lex(number: u32, line: &str) -> Result<Lexed<'_>, Diagnostic> {
     if line.len() > LINE_BYTES_MAX {
         let bytes = line.len();
@@ -134,7 +132,7 @@ pub(super) fn is_word(text: &str) -> bool {
     lex(1, text).is_ok_and(|lexed| lexed.tokens.first().is_some_and(is_whole))
 }
 
-/// Sort and number of characters of the token that begins here; at least one.
+/// The kind of the token that begins here, and its length in characters, which is at least 1.
 fn token_at(chars: &[(usize, char)]) -> (Sort, usize) {
     let at = |k: usize| chars.get(k).map(|(_, c)| *c);
     match (chars[0].1, at(1)) {
@@ -171,8 +169,8 @@ fn token_at(chars: &[(usize, char)]) -> (Sort, usize) {
     }
 }
 
-/// Characters of the text that begins here, quotes included. What a typographic quote opens,
-/// any quote closes.
+/// The length in characters of the string that begins here, including its quotes. A string that
+/// opens with a typographic quote can close with either kind.
 fn text_length(chars: &[(usize, char)]) -> Option<usize> {
     let closes = |c: char| c == '"' || chars[0].1 != '"' && matches!(c, '“' | '”');
     let mut k = 1;
@@ -187,7 +185,8 @@ fn text_length(chars: &[(usize, char)]) -> Option<usize> {
     None
 }
 
-/// `#` opens a comment, except the `#4` right behind the kind of a message: `-> n1 append #4`.
+/// Whether this `#` begins a message number, as in `n3->n1 append #4`. Anywhere else it begins a
+/// comment.
 fn begins_count(chars: &[(usize, char)], before: &[Token]) -> bool {
     let [.., arrow, to, kind] = before else { return false };
     let ends = |c: Option<&(usize, char)>| c.is_none_or(|(_, c)| is_blank(*c) || *c == ':');

@@ -11,7 +11,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl Action {
-    /// Changes a parameter for one node, or for all.
+    /// The action that changes a parameter for one node, or for all nodes if `node` is `None`.
     pub fn set(node: Option<Name>, parameter: &str, value: &Value) -> Action {
         let whom = node.map_or(Selector::All, |node| Selector::Names(alloc::vec![node]));
         let name = alloc::format!("set {parameter} {value}");
@@ -29,7 +29,8 @@ impl Action {
 }
 
 impl Value {
-    /// The lowest and highest number that this value stands for, as `Setup` holds them.
+    /// This value as the pair of lowest and highest number that `Setup` stores. A choice is stored
+    /// as its index, and a duration in µs.
     pub fn numbers(&self, parameter: &Parameter) -> (u64, u64) {
         match (self, parameter.unit) {
             (Value::Count(count), _) => (*count, *count),

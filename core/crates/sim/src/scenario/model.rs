@@ -1,5 +1,4 @@
-//! What a text says of the system that it runs on: `timing` and `failures`, read from tokens
-//! and looked up.
+//! Parses and looks up a scenario's system model: its `timing` and `failures` lines.
 
 use super::ast::{Failures, Kind, Scenario, Timing};
 use super::cursor::{Cursor, Offer};
@@ -46,8 +45,8 @@ pub(super) fn failures(cursor: &mut Cursor) -> Read<Failures> {
 }
 
 impl Scenario {
-    /// What the system promises about time; none when the text does not say: then the
-    /// network's laws and the lines are all there is.
+    /// The timing model, or `None` if there is no `timing` line. In that case only the scenario's
+    /// link settings and actions apply.
     pub fn timing(&self) -> Option<Timing> {
         self.lines().find_map(|(_, kind)| match kind {
             Kind::Timing(timing) => Some(*timing),
@@ -55,7 +54,7 @@ impl Scenario {
         })
     }
 
-    /// How processes fail; they may come back unless said.
+    /// The failure model. The default is [`Failures::CrashRecovery`].
     pub fn failures(&self) -> Failures {
         let said = self.lines().find_map(|(_, kind)| match kind {
             Kind::Failures(failures) => Some(*failures),

@@ -1,5 +1,5 @@
-//! Laws of the network (`latency`, `loss`, ...), at the start or at a time, and the `chaos`
-//! line, read from tokens. Never decides what they do.
+//! Parses link settings (`latency`, `loss` and so on), which are both statements and actions, and
+//! the options of the `chaos` line.
 
 use super::ast::*;
 use super::cursor::{Cursor, Offer};
@@ -11,19 +11,20 @@ use alloc::format;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
-/// The fastest link that a text can name, bytes a second.
+/// The highest bandwidth of a link, in bytes per second.
 pub(super) const BANDWIDTH_MAX: u64 = 1_000_000_000_000;
 
 type Read<T> = Result<T, Diagnostic>;
 
-/// Whether a law of duplication stands here and not the name of one message: what stands
-/// behind the link tells.
+/// After `duplicate`, whether a probability follows (`n1->n2 5%`) rather than one message
+/// (`n1->n2 append #4`).
 pub(super) fn comes(cursor: &Cursor) -> bool {
     let is_percent = |k: usize| cursor.word_ahead(k).is_some_and(|word| word.ends_with('%'));
     !cursor.link_comes() || is_percent(3) || is_percent(4)
 }
 
-/// What stands behind `latency`, `loss`, `duplicate`, `reorder`, `bandwidth` or `order`.
+/// Parses what follows `word`, which is `latency`, `loss`, `duplicate`, `reorder`, `bandwidth` or
+/// `order`.
 pub(super) fn law(cursor: &mut Cursor, word: &str) -> Read<(Option<Link>, Law)> {
     let link = if cursor.link_comes() { Some(cursor.link()?) } else { None };
     let law = match word {
@@ -60,7 +61,7 @@ fn order(cursor: &mut Cursor) -> Read<bool> {
     Err(cursor.wanted("a delivery order", "Choose from: fifo, datagram."))
 }
 
-/// `100KB/s`, `5000B/s`, `none`.
+/// `100KB/s` or `5000B/s` in bytes per second, or 0 for `none`.
 fn bandwidth(cursor: &mut Cursor) -> Read<u64> {
     const HINT: &str = "For example 500B/s, 100KB/s, 10MB/s, or none.";
     if cursor.take_word("none") {
@@ -82,7 +83,7 @@ fn bandwidth(cursor: &mut Cursor) -> Read<u64> {
     }
 }
 
-/// What stands behind `chaos`, in any order.
+/// Parses the options after `chaos`, which may come in any order.
 pub(super) fn chaos(cursor: &mut Cursor) -> Read<Chaos> {
     let mut chaos = Chaos {
         seed: None,

@@ -1,5 +1,6 @@
-//! A text to data: each line judged alone here, then the whole by `check`. Reads every line,
-//! so that all mistakes are told at once. Never panics, whatever the text.
+//! Parses a scenario. Each line is parsed on its own, and then `validate` looks at them together.
+//! Parsing continues after an error, so that all errors are reported at once. No input makes it
+//! panic.
 
 use super::action::{action, fate_of, message_name};
 use super::ast::*;
@@ -21,25 +22,30 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// Most lines a text may have.
+/// The maximum number of lines in a scenario.
 pub const LINES_MAX: usize = 10_000;
-/// Most bytes a text may have.
+/// The maximum size of a scenario's source, in bytes.
 pub const TEXT_BYTES_MAX: usize = 4_000_000;
-/// Most bugs that one line may name.
+/// The most bugs that one line can name.
 const BUGS_MAX: usize = 64;
-/// So many captions are spoken on events in one run, at most: who looks at it reads them all, and
-/// `when append again say` would say more than a page can hold.
+/// The most captions that events can trigger in one run. A viewer loads them all, and a line such
+/// as `when append again say` would otherwise produce more than a page can hold.
 pub const SPOKEN_MAX: usize = 500;
-/// Most servers that a text can ask for.
+/// The most servers in a scenario.
 pub(super) const NODES_MAX: u64 = 1_000;
-/// Most entries of a starting log.
+/// The most entries in an initial log.
 pub(super) const LOG_MAX: usize = 1_000;
-/// Shortest time between two operations of a client, µs.
+/// The shortest time between two operations of a client.
 pub(super) const EVERY_LEAST_US: u64 = 1_000;
 
 type Read<T> = Result<T, Diagnostic>;
 
-/// The scenario that a text says, or everything that is wrong with it, in order of lines.
+/// Parses a scenario's source, and validates it against the protocol that it names, which must be
+/// one of `protocols`. The [module documentation](super) has an example.
+///
+/// # Errors
+///
+/// Returns all errors, sorted by line and column. [`Diagnostic::render`] formats one for printing.
 pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Diagnostic>> {
     if text.len() > TEXT_BYTES_MAX {
         let message =
@@ -81,7 +87,8 @@ pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Dia
     Err(wrong)
 }
 
-/// Finds the protocol, and stores its own name and what its line implies.
+/// Finds the protocol's declaration, and rewrites the name in the `protocol` line as the canonical
+/// name followed by what the line implies.
 fn resolve_protocol<'a>(
     lines: &mut [Line],
     protocols: &[&'a Declaration],
@@ -97,12 +104,12 @@ fn resolve_protocol<'a>(
     Some(declaration)
 }
 
-/// What one line says by itself; none if it cannot be read.
+/// Parses one line without validating it. Returns `None` if it has a syntax error.
 pub(super) fn kind_of(source: &str) -> Option<Kind> {
     line(1, source).ok().map(|line| line.statement.kind)
 }
 
-/// One line by itself.
+/// Parses one line, including its comment.
 fn line(number: u32, source: &str) -> Read<Line> {
     let code = super::program::read(source).filter(|_| source.len() <= super::LINE_BYTES_MAX);
     let lexed = lex(number, if code.is_some() { "" } else { source })?;
@@ -126,6 +133,7 @@ fn line(number: u32, source: &str) -> Read<Line> {
     Ok(Line { statement, head, mentions: cursor.mentions, unreadable: None })
 }
 
+/// Parses the statement on a line that is not blank.
 pub(super) fn kind(cursor: &mut Cursor) -> Read<Kind> {
     let place = cursor.place();
     cursor.offer(Offer::Statement);
@@ -181,7 +189,7 @@ pub(super) fn kind(cursor: &mut Cursor) -> Read<Kind> {
     }
 }
 
-/// Nothing begins with this word; perhaps an action without its time.
+/// The error for a line that begins with an unknown word, which may be an action without its time.
 fn no_such_line(cursor: &Cursor, word: &str, place: Place) -> Diagnostic {
     let form = words::form_of(ACTIONS, word);
     if !form.is_empty() {
@@ -250,7 +258,7 @@ fn client(cursor: &mut Cursor) -> Read<Kind> {
     if cursor.done() {
         return Ok(Kind::Client { name, at, every_us: None, operations: Vec::new() });
     }
-    // What a client does without saying how often would never happen.
+    // Operations without an interval would never run.
     cursor.keyword("every", "For example: every 100ms put x")?;
     let every_us = Some(cursor.time("a duration", EVERY_LEAST_US)?);
     let mut operations = Vec::new();
@@ -388,8 +396,9 @@ fn goal(cursor: &mut Cursor) -> Read<Kind> {
     Ok(Kind::Goal(Goal { text, reached: Reached::Holds(property, after) }))
 }
 
-/// Whether the k-th token from here begins `at T`, `by T`, `within T` or `after N`, or the line is over:
-/// a check's name may itself contain such a word.
+/// Whether the property ends before the token `k` positions ahead: the line ends there, or `at T`,
+/// `by T`, `within T` or `after N` begins. The word alone is not enough, because a check's name may
+/// contain it.
 fn ends_property(cursor: &Cursor, k: usize) -> bool {
     let time = |word: &str| word.starts_with(|c: char| c.is_ascii_digit());
     match cursor.word_ahead(k) {
@@ -399,7 +408,7 @@ fn ends_property(cursor: &Cursor, k: usize) -> bool {
     }
 }
 
-/// How many tokens the rest of a property has, counting the next one in any case.
+/// The number of tokens that are left in the property, which is at least 1.
 fn property_length(cursor: &Cursor) -> usize {
     (1..).find(|k| ends_property(cursor, *k)).unwrap_or(1)
 }
@@ -447,7 +456,7 @@ fn property(cursor: &mut Cursor) -> Read<Property> {
     }
 }
 
-/// `n1 log 1 1 2`; values that stand side by side are `n1 x 1 | 2`.
+/// A field of a node and its value: `n1 log 1 1 2`, or `n1 x 1 | 2` for concurrent values.
 fn field(cursor: &mut Cursor) -> Read<Property> {
     let is_measure = cursor.word_ahead(0).and_then(Measure::named).is_some();
     let node = cursor.node()?;
@@ -481,7 +490,7 @@ fn field(cursor: &mut Cursor) -> Read<Property> {
     Ok(Property::Field { node, field, value: value.join(" ") })
 }
 
-/// The words of a check, signs between them left out.
+/// Parses a check's name, and returns it in lower case and without punctuation.
 fn check_name(cursor: &mut Cursor) -> Read<String> {
     let first = cursor.place();
     let mut last = first;

@@ -1,5 +1,5 @@
-//! The canonical text: what `fmt` and every edit write. `parse` of it gives the same data
-//! back. Never loses anything but spacing.
+//! Prints the syntax tree in the canonical form that `fmt` and all edits write. Parsing the output
+//! gives the same tree again.
 
 use super::action::SLEW_PPM;
 use super::ast::*;
@@ -7,8 +7,8 @@ use super::protocol_names::ProtocolName;
 use super::words::CHAOS;
 use core::fmt::{Display, Formatter, Result, Write};
 
-/// A span of virtual time in µs, printed in the largest unit that is exact: `4s`, `1500ms`,
-/// `1234.568ms`, `250us`.
+/// A time or duration in µs, which prints exactly and in a convenient unit: `4s`, `1500ms`,
+/// `1234.568ms` or `250us`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span(pub u64);
 
@@ -26,7 +26,7 @@ impl Display for Span {
     }
 }
 
-/// A span with its sign: `+250ms`, `-5s`; `0s` for none.
+/// A signed duration in µs, which prints as `+250ms`, `-5s` or `0s`.
 pub struct Shift(pub i64);
 
 impl Display for Shift {
@@ -50,7 +50,7 @@ impl Display for Percent {
     }
 }
 
-/// `whole.fraction` without zeros at the end; the fraction has `digits` digits.
+/// Writes `whole.fraction` without trailing zeros. `fraction` has `digits` decimal places.
 fn decimal(f: &mut Formatter, whole: u64, mut fraction: u64, mut digits: usize) -> Result {
     write!(f, "{whole}")?;
     if fraction == 0 {
@@ -63,7 +63,7 @@ fn decimal(f: &mut Formatter, whole: u64, mut fraction: u64, mut digits: usize) 
     write!(f, ".{fraction:0digits$}")
 }
 
-/// A text in quotes.
+/// A string that prints in quotes and with escapes.
 pub(super) struct Quoted<'a>(pub &'a str);
 
 impl Display for Quoted<'_> {
@@ -86,12 +86,12 @@ pub(super) fn is_plain_argument(word: &str) -> bool {
     !word.is_empty() && word != "or" && !word.contains("--") && word.chars().all(is_plain)
 }
 
-/// ` word` for each.
+/// Writes each item with a space before it.
 fn words<T: Display>(f: &mut Formatter, items: &[T]) -> Result {
     items.iter().try_for_each(|item| write!(f, " {item}"))
 }
 
-/// The items with something between them.
+/// Writes the items with a separator between them.
 fn joined<T: Display>(f: &mut Formatter, items: &[T], between: &str) -> Result {
     for (k, item) in items.iter().enumerate() {
         if k > 0 {
@@ -172,7 +172,7 @@ impl Display for Kind {
     }
 }
 
-/// A law of the network, of all links or of one.
+/// Writes a link setting, for all links or for one.
 fn network(f: &mut Formatter, link: Option<Link>, law: &Law) -> Result {
     f.write_str(match law {
         Law::Latency(..) => "latency ",
@@ -228,7 +228,7 @@ impl Display for Chaos {
     }
 }
 
-/// ` for 2s`, if there is an end.
+/// Writes ` for 2s` if there is a duration.
 fn for_span(f: &mut Formatter, span_us: Option<u64>) -> Result {
     span_us.map_or(Ok(()), |us| write!(f, " for {}", Span(us)))
 }

@@ -31,12 +31,12 @@ impl NodeKind {
 }
 
 impl Declaration {
-    /// Whether its nodes run the scenario's program. See [`Role::GUEST`].
+    /// Whether its nodes run the scenario's program. See [`NodeKind::GUEST`].
     pub const fn has_guests(&self) -> bool {
         matches!(self.roles, [first, ..] if crate::declare::same(first.name, NodeKind::GUEST.name))
     }
 
-    /// The name of the server at this place, counted from 0.
+    /// The name of the server with this index, counted from 0.
     pub fn server(&self, place: u16) -> Name {
         let prefix = self.roles.first().map_or('n', |role| role.prefix);
         Name { prefix, number: place + u16::from(!self.has_guests()) }
@@ -67,7 +67,7 @@ impl Scenario {
     }
 }
 
-/// The line of a program that this text is, if it is one.
+/// Parses a line of the program. Returns `None` for any other line.
 pub(super) fn read(source: &str) -> Option<Kind> {
     let code = source.trim_start_matches(is_blank).strip_prefix(BAR)?;
     let code = code.strip_prefix(' ').unwrap_or(code).trim_end_matches('\r');
@@ -94,7 +94,8 @@ pub(super) fn generated_clients<'a, Lines: Iterator<Item = &'a Kind> + Clone>(
     (1..=clients).map(|number| Name { prefix: 'c', number })
 }
 
-/// Refuses a line that needs a program, or that cannot be used with one.
+/// Rejects a line of a program if the protocol runs none, and a line that cannot be used with a
+/// program if it does.
 pub(super) fn judge(declaration: &Declaration, number: u32, line: &Line) -> Option<Diagnostic> {
     let kind = &line.statement.kind;
     let (message, hint) = match kind {
@@ -120,7 +121,8 @@ pub(super) fn judge(declaration: &Declaration, number: u32, line: &Line) -> Opti
     Some(Diagnostic::new(number, line.head, message, hint))
 }
 
-/// A scenario with another program. It takes the place of the old one, or else goes at the end.
+/// Returns the scenario `text` with `source` as its program. The program replaces the existing one,
+/// or goes at the end if there is none.
 pub fn set_program(text: &str, source: &str) -> String {
     let ending = if text.contains("\r\n") { "\r\n" } else { "\n" };
     let mut program = String::new();

@@ -1,7 +1,8 @@
-//! The field's names for the built-in protocols, and what a `protocol` line implies.
+//! Resolves the name in a `protocol` line. A built-in protocol also has aliases, and some names
+//! imply a mode.
 //!
 //! [`Kind::Protocol`](super::Kind::Protocol) cannot gain fields. If its line implies a mode or a
-//! number of nodes, these follow the protocol's own name: `commit three-phase-commit`, `saga 4`.
+//! number of nodes, these follow the canonical name: `commit three-phase-commit`, `saga 4`.
 
 use super::diagnose::{nearest, suggest};
 use crate::declare::Declaration;
@@ -12,7 +13,7 @@ use alloc::vec::Vec;
 /// The number of servers in a scenario without a `nodes` line, if the protocol allows it.
 pub(super) const NODES: u16 = 3;
 
-/// Each protocol's own name, and its other names.
+/// Each protocol's canonical name, and its aliases.
 const ALIASES: &[(&str, &str)] = &[
     ("abd", "abd-register attiya-bar-noy-dolev atomic-register"),
     ("balancer", "load-balancer load-balancing"),
@@ -63,15 +64,16 @@ const ALIASES: &[(&str, &str)] = &[
     ("zab", "zookeeper-atomic-broadcast"),
 ];
 
-/// A protocol with one parameter set, which the field knows under a name of its own.
+/// A protocol with one parameter set, where that combination has a well-known name. For example,
+/// `3pc` is `commit` with `set variant three-phase`.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Mode {
-    /// The protocol's own name.
+    /// The protocol's canonical name.
     pub protocol: &'static str,
-    /// The parameter.
+    /// The parameter that the mode sets.
     pub parameter: &'static str,
-    /// Its value.
+    /// The value that it gives that parameter.
     pub value: &'static str,
     /// The mode's names, separated by spaces. `fmt` prints the first.
     names: &'static str,
@@ -158,8 +160,8 @@ pub fn other_names(protocol: &str) -> impl Iterator<Item = &'static str> {
     aliases.chain(modes).flat_map(|names| names.split(' '))
 }
 
-/// The protocol that a name stands for, and the mode that it implies. Own names come first, so a
-/// user's protocol can be called anything.
+/// The protocol that a name refers to, and the mode that it implies. Canonical names take
+/// precedence over aliases, so a user's protocol can be called anything.
 pub(super) fn resolve<'a>(
     name: &str,
     protocols: &[&'a Declaration],
@@ -180,7 +182,7 @@ pub(super) fn is_built_in(name: &str) -> bool {
         || Mode::named(name).is_some()
 }
 
-/// What to say about an unknown protocol: the closest names, or else all own names.
+/// The hint for an unknown protocol. It suggests the closest names, or else lists all protocols.
 pub fn suggest_protocol(name: &str, protocols: &[&Declaration]) -> String {
     let name = name.to_ascii_lowercase().replace('_', "-");
     let own: Vec<&str> = protocols.iter().map(|known| known.name).collect();
@@ -214,7 +216,7 @@ pub(super) fn default_nodes(declaration: &Declaration) -> u16 {
     NODES.max(declaration.nodes.0).min(declaration.nodes.1)
 }
 
-/// The name in a checked `protocol` line.
+/// The name in a validated `protocol` line, in the form that [`ProtocolName::stored`] gives.
 #[derive(Clone, Copy)]
 pub(super) struct ProtocolName<'a>(pub &'a str);
 
@@ -239,7 +241,7 @@ impl<'a> ProtocolName<'a> {
         self.0.split(' ').skip(1).find_map(|word| word.parse().ok()).unwrap_or(NODES)
     }
 
-    /// As the line is printed.
+    /// The name to print: that of the mode if there is one, and otherwise the canonical name.
     pub(super) fn written(self) -> &'a str {
         self.mode().map_or(self.own(), |mode| mode.name())
     }

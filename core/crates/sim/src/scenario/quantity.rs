@@ -44,7 +44,7 @@ struct Quantity {
 }
 
 impl Cursor<'_> {
-    /// The quantity that begins at the k-th token from here.
+    /// The quantity that begins `k` tokens ahead.
     fn quantity(&self, k: usize, is_unit: impl Fn(&str) -> bool) -> Option<Quantity> {
         let number = self.ahead(k).filter(|token| token.sort == Sort::Word)?;
         let is_bare = number.raw.ends_with(|c: char| c.is_ascii_digit());
@@ -63,7 +63,7 @@ impl Cursor<'_> {
         }
     }
 
-    /// Any word, joined with the next one if that is its unit.
+    /// Takes any word, and joins it with the next one if that is its unit.
     pub(super) fn with_unit(
         &mut self,
         what: &str,
@@ -75,7 +75,8 @@ impl Cursor<'_> {
         Ok((quantity.text, quantity.place))
     }
 
-    /// The next quantity as a time in µs, after taking off `sign`. A bare number gets `unit`.
+    /// Takes the next quantity as a duration in µs, after removing the prefix `sign`. A bare number
+    /// gets `unit`.
     fn span(&mut self, what: &str, sign: &str, unit: &str) -> Read<(u64, Quantity)> {
         let quantity =
             self.quantity(0, is_time_unit).ok_or_else(|| self.wanted(what, TIME_HINT))?;
@@ -100,12 +101,13 @@ impl Cursor<'_> {
         Ok((us, place))
     }
 
-    /// A time or a span of at least so much, µs.
+    /// Takes a time or duration of at least `min_us`, and returns it in µs.
     pub(super) fn time(&mut self, what: &str, least_us: u64) -> Read<u64> {
         Ok(self.span_of_at_least(what, least_us, "")?.0)
     }
 
-    /// A span that may be negative: whether it is, and its length in µs.
+    /// Takes a duration with an optional sign. Returns whether it is negative, and its length in
+    /// µs.
     pub(super) fn signed_time(&mut self, what: &str) -> Read<(bool, u64)> {
         let negative = self.word_ahead(0).is_some_and(|word| word.starts_with('-'));
         Ok((negative, self.span(what, if negative { "-" } else { "+" }, "")?.0))
@@ -119,7 +121,7 @@ impl Cursor<'_> {
         })
     }
 
-    /// `20ms..40ms`, or one span as the range of one. Also `20ms-40ms` and `20 to 40 ms`.
+    /// Takes a range such as `20ms..40ms`, `20ms-40ms` or `20 to 40 ms`, or a single duration.
     pub(super) fn range(&mut self, what: &str, least_us: u64) -> Read<Range> {
         if !self.word_ahead(0).is_some_and(|word| word.starts_with('-')) {
             self.split_rest(range_pieces);
@@ -139,7 +141,7 @@ impl Cursor<'_> {
         Ok(Range { low, high })
     }
 
-    /// `1%`, `0.5%` in parts per million.
+    /// Takes a probability such as `1%` or `0.5%`, and returns it in parts per million.
     pub(super) fn percent(&mut self) -> Read<u32> {
         let hint = "For example 1% or 0.5%, at most 100%.";
         let quantity = self.quantity(0, |unit| unit == "%");
@@ -157,7 +159,7 @@ impl Cursor<'_> {
     }
 }
 
-/// A token of a range, with a dash or the word `to` turned into `..`.
+/// Splits a token of a range, turning a dash or the word `to` into `..`.
 fn range_pieces(token: Token<'_>) -> Vec<Token<'_>> {
     if token.sort == Sort::Both || token.raw == "to" {
         return vec![Token { sort: Sort::Dots, ..token }];
@@ -178,11 +180,11 @@ fn range_pieces(token: Token<'_>) -> Vec<Token<'_>> {
     pieces
 }
 
-/// Why a word is no span of time.
+/// Why a word is not a valid duration.
 enum Trouble {
-    /// It does not look like one.
+    /// It does not look like a duration at all.
     Other,
-    /// It nearly is: what is wrong, and what would be right.
+    /// It is almost a duration. The strings are the error message and the hint.
     Said(String, String),
 }
 
@@ -192,7 +194,7 @@ fn split_unit(raw: &str) -> (&str, &str) {
     raw.split_at_checked(unit_at).unwrap_or((raw, ""))
 }
 
-/// `250us`, `20ms`, `1.5s` in µs.
+/// Converts a duration such as `250us`, `20ms` or `1.5s` to µs.
 fn span(raw: &str) -> Result<u64, Trouble> {
     let (number, unit) = split_unit(raw);
     if !number.starts_with(|c: char| c.is_ascii_digit()) || number.matches('.').count() > 1 {
@@ -217,7 +219,8 @@ fn span(raw: &str) -> Result<u64, Trouble> {
     scaled.checked_mul(factor).filter(|us| *us <= LONGEST_US).ok_or_else(|| too_long(raw))
 }
 
-/// A span of time as a text has it, `20ms`, in µs; none if the word is none.
+/// Converts a duration such as `20ms` or `1.5s` to µs. Returns `None` if the word is not a duration
+/// that a scenario accepts.
 pub fn span_us(word: &str) -> Option<u64> {
     span(word).ok()
 }
@@ -237,7 +240,7 @@ fn too_long(raw: &str) -> Trouble {
     Trouble::Said(format!("{raw} is too long."), "The limit is 3600s, one hour.".to_string())
 }
 
-/// A decimal number times a power of ten, if that is whole.
+/// A decimal number times 10 to the power of `digits`, if the result is a whole number that fits.
 fn scaled(number: &str, digits: usize) -> Option<u64> {
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
     let fraction = fraction.trim_end_matches('0');

@@ -1,6 +1,6 @@
-//! Random scenarios and random damage for the tests of the language. The generator is
-//! SplitMix64 (Steele, Lea, Flood 2014): a counter and a mixer, so a failure is found again
-//! from the printed seed.
+//! Generates random scenarios and random mutations of their source, for the tests of the language.
+//! The generator is SplitMix64 (Steele, Lea and Flood 2014), so the printed seed reproduces a
+//! failure.
 
 use super::ast::*;
 use super::sample::RAFT;
@@ -21,7 +21,7 @@ impl Random {
         z ^ (z >> 31)
     }
 
-    /// 0..bound
+    /// A number in `0..bound`.
     pub(super) fn below(&mut self, bound: usize) -> usize {
         (self.next() % bound as u64) as usize
     }
@@ -117,7 +117,7 @@ impl Random {
         }
     }
 
-    /// Any characters that a line can hold.
+    /// A short string of characters that are awkward for the lexer.
     fn text(&mut self) -> String {
         let letters = ['a', 'B', ' ', '#', '"', '\\', '“', '”', '→', 'ß', '|', '-', '>', '🜁', '\''];
         (0..self.below(12)).map(|_| *self.pick(&letters)).collect()
@@ -299,7 +299,7 @@ impl Random {
         }
     }
 
-    /// A line that a text may hold more than once.
+    /// A line that a scenario may have more than once.
     fn kind(&mut self) -> Kind {
         match self.below(8) {
             0 => Kind::Blank,
@@ -318,7 +318,8 @@ impl Random {
         }
     }
 
-    /// Lines that stand once, some of them left out.
+    /// The lines that a scenario may have only once. Each optional one is left out half of the
+    /// time.
     fn header(&mut self) -> Vec<Kind> {
         let bug = |random: &mut Self| random.pick(RAFT.bugs).name.to_string();
         let mut kinds = vec![
@@ -383,7 +384,7 @@ impl Random {
         Scenario { statements }
     }
 
-    /// The text with one to six small injuries.
+    /// Applies one to six small mutations to the text.
     pub(super) fn damage(&mut self, text: &str) -> String {
         let mut chars: Vec<char> = text.chars().collect();
         for _ in 0..1 + self.below(6) {
@@ -438,7 +439,7 @@ impl Random {
         }
     }
 
-    /// A line is doubled, or taken away and put elsewhere.
+    /// Copies or moves a random line to a random position.
     fn move_line(&mut self, chars: &mut Vec<char>) {
         let text: String = chars.iter().collect();
         let mut lines: Vec<&str> = text.split('\n').collect();

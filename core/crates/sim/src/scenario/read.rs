@@ -1,5 +1,5 @@
-//! What a scenario says, looked up: single values with their defaults, lines by kind with
-//! their numbers. Never judges; a scenario from `parse` has been judged.
+//! Looks up a scenario's settings, with their defaults, and its lines by kind. Nothing is validated
+//! here, because `parse` has already done that.
 
 use super::ast::*;
 use super::protocol_names::ProtocolName;
@@ -17,20 +17,21 @@ pub fn split_parameter(name: &str) -> (Option<Name>, &str) {
 /// A client, as its line declares it.
 #[derive(Clone, Copy, Debug)]
 pub struct ClientLine<'a> {
-    /// Number of its line.
+    /// The number of its line, from 1.
     pub line: u32,
-    /// `c1`
+    /// The client's name, such as `c1`.
     pub name: Name,
-    /// The node it speaks to first.
+    /// The server that it contacts first.
     pub at: Option<Name>,
-    /// Time between its operations, µs; none: it acts only when a line says so.
+    /// The time between its operations, in µs. With `None`, it acts only when another line gives it
+    /// an operation.
     pub every_us: Option<u64>,
-    /// What it does: one of these each time, drawn.
+    /// The operations from which it picks one at random each time.
     pub operations: &'a [OperationCall],
 }
 
 impl Scenario {
-    /// Every line with its number.
+    /// Every line with its number, from 1.
     pub fn lines(&self) -> impl Iterator<Item = (u32, &Kind)> {
         (1u32..).zip(&self.statements).map(|(number, statement)| (number, &statement.kind))
     }
@@ -39,7 +40,7 @@ impl Scenario {
         self.statements.iter().find_map(|statement| what(&statement.kind))
     }
 
-    /// The title; empty when there is none.
+    /// The title, or an empty string if there is none.
     pub fn title(&self) -> &str {
         self.find(|kind| match kind {
             Kind::Title(title) => Some(title.as_str()),
@@ -56,12 +57,12 @@ impl Scenario {
         ProtocolName(name.unwrap_or(""))
     }
 
-    /// The protocol's own name, whichever name the scenario uses.
+    /// The protocol's canonical name, even if the scenario uses another of its names.
     pub fn protocol(&self) -> &str {
         self.protocol_name().own()
     }
 
-    /// Names of the bugs switched on.
+    /// The names of the bugs that are switched on.
     pub fn bugs(&self) -> &[String] {
         self.find(|kind| match kind {
             Kind::Protocol { bugs, .. } => Some(bugs.as_slice()),
@@ -79,7 +80,7 @@ impl Scenario {
         .unwrap_or_else(|| self.protocol_name().nodes())
     }
 
-    /// The seed; 1 unless said.
+    /// The seed. The default is 1.
     pub fn seed(&self) -> u64 {
         self.find(|kind| match kind {
             Kind::Seed(seed) => Some(*seed),
@@ -88,7 +89,7 @@ impl Scenario {
         .unwrap_or(1)
     }
 
-    /// When the run ends, µs; none: it goes on.
+    /// The time at which the run ends, in µs, or `None` if there is no `end` line.
     pub fn end_us(&self) -> Option<u64> {
         self.find(|kind| match kind {
             Kind::End(us) => Some(*us),
@@ -96,7 +97,8 @@ impl Scenario {
         })
     }
 
-    /// The laws of the network that the text begins with, in the order of their lines.
+    /// The initial link settings in the order of their lines, each with its link or with `None` for
+    /// all links.
     pub fn network(&self) -> impl Iterator<Item = (Option<Link>, Law)> {
         self.statements.iter().filter_map(|statement| match statement.kind {
             Kind::Network { link, law } => Some((link, law)),
@@ -104,7 +106,8 @@ impl Scenario {
         })
     }
 
-    /// Latency of every link without its own, µs; 20ms..40ms unless said.
+    /// The initial latency of every link that has no setting of its own. The default is
+    /// `20ms..40ms`.
     pub fn latency(&self) -> Range {
         let general = |(link, law): (Option<Link>, Law)| match law {
             Law::Latency(range, _) if link.is_none() => Some(range),
@@ -113,7 +116,10 @@ impl Scenario {
         self.network().find_map(general).unwrap_or(Range { low: 20_000, high: 40_000 })
     }
 
-    /// The law of this kind that the text gives a link, or all of them, at the start.
+    /// The initial value of one setting, for one link or with `None` for all links. `kind` selects
+    /// the setting by its variant, and its value is ignored.
+    ///
+    /// A link's own setting takes precedence over the one for all links, and that over the default.
     pub fn law_at_start(&self, link: Option<Link>, kind: Law) -> Law {
         let same = |other: &Law| core::mem::discriminant(other) == core::mem::discriminant(&kind);
         let said = |of: Option<Link>| {
@@ -137,7 +143,7 @@ impl Scenario {
         })
     }
 
-    /// How long one sync of a disk takes, µs; 1ms..3ms unless said.
+    /// How long one sync of a disk takes. The default is `1ms..3ms`.
     pub fn disk(&self) -> Range {
         self.find(|kind| match kind {
             Kind::Disk(range) => Some(*range),
@@ -156,7 +162,7 @@ impl Scenario {
         .or_else(|| Some(Value::Word(implied()?.value.into())))
     }
 
-    /// The value of a parameter, if the text sets it for this node alone.
+    /// The value of a parameter, if the scenario sets it for this node alone.
     pub fn parameter_of(&self, node: Name, wanted: &str) -> Option<Value> {
         self.parameter(&alloc::format!("{node} {wanted}"))
     }
@@ -175,7 +181,7 @@ impl Scenario {
         nodes
     }
 
-    /// The clients in order of their lines.
+    /// The clients that `client` lines declare, in the order of those lines.
     pub fn clients(&self) -> impl Iterator<Item = ClientLine<'_>> {
         self.lines().filter_map(|(line, kind)| match kind {
             Kind::Client { name, at, every_us, operations } => {
@@ -185,7 +191,7 @@ impl Scenario {
         })
     }
 
-    /// Terms of the log that a node starts with; empty unless said.
+    /// The terms of the entries in a node's initial log, which is empty by default.
     pub fn starting_log(&self, wanted: Name) -> &[u64] {
         self.find(|kind| match kind {
             Kind::Log { node, terms } if *node == wanted => Some(terms.as_slice()),

@@ -1,7 +1,9 @@
-//! What the words of the language mean: the parser's tables once more, each word with lines that
-//! show it and a sentence. `docs/scenario.md` and the command `reference` are made of it. A test
-//! holds it against the parser: no word is missing, none is invented, every line parses, and what
-//! is said to hold without a line does. Never reads a text.
+//! The language reference as data: each keyword with examples and a description, and the limits on
+//! values. The tables in `docs/scenario.md` and the output of `happens-before reference` are
+//! generated from it.
+//!
+//! Tests compare it with the parser: the two have the same keywords, every example parses, and the
+//! stated defaults and limits are the real ones.
 
 use super::action::DRIFT_MAX_PPM;
 use super::check::CLIENTS_MAX;
@@ -13,17 +15,17 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// A word and what it means.
+/// The reference entry for one keyword.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Meaning {
-    /// The word in the text.
+    /// The keyword.
     pub word: &'static str,
-    /// What can be written with it: whole lines, or actions, that parse under Raft.
+    /// Examples of its use, which are valid in a Raft scenario.
     pub forms: &'static [&'static str],
-    /// What it does.
+    /// What it does, in Markdown.
     pub about: &'static str,
-    /// A line that says what holds without one; empty where nothing does.
+    /// The line that states the default, or an empty string if there is no default.
     pub unless: &'static str,
 }
 
@@ -36,7 +38,7 @@ const fn means(
     Meaning { word, forms, about, unless }
 }
 
-/// What a line can begin with, in the parser's order.
+/// The keywords that begin a line, in the parser's order.
 pub const STATEMENTS: &[Meaning] = &[
     means("scenario", &["scenario \"A title\""], "The scenario's title.", ""),
     means(
@@ -218,7 +220,8 @@ pub const STATEMENTS: &[Meaning] = &[
     ),
 ];
 
-/// What can happen, in the parser's order; a client's name and an operation is an action, too.
+/// The keywords that begin an action, in the parser's order. A client's name followed by an
+/// operation is also an action.
 pub const ACTIONS: &[Meaning] = &[
     means(
         "crash",
@@ -392,7 +395,7 @@ pub const ACTIONS: &[Meaning] = &[
     ),
 ];
 
-/// Words that stand for nodes, in the parser's order.
+/// The selectors, which an action can use instead of node names, in the parser's order.
 pub const SELECTORS: &[Meaning] = &[
     means(
         "leader",
@@ -412,7 +415,7 @@ pub const SELECTORS: &[Meaning] = &[
     means("all", &["restart all"], "Every server.", ""),
 ];
 
-/// What can be demanded, behind `expect`, `always` and `never`.
+/// The properties that can follow `expect`, `always` and `never`.
 pub const PROPERTIES: &[Meaning] = &[
     means(
         "leader",
@@ -473,13 +476,13 @@ pub const PROPERTIES: &[Meaning] = &[
     ),
 ];
 
-/// How far a value may go.
+/// The allowed range of one kind of value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Limit {
-    /// What is written.
+    /// The kind of value, such as "a probability".
     pub what: &'static str,
-    /// How.
+    /// Examples of how it is written, in Markdown.
     pub form: &'static str,
     /// The smallest value.
     pub least: String,
@@ -487,7 +490,7 @@ pub struct Limit {
     pub most: String,
 }
 
-/// How values are written, and how far they may go, from the numbers that the parser judges by.
+/// The allowed range of each kind of value, computed from the constants that the parser enforces.
 pub fn limits() -> Vec<Limit> {
     let limit = |what, form, least: &dyn ToString, most: &dyn ToString| Limit {
         what,

@@ -1,5 +1,5 @@
-//! Another time for a line, and a line taken out: what a flag dragged along the timeline writes.
-//! All that stands on other lines stays byte for byte. Never judges whether it makes sense.
+//! Changes the time of an `at` line or removes a line, as dragging a marker on the timeline does.
+//! All other lines are kept byte for byte. The result is not validated.
 
 use super::ast::{Kind, Scenario, Statement};
 use super::edit::{place_for, replace, splice};
@@ -7,9 +7,11 @@ use super::print::Span;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// The text with another time for its `at` line, and the number that the line then has. Where it
-/// would stand out of the order of time it moves there, with the comments right above it. None
-/// for any other line. `scenario` is what `text` parses to.
+/// Changes the time of an `at` line, and returns the new source and the line's new number. Returns
+/// `None` if the line is not an `at` line. `scenario` must be the result of parsing `text`.
+///
+/// If the line would be out of time order, it moves to its new position, together with the comments
+/// directly above it.
 pub fn set_time(text: &str, scenario: &Scenario, line: u32, time_us: u64) -> Option<(String, u32)> {
     let place = (line as usize).checked_sub(1)?;
     time_of(scenario.statements.get(place)?)?;
@@ -33,7 +35,7 @@ pub fn set_time(text: &str, scenario: &Scenario, line: u32, time_us: u64) -> Opt
     Some((moved(&retimed, first, place, to), (to + place - first) as u32 + 1))
 }
 
-/// The text without a line.
+/// Returns the source without this line. Lines count from 1.
 pub fn remove_line(text: &str, line: u32) -> String {
     splice(text, line, "")
 }
@@ -45,8 +47,8 @@ fn time_of(statement: &Statement) -> Option<u64> {
     }
 }
 
-/// The lines from `first` to `last` put before what is line `to` without them, all from 0. The
-/// endings of lines stay where they are: the last one may have none.
+/// Moves the lines `first..=last` so that they start at index `to` among the remaining lines. All
+/// indexes count from 0. The line endings stay where they are, because the last line may have none.
 fn moved(text: &str, first: usize, last: usize, to: usize) -> String {
     let ending = |line: &str| line.len() - line.trim_end_matches(['\r', '\n']).len();
     let (mut contents, endings): (Vec<&str>, Vec<&str>) =
@@ -71,7 +73,7 @@ mod tests {
         let text = "protocol raft\r\n at  1s   heal # why\r\nat 3s crash n1\r\nend 4s";
         let (new, line) = retimed(text, 2, 2_500_000).expect("an at line");
         assert_eq!((new.as_str(), line), (text.replace("1s", "2500ms").as_str(), 2));
-        // At the very time of its neighbour it stays before it.
+        // At the same time as the next line, it stays before that line.
         assert_eq!(retimed(text, 2, 3_000_000).map(|(_, line)| line), Some(2));
         for other in [0, 1, 4, 5, 99] {
             assert_eq!(retimed(text, other, 5), None, "{other}");

@@ -17,11 +17,11 @@ const PIN_DIGITS: usize = 10;
 pub enum Runs {
     /// The run of the scenario as it is written.
     This,
-    /// That run, with the bug on.
+    /// The same run with the bug on.
     Buggy,
-    /// That run, with the bug off.
+    /// The same run with the bug off.
     Fixed,
-    /// That run, with the bug on or off.
+    /// The same run with the bug on or off.
     Both,
     /// Any run with the same settings, until a check is violated or a disk is faulty.
     Similar,

@@ -1,4 +1,5 @@
-//! A declaration and texts for the tests of the language: Raft's words without its behaviour.
+//! Fixtures for the tests of the language: a declaration with Raft's vocabulary but no behaviour,
+//! and sample scenarios.
 
 use crate::declare::*;
 
@@ -39,7 +40,7 @@ const RATE: Parameter =
     crate::declare::parameter("rate", Unit::Count, (5, 5), (0, 500), "Requests per second.");
 const SERVICE_TIME: Parameter = parameter("service-time", Unit::Duration, 5_000, 5_000);
 
-/// The same with parameters that can change during a run, and one that cannot.
+/// Like [`RAFT`], but with two parameters that can change during a run and some that cannot.
 pub static LOADED: Declaration = Declaration {
     parameters: &[
         RATE,
@@ -52,7 +53,7 @@ pub static LOADED: Declaration = Declaration {
     ..RAFT
 };
 
-/// Raft, as a text sees it.
+/// The names that a Raft scenario can use.
 pub static RAFT: Declaration = Declaration {
     name: "raft",
     title: "Raft",
@@ -130,7 +131,7 @@ pub static RAFT: Declaration = Declaration {
     faults: FaultModel { beyond: &[], live_while: "" },
 };
 
-/// Texts that parse, each form of line at least once.
+/// Valid scenarios that use each kind of line at least once, and an empty one.
 pub const TEXTS: &[&str] = &[
     "scenario \"The leader dies mid-write\"\nprotocol raft\nnodes 5\nseed 42\nlatency 20ms..40ms\n\
      client c1 every 100ms put x\n\nwhen crash say \"{node} is dead. Nobody knows yet.\"\n\

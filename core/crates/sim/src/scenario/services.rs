@@ -1,11 +1,13 @@
-//! The nodes between servers and clients. A declared service exists once, unless the protocol has a
-//! count parameter with its plural name: `set consumers 3` gives three of the service `consumer`.
+//! Names a scenario's services, the nodes that are neither servers nor clients. A declared service
+//! exists once, unless the protocol has a count parameter with its plural name: `set consumers 3`
+//! gives three of the service `consumer`.
 
 use super::ast::{Kind, Name, Scenario, Value};
 use crate::declare::{Declaration, NodeKind, Unit};
 use alloc::vec::Vec;
 
-/// The place among the declared parameters of the one that counts this service.
+/// The index in [`Declaration::parameters`] of the parameter that sets how many nodes this service
+/// has, such as `consumers` for the service `consumer`.
 pub fn counting_parameter(declaration: &Declaration, service: &NodeKind) -> Option<usize> {
     declaration.parameters.iter().position(|parameter| {
         let singular = parameter.name.strip_suffix('s');
@@ -51,7 +53,7 @@ impl Name {
         self.number == 0 && self.prefix != 'n'
     }
 
-    /// Whether this name or wildcard stands for that node.
+    /// Whether this name or wildcard selects that node.
     pub fn selects(self, node: Name) -> bool {
         self == node || self.is_wildcard() && self.prefix == node.prefix
     }

@@ -1,4 +1,4 @@
-//! What follows `set`: reads a parameter's value, and judges it against the declaration.
+//! Parses what follows `set`, and validates a parameter's value against its declaration.
 
 use super::ast::{Name, Value};
 use super::cursor::{Cursor, Mention, Offer};
@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 
 type Read<T> = Result<T, Diagnostic>;
 
-/// A value as it was written. Only its parameter can tell whether it is right.
+/// A value as it was written. Whether it is valid depends on the parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Written {
     Plain(Value),
@@ -24,12 +24,13 @@ pub(super) enum Written {
     Other(String, Diagnostic),
 }
 
-/// Perhaps a node, then a parameter and its value. `is_live` is for an action.
+/// Parses an optional node, a parameter and its value. `is_live` is true in an action, where the
+/// parameter changes during the run.
 pub(super) fn read(cursor: &mut Cursor, is_live: bool) -> Read<(Option<Name>, String, Value)> {
     let parameter = || if is_live { Offer::LiveParameter } else { Offer::Parameter };
     cursor.offer(parameter());
     cursor.offer(Offer::Node);
-    // A parameter may itself look like a node's name; then its value follows at once.
+    // A parameter may itself look like a node's name, in which case its value follows directly.
     let has_parameter =
         cursor.word_ahead(1).is_some_and(|word| !word.starts_with(|c: char| c.is_ascii_digit()))
             && (cursor.ahead(2).is_some() || cursor.gap != usize::MAX);
@@ -96,7 +97,7 @@ fn number_or_duration(cursor: &mut Cursor) -> Read<Value> {
     cursor.finish().map(|()| value)
 }
 
-/// What is wrong with this value for this parameter.
+/// Validates a value against its parameter's unit and range.
 pub(super) fn judge(
     parameter: &Parameter,
     written: &Written,

@@ -1,7 +1,8 @@
-//! A text under another protocol: same seed, same network, same faults at the same times, same
-//! clients. What the other protocol has no word for becomes a comment that says whose line it
-//! is, `# only raft: set pre-vote on`; switching back makes it a line again. All other bytes
-//! stay. Never reformats, never plays.
+//! Rewrites a scenario for another protocol, keeping its seed, network, faults and clients.
+//!
+//! A line that the new protocol does not understand is disabled: it becomes a comment that names
+//! its protocol, such as `# only raft: set pre-vote on`. Switching back restores it. Everything
+//! else is kept byte for byte, and nothing is run.
 
 use super::ast::*;
 use super::chaos::expand;
@@ -16,38 +17,44 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// How a line begins that only one protocol understands: this, its name, a colon, a blank, and
-/// the line as it was.
+/// The start of a disabled line. The protocol's name, a colon, a space and the original line
+/// follow.
 const ONLY: &str = "# only ";
-/// What stands between a protocol's line and the mistakes that only another has.
+/// The start of the list of bugs in a `protocol` line.
 const WITH: &str = " with bug";
 
-/// A text for another protocol.
+/// The result of [`switch`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Switched {
-    /// The whole new text.
+    /// The source of the scenario for the new protocol.
     pub text: String,
-    /// Lines that are comments now, in order, and why.
+    /// The lines that this switch turned into comments, in order.
     pub aside: Vec<Aside>,
 }
 
-/// A line that the other protocol has no word for.
+/// A line that [`switch`] turned into a comment, because it does not apply to the new protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Aside {
-    /// Its number in the new text, from 1.
+    /// Its line number in the new source, from 1.
     pub line: u32,
-    /// One sentence.
+    /// The reason, as one sentence.
     pub why: String,
 }
 
-/// The text of a run of `from` for `to`, with as many lines: only a `chaos` line from which `to`
-/// would draw other faults, because it tolerates others, is written out, and so is a default
-/// number of nodes that `to` does not share.
+/// Rewrites a scenario of the protocol `from` for the protocol `to`, keeping its seed, network,
+/// faults and clients.
+///
+/// A line that does not apply to `to` becomes a comment such as `# only raft: set pre-vote on`, and
+/// switching back restores it. The number of lines stays the same, with two exceptions. A `chaos`
+/// line is written out if it would generate different faults for `to`, and a `nodes` line is added
+/// if the two protocols have different defaults.
 ///
 /// # Errors
-/// What is wrong with the text, or the `nodes` on which `to` does not run.
+///
+/// Returns the scenario's errors under `from`, or an error if `to` cannot run with its number of
+/// nodes.
 pub fn switch(
     text: &str,
     from: &Declaration,
@@ -77,17 +84,18 @@ pub fn switch(
     switch_lines(&frozen, &scenario, from, to).map(|(switched, _)| switched)
 }
 
-/// A line on its way to the other protocol.
+/// A line that is being converted to the new protocol.
 struct Line<'a> {
-    /// As it stands in the text, without its ending.
+    /// The original line, without its ending.
     body: &'a str,
-    /// `\n`, `\r\n`, or nothing behind the last one.
+    /// `\n` or `\r\n`, or empty after the last line.
     ending: &'a str,
-    /// Whose line it is: the protocol's that the text names, or the one that a comment names.
+    /// The protocol that the line belongs to: the one in its `# only` prefix, or else the
+    /// scenario's.
     of: &'a str,
-    /// What it says to that protocol.
+    /// The line without any `# only` prefix.
     says: String,
-    /// Why it is no line for the other one.
+    /// Why the line is disabled under the new protocol, if it is.
     aside: Option<String>,
 }
 
@@ -105,7 +113,7 @@ impl Line<'_> {
     }
 }
 
-/// The other text, and what it parses to.
+/// Converts each line, and returns the result together with its syntax tree.
 fn switch_lines(
     text: &str,
     scenario: &Scenario,
@@ -128,7 +136,7 @@ fn switch_lines(
         let text: String = lines.iter().map(|line| line.written() + line.ending).collect();
         match parse(&text, &[to]) {
             Ok(other) => {
-                // What was a comment before is none of this switch's doing.
+                // Lines that were already disabled are not reported again.
                 let of_lines = (1u32..).zip(lines).filter(|(_, line)| !line.was_aside());
                 let aside = of_lines
                     .filter_map(|(line, left)| left.aside.map(|why| Aside { line, why }))
@@ -148,14 +156,14 @@ fn line_of<'a>(raw: &'a str, from: &Declaration) -> Line<'a> {
     Line { body, ending, of, says: says.to_string(), aside: None }
 }
 
-/// Whether a comment could mean a protocol by this.
+/// Whether this word could be the name of a protocol.
 fn is_name(word: &str) -> bool {
     let fine = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     !word.is_empty() && word.chars().all(fine)
 }
 
-/// What a line says of the run of its own protocol, and of no other: why it is set aside although
-/// its words are known.
+/// Why a line must be disabled even if the new protocol can parse it: it describes the run of its
+/// own protocol and no other.
 fn claim(kind: &Kind, mended: bool) -> Option<&'static str> {
     let property = match kind {
         Kind::At { action: Action::Say(..), .. } | Kind::When { then: Action::Say(..), .. } => {
@@ -182,8 +190,9 @@ fn claim(kind: &Kind, mended: bool) -> Option<&'static str> {
     own.then_some("This line is about the state of the other protocol's servers.")
 }
 
-/// The lines of which the other protocol complains become comments: first those that were
-/// comments before, since a line may only be wrong beside one of them.
+/// Disables the lines that have errors under the new protocol. If any of them were disabled before
+/// the switch, only those are disabled in this round, because another line may be wrong only in
+/// combination with them. Fails if the `protocol` or `nodes` line would have to go.
 fn set_aside(
     lines: &mut [Line],
     scenario: &Scenario,
@@ -207,16 +216,16 @@ fn set_aside(
     Ok(())
 }
 
-/// What a complaint says, to be read by itself.
+/// Capitalises an error message, so that it can stand alone.
 fn sentence(message: &str) -> String {
     let mut rest = message.chars();
     let first = rest.next().map(|first| first.to_ascii_uppercase());
     first.into_iter().chain(rest).collect()
 }
 
-/// The line that names the protocol, with the other's name, and whether mistakes were left out.
-/// Those that the other does not have stand behind it in a comment, `# only raft: with bug x`,
-/// and those that such a comment has kept for it come back.
+/// Rewrites the `protocol` line for the new protocol, and returns whether any bugs were removed.
+/// Bugs that the new protocol lacks move into a comment, `# only raft: with bug x`, and the bugs
+/// that such a comment has kept for the new protocol are restored.
 fn protocol_line(
     body: &str,
     bugs: &[String],
@@ -260,7 +269,8 @@ fn with_bugs(bugs: &[&str]) -> String {
     if bugs.is_empty() { String::new() } else { format!("{WITH} {}", bugs.join(", ")) }
 }
 
-/// What stands behind a protocol's line: its own part, and what comments keep for others.
+/// Splits the comment of a `protocol` line into the author's own part and the lists of bugs that
+/// are kept for other protocols.
 fn notes_of(tail: &str) -> (&str, Vec<(&str, String)>) {
     let mut pieces = tail.split(" # only ");
     let own = pieces.next().unwrap_or("");
@@ -270,7 +280,7 @@ fn notes_of(tail: &str) -> (&str, Vec<(&str, String)>) {
             Some((of, bugs)) if is_name(of) && bugs.starts_with(WITH) => {
                 notes.push((of, bugs.to_string()));
             }
-            // It only looks like one of these: the comment is the author's own.
+            // This only resembles a list of bugs, so the whole comment is the author's.
             _ => return (tail, Vec::new()),
         }
     }
@@ -283,7 +293,7 @@ mod tests {
     use super::*;
     use crate::declare::{Bug, FaultModel, MessageKind, Symbol, UntoleratedFault};
 
-    /// Knows little of what `RAFT` knows, and a mistake of its own.
+    /// Has little of `RAFT`'s vocabulary, and a bug of its own.
     const OTHER: Declaration = Declaration {
         bugs: &[Bug { name: "hasty", rule: 1, repair: "", about: "", source: "" }],
         nodes: (2, 9),

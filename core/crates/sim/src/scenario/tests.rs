@@ -1,4 +1,4 @@
-//! The language as a whole: what is wrong and where, round trips, damaged texts.
+//! Tests of the language as a whole: errors and their positions, round trips, and mutated input.
 
 use super::random::Random;
 use super::sample::{RAFT, TEXTS};
@@ -102,8 +102,8 @@ fn a_hundred_thousand_damaged_texts() {
     );
 }
 
-/// Everything wrong with a line in a text that is else right, one indented line for each:
-/// `column+length message / hint`.
+/// The line, followed by its errors in an otherwise valid scenario. Each error is indented and has
+/// the form `column+length message / hint`.
 fn wrong(line: &str) -> String {
     let text = format!("protocol raft\nnodes 5\nclient c1\n{line}\n");
     let mut out = format!("{line}\n");
@@ -125,7 +125,7 @@ fn wrong_lines_are_told_exactly() {
     assert_eq!(told, golden);
 }
 
-/// `line:column+length message / hint` of everything wrong with a whole text.
+/// The errors of a whole scenario, each as `line:column+length message / hint`.
 fn told(text: &str) -> Vec<String> {
     let shown =
         |d: &Diagnostic| format!("{}:{}+{} {} / {}", d.line, d.column, d.length, d.message, d.hint);
@@ -164,7 +164,7 @@ fn every_mistake_is_told_and_none_twice() {
         "protocol raft\nnodes five\nclient c1 every\nat 1s crash n99\nat 2s c7 get x\nfoo 1\n";
     let places: Vec<(u32, u32)> =
         read(text).err().unwrap_or_default().iter().map(|d| (d.line, d.column)).collect();
-    // Who is there is not known: the lines 4 and 5 are not blamed for the lines 2 and 3.
+    // Lines 2 and 3 are invalid, so the nodes are unknown and lines 4 and 5 are not blamed.
     assert_eq!(places, [(2, 7), (3, 16), (6, 1)]);
 }
 
@@ -202,14 +202,14 @@ fn a_text_has_an_end() {
         ["10001:1+1 a scenario can have at most 10000 lines. / Remove this line and those \
              below it."]
     );
-    // Neither a long line nor a long word takes long.
+    // Very long lines and words are rejected quickly.
     let names: String = (1..20_000).map(|k| format!(" n{k}")).collect();
     assert!(read(&format!("protocol raft\nat 1s crash{names}\n")).is_err());
     assert!(read(&format!("protocol raft\n{}", "x-".repeat(100_000))).is_err());
 }
 
-/// The reference keeps its word: its single lines parse, and the mistake that it shows is told so. Its
-/// tables are held against the parser in `reference`, its scenarios played by `happens-before test`.
+/// The example lines in `docs/scenario.md` parse, and its example error is printed as shown. The
+/// tests in `reference` cover its tables, and `happens-before test` runs its whole scenarios.
 #[test]
 fn the_reference_is_true() {
     let reference = include_str!("../../../../../docs/scenario.md");

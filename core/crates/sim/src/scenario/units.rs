@@ -1,4 +1,5 @@
-//! Units of plain numbers: `50%`, `100/s` and `500ppm`. They are optional, and must fit.
+//! Units of plain numbers: `50%`, `100/s` and `500ppm`. A unit is optional, but must match its
+//! parameter or measurement.
 
 use crate::declare::{Parameter, Unit};
 use crate::measure::Measure;

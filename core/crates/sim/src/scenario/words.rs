@@ -1,16 +1,16 @@
-//! The words of the language itself, each with its form: what diagnostics offer
-//! and the reference lists. Never a word of a protocol; those are declared.
+//! The language's keywords, each with a usage example for hints and completion, and the rules for
+//! the names of nodes, checks and events. A protocol's own words are in its declaration.
 
 use super::ast::{ChaosKind, Name, Selector};
 use crate::declare::{CheckInfo, Declaration, EventKind, WORLD_EVENTS};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A word that begins a line or an action.
+/// A keyword that begins a line or an action.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Form {
     pub word: &'static str,
-    /// How it is used; what stands in capitals is to be filled in.
+    /// An example of its use. Words in capitals are placeholders.
     pub form: &'static str,
 }
 
@@ -18,7 +18,7 @@ const fn form(word: &'static str, form: &'static str) -> Form {
     Form { word, form }
 }
 
-/// What a line can begin with.
+/// The keywords that begin a line.
 pub(super) const STATEMENTS: &[Form] = &[
     form("scenario", "scenario \"TITLE\""),
     form("protocol", "protocol NAME with bug A, B"),
@@ -49,7 +49,7 @@ pub(super) const STATEMENTS: &[Form] = &[
     form("end", "end 4s"),
 ];
 
-/// What an action can begin with, besides a client's name.
+/// The keywords that begin an action. A client's name can also begin one.
 pub(super) const ACTIONS: &[Form] = &[
     form("crash", "crash n3"),
     form("kill", "kill n3"),
@@ -85,7 +85,7 @@ pub(super) const ACTIONS: &[Form] = &[
     form("say", "say \"CAPTION\" \"SECOND LINE\""),
 ];
 
-/// Words that stand for nodes.
+/// The selectors that an action can use instead of node names.
 pub(super) const SELECTORS: &[(&str, Selector)] = &[
     ("leader", Selector::Leader),
     ("old-leader", Selector::OldLeader),
@@ -95,7 +95,7 @@ pub(super) const SELECTORS: &[(&str, Selector)] = &[
     ("all", Selector::All),
 ];
 
-/// Kinds of fault that `chaos` can draw from.
+/// The kinds of fault that `chaos` can inject, each with its keyword.
 pub const CHAOS: &[(&str, ChaosKind)] = &[
     ("crash", ChaosKind::Crash),
     ("partition", ChaosKind::Partition),
@@ -105,18 +105,19 @@ pub const CHAOS: &[(&str, ChaosKind)] = &[
     ("link", ChaosKind::Link),
 ];
 
-/// The words of a table.
+/// The keywords in a table.
 pub(super) fn heads(forms: &[Form]) -> Vec<&'static str> {
     forms.iter().map(|form| form.word).collect()
 }
 
-/// The form of a word, or nothing.
+/// The usage example for a keyword, or an empty string if the table does not have it.
 pub(super) fn form_of(forms: &[Form], word: &str) -> &'static str {
     forms.iter().find(|form| form.word == word).map_or("", |form| form.form)
 }
 
-/// `n3` as a name: a small letter and a number from 1 without leading zeros. Guest nodes also
-/// have `n0`, and services such as `lin-kv`.
+/// Parses the name of a node, such as `n3`: a lower-case letter and a number from 1 without leading
+/// zeros. It also accepts `n0` and services such as `lin-kv`, which exist when the nodes run a
+/// user's program.
 pub fn name(word: &str) -> Option<Name> {
     if word == "n0" {
         return Some(Name { prefix: 'n', number: 0 });
@@ -135,7 +136,8 @@ pub fn name(word: &str) -> Option<Name> {
     digits.parse().ok().map(|number| Name { prefix, number })
 }
 
-/// A check's plain name as a text writes it: small letters, no signs.
+/// Converts a check's name to the form that scenarios use: lower case, with no punctuation except
+/// hyphens and apostrophes.
 pub fn check_words(plain: &str) -> String {
     let mut out = String::new();
     for word in plain.split(|c: char| !c.is_alphanumeric() && c != '-' && c != '\'') {
@@ -147,8 +149,8 @@ pub fn check_words(plain: &str) -> String {
     out
 }
 
-/// How the name of a command begins that turns a node into a traitor. `traitor n2 lies` is short
-/// for `tell n2 traitor-lies`.
+/// The prefix of the commands that turn a node into a traitor. `traitor n2 lies` is short for
+/// `tell n2 traitor-lies`.
 pub const TRAITOR: &str = "traitor-";
 
 /// The ways in which this protocol's traitors can behave.
@@ -156,10 +158,12 @@ pub(super) fn manners(declaration: &Declaration) -> Vec<&'static str> {
     declaration.orders.iter().filter_map(|order| order.name.strip_prefix(TRAITOR)).collect()
 }
 
-/// The word for the check of clients' histories, whatever its plain name.
+/// The name by which a scenario refers to the linearizability check, whatever the protocol calls
+/// it.
 pub const LINEARIZABLE: &str = "linearizable";
 
-/// The place in `Declaration::checks` of the check with this plain, former or formal name.
+/// The index in [`Declaration::checks`] of the check with this plain, former or formal name. The
+/// name must be in the form that [`check_words`] gives.
 pub fn check_index(declaration: &Declaration, name: &str) -> Option<usize> {
     let meant = |check: &CheckInfo| {
         check_words(check.plain) == name
@@ -173,12 +177,12 @@ pub fn check_index(declaration: &Declaration, name: &str) -> Option<usize> {
     checks.iter().position(meant).or_else(|| checks.iter().position(renamed)).or_else(formal)
 }
 
-/// Which declared check somebody asks for by its plain or its formal words, in any case.
+/// Like [`check_index`], but ignores the case and punctuation of the name.
 pub fn check_called(declaration: &Declaration, words: &str) -> Option<usize> {
     check_index(declaration, &check_words(words))
 }
 
-/// The event that a text means: one of the protocol's or of the world's.
+/// The event with this name, which may be the protocol's or the simulator's.
 pub fn event(declaration: &Declaration, name: &str) -> Option<&'static EventKind> {
     declaration.events.iter().chain(WORLD_EVENTS).find(|event| event.name == name)
 }
