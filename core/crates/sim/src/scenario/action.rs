@@ -1,10 +1,10 @@
 //! Parses an action: the part of a line after `at TIME` or `when EVENT:`.
 
 use super::ast::*;
-use super::cursor::{Cursor, LARGEST, Mention, Offer};
-use super::diagnose::{Diagnostic, Place, nearest, suggest};
+use super::cursor::{Cursor, Mention, NUMBER_MAX, Offer, ParseResult};
+use super::diagnose::{Location, nearest, suggest};
 use super::hints::UNKNOWN_ACTION;
-use super::lex::{Sort, Token};
+use super::lex::{Token, TokenKind};
 use super::network;
 use super::parse::operation;
 use super::setting;
@@ -16,24 +16,22 @@ use alloc::vec::Vec;
 /// The largest rate at which a clock can drift or slew.
 pub(super) const DRIFT_MAX_PPM: i32 = 500_000;
 /// The rate of a `slew` without `at`. The kernel's clock discipline uses the same rate.
-pub(super) const SLEW_PPM: u32 = 500;
+pub(super) const DEFAULT_SLEW_PPM: u32 = 500;
 
 /// The most nodes that one line can name. No run has this many.
 const NAMES_MAX: usize = 1_200;
 
-type Read<T> = Result<T, Diagnostic>;
-
 /// Parses an action, which extends to the end of the line.
-pub(super) fn action(cursor: &mut Cursor) -> Read<Action> {
+pub(super) fn action(cursor: &mut Cursor) -> ParseResult<Action> {
     cursor.offer(Offer::Action);
-    let (word, place) = cursor.word("an action", "For example: crash n1")?;
+    let (word, location) = cursor.word("an action", "For example: crash n1")?;
     if let Some(client) = words::name(word) {
-        let next = cursor.word_ahead(0).unwrap_or_default();
-        if client.prefix == 'n' && words::form_of(ACTIONS, next).contains(" n") {
+        let next = cursor.peek_word(0).unwrap_or_default();
+        if client.prefix == 'n' && words::usage_of(ACTIONS, next).contains(" n") {
             let message = "the action must come before the node.";
-            return Err(cursor.wrong(place, message, format!("Did you mean {next} {client}?")));
+            return Err(cursor.error(location, message, format!("Did you mean {next} {client}?")));
         }
-        cursor.mention(place, Mention::Client(client));
+        cursor.mention(location, Mention::Client(client));
         return Ok(Action::Request(client, operation(cursor)?));
     }
     match word {
@@ -41,12 +39,12 @@ pub(super) fn action(cursor: &mut Cursor) -> Read<Action> {
         "kill" => Ok(Action::Kill(selector(cursor)?)),
         "restart" => Ok(Action::Restart(selector(cursor)?)),
         "pause" => {
-            let whom = selector(cursor)?;
-            Ok(Action::Pause(whom, span_for(cursor)?))
+            let target = selector(cursor)?;
+            Ok(Action::Pause(target, optional_duration(cursor)?))
         }
         "suspend" => {
-            let whom = selector(cursor)?;
-            Ok(Action::Suspend(whom, span_for(cursor)?))
+            let target = selector(cursor)?;
+            Ok(Action::Suspend(target, optional_duration(cursor)?))
         }
         "resume" => Ok(Action::Resume(selector(cursor)?)),
         "slow" => slow(cursor),
@@ -54,23 +52,23 @@ pub(super) fn action(cursor: &mut Cursor) -> Read<Action> {
         "disk" => disk(cursor),
         "cut" => cut(cursor),
         "clog" => {
-            let (a, b, both) = cursor.ends()?;
-            Ok(Action::Clog { a, b, both, span_us: span_for(cursor)? })
+            let (a, b, both) = cursor.link_ends()?;
+            Ok(Action::Clog { a, b, both, span_us: optional_duration(cursor)? })
         }
         "heal" => heal(cursor),
         "partition" => partition(cursor),
         "drift" => drift(cursor),
         "step" => {
-            let whom = selector(cursor)?;
-            Ok(Action::Step(whom, by_signed(cursor)?))
+            let target = selector(cursor)?;
+            Ok(Action::Step(target, signed_offset(cursor)?))
         }
         "slew" => slew(cursor),
-        "duplicate" if !network::comes(cursor) => {
+        "duplicate" if !network::is_duplication_rate(cursor) => {
             Ok(Action::Fate(Fate::Duplicate, message_name(cursor)?))
         }
         "latency" | "loss" | "duplicate" | "reorder" | "bandwidth" | "order" => {
-            let (link, law) = network::law(cursor, word)?;
-            Ok(Action::Network(link, law))
+            let (link, setting) = network::link_setting(cursor, word)?;
+            Ok(Action::Network(link, setting))
         }
         "timeout" => Ok(Action::Timeout(selector(cursor)?)),
         "adversary" => adversary(cursor),
@@ -81,54 +79,54 @@ pub(super) fn action(cursor: &mut Cursor) -> Read<Action> {
         "traitor" => traitor(cursor),
         "deliver" => Ok(Action::Deliver(message_name(cursor)?)),
         "drop" | "hold" | "delay" => {
-            let (fate, message) = fate_of(cursor, word)?;
+            let (fate, message) = message_fate(cursor, word)?;
             Ok(Action::Fate(fate, message))
         }
         "say" => say(cursor),
         _ => {
             let message = format!("{UNKNOWN_ACTION} “{word}”.");
-            Err(cursor.wrong(place, message, suggest(word, &words::heads(ACTIONS))))
+            Err(cursor.error(location, message, suggest(word, &words::keywords(ACTIONS))))
         }
     }
 }
 
 /// `cut n1->n2`, `cut n1--n2`, or for one kind of message `cut n1->n2 append`.
-fn cut(cursor: &mut Cursor) -> Read<Action> {
-    let (a, b, both) = cursor.ends()?;
-    if cursor.done() {
+fn cut(cursor: &mut Cursor) -> ParseResult<Action> {
+    let (a, b, both) = cursor.link_ends()?;
+    if cursor.at_end() {
         return Ok(Action::Cut { a, b, both });
     }
-    if cursor.word_ahead(0) == Some("for") {
+    if cursor.peek_word(0) == Some("for") {
         let hint = format!("Add a later line: at TIME heal {a}--{b}");
-        return Err(cursor.wrong(cursor.place(), "a cut lasts until it is healed.", hint));
+        return Err(cursor.error(cursor.location(), "a cut lasts until it is healed.", hint));
     }
     if !both {
         cursor.offer(Offer::Message);
     }
-    let (kind, place) = cursor.word("a message type", "For example: cut n1->n2 append")?;
+    let (kind, location) = cursor.word("a message type", "For example: cut n1->n2 append")?;
     if both {
         let hint = format!("Use two lines: cut {a}->{b} {kind}, and cut {b}->{a} {kind}.");
-        return Err(cursor.wrong(
-            place,
+        return Err(cursor.error(
+            location,
             "a message type can only be cut in one direction at a time.",
             hint,
         ));
     }
-    cursor.mention(place, Mention::Message(kind.to_string()));
+    cursor.mention(location, Mention::Message(kind.to_string()));
     let link = Link { from: a, to: b };
     Ok(Action::Fate(Fate::Drop, MessageName { link, kind: kind.to_string(), count: 0 }))
 }
 
 /// A selector such as `leader` or `all`, or a list of node names.
-fn selector(cursor: &mut Cursor) -> Read<Selector> {
+fn selector(cursor: &mut Cursor) -> ParseResult<Selector> {
     let mut seen = Vec::new();
-    selector_of(cursor, &mut seen)
+    selector_excluding(cursor, &mut seen)
 }
 
 /// Parses a selector that must not repeat any name in `seen`, and adds its names to `seen`.
-fn selector_of(cursor: &mut Cursor, seen: &mut Vec<Name>) -> Read<Selector> {
+fn selector_excluding(cursor: &mut Cursor, seen: &mut Vec<Name>) -> ParseResult<Selector> {
     cursor.offer(Offer::Selector);
-    let word = cursor.word_ahead(0);
+    let word = cursor.peek_word(0);
     if let Some((_, selector)) = SELECTORS.iter().find(|(known, _)| word == Some(known)) {
         cursor.skip();
         return Ok(selector.clone());
@@ -138,39 +136,39 @@ fn selector_of(cursor: &mut Cursor, seen: &mut Vec<Name>) -> Read<Selector> {
         |word: Option<&str>| word.and_then(|it| words::name(it).or(wildcard(it))).is_some();
     loop {
         // Commas between names are optional.
-        if !names.is_empty() && cursor.comes(Sort::Comma) && is_name(cursor.word_ahead(1)) {
+        if !names.is_empty() && cursor.next_is(TokenKind::Comma) && is_name(cursor.peek_word(1)) {
             cursor.skip();
         }
-        if !is_name(cursor.word_ahead(0)) {
+        if !is_name(cursor.peek_word(0)) {
             break;
         }
-        let place = cursor.place();
-        let name = match cursor.word_ahead(0).and_then(wildcard) {
+        let location = cursor.location();
+        let name = match cursor.peek_word(0).and_then(wildcard) {
             Some(all) => {
                 cursor.skip();
-                cursor.mention(place, Mention::Node(all));
+                cursor.mention(location, Mention::Node(all));
                 all
             }
             None => cursor.node()?,
         };
         if seen.contains(&name) {
             let message = format!("{name} is named twice.");
-            return Err(cursor.wrong(place, message, "Remove the duplicate."));
+            return Err(cursor.error(location, message, "Remove the duplicate."));
         }
         if seen.len() == NAMES_MAX {
             let message = format!("a line can name at most {NAMES_MAX} nodes.");
-            return Err(cursor.wrong(place, message, "Remove the rest."));
+            return Err(cursor.error(location, message, "Remove the rest."));
         }
         seen.push(name);
         names.push(name);
     }
     if names.is_empty() {
-        let possible: Vec<&str> = SELECTORS.iter().map(|(word, _)| *word).collect();
-        let hint = match word.and_then(|word| nearest(word, &possible)) {
+        let choices: Vec<&str> = SELECTORS.iter().map(|(word, _)| *word).collect();
+        let hint = match word.and_then(|word| nearest(word, &choices)) {
             Some(near) => format!("Did you mean {near}?"),
-            None => format!("Choose from: n1, {}.", possible.join(", ")),
+            None => format!("Choose from: n1, {}.", choices.join(", ")),
         };
-        return Err(cursor.wanted("a node", hint));
+        return Err(cursor.expected("a node", hint));
     }
     Ok(Selector::Names(names))
 }
@@ -182,14 +180,15 @@ fn wildcard(word: &str) -> Option<Name> {
 }
 
 /// An optional duration, `for 300ms` or just `300ms`, in µs.
-fn span_for(cursor: &mut Cursor) -> Read<Option<u64>> {
-    let said = cursor.take_word("for");
-    let timed = cursor.word_ahead(0).is_some_and(|w| w.starts_with(|c: char| c.is_ascii_digit()));
-    if said || timed { cursor.time("a duration", 1).map(Some) } else { Ok(None) }
+fn optional_duration(cursor: &mut Cursor) -> ParseResult<Option<u64>> {
+    let has_for = cursor.take_word("for");
+    let has_duration =
+        cursor.peek_word(0).is_some_and(|w| w.starts_with(|c: char| c.is_ascii_digit()));
+    if has_for || has_duration { cursor.time("a duration", 1).map(Some) } else { Ok(None) }
 }
 
 /// `adversary`, `adversary within 200ms`, `adversary off`
-fn adversary(cursor: &mut Cursor) -> Read<Action> {
+fn adversary(cursor: &mut Cursor) -> ParseResult<Action> {
     if cursor.take_word("off") {
         return Ok(Action::Adversary(Adversary::Off));
     }
@@ -201,56 +200,61 @@ fn adversary(cursor: &mut Cursor) -> Read<Action> {
 }
 
 /// `tell leader transfer n3`. The command is validated later, against the declaration.
-fn tell(cursor: &mut Cursor) -> Read<Action> {
-    let whom = selector(cursor)?;
-    cursor.offer(Offer::Order);
-    let (name, place) = cursor.word("a command", "For example: tell leader transfer n3")?;
-    command(cursor, whom, name.to_string(), place)
+fn tell(cursor: &mut Cursor) -> ParseResult<Action> {
+    let target = selector(cursor)?;
+    cursor.offer(Offer::Command);
+    let (name, location) = cursor.word("a command", "For example: tell leader transfer n3")?;
+    command(cursor, target, name.to_string(), location)
 }
 
 /// `traitor n2 lies`. The behaviour is validated later, against the declaration.
-fn traitor(cursor: &mut Cursor) -> Read<Action> {
-    let whom = selector(cursor)?;
-    cursor.offer(Offer::Manner);
-    let (manner, place) =
+fn traitor(cursor: &mut Cursor) -> ParseResult<Action> {
+    let target = selector(cursor)?;
+    cursor.offer(Offer::TraitorBehaviour);
+    let (behaviour, location) =
         cursor.word("a behaviour for the traitor", "For example: traitor n2 lies")?;
-    command(cursor, whom, format!("{}{manner}", words::TRAITOR), place)
+    command(cursor, target, format!("{}{behaviour}", words::TRAITOR), location)
 }
 
 /// Parses the arguments of the command whose name is at `location`.
-fn command(cursor: &mut Cursor, whom: Selector, name: String, place: Place) -> Read<Action> {
-    let mut order = OrderCall { name, arguments: Vec::new() };
-    while let Some(word) = cursor.word_ahead(0) {
-        order.arguments.push(if words::name(word).is_some() {
-            OrderWord::Node(cursor.server()?)
+fn command(
+    cursor: &mut Cursor,
+    target: Selector,
+    name: String,
+    location: Location,
+) -> ParseResult<Action> {
+    let mut call = CommandCall { name, arguments: Vec::new() };
+    while let Some(word) = cursor.peek_word(0) {
+        call.arguments.push(if words::name(word).is_some() {
+            CommandValue::Node(cursor.server()?)
         } else if word.starts_with(|first: char| first.is_ascii_digit()) {
-            OrderWord::Number(cursor.number("a number", 0, u64::MAX)?)
+            CommandValue::Number(cursor.number("a number", 0, u64::MAX)?)
         } else {
             let hint = "Use a server's name, such as n3, or a whole number.";
-            return Err(cursor.wanted("a node or a number", hint));
+            return Err(cursor.expected("a node or a number", hint));
         });
-        if cursor.comes(Sort::Comma) {
+        if cursor.next_is(TokenKind::Comma) {
             cursor.skip();
         }
     }
-    cursor.mention(place, Mention::Order(order.clone()));
-    Ok(Action::Tell(whom, order))
+    cursor.mention(location, Mention::Command(call.clone()));
+    Ok(Action::Tell(target, call))
 }
 
 /// `slow n1 by 5ms for 2s`
-fn slow(cursor: &mut Cursor) -> Read<Action> {
-    let whom = selector(cursor)?;
+fn slow(cursor: &mut Cursor) -> ParseResult<Action> {
+    let target = selector(cursor)?;
     cursor.keyword("by", "For example: slow n1 by 5ms for 2s")?;
     let by_us = cursor.time("a duration", 0)?;
-    Ok(Action::Slow(whom, by_us, span_for(cursor)?))
+    Ok(Action::Slow(target, by_us, optional_duration(cursor)?))
 }
 
 /// `disk n1 lies for 2s`
-fn disk(cursor: &mut Cursor) -> Read<Action> {
-    const POSSIBLE: [&str; 7] = ["lies", "fails", "full", "tears", "slow", "corrupts", "sound"];
-    let whom = selector(cursor)?;
-    cursor.offer(Offer::Words(&POSSIBLE));
-    let (word, place) = cursor.word("a disk fault", "For example: disk n1 lies")?;
+fn disk(cursor: &mut Cursor) -> ParseResult<Action> {
+    const CHOICES: [&str; 7] = ["lies", "fails", "full", "tears", "slow", "corrupts", "sound"];
+    let target = selector(cursor)?;
+    cursor.offer(Offer::Words(&CHOICES));
+    let (word, location) = cursor.word("a disk fault", "For example: disk n1 lies")?;
     let fault = match word {
         "lies" => DiskFault::Lies,
         "fails" => DiskFault::Fails,
@@ -262,92 +266,96 @@ fn disk(cursor: &mut Cursor) -> Read<Action> {
             DiskFault::Slow(cursor.time("a duration", 1)?)
         }
         "corrupts" if cursor.take_word("last") => DiskFault::Corrupts(0),
-        "corrupts" => DiskFault::Corrupts(cursor.number("a record number", 1, LARGEST)?),
+        "corrupts" => DiskFault::Corrupts(cursor.number("a record number", 1, NUMBER_MAX)?),
         _ => {
             let message = format!("unknown disk fault “{word}”.");
-            return Err(cursor.wrong(place, message, suggest(word, &POSSIBLE)));
+            return Err(cursor.error(location, message, suggest(word, &CHOICES)));
         }
     };
-    let at_once = matches!(fault, DiskFault::Corrupts(_) | DiskFault::Sound);
-    let span_us = if at_once { None } else { span_for(cursor)? };
-    Ok(Action::Disk(whom, fault, span_us))
+    let is_instant = matches!(fault, DiskFault::Corrupts(_) | DiskFault::Sound);
+    let span_us = if is_instant { None } else { optional_duration(cursor)? };
+    Ok(Action::Disk(target, fault, span_us))
 }
 
 /// `by -5s` or `by 20ms`, in µs.
-fn by_signed(cursor: &mut Cursor) -> Read<i64> {
+fn signed_offset(cursor: &mut Cursor) -> ParseResult<i64> {
     cursor.keyword("by", "For example: by 20ms, or by -5s")?;
-    let place = cursor.place();
-    let (back, us) = cursor.signed_time("a duration")?;
+    let location = cursor.location();
+    let (is_negative, us) = cursor.signed_time("a duration")?;
     if us == 0 {
-        return Err(cursor.wrong(place, "a clock cannot be moved by zero.", "Use at least 1us."));
+        return Err(cursor.error(
+            location,
+            "a clock cannot be moved by zero.",
+            "Use at least 1us.",
+        ));
     }
-    Ok(if back { -(us as i64) } else { us as i64 })
+    Ok(if is_negative { -(us as i64) } else { us as i64 })
 }
 
 /// `slew n2 by 20ms` or `slew n2 by 20ms at 500ppm`
-fn slew(cursor: &mut Cursor) -> Read<Action> {
-    let whom = selector(cursor)?;
-    let by_us = by_signed(cursor)?;
+fn slew(cursor: &mut Cursor) -> ParseResult<Action> {
+    let target = selector(cursor)?;
+    let by_us = signed_offset(cursor)?;
     if !cursor.take_word("at") {
-        return Ok(Action::Slew(whom, by_us, SLEW_PPM));
+        return Ok(Action::Slew(target, by_us, DEFAULT_SLEW_PPM));
     }
     let hint = format!("Use a rate from 1ppm to {DRIFT_MAX_PPM}ppm.");
-    let (raw, place) = cursor.with_unit("a rate", &hint, |unit| unit == "ppm")?;
+    let (raw, location) = cursor.with_unit("a rate", &hint, |unit| unit == "ppm")?;
     let ppm: Option<u32> = raw.strip_suffix("ppm").and_then(|number| number.parse().ok());
     match ppm {
         Some(ppm) if (1..=DRIFT_MAX_PPM.unsigned_abs()).contains(&ppm) => {
-            Ok(Action::Slew(whom, by_us, ppm))
+            Ok(Action::Slew(target, by_us, ppm))
         }
-        _ => Err(cursor.wrong(place, format!("“{raw}” is not a rate."), hint)),
+        _ => Err(cursor.error(location, format!("“{raw}” is not a rate."), hint)),
     }
 }
 
 /// `heal`, or one link: `heal n1--n2`.
-fn heal(cursor: &mut Cursor) -> Read<Action> {
-    if cursor.done() {
+fn heal(cursor: &mut Cursor) -> ParseResult<Action> {
+    if cursor.at_end() {
         return Ok(Action::Heal(None));
     }
     if cursor.take_word("core") {
         return Ok(Action::HealCore);
     }
-    let place = cursor.place();
-    let (a, b, both) = cursor.ends()?;
+    let location = cursor.location();
+    let (a, b, both) = cursor.link_ends()?;
     if !both {
         let message = "a link is always healed in both directions.";
-        return Err(cursor.wrong(place, message, format!("Did you mean heal {a}--{b}?")));
+        return Err(cursor.error(location, message, format!("Did you mean heal {a}--{b}?")));
     }
     Ok(Action::Heal(Some((a, b))))
 }
 
-fn partition(cursor: &mut Cursor) -> Read<Action> {
+fn partition(cursor: &mut Cursor) -> ParseResult<Action> {
     let mut seen = Vec::new();
     let mut groups = Vec::new();
     loop {
-        groups.push(selector_of(cursor, &mut seen)?);
-        if !cursor.take(Sort::Bar) {
+        groups.push(selector_excluding(cursor, &mut seen)?);
+        if !cursor.take(TokenKind::Bar) {
             break;
         }
     }
     if groups.len() < 2 {
-        return Err(cursor.wanted("a second group after |", "For example: partition n1 n2 | n3"));
+        return Err(cursor.expected("a second group after |", "For example: partition n1 n2 | n3"));
     }
     Ok(Action::Partition(groups))
 }
 
-fn drift(cursor: &mut Cursor) -> Read<Action> {
-    let whom = selector(cursor)?;
+fn drift(cursor: &mut Cursor) -> ParseResult<Action> {
+    let target = selector(cursor)?;
     let hint = format!("Use a drift from -{DRIFT_MAX_PPM}ppm to {DRIFT_MAX_PPM}ppm.");
-    let (raw, place) = cursor.with_unit("a drift", &hint, |unit| unit == "ppm")?;
+    let (raw, location) = cursor.with_unit("a drift", &hint, |unit| unit == "ppm")?;
     let ppm: Option<i32> = raw.strip_suffix("ppm").and_then(|number| number.parse().ok());
     match ppm {
         Some(ppm) if ppm.unsigned_abs() <= DRIFT_MAX_PPM.unsigned_abs() => {
-            Ok(Action::Drift(whom, ppm))
+            Ok(Action::Drift(target, ppm))
         }
-        Some(_) => Err(cursor.wrong(place, format!("{raw} is out of range."), hint)),
+        Some(_) => Err(cursor.error(location, format!("{raw} is out of range."), hint)),
         None => {
             let message = format!("“{raw}” is not a drift.");
-            Err(cursor.wrong(
-                place,
+            Err(cursor.error(
+                location,
                 message,
                 "For example 500ppm for a fast clock, or -500ppm for a slow one.",
             ))
@@ -356,7 +364,7 @@ fn drift(cursor: &mut Cursor) -> Read<Action> {
 }
 
 /// Parses what follows `word`, which is `drop`, `hold`, `delay` or `duplicate`.
-pub(super) fn fate_of(cursor: &mut Cursor, word: &str) -> Read<(Fate, MessageName)> {
+pub(super) fn message_fate(cursor: &mut Cursor, word: &str) -> ParseResult<(Fate, MessageName)> {
     let message = message_name(cursor)?;
     let fate = match word {
         "drop" => Fate::Drop,
@@ -371,66 +379,68 @@ pub(super) fn fate_of(cursor: &mut Cursor, word: &str) -> Read<(Fate, MessageNam
 }
 
 /// `n3->n1 append #4`
-pub(super) fn message_name(cursor: &mut Cursor) -> Read<MessageName> {
+pub(super) fn message_name(cursor: &mut Cursor) -> ParseResult<MessageName> {
     let link = cursor.link()?;
     cursor.offer(Offer::Message);
-    let (kind, place) = cursor.word("a message type", "For example: n3->n1 append #4")?;
-    cursor.mention(place, Mention::Message(kind.to_string()));
-    let place = cursor.place();
+    let (kind, location) = cursor.word("a message type", "For example: n3->n1 append #4")?;
+    cursor.mention(location, Mention::Message(kind.to_string()));
+    let location = cursor.location();
     let hint = format!("#1 is the first {kind} that {} sends to {}.", link.from, link.to);
-    let Some(token) = cursor.ahead(0).filter(|token| token.sort == Sort::Count) else {
-        return Err(cursor.wanted("a message number", hint));
+    let Some(token) = cursor.peek(0).filter(|token| token.kind == TokenKind::MessageNumber) else {
+        return Err(cursor.expected("a message number", hint));
     };
     cursor.skip();
     match token.raw.trim_start_matches('#').parse::<u32>() {
-        Ok(count) if (1..=LARGEST as u32).contains(&count) => {
+        Ok(count) if (1..=NUMBER_MAX as u32).contains(&count) => {
             Ok(MessageName { link, kind: kind.to_string(), count })
         }
-        _ => {
-            Err(cursor.wrong(place, format!("{} is not a valid message number.", token.raw), hint))
-        }
+        _ => Err(cursor.error(
+            location,
+            format!("{} is not a valid message number.", token.raw),
+            hint,
+        )),
     }
 }
 
 /// `say "caption" "second line"`, `say "caption" ask "question" "answer" "answer"` or
 /// `say "caption" bears out "answer"`
-fn say(cursor: &mut Cursor) -> Read<Action> {
+fn say(cursor: &mut Cursor) -> ParseResult<Action> {
     let text = caption(cursor)?;
-    let under = if cursor.comes(Sort::Text) { Some(caption(cursor)?) } else { None };
+    let under = if cursor.next_is(TokenKind::Quoted) { Some(caption(cursor)?) } else { None };
     let asks = under.is_none() && cursor.take_word("ask");
     let question = if asks { Some(question(cursor)?) } else { None };
     let mut bears_out = None;
     if cursor.take_word("bears") {
         cursor.keyword("out", "For example: bears out \"It is lost\"")?;
-        let token = cursor.text("the correct answer")?;
+        let token = cursor.quoted("the correct answer")?;
         let answer = token.content();
-        cursor.mention(token.place, Mention::BearsOut(answer.clone()));
+        cursor.mention(token.location, Mention::BearsOut(answer.clone()));
         bears_out = Some(answer);
     }
     Ok(Action::Say(Caption { text, under, question, bears_out }))
 }
 
 /// `"question" "answer" "answer"`
-fn question(cursor: &mut Cursor) -> Read<Question> {
-    let first = cursor.place();
-    let text = cursor.text("a question")?.content();
+fn question(cursor: &mut Cursor) -> ParseResult<Question> {
+    let first = cursor.location();
+    let text = cursor.quoted("a question")?.content();
     let mut answers: Vec<String> = Vec::new();
-    while cursor.comes(Sort::Text) {
-        let token = cursor.text("an answer")?;
+    while cursor.next_is(TokenKind::Quoted) {
+        let token = cursor.quoted("an answer")?;
         let answer = token.content();
         if answers.contains(&answer) {
             let message = format!("the answer “{answer}” is listed twice.");
-            return Err(cursor.wrong(token.place, message, "Make each answer different."));
+            return Err(cursor.error(token.location, message, "Make each answer different."));
         }
         if answers.len() == ANSWERS_MAX {
             let message = format!("a question can have at most {ANSWERS_MAX} answers.");
-            return Err(cursor.wrong(token.place, message, "Remove the rest."));
+            return Err(cursor.error(token.location, message, "Remove the rest."));
         }
         answers.push(answer);
     }
     if answers.len() < 2 {
         let hint = "For example: ask \"Is the write lost?\" \"Lost\" \"Kept\"";
-        return Err(cursor.wanted("a list of two or three answers", hint));
+        return Err(cursor.expected("a list of two or three answers", hint));
     }
     cursor.mention(first, Mention::Question(answers.clone()));
     Ok(Question { text, answers })
@@ -440,8 +450,8 @@ fn question(cursor: &mut Cursor) -> Read<Question> {
 const ANSWERS_MAX: usize = 3;
 
 /// One line of a caption, which may contain placeholders such as `{node}`.
-fn caption(cursor: &mut Cursor) -> Read<String> {
-    let token = cursor.text("a caption")?;
+fn caption(cursor: &mut Cursor) -> ParseResult<String> {
+    let token = cursor.quoted("a caption")?;
     mention_placeholders(cursor, &token);
     Ok(token.content())
 }
@@ -452,12 +462,12 @@ fn mention_placeholders(cursor: &mut Cursor, token: &Token) {
     for (k, (_, c)) in characters.iter().enumerate() {
         match (c, open) {
             ('{', _) => open = Some(k),
-            ('}', Some(from)) => {
-                let column = characters[from].0;
-                let place = Place { column, length: characters[k].0 + 1 - column };
-                let field = characters[from + 1..k].iter().map(|(_, c)| *c).collect();
+            ('}', Some(start)) => {
+                let column = characters[start].0;
+                let location = Location { column, length: characters[k].0 + 1 - column };
+                let field = characters[start + 1..k].iter().map(|(_, c)| *c).collect();
                 let event = cursor.event.clone();
-                cursor.mention(place, Mention::Placeholder { event, field });
+                cursor.mention(location, Mention::Placeholder { event, field });
                 open = None;
             }
             _ => {}

@@ -8,6 +8,8 @@
 //! names of parameters, events, messages and checks are strings, which [`parse`](super::parse())
 //! validates against the protocol's [`Declaration`](crate::declare::Declaration).
 
+#[doc(hidden)]
+pub use crate::released_scenario::ast::*;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -53,7 +55,7 @@ pub enum Kind {
         /// One direction of one link, or `None` for all links.
         link: Option<Link>,
         /// The setting and its value.
-        law: Law,
+        law: LinkSetting,
     },
     /// `disk 1ms..3ms`: how long one sync takes.
     Disk(Range),
@@ -85,7 +87,7 @@ pub enum Kind {
     },
     /// `log n1 1 1 4`: the log that is on a server's disk at the start.
     Log {
-        /// The node.
+        /// The server.
         node: Name,
         /// The term of each entry, starting at index 1.
         terms: Vec<u64>,
@@ -101,7 +103,7 @@ pub enum Kind {
     Fate {
         /// What happens to the message.
         fate: Fate,
-        /// Which message.
+        /// The message that it applies to.
         message: MessageName,
     },
     /// `when leader of n1: pause n1 for 300ms` or `when crash say "..."`: an action that an event
@@ -132,7 +134,7 @@ pub enum Kind {
 }
 
 /// The timing model: what the system guarantees about delays (Dwork, Lynch and Stockmeyer 1988;
-/// Cachin, Guerraoui and Rodrigues 2011, §2.5).
+/// Cachin, Guerraoui and Rodrigues 2011, 2.5).
 ///
 /// The variants are ordered from weakest to strongest, so a protocol that is correct under one is
 /// also correct under the later ones.
@@ -145,7 +147,7 @@ pub enum Timing {
     Partial {
         /// The maximum message delay, in µs.
         bound_us: u64,
-        /// From when on, µs.
+        /// The global stabilisation time, in µs.
         gst_us: u64,
     },
     /// `synchronous 50ms`: every message arrives within the bound, and processes and clocks run at
@@ -179,7 +181,7 @@ pub struct Range {
 
 /// A setting of the network, which applies to all links or to one direction of one link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Law {
+pub enum LinkSetting {
     /// `latency 20ms..40ms heavy`: the range of message delays, and their distribution.
     Latency(Range, Spread),
     /// `loss 1%`: the probability that a message is lost, in parts per million.
@@ -226,7 +228,7 @@ pub struct Chaos {
     pub keep_majority: bool,
     /// Whether to include faults that the protocol does not tolerate.
     pub beyond_model: bool,
-    /// From when on, µs.
+    /// The time from which faults can begin, in µs.
     pub from_us: u64,
     /// The time after which no new fault begins, in µs. The default is the scenario's `end`, or one
     /// minute if it has none.
@@ -291,16 +293,16 @@ pub struct OperationCall {
 
 /// An operator's command with its arguments, such as `transfer n3`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OrderCall {
+pub struct CommandCall {
     /// The command's name, such as `transfer`.
     pub name: String,
     /// Its arguments, such as `n3`.
-    pub arguments: Vec<OrderWord>,
+    pub arguments: Vec<CommandValue>,
 }
 
 /// The value of one argument in a [`CommandCall`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OrderWord {
+pub enum CommandValue {
     /// A server, such as `n3`.
     Node(Name),
     /// A whole number.
@@ -398,7 +400,7 @@ pub enum Action {
     },
     /// `loss 10%` or `latency n1->n2 200ms`: changes a setting from now on, for one direction of
     /// one link or, with `None`, for all links.
-    Network(Option<Link>, Law),
+    Network(Option<Link>, LinkSetting),
     /// `cut n1->n2` or `cut n1--n2`: cuts a link in one direction or both, until `heal`.
     Cut {
         /// One end of the link. It is the sender if only one direction is affected.
@@ -431,7 +433,7 @@ pub enum Action {
     ///
     /// This variant also holds `traitor n2 lies` (see [`TRAITOR`](super::TRAITOR)) and
     /// `set rate 280` (see [`Action::setting`]).
-    Tell(Selector, OrderCall),
+    Tell(Selector, CommandCall),
     /// `adversary`, `adversary within 200ms` or `adversary off`: starts or stops the adversarial
     /// scheduler.
     Adversary(Adversary),
@@ -571,7 +573,7 @@ pub enum Property {
     Answered(u64),
     /// `n1 term 2`, `n1 log 1 1 2` or `n1 x 3`: a field of a node has this value.
     Field {
-        /// The node.
+        /// The node that has the field.
         node: Name,
         /// The field's name in the node's [`Inspection`](crate::process::Inspection).
         field: String,

@@ -15,7 +15,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 /// When the faults stop if the scenario has neither `until` nor `end`.
-const HORIZON_US: u64 = 60_000_000;
+const DEFAULT_UNTIL_US: u64 = 60_000_000;
 /// A `chaos` line stops adding faults once it has generated this many actions.
 pub const CHAOS_ACTIONS_MAX: usize = 10_000;
 
@@ -38,7 +38,7 @@ const KINDS: [(ChaosKind, u64); 6] = [
 /// time. The list is empty if there is no such line.
 pub fn expand(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, Action)> {
     let Some((_, chaos)) = scenario.chaos() else { return Vec::new() };
-    let until_us = chaos.until_us.or(scenario.end_us()).unwrap_or(HORIZON_US);
+    let until_us = chaos.until_us.or(scenario.end_us()).unwrap_or(DEFAULT_UNTIL_US);
     let seed = chaos.seed.unwrap_or(scenario.seed());
     // The services of guest nodes are part of the test, and never fail.
     let services =
@@ -52,46 +52,49 @@ pub fn expand(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, Actio
         services,
         clients: scenario.clients().map(|client| client.name).collect(),
         unit_us: scenario.latency().high.max(1_000),
-        out: Vec::new(),
-        timed: Vec::new(),
+        outages: Vec::new(),
+        actions: Vec::new(),
     };
-    let wanted = |kind: &ChaosKind| chaos.kinds.is_empty() || chaos.kinds.contains(kind);
-    if wanted(&ChaosKind::Crash) {
+    let is_enabled = |kind: &ChaosKind| chaos.kinds.is_empty() || chaos.kinds.contains(kind);
+    if is_enabled(&ChaosKind::Crash) {
         plan.traitors(&mut Rng::new(seed, Purpose::Chaos, 100), until_us);
     }
-    let mut sources: Vec<Source> = Vec::new();
-    for (room, (kind, quiet)) in (1u64..).zip(KINDS).filter(|(_, (kind, _))| wanted(kind)) {
-        let quiet_us = plan.unit_us * quiet / u64::from(chaos.intensity);
-        let mut dice = Rng::new(seed, Purpose::Chaos, room);
-        let next_us = chaos.from_us + round(dice.between(quiet_us / 4, quiet_us * 7 / 4));
-        sources.push(Source { kind, dice, next_us, quiet_us });
+    let mut generators: Vec<Generator> = Vec::new();
+    for (stream, (kind, quiet_latencies)) in
+        (1u64..).zip(KINDS).filter(|(_, (kind, _))| is_enabled(kind))
+    {
+        let quiet_us = plan.unit_us * quiet_latencies / u64::from(chaos.intensity);
+        let mut rng = Rng::new(seed, Purpose::Chaos, stream);
+        let next_us = chaos.from_us + round_to_ms(rng.between(quiet_us / 4, quiet_us * 7 / 4));
+        generators.push(Generator { kind, rng, next_us, quiet_us });
     }
     // Faults of all kinds are generated in time order, because whether a fault leaves a majority
     // depends on the earlier ones.
-    while let Some(source) = sources.iter_mut().min_by_key(|source| source.next_us) {
-        if source.next_us >= until_us || plan.timed.len() >= CHAOS_ACTIONS_MAX {
+    while let Some(generator) = generators.iter_mut().min_by_key(|generator| generator.next_us) {
+        if generator.next_us >= until_us || plan.actions.len() >= CHAOS_ACTIONS_MAX {
             break;
         }
-        let from_us = source.next_us;
-        let most = *source.dice.pick(&[10, 20, 40]);
-        let lasts_us = round(plan.unit_us * source.dice.between(2, most));
-        plan.fault(source.kind, &mut source.dice, from_us, from_us + lasts_us);
-        let quiet_us = round(source.dice.between(source.quiet_us / 4, source.quiet_us * 7 / 4));
-        source.next_us = from_us + lasts_us + quiet_us;
+        let from_us = generator.next_us;
+        let latencies_max = *generator.rng.pick(&[10, 20, 40]);
+        let duration_us = round_to_ms(plan.unit_us * generator.rng.between(2, latencies_max));
+        plan.fault(generator.kind, &mut generator.rng, from_us, from_us + duration_us);
+        let quiet_us =
+            round_to_ms(generator.rng.between(generator.quiet_us / 4, generator.quiet_us * 7 / 4));
+        generator.next_us = from_us + duration_us + quiet_us;
     }
-    plan.timed.sort_by_key(|(time_us, _)| *time_us);
-    plan.timed
+    plan.actions.sort_by_key(|(time_us, _)| *time_us);
+    plan.actions
 }
 
 /// Rounds a duration down to whole milliseconds, but to at least one, so that it is easy to read.
-fn round(us: u64) -> u64 {
+fn round_to_ms(us: u64) -> u64 {
     (us / 1_000).max(1) * 1_000
 }
 
 /// The generator for one kind of fault.
-struct Source {
+struct Generator {
     kind: ChaosKind,
-    dice: Rng,
+    rng: Rng,
     /// When its next fault begins.
     next_us: u64,
     /// The mean time between the end of one fault and the start of the next.
@@ -111,17 +114,17 @@ struct Plan<'a> {
     /// The maximum latency, and at least 1 ms. The durations of faults are multiples of it.
     unit_us: u64,
     /// Each node that a fault takes out of service, with the start and end of that outage in µs.
-    out: Vec<(Name, u64, u64)>,
-    timed: Vec<(u64, Action)>,
+    outages: Vec<(Name, u64, u64)>,
+    actions: Vec<(u64, Action)>,
 }
 
-fn one(name: Name) -> Selector {
+fn only(name: Name) -> Selector {
     Selector::Names(vec![name])
 }
 
 impl Plan<'_> {
     /// The node with this number, counting from 1 through the servers and then the services.
-    fn server(&self, number: u64) -> Name {
+    fn node(&self, number: u64) -> Name {
         if number > self.servers {
             return self.services[(number - self.servers - 1) as usize];
         }
@@ -130,59 +133,61 @@ impl Plan<'_> {
 
     /// Turns servers into traitors, if the protocol has a parameter `traitors`. Together with the
     /// scenario's earlier ones, there are at most that many, and fewer than a third of the servers.
-    fn traitors(&mut self, dice: &mut Rng, until_us: u64) {
+    fn traitors(&mut self, rng: &mut Rng, until_us: u64) {
         let mut parameters = self.declaration.parameters.iter();
         let Some(parameter) = parameters.find(|it| it.name == "traitors") else { return };
-        let most = match self.scenario.parameter(parameter.name) {
+        let traitors_max = match self.scenario.parameter(parameter.name) {
             Some(Value::Count(count)) => count,
             _ => parameter.default.0,
         };
-        let mut loyal: Vec<Name> = (1..=self.servers).map(|number| self.server(number)).collect();
+        let mut loyal: Vec<Name> = (1..=self.servers).map(|number| self.node(number)).collect();
         for (_, kind) in self.scenario.lines() {
             // Later lines are not counted, because the past must not depend on them.
             if let Kind::At { time_us, action } = kind
                 && *time_us <= self.chaos.from_us
-                && let Action::Tell(whom, order) = action
-                && order.name.starts_with(TRAITOR)
+                && let Action::Tell(target, command) = action
+                && command.name.starts_with(TRAITOR)
             {
                 // Which node a word such as `leader` selects is not known in advance.
-                let Selector::Names(names) = whom else { return };
+                let Selector::Names(names) = target else { return };
                 loyal.retain(|name| !names.contains(name));
             }
         }
         let scripted = self.servers - loyal.len() as u64;
-        let room = most.min((self.servers - 1) / 3).saturating_sub(scripted);
-        let orders = self.declaration.orders.iter();
-        let manners: Vec<_> =
-            orders.filter(|it| it.name.starts_with(TRAITOR) && it.arguments.is_empty()).collect();
-        if manners.is_empty() || self.chaos.from_us >= until_us {
+        let remaining = traitors_max.min((self.servers - 1) / 3).saturating_sub(scripted);
+        let commands = self.declaration.orders.iter();
+        let behaviours: Vec<_> =
+            commands.filter(|it| it.name.starts_with(TRAITOR) && it.arguments.is_empty()).collect();
+        if behaviours.is_empty() || self.chaos.from_us >= until_us {
             return;
         }
         // The larger of two draws, because a run without traitors shows little.
-        for _ in 0..dice.between(0, room).max(dice.between(0, room)) {
-            let traitor = loyal.swap_remove(dice.between(0, loyal.len() as u64 - 1) as usize);
-            let order = OrderCall { name: dice.pick(&manners).name.into(), arguments: Vec::new() };
-            self.timed.push((self.chaos.from_us, Action::Tell(one(traitor), order)));
+        for _ in 0..rng.between(0, remaining).max(rng.between(0, remaining)) {
+            let traitor = loyal.swap_remove(rng.between(0, loyal.len() as u64 - 1) as usize);
+            let command =
+                CommandCall { name: rng.pick(&behaviours).name.into(), arguments: Vec::new() };
+            self.actions.push((self.chaos.from_us, Action::Tell(only(traitor), command)));
         }
     }
 
     /// Adds an action and returns true, unless it is a fault that the protocol does not tolerate
     /// and the line lacks `beyond-model`.
-    fn act(&mut self, time_us: u64, action: Action) -> bool {
+    fn add(&mut self, time_us: u64, action: Action) -> bool {
         let fault = faults::of_action(&action);
-        let beyond = fault.is_some_and(|f| !faults::tolerated(f, self.declaration, self.scenario));
-        let done = !beyond || self.chaos.beyond_model;
-        if done {
-            self.timed.push((time_us, action));
+        let is_untolerated =
+            fault.is_some_and(|f| !faults::tolerated(f, self.declaration, self.scenario));
+        let is_allowed = !is_untolerated || self.chaos.beyond_model;
+        if is_allowed {
+            self.actions.push((time_us, action));
         }
-        done
+        is_allowed
     }
 
     /// The nodes that are out of service at any time in this period.
     fn out_between(&self, from_us: u64, to_us: u64) -> Vec<Name> {
         let mut names: Vec<Name> = Vec::new();
-        for &(name, out_us, back_us) in &self.out {
-            if out_us <= to_us && back_us >= from_us && !names.contains(&name) {
+        for &(name, start_us, end_us) in &self.outages {
+            if start_us <= to_us && end_us >= from_us && !names.contains(&name) {
                 names.push(name);
             }
         }
@@ -193,40 +198,40 @@ impl Plan<'_> {
     /// in that period, or if `keep-majority` is set and no majority of servers would be left.
     fn take_out(&mut self, names: &[Name], from_us: u64, to_us: u64) -> bool {
         let out = self.out_between(from_us, to_us);
-        let letter = self.declaration.roles.first().map(|role| role.prefix);
+        let prefix = self.declaration.roles.first().map(|role| role.prefix);
         let servers =
-            |names: &[Name]| names.iter().filter(|name| Some(name.prefix) == letter).count() as u64;
-        let left = self.servers.saturating_sub(servers(&out) + servers(names));
-        let too_few = self.chaos.keep_majority && left <= self.servers / 2;
+            |names: &[Name]| names.iter().filter(|name| Some(name.prefix) == prefix).count() as u64;
+        let remaining = self.servers.saturating_sub(servers(&out) + servers(names));
+        let too_few = self.chaos.keep_majority && remaining <= self.servers / 2;
         if too_few || names.iter().any(|name| out.contains(name)) {
             return false;
         }
-        self.out.extend(names.iter().map(|&name| (name, from_us, to_us)));
+        self.outages.extend(names.iter().map(|&name| (name, from_us, to_us)));
         true
     }
 
-    fn fault(&mut self, kind: ChaosKind, dice: &mut Rng, from_us: u64, to_us: u64) {
+    fn fault(&mut self, kind: ChaosKind, rng: &mut Rng, from_us: u64, to_us: u64) {
         match kind {
-            ChaosKind::Crash => self.crash(dice, from_us, to_us),
-            ChaosKind::Partition => self.partition(dice, from_us, to_us),
-            ChaosKind::Pause => self.pause(dice, from_us, to_us),
-            ChaosKind::Clock => self.clock(dice, from_us, to_us),
-            ChaosKind::Disk => self.disk(dice, from_us, to_us),
-            ChaosKind::Link => self.link(dice, from_us, to_us),
+            ChaosKind::Crash => self.crash(rng, from_us, to_us),
+            ChaosKind::Partition => self.partition(rng, from_us, to_us),
+            ChaosKind::Pause => self.pause(rng, from_us, to_us),
+            ChaosKind::Clock => self.clock(rng, from_us, to_us),
+            ChaosKind::Disk => self.disk(rng, from_us, to_us),
+            ChaosKind::Link => self.link(rng, from_us, to_us),
         }
     }
 
     /// Picks the nodes to crash or pause: usually one, sometimes two, and occasionally all of them
     /// or a client.
-    fn victims(&self, dice: &mut Rng) -> Vec<Name> {
-        let first = dice.between(1, self.nodes);
-        let second = dice.between(1, self.nodes);
-        let which = dice.between(1, 100);
-        let mut numbers = match which {
+    fn victims(&self, rng: &mut Rng) -> Vec<Name> {
+        let first = rng.between(1, self.nodes);
+        let second = rng.between(1, self.nodes);
+        let roll = rng.between(1, 100);
+        let mut numbers = match roll {
             1..=8 => {
-                return self.clients.first().map_or(vec![self.server(first)], |_| {
-                    let place = (first + second) as usize % self.clients.len();
-                    vec![self.clients[place]]
+                return self.clients.first().map_or(vec![self.node(first)], |_| {
+                    let index = (first + second) as usize % self.clients.len();
+                    vec![self.clients[index]]
                 });
             }
             9..=14 => (1..=self.nodes).collect(),
@@ -234,176 +239,181 @@ impl Plan<'_> {
             _ => vec![first],
         };
         numbers.sort_unstable();
-        numbers.into_iter().map(|number| self.server(number)).collect()
+        numbers.into_iter().map(|number| self.node(number)).collect()
     }
 
-    fn crash(&mut self, dice: &mut Rng, from_us: u64, to_us: u64) {
-        let names = self.victims(dice);
-        let which = dice.between(0, 9);
+    fn crash(&mut self, rng: &mut Rng, from_us: u64, to_us: u64) {
+        let names = self.victims(rng);
+        let roll = rng.between(0, 9);
         let is_client = names.iter().all(|name| self.clients.contains(name));
         if !is_client && !self.take_out(&names, from_us, to_us) {
             return;
         }
-        let who = Selector::Names(names);
-        let wiped = which >= 8 && !is_client && self.act(from_us, Action::Wipe(who.clone()));
+        let target = Selector::Names(names);
+        let wiped = roll >= 8 && !is_client && self.add(from_us, Action::Wipe(target.clone()));
         if !wiped {
-            let cut = which < 5;
-            let kill = if cut { Action::Crash(who.clone()) } else { Action::Kill(who.clone()) };
-            self.act(from_us, kill);
+            let stop = if roll < 5 { Action::Crash } else { Action::Kill };
+            self.add(from_us, stop(target.clone()));
         }
-        self.act(to_us, Action::Restart(who));
+        self.add(to_us, Action::Restart(target));
     }
 
-    fn pause(&mut self, dice: &mut Rng, from_us: u64, to_us: u64) {
-        let names = self.victims(dice);
-        let which = dice.between(0, 9);
-        let by_us = round(self.unit_us * dice.between(5, 100) / 100);
+    fn pause(&mut self, rng: &mut Rng, from_us: u64, to_us: u64) {
+        let names = self.victims(rng);
+        let roll = rng.between(0, 9);
+        let by_us = round_to_ms(self.unit_us * rng.between(5, 100) / 100);
         let is_client = names.iter().all(|name| self.clients.contains(name));
         if !is_client && !self.take_out(&names, from_us, to_us) {
             return;
         }
-        let (who, span_us) = (Selector::Names(names), Some(to_us - from_us));
-        let action = match which {
-            0..=4 => Action::Pause(who, span_us),
-            5 | 6 => Action::Suspend(who, span_us),
-            _ => Action::Slow(who, by_us, span_us),
+        let (target, span_us) = (Selector::Names(names), Some(to_us - from_us));
+        let action = match roll {
+            0..=4 => Action::Pause(target, span_us),
+            5 | 6 => Action::Suspend(target, span_us),
+            _ => Action::Slow(target, by_us, span_us),
         };
-        self.act(from_us, action);
+        self.add(from_us, action);
     }
 
-    fn partition(&mut self, dice: &mut Rng, from_us: u64, to_us: u64) {
-        let alone = dice.between(1, self.nodes);
-        let isolate = dice.percent(35);
-        let sides: Vec<bool> = (0..self.nodes).map(|_| dice.percent(50)).collect();
+    fn partition(&mut self, rng: &mut Rng, from_us: u64, to_us: u64) {
+        let alone = rng.between(1, self.nodes);
+        let isolate = rng.percent(35);
+        let sides: Vec<bool> = (0..self.nodes).map(|_| rng.percent(50)).collect();
         let side_of = |number: u64| {
             if isolate { number == alone } else { sides[number as usize - 1] }
         };
-        let (few, many): (Vec<u64>, Vec<u64>) = (1..=self.nodes).partition(|&n| side_of(n));
-        let (few, many) = if few.len() <= many.len() { (few, many) } else { (many, few) };
-        let client_moves = dice.percent(40);
-        if few.is_empty() {
+        let (smaller, larger): (Vec<u64>, Vec<u64>) = (1..=self.nodes).partition(|&n| side_of(n));
+        let (smaller, larger) =
+            if smaller.len() <= larger.len() { (smaller, larger) } else { (larger, smaller) };
+        let client_moves = rng.percent(40);
+        if smaller.is_empty() {
             return;
         }
-        let names = |numbers: &[u64]| numbers.iter().map(|&n| self.server(n)).collect::<Vec<_>>();
-        let (mut few, many) = (names(&few), names(&many));
-        if !self.take_out(&few.clone(), from_us, to_us) {
+        let names = |numbers: &[u64]| numbers.iter().map(|&n| self.node(n)).collect::<Vec<_>>();
+        let (mut smaller, larger) = (names(&smaller), names(&larger));
+        if !self.take_out(&smaller, from_us, to_us) {
             return;
         }
         // A client on the minority side keeps a leader there busy. Other clients reach everyone.
-        few.extend(self.clients.first().filter(|_| client_moves));
-        let groups = vec![Selector::Names(few), Selector::Names(many)];
-        self.act(from_us, Action::Partition(groups));
-        self.act(to_us, Action::Heal(None));
+        smaller.extend(self.clients.first().filter(|_| client_moves));
+        let groups = vec![Selector::Names(smaller), Selector::Names(larger)];
+        self.add(from_us, Action::Partition(groups));
+        self.add(to_us, Action::Heal(None));
     }
 
-    fn clock(&mut self, dice: &mut Rng, from_us: u64, to_us: u64) {
-        let who = one(self.server(dice.between(1, self.nodes)));
-        let which = dice.between(0, 9);
-        let ppm = 1_000 * (dice.small(199) as i32 + 1);
-        let by_us = 10_000 * (dice.small(499) as i64 + 1);
-        let back = dice.percent(50);
-        match which {
+    fn clock(&mut self, rng: &mut Rng, from_us: u64, to_us: u64) {
+        let target = only(self.node(rng.between(1, self.nodes)));
+        let roll = rng.between(0, 9);
+        let ppm = 1_000 * (rng.small(199) as i32 + 1);
+        let by_us = 10_000 * (rng.small(499) as i64 + 1);
+        let is_negative = rng.percent(50);
+        match roll {
             0..=5 => {
-                let ppm = if back { -ppm } else { ppm };
-                if self.act(from_us, Action::Drift(who.clone(), ppm)) {
-                    self.act(to_us, Action::Drift(who, 0));
+                let ppm = if is_negative { -ppm } else { ppm };
+                if self.add(from_us, Action::Drift(target.clone(), ppm)) {
+                    self.add(to_us, Action::Drift(target, 0));
                 }
             }
-            6 | 7 => drop(self.act(from_us, Action::Step(who, if back { -by_us } else { by_us }))),
+            6 | 7 => {
+                let by_us = if is_negative { -by_us } else { by_us };
+                self.add(from_us, Action::Step(target, by_us));
+            }
             _ => {
                 let by_us = by_us / 100;
-                let by_us = if back { -by_us } else { by_us };
-                self.act(from_us, Action::Slew(who, by_us, 500));
+                let by_us = if is_negative { -by_us } else { by_us };
+                self.add(from_us, Action::Slew(target, by_us, 500));
             }
         }
     }
 
-    fn disk(&mut self, dice: &mut Rng, from_us: u64, to_us: u64) {
-        let name = self.server(dice.between(1, self.nodes));
-        let which = dice.between(0, 19);
-        let by_us = round(self.unit_us * dice.between(10, 300) / 100);
-        let (who, span_us) = (one(name), Some(to_us - from_us));
-        match which {
+    fn disk(&mut self, rng: &mut Rng, from_us: u64, to_us: u64) {
+        let name = self.node(rng.between(1, self.nodes));
+        let roll = rng.between(0, 19);
+        let by_us = round_to_ms(self.unit_us * rng.between(10, 300) / 100);
+        let (target, span_us) = (only(name), Some(to_us - from_us));
+        match roll {
             0..=7 => {
-                self.act(from_us, Action::Disk(who, DiskFault::Slow(by_us), span_us));
+                self.add(from_us, Action::Disk(target, DiskFault::Slow(by_us), span_us));
             }
             8..=11 => {
                 // A torn write shows only if the power fails during the fault.
                 if self.take_out(&[name], from_us, to_us) {
-                    self.act(from_us, Action::Disk(who.clone(), DiskFault::Tears, span_us));
-                    self.act(from_us + round((to_us - from_us) / 2), Action::Crash(who.clone()));
-                    self.act(to_us, Action::Restart(who));
+                    self.add(from_us, Action::Disk(target.clone(), DiskFault::Tears, span_us));
+                    let midpoint_us = from_us + round_to_ms((to_us - from_us) / 2);
+                    self.add(midpoint_us, Action::Crash(target.clone()));
+                    self.add(to_us, Action::Restart(target));
                 }
             }
             12..=15 => {
-                let fault = if which < 14 { DiskFault::Fails } else { DiskFault::Full };
+                let fault = if roll < 14 { DiskFault::Fails } else { DiskFault::Full };
                 if self.take_out(&[name], from_us, to_us) {
-                    self.act(from_us, Action::Disk(who.clone(), fault, span_us));
-                    self.act(to_us, Action::Restart(who));
+                    self.add(from_us, Action::Disk(target.clone(), fault, span_us));
+                    self.add(to_us, Action::Restart(target));
                 }
             }
             16 => {
                 // A server that finds a corrupt record never starts again, so corrupt only one.
-                let rotten = |(_, action): &(u64, Action)| {
+                let is_corruption = |(_, action): &(u64, Action)| {
                     matches!(action, Action::Disk(_, DiskFault::Corrupts(_), _))
                 };
-                if !self.timed.iter().any(rotten) && self.take_out(&[name], from_us, u64::MAX) {
-                    self.act(from_us, Action::Disk(who, DiskFault::Corrupts(0), None));
+                if !self.actions.iter().any(is_corruption)
+                    && self.take_out(&[name], from_us, u64::MAX)
+                {
+                    self.add(from_us, Action::Disk(target, DiskFault::Corrupts(0), None));
                 }
             }
             _ => {
-                self.act(from_us, Action::Disk(who, DiskFault::Lies, span_us));
+                self.add(from_us, Action::Disk(target, DiskFault::Lies, span_us));
             }
         }
     }
 
-    fn link(&mut self, dice: &mut Rng, from_us: u64, to_us: u64) {
+    fn link(&mut self, rng: &mut Rng, from_us: u64, to_us: u64) {
         let ends = self.nodes + self.clients.len() as u64;
         if ends < 2 {
             return;
         }
         // At least one end is a server or a service, because clients do not talk to each other.
-        let (server, other) = (dice.between(1, self.nodes), dice.between(1, ends - 1));
+        let (server, other) = (rng.between(1, self.nodes), rng.between(1, ends - 1));
         let other = if other >= server { other + 1 } else { other };
-        let (first, second) = if dice.percent(50) { (server, other) } else { (other, server) };
-        let (which, ppm) = (dice.between(0, 19), 10_000 * (dice.small(39) as u32 + 1));
-        let times = dice.between(2, 20);
+        let (first, second) = if rng.percent(50) { (server, other) } else { (other, server) };
+        let (roll, ppm) = (rng.between(0, 19), 10_000 * (rng.small(39) as u32 + 1));
+        let factor = rng.between(2, 20);
         let name = |number: u64| match number.checked_sub(self.nodes + 1) {
-            None => self.server(number),
-            Some(place) => self.clients[place as usize],
+            None => self.node(number),
+            Some(index) => self.clients[index as usize],
         };
         let (a, b) = (name(first), name(second));
-        let law = match which {
+        let setting = match roll {
             0..=7 => {
                 // A cut counts as an outage, because two cuts can leave no server with a majority.
-                let lonely: Vec<Name> = if first <= self.nodes { vec![a] } else { Vec::new() };
-                if !self.take_out(&lonely, from_us, to_us) {
+                let isolated: Vec<Name> = if first <= self.nodes { vec![a] } else { Vec::new() };
+                if !self.take_out(&isolated, from_us, to_us) {
                     return;
                 }
-                self.act(from_us, Action::Cut { a, b, both: which < 4 });
-                self.act(to_us, Action::Heal(Some((a, b))));
+                self.add(from_us, Action::Cut { a, b, both: roll < 4 });
+                self.add(to_us, Action::Heal(Some((a, b))));
                 return;
             }
             8..=11 => {
                 let span_us = Some(to_us - from_us);
-                self.act(from_us, Action::Clog { a, b, both: which < 10, span_us });
+                self.add(from_us, Action::Clog { a, b, both: roll < 10, span_us });
                 return;
             }
-            12 | 13 => Law::Loss(ppm),
-            14 => Law::Duplicate(ppm),
-            15 => Law::Reorder(ppm),
-            16 => Law::Bandwidth(1_000 * dice.between(1, 20)),
+            12 | 13 => LinkSetting::Loss(ppm),
+            14 => LinkSetting::Duplicate(ppm),
+            15 => LinkSetting::Reorder(ppm),
+            16 => LinkSetting::Bandwidth(1_000 * rng.between(1, 20)),
             _ => {
-                let range = Range { low: self.unit_us, high: self.unit_us * times };
-                Law::Latency(range, if which == 17 { Spread::Heavy } else { Spread::Uniform })
+                let range = Range { low: self.unit_us, high: self.unit_us * factor };
+                let spread = if roll == 17 { Spread::Heavy } else { Spread::Uniform };
+                LinkSetting::Latency(range, spread)
             }
         };
         let link = Link { from: a, to: b };
-        if self.act(from_us, Action::Network(Some(link), law)) {
-            self.act(
-                to_us,
-                Action::Network(Some(link), self.scenario.law_at_start(Some(link), law)),
-            );
+        if self.add(from_us, Action::Network(Some(link), setting)) {
+            let initial = self.scenario.initial_link_setting(Some(link), setting);
+            self.add(to_us, Action::Network(Some(link), initial));
         }
     }
 }
@@ -415,7 +425,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn chaos_draws_every_fault_but_those_that_it_never_draws() {
+    fn chaos_injects_every_fault_except_those_in_never_drawn() {
         let mut drawn: Vec<&str> = Vec::new();
         for seed in 0..40 {
             let text = alloc::format!(

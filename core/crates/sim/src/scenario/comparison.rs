@@ -1,9 +1,8 @@
 //! Comparisons in properties: `n1 term > 3`, `n2 offset <= 5ms`, `answered < 10`. The syntax tree
 //! keeps them as canonical text, which this module both produces and evaluates.
 
-use super::cursor::{Cursor, Mention};
-use super::diagnose::Diagnostic;
-use super::lex::{Sort, lex};
+use super::cursor::{Cursor, Mention, ParseResult};
+use super::lex::{TokenKind, lex};
 use super::print::Quoted;
 use super::quantity::magnitude;
 use super::units::Suffix;
@@ -30,7 +29,7 @@ const OPERATORS: &[(&str, &str)] = &[
 ];
 
 /// The characters that an operator can begin with.
-pub(super) const OPERATOR_SIGNS: [char; 7] = ['<', '>', '=', '!', '≤', '≥', '≠'];
+pub(super) const OPERATOR_CHARS: [char; 7] = ['<', '>', '=', '!', '≤', '≥', '≠'];
 
 /// The word that begins a [`MessageCount`].
 pub(super) const MESSAGES: &str = "messages";
@@ -54,25 +53,27 @@ impl<'a> Comparison<'a> {
     /// an ordering and there is none: `text` is not a number, or the two sides have different
     /// units.
     pub fn holds_of(&self, text: &str) -> Option<bool> {
-        let ((left, left_unit), (right, right_unit)) = (unitless(text), unitless(self.operand));
+        let ((left, left_unit), (right, right_unit)) =
+            (split_suffix(text), split_suffix(self.operand));
         let numbers = magnitude(left).zip(magnitude(right));
         let numbers = numbers.filter(|(left, right)| left.1 == right.1 || right.0 == 0);
         let numbers = numbers.filter(|_| right_unit.is_none() || right_unit == left_unit);
-        let order = numbers.map(|(left, right)| left.0.cmp(&right.0));
-        let equal = order.map_or_else(|| is_value(text, self.operand), |order| order.is_eq());
+        let ordering = numbers.map(|(left, right)| left.0.cmp(&right.0));
+        let equal =
+            ordering.map_or_else(|| is_value(text, self.operand), |ordering| ordering.is_eq());
         Some(match self.operator {
             "=" => equal,
             "!=" => !equal,
-            "<" => order?.is_lt(),
-            "<=" => order?.is_le(),
-            ">" => order?.is_gt(),
-            _ => order?.is_ge(),
+            "<" => ordering?.is_lt(),
+            "<=" => ordering?.is_le(),
+            ">" => ordering?.is_gt(),
+            _ => ordering?.is_ge(),
         })
     }
 }
 
 /// Splits off a number's `%`, `/s` or `ppm`, if it has one.
-fn unitless(text: &str) -> (&str, Option<Suffix>) {
+fn split_suffix(text: &str) -> (&str, Option<Suffix>) {
     Suffix::split(text).map_or((text, None), |(number, unit)| (number, Some(unit)))
 }
 
@@ -140,7 +141,7 @@ impl<'a> MessageCount<'a> {
 
     /// Reads the canonical form, `messages append < 3`.
     pub fn compared_in(text: &'a str) -> Option<(Self, Comparison<'a>)> {
-        let (subject, rest) = text.split_at(text.find(OPERATOR_SIGNS)?);
+        let (subject, rest) = text.split_at(text.find(OPERATOR_CHARS)?);
         Some((MessageCount::named(subject.trim_end())?, Comparison::parse(rest)?))
     }
 }
@@ -166,20 +167,20 @@ struct Written {
 /// whatever precedes the operator, which may be nothing or several words.
 fn written(cursor: &Cursor, count: usize) -> Option<Written> {
     let (mut text, mut end, mut quoted) = (String::new(), None, None);
-    for token in (0..count).filter_map(|k| cursor.ahead(k)) {
-        match token.sort {
+    for token in (0..count).filter_map(|k| cursor.peek(k)) {
+        match token.kind {
             _ if quoted.is_some() => return None,
-            Sort::Bar => text.push_str(" | "),
-            Sort::Word | Sort::Equals => {
+            TokenKind::Bar => text.push_str(" | "),
+            TokenKind::Word | TokenKind::Equals => {
                 text.extend(end.filter(|end| *end < token.start).map(|_| ' '));
                 text.push_str(token.raw);
             }
-            Sort::Text => quoted = Some(Quoted(&token.content()).to_string()),
+            TokenKind::Quoted => quoted = Some(Quoted(&token.content()).to_string()),
             _ => return None,
         }
         end = Some(token.end());
     }
-    let (subject, rest) = text.split_at(text.find(OPERATOR_SIGNS)?);
+    let (subject, rest) = text.split_at(text.find(OPERATOR_CHARS)?);
     let (spelling, operator) = OPERATORS.iter().find(|(spelling, _)| rest.starts_with(spelling))?;
     let operand = rest.strip_prefix(spelling)?;
     // A protocol may show a value such as `<none>`.
@@ -196,28 +197,28 @@ fn take(
     cursor: &mut Cursor,
     count: usize,
     written: &Written,
-    wanted: Operand,
-) -> Result<String, Diagnostic> {
+    expected: Operand,
+) -> ParseResult<String> {
     let Written { subject, operator, operand } = written;
-    let last = cursor.ahead(count - 1).map_or(cursor.place(), |token| token.place);
-    let place = cursor.place().to(last);
+    let last = cursor.peek(count - 1).map_or(cursor.location(), |token| token.location);
+    let location = cursor.location().to(last);
     let joined = match operand.split_once(' ') {
         Some((number, unit)) if !unit.starts_with(|c: char| c.is_ascii_digit() || c == '.') => {
             format!("{number}{unit}")
         }
         _ => operand.clone(),
     };
-    let (number, unit) = unitless(&joined);
-    let is_number = magnitude(number).is_some_and(|(_, is_time)| match wanted {
+    let (number, unit) = split_suffix(&joined);
+    let is_number = magnitude(number).is_some_and(|(_, is_time)| match expected {
         Operand::Number(own) => !is_time && (unit.is_none() || unit == own),
         Operand::Time => is_time,
         Operand::Any => true,
     });
-    let takes_text = wanted == Operand::Any && matches!(*operator, "=" | "!=");
-    let is_text = operand.starts_with(|c| c != '|' && !OPERATOR_SIGNS.contains(&c))
+    let takes_text = expected == Operand::Any && matches!(*operator, "=" | "!=");
+    let is_text = operand.starts_with(|c| c != '|' && !OPERATOR_CHARS.contains(&c))
         && !operand.ends_with('|');
     if !(is_number || takes_text && is_text) {
-        let (what, example) = match wanted {
+        let (what, example) = match expected {
             _ if takes_text => ("a value", "3".to_string()),
             Operand::Any => ("a number or a time", "3".to_string()),
             Operand::Time => ("a time", "200ms".to_string()),
@@ -229,14 +230,14 @@ fn take(
         };
         let message = format!("“{operator}” must be followed by {what}.");
         let hint = format!("For example: {subject} {operator} {example}");
-        return Err(cursor.wrong(place, message, hint));
+        return Err(cursor.error(location, message, hint));
     }
     (0..count).for_each(|_| cursor.skip());
     Ok(match *operator {
         "=" if takes_text => operand.clone(),
         _ if takes_text => format!("{operator} {operand}"),
         // A field's unit is known only when it is compared.
-        _ if wanted == Operand::Any => format!("{operator} {joined}"),
+        _ if expected == Operand::Any => format!("{operator} {joined}"),
         _ => format!("{operator} {number}"),
     })
 }
@@ -247,7 +248,7 @@ pub(super) fn of_field(
     cursor: &mut Cursor,
     count: usize,
     quoted_field: Option<&str>,
-) -> Result<Option<(String, String)>, Diagnostic> {
+) -> ParseResult<Option<(String, String)>> {
     let Some(mut written) = written(cursor, count) else { return Ok(None) };
     match (quoted_field, written.subject.as_str()) {
         (Some(field), "") => written.subject = field.to_string(),
@@ -260,27 +261,27 @@ pub(super) fn of_field(
 
 /// Reads `answered < 3` or `messages append < 3` from the next `count` tokens, if they are such a
 /// comparison.
-pub(super) fn of_total(cursor: &mut Cursor, count: usize) -> Result<Option<String>, Diagnostic> {
+pub(super) fn of_total(cursor: &mut Cursor, count: usize) -> ParseResult<Option<String>> {
     let Some(mut written) = written(cursor, count) else { return Ok(None) };
-    let mut kind_token = cursor.ahead(1);
+    let mut kind_token = cursor.peek(1);
     // `append messages` means `messages append`, but `n1 messages` is a field of a node.
     let before = written.subject.strip_suffix(MESSAGES).and_then(|it| it.strip_suffix(' '));
     if let Some(kind) = before.filter(|word| super::name(word).is_none()) {
-        (written.subject, kind_token) = (format!("{MESSAGES} {kind}"), cursor.ahead(0));
+        (written.subject, kind_token) = (format!("{MESSAGES} {kind}"), cursor.peek(0));
     }
-    let wanted = match (Total::named(&written.subject), MessageCount::named(&written.subject)) {
+    let expected = match (Total::named(&written.subject), MessageCount::named(&written.subject)) {
         (Some(Total::Measured(measure)), _) if measure.is_duration() => Operand::Time,
         (Some(Total::Measured(measure)), _) => Operand::Number(Suffix::of_measure(measure)),
         (Some(_), _) => Operand::Number(None),
         (None, Some(MessageCount { kind })) => {
             if let Some((kind, token)) = kind.zip(kind_token) {
-                cursor.mention(token.place, Mention::Message(kind.to_string()));
+                cursor.mention(token.location, Mention::Message(kind.to_string()));
             }
             Operand::Number(None)
         }
         (None, None) => return Ok(None),
     };
-    Ok(Some(format!("{} {}", written.subject, take(cursor, count, &written, wanted)?)))
+    Ok(Some(format!("{} {}", written.subject, take(cursor, count, &written, expected)?)))
 }
 
 #[cfg(test)]

@@ -5,12 +5,12 @@
 use super::ast::{Kind, Name, Range};
 use super::comparison::MESSAGES;
 use super::cursor::{Cursor, Offer};
-use super::lex::{Lexed, Sort, Token, lex};
+use super::lex::{Lexed, Token, TokenKind, lex};
 use super::parse::{kind, kind_of};
 use super::print::Span;
-use super::protocol_names::{NODES, default_nodes, resolve};
+use super::protocol_names::{DEFAULT_NODES, default_nodes, resolve};
 use super::run_note::{RUN_WORDS, word_being_typed};
-use super::words::{self, ACTIONS, CHAOS, Form, LINEARIZABLE, SELECTORS, STATEMENTS};
+use super::words::{self, ACTIONS, CHAOS, Keyword, LINEARIZABLE, SELECTORS, STATEMENTS};
 use crate::declare::{Declaration, Parameter, Unit, WORLD_EVENTS};
 use crate::measure::Measure;
 use alloc::format;
@@ -41,7 +41,7 @@ pub struct Completions {
 /// The most servers, and the most clients, that are offered by name.
 const NAMES_MAX: u16 = 30;
 /// A word that no real line contains, which marks the caret.
-const GAP: &str = "\u{1}";
+const CARET: &str = "\u{1}";
 
 /// The words that can be typed at the caret.
 ///
@@ -49,29 +49,29 @@ const GAP: &str = "\u{1}";
 /// in a word, the completions replace that word. They are not filtered by what has been typed of
 /// it.
 pub fn completions(text: &str, prefix: &str, protocols: &[&Declaration]) -> Completions {
-    let around = Around::of(text, protocols);
+    let context = Context::of(text, protocols);
     let nothing = |from: usize| Completions { from: from as u32, words: Vec::new() };
     let length = prefix.chars().count();
     let Ok(Lexed { mut tokens, comment: None, end }) = lex(1, prefix) else {
         return run_words(prefix)
-            .or_else(|| around.placeholders(prefix))
+            .or_else(|| context.placeholders(prefix))
             .unwrap_or_else(|| nothing(length));
     };
-    let typed = |token: &Token| token.sort == Sort::Word && token.end() == prefix.len();
+    let typed = |token: &Token| token.kind == TokenKind::Word && token.end() == prefix.len();
     let from = match tokens.pop_if(|last| typed(last)) {
-        Some(word) => word.place.column as usize - 1,
+        Some(word) => word.location.column as usize - 1,
         None => length,
     };
-    let gap = tokens.len();
-    let place = super::diagnose::Place { column: from as u32 + 1, length: 1 };
-    tokens.push(Token { sort: Sort::Word, raw: GAP, start: prefix.len(), place });
+    let caret = tokens.len();
+    let location = super::diagnose::Location { column: from as u32 + 1, length: 1 };
+    tokens.push(Token { kind: TokenKind::Word, raw: CARET, start: prefix.len(), location });
     let mut cursor = Cursor::new(1, Lexed { tokens, comment: None, end });
-    cursor.gap = gap;
+    cursor.caret = caret;
     // The caret is not a valid word, so the parser's result does not matter. Only its offers do.
     let _ = kind(&mut cursor);
     let mut found = Completions { from: from as u32, words: Vec::new() };
     for offer in &cursor.offers {
-        around.resolve(offer, &mut found.words);
+        context.resolve(offer, &mut found.words);
     }
     found
 }
@@ -85,7 +85,7 @@ fn run_words(prefix: &str) -> Option<Completions> {
 }
 
 /// What completion needs to know about the rest of the scenario.
-struct Around<'a> {
+struct Context<'a> {
     protocols: &'a [&'a Declaration],
     declaration: Option<&'a Declaration>,
     nodes: u16,
@@ -93,12 +93,12 @@ struct Around<'a> {
     settings: Vec<Kind>,
 }
 
-impl<'a> Around<'a> {
+impl<'a> Context<'a> {
     fn of(text: &str, protocols: &'a [&'a Declaration]) -> Self {
-        let mut around = Around {
+        let mut context = Context {
             protocols,
             declaration: None,
-            nodes: NODES,
+            nodes: DEFAULT_NODES,
             clients: Vec::new(),
             settings: Vec::new(),
         };
@@ -106,20 +106,20 @@ impl<'a> Around<'a> {
         for line in text.lines().filter_map(kind_of) {
             match line {
                 Kind::Protocol { name, .. } => {
-                    around.declaration = resolve(&name, protocols).map(|(known, _)| known);
+                    context.declaration = resolve(&name, protocols).map(|(known, _)| known);
                 }
                 Kind::Nodes(count) => nodes = Some(count),
-                Kind::Client { name, .. } => around.clients.push(name),
-                Kind::Set { .. } => around.settings.push(line),
+                Kind::Client { name, .. } => context.clients.push(name),
+                Kind::Set { .. } => context.settings.push(line),
                 _ => {}
             }
         }
-        if let Some(declaration) = around.declaration {
-            around.nodes = nodes.unwrap_or(default_nodes(declaration));
-            let (nodes, lines) = (around.nodes, around.settings.iter());
-            around.clients.extend(super::program::generated_clients(declaration, nodes, lines));
+        if let Some(declaration) = context.declaration {
+            context.nodes = nodes.unwrap_or(default_nodes(declaration));
+            let (nodes, lines) = (context.nodes, context.settings.iter());
+            context.clients.extend(super::program::generated_clients(declaration, nodes, lines));
         }
-        around
+        context
     }
 
     /// After an open brace in a caption, the fields of the caption's event.
@@ -148,11 +148,11 @@ impl<'a> Around<'a> {
                 words.push(Completion { word: word.to_string(), about: about.to_string() });
             }
         };
-        let mut forms = |forms: &[Form]| forms.iter().for_each(|form| add(form.word, form.form));
+        let mut keywords = |table: &[Keyword]| table.iter().for_each(|it| add(it.word, it.usage));
         match offer {
-            Offer::Statement => forms(STATEMENTS),
+            Offer::Statement => keywords(STATEMENTS),
             Offer::Action => {
-                forms(ACTIONS);
+                keywords(ACTIONS);
                 self.clients
                     .iter()
                     .for_each(|name| add(&name.to_string(), "Start an operation on this client."));
@@ -160,11 +160,11 @@ impl<'a> Around<'a> {
             Offer::Operator => {
                 ["<", "<=", ">", ">="]
                     .iter()
-                    .for_each(|sign| add(sign, "Compares numbers or times."));
+                    .for_each(|operator| add(operator, "Compares numbers or times."));
                 add("!=", "Not equal to.");
             }
             Offer::Word(word) => add(word, ""),
-            Offer::Words(possible) => possible.iter().for_each(|word| add(word, "")),
+            Offer::Words(choices) => choices.iter().for_each(|word| add(word, "")),
             Offer::Protocol => self.protocols.iter().for_each(|known| add(known.name, known.title)),
             Offer::Chaos => {
                 CHAOS.iter().for_each(|(word, _)| add(word, "A kind of fault."));
@@ -190,12 +190,12 @@ impl<'a> Around<'a> {
 
     fn names(&self, all: bool, add: &mut impl FnMut(&str, &str)) {
         let Some(declaration) = self.declaration else { return };
-        let servers = (0..self.nodes.min(NAMES_MAX)).map(|place| declaration.server(place));
+        let servers = (0..self.nodes.min(NAMES_MAX)).map(|index| declaration.server(index));
         servers.for_each(|name| add(&name.to_string(), "A server."));
         if !all {
             return;
         }
-        let services = super::services::named(declaration, self.settings.iter());
+        let services = super::services::names(declaration, self.settings.iter());
         services.iter().for_each(|name| add(&name.to_string(), "A service."));
         let clients = self.clients.iter().take(usize::from(NAMES_MAX));
         clients.for_each(|name| add(&name.to_string(), "A client."));
@@ -228,14 +228,16 @@ fn of_protocol(offer: &Offer, declaration: &Declaration, add: &mut impl FnMut(&s
         Offer::Operation => {
             declaration.operations.iter().for_each(|known| add(known.name, known.about));
         }
-        Offer::Manner => {
-            for order in declaration.orders {
-                if let Some(manner) = order.name.strip_prefix(words::TRAITOR) {
-                    add(manner, order.about);
+        Offer::TraitorBehaviour => {
+            for command in declaration.orders {
+                if let Some(behaviour) = command.name.strip_prefix(words::TRAITOR) {
+                    add(behaviour, command.about);
                 }
             }
         }
-        Offer::Order => declaration.commands().for_each(|order| add(order.name, order.about)),
+        Offer::Command => {
+            declaration.commands().for_each(|command| add(command.name, command.about))
+        }
         Offer::Property => {
             add("leader", "Some server is the leader.");
             add("no leader", "No server is the leader.");
@@ -291,15 +293,15 @@ mod tests {
         (from, words.into_iter().map(|completion| completion.word).collect())
     }
 
-    fn offers(prefix: &str, wanted: &[&str]) {
+    fn offers(prefix: &str, expected: &[&str]) {
         let (_, words) = found(prefix);
-        for word in wanted {
+        for word in expected {
             assert!(words.iter().any(|known| known == word), "{prefix}: {word} of {words:?}");
         }
     }
 
     #[test]
-    fn what_the_parser_looks_for_is_offered() {
+    fn offers_what_the_parser_accepts() {
         offers("", &["protocol", "at", "expect", "end"]);
         offers("ex", &["expect"]);
         offers("protocol ", &["raft"]);
@@ -356,7 +358,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_offered_where_nothing_can_stand() {
+    fn nothing_is_offered_where_no_word_fits() {
         for prefix in ["# at ", "at ", "at 1s crash n1 n", "seed ", "say \"a ", "no such "] {
             let (_, words) = found(prefix);
             let names_only = words.iter().all(|word| words::name(word).is_some());

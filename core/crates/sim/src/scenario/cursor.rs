@@ -4,18 +4,18 @@
 //! While a line is parsed, the cursor collects its [`Mention`]s for validation and its [`Offer`]s
 //! for completion.
 
-use super::ast::{Link, Name, OperationCall, OrderCall};
-use super::diagnose::{Diagnostic, Place};
-use super::lex::{Lexed, Sort, Token};
+use super::ast::{CommandCall, Link, Name, OperationCall};
+use super::diagnose::{Diagnostic, Location};
+use super::lex::{Lexed, Token, TokenKind};
 use super::words;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The largest time or duration in a scenario: one hour.
-pub(super) const LONGEST_US: u64 = 3_600_000_000;
+pub(super) const TIME_MAX_US: u64 = 3_600_000_000;
 /// The largest count, term or index. Seeds may be larger.
-pub(super) const LARGEST: u64 = 1_000_000;
+pub(super) const NUMBER_MAX: u64 = 1_000_000;
 
 /// A name or value on a line that can be validated only against the protocol's declaration or the
 /// other lines.
@@ -31,14 +31,14 @@ pub(super) enum Mention {
     Event(String),
     Message(String),
     Operation(OperationCall),
-    Order(OrderCall),
+    Command(CommandCall),
     Check(String),
     /// Any node: a server, a service or a client.
     Node(Name),
     Server(Name),
     Client(Name),
     NewClient(Name),
-    StartingLog,
+    InitialLog,
     /// The answers of a question.
     Question(Vec<String>),
     /// The answer that a caption confirms with `bears out`.
@@ -69,8 +69,8 @@ pub(super) enum Offer {
     Event,
     Message,
     Operation,
-    Order,
-    Manner,
+    Command,
+    TraitorBehaviour,
     Property,
     /// The rest of the name of a check that begins with these words.
     Check(String),
@@ -91,59 +91,60 @@ pub(super) struct Cursor<'a> {
     end: u32,
     /// The event of the `when` line that is being parsed.
     pub event: Option<String>,
-    pub mentions: Vec<(Place, Mention)>,
+    pub mentions: Vec<(Location, Mention)>,
     /// During completion, the index of the token that marks the caret. Otherwise `usize::MAX`.
-    pub gap: usize,
+    pub caret: usize,
     /// What the parser would have accepted at the caret.
     pub offers: Vec<Offer>,
 }
 
-type Read<T> = Result<T, Diagnostic>;
+/// Parsing a line stops at its first error.
+pub(super) type ParseResult<T> = Result<T, Diagnostic>;
 
 impl<'a> Cursor<'a> {
     pub(super) fn new(line: u32, lexed: Lexed<'a>) -> Self {
         let Lexed { tokens, end, .. } = lexed;
         let (mentions, offers) = (Vec::new(), Vec::new());
-        Cursor { line, tokens, next: 0, end, event: None, mentions, gap: usize::MAX, offers }
+        Cursor { line, tokens, next: 0, end, event: None, mentions, caret: usize::MAX, offers }
     }
 
     /// Whether the next token marks the caret.
-    pub(super) fn at_gap(&self) -> bool {
-        self.next == self.gap
+    pub(super) fn at_caret(&self) -> bool {
+        self.next == self.caret
     }
 
     /// Records what the parser accepts here, if the caret is here.
     pub(super) fn offer(&mut self, what: Offer) {
-        if self.at_gap() {
+        if self.at_caret() {
             self.offers.push(what);
         }
     }
 
-    pub(super) fn mention(&mut self, place: Place, what: Mention) {
-        self.mentions.push((place, what));
+    pub(super) fn mention(&mut self, location: Location, what: Mention) {
+        self.mentions.push((location, what));
     }
 
     /// The token `k` positions ahead, where 0 is the next one.
-    pub(super) fn ahead(&self, k: usize) -> Option<Token<'a>> {
+    pub(super) fn peek(&self, k: usize) -> Option<Token<'a>> {
         self.tokens.get(self.next + k).copied()
     }
 
-    pub(super) fn done(&self) -> bool {
+    pub(super) fn at_end(&self) -> bool {
         self.next >= self.tokens.len()
     }
 
     /// The location of the next token, or the column after the last one.
-    pub(super) fn place(&self) -> Place {
-        self.ahead(0).map_or(Place { column: self.end, length: 1 }, |token| token.place)
+    pub(super) fn location(&self) -> Location {
+        self.peek(0).map_or(Location { column: self.end, length: 1 }, |token| token.location)
     }
 
     /// The token `k` positions ahead, if it is a word.
-    pub(super) fn word_ahead(&self, k: usize) -> Option<&'a str> {
-        self.ahead(k).filter(|token| token.sort == Sort::Word).map(|token| token.raw)
+    pub(super) fn peek_word(&self, k: usize) -> Option<&'a str> {
+        self.peek(k).filter(|token| token.kind == TokenKind::Word).map(|token| token.raw)
     }
 
-    pub(super) fn comes(&self, sort: Sort) -> bool {
-        self.ahead(0).is_some_and(|token| token.sort == sort)
+    pub(super) fn next_is(&self, kind: TokenKind) -> bool {
+        self.peek(0).is_some_and(|token| token.kind == kind)
     }
 
     pub(super) fn skip(&mut self) {
@@ -151,150 +152,152 @@ impl<'a> Cursor<'a> {
     }
 
     /// Takes the next token if it is of this kind.
-    pub(super) fn take(&mut self, sort: Sort) -> bool {
-        let comes = self.comes(sort);
-        self.next += usize::from(comes);
-        comes
+    pub(super) fn take(&mut self, kind: TokenKind) -> bool {
+        let found = self.next_is(kind);
+        self.next += usize::from(found);
+        found
     }
 
     /// Takes the next token if it is this word.
     pub(super) fn take_word(&mut self, word: &'static str) -> bool {
         self.offer(Offer::Word(word));
-        let comes = self.word_ahead(0) == Some(word);
-        self.next += usize::from(comes);
-        comes
+        let found = self.peek_word(0) == Some(word);
+        self.next += usize::from(found);
+        found
     }
 
-    pub(super) fn wrong(
+    pub(super) fn error(
         &self,
-        place: Place,
+        location: Location,
         message: impl Into<String>,
         hint: impl Into<String>,
     ) -> Diagnostic {
-        Diagnostic::new(self.line, place, message, hint)
+        Diagnostic::new(self.line, location, message, hint)
     }
 
     /// The error for a missing or unexpected token where `what` is required.
-    pub(super) fn wanted(&self, what: &str, hint: impl Into<String>) -> Diagnostic {
-        let message = match self.ahead(0) {
+    pub(super) fn expected(&self, what: &str, hint: impl Into<String>) -> Diagnostic {
+        let message = match self.peek(0) {
             None => format!("{what} is missing here."),
-            Some(token) => format!("expected {what}, but found “{}”.", shown(&token)),
+            Some(token) => format!("expected {what}, but found “{}”.", abbreviated(&token)),
         };
-        self.wrong(self.place(), message, hint)
+        self.error(self.location(), message, hint)
     }
 
     /// Fails if any tokens are left.
-    pub(super) fn finish(&self) -> Read<()> {
-        let Some(token) = self.ahead(0) else { return Ok(()) };
-        let message = format!("unexpected “{}”.", shown(&token));
-        Err(self.wrong(token.place, message, "The line is complete without it."))
+    pub(super) fn finish(&self) -> ParseResult<()> {
+        let Some(token) = self.peek(0) else { return Ok(()) };
+        let message = format!("unexpected “{}”.", abbreviated(&token));
+        Err(self.error(token.location, message, "The line is complete without it."))
     }
 
-    pub(super) fn keyword(&mut self, word: &'static str, hint: &str) -> Read<()> {
+    pub(super) fn keyword(&mut self, word: &'static str, hint: &str) -> ParseResult<()> {
         if self.take_word(word) {
             return Ok(());
         }
-        Err(self.wanted(&format!("the word “{word}”"), hint))
+        Err(self.expected(&format!("the word “{word}”"), hint))
     }
 
     /// Takes any word, and returns it with its location.
-    pub(super) fn word(&mut self, what: &str, hint: &str) -> Read<(&'a str, Place)> {
-        match self.ahead(0) {
-            Some(token) if token.sort == Sort::Word => {
+    pub(super) fn word(&mut self, what: &str, hint: &str) -> ParseResult<(&'a str, Location)> {
+        match self.peek(0) {
+            Some(token) if token.kind == TokenKind::Word => {
                 self.skip();
-                Ok((token.raw, token.place))
+                Ok((token.raw, token.location))
             }
-            _ => Err(self.wanted(what, hint)),
+            _ => Err(self.expected(what, hint)),
         }
     }
 
     /// A name such as `n3`.
-    pub(super) fn name(&mut self) -> Read<Name> {
-        match self.word_ahead(0).and_then(words::name) {
+    pub(super) fn name(&mut self) -> ParseResult<Name> {
+        match self.peek_word(0).and_then(words::name) {
             Some(name) => {
                 self.skip();
                 Ok(name)
             }
-            None => Err(self.wanted("a node name", "For example n1 or c1.")),
+            None => Err(self.expected("a node name", "For example n1 or c1.")),
         }
     }
 
     /// The name of any node: a server, a service or a client.
-    pub(super) fn node(&mut self) -> Read<Name> {
-        let place = self.place();
+    pub(super) fn node(&mut self) -> ParseResult<Name> {
+        let location = self.location();
         self.offer(Offer::Node);
         let name = self.name()?;
-        self.mention(place, Mention::Node(name));
+        self.mention(location, Mention::Node(name));
         Ok(name)
     }
 
-    pub(super) fn server(&mut self) -> Read<Name> {
-        let place = self.place();
+    pub(super) fn server(&mut self) -> ParseResult<Name> {
+        let location = self.location();
         self.offer(Offer::Server);
         let name = self.name()?;
-        self.mention(place, Mention::Server(name));
+        self.mention(location, Mention::Server(name));
         Ok(name)
     }
 
     /// Whether a link comes next: `n1->` or `n1--`.
-    pub(super) fn link_comes(&self) -> bool {
+    pub(super) fn at_link(&self) -> bool {
         // A dash after a number makes a range.
-        !self.word_ahead(0).is_some_and(|word| word.starts_with(|c: char| c.is_ascii_digit()))
-            && self.ahead(1).is_some_and(|token| matches!(token.sort, Sort::Arrow | Sort::Both))
+        !self.peek_word(0).is_some_and(|word| word.starts_with(|c: char| c.is_ascii_digit()))
+            && self.peek(1).is_some_and(|token| {
+                matches!(token.kind, TokenKind::Arrow | TokenKind::TwoWayArrow)
+            })
     }
 
     /// `n1->n2`
-    pub(super) fn link(&mut self) -> Read<Link> {
-        let (from, to, both) = self.ends()?;
+    pub(super) fn link(&mut self) -> ParseResult<Link> {
+        let (from, to, both) = self.link_ends()?;
         if !both {
             return Ok(Link { from, to });
         }
         self.next -= 2;
-        Err(self.wanted("a one-way arrow", format!("Name one direction: {from}->{to}.")))
+        Err(self.expected("a one-way arrow", format!("Name one direction: {from}->{to}.")))
     }
 
     /// Parses `n1->n2` or `n1--n2`. Returns the two ends, and whether both directions are meant.
-    pub(super) fn ends(&mut self) -> Read<(Name, Name, bool)> {
+    pub(super) fn link_ends(&mut self) -> ParseResult<(Name, Name, bool)> {
         let from = self.node()?;
-        let both = self.comes(Sort::Both);
-        if !both && !self.comes(Sort::Arrow) {
-            return Err(self.wanted("-> or --", format!("For example {from}->n2.")));
+        let both = self.next_is(TokenKind::TwoWayArrow);
+        if !both && !self.next_is(TokenKind::Arrow) {
+            return Err(self.expected("-> or --", format!("For example {from}->n2.")));
         }
         self.skip();
-        let place = self.place();
+        let location = self.location();
         let to = self.node()?;
         if from == to {
             let message = format!("{to} has no link to itself.");
-            return Err(self.wrong(place, message, "A link joins two nodes."));
+            return Err(self.error(location, message, "A link joins two nodes."));
         }
         Ok((from, to, both))
     }
 
     /// A whole number within these bounds.
-    pub(super) fn number(&mut self, what: &str, least: u64, most: u64) -> Read<u64> {
-        let place = self.place();
-        let digits = self.word_ahead(0).filter(|w| w.bytes().all(|b| b.is_ascii_digit()));
+    pub(super) fn number(&mut self, what: &str, min: u64, max: u64) -> ParseResult<u64> {
+        let location = self.location();
+        let digits = self.peek_word(0).filter(|w| w.bytes().all(|b| b.is_ascii_digit()));
         let Some(digits) = digits else {
-            return Err(self.wanted(what, format!("Use a whole number from {least} to {most}.")));
+            return Err(self.expected(what, format!("Use a whole number from {min} to {max}.")));
         };
         self.skip();
         let side = match digits.parse() {
-            Ok(number) if number < least => "small",
-            Ok(number) if number <= most => return Ok(number),
+            Ok(number) if number < min => "small",
+            Ok(number) if number <= max => return Ok(number),
             _ => "large",
         };
         let message = format!("{digits} is too {side}.");
-        Err(self.wrong(place, message, format!("The range is {least} to {most}.")))
+        Err(self.error(location, message, format!("The range is {min} to {max}.")))
     }
 
     /// Takes a quoted string. Returns its token, so that an error can point inside it.
-    pub(super) fn text(&mut self, what: &str) -> Read<Token<'a>> {
-        match self.ahead(0) {
-            Some(token) if token.sort == Sort::Text => {
+    pub(super) fn quoted(&mut self, what: &str) -> ParseResult<Token<'a>> {
+        match self.peek(0) {
+            Some(token) if token.kind == TokenKind::Quoted => {
                 self.skip();
                 Ok(token)
             }
-            _ => Err(self.wanted(what, "Put the text in double quotes: \"...\".")),
+            _ => Err(self.expected(what, "Put the text in double quotes: \"...\".")),
         }
     }
 
@@ -304,12 +307,12 @@ impl<'a> Cursor<'a> {
         let rest = self.tokens.split_off(self.next.min(before));
         self.tokens.extend(rest.into_iter().flat_map(split));
         // The caret is the last token, so it moves by the number of tokens added.
-        self.gap = self.gap.saturating_add(self.tokens.len() - before);
+        self.caret = self.caret.saturating_add(self.tokens.len() - before);
     }
 }
 
 /// A token's source for an error message, cut off after 40 characters.
-fn shown(token: &Token) -> String {
+fn abbreviated(token: &Token) -> String {
     let mut out: String = token.raw.chars().take(40).collect();
     if out.len() < token.raw.len() {
         out.push('…');

@@ -8,18 +8,18 @@ use alloc::vec::Vec;
 use core::fmt::Write;
 
 /// The most characters in a message, in a hint, and in the source line that is shown with them.
-const MESSAGE_MAX: usize = 240;
-const HINT_MAX: usize = 800;
-const SHOWN_MAX: usize = 160;
+const MESSAGE_CHARS_MAX: usize = 240;
+const HINT_CHARS_MAX: usize = 800;
+const SOURCE_CHARS_MAX: usize = 160;
 
 /// Returns the text unchanged if it has at most `max` characters, and otherwise its beginning and
 /// its end with an ellipsis between them.
-pub fn shorten(text: &str, most: usize) -> String {
-    if text.chars().nth(most).is_none() {
+pub fn shorten(text: &str, max: usize) -> String {
+    if text.chars().nth(max).is_none() {
         return text.to_string();
     }
-    let head = text.char_indices().nth(most / 2).map_or(0, |(at, _)| at);
-    let tail = text.char_indices().nth_back(most / 2 - 1).map_or(0, |(at, _)| at);
+    let head = text.char_indices().nth(max / 2).map_or(0, |(at, _)| at);
+    let tail = text.char_indices().nth_back(max / 2 - 1).map_or(0, |(at, _)| at);
     format!("{}…{}", text.get(..head).unwrap_or(""), text.get(tail..).unwrap_or(""))
 }
 
@@ -34,15 +34,15 @@ fn printable(c: char) -> char {
 
 /// A range of columns within a line. Columns count characters, not bytes, and start at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct Location {
     pub column: u32,
     pub length: u32,
 }
 
-impl Place {
+impl Location {
     /// The range from the start of this location to the end of `last`.
-    pub(super) fn to(self, last: Place) -> Place {
-        Place { column: self.column, length: last.column + last.length - self.column }
+    pub(super) fn to(self, last: Location) -> Location {
+        Location { column: self.column, length: last.column + last.length - self.column }
     }
 }
 
@@ -66,13 +66,14 @@ pub struct Diagnostic {
 impl Diagnostic {
     pub(super) fn new(
         line: u32,
-        place: Place,
+        location: Location,
         message: impl Into<String>,
         hint: impl Into<String>,
     ) -> Self {
-        let Place { column, length } = place;
-        let clean = |text: String, most| shorten(&text, most).chars().map(printable).collect();
-        let (message, hint) = (clean(message.into(), MESSAGE_MAX), clean(hint.into(), HINT_MAX));
+        let Location { column, length } = location;
+        let clean = |text: String, max| shorten(&text, max).chars().map(printable).collect();
+        let (message, hint) =
+            (clean(message.into(), MESSAGE_CHARS_MAX), clean(hint.into(), HINT_CHARS_MAX));
         Diagnostic { line, column, length, message, hint }
     }
 
@@ -88,14 +89,15 @@ impl Diagnostic {
         let _ = writeln!(out, "{margin} |");
         // If the line is long, only the part around the error is shown.
         let before = self.column.saturating_sub(1) as usize;
-        let skipped = if before < SHOWN_MAX * 3 / 4 { 0 } else { before - SHOWN_MAX / 2 };
+        let skipped =
+            if before < SOURCE_CHARS_MAX * 3 / 4 { 0 } else { before - SOURCE_CHARS_MAX / 2 };
         let mut rest = source.trim_end().chars().skip(skipped).map(printable);
         let mut shown = String::from(if skipped > 0 { "…" } else { "" });
-        shown.extend(rest.by_ref().take(SHOWN_MAX));
+        shown.extend(rest.by_ref().take(SOURCE_CHARS_MAX));
         shown.extend(rest.next().map(|_| '…'));
         let _ = writeln!(out, "{number} | {shown}");
         let indent = " ".repeat(before - skipped + usize::from(skipped > 0));
-        let carets = (self.length as usize).clamp(1, SHOWN_MAX + skipped - before);
+        let carets = (self.length as usize).clamp(1, SOURCE_CHARS_MAX + skipped - before);
         let _ = writeln!(out, "{margin} | {indent}{}", "^".repeat(carets));
         if !self.hint.is_empty() {
             let _ = writeln!(out, "{margin} = {}", self.hint);
@@ -106,11 +108,11 @@ impl Diagnostic {
 
 /// The hint for an unknown word. It names the closest valid word, or lists them all if none is
 /// close.
-pub fn suggest(word: &str, possible: &[&str]) -> String {
-    match nearest(word, possible) {
+pub fn suggest(word: &str, choices: &[&str]) -> String {
+    match nearest(word, choices) {
         Some(near) => format!("Did you mean {near}?"),
-        None if possible.is_empty() => "There are none to choose from.".to_string(),
-        None => format!("Choose from: {}.", possible.join(", ")),
+        None if choices.is_empty() => "There are none to choose from.".to_string(),
+        None => format!("Choose from: {}.", choices.join(", ")),
     }
 }
 
@@ -121,11 +123,11 @@ pub fn suggest(word: &str, possible: &[&str]) -> String {
 /// distance is 1 or at most a third of the candidate's length.
 pub(super) fn nearest<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
     let word = word.to_ascii_lowercase();
-    let goes_on = |candidate: &&&str| {
+    let is_continuation = |candidate: &&&str| {
         candidate.strip_prefix(word.as_str()).is_some_and(|rest| rest.starts_with([' ', '-']))
     };
-    let mut whole = candidates.iter().filter(goes_on);
-    if let (Some(only), None) = (whole.next(), whole.next()) {
+    let mut continuations = candidates.iter().filter(is_continuation);
+    if let (Some(only), None) = (continuations.next(), continuations.next()) {
         return Some(only);
     }
     let word: Vec<char> = word.chars().take(100).collect();
@@ -137,7 +139,7 @@ pub(super) fn nearest<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str>
             continue;
         }
         let distance = edit_distance(&word, &letters);
-        if distance <= allowed && best.is_none_or(|(least, _)| distance < least) {
+        if distance <= allowed && best.is_none_or(|(smallest, _)| distance < smallest) {
             best = Some((distance, candidate));
         }
     }
@@ -168,25 +170,29 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_nearest_word() {
+    fn suggests_the_nearest_word() {
         let words = ["crash", "kill", "partition", "cut"];
         assert_eq!(nearest("partion", &words), Some("partition"));
         assert_eq!(nearest("carsh", &words), Some("crash"), "a swap counts once");
         assert_eq!(nearest("CUT", &words), Some("cut"), "case does not count");
         assert_eq!(nearest("explode", &words), None);
         let checks = ["no leader", "one leader per term"];
-        assert_eq!(nearest("One leader", &checks), Some("one leader per term"), "it stops early");
-        assert_eq!(nearest("crash", &["crash-stop", "crash-recovery"]), None, "which one?");
+        assert_eq!(nearest("One leader", &checks), Some("one leader per term"), "a unique prefix");
+        assert_eq!(
+            nearest("crash", &["crash-stop", "crash-recovery"]),
+            None,
+            "an ambiguous prefix"
+        );
         assert_eq!(suggest("explode", &words), "Choose from: crash, kill, partition, cut.");
         assert_eq!(suggest("kil", &words), "Did you mean kill?");
         assert_eq!(suggest("x", &[]), "There are none to choose from.");
     }
 
     #[test]
-    fn rendering() {
-        let wrong = Diagnostic::new(
+    fn renders_like_a_compiler() {
+        let error = Diagnostic::new(
             2,
-            Place { column: 11, length: 7 },
+            Location { column: 11, length: 7 },
             "unknown action “partion”.",
             "Did you mean partition?",
         );
@@ -199,6 +205,6 @@ error: unknown action “partion”.
   |           ^^^^^^^
   = Did you mean partition?
 ";
-        assert_eq!(wrong.render(text, "a.hb"), expected);
+        assert_eq!(error.render(text, "a.hb"), expected);
     }
 }

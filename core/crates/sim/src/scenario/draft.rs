@@ -1,7 +1,7 @@
 //! Builds or changes a scenario's source line by line, for tools that generate scenarios.
 
-use super::check::single;
 use super::parse::kind_of;
+use super::validate::unique_setting;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -21,7 +21,7 @@ impl Draft {
     /// `client c1`, replaces the existing one.
     pub fn put(&mut self, line: impl Display) {
         let line = line.to_string();
-        let setting = |line: &str| single(&kind_of(line)?);
+        let setting = |line: &str| unique_setting(&kind_of(line)?);
         let first_word = line.split(' ').next().unwrap_or_default();
         let existing = setting(&line).and_then(|new| {
             let is_same = |old: &String| {
@@ -30,7 +30,7 @@ impl Draft {
             self.0.iter().position(is_same)
         });
         match existing {
-            Some(place) => self.0[place] = line,
+            Some(index) => self.0[index] = line,
             None => self.0.push(line),
         }
     }
@@ -38,13 +38,13 @@ impl Draft {
     /// Removes every line that begins with these whole words, and returns whether there was one.
     pub fn remove(&mut self, words: &str) -> bool {
         let before = self.0.len();
-        self.0.retain(|line| after(line, words).is_none());
+        self.0.retain(|line| strip_words(line, words).is_none());
         self.0.len() < before
     }
 
     /// The rest of the first line that begins with these whole words: `get("nodes")` is `"5"`.
     pub fn get(&self, words: &str) -> Option<&str> {
-        self.0.iter().find_map(|line| after(line, words))
+        self.0.iter().find_map(|line| strip_words(line, words))
     }
 
     /// Whether the parameter is set to this value.
@@ -53,7 +53,7 @@ impl Draft {
     }
 }
 
-fn after<'a>(line: &'a str, words: &str) -> Option<&'a str> {
+fn strip_words<'a>(line: &'a str, words: &str) -> Option<&'a str> {
     let rest = line.trim().strip_prefix(words)?;
     (rest.is_empty() || rest.starts_with(' ')).then(|| rest.trim_start())
 }

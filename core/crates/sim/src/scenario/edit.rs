@@ -4,11 +4,11 @@
 use super::action;
 use super::ast::*;
 use super::chaos::expand;
-use super::check::{Context, judge};
 use super::cursor::Cursor;
 use super::diagnose::Diagnostic;
 use super::lex::{Token, lex};
 use super::print::Span;
+use super::validate::{Context, validate_mention};
 use crate::declare::Declaration;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -25,12 +25,12 @@ pub fn insert_action(
     time_us: u64,
     action: &Action,
 ) -> (String, u32) {
-    let line = place_for(scenario, time_us);
+    let line = insertion_line(scenario, time_us);
     (insert_line(text, line, &format!("at {} {action}", Span(time_us))), line)
 }
 
 /// The line number at which to insert an action with this time.
-pub(super) fn place_for(scenario: &Scenario, time_us: u64) -> u32 {
+pub(super) fn insertion_line(scenario: &Scenario, time_us: u64) -> u32 {
     let timed = || {
         scenario.lines().filter_map(|(line, kind)| match kind {
             Kind::At { time_us, .. } => Some((line, *time_us)),
@@ -43,14 +43,14 @@ pub(super) fn place_for(scenario: &Scenario, time_us: u64) -> u32 {
     if let Some((line, _)) = timed().next() {
         return line;
     }
-    let closes = |kind: &Kind| {
+    let is_footer = |kind: &Kind| {
         matches!(
             kind,
             Kind::Expect(_) | Kind::Goal(_) | Kind::Always(_) | Kind::Never(_) | Kind::End(_)
         )
     };
     let statements = &scenario.statements;
-    let Some(mut k) = statements.iter().position(|s| closes(&s.kind)) else {
+    let Some(mut k) = statements.iter().position(|s| is_footer(&s.kind)) else {
         return statements.len() as u32 + 1;
     };
     // Insert above the comments that belong to that line, and above the blank lines before them.
@@ -70,7 +70,7 @@ pub(super) fn place_for(scenario: &Scenario, time_us: u64) -> u32 {
 
 /// Inserts `content` so that it becomes line number `line`, with the scenario's line ending.
 pub(super) fn insert_line(text: &str, line: u32, content: &str) -> String {
-    let ending = ending_of(text);
+    let ending = line_ending(text);
     let above = text.split_inclusive('\n').take(line.saturating_sub(1) as usize);
     let at = above.map(str::len).sum();
     let (before, after) = text.split_at_checked(at).unwrap_or((text, ""));
@@ -82,7 +82,7 @@ pub(super) fn insert_line(text: &str, line: u32, content: &str) -> String {
 }
 
 /// The line ending that the scenario uses: CRLF if any line has it, and otherwise LF.
-fn ending_of(text: &str) -> &'static str {
+fn line_ending(text: &str) -> &'static str {
     if text.split('\n').any(|line| line.ends_with('\r')) { "\r\n" } else { "\n" }
 }
 
@@ -96,22 +96,22 @@ pub fn parse_action(
     scenario: &Scenario,
     declaration: &Declaration,
 ) -> Result<Action, Vec<Diagnostic>> {
-    let alone = |wrong: Diagnostic| alloc::vec![wrong];
-    let mut cursor = Cursor::new(1, lex(1, text).map_err(alone)?);
-    let action = action::action(&mut cursor).map_err(alone)?;
-    cursor.finish().map_err(alone)?;
+    let only_error = |error: Diagnostic| alloc::vec![error];
+    let mut cursor = Cursor::new(1, lex(1, text).map_err(only_error)?);
+    let action = action::action(&mut cursor).map_err(only_error)?;
+    cursor.finish().map_err(only_error)?;
     let context = Context {
         declaration: Some(declaration),
         nodes: Some(scenario.nodes()),
         clients: Some(scenario.client_names(declaration)),
         services: scenario.services(declaration),
     };
-    let wrong: Vec<Diagnostic> = cursor
+    let errors: Vec<Diagnostic> = cursor
         .mentions
         .iter()
-        .filter_map(|(place, mention)| judge(mention, &context, 1, *place))
+        .filter_map(|(location, mention)| validate_mention(mention, &context, 1, *location))
         .collect();
-    if wrong.is_empty() { Ok(action) } else { Err(wrong) }
+    if errors.is_empty() { Ok(action) } else { Err(errors) }
 }
 
 /// Returns the source with another seed. If it has no `seed` line, one is added below the
@@ -125,9 +125,9 @@ pub fn set_seed(text: &str, scenario: &Scenario, seed: u64) -> String {
             tokens.get(1).map(|token| (token.start, token.end()))
         });
     }
-    let what_runs =
+    let is_header =
         |kind: &Kind| matches!(kind, Kind::Title(_) | Kind::Protocol { .. } | Kind::Nodes(_));
-    let line = find(what_runs).map_or(1, |line| line + 1);
+    let line = find(is_header).map_or(1, |line| line + 1);
     insert_line(text, line, &format!("seed {seed}"))
 }
 
@@ -148,7 +148,7 @@ pub fn remove_bug(text: &str, scenario: &Scenario, bug: &str) -> String {
 
 /// Returns the source with one line turned into the comment `# WHY: LINE`. Lines count from 1.
 pub fn comment_out(text: &str, line: u32, why: &str) -> String {
-    let before = |tokens: &[Token]| statement(tokens).map(|(start, _)| (start, start));
+    let before = |tokens: &[Token]| statement_bytes(tokens).map(|(start, _)| (start, start));
     replace(text, line, &format!("# {why}: "), before)
 }
 
@@ -158,10 +158,10 @@ pub fn comment_out(text: &str, line: u32, why: &str) -> String {
 /// The new line is not validated until the result is parsed.
 pub fn set_chaos(text: &str, scenario: &Scenario, chaos: Option<&str>) -> (String, u32) {
     match (scenario.chaos(), chaos) {
-        (Some((line, _)), Some(chaos)) => (replace(text, line, chaos, statement), line),
+        (Some((line, _)), Some(chaos)) => (replace(text, line, chaos, statement_bytes), line),
         (Some((line, _)), None) => (splice(text, line, ""), 0),
         (None, Some(chaos)) => {
-            let line = place_for(scenario, 0);
+            let line = insertion_line(scenario, 0);
             (insert_line(text, line, chaos), line)
         }
         (None, None) => (text.to_string(), 0),
@@ -173,7 +173,7 @@ pub fn set_chaos(text: &str, scenario: &Scenario, chaos: Option<&str>) -> (Strin
 /// is no `chaos` line.
 pub fn freeze_chaos(text: &str, scenario: &Scenario, declaration: &Declaration) -> Option<String> {
     let (line, chaos) = scenario.chaos()?;
-    let ending = ending_of(text);
+    let ending = line_ending(text);
     let mut lines = format!("# {chaos}{ending}");
     for (time_us, action) in expand(scenario, declaration) {
         lines.push_str(&format!("at {} {action}{ending}", Span(time_us)));
@@ -182,15 +182,15 @@ pub fn freeze_chaos(text: &str, scenario: &Scenario, declaration: &Declaration) 
 }
 
 /// The byte range from the first to the last token of a line.
-fn statement(tokens: &[Token]) -> Option<(usize, usize)> {
+fn statement_bytes(tokens: &[Token]) -> Option<(usize, usize)> {
     Some((tokens.first()?.start, tokens.last()?.end()))
 }
 
 /// Replaces a line, including its line ending, with `lines`, which must have their own endings.
 pub(super) fn splice(text: &str, line: u32, lines: &str) -> String {
     let mut out = String::new();
-    for (place, old) in (1..).zip(text.split_inclusive('\n')) {
-        out.push_str(if place == line { lines } else { old });
+    for (number, old) in (1..).zip(text.split_inclusive('\n')) {
+        out.push_str(if number == line { lines } else { old });
     }
     out
 }
@@ -200,11 +200,11 @@ pub(super) fn replace(
     text: &str,
     line: u32,
     new: &str,
-    which: impl Fn(&[Token]) -> Option<(usize, usize)>,
+    select: impl Fn(&[Token]) -> Option<(usize, usize)>,
 ) -> String {
     let above = text.split_inclusive('\n').take(line as usize - 1).map(str::len).sum::<usize>();
     let source = text.get(above..).unwrap_or("").split('\n').next().unwrap_or("");
-    let range = lex(line, source).ok().and_then(|lexed| which(&lexed.tokens));
+    let range = lex(line, source).ok().and_then(|lexed| select(&lexed.tokens));
     let Some((start, end)) = range else { return text.to_string() };
     let mut out = String::new();
     for part in [text.get(..above + start), Some(new), text.get(above + end..)] {
@@ -217,11 +217,11 @@ pub(super) fn replace(
 mod tests {
     use super::super::parse;
     use super::super::random::Random;
-    use super::super::sample::{RAFT, TEXTS};
+    use super::super::sample::{RAFT, SCENARIOS};
     use super::*;
 
     fn read(text: &str) -> Scenario {
-        parse(text, &[&RAFT]).unwrap_or_else(|wrong| panic!("{text}\n{wrong:?}"))
+        parse(text, &[&RAFT]).unwrap_or_else(|errors| panic!("{text}\n{errors:?}"))
     }
 
     fn inserted(text: &str, time_us: u64) -> (String, u32) {
@@ -231,11 +231,15 @@ mod tests {
     }
 
     #[test]
-    fn an_action_finds_its_place() {
+    fn an_action_is_inserted_in_time_order() {
         let text = "protocol raft\n\nat 1s  heal # a\nat 3s heal\n\nend 4s\n";
         let at = |line: &str| text.replace("at 3s heal\n", &format!("{line}\nat 3s heal\n"));
         assert_eq!(inserted(text, 2_000_000), (at("at 2s crash n3"), 4));
-        assert_eq!(inserted(text, 1_000_000), (at("at 1s crash n3"), 4), "behind its equals");
+        assert_eq!(
+            inserted(text, 1_000_000),
+            (at("at 1s crash n3"), 4),
+            "after a line with the same time"
+        );
         let first = text.replace("at 1s", "at 500ms crash n3\nat 1s");
         assert_eq!(inserted(text, 500_000), (first, 3));
         let last = text.replace("at 3s heal\n", "at 3s heal\nat 3500ms crash n3\n");
@@ -243,9 +247,10 @@ mod tests {
     }
 
     #[test]
-    fn without_timed_lines_it_stands_before_what_is_expected() {
+    fn the_first_action_goes_before_the_expectations() {
         let text = "protocol raft\n# why\n\n# what must hold\nexpect leader\nend 4s\n";
-        let expected = "protocol raft\n# why\nat 1234.568ms crash n3\n\n# what must hold\nexpect leader\nend 4s\n";
+        let expected = "protocol raft\n# why\nat 1234.568ms crash n3\n\n\
+                        # what must hold\nexpect leader\nend 4s\n";
         assert_eq!(inserted(text, 1_234_568), (expected.to_string(), 3));
         assert_eq!(
             inserted("protocol raft\n", 1),
@@ -277,11 +282,11 @@ mod tests {
     }
 
     #[test]
-    fn actions_of_buttons_are_judged() {
+    fn a_single_action_is_validated() {
         let scenario = read("protocol raft\nclient c1\n");
         let message = |text: &str| match parse_action(text, &scenario, &RAFT) {
             Ok(action) => action.to_string(),
-            Err(wrong) => wrong[0].message.clone(),
+            Err(errors) => errors[0].message.clone(),
         };
         assert_eq!(message("partition n1|n2 n3"), "partition n1 | n2 n3");
         assert_eq!(message("crash n4"), "there is no n4.");
@@ -292,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn another_seed() {
+    fn the_seed_is_changed_or_added() {
         let change = |text: &str| set_seed(text, &read(text), 7);
         assert_eq!(change("seed  42 # x\r\nprotocol raft\r\n"), "seed  7 # x\r\nprotocol raft\r\n");
         assert_eq!(
@@ -300,25 +305,25 @@ mod tests {
             "protocol raft\nnodes 5\nseed 7\nend 1s\n"
         );
         assert_eq!(change("# a\nprotocol raft"), "# a\nprotocol raft\nseed 7");
-        for text in TEXTS.iter().filter(|text| !text.is_empty()) {
+        for text in SCENARIOS.iter().filter(|text| !text.is_empty()) {
             assert_eq!(read(&change(text)).seed(), 7, "{text}");
         }
     }
 
     #[test]
-    fn a_bug_is_mended() {
-        let mend = |text: &str, bug: &str| remove_bug(text, &read(text), bug);
+    fn a_bug_is_removed() {
+        let fix = |text: &str, bug: &str| remove_bug(text, &read(text), bug);
         let text = "protocol  raft with bug forget-vote,forget-term # x\nnodes 3\n";
-        assert_eq!(mend(text, "forget-vote"), "protocol  raft with bug forget-term # x\nnodes 3\n");
-        assert_eq!(mend(text, "commit-earlier-term"), text);
+        assert_eq!(fix(text, "forget-vote"), "protocol  raft with bug forget-term # x\nnodes 3\n");
+        assert_eq!(fix(text, "commit-earlier-term"), text);
         assert_eq!(
-            mend("\nprotocol raft with bug forget-vote\n", "forget-vote"),
+            fix("\nprotocol raft with bug forget-vote\n", "forget-vote"),
             "\nprotocol raft\n"
         );
     }
 
     #[test]
-    fn chaos_is_let_in_changed_and_sent_away() {
+    fn a_chaos_line_is_added_replaced_and_removed() {
         let set = |text: &str, chaos| set_chaos(text, &read(text), chaos);
         let text = "protocol raft\n\nat 3s heal\nend 4s\n";
         let (with, line) = set(text, Some("chaos intensity=5 crash"));
@@ -333,7 +338,7 @@ mod tests {
     }
 
     #[test]
-    fn a_frozen_text_says_what_its_chaos_line_draws() {
+    fn freezing_chaos_writes_out_the_same_actions() {
         let text = "protocol raft\nchaos intensity=9 crash link\nend 4s\n";
         let frozen = freeze_chaos(text, &read(text), &RAFT).expect("there is chaos");
         let lines: Vec<(u64, Action)> = read(&frozen)

@@ -1,7 +1,7 @@
 //! Better hints for syntax errors, once the protocol is known: a parameter without `set`, a command
 //! without `tell`, an operation without a client, or a program whose lines lack their `|`.
 
-use super::diagnose::{Diagnostic, Place, nearest};
+use super::diagnose::{Diagnostic, Location, nearest};
 use super::lex::is_blank;
 use super::words::{self, ACTIONS, STATEMENTS};
 use crate::declare::{AdminCommand, CommandArgument, Declaration};
@@ -46,7 +46,7 @@ pub(super) fn improve(
             return true;
         }
         let first = source.split(is_blank).find(|word| !word.is_empty()).unwrap_or_default();
-        let is_statement = !words::form_of(STATEMENTS, first).is_empty();
+        let is_statement = !words::usage_of(STATEMENTS, first).is_empty();
         // Report only one error for the whole program.
         if !is_statement && !first.starts_with('|') && (has_program || is_code(source, first)) {
             *error = missing_bar(error.line, source, runs_program);
@@ -60,7 +60,8 @@ pub(super) fn improve(
             _ => None,
         };
         if let Some(hint) = hint {
-            *error = Diagnostic::new(error.line, Place { column, length }, &*error.message, hint);
+            *error =
+                Diagnostic::new(error.line, Location { column, length }, &*error.message, hint);
         }
         true
     });
@@ -80,7 +81,7 @@ fn missing_bar(line: u32, source: &str, runs_program: bool) -> Diagnostic {
     let message = "this looks like JavaScript, but the lines of a program must begin with |.";
     let also = if runs_program { "" } else { ", and use “protocol maelstrom”" };
     let hint = format!("Put “| ” before every line of the program{also}.");
-    Diagnostic::new(line, Place { column: indent + 1, length: 1 }, message, hint)
+    Diagnostic::new(line, Location { column: indent + 1, length: 1 }, message, hint)
 }
 
 fn guessed(guesses: &[(&[&str], &str)], word: &str) -> Option<String> {
@@ -111,28 +112,28 @@ fn action(word: &str, usual: &str, declaration: &Declaration) -> Option<String> 
                 .then(|| format!("{word} is a parameter. Write: set {word} VALUE"))
         })
         .or_else(|| guessed(ACTION_GUESSES, word));
-    if own.is_some() || nearest(word, &words::heads(ACTIONS)).is_some() {
+    if own.is_some() || nearest(word, &words::keywords(ACTIONS)).is_some() {
         return own;
     }
-    let commands: Vec<String> = told_commands(declaration).map(example).collect();
+    let commands: Vec<String> = operator_commands(declaration).map(example).collect();
     (!commands.is_empty()).then(|| {
         format!("The commands of {} need tell: {}. {usual}", declaration.title, commands.join(", "))
     })
 }
 
-fn told_commands(declaration: &Declaration) -> impl Iterator<Item = &'static AdminCommand> {
-    declaration.commands().filter(|order| !order.name.starts_with(words::TRAITOR))
+fn operator_commands(declaration: &Declaration) -> impl Iterator<Item = &'static AdminCommand> {
+    declaration.commands().filter(|command| !command.name.starts_with(words::TRAITOR))
 }
 
 /// How to give the command of this name, if the protocol has it.
 pub(super) fn command(word: &str, declaration: &Declaration) -> Option<String> {
-    let order = told_commands(declaration).find(|order| order.name == word)?;
-    Some(format!("{word} is a command. For example: {}", example(order)))
+    let command = operator_commands(declaration).find(|command| command.name == word)?;
+    Some(format!("{word} is a command. For example: {}", example(command)))
 }
 
-fn example(order: &AdminCommand) -> String {
-    let mut line = "tell NODE ".to_string() + order.name;
-    line.extend(order.arguments.iter().map(|argument| match argument {
+fn example(command: &AdminCommand) -> String {
+    let mut line = "tell NODE ".to_string() + command.name;
+    line.extend(command.arguments.iter().map(|argument| match argument {
         CommandArgument::Node => " n3",
         CommandArgument::Number => " 5",
         CommandArgument::Nodes => " n1 n2 n3",
@@ -151,11 +152,11 @@ mod tests {
         let guests = Declaration { roles: &[NodeKind::GUEST], ..RAFT };
         let text = "protocol raft\nconst node = require(\"./node\");\nif (a) {\n  b = '\"';\n}\n\
                     end soon\n";
-        let wrong = parse(text, &[&guests]).expect_err("no bars");
-        let [program, end] = &wrong[..] else { panic!("{wrong:?}") };
+        let errors = parse(text, &[&guests]).expect_err("no bars");
+        let [program, end] = &errors[..] else { panic!("{errors:?}") };
         assert_eq!((program.line, end.line), (2, 6));
         assert_eq!(program.hint, "Put “| ” before every line of the program.");
-        let wrong = parse(text, &[&RAFT]).expect_err("no program");
-        assert!(wrong[0].hint.ends_with("and use “protocol maelstrom”."));
+        let errors = parse(text, &[&RAFT]).expect_err("no program");
+        assert!(errors[0].hint.ends_with("and use “protocol maelstrom”."));
     }
 }

@@ -1,7 +1,7 @@
 //! Splits one line into tokens, without interpreting any word. Typographic quotes, dashes, arrows
 //! and non-breaking spaces, which editors and chat programs substitute, count as their plain forms.
 
-use super::diagnose::{Diagnostic, Place};
+use super::diagnose::{Diagnostic, Location};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -9,17 +9,17 @@ use alloc::vec::Vec;
 pub const LINE_BYTES_MAX: usize = 65_536;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Sort {
+pub(super) enum TokenKind {
     /// A run of characters without spaces or separators: `crash`, `20ms`, `n3`, `-500ppm`.
     Word,
     /// `"..."`
-    Text,
+    Quoted,
     /// A string without its closing quote. `lex` returns an error instead of such a token.
-    OpenText,
+    UnclosedQuote,
     /// `->`
     Arrow,
     /// `--` or `<->`
-    Both,
+    TwoWayArrow,
     /// `..`
     Dots,
     /// `|`
@@ -31,17 +31,17 @@ pub(super) enum Sort {
     /// `=`
     Equals,
     /// The `#4` after a message type.
-    Count,
+    MessageNumber,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Token<'a> {
-    pub sort: Sort,
+    pub kind: TokenKind,
     /// The token's source. A string includes its quotes.
     pub raw: &'a str,
     /// The byte offset of its start within the line.
     pub start: usize,
-    pub place: Place,
+    pub location: Location,
 }
 
 impl Token<'_> {
@@ -52,7 +52,7 @@ impl Token<'_> {
 
     /// The characters of a string, each with its column, after removing the quotes and escapes.
     pub(super) fn characters(&self) -> Vec<(u32, char)> {
-        let inner = self.raw.chars().zip(self.place.column..).skip(1);
+        let inner = self.raw.chars().zip(self.location.column..).skip(1);
         let inner: Vec<(u32, char)> = inner.map(|(c, column)| (column, c)).collect();
         let inner = &inner[..inner.len().saturating_sub(1)];
         let mut out = Vec::with_capacity(inner.len());
@@ -94,7 +94,7 @@ pub(super) fn lex(number: u32, line: &str) -> Result<Lexed<'_>, Diagnostic> {
         let bytes = line.len();
         let message = alloc::format!("this line has {bytes} bytes; the limit is {LINE_BYTES_MAX}.");
         let hint = "Check that this file is a scenario, with one statement per line.";
-        return Err(Diagnostic::new(number, Place { column: 1, length: 1 }, message, hint));
+        return Err(Diagnostic::new(number, Location { column: 1, length: 1 }, message, hint));
     }
     let chars: Vec<(usize, char)> = line.char_indices().collect();
     let mut lexed = Lexed { tokens: Vec::new(), comment: None, end: 1 };
@@ -106,21 +106,26 @@ pub(super) fn lex(number: u32, line: &str) -> Result<Lexed<'_>, Diagnostic> {
             continue;
         }
         let slashes = c == '/' && chars.get(k + 1).is_some_and(|(_, next)| *next == '/');
-        if slashes || c == '#' && !begins_count(&chars[k..], &lexed.tokens) {
+        if slashes || c == '#' && !begins_message_number(&chars[k..], &lexed.tokens) {
             let rest = line.get(chars[k].0 + 1 + usize::from(slashes)..);
             lexed.comment = rest.map(|rest| rest.trim_matches(is_blank));
             break;
         }
-        let (sort, length) = token_at(&chars[k..]);
+        let (kind, length) = token_at(&chars[k..]);
         let start = chars[k].0;
         let after = chars.get(k + length).map_or(line.len(), |(byte, _)| *byte);
-        let place = Place { column: k as u32 + 1, length: length as u32 };
-        if sort == Sort::OpenText {
+        let location = Location { column: k as u32 + 1, length: length as u32 };
+        if kind == TokenKind::UnclosedQuote {
             let message = "this string has no closing quote.";
-            return Err(Diagnostic::new(number, place, message, "Close it with \"."));
+            return Err(Diagnostic::new(number, location, message, "Close it with \"."));
         }
-        lexed.tokens.push(Token { sort, raw: line.get(start..after).unwrap_or(""), start, place });
-        lexed.end = place.column + place.length;
+        lexed.tokens.push(Token {
+            kind,
+            raw: line.get(start..after).unwrap_or(""),
+            start,
+            location,
+        });
+        lexed.end = location.column + location.length;
         k += length;
     }
     Ok(lexed)
@@ -128,32 +133,32 @@ pub(super) fn lex(number: u32, line: &str) -> Result<Lexed<'_>, Diagnostic> {
 
 /// Whether a line can contain this as one word, without quotes.
 pub(super) fn is_word(text: &str) -> bool {
-    let is_whole = |token: &Token| token.sort == Sort::Word && token.raw == text;
+    let is_whole = |token: &Token| token.kind == TokenKind::Word && token.raw == text;
     lex(1, text).is_ok_and(|lexed| lexed.tokens.first().is_some_and(is_whole))
 }
 
 /// The kind of the token that begins here, and its length in characters, which is at least 1.
-fn token_at(chars: &[(usize, char)]) -> (Sort, usize) {
+fn token_at(chars: &[(usize, char)]) -> (TokenKind, usize) {
     let at = |k: usize| chars.get(k).map(|(_, c)| *c);
     match (chars[0].1, at(1)) {
-        ('"' | '“' | '”' | '„', _) => match text_length(chars) {
-            Some(length) => (Sort::Text, length),
-            None => (Sort::OpenText, chars.len()),
+        ('"' | '“' | '”' | '„', _) => match quoted_length(chars) {
+            Some(length) => (TokenKind::Quoted, length),
+            None => (TokenKind::UnclosedQuote, chars.len()),
         },
-        ('-', Some('>')) => (Sort::Arrow, 2),
-        ('→', _) => (Sort::Arrow, 1),
-        ('<', Some('-')) if at(2) == Some('>') => (Sort::Both, 3),
-        ('-', Some('-')) => (Sort::Both, 2),
-        ('–' | '—', _) => (Sort::Both, 1),
-        ('.', Some('.')) => (Sort::Dots, 2),
-        ('…', _) => (Sort::Dots, 1),
-        ('|', _) => (Sort::Bar, 1),
-        (':', _) => (Sort::Colon, 1),
-        (',', _) => (Sort::Comma, 1),
-        ('=', _) => (Sort::Equals, 1),
-        ('#', _) => (Sort::Count, 1 + digits(&chars[1..])),
+        ('-', Some('>')) => (TokenKind::Arrow, 2),
+        ('→', _) => (TokenKind::Arrow, 1),
+        ('<', Some('-')) if at(2) == Some('>') => (TokenKind::TwoWayArrow, 3),
+        ('-', Some('-')) => (TokenKind::TwoWayArrow, 2),
+        ('–' | '—', _) => (TokenKind::TwoWayArrow, 1),
+        ('.', Some('.')) => (TokenKind::Dots, 2),
+        ('…', _) => (TokenKind::Dots, 1),
+        ('|', _) => (TokenKind::Bar, 1),
+        (':', _) => (TokenKind::Colon, 1),
+        (',', _) => (TokenKind::Comma, 1),
+        ('=', _) => (TokenKind::Equals, 1),
+        ('#', _) => (TokenKind::MessageNumber, 1 + digits(&chars[1..])),
         _ => {
-            let goes_on = |k: usize| match at(k) {
+            let continues = |k: usize| match at(k) {
                 None | Some('"' | '“' | '”' | '„' | '→' | '–' | '—' | '…') => false,
                 // No action begins with a digit, so `1:1` is one word.
                 Some(':') => at(k + 1).is_some_and(|next| next.is_ascii_digit()),
@@ -164,14 +169,14 @@ fn token_at(chars: &[(usize, char)]) -> (Sort, usize) {
                 Some('<') => (at(k + 1), at(k + 2)) != (Some('-'), Some('>')),
                 Some(c) => !is_blank(c),
             };
-            (Sort::Word, (1..).find(|k| !goes_on(*k)).unwrap_or(1))
+            (TokenKind::Word, (1..).find(|k| !continues(*k)).unwrap_or(1))
         }
     }
 }
 
 /// The length in characters of the string that begins here, including its quotes. A string that
 /// opens with a typographic quote can close with either kind.
-fn text_length(chars: &[(usize, char)]) -> Option<usize> {
+fn quoted_length(chars: &[(usize, char)]) -> Option<usize> {
     let closes = |c: char| c == '"' || chars[0].1 != '"' && matches!(c, '“' | '”');
     let mut k = 1;
     while k < chars.len() {
@@ -187,16 +192,16 @@ fn text_length(chars: &[(usize, char)]) -> Option<usize> {
 
 /// Whether this `#` begins a message number, as in `n3->n1 append #4`. Anywhere else it begins a
 /// comment.
-fn begins_count(chars: &[(usize, char)], before: &[Token]) -> bool {
-    let [.., arrow, to, kind] = before else { return false };
+fn begins_message_number(chars: &[(usize, char)], before: &[Token]) -> bool {
+    let [.., arrow, to, message_type] = before else { return false };
     let ends = |c: Option<&(usize, char)>| c.is_none_or(|(_, c)| is_blank(*c) || *c == ':');
-    let many = digits(&chars[1..]);
-    arrow.sort == Sort::Arrow
-        && to.sort == Sort::Word
-        && kind.sort == Sort::Word
-        && kind.raw.starts_with(char::is_alphabetic)
-        && many > 0
-        && ends(chars.get(1 + many))
+    let digit_count = digits(&chars[1..]);
+    arrow.kind == TokenKind::Arrow
+        && to.kind == TokenKind::Word
+        && message_type.kind == TokenKind::Word
+        && message_type.raw.starts_with(char::is_alphabetic)
+        && digit_count > 0
+        && ends(chars.get(1 + digit_count))
 }
 
 fn digits(chars: &[(usize, char)]) -> usize {
@@ -211,7 +216,7 @@ mod tests {
     fn words(line: &str) -> Vec<String> {
         let lexed = lex(1, line).expect("lexes");
         let mut out: Vec<String> =
-            lexed.tokens.iter().map(|t| format!("{}:{}", t.place.column, t.raw)).collect();
+            lexed.tokens.iter().map(|t| format!("{}:{}", t.location.column, t.raw)).collect();
         out.extend(lexed.comment.map(|c| format!("#{c}")));
         out
     }
@@ -230,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn a_count_is_no_comment() {
+    fn a_message_number_is_not_a_comment() {
         assert_eq!(
             words("n3->n1 append #4 # 5"),
             ["1:n3", "3:->", "5:n1", "8:append", "15:#4", "#5"]
@@ -241,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn typographic_forms_are_the_plain_ones() {
+    fn typographic_forms_count_as_plain_ones() {
         assert_eq!(words("say\u{a0}“a b”"), ["1:say", "5:“a b”"]);
         assert_eq!(words("\u{feff}cut n1→n2"), ["2:cut", "6:n1", "8:→", "9:n2"]);
         assert_eq!(words("cut n1—n2\r"), ["1:cut", "5:n1", "7:—", "8:n2"]);
@@ -253,11 +258,11 @@ mod tests {
     }
 
     #[test]
-    fn a_text_must_end() {
+    fn a_string_needs_a_closing_quote() {
         for line in ["say \"", "say \"abc", "say \"a\\\"", "say “a", "say \"a”", "say „"] {
-            let wrong = lex(7, line).err().expect(line);
-            assert_eq!((wrong.line, wrong.column), (7, 5), "{line}");
-            assert_eq!(wrong.length as usize, line.chars().count() - 4, "{line}");
+            let error = lex(7, line).err().expect(line);
+            assert_eq!((error.line, error.column), (7, 5), "{line}");
+            assert_eq!(error.length as usize, line.chars().count() - 4, "{line}");
         }
     }
 }

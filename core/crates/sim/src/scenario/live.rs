@@ -3,7 +3,7 @@
 //! [`Action`] cannot gain variants, so the syntax tree holds this as an [`Action::Tell`] whose name
 //! is the rest of the line. No command can have such a name, because it contains spaces.
 
-use super::ast::{Action, Kind, Name, OrderCall, Selector, Value};
+use super::ast::{Action, CommandCall, Kind, Name, Selector, Value};
 use super::parse::kind_of;
 use super::split_parameter;
 use crate::declare::{Parameter, Unit};
@@ -13,17 +13,17 @@ use alloc::vec::Vec;
 impl Action {
     /// The action that changes a parameter for one node, or for all nodes if `node` is `None`.
     pub fn set(node: Option<Name>, parameter: &str, value: &Value) -> Action {
-        let whom = node.map_or(Selector::All, |node| Selector::Names(alloc::vec![node]));
+        let target = node.map_or(Selector::All, |node| Selector::Names(alloc::vec![node]));
         let name = alloc::format!("set {parameter} {value}");
-        Action::Tell(whom, OrderCall { name, arguments: Vec::new() })
+        Action::Tell(target, CommandCall { name, arguments: Vec::new() })
     }
 
     /// The node, parameter and value, if this action changes a parameter.
     pub fn setting(&self) -> Option<(Option<Name>, String, Value)> {
-        let Action::Tell(whom, call) = self else { return None };
+        let Action::Tell(target, call) = self else { return None };
         call.name.strip_prefix("set ")?;
         let Kind::Set { name, value } = kind_of(&call.name)? else { return None };
-        let node = if let Selector::Names(names) = whom { names.first().copied() } else { None };
+        let node = if let Selector::Names(names) = target { names.first().copied() } else { None };
         Some((node, split_parameter(&name).1.into(), value))
     }
 }
@@ -36,8 +36,8 @@ impl Value {
             (Value::Count(count), _) => (*count, *count),
             (Value::Duration(range), _) => (range.low, range.high),
             (Value::Word(word), Unit::Choice(words)) => {
-                let place = words.iter().position(|known| known == word).unwrap_or(0) as u64;
-                (place, place)
+                let index = words.iter().position(|known| known == word).unwrap_or(0) as u64;
+                (index, index)
             }
             (Value::Word(_), _) => parameter.default,
         }
@@ -56,7 +56,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_change_is_explained() {
+    fn an_invalid_change_is_explained() {
         let message = |line| {
             let errors =
                 parse(&alloc::format!("protocol raft\n{line}"), &[&LOADED]).expect_err(line);

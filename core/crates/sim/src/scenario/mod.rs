@@ -1,9 +1,51 @@
-//! The scenario language: text to data and back, and what is wrong with a text.
+//! The scenario language, in which a run is described: its protocol, nodes and network, what
+//! happens when, and what must hold.
+//!
+//! [`parse`](parse()) turns source code into a [`Scenario`], or into a [`Diagnostic`] for each
+//! error. The scenario's methods look up its settings, and `Display` prints it in canonical form.
+//!
+//! ```
+//! use happens_before_sim::declare::Declaration;
+//! use happens_before_sim::scenario::{Action, Kind, Selector, parse};
+//!
+//! // A scenario is validated against the declaration of the protocol that it names.
+//! const ECHO: Declaration = Declaration::minimal("echo", &[]);
+//!
+//! let source = "protocol echo\nnodes 5\nat 1.5s   crash leader\nend 4 seconds\n";
+//! let scenario = parse(source, &[&ECHO]).expect("the scenario is valid");
+//!
+//! // Times are in microseconds, and a setting without a line has its default.
+//! assert_eq!(scenario.nodes(), 5);
+//! assert_eq!(scenario.end_us(), Some(4_000_000));
+//! assert_eq!(scenario.seed(), 1);
+//!
+//! // There is one statement for each line.
+//! let crash = Kind::At { time_us: 1_500_000, action: Action::Crash(Selector::Leader) };
+//! assert_eq!(scenario.statements[2].kind, crash);
+//!
+//! // Printing normalises spaces and units.
+//! assert_eq!(scenario.to_string(), "protocol echo\nnodes 5\nat 1500ms crash leader\nend 4s\n");
+//!
+//! // An error has a position, a message and a hint.
+//! let errors = parse("protocol echo\nat 1s crsh n1\n", &[&ECHO]).unwrap_err();
+//! assert_eq!((errors[0].line, errors[0].column), (2, 7));
+//! assert_eq!(errors[0].message, "unknown action “crsh”.");
+//! assert_eq!(errors[0].hint, "Did you mean crash?");
+//! ```
+//!
+//! | Task | Use |
+//! |---|---|
+//! | Inspect or build a scenario | The syntax tree in [`ast`], which is re-exported here |
+//! | Edit the source and keep its formatting | [`insert_action`], [`set_time`], [`set_seed`] |
+//! | Generate source line by line | [`Draft`] |
+//! | List or write out the faults of a `chaos` line | [`expand`], [`freeze_chaos`] |
+//! | Run the same faults under another protocol | [`switch`](switch()) |
+//! | Complete a line in an editor | [`completions`] |
+//! | Look up the keywords and limits | [`reference`](mod@reference) |
 
 mod action;
 pub mod ast;
 mod chaos;
-mod check;
 mod comparison;
 mod complete;
 mod cursor;
@@ -13,12 +55,14 @@ mod edit;
 mod former_names;
 mod hints;
 mod lex;
+mod limits;
 mod live;
 mod model;
 mod network;
 mod parse;
 mod print;
 mod program;
+mod property;
 mod protocol_names;
 mod quantity;
 #[cfg(test)]
@@ -35,10 +79,13 @@ mod switch;
 #[cfg(test)]
 mod tests;
 mod units;
+mod validate;
 mod words;
 
 #[doc(hidden)]
 pub use crate::released::scenario::*;
+#[doc(hidden)]
+pub use crate::released_scenario::scenario::*;
 pub use ast::*;
 #[doc(hidden)]
 pub use chaos::CHAOS_ACTIONS_MAX;
@@ -54,7 +101,7 @@ pub use edit::{
     comment_out, freeze_chaos, insert_action, parse_action, remove_bug, set_chaos, set_seed,
 };
 pub use lex::LINE_BYTES_MAX;
-pub use parse::{LINES_MAX, SPOKEN_MAX, TEXT_BYTES_MAX, parse};
+pub use parse::{CAPTIONS_MAX, LINES_MAX, TEXT_BYTES_MAX, parse};
 pub use print::{Shift, Span};
 pub use program::set_program;
 pub use protocol_names::{Mode, other_names, protocol_of_alias, suggest_protocol};
@@ -63,7 +110,7 @@ pub use read::{ClientLine, split_parameter};
 pub use retime::{remove_line, set_time};
 pub use run_note::{RUN_WORDS, RunNote, Runs, is_caption};
 pub use services::counting_parameter;
-pub use switch::{Aside, Switched, switch};
+pub use switch::{DisabledLine, Switched, switch};
 pub use words::{
     CHAOS, LINEARIZABLE, TRAITOR, check_called, check_index, check_words, event, name,
 };

@@ -1,17 +1,15 @@
 //! Parses and looks up a scenario's system model: its `timing` and `failures` lines.
 
 use super::ast::{Failures, Kind, Scenario, Timing};
-use super::cursor::{Cursor, Offer};
-use super::diagnose::{Diagnostic, suggest};
+use super::cursor::{Cursor, Offer, ParseResult};
+use super::diagnose::suggest;
 use alloc::format;
 
-type Read<T> = Result<T, Diagnostic>;
-
 /// `synchronous 50ms`, `partial 50ms gst 5s`, `asynchronous`
-pub(super) fn timing(cursor: &mut Cursor) -> Read<Timing> {
-    const POSSIBLE: [&str; 3] = ["synchronous", "partial", "asynchronous"];
-    cursor.offer(Offer::Words(&POSSIBLE));
-    let (word, place) = cursor.word("a timing model", "For example: timing synchronous 50ms")?;
+pub(super) fn timing(cursor: &mut Cursor) -> ParseResult<Timing> {
+    const CHOICES: [&str; 3] = ["synchronous", "partial", "asynchronous"];
+    cursor.offer(Offer::Words(&CHOICES));
+    let (word, location) = cursor.word("a timing model", "For example: timing synchronous 50ms")?;
     match word {
         "asynchronous" => Ok(Timing::Asynchronous),
         "synchronous" => {
@@ -25,21 +23,21 @@ pub(super) fn timing(cursor: &mut Cursor) -> Read<Timing> {
         }
         _ => {
             let message = format!("unknown timing model “{word}”.");
-            Err(cursor.wrong(place, message, suggest(word, &POSSIBLE)))
+            Err(cursor.error(location, message, suggest(word, &CHOICES)))
         }
     }
 }
 
 /// `crash-stop`, `crash-recovery`
-pub(super) fn failures(cursor: &mut Cursor) -> Read<Failures> {
+pub(super) fn failures(cursor: &mut Cursor) -> ParseResult<Failures> {
     cursor.offer(Offer::Words(&["crash-stop", "crash-recovery"]));
-    let (word, place) = cursor.word("a failure model", "For example: failures crash-stop")?;
+    let (word, location) = cursor.word("a failure model", "For example: failures crash-stop")?;
     match word {
         "crash-stop" => Ok(Failures::CrashStop),
         "crash-recovery" => Ok(Failures::CrashRecovery),
         _ => {
             let message = format!("unknown failure model “{word}”.");
-            Err(cursor.wrong(place, message, suggest(word, &["crash-stop", "crash-recovery"])))
+            Err(cursor.error(location, message, suggest(word, &["crash-stop", "crash-recovery"])))
         }
     }
 }
@@ -56,10 +54,10 @@ impl Scenario {
 
     /// The failure model. The default is [`Failures::CrashRecovery`].
     pub fn failures(&self) -> Failures {
-        let said = self.lines().find_map(|(_, kind)| match kind {
+        let declared = self.lines().find_map(|(_, kind)| match kind {
             Kind::Failures(failures) => Some(*failures),
             _ => None,
         });
-        said.unwrap_or_default()
+        declared.unwrap_or_default()
     }
 }

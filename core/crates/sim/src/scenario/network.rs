@@ -2,9 +2,9 @@
 //! the options of the `chaos` line.
 
 use super::ast::*;
-use super::cursor::{Cursor, Offer};
-use super::diagnose::{Diagnostic, suggest};
-use super::lex::Sort;
+use super::cursor::{Cursor, Offer, ParseResult};
+use super::diagnose::suggest;
+use super::lex::TokenKind;
 use super::print::Span;
 use super::words::{self, CHAOS};
 use alloc::format;
@@ -12,34 +12,35 @@ use alloc::string::ToString;
 use alloc::vec::Vec;
 
 /// The highest bandwidth of a link, in bytes per second.
-pub(super) const BANDWIDTH_MAX: u64 = 1_000_000_000_000;
-
-type Read<T> = Result<T, Diagnostic>;
+pub(super) const BYTES_PER_SECOND_MAX: u64 = 1_000_000_000_000;
 
 /// After `duplicate`, whether a probability follows (`n1->n2 5%`) rather than one message
 /// (`n1->n2 append #4`).
-pub(super) fn comes(cursor: &Cursor) -> bool {
-    let is_percent = |k: usize| cursor.word_ahead(k).is_some_and(|word| word.ends_with('%'));
-    !cursor.link_comes() || is_percent(3) || is_percent(4)
+pub(super) fn is_duplication_rate(cursor: &Cursor) -> bool {
+    let is_percent = |k: usize| cursor.peek_word(k).is_some_and(|word| word.ends_with('%'));
+    !cursor.at_link() || is_percent(3) || is_percent(4)
 }
 
 /// Parses what follows `word`, which is `latency`, `loss`, `duplicate`, `reorder`, `bandwidth` or
 /// `order`.
-pub(super) fn law(cursor: &mut Cursor, word: &str) -> Read<(Option<Link>, Law)> {
-    let link = if cursor.link_comes() { Some(cursor.link()?) } else { None };
-    let law = match word {
-        "latency" => Law::Latency(cursor.range("a latency", 1)?, spread(cursor)?),
-        "loss" => Law::Loss(cursor.percent()?),
-        "duplicate" => Law::Duplicate(cursor.percent()?),
-        "reorder" => Law::Reorder(cursor.percent()?),
-        "bandwidth" => Law::Bandwidth(bandwidth(cursor)?),
-        _ => Law::Fifo(order(cursor)?),
+pub(super) fn link_setting(
+    cursor: &mut Cursor,
+    word: &str,
+) -> ParseResult<(Option<Link>, LinkSetting)> {
+    let link = if cursor.at_link() { Some(cursor.link()?) } else { None };
+    let setting = match word {
+        "latency" => LinkSetting::Latency(cursor.range("a latency", 1)?, spread(cursor)?),
+        "loss" => LinkSetting::Loss(cursor.percent()?),
+        "duplicate" => LinkSetting::Duplicate(cursor.percent()?),
+        "reorder" => LinkSetting::Reorder(cursor.percent()?),
+        "bandwidth" => LinkSetting::Bandwidth(bandwidth(cursor)?),
+        _ => LinkSetting::Fifo(is_fifo(cursor)?),
     };
-    Ok((link, law))
+    Ok((link, setting))
 }
 
-fn spread(cursor: &mut Cursor) -> Read<Spread> {
-    if cursor.done() || cursor.take_word("uniform") {
+fn spread(cursor: &mut Cursor) -> ParseResult<Spread> {
+    if cursor.at_end() || cursor.take_word("uniform") {
         return Ok(Spread::Uniform);
     }
     if cursor.take_word("normal") {
@@ -48,43 +49,43 @@ fn spread(cursor: &mut Cursor) -> Read<Spread> {
     if cursor.take_word("heavy") {
         return Ok(Spread::Heavy);
     }
-    Err(cursor.wanted("a latency distribution", "Choose from: uniform, normal, heavy."))
+    Err(cursor.expected("a latency distribution", "Choose from: uniform, normal, heavy."))
 }
 
-fn order(cursor: &mut Cursor) -> Read<bool> {
+fn is_fifo(cursor: &mut Cursor) -> ParseResult<bool> {
     if cursor.take_word("fifo") {
         return Ok(true);
     }
     if cursor.take_word("datagram") {
         return Ok(false);
     }
-    Err(cursor.wanted("a delivery order", "Choose from: fifo, datagram."))
+    Err(cursor.expected("a delivery order", "Choose from: fifo, datagram."))
 }
 
 /// `100KB/s` or `5000B/s` in bytes per second, or 0 for `none`.
-fn bandwidth(cursor: &mut Cursor) -> Read<u64> {
+fn bandwidth(cursor: &mut Cursor) -> ParseResult<u64> {
     const HINT: &str = "For example 500B/s, 100KB/s, 10MB/s, or none.";
     if cursor.take_word("none") {
         return Ok(0);
     }
-    let (raw, place) = cursor.with_unit("a bandwidth", HINT, |unit| unit.ends_with("/s"))?;
+    let (raw, location) = cursor.with_unit("a bandwidth", HINT, |unit| unit.ends_with("/s"))?;
     let digits = raw.bytes().take_while(u8::is_ascii_digit).count();
     let (number, unit) = raw.split_at_checked(digits).unwrap_or((&raw, ""));
-    let unit = match unit {
+    let bytes_per_unit = match unit {
         "B/s" => 1,
         "KB/s" | "kB/s" => 1_000,
         "MB/s" => 1_000_000,
-        _ => return Err(cursor.wrong(place, format!("“{raw}” is not a bandwidth."), HINT)),
+        _ => return Err(cursor.error(location, format!("“{raw}” is not a bandwidth."), HINT)),
     };
-    let bytes = number.parse::<u64>().ok().and_then(|number| number.checked_mul(unit));
+    let bytes = number.parse::<u64>().ok().and_then(|number| number.checked_mul(bytes_per_unit));
     match bytes {
-        Some(bytes) if (1..=BANDWIDTH_MAX).contains(&bytes) => Ok(bytes),
-        _ => Err(cursor.wrong(place, format!("the bandwidth {raw} is out of range."), HINT)),
+        Some(bytes) if (1..=BYTES_PER_SECOND_MAX).contains(&bytes) => Ok(bytes),
+        _ => Err(cursor.error(location, format!("the bandwidth {raw} is out of range."), HINT)),
     }
 }
 
 /// Parses the options after `chaos`, which may come in any order.
-pub(super) fn chaos(cursor: &mut Cursor) -> Read<Chaos> {
+pub(super) fn chaos(cursor: &mut Cursor) -> ParseResult<Chaos> {
     let mut chaos = Chaos {
         seed: None,
         intensity: 0,
@@ -94,9 +95,9 @@ pub(super) fn chaos(cursor: &mut Cursor) -> Read<Chaos> {
         from_us: 0,
         until_us: None,
     };
-    let mut end = cursor.place();
-    while !cursor.done() {
-        let place = cursor.place();
+    let mut end = cursor.location();
+    while !cursor.at_end() {
+        let location = cursor.location();
         cursor.offer(Offer::Chaos);
         let (word, _) = cursor.word("a kind of fault", "For example: chaos intensity=5 crash")?;
         let Some((_, kind)) = CHAOS.iter().find(|(known, _)| *known == word) else {
@@ -105,13 +106,13 @@ pub(super) fn chaos(cursor: &mut Cursor) -> Read<Chaos> {
                 "beyond-model" => chaos.beyond_model = true,
                 "from" => chaos.from_us = cursor.time("a time", 0)?,
                 "until" => {
-                    end = place.to(cursor.place());
+                    end = location.to(cursor.location());
                     chaos.until_us = Some(cursor.time("a time", 1)?);
                 }
                 "seed" | "intensity" => {
-                    if !cursor.take(Sort::Equals) {
+                    if !cursor.take(TokenKind::Equals) {
                         let hint = format!("For example: {word}=5");
-                        return Err(cursor.wanted("an equals sign", hint));
+                        return Err(cursor.expected("an equals sign", hint));
                     }
                     if word == "seed" {
                         chaos.seed = Some(cursor.number("a seed", 0, u64::MAX)?);
@@ -124,26 +125,26 @@ pub(super) fn chaos(cursor: &mut Cursor) -> Read<Chaos> {
                     known.extend(["seed", "intensity", "keep-majority", "beyond-model"]);
                     known.extend(["from", "until"]);
                     let message = format!("unknown chaos option “{word}”.");
-                    return Err(cursor.wrong(place, message, suggest(word, &known)));
+                    return Err(cursor.error(location, message, suggest(word, &known)));
                 }
             }
             continue;
         };
         if chaos.kinds.contains(kind) {
             let message = format!("“{word}” is named twice.");
-            return Err(cursor.wrong(place, message, "Remove the duplicate."));
+            return Err(cursor.error(location, message, "Remove the duplicate."));
         }
         chaos.kinds.push(*kind);
     }
     if chaos.intensity == 0 {
-        let hint = words::form_of(words::STATEMENTS, "chaos").to_string();
-        return Err(cursor.wanted("an intensity", format!("For example: {hint}")));
+        let hint = words::usage_of(words::STATEMENTS, "chaos").to_string();
+        return Err(cursor.expected("an intensity", format!("For example: {hint}")));
     }
     if let Some(until_us) = chaos.until_us.filter(|&until_us| until_us <= chaos.from_us) {
         let from = Span(chaos.from_us);
         let message = format!("chaos would end at {}, but begins at {from}.", Span(until_us));
         let hint = format!("Use a time after {from}.");
-        return Err(cursor.wrong(end, message, hint));
+        return Err(cursor.error(end, message, hint));
     }
     chaos.kinds.sort_unstable();
     Ok(chaos)

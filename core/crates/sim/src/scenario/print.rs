@@ -1,7 +1,7 @@
 //! Prints the syntax tree in the canonical form that `fmt` and all edits write. Parsing the output
 //! gives the same tree again.
 
-use super::action::SLEW_PPM;
+use super::action::DEFAULT_SLEW_PPM;
 use super::ast::*;
 use super::protocol_names::ProtocolName;
 use super::words::CHAOS;
@@ -92,10 +92,10 @@ fn words<T: Display>(f: &mut Formatter, items: &[T]) -> Result {
 }
 
 /// Writes the items with a separator between them.
-fn joined<T: Display>(f: &mut Formatter, items: &[T], between: &str) -> Result {
+fn joined<T: Display>(f: &mut Formatter, items: &[T], separator: &str) -> Result {
     for (k, item) in items.iter().enumerate() {
         if k > 0 {
-            f.write_str(between)?;
+            f.write_str(separator)?;
         }
         write!(f, "{item}")?;
     }
@@ -134,7 +134,7 @@ impl Display for Kind {
             }
             Kind::Nodes(nodes) => write!(f, "nodes {nodes}"),
             Kind::Seed(seed) => write!(f, "seed {seed}"),
-            Kind::Network { link, law } => network(f, *link, law),
+            Kind::Network { link, law: setting } => link_setting(f, *link, setting),
             Kind::Chaos(chaos) => write!(f, "{chaos}"),
             Kind::Disk(range) => write!(f, "disk {range}"),
             Kind::Timing(timing) => write!(f, "timing {timing}"),
@@ -161,7 +161,7 @@ impl Display for Kind {
                 words(f, terms)
             }
             Kind::At { time_us, action } => write!(f, "at {} {action}", Span(*time_us)),
-            Kind::Fate { fate, message } => befall(f, *fate, message),
+            Kind::Fate { fate, message } => message_fate(f, *fate, message),
             Kind::When { event, again, by_us, then } => when(f, event, *again, *by_us, then),
             Kind::Expect(expectation) => write!(f, "expect {expectation}"),
             Kind::Goal(goal) => write!(f, "goal {goal}"),
@@ -173,20 +173,20 @@ impl Display for Kind {
 }
 
 /// Writes a link setting, for all links or for one.
-fn network(f: &mut Formatter, link: Option<Link>, law: &Law) -> Result {
-    f.write_str(match law {
-        Law::Latency(..) => "latency ",
-        Law::Loss(_) => "loss ",
-        Law::Duplicate(_) => "duplicate ",
-        Law::Reorder(_) => "reorder ",
-        Law::Bandwidth(_) => "bandwidth ",
-        Law::Fifo(_) => "order ",
+fn link_setting(f: &mut Formatter, link: Option<Link>, setting: &LinkSetting) -> Result {
+    f.write_str(match setting {
+        LinkSetting::Latency(..) => "latency ",
+        LinkSetting::Loss(_) => "loss ",
+        LinkSetting::Duplicate(_) => "duplicate ",
+        LinkSetting::Reorder(_) => "reorder ",
+        LinkSetting::Bandwidth(_) => "bandwidth ",
+        LinkSetting::Fifo(_) => "order ",
     })?;
     if let Some(link) = link {
         write!(f, "{link} ")?;
     }
-    match law {
-        Law::Latency(range, spread) => {
+    match setting {
+        LinkSetting::Latency(range, spread) => {
             write!(f, "{range}")?;
             f.write_str(match spread {
                 Spread::Uniform => "",
@@ -194,12 +194,16 @@ fn network(f: &mut Formatter, link: Option<Link>, law: &Law) -> Result {
                 Spread::Heavy => " heavy",
             })
         }
-        Law::Loss(ppm) | Law::Duplicate(ppm) | Law::Reorder(ppm) => write!(f, "{}", Percent(*ppm)),
-        Law::Bandwidth(0) => f.write_str("none"),
-        Law::Bandwidth(bytes) if bytes % 1_000_000 == 0 => write!(f, "{}MB/s", bytes / 1_000_000),
-        Law::Bandwidth(bytes) if bytes % 1_000 == 0 => write!(f, "{}KB/s", bytes / 1_000),
-        Law::Bandwidth(bytes) => write!(f, "{bytes}B/s"),
-        Law::Fifo(fifo) => f.write_str(if *fifo { "fifo" } else { "datagram" }),
+        LinkSetting::Loss(ppm) | LinkSetting::Duplicate(ppm) | LinkSetting::Reorder(ppm) => {
+            write!(f, "{}", Percent(*ppm))
+        }
+        LinkSetting::Bandwidth(0) => f.write_str("none"),
+        LinkSetting::Bandwidth(bytes) if bytes % 1_000_000 == 0 => {
+            write!(f, "{}MB/s", bytes / 1_000_000)
+        }
+        LinkSetting::Bandwidth(bytes) if bytes % 1_000 == 0 => write!(f, "{}KB/s", bytes / 1_000),
+        LinkSetting::Bandwidth(bytes) => write!(f, "{bytes}B/s"),
+        LinkSetting::Fifo(fifo) => f.write_str(if *fifo { "fifo" } else { "datagram" }),
     }
 }
 
@@ -229,12 +233,12 @@ impl Display for Chaos {
 }
 
 /// Writes ` for 2s` if there is a duration.
-fn for_span(f: &mut Formatter, span_us: Option<u64>) -> Result {
+fn optional_duration(f: &mut Formatter, span_us: Option<u64>) -> Result {
     span_us.map_or(Ok(()), |us| write!(f, " for {}", Span(us)))
 }
 
-fn disk(f: &mut Formatter, whom: &Selector, fault: DiskFault, span_us: Option<u64>) -> Result {
-    write!(f, "disk {whom} ")?;
+fn disk(f: &mut Formatter, target: &Selector, fault: DiskFault, span_us: Option<u64>) -> Result {
+    write!(f, "disk {target} ")?;
     match fault {
         DiskFault::Lies => f.write_str("lies")?,
         DiskFault::Fails => f.write_str("fails")?,
@@ -245,10 +249,10 @@ fn disk(f: &mut Formatter, whom: &Selector, fault: DiskFault, span_us: Option<u6
         DiskFault::Corrupts(record) => write!(f, "corrupts {record}")?,
         DiskFault::Sound => f.write_str("sound")?,
     }
-    for_span(f, span_us)
+    optional_duration(f, span_us)
 }
 
-fn by_signed(f: &mut Formatter, us: i64) -> Result {
+fn signed_offset(f: &mut Formatter, us: i64) -> Result {
     let sign = if us < 0 { "-" } else { "" };
     write!(f, " by {sign}{}", Span(us.unsigned_abs()))
 }
@@ -267,11 +271,11 @@ fn when(
     if let Some(us) = by_us {
         write!(f, " by {}", Span(us))?;
     }
-    let sign = if matches!(then, Action::Say(..)) { "" } else { ":" };
-    write!(f, "{sign} {then}")
+    let colon = if matches!(then, Action::Say(..)) { "" } else { ":" };
+    write!(f, "{colon} {then}")
 }
 
-fn befall(f: &mut Formatter, fate: Fate, message: &MessageName) -> Result {
+fn message_fate(f: &mut Formatter, fate: Fate, message: &MessageName) -> Result {
     match fate {
         Fate::Drop if message.is_whole_kind() => write!(f, "cut {} {}", message.link, message.kind),
         Fate::Drop => write!(f, "drop {message}"),
@@ -284,38 +288,38 @@ fn befall(f: &mut Formatter, fate: Fate, message: &MessageName) -> Result {
 impl Display for Action {
     fn fmt(&self, f: &mut Formatter) -> Result {
         match self {
-            Action::Crash(whom) => write!(f, "crash {whom}"),
-            Action::Kill(whom) => write!(f, "kill {whom}"),
-            Action::Restart(whom) => write!(f, "restart {whom}"),
-            Action::Pause(whom, span_us) => {
-                write!(f, "pause {whom}")?;
-                for_span(f, *span_us)
+            Action::Crash(target) => write!(f, "crash {target}"),
+            Action::Kill(target) => write!(f, "kill {target}"),
+            Action::Restart(target) => write!(f, "restart {target}"),
+            Action::Pause(target, span_us) => {
+                write!(f, "pause {target}")?;
+                optional_duration(f, *span_us)
             }
-            Action::Suspend(whom, span_us) => {
-                write!(f, "suspend {whom}")?;
-                for_span(f, *span_us)
+            Action::Suspend(target, span_us) => {
+                write!(f, "suspend {target}")?;
+                optional_duration(f, *span_us)
             }
-            Action::Slow(whom, by_us, span_us) => {
-                write!(f, "slow {whom} by {}", Span(*by_us))?;
-                for_span(f, *span_us)
+            Action::Slow(target, by_us, span_us) => {
+                write!(f, "slow {target} by {}", Span(*by_us))?;
+                optional_duration(f, *span_us)
             }
-            Action::Wipe(whom) => write!(f, "wipe {whom}"),
-            Action::Disk(whom, fault, span_us) => disk(f, whom, *fault, *span_us),
-            Action::Network(link, law) => network(f, *link, law),
+            Action::Wipe(target) => write!(f, "wipe {target}"),
+            Action::Disk(target, fault, span_us) => disk(f, target, *fault, *span_us),
+            Action::Network(link, setting) => link_setting(f, *link, setting),
             Action::Clog { a, b, both, span_us } => {
                 write!(f, "clog {a}{}{b}", if *both { "--" } else { "->" })?;
-                for_span(f, *span_us)
+                optional_duration(f, *span_us)
             }
-            Action::Step(whom, us) => {
-                write!(f, "step {whom}")?;
-                by_signed(f, *us)
+            Action::Step(target, us) => {
+                write!(f, "step {target}")?;
+                signed_offset(f, *us)
             }
-            Action::Slew(whom, us, ppm) => {
-                write!(f, "slew {whom}")?;
-                by_signed(f, *us)?;
-                if *ppm == SLEW_PPM { Ok(()) } else { write!(f, " at {ppm}ppm") }
+            Action::Slew(target, us, ppm) => {
+                write!(f, "slew {target}")?;
+                signed_offset(f, *us)?;
+                if *ppm == DEFAULT_SLEW_PPM { Ok(()) } else { write!(f, " at {ppm}ppm") }
             }
-            Action::Resume(whom) => write!(f, "resume {whom}"),
+            Action::Resume(target) => write!(f, "resume {target}"),
             Action::Cut { a, b, both } => {
                 write!(f, "cut {a}{}{b}", if *both { "--" } else { "->" })
             }
@@ -326,8 +330,8 @@ impl Display for Action {
                 f.write_str("partition ")?;
                 joined(f, groups, " | ")
             }
-            Action::Drift(whom, ppm) => write!(f, "drift {whom} {ppm}ppm"),
-            Action::Timeout(whom) => write!(f, "timeout {whom}"),
+            Action::Drift(target, ppm) => write!(f, "drift {target} {ppm}ppm"),
+            Action::Timeout(target) => write!(f, "timeout {target}"),
             Action::Adversary(Adversary::Off) => write!(f, "adversary off"),
             Action::Adversary(Adversary::Patient) => write!(f, "adversary"),
             Action::Adversary(Adversary::Within(us)) => {
@@ -337,18 +341,18 @@ impl Display for Action {
                 Some(node) => write!(f, "set {node} {parameter} {value}"),
                 None => write!(f, "set {parameter} {value}"),
             },
-            Action::Tell(whom, order) => match order.name.strip_prefix(super::TRAITOR) {
-                Some(manner) if !manner.is_empty() => {
+            Action::Tell(target, call) => match call.name.strip_prefix(super::TRAITOR) {
+                Some(behaviour) if !behaviour.is_empty() => {
                     write!(
                         f,
-                        "traitor {whom} {}",
-                        OrderCall { name: manner.into(), ..order.clone() }
+                        "traitor {target} {}",
+                        CommandCall { name: behaviour.into(), ..call.clone() }
                     )
                 }
-                _ => write!(f, "tell {whom} {order}"),
+                _ => write!(f, "tell {target} {call}"),
             },
             Action::Request(client, call) => write!(f, "{client} {call}"),
-            Action::Fate(fate, message) => befall(f, *fate, message),
+            Action::Fate(fate, message) => message_fate(f, *fate, message),
             Action::Deliver(message) => write!(f, "deliver {message}"),
             Action::Say(caption) => write!(f, "say {caption}"),
         }
@@ -428,13 +432,13 @@ impl Display for Value {
     }
 }
 
-impl Display for OrderCall {
+impl Display for CommandCall {
     fn fmt(&self, f: &mut Formatter) -> Result {
         f.write_str(&self.name)?;
         for argument in &self.arguments {
             match argument {
-                OrderWord::Node(name) => write!(f, " {name}")?,
-                OrderWord::Number(number) => write!(f, " {number}")?,
+                CommandValue::Node(name) => write!(f, " {name}")?,
+                CommandValue::Number(number) => write!(f, " {number}")?,
             }
         }
         Ok(())
@@ -521,10 +525,10 @@ impl Display for Property {
             Property::Leader(Some(node)) => write!(f, "leader {node}"),
             Property::NoLeader => f.write_str("no leader"),
             Property::Progress => f.write_str("progress"),
-            Property::Committed(least) => write!(f, "committed {least}"),
-            Property::Answered(least) => write!(f, "answered {least}"),
+            Property::Committed(min) => write!(f, "committed {min}"),
+            Property::Answered(min) => write!(f, "answered {min}"),
             Property::Field { node, field, value } => {
-                let has_operator = field.contains(super::comparison::OPERATOR_SIGNS);
+                let has_operator = field.contains(super::comparison::OPERATOR_CHARS);
                 match super::lex::is_word(field) && !has_operator {
                     true => write!(f, "{node} {field} {value}"),
                     false => write!(f, "{node} {} {value}", Quoted(field)),

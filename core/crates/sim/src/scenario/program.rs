@@ -5,10 +5,10 @@
 //! [`Kind::Set`] whose name is the bar, which no parameter can be called.
 
 use super::ast::{Action, Kind, Name, Scenario, Value};
-use super::check::Line;
 use super::diagnose::Diagnostic;
 use super::lex::is_blank;
 use super::split_parameter;
+use super::validate::Line;
 use crate::declare::{Declaration, NodeKind};
 use alloc::format;
 use alloc::string::String;
@@ -37,9 +37,9 @@ impl Declaration {
     }
 
     /// The name of the server with this index, counted from 0.
-    pub fn server(&self, place: u16) -> Name {
+    pub fn server(&self, index: u16) -> Name {
         let prefix = self.roles.first().map_or('n', |role| role.prefix);
-        Name { prefix, number: place + u16::from(!self.has_guests()) }
+        Name { prefix, number: index + u16::from(!self.has_guests()) }
     }
 }
 
@@ -96,7 +96,7 @@ pub(super) fn generated_clients<'a, Lines: Iterator<Item = &'a Kind> + Clone>(
 
 /// Rejects a line of a program if the protocol runs none, and a line that cannot be used with a
 /// program if it does.
-pub(super) fn judge(declaration: &Declaration, number: u32, line: &Line) -> Option<Diagnostic> {
+pub(super) fn validate(declaration: &Declaration, number: u32, line: &Line) -> Option<Diagnostic> {
     let kind = &line.statement.kind;
     let (message, hint) = match kind {
         _ if !declaration.has_guests() => {

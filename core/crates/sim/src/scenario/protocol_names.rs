@@ -11,7 +11,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 /// The number of servers in a scenario without a `nodes` line, if the protocol allows it.
-pub(super) const NODES: u16 = 3;
+pub(super) const DEFAULT_NODES: u16 = 3;
 
 /// Each protocol's canonical name, and its aliases.
 const ALIASES: &[(&str, &str)] = &[
@@ -44,7 +44,8 @@ const ALIASES: &[(&str, &str)] = &[
     ("primary-backup", "primary-replica leader-follower backup"),
     (
         "queue",
-        "queues message-queue work-queue publish-subscribe publish/subscribe pub-sub pub/sub pubsub",
+        "queues message-queue work-queue publish-subscribe publish/subscribe pub-sub pub/sub \
+         pubsub",
     ),
     ("registry", "zookeeper service-registry service-discovery"),
     ("replicas", "session-guarantees replica-set"),
@@ -150,12 +151,15 @@ impl Mode {
 /// The canonical name of the built-in protocol with this alias: `commit` for `2pc`. The name of
 /// a [`Mode`] is not an alias.
 pub fn protocol_of_alias(alias: &str) -> Option<&'static str> {
-    ALIASES.iter().find(|(_, aliases)| lists(aliases, alias)).map(|(own, _)| *own)
+    ALIASES.iter().find(|(_, aliases)| lists(aliases, alias)).map(|(canonical, _)| *canonical)
 }
 
 /// Every other name that a `protocol` line accepts for this protocol, including those of its modes.
 pub fn other_names(protocol: &str) -> impl Iterator<Item = &'static str> {
-    let aliases = ALIASES.iter().filter(move |(own, _)| *own == protocol).map(|(_, names)| *names);
+    let aliases = ALIASES
+        .iter()
+        .filter(move |(canonical, _)| *canonical == protocol)
+        .map(|(_, names)| *names);
     let modes = MODES.iter().filter(move |mode| mode.protocol == protocol).map(|mode| mode.names);
     aliases.chain(modes).flat_map(|names| names.split(' '))
 }
@@ -166,28 +170,31 @@ pub(super) fn resolve<'a>(
     name: &str,
     protocols: &[&'a Declaration],
 ) -> Option<(&'a Declaration, Option<Mode>)> {
-    let called = |name: &str| protocols.iter().copied().find(|known| known.name == name);
-    if let Some(declaration) = called(name).or_else(|| called(protocol_of_alias(name)?)) {
+    let named = |name: &str| protocols.iter().copied().find(|known| known.name == name);
+    if let Some(declaration) = named(name).or_else(|| named(protocol_of_alias(name)?)) {
         return Some((declaration, None));
     }
     let mode = Mode::named(name)?;
-    let declaration = called(mode.protocol)?;
+    let declaration = named(mode.protocol)?;
     let has_mode = declaration.parameters.iter().any(|known| known.name == mode.parameter);
     has_mode.then_some((declaration, Some(mode)))
 }
 
 /// Whether the tables know this name, whichever protocols are built.
 pub(super) fn is_built_in(name: &str) -> bool {
-    ALIASES.iter().any(|(own, aliases)| *own == name || lists(aliases, name))
+    ALIASES.iter().any(|(canonical, aliases)| *canonical == name || lists(aliases, name))
         || Mode::named(name).is_some()
 }
 
 /// The hint for an unknown protocol. It suggests the closest names, or else lists all protocols.
 pub fn suggest_protocol(name: &str, protocols: &[&Declaration]) -> String {
     let name = name.to_ascii_lowercase().replace('_', "-");
-    let own: Vec<&str> = protocols.iter().map(|known| known.name).collect();
-    let all: Vec<&str> =
-        own.iter().copied().chain(own.iter().flat_map(|own| other_names(own))).collect();
+    let canonical: Vec<&str> = protocols.iter().map(|known| known.name).collect();
+    let all: Vec<&str> = canonical
+        .iter()
+        .copied()
+        .chain(canonical.iter().flat_map(|canonical| other_names(canonical)))
+        .collect();
     let related = RELATED.iter().filter(|(words, _)| lists(words, &name));
     let related = related.flat_map(|(_, protocols)| protocols.split(' '));
     let related: Vec<&str> = related.filter(|protocol| all.contains(protocol)).collect();
@@ -207,13 +214,13 @@ pub fn suggest_protocol(name: &str, protocols: &[&Declaration]) -> String {
     let near = find(&name).or_else(|| nearest(&name, &all).filter(is_typo));
     match near.or_else(|| name.split('-').find_map(find)).or_else(begun) {
         Some(near) => format!("Did you mean {near}?"),
-        None => suggest("", &own),
+        None => suggest("", &canonical),
     }
 }
 
 /// The number of servers without a `nodes` line.
 pub(super) fn default_nodes(declaration: &Declaration) -> u16 {
-    NODES.max(declaration.nodes.0).min(declaration.nodes.1)
+    DEFAULT_NODES.max(declaration.nodes.0).min(declaration.nodes.1)
 }
 
 /// The name in a validated `protocol` line, in the form that [`ProtocolName::stored`] gives.
@@ -222,14 +229,14 @@ pub(super) struct ProtocolName<'a>(pub &'a str);
 
 impl<'a> ProtocolName<'a> {
     /// How the syntax tree stores a protocol. `nodes` is given if the scenario has no `nodes` line.
-    pub(super) fn stored(own: &str, mode: Option<Mode>, nodes: Option<u16>) -> String {
-        let mut name = own.to_string();
+    pub(super) fn stored(canonical: &str, mode: Option<Mode>, nodes: Option<u16>) -> String {
+        let mut name = canonical.to_string();
         name.extend(mode.map(|mode| format!(" {}", mode.name())));
-        name.extend(nodes.filter(|nodes| *nodes != NODES).map(|nodes| format!(" {nodes}")));
+        name.extend(nodes.filter(|nodes| *nodes != DEFAULT_NODES).map(|nodes| format!(" {nodes}")));
         name
     }
 
-    pub(super) fn own(self) -> &'a str {
+    pub(super) fn canonical(self) -> &'a str {
         self.0.split(' ').next().unwrap_or_default()
     }
 
@@ -238,12 +245,12 @@ impl<'a> ProtocolName<'a> {
     }
 
     pub(super) fn nodes(self) -> u16 {
-        self.0.split(' ').skip(1).find_map(|word| word.parse().ok()).unwrap_or(NODES)
+        self.0.split(' ').skip(1).find_map(|word| word.parse().ok()).unwrap_or(DEFAULT_NODES)
     }
 
     /// The name to print: that of the mode if there is one, and otherwise the canonical name.
     pub(super) fn written(self) -> &'a str {
-        self.mode().map_or(self.own(), |mode| mode.name())
+        self.mode().map_or(self.canonical(), |mode| mode.name())
     }
 }
 
@@ -263,7 +270,8 @@ mod tests {
 
     #[test]
     fn every_name_has_one_meaning() {
-        let aliases = ALIASES.iter().flat_map(|(own, names)| names.split(' ').chain([*own]));
+        let aliases =
+            ALIASES.iter().flat_map(|(canonical, names)| names.split(' ').chain([*canonical]));
         let modes = MODES.iter().flat_map(|mode| mode.names.split(' '));
         let related = RELATED.iter().flat_map(|(words, _)| words.split(' '));
         let mut names: Vec<&str> = aliases.chain(modes).chain(related).collect();
@@ -276,8 +284,8 @@ mod tests {
         let read = |text| parse(text, &[&RAFT, &COMMIT]).expect(text);
         assert_eq!(read("protocol 2pc"), read("protocol commit"));
         assert_eq!(read("protocol 2pc").to_string(), "protocol commit\n");
-        let own = Declaration { name: "2pc", ..RAFT };
-        let scenario = parse("protocol 2pc", &[&COMMIT, &own]).expect("parses");
+        let custom = Declaration { name: "2pc", ..RAFT };
+        let scenario = parse("protocol 2pc", &[&COMMIT, &custom]).expect("parses");
         assert_eq!(scenario.protocol(), "2pc");
     }
 
@@ -319,7 +327,7 @@ mod tests {
         ] {
             assert_eq!(suggest_protocol(name, &[&RAFT, &COMMIT]), hint);
         }
-        let wrong = parse("protocol two phase commit", &[&COMMIT]).expect_err("three words");
-        assert_eq!(wrong[0].hint, "Did you mean two-phase-commit?");
+        let errors = parse("protocol two phase commit", &[&COMMIT]).expect_err("three words");
+        assert_eq!(errors[0].hint, "Did you mean two-phase-commit?");
     }
 }

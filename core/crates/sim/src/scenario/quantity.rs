@@ -2,16 +2,14 @@
 //! write them, such as `2 s`, `2 seconds` and `20-40ms`; `fmt` prints the canonical form.
 
 use super::ast::Range;
-use super::cursor::{Cursor, LONGEST_US};
-use super::diagnose::{Diagnostic, Place};
-use super::lex::{Sort, Token};
+use super::cursor::{Cursor, ParseResult, TIME_MAX_US};
+use super::diagnose::Location;
+use super::lex::{Token, TokenKind};
 use super::print::Span;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec;
 use alloc::vec::Vec;
-
-type Read<T> = Result<T, Diagnostic>;
 
 const TIME_HINT: &str = "For example 250us, 20ms or 1.5s.";
 
@@ -38,7 +36,7 @@ pub(super) fn is_time_unit(word: &str) -> bool {
 /// A number with its unit, without any space between them.
 struct Quantity {
     text: String,
-    place: Place,
+    location: Location,
     /// Whether the unit is a token of its own.
     spaced: bool,
 }
@@ -46,12 +44,12 @@ struct Quantity {
 impl Cursor<'_> {
     /// The quantity that begins `k` tokens ahead.
     fn quantity(&self, k: usize, is_unit: impl Fn(&str) -> bool) -> Option<Quantity> {
-        let number = self.ahead(k).filter(|token| token.sort == Sort::Word)?;
+        let number = self.peek(k).filter(|token| token.kind == TokenKind::Word)?;
         let is_bare = number.raw.ends_with(|c: char| c.is_ascii_digit());
-        let unit = self.ahead(k + 1).filter(|unit| is_bare && is_unit(unit.raw));
+        let unit = self.peek(k + 1).filter(|unit| is_bare && is_unit(unit.raw));
         Some(Quantity {
             text: format!("{}{}", number.raw, unit.map_or("", |unit| unit.raw)),
-            place: number.place.to(unit.unwrap_or(number).place),
+            location: number.location.to(unit.unwrap_or(number).location),
             spaced: unit.is_some(),
         })
     }
@@ -69,80 +67,87 @@ impl Cursor<'_> {
         what: &str,
         hint: &str,
         is_unit: impl Fn(&str) -> bool,
-    ) -> Read<(String, Place)> {
-        let quantity = self.quantity(0, is_unit).ok_or_else(|| self.wanted(what, hint))?;
+    ) -> ParseResult<(String, Location)> {
+        let quantity = self.quantity(0, is_unit).ok_or_else(|| self.expected(what, hint))?;
         self.skip_quantity(&quantity);
-        Ok((quantity.text, quantity.place))
+        Ok((quantity.text, quantity.location))
     }
 
     /// Takes the next quantity as a duration in µs, after removing the prefix `sign`. A bare number
     /// gets `unit`.
-    fn span(&mut self, what: &str, sign: &str, unit: &str) -> Read<(u64, Quantity)> {
+    fn duration(&mut self, what: &str, sign: &str, unit: &str) -> ParseResult<(u64, Quantity)> {
         let quantity =
-            self.quantity(0, is_time_unit).ok_or_else(|| self.wanted(what, TIME_HINT))?;
+            self.quantity(0, is_time_unit).ok_or_else(|| self.expected(what, TIME_HINT))?;
         let text = quantity.text.strip_prefix(sign).unwrap_or(&quantity.text);
         let unit = if split_unit(text).1.is_empty() { unit } else { "" };
-        match span(&format!("{text}{unit}")) {
+        match parse_duration(&format!("{text}{unit}")) {
             Ok(us) => {
                 self.skip_quantity(&quantity);
                 Ok((us, quantity))
             }
-            Err(Trouble::Other) => Err(self.wanted(what, TIME_HINT)),
-            Err(Trouble::Said(message, hint)) => Err(self.wrong(quantity.place, message, hint)),
+            Err(DurationError::NotADuration) => Err(self.expected(what, TIME_HINT)),
+            Err(DurationError::Invalid(message, hint)) => {
+                Err(self.error(quantity.location, message, hint))
+            }
         }
     }
 
-    fn span_of_at_least(&mut self, what: &str, least_us: u64, unit: &str) -> Read<(u64, Place)> {
-        let (us, Quantity { text, place, .. }) = self.span(what, "", unit)?;
-        if us < least_us {
-            let hint = format!("Use at least {}.", Span(least_us));
-            return Err(self.wrong(place, format!("{text} is too short here."), hint));
+    fn duration_at_least(
+        &mut self,
+        what: &str,
+        min_us: u64,
+        unit: &str,
+    ) -> ParseResult<(u64, Location)> {
+        let (us, Quantity { text, location, .. }) = self.duration(what, "", unit)?;
+        if us < min_us {
+            let hint = format!("Use at least {}.", Span(min_us));
+            return Err(self.error(location, format!("{text} is too short here."), hint));
         }
-        Ok((us, place))
+        Ok((us, location))
     }
 
     /// Takes a time or duration of at least `min_us`, and returns it in µs.
-    pub(super) fn time(&mut self, what: &str, least_us: u64) -> Read<u64> {
-        Ok(self.span_of_at_least(what, least_us, "")?.0)
+    pub(super) fn time(&mut self, what: &str, min_us: u64) -> ParseResult<u64> {
+        Ok(self.duration_at_least(what, min_us, "")?.0)
     }
 
     /// Takes a duration with an optional sign. Returns whether it is negative, and its length in
     /// µs.
-    pub(super) fn signed_time(&mut self, what: &str) -> Read<(bool, u64)> {
-        let negative = self.word_ahead(0).is_some_and(|word| word.starts_with('-'));
-        Ok((negative, self.span(what, if negative { "-" } else { "+" }, "")?.0))
+    pub(super) fn signed_time(&mut self, what: &str) -> ParseResult<(bool, u64)> {
+        let negative = self.peek_word(0).is_some_and(|word| word.starts_with('-'));
+        Ok((negative, self.duration(what, if negative { "-" } else { "+" }, "")?.0))
     }
 
     /// Whether the number that comes next is followed by a unit of time or by the rest of a range.
-    pub(super) fn time_goes_on(&self) -> bool {
-        self.ahead(1).is_some_and(|next| {
+    pub(super) fn number_begins_duration(&self) -> bool {
+        self.peek(1).is_some_and(|next| {
             let pieces = range_pieces(next);
-            pieces[0].sort == Sort::Dots || is_time_unit(pieces[0].raw)
+            pieces[0].kind == TokenKind::Dots || is_time_unit(pieces[0].raw)
         })
     }
 
     /// Takes a range such as `20ms..40ms`, `20ms-40ms` or `20 to 40 ms`, or a single duration.
-    pub(super) fn range(&mut self, what: &str, least_us: u64) -> Read<Range> {
-        if !self.word_ahead(0).is_some_and(|word| word.starts_with('-')) {
+    pub(super) fn range(&mut self, what: &str, min_us: u64) -> ParseResult<Range> {
+        if !self.peek_word(0).is_some_and(|word| word.starts_with('-')) {
             self.split_rest(range_pieces);
         }
-        let is_range = self.ahead(1).is_some_and(|token| token.sort == Sort::Dots);
+        let is_range = self.peek(1).is_some_and(|token| token.kind == TokenKind::Dots);
         let end = self.quantity(2, is_time_unit).filter(|_| is_range);
         let unit = end.as_ref().map_or("", |end| split_unit(&end.text).1);
-        let (low, first) = self.span_of_at_least(what, least_us, unit)?;
-        if !self.take(Sort::Dots) {
+        let (low, first) = self.duration_at_least(what, min_us, unit)?;
+        if !self.take(TokenKind::Dots) {
             return Ok(Range { low, high: low });
         }
-        let (high, last) = self.span_of_at_least(what, least_us, "")?;
+        let (high, last) = self.duration_at_least(what, min_us, "")?;
         if low > high {
             let hint = format!("Did you mean {}?", Range { low: high, high: low });
-            return Err(self.wrong(first.to(last), "the range ends before it begins.", hint));
+            return Err(self.error(first.to(last), "the range ends before it begins.", hint));
         }
         Ok(Range { low, high })
     }
 
     /// Takes a probability such as `1%` or `0.5%`, and returns it in parts per million.
-    pub(super) fn percent(&mut self) -> Read<u32> {
+    pub(super) fn percent(&mut self) -> ParseResult<u32> {
         let hint = "For example 1% or 0.5%, at most 100%.";
         let quantity = self.quantity(0, |unit| unit == "%");
         let ppm = quantity.as_ref().and_then(|it| scaled(it.text.strip_suffix('%')?, 4));
@@ -152,28 +157,29 @@ impl Cursor<'_> {
                 Ok(ppm as u32)
             }
             Some((quantity, _)) => {
-                Err(self.wrong(quantity.place, "a probability cannot exceed 100%.", hint))
+                Err(self.error(quantity.location, "a probability cannot exceed 100%.", hint))
             }
-            None => Err(self.wanted("a probability", hint)),
+            None => Err(self.expected("a probability", hint)),
         }
     }
 }
 
 /// Splits a token of a range, turning a dash or the word `to` into `..`.
 fn range_pieces(token: Token<'_>) -> Vec<Token<'_>> {
-    if token.sort == Sort::Both || token.raw == "to" {
-        return vec![Token { sort: Sort::Dots, ..token }];
+    if token.kind == TokenKind::TwoWayArrow || token.raw == "to" {
+        return vec![Token { kind: TokenKind::Dots, ..token }];
     }
     let halves = token.raw.split_once('-').filter(|(_, after)| {
-        token.sort == Sort::Word && after.chars().next().is_none_or(|c| c.is_ascii_digit())
+        token.kind == TokenKind::Word && after.chars().next().is_none_or(|c| c.is_ascii_digit())
     });
     let Some((before, after)) = halves else { return vec![token] };
-    let (mut start, mut column) = (token.start, token.place.column);
+    let (mut start, mut column) = (token.start, token.location.column);
     let mut pieces = Vec::new();
-    for (sort, raw) in [(Sort::Word, before), (Sort::Dots, "-"), (Sort::Word, after)] {
+    for (kind, raw) in [(TokenKind::Word, before), (TokenKind::Dots, "-"), (TokenKind::Word, after)]
+    {
         let length = raw.chars().count() as u32;
         if length > 0 {
-            pieces.push(Token { sort, raw, start, place: Place { column, length } });
+            pieces.push(Token { kind, raw, start, location: Location { column, length } });
         }
         (start, column) = (start + raw.len(), column + length);
     }
@@ -181,11 +187,11 @@ fn range_pieces(token: Token<'_>) -> Vec<Token<'_>> {
 }
 
 /// Why a word is not a valid duration.
-enum Trouble {
+enum DurationError {
     /// It does not look like a duration at all.
-    Other,
+    NotADuration,
     /// It is almost a duration. The strings are the error message and the hint.
-    Said(String, String),
+    Invalid(String, String),
 }
 
 /// The digits and points at the start of a word, and the rest.
@@ -195,18 +201,18 @@ fn split_unit(raw: &str) -> (&str, &str) {
 }
 
 /// Converts a duration such as `250us`, `20ms` or `1.5s` to µs.
-fn span(raw: &str) -> Result<u64, Trouble> {
+fn parse_duration(raw: &str) -> Result<u64, DurationError> {
     let (number, unit) = split_unit(raw);
     if !number.starts_with(|c: char| c.is_ascii_digit()) || number.matches('.').count() > 1 {
-        return Err(Trouble::Other);
+        return Err(DurationError::NotADuration);
     }
     if unit.is_empty() {
         let hint = format!("Did you mean {raw}ms or {raw}s? Units: us, ms, s.");
-        return Err(Trouble::Said(format!("{raw} has no unit."), hint));
+        return Err(DurationError::Invalid(format!("{raw} has no unit."), hint));
     }
     let Some((factor, digits)) = unit_of_time(unit) else {
         let message = format!("unknown time unit “{unit}”.");
-        return Err(Trouble::Said(message, "Choose from: us, ms, s.".to_string()));
+        return Err(DurationError::Invalid(message, "Choose from: us, ms, s.".to_string()));
     };
     let Some(scaled) = scaled(number, digits) else {
         let whole = number.bytes().all(|b| b.is_ascii_digit());
@@ -214,15 +220,15 @@ fn span(raw: &str) -> Result<u64, Trouble> {
             return Err(too_long(raw));
         }
         let hint = "Simulated time is counted in whole microseconds.".to_string();
-        return Err(Trouble::Said(format!("{raw} is finer than 1us."), hint));
+        return Err(DurationError::Invalid(format!("{raw} is finer than 1us."), hint));
     };
-    scaled.checked_mul(factor).filter(|us| *us <= LONGEST_US).ok_or_else(|| too_long(raw))
+    scaled.checked_mul(factor).filter(|us| *us <= TIME_MAX_US).ok_or_else(|| too_long(raw))
 }
 
 /// Converts a duration such as `20ms` or `1.5s` to µs. Returns `None` if the word is not a duration
 /// that a scenario accepts.
 pub fn span_us(word: &str) -> Option<u64> {
-    span(word).ok()
+    parse_duration(word).ok()
 }
 
 /// A number or time of any size in millionths (of a µs, for a time), and whether it is a time.
@@ -236,8 +242,11 @@ pub(super) fn magnitude(word: &str) -> Option<(i128, bool)> {
     Some((if word.starts_with('-') { -size } else { size }, !unit.is_empty()))
 }
 
-fn too_long(raw: &str) -> Trouble {
-    Trouble::Said(format!("{raw} is too long."), "The limit is 3600s, one hour.".to_string())
+fn too_long(raw: &str) -> DurationError {
+    DurationError::Invalid(
+        format!("{raw} is too long."),
+        "The limit is 3600s, one hour.".to_string(),
+    )
 }
 
 /// A decimal number times 10 to the power of `digits`, if the result is a whole number that fits.

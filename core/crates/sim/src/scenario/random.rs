@@ -96,9 +96,9 @@ impl Random {
 
     fn call(&mut self) -> OperationCall {
         let operation = self.pick(RAFT.operations);
-        let many = 1 + self.below(operation.arguments.len());
+        let count = 1 + self.below(operation.arguments.len());
         let words = ["x", "y", "100", "-3", "long_key", "at"];
-        let arguments = (0..many).map(|_| self.pick(&words).to_string()).collect();
+        let arguments = (0..count).map(|_| self.pick(&words).to_string()).collect();
         OperationCall { name: operation.name.to_string(), arguments }
     }
 
@@ -163,29 +163,6 @@ impl Random {
 
     pub(super) fn action(&mut self) -> Action {
         match self.below(29) {
-            16 => Action::Suspend(self.selector(), self.maybe(Self::us)),
-            17 => Action::Slow(self.selector(), self.us(), self.maybe(Self::us)),
-            18 => Action::Wipe(self.selector()),
-            19 => self.disk(),
-            20 => {
-                let (a, b) = self.ends();
-                Action::Clog { a, b, both: self.coin(), span_us: self.maybe(Self::us) }
-            }
-            21 => Action::Network(self.maybe(Self::link), self.law()),
-            22 => Action::Step(self.selector(), self.signed()),
-            23 => Action::Slew(self.selector(), self.signed(), 1 + self.below(500_000) as u32),
-            24 => Action::Slew(self.selector(), self.signed(), 500),
-            27 => Action::HealCore,
-            28 => match self.below(3) {
-                0 => Action::Adversary(Adversary::Off),
-                1 => Action::Adversary(Adversary::Patient),
-                _ => Action::Adversary(Adversary::Within(1 + self.us())),
-            },
-            25 => Action::Tell(self.selector(), self.order("transfer", 1)),
-            26 => {
-                let many = self.below(3);
-                Action::Tell(self.selector(), self.order("members", 1 + many))
-            }
             0 => Action::Crash(self.selector()),
             1 => Action::Kill(self.selector()),
             2 => Action::Restart(self.selector()),
@@ -206,7 +183,30 @@ impl Random {
             11 => Action::Request(self.client(), self.call()),
             12 | 13 => Action::Fate(self.fate(), self.message()),
             14 => Action::Deliver(self.message()),
-            _ => Action::Say(self.caption()),
+            15 => Action::Say(self.caption()),
+            16 => Action::Suspend(self.selector(), self.maybe(Self::us)),
+            17 => Action::Slow(self.selector(), self.us(), self.maybe(Self::us)),
+            18 => Action::Wipe(self.selector()),
+            19 => self.disk(),
+            20 => {
+                let (a, b) = self.ends();
+                Action::Clog { a, b, both: self.coin(), span_us: self.maybe(Self::us) }
+            }
+            21 => Action::Network(self.maybe(Self::link), self.link_setting()),
+            22 => Action::Step(self.selector(), self.signed()),
+            23 => Action::Slew(self.selector(), self.signed(), 1 + self.below(500_000) as u32),
+            24 => Action::Slew(self.selector(), self.signed(), 500),
+            25 => Action::Tell(self.selector(), self.command("transfer", 1)),
+            26 => {
+                let count = self.below(3);
+                Action::Tell(self.selector(), self.command("members", 1 + count))
+            }
+            27 => Action::HealCore,
+            _ => match self.below(3) {
+                0 => Action::Adversary(Adversary::Off),
+                1 => Action::Adversary(Adversary::Patient),
+                _ => Action::Adversary(Adversary::Within(1 + self.us())),
+            },
         }
     }
 
@@ -236,9 +236,9 @@ impl Random {
         Goal { text, reached }
     }
 
-    fn order(&mut self, name: &str, many: usize) -> OrderCall {
-        let arguments = (0..many).map(|_| OrderWord::Node(self.server())).collect();
-        OrderCall { name: name.to_string(), arguments }
+    fn command(&mut self, name: &str, count: usize) -> CommandCall {
+        let arguments = (0..count).map(|_| CommandValue::Node(self.server())).collect();
+        CommandCall { name: name.to_string(), arguments }
     }
 
     fn timing(&mut self) -> Timing {
@@ -265,22 +265,24 @@ impl Random {
             6 => DiskFault::Corrupts(1 + self.below(1_000_000) as u64),
             _ => DiskFault::Sound,
         };
-        let at_once = matches!(fault, DiskFault::Corrupts(_) | DiskFault::Sound);
-        let span_us = if at_once { None } else { self.maybe(Self::us) };
+        let is_instant = matches!(fault, DiskFault::Corrupts(_) | DiskFault::Sound);
+        let span_us = if is_instant { None } else { self.maybe(Self::us) };
         Action::Disk(self.selector(), fault, span_us)
     }
 
-    fn law(&mut self) -> Law {
+    fn link_setting(&mut self) -> LinkSetting {
         match self.below(6) {
             0 => {
                 let spread = *self.pick(&[Spread::Uniform, Spread::Normal, Spread::Heavy]);
-                Law::Latency(self.range(), spread)
+                LinkSetting::Latency(self.range(), spread)
             }
-            1 => Law::Loss(self.ppm()),
-            2 => Law::Duplicate(self.ppm()),
-            3 => Law::Reorder(self.ppm()),
-            4 => Law::Bandwidth(*self.pick(&[0, 1, 999, 1_000, 64_000, 1_500_000, 3_000_000])),
-            _ => Law::Fifo(self.coin()),
+            1 => LinkSetting::Loss(self.ppm()),
+            2 => LinkSetting::Duplicate(self.ppm()),
+            3 => LinkSetting::Reorder(self.ppm()),
+            4 => LinkSetting::Bandwidth(
+                *self.pick(&[0, 1, 999, 1_000, 64_000, 1_500_000, 3_000_000]),
+            ),
+            _ => LinkSetting::Fifo(self.coin()),
         }
     }
 
@@ -331,23 +333,26 @@ impl Random {
         ];
         for number in 1..=3 {
             let every_us = self.maybe(|random| 1_000 + random.us());
-            let many = if every_us.is_some() { 1 + self.below(3) } else { 0 };
+            let count = if every_us.is_some() { 1 + self.below(3) } else { 0 };
             kinds.push(Kind::Client {
                 name: Name { prefix: 'c', number },
                 at: self.maybe(Self::server),
                 every_us,
-                operations: (0..many).map(|_| self.call()).collect(),
+                operations: (0..count).map(|_| self.call()).collect(),
             });
         }
         let mut optional = vec![
             Kind::Title(self.text()),
             Kind::Seed(self.next()),
-            Kind::Network { link: None, law: Law::Latency(self.range(), Spread::Uniform) },
-            Kind::Network { link: Some(self.link()), law: self.law() },
-            Kind::Network { link: None, law: Law::Loss(self.ppm()) },
-            Kind::Network { link: None, law: Law::Duplicate(self.ppm()) },
-            Kind::Network { link: None, law: Law::Bandwidth(1 + self.below(10_000) as u64) },
-            Kind::Network { link: None, law: Law::Fifo(true) },
+            Kind::Network { link: None, law: LinkSetting::Latency(self.range(), Spread::Uniform) },
+            Kind::Network { link: Some(self.link()), law: self.link_setting() },
+            Kind::Network { link: None, law: LinkSetting::Loss(self.ppm()) },
+            Kind::Network { link: None, law: LinkSetting::Duplicate(self.ppm()) },
+            Kind::Network {
+                link: None,
+                law: LinkSetting::Bandwidth(1 + self.below(10_000) as u64),
+            },
+            Kind::Network { link: None, law: LinkSetting::Fifo(true) },
             Kind::Chaos(self.chaos()),
             Kind::Disk(self.range()),
             Kind::Timing(self.timing()),
@@ -385,16 +390,16 @@ impl Random {
     }
 
     /// Applies one to six small mutations to the text.
-    pub(super) fn damage(&mut self, text: &str) -> String {
+    pub(super) fn mutate(&mut self, text: &str) -> String {
         let mut chars: Vec<char> = text.chars().collect();
         for _ in 0..1 + self.below(6) {
-            self.injure(&mut chars);
+            self.mutate_once(&mut chars);
         }
         chars.into_iter().collect()
     }
 
-    fn injure(&mut self, chars: &mut Vec<char>) {
-        const SIGNS: &[char] = &[
+    fn mutate_once(&mut self, chars: &mut Vec<char>) {
+        const CHARACTERS: &[char] = &[
             ' ', '\n', '\r', '\t', '"', '“', '”', '\\', '#', '|', ':', ',', '-', '>', '→', '—',
             '.', '…', '{', '}', '0', '9', 'n', 'c', '1', '%', 'é', '🜁', '\u{0}', '\u{a0}',
             '\u{feff}', '\u{301}', 'İ',
@@ -426,7 +431,7 @@ impl Random {
         let end = (at + self.below(12)).min(chars.len());
         match self.below(8) {
             0 => drop(chars.drain(at..end)),
-            1 => chars.insert(at, *self.pick(SIGNS)),
+            1 => chars.insert(at, *self.pick(CHARACTERS)),
             2 => {
                 let again: Vec<char> = chars[at..end].to_vec();
                 chars.splice(at..at, again);
@@ -434,7 +439,7 @@ impl Random {
             3 if at + 1 < chars.len() => chars.swap(at, at + 1),
             4 => drop(chars.splice(at..at, self.pick(WORDS).chars())),
             5 => self.move_line(chars),
-            6 if at < chars.len() => chars[at] = *self.pick(SIGNS),
+            6 if at < chars.len() => chars[at] = *self.pick(CHARACTERS),
             _ => chars.truncate(at.max(chars.len() / 2)),
         }
     }

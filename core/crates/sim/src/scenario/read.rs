@@ -59,7 +59,7 @@ impl Scenario {
 
     /// The protocol's canonical name, even if the scenario uses another of its names.
     pub fn protocol(&self) -> &str {
-        self.protocol_name().own()
+        self.protocol_name().canonical()
     }
 
     /// The names of the bugs that are switched on.
@@ -99,9 +99,9 @@ impl Scenario {
 
     /// The initial link settings in the order of their lines, each with its link or with `None` for
     /// all links.
-    pub fn network(&self) -> impl Iterator<Item = (Option<Link>, Law)> {
+    pub fn network(&self) -> impl Iterator<Item = (Option<Link>, LinkSetting)> {
         self.statements.iter().filter_map(|statement| match statement.kind {
-            Kind::Network { link, law } => Some((link, law)),
+            Kind::Network { link, law: setting } => Some((link, setting)),
             _ => None,
         })
     }
@@ -109,8 +109,8 @@ impl Scenario {
     /// The initial latency of every link that has no setting of its own. The default is
     /// `20ms..40ms`.
     pub fn latency(&self) -> Range {
-        let general = |(link, law): (Option<Link>, Law)| match law {
-            Law::Latency(range, _) if link.is_none() => Some(range),
+        let general = |(link, setting): (Option<Link>, LinkSetting)| match setting {
+            LinkSetting::Latency(range, _) if link.is_none() => Some(range),
             _ => None,
         };
         self.network().find_map(general).unwrap_or(Range { low: 20_000, high: 40_000 })
@@ -120,18 +120,21 @@ impl Scenario {
     /// the setting by its variant, and its value is ignored.
     ///
     /// A link's own setting takes precedence over the one for all links, and that over the default.
-    pub fn law_at_start(&self, link: Option<Link>, kind: Law) -> Law {
-        let same = |other: &Law| core::mem::discriminant(other) == core::mem::discriminant(&kind);
-        let said = |of: Option<Link>| {
-            self.network().find(|(link, law)| *link == of && same(law)).map(|(_, law)| law)
+    pub fn initial_link_setting(&self, link: Option<Link>, kind: LinkSetting) -> LinkSetting {
+        let same =
+            |other: &LinkSetting| core::mem::discriminant(other) == core::mem::discriminant(&kind);
+        let declared = |of: Option<Link>| {
+            self.network()
+                .find(|(link, setting)| *link == of && same(setting))
+                .map(|(_, setting)| setting)
         };
-        said(link).or(said(None)).unwrap_or(match kind {
-            Law::Latency(..) => Law::Latency(self.latency(), Spread::Uniform),
-            Law::Loss(_) => Law::Loss(0),
-            Law::Duplicate(_) => Law::Duplicate(0),
-            Law::Reorder(_) => Law::Reorder(0),
-            Law::Bandwidth(_) => Law::Bandwidth(0),
-            Law::Fifo(_) => Law::Fifo(false),
+        declared(link).or(declared(None)).unwrap_or(match kind {
+            LinkSetting::Latency(..) => LinkSetting::Latency(self.latency(), Spread::Uniform),
+            LinkSetting::Loss(_) => LinkSetting::Loss(0),
+            LinkSetting::Duplicate(_) => LinkSetting::Duplicate(0),
+            LinkSetting::Reorder(_) => LinkSetting::Reorder(0),
+            LinkSetting::Bandwidth(_) => LinkSetting::Bandwidth(0),
+            LinkSetting::Fifo(_) => LinkSetting::Fifo(false),
         })
     }
 
@@ -203,7 +206,7 @@ impl Scenario {
 
 #[cfg(test)]
 mod tests {
-    use super::super::sample::{RAFT, TEXTS};
+    use super::super::sample::{RAFT, SCENARIOS};
     use super::super::{name, parse};
     use super::*;
 
@@ -225,19 +228,25 @@ mod tests {
     }
 
     #[test]
-    fn what_a_text_says() {
+    fn settings_are_looked_up() {
         let (n1, n2, n3) = (name("n1").unwrap(), name("n2").unwrap(), name("n3").unwrap());
-        let hero = read(TEXTS[0]);
-        assert_eq!(hero.title(), "The leader dies mid-write");
-        assert_eq!((hero.nodes(), hero.seed(), hero.end_us()), (5, 42, Some(4_000_000)));
-        assert_eq!(hero.clients().next().map(|c| (c.line, c.every_us)), Some((6, Some(100_000))));
-        let lossy = read(TEXTS[1]);
+        let failover = read(SCENARIOS[0]);
+        assert_eq!(failover.title(), "The leader dies mid-write");
+        assert_eq!(
+            (failover.nodes(), failover.seed(), failover.end_us()),
+            (5, 42, Some(4_000_000))
+        );
+        assert_eq!(
+            failover.clients().next().map(|c| (c.line, c.every_us)),
+            Some((6, Some(100_000)))
+        );
+        let lossy = read(SCENARIOS[1]);
         assert_eq!(lossy.bugs(), ["forget-vote", "forget-term"]);
-        let all: Vec<(Option<Link>, Law)> = lossy.network().collect();
-        assert_eq!(all[0], (None, Law::Loss(10_000)));
-        assert_eq!(all[1], (Some(Link { from: n1, to: n2 }), Law::Loss(5_000)));
-        assert_eq!(all[3], (Some(Link { from: n2, to: n3 }), Law::Duplicate(2_500)));
+        let all: Vec<(Option<Link>, LinkSetting)> = lossy.network().collect();
+        assert_eq!(all[0], (None, LinkSetting::Loss(10_000)));
+        assert_eq!(all[1], (Some(Link { from: n1, to: n2 }), LinkSetting::Loss(5_000)));
+        assert_eq!(all[3], (Some(Link { from: n2, to: n3 }), LinkSetting::Duplicate(2_500)));
         assert_eq!(lossy.parameter("batch"), Some(Value::Count(8)));
-        assert_eq!(read(TEXTS[2]).starting_log(n2), [1, 1, 2, 2]);
+        assert_eq!(read(SCENARIOS[2]).starting_log(n2), [1, 1, 2, 2]);
     }
 }

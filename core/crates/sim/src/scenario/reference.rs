@@ -5,15 +5,7 @@
 //! Tests compare it with the parser: the two have the same keywords, every example parses, and the
 //! stated defaults and limits are the real ones.
 
-use super::action::DRIFT_MAX_PPM;
-use super::check::CLIENTS_MAX;
-use super::cursor::{LARGEST, LONGEST_US};
-use super::network::BANDWIDTH_MAX;
-use super::parse::{EVERY_LEAST_US, LINES_MAX, LOG_MAX, NODES_MAX, SPOKEN_MAX};
-use super::print::Span;
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
+pub use super::limits::{Limit, limits};
 
 /// The reference entry for one keyword.
 #[derive(Clone, Copy, Debug)]
@@ -29,34 +21,35 @@ pub struct Meaning {
     pub unless: &'static str,
 }
 
-const fn means(
+const fn entry(
     word: &'static str,
     forms: &'static [&'static str],
     about: &'static str,
-    unless: &'static str,
+    default: &'static str,
 ) -> Meaning {
-    Meaning { word, forms, about, unless }
+    Meaning { word, forms, about, unless: default }
 }
 
 /// The keywords that begin a line, in the parser's order.
 pub const STATEMENTS: &[Meaning] = &[
-    means("scenario", &["scenario \"A title\""], "The scenario's title.", ""),
-    means(
+    entry("scenario", &["scenario \"A title\""], "The scenario's title.", ""),
+    entry(
         "protocol",
         &["protocol raft", "protocol raft with bug forget-vote, forget-term"],
         "The protocol to run, by [any of its names](#names-of-protocols). This is the only \
-         required line. `with bug` switches on the named bugs, each of which disables one safety rule.",
+         required line. `with bug` switches on the named bugs, each of which disables one \
+         safety rule.",
         "",
     ),
-    means(
+    entry(
         "nodes",
         &["nodes 5"],
         "The number of servers. A protocol that cannot run with three defaults to the closest \
          number that it allows.",
         "nodes 3",
     ),
-    means("seed", &["seed 42"], "The seed for all random choices.", "seed 1"),
-    means(
+    entry("seed", &["seed 42"], "The seed for all random choices.", "seed 1"),
+    entry(
         "latency",
         &["latency 20ms..40ms", "latency n1->n2 5ms", "latency n2->n1 5ms..50ms heavy"],
         "Message delay, chosen at random from the range, for all links or for one direction of \
@@ -64,41 +57,41 @@ pub const STATEMENTS: &[Meaning] = &[
          the range, where each doubling of the excess is a quarter as likely.",
         "latency 20ms..40ms uniform",
     ),
-    means(
+    entry(
         "loss",
         &["loss 1%", "loss n1->n2 0.5%"],
         "The probability that a message is lost.",
         "loss 0%",
     ),
-    means(
+    entry(
         "duplicate",
         &["duplicate 2%"],
         "The probability that a message is delivered twice.",
         "duplicate 0%",
     ),
-    means(
+    entry(
         "reorder",
         &["reorder 5%"],
         "The probability that a message is delayed by an extra one to three times the maximum \
          latency, so that later messages overtake it.",
         "reorder 0%",
     ),
-    means(
+    entry(
         "bandwidth",
         &["bandwidth n1->n3 100KB/s", "bandwidth none"],
         "Bytes per second, in `B/s`, `KB/s` or `MB/s`. Each message queues behind those sent \
          before it.",
         "bandwidth none",
     ),
-    means(
+    entry(
         "order",
         &["order fifo"],
         "With `fifo`, messages arrive in the order they were sent, as on a TCP connection. With \
          `datagram`, each message travels independently.",
         "order datagram",
     ),
-    means("disk", &["disk 1ms..3ms"], "How long one sync takes.", "disk 1ms..3ms"),
-    means(
+    entry("disk", &["disk 1ms..3ms"], "How long one sync takes.", "disk 1ms..3ms"),
+    entry(
         "timing",
         &["timing synchronous 50ms", "timing partial 50ms gst 5s", "timing asynchronous"],
         "The timing model. `synchronous`: messages arrive within the given bound, and processes \
@@ -109,14 +102,14 @@ pub const STATEMENTS: &[Meaning] = &[
          scenario's link settings and actions apply.",
         "",
     ),
-    means(
+    entry(
         "failures",
         &["failures crash-stop"],
         "The failure model. With `crash-stop`, a crashed node stays down. With `crash-recovery`, \
          it may restart from its disk.",
         "failures crash-recovery",
     ),
-    means(
+    entry(
         "set",
         &[
             "set heartbeat 75ms",
@@ -128,7 +121,7 @@ pub const STATEMENTS: &[Meaning] = &[
          that is not set has the protocol's default.",
         "",
     ),
-    means(
+    entry(
         "client",
         &["client c1", "client c2 every 100ms put x", "client c3 at n3 every 250ms put x or get x"],
         "Adds a client. `at` names the server that it contacts first. With `every`, it runs one \
@@ -136,9 +129,9 @@ pub const STATEMENTS: &[Meaning] = &[
          gives it an operation.",
         "",
     ),
-    means("log", &["log n1 1 1 4"], "The node's initial log, given as the term of each entry.", ""),
-    means("at", &["at 900ms crash leader"], "Performs an action at the given time.", ""),
-    means(
+    entry("log", &["log n1 1 1 4"], "The node's initial log, given as the term of each entry.", ""),
+    entry("at", &["at 900ms crash leader"], "Performs an action at the given time.", ""),
+    entry(
         "when",
         &[
             "when leader: pause leader for 300ms",
@@ -148,25 +141,25 @@ pub const STATEMENTS: &[Meaning] = &[
         "Performs an action the first time an event occurs, or every time with `again`.",
         "",
     ),
-    means(
+    entry(
         "drop",
         &["drop n3->n1 append #4"],
         "Drops one message when it is sent. The example drops the fourth `append` from n3 to n1.",
         "",
     ),
-    means(
+    entry(
         "hold",
         &["hold n1->n2 vote-request #1"],
         "Keeps one message in the network until a `deliver` action releases it.",
         "",
     ),
-    means(
+    entry(
         "delay",
         &["delay n1->n3 stored #2 by 50ms"],
         "Delays one message by the given extra time.",
         "",
     ),
-    means(
+    entry(
         "chaos",
         &[
             "chaos intensity=5",
@@ -175,7 +168,7 @@ pub const STATEMENTS: &[Meaning] = &[
         "Injects random faults. See [Chaos](#chaos).",
         "",
     ),
-    means(
+    entry(
         "expect",
         &[
             "expect leader",
@@ -188,13 +181,13 @@ pub const STATEMENTS: &[Meaning] = &[
          violated.",
         "",
     ),
-    means(
+    entry(
         "always",
         &["always one leader per term"],
         "A property that must hold at every moment, with any seed.",
         "",
     ),
-    means(
+    entry(
         "goal",
         &[
             "goal \"Make a stale leader serve a read\" violated linearizable",
@@ -205,13 +198,13 @@ pub const STATEMENTS: &[Meaning] = &[
          a run.",
         "",
     ),
-    means(
+    entry(
         "never",
         &["never n3 state leader"],
         "A property that must never hold, with any seed.",
         "",
     ),
-    means(
+    entry(
         "end",
         &["end 4s"],
         "The time at which the run ends. Without this line, the page keeps playing and the \
@@ -223,41 +216,41 @@ pub const STATEMENTS: &[Meaning] = &[
 /// The keywords that begin an action, in the parser's order. A client's name followed by an
 /// operation is also an action.
 pub const ACTIONS: &[Meaning] = &[
-    means(
+    entry(
         "crash",
         &["crash n3", "crash leader"],
         "Cuts the power. Synced records survive, and so does a random prefix of the unsynced ones.",
         "",
     ),
-    means("kill", &["kill n1 n2"], "Kills the process. Everything that it wrote survives.", ""),
-    means(
+    entry("kill", &["kill n1 n2"], "Kills the process. Everything that it wrote survives.", ""),
+    entry(
         "restart",
         &["restart all"],
         "Restarts the node from its disk, which is synced when it is opened.",
         "",
     ),
-    means(
+    entry(
         "pause",
         &["pause leader for 300ms", "pause n3"],
         "Pauses the process for the given time or until `resume`. Its clock keeps running.",
         "",
     ),
-    means(
+    entry(
         "suspend",
         &["suspend n2 for 2s"],
         "Suspends the machine, which also stops its clocks.",
         "",
     ),
-    means("resume", &["resume all"], "Resumes a paused or suspended node.", ""),
-    means(
+    entry("resume", &["resume all"], "Resumes a paused or suspended node.", ""),
+    entry(
         "slow",
         &["slow n3 by 5ms for 2s"],
         "Makes the node take this much longer to handle each event. The messages that it sends \
          leave after that delay. `by 0s` restores full speed.",
         "",
     ),
-    means("wipe", &["wipe n3"], "Erases the disk, and stops the process if it is running.", ""),
-    means(
+    entry("wipe", &["wipe n3"], "Erases the disk, and stops the process if it is running.", ""),
+    entry(
         "disk",
         &[
             "disk n3 lies for 2s",
@@ -272,14 +265,14 @@ pub const ACTIONS: &[Meaning] = &[
         "Starts or ends a disk fault. See [Disks](#disks).",
         "",
     ),
-    means(
+    entry(
         "cut",
         &["cut n1->n2", "cut n1--n2", "cut n1->n2 append"],
         "Cuts a link in one direction or both, until `heal`. With a message type, one direction \
          drops every message of that type and still delivers the others.",
         "",
     ),
-    means(
+    entry(
         "heal",
         &["heal", "heal n1--n2", "heal core"],
         "Removes every cut, clog and partition, or heals one link. `heal core` picks a random \
@@ -288,64 +281,64 @@ pub const ACTIONS: &[Meaning] = &[
          from that quorum.",
         "",
     ),
-    means(
+    entry(
         "partition",
         &["partition n1 n2 | n3 n4 n5"],
         "Splits the network into groups, replacing any earlier partition. Servers that are not \
          named join the last group. Clients that are not named can reach everyone.",
         "",
     ),
-    means(
+    entry(
         "clog",
         &["clog n1->n2 for 500ms"],
         "Holds back messages on a link, and delivers them when the clog ends.",
         "",
     ),
-    means(
+    entry(
         "drift",
         &["drift n2 500ppm"],
         "Makes the node's clocks run fast, or slow if the rate is negative.",
         "",
     ),
-    means(
+    entry(
         "step",
         &["step n2 by -5s"],
         "Makes the node's wall clock jump. Timers use the monotonic clock, which never jumps.",
         "",
     ),
-    means(
+    entry(
         "slew",
         &["slew n2 by 20ms", "slew n2 by 20ms at 500ppm"],
         "Adjusts the node's wall clock gradually, at 500 ppm by default.",
         "",
     ),
-    means(
+    entry(
         "timeout",
         &["timeout n3"],
         "Makes the node's timeout, such as its election timeout, expire now.",
         "",
     ),
-    means(
+    entry(
         "set",
         &["set rate 280", "set n2 service-time 500ms"],
         "Changes a parameter during the run, for all nodes or for the named one. A protocol's \
          reference page says which of its parameters can change.",
         "",
     ),
-    means(
+    entry(
         "tell",
         &["tell leader transfer n3"],
         "Gives the node an operator command. Each protocol declares its own commands.",
         "",
     ),
-    means(
+    entry(
         "traitor",
         &["traitor n2 lies"],
         "Turns a node into a traitor (a Byzantine node). Each protocol declares what its \
          traitors can do.",
         "",
     ),
-    means(
+    entry(
         "adversary",
         &["adversary", "adversary within 200ms", "adversary off"],
         "Starts an adversarial scheduler, which delays every message that would lead to a \
@@ -355,39 +348,39 @@ pub const ACTIONS: &[Meaning] = &[
          `within` it delivers each one within a minute.",
         "",
     ),
-    means("drop", &["drop n3->n1 append #4"], "Drops the message.", ""),
-    means(
+    entry("drop", &["drop n3->n1 append #4"], "Drops the message.", ""),
+    entry(
         "hold",
         &["hold n3->n1 append #4"],
         "Keeps the message in the network until `deliver`.",
         "",
     ),
-    means("deliver", &["deliver n3->n1 append #4"], "Delivers a message that was held.", ""),
-    means(
+    entry("deliver", &["deliver n3->n1 append #4"], "Delivers a message that was held.", ""),
+    entry(
         "delay",
         &["delay n3->n1 append #4 by 50ms"],
         "Delays the message by the given extra time.",
         "",
     ),
-    means(
+    entry(
         "duplicate",
         &["duplicate n3->n1 append #4", "duplicate n1->n2 5%"],
         "Delivers the message twice. With a probability instead, sets the duplication rate from \
          then on.",
         "",
     ),
-    means(
+    entry(
         "latency",
         &["latency n1->n2 200ms"],
         "Changes the latency of messages sent from then on. A link with its own setting keeps it \
          when the setting for all links changes.",
         "",
     ),
-    means("loss", &["loss 10%"], "Changes the loss rate in the same way.", ""),
-    means("reorder", &["reorder 5%"], "Changes the reordering rate in the same way.", ""),
-    means("bandwidth", &["bandwidth 20KB/s"], "Changes the bandwidth in the same way.", ""),
-    means("order", &["order fifo"], "Changes the delivery order in the same way.", ""),
-    means(
+    entry("loss", &["loss 10%"], "Changes the loss rate in the same way.", ""),
+    entry("reorder", &["reorder 5%"], "Changes the reordering rate in the same way.", ""),
+    entry("bandwidth", &["bandwidth 20KB/s"], "Changes the bandwidth in the same way.", ""),
+    entry("order", &["order fifo"], "Changes the delivery order in the same way.", ""),
+    entry(
         "say",
         &["say \"A caption.\" \"Its second line.\""],
         "Shows a caption. See [Captions](#captions).",
@@ -397,43 +390,43 @@ pub const ACTIONS: &[Meaning] = &[
 
 /// The selectors, which an action can use instead of node names, in the parser's order.
 pub const SELECTORS: &[Meaning] = &[
-    means(
+    entry(
         "leader",
         &["crash leader"],
         "The running node that acts as leader in the highest term.",
         "",
     ),
-    means("old-leader", &["crash old-leader"], "Any other node that still acts as leader.", ""),
-    means(
+    entry("old-leader", &["crash old-leader"], "Any other node that still acts as leader.", ""),
+    entry(
         "follower",
         &["crash follower"],
         "The lowest-numbered running node that is not a leader.",
         "",
     ),
-    means("majority", &["crash majority"], "The lowest-numbered servers that form a majority.", ""),
-    means("random", &["crash random"], "One server, chosen at random.", ""),
-    means("all", &["restart all"], "Every server.", ""),
+    entry("majority", &["crash majority"], "The lowest-numbered servers that form a majority.", ""),
+    entry("random", &["crash random"], "One server, chosen at random.", ""),
+    entry("all", &["restart all"], "Every server.", ""),
 ];
 
 /// The properties that can follow `expect`, `always` and `never`.
 pub const PROPERTIES: &[Meaning] = &[
-    means(
+    entry(
         "leader",
         &["leader", "leader n3"],
         "Some server, or the named server, is the leader.",
         "",
     ),
-    means("no leader", &["no leader"], "No server is the leader.", ""),
-    means("committed", &["committed 5"], "At least this many log entries are committed.", ""),
-    means("answered", &["answered 10"], "At least this many operations have been answered.", ""),
-    means(
+    entry("no leader", &["no leader"], "No server is the leader.", ""),
+    entry("committed", &["committed 5"], "At least this many log entries are committed.", ""),
+    entry("answered", &["answered 10"], "At least this many operations have been answered.", ""),
+    entry(
         "progress",
         &["progress within 2s of core"],
         "An operation that began after the event has been answered, or such a request of generated \
          load has succeeded.",
         "",
     ),
-    means(
+    entry(
         "n1",
         &["n1 term 2", "n1 log 1 1 2", "n1 x 1 | 2", "n1 isr \"n1, n2\""],
         "A field of a node has this value. Fields have the names that the page's inspector \
@@ -441,7 +434,7 @@ pub const PROPERTIES: &[Meaning] = &[
          quotes if it has other punctuation, and a field if its name has a space.",
         "",
     ),
-    means(
+    entry(
         ">",
         &["n1 term > 3", "n1 commit >= 5", "answered > 10", "refused = 0"],
         "Compares a field, `committed`, `answered` or `refused` with a number or a time. A request \
@@ -449,26 +442,26 @@ pub const PROPERTIES: &[Meaning] = &[
          are `<`, `<=`, `>`, `>=`, `=` and `!=`.",
         "",
     ),
-    means(
+    entry(
         "messages",
         &["messages <= 100", "messages vote-request = 4"],
-        "Compares the number of messages sent so far, in total or of one type. It includes messages \
-         to and from clients. A message counts once, even if it is lost or duplicated.",
+        "Compares the number of messages sent so far, in total or of one type. It includes \
+         messages to and from clients. A message counts once, even if it is lost or duplicated.",
         "",
     ),
-    means(
+    entry(
         "goodput",
         &["goodput > 250/s", "p99 < 200ms", "success-rate >= 99%"],
         "Compares a [measurement](#measurements) of a system under load with a number or a time.",
         "",
     ),
-    means(
+    entry(
         "linearizable",
         &["linearizable"],
         "The history is linearizable: clients see the system as a single copy of the data.",
         "",
     ),
-    means(
+    entry(
         "one leader per term",
         &["one leader per term", "election safety"],
         "Any of the protocol's checks, by its plain or its formal name.",
@@ -476,63 +469,17 @@ pub const PROPERTIES: &[Meaning] = &[
     ),
 ];
 
-/// The allowed range of one kind of value.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub struct Limit {
-    /// The kind of value, such as "a probability".
-    pub what: &'static str,
-    /// Examples of how it is written, in Markdown.
-    pub form: &'static str,
-    /// The smallest value.
-    pub least: String,
-    /// The largest value.
-    pub most: String,
-}
-
-/// The allowed range of each kind of value, computed from the constants that the parser enforces.
-pub fn limits() -> Vec<Limit> {
-    let limit = |what, form, least: &dyn ToString, most: &dyn ToString| Limit {
-        what,
-        form,
-        least: least.to_string(),
-        most: most.to_string(),
-    };
-    let ppm = |ppm: i32| format!("{ppm}ppm");
-    let bandwidth = format!("{}MB/s", BANDWIDTH_MAX / 1_000_000);
-    alloc::vec![
-        limit("a time", "`250us`, `20ms`, `1.5s`", &Span(0), &Span(LONGEST_US)),
-        limit("a range of times", "`20ms..40ms`, or one time", &Span(0), &Span(LONGEST_US)),
-        limit("a probability", "`1%`, `0.5%`", &"0.0001%", &"100%"),
-        limit("a bandwidth", "`500B/s`, `100KB/s`, `10MB/s`", &"1B/s", &bandwidth),
-        limit("a drift", "`500ppm`, `-500ppm`", &ppm(-DRIFT_MAX_PPM), &ppm(DRIFT_MAX_PPM)),
-        limit("the rate of a slew", "`500ppm`", &"1ppm", &ppm(DRIFT_MAX_PPM)),
-        limit("a seed", "`42`", &0, &u64::MAX),
-        limit("servers", "`nodes 5`; each protocol has its own limit", &1, &NODES_MAX),
-        limit("clients", "`c1`", &1, &CLIENTS_MAX),
-        limit(
-            "time between a client's operations",
-            "`every 100ms`",
-            &Span(EVERY_LEAST_US),
-            &Span(LONGEST_US)
-        ),
-        limit("entries in an initial log", "`log n1 1 1 4`", &1, &LOG_MAX),
-        limit("counts, terms, indexes", "`#4`, `committed 5`", &0, &LARGEST),
-        limit("the intensity of chaos", "`intensity=5`", &1, &10),
-        limit("lines in a scenario", "", &1, &LINES_MAX),
-        limit("bytes in a scenario", "", &1, &super::TEXT_BYTES_MAX),
-        limit("bytes in a line", "", &0, &super::LINE_BYTES_MAX),
-        limit("captions triggered by events in one run", "", &0, &SPOKEN_MAX),
-    ]
-}
-
 #[cfg(test)]
 mod tests {
-    use super::super::action::SLEW_PPM;
-    use super::super::protocol_names::NODES;
+    use super::super::action::DEFAULT_SLEW_PPM;
+    use super::super::protocol_names::DEFAULT_NODES;
     use super::super::sample::{LOADED, RAFT};
+    use super::super::validate::CLIENTS_MAX;
     use super::super::{parse, words};
     use super::*;
+    use alloc::format;
+    use alloc::string::String;
+    use alloc::vec::Vec;
 
     fn parses(line: &str) {
         let head = ["protocol", "nodes", "client c1"].iter();
@@ -543,14 +490,14 @@ mod tests {
         });
         let text = format!("{}{line}\n", rest.collect::<String>());
         let declaration = if line.starts_with("at 1s set") { &LOADED } else { &RAFT };
-        if let Err(wrong) = parse(&text, &[declaration]) {
-            panic!("{}", wrong[0].render(&text, line));
+        if let Err(errors) = parse(&text, &[declaration]) {
+            panic!("{}", errors[0].render(&text, line));
         }
     }
 
     fn same_words<'a>(table: &[Meaning], known: impl Iterator<Item = &'a str>) {
-        let meant: Vec<&str> = table.iter().map(|meaning| meaning.word).collect();
-        assert_eq!(meant, known.collect::<Vec<&str>>());
+        let documented: Vec<&str> = table.iter().map(|meaning| meaning.word).collect();
+        assert_eq!(documented, known.collect::<Vec<&str>>());
         for Meaning { word, forms, about, .. } in table {
             assert!(!forms.is_empty() && !about.is_empty(), "{word}");
             assert!(forms.iter().all(|form| form.contains(word)), "{word}: {forms:?}");
@@ -558,9 +505,9 @@ mod tests {
     }
 
     #[test]
-    fn the_reference_knows_the_words_of_the_parser() {
-        same_words(STATEMENTS, words::STATEMENTS.iter().map(|form| form.word));
-        same_words(ACTIONS, words::ACTIONS.iter().map(|form| form.word));
+    fn the_reference_has_the_same_keywords_as_the_parser() {
+        same_words(STATEMENTS, words::STATEMENTS.iter().map(|keyword| keyword.word));
+        same_words(ACTIONS, words::ACTIONS.iter().map(|keyword| keyword.word));
         same_words(SELECTORS, words::SELECTORS.iter().map(|(word, _)| *word));
     }
 
@@ -575,18 +522,18 @@ mod tests {
     }
 
     #[test]
-    fn limits_are_where_the_parser_draws_them() {
+    fn the_parser_enforces_the_stated_limits() {
         let clients = format!("client c{CLIENTS_MAX}");
-        for fine in ["nodes 9", "end 3600s", "loss 0.0001%", "at 1s drift n1 -500000ppm", &clients]
+        for valid in ["nodes 9", "end 3600s", "loss 0.0001%", "at 1s drift n1 -500000ppm", &clients]
         {
-            parses(fine);
+            parses(valid);
         }
-        for wrong in ["end 3601s", "loss 0.00001%", "at 1s drift n1 500001ppm", "client c101"] {
-            let text = format!("protocol raft\n{wrong}\n");
-            assert!(parse(&text, &[&RAFT]).is_err(), "{wrong}");
+        for invalid in ["end 3601s", "loss 0.00001%", "at 1s drift n1 500001ppm", "client c101"] {
+            let text = format!("protocol raft\n{invalid}\n");
+            assert!(parse(&text, &[&RAFT]).is_err(), "{invalid}");
         }
         assert!(limits().iter().any(|limit| limit.most == "3600s" || limit.most == "1h"));
-        assert_eq!(SLEW_PPM, 500, "as the sentence about slew says");
-        assert_eq!(NODES, 3, "as the sentence about nodes says");
+        assert_eq!(DEFAULT_SLEW_PPM, 500, "as the sentence about slew says");
+        assert_eq!(DEFAULT_NODES, 3, "as the sentence about nodes says");
     }
 }

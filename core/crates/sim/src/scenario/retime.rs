@@ -2,7 +2,7 @@
 //! All other lines are kept byte for byte. The result is not validated.
 
 use super::ast::{Kind, Scenario, Statement};
-use super::edit::{place_for, replace, splice};
+use super::edit::{insertion_line, replace, splice};
 use super::print::Span;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -13,26 +13,26 @@ use alloc::vec::Vec;
 /// If the line would be out of time order, it moves to its new position, together with the comments
 /// directly above it.
 pub fn set_time(text: &str, scenario: &Scenario, line: u32, time_us: u64) -> Option<(String, u32)> {
-    let place = (line as usize).checked_sub(1)?;
-    time_of(scenario.statements.get(place)?)?;
+    let index = (line as usize).checked_sub(1)?;
+    time_of(scenario.statements.get(index)?)?;
     let retimed = replace(text, line, &Span(time_us).to_string(), |tokens| {
         let time = tokens.get(1)?;
         // In `at 2 s` the unit is a word of its own.
         let unit = tokens.get(2).filter(|_| time.raw.ends_with(|c: char| c.is_ascii_digit()));
         Some((time.start, unit.unwrap_or(time).end()))
     });
-    let (above, below) = (&scenario.statements[..place], &scenario.statements[place + 1..]);
+    let (above, below) = (&scenario.statements[..index], &scenario.statements[index + 1..]);
     let before = above.iter().rev().find_map(time_of);
     let after = below.iter().find_map(time_of);
     if before.is_none_or(|us| us <= time_us) && after.is_none_or(|us| time_us <= us) {
         return Some((retimed, line));
     }
     let comment = |s: &Statement| s.kind == Kind::Blank && s.comment.is_some();
-    let first = place - above.iter().rev().take_while(|s| comment(s)).count();
+    let first = index - above.iter().rev().take_while(|s| comment(s)).count();
     let mut rest = scenario.clone();
-    rest.statements.drain(first..=place);
-    let to = place_for(&rest, time_us) as usize - 1;
-    Some((moved(&retimed, first, place, to), (to + place - first) as u32 + 1))
+    rest.statements.drain(first..=index);
+    let to = insertion_line(&rest, time_us) as usize - 1;
+    Some((move_lines(&retimed, first, index, to), (to + index - first) as u32 + 1))
 }
 
 /// Returns the source without this line. Lines count from 1.
@@ -49,7 +49,7 @@ fn time_of(statement: &Statement) -> Option<u64> {
 
 /// Moves the lines `first..=last` so that they start at index `to` among the remaining lines. All
 /// indexes count from 0. The line endings stay where they are, because the last line may have none.
-fn moved(text: &str, first: usize, last: usize, to: usize) -> String {
+fn move_lines(text: &str, first: usize, last: usize, to: usize) -> String {
     let ending = |line: &str| line.len() - line.trim_end_matches(['\r', '\n']).len();
     let (mut contents, endings): (Vec<&str>, Vec<&str>) =
         text.split_inclusive('\n').map(|line| line.split_at(line.len() - ending(line))).unzip();
@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_overtakes_another_moves_there() {
+    fn a_retimed_line_moves_into_time_order() {
         let text =
             "protocol raft\n\n# one\n# two\nat 1s crash n1 # a\nat 2s heal\nat 3s restart n1";
         let after =
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_is_taken_out() {
+    fn a_line_is_removed() {
         assert_eq!(remove_line("a\r\nb\r\nc", 2), "a\r\nc");
         assert_eq!(remove_line("a\nb", 9), "a\nb");
     }

@@ -17,14 +17,14 @@ pub fn counting_parameter(declaration: &Declaration, service: &NodeKind) -> Opti
 }
 
 /// The names of the services that these lines give a run, in the order of their IDs.
-pub(super) fn named<'a>(
+pub(super) fn names<'a>(
     declaration: &Declaration,
     lines: impl Iterator<Item = &'a Kind> + Clone,
 ) -> Vec<Name> {
     let mut names: Vec<Name> = Vec::new();
     for service in declaration.services {
-        let count = counting_parameter(declaration, service).map_or(1, |place| {
-            let parameter = &declaration.parameters[place];
+        let count = counting_parameter(declaration, service).map_or(1, |index| {
+            let parameter = &declaration.parameters[index];
             let set = lines.clone().find_map(|line| match line {
                 Kind::Set { name, value: Value::Count(count) } if name == parameter.name => {
                     Some(*count)
@@ -43,7 +43,7 @@ pub(super) fn named<'a>(
 impl Scenario {
     /// The names of the run's services, in the order of their IDs.
     pub fn services(&self, declaration: &Declaration) -> Vec<Name> {
-        named(declaration, self.statements.iter().map(|statement| &statement.kind))
+        names(declaration, self.statements.iter().map(|statement| &statement.kind))
     }
 }
 
@@ -83,8 +83,8 @@ mod tests {
         };
         assert_eq!(names("protocol raft"), "b1 k1 k2");
         assert_eq!(names("protocol raft\nset consumers 3\nat 1s crash k3"), "b1 k1 k2 k3");
-        let wrong = parse("protocol raft\nat 1s crash k3", &[&COUNTED]).expect_err("only two");
-        assert_eq!(wrong[0].message, "there is no k3.");
+        let errors = parse("protocol raft\nat 1s crash k3", &[&COUNTED]).expect_err("only two");
+        assert_eq!(errors[0].message, "there is no k3.");
     }
 
     #[test]

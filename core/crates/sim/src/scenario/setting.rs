@@ -1,9 +1,9 @@
 //! Parses what follows `set`, and validates a parameter's value against its declaration.
 
 use super::ast::{Name, Value};
-use super::cursor::{Cursor, Mention, Offer};
-use super::diagnose::{Diagnostic, Place, suggest};
-use super::lex::Sort;
+use super::cursor::{Cursor, Mention, Offer, ParseResult};
+use super::diagnose::{Diagnostic, Location, suggest};
+use super::lex::TokenKind;
 use super::print::Span;
 use super::units::Suffix;
 use super::words;
@@ -11,8 +11,6 @@ use crate::declare::{Parameter, Unit};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-
-type Read<T> = Result<T, Diagnostic>;
 
 /// A value as it was written. Whether it is valid depends on the parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,46 +24,54 @@ pub(super) enum Written {
 
 /// Parses an optional node, a parameter and its value. `is_live` is true in an action, where the
 /// parameter changes during the run.
-pub(super) fn read(cursor: &mut Cursor, is_live: bool) -> Read<(Option<Name>, String, Value)> {
+pub(super) fn read(
+    cursor: &mut Cursor,
+    is_live: bool,
+) -> ParseResult<(Option<Name>, String, Value)> {
     let parameter = || if is_live { Offer::LiveParameter } else { Offer::Parameter };
     cursor.offer(parameter());
     cursor.offer(Offer::Node);
     // A parameter may itself look like a node's name, in which case its value follows directly.
     let has_parameter =
-        cursor.word_ahead(1).is_some_and(|word| !word.starts_with(|c: char| c.is_ascii_digit()))
-            && (cursor.ahead(2).is_some() || cursor.gap != usize::MAX);
-    let is_for_one = has_parameter && cursor.word_ahead(0).and_then(words::name).is_some();
+        cursor.peek_word(1).is_some_and(|word| !word.starts_with(|c: char| c.is_ascii_digit()))
+            && (cursor.peek(2).is_some() || cursor.caret != usize::MAX);
+    let is_for_one = has_parameter && cursor.peek_word(0).and_then(words::name).is_some();
     let node = if is_for_one { Some(cursor.node()?) } else { None };
     cursor.offer(parameter());
-    let (name, place) = cursor.word("a parameter name", "For example: set NAME 75ms")?;
-    cursor.mention(place, Mention::Parameter(name.to_string()));
+    let (name, location) = cursor.word("a parameter name", "For example: set NAME 75ms")?;
+    cursor.mention(location, Mention::Parameter(name.to_string()));
     if is_live {
-        cursor.mention(place, Mention::LiveParameter(name.to_string()));
+        cursor.mention(location, Mention::LiveParameter(name.to_string()));
     }
-    if let Some(other) = (0..8).find_map(|k| cursor.word_ahead(k + 1).and_then(words::name)) {
+    if let Some(other) = (0..8).find_map(|k| cursor.peek_word(k + 1).and_then(words::name)) {
         let message = "the node must come before the parameter.";
-        return Err(cursor.wrong(place, message, format!("For example: set {other} {name} VALUE")));
+        return Err(cursor.error(
+            location,
+            message,
+            format!("For example: set {other} {name} VALUE"),
+        ));
     }
-    cursor.take(Sort::Equals);
-    if cursor.at_gap() {
+    cursor.take(TokenKind::Equals);
+    if cursor.at_caret() {
         cursor.offer(Offer::Setting(name.to_string()));
     }
-    let place = cursor.place();
+    let location = cursor.location();
     let written = value(cursor);
     let value = match &written {
         Written::Plain(value) => value.clone(),
         Written::WithSuffix(count, _) => Value::Count(*count),
         Written::Other(text, _) => Value::Word(text.clone()),
     };
-    cursor.mention(place, Mention::Setting(name.to_string(), written));
+    cursor.mention(location, Mention::Setting(name.to_string(), written));
     Ok((node, name.to_string(), value))
 }
 
 /// Takes the rest of the line.
 fn value(cursor: &mut Cursor) -> Written {
-    let rest = (0..).map_while(|k| cursor.ahead(k));
-    let rest: Vec<String> =
-        rest.map(|it| if it.sort == Sort::Text { it.content() } else { it.raw.into() }).collect();
+    let rest = (0..).map_while(|k| cursor.peek(k));
+    let rest: Vec<String> = rest
+        .map(|it| if it.kind == TokenKind::Quoted { it.content() } else { it.raw.into() })
+        .collect();
     let joined = rest.join(" ");
     let written = match (&rest[..], Suffix::split(&joined)) {
         (_, Some((number, suffix))) if let Ok(count) = number.parse() => {
@@ -78,18 +84,18 @@ fn value(cursor: &mut Cursor) -> Written {
         }
         _ => match number_or_duration(cursor) {
             Ok(value) => Written::Plain(value),
-            Err(wrong) => Written::Other(joined.replace([' ', '_'], "-"), wrong),
+            Err(error) => Written::Other(joined.replace([' ', '_'], "-"), error),
         },
     };
-    while !cursor.done() {
+    while !cursor.at_end() {
         cursor.skip();
     }
     written
 }
 
-fn number_or_duration(cursor: &mut Cursor) -> Read<Value> {
-    let is_plain = cursor.word_ahead(0).is_some_and(|w| w.bytes().all(|b| b.is_ascii_digit()));
-    let value = if is_plain && !cursor.time_goes_on() {
+fn number_or_duration(cursor: &mut Cursor) -> ParseResult<Value> {
+    let is_plain = cursor.peek_word(0).is_some_and(|w| w.bytes().all(|b| b.is_ascii_digit()));
+    let value = if is_plain && !cursor.number_begins_duration() {
         Value::Count(cursor.number("a value", 0, u64::MAX)?)
     } else {
         Value::Duration(cursor.range("a value", 0)?)
@@ -98,19 +104,19 @@ fn number_or_duration(cursor: &mut Cursor) -> Read<Value> {
 }
 
 /// Validates a value against its parameter's unit and range.
-pub(super) fn judge(
+pub(super) fn validate(
     parameter: &Parameter,
     written: &Written,
     line: u32,
-    place: Place,
+    location: Location,
 ) -> Option<Diagnostic> {
     let (message, hint) = match (parameter.unit, written) {
         (Unit::Choice(words), _) => choice(parameter.name, words, written),
         (Unit::Count, _) => count(parameter, written),
-        (_, Written::Other(_, wrong)) => return Some(wrong.clone()),
+        (_, Written::Other(_, error)) => return Some(error.clone()),
         _ => duration(parameter, written),
     }?;
-    Some(Diagnostic::new(line, place, message, hint))
+    Some(Diagnostic::new(line, location, message, hint))
 }
 
 fn choice(name: &str, words: &[&str], written: &Written) -> Option<(String, String)> {
@@ -127,29 +133,29 @@ fn choice(name: &str, words: &[&str], written: &Written) -> Option<(String, Stri
 }
 
 fn count(parameter: &Parameter, written: &Written) -> Option<(String, String)> {
-    let (name, (least, most)) = (parameter.name, parameter.range);
+    let (name, (min, max)) = (parameter.name, parameter.range);
     let own = Suffix::of_parameter(parameter);
-    let (wanted, unit) = Suffix::describe(own);
-    let range = format!("The range is {least}{unit} to {most}{unit}.");
+    let (expected, unit) = Suffix::describe(own);
+    let range = format!("The range is {min}{unit} to {max}{unit}.");
     let count = match written {
         Written::Plain(Value::Count(count)) => *count,
         Written::WithSuffix(count, suffix) if own == Some(*suffix) => *count,
         Written::Other(text, _) => {
-            let whole = format!("a whole number from {least}{unit} to {most}{unit}");
+            let whole = format!("a whole number from {min}{unit} to {max}{unit}");
             let hint = match slow_rate(text).filter(|_| own == Some(Suffix::PerSecond)) {
                 Some((count, seconds))
-                    if count % seconds == 0 && (least..=most).contains(&(count / seconds)) =>
+                    if count % seconds == 0 && (min..=max).contains(&(count / seconds)) =>
                 {
                     format!("Write it per second: {}{unit}.", count / seconds)
                 }
                 Some(_) => format!("Write it per second, as {whole}."),
                 None => format!("Use {whole}."),
             };
-            return Some((format!("{name} takes {wanted}."), hint));
+            return Some((format!("{name} takes {expected}."), hint));
         }
-        _ => return Some((format!("{name} takes {wanted}."), range)),
+        _ => return Some((format!("{name} takes {expected}."), range)),
     };
-    (count < least || count > most).then(|| (format!("{count} is out of range for {name}."), range))
+    (count < min || count > max).then(|| (format!("{count} is out of range for {name}."), range))
 }
 
 /// The count and the period in seconds of a rate such as `600/min` or `600-per-hour`.
@@ -165,8 +171,8 @@ fn slow_rate(text: &str) -> Option<(u64, u64)> {
 }
 
 fn duration(parameter: &Parameter, written: &Written) -> Option<(String, String)> {
-    let (name, (least, most)) = (parameter.name, parameter.range);
-    let allowed = format!("The range is {} to {}.", Span(least), Span(most));
+    let (name, (min, max)) = (parameter.name, parameter.range);
+    let allowed = format!("The range is {} to {}.", Span(min), Span(max));
     let is_single = parameter.unit == Unit::Duration;
     let message = match written {
         Written::Plain(Value::Count(count)) => {
@@ -174,7 +180,7 @@ fn duration(parameter: &Parameter, written: &Written) -> Option<(String, String)
             return Some((format!("{count} has no unit."), hint));
         }
         Written::Plain(Value::Duration(range)) if !is_single || range.low == range.high => {
-            let is_outside = range.low < least || range.high > most;
+            let is_outside = range.low < min || range.high > max;
             is_outside.then(|| format!("{range} is out of range for {name}."))?
         }
         _ if is_single => format!("{name} takes a single duration, such as 75ms."),
@@ -194,7 +200,7 @@ mod tests {
     fn read(line: &str) -> String {
         match parse(&format!("protocol raft\n{line}"), &[&LOADED]) {
             Ok(scenario) => scenario.statements[1].to_string(),
-            Err(wrong) => format!("{} / {}", wrong[0].message, wrong[0].hint),
+            Err(error) => format!("{} / {}", error[0].message, error[0].hint),
         }
     }
 
@@ -217,7 +223,8 @@ mod tests {
             ("set rate 600/min", "rate takes a rate per second. / Write it per second: 10/s."),
             (
                 "set rate 90 per hour",
-                "rate takes a rate per second. / Write it per second, as a whole number from 0/s to 500/s.",
+                "rate takes a rate per second. / Write it per second, as a whole number from \
+                 0/s to 500/s.",
             ),
             (
                 "set service-time 5%",

@@ -1,7 +1,7 @@
 //! Tests of the language as a whole: errors and their positions, round trips, and mutated input.
 
 use super::random::Random;
-use super::sample::{RAFT, TEXTS};
+use super::sample::{RAFT, SCENARIOS};
 use super::*;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -13,8 +13,8 @@ fn read(text: &str) -> Result<Scenario, Vec<Diagnostic>> {
 
 #[test]
 fn every_sample_parses_and_printing_is_stable() {
-    for text in TEXTS.iter().filter(|text| !text.is_empty()) {
-        let scenario = read(text).unwrap_or_else(|wrong| panic!("{text}\n{wrong:#?}"));
+    for text in SCENARIOS.iter().filter(|text| !text.is_empty()) {
+        let scenario = read(text).unwrap_or_else(|errors| panic!("{text}\n{errors:#?}"));
         let printed = scenario.to_string();
         assert_eq!(read(&printed).as_ref(), Ok(&scenario), "{printed}");
         assert_eq!(read(&printed).map(|s| s.to_string()), Ok(printed));
@@ -53,7 +53,7 @@ fn canonical_forms() {
     ];
     for (line, canonical) in cases {
         let text = format!("protocol raft\n{line}\n");
-        let scenario = read(&text).unwrap_or_else(|wrong| panic!("{line}: {wrong:?}"));
+        let scenario = read(&text).unwrap_or_else(|errors| panic!("{line}: {errors:?}"));
         let printed = scenario.statements[1].to_string();
         assert_eq!(printed, canonical);
     }
@@ -66,18 +66,18 @@ fn two_thousand_random_scenarios_survive_print_and_parse() {
         let text = scenario.to_string();
         match read(&text) {
             Ok(again) => assert_eq!(again, scenario, "seed {seed}\n{text}"),
-            Err(wrong) => panic!("seed {seed}\n{}", wrong[0].render(&text, "random.hb")),
+            Err(errors) => panic!("seed {seed}\n{}", errors[0].render(&text, "random.hb")),
         }
     }
 }
 
 #[test]
-fn a_hundred_thousand_damaged_texts() {
+fn mutated_scenarios_round_trip_or_give_errors() {
     let (seeds, mut accepted) = (crate::test_seeds::test_seeds(100_000), 0);
     for seed in seeds.clone() {
         let mut random = Random(seed);
-        let text = *random.pick(TEXTS);
-        let text = random.damage(text);
+        let text = *random.pick(SCENARIOS);
+        let text = random.mutate(text);
         match read(&text) {
             Ok(scenario) => {
                 accepted += 1;
@@ -88,23 +88,23 @@ fn a_hundred_thousand_damaged_texts() {
                 let (with_heal, _) = insert_action(&text, &scenario, 1, &Action::Heal(None));
                 assert!(read(&with_heal).is_ok(), "seed {seed}\n{text:?}");
             }
-            Err(wrong) => {
-                assert!(!wrong.is_empty(), "seed {seed}");
-                let first = &wrong[0];
+            Err(errors) => {
+                assert!(!errors.is_empty(), "seed {seed}");
+                let first = &errors[0];
                 assert!(first.line >= 1 && first.column >= 1 && first.length >= 1, "seed {seed}");
-                assert!(!first.render(&text, "damaged.hb").is_empty());
+                assert!(!first.render(&text, "mutated.hb").is_empty());
             }
         }
     }
     assert!(
         accepted > (seeds.end - seeds.start) / 20,
-        "the damage is too great to reach deep: {accepted}"
+        "too few mutated scenarios are valid: {accepted}"
     );
 }
 
 /// The line, followed by its errors in an otherwise valid scenario. Each error is indented and has
 /// the form `column+length message / hint`.
-fn wrong(line: &str) -> String {
+fn line_errors(line: &str) -> String {
     let text = format!("protocol raft\nnodes 5\nclient c1\n{line}\n");
     let mut out = format!("{line}\n");
     for d in read(&text).err().unwrap_or_default() {
@@ -115,42 +115,45 @@ fn wrong(line: &str) -> String {
 }
 
 #[test]
-fn wrong_lines_are_told_exactly() {
-    let golden = include_str!("wrong_lines.txt");
+fn invalid_lines_give_the_expected_errors() {
+    let golden = include_str!("invalid_lines.txt");
     let lines = golden.lines().filter(|line| !line.starts_with("    "));
-    let told: String = lines.map(wrong).collect();
-    for (told, expected) in told.lines().zip(golden.lines()) {
-        assert_eq!(told, expected);
+    let actual: String = lines.map(line_errors).collect();
+    for (actual, expected) in actual.lines().zip(golden.lines()) {
+        assert_eq!(actual, expected);
     }
-    assert_eq!(told, golden);
+    assert_eq!(actual, golden);
 }
 
 /// The errors of a whole scenario, each as `line:column+length message / hint`.
-fn told(text: &str) -> Vec<String> {
+fn errors_of(text: &str) -> Vec<String> {
     let shown =
         |d: &Diagnostic| format!("{}:{}+{} {} / {}", d.line, d.column, d.length, d.message, d.hint);
     read(text).err().unwrap_or_default().iter().map(shown).collect()
 }
 
 #[test]
-fn what_is_wrong_with_the_whole() {
+fn errors_that_concern_the_whole_scenario() {
     let none = ["1:1+1 this scenario does not name a protocol. / Add a line: protocol raft."];
-    assert_eq!(told(""), none);
-    assert_eq!(told("nodes 3\n"), none);
-    assert_eq!(told("protocol rft\n"), ["1:10+3 unknown protocol “rft”. / Did you mean raft?"]);
+    assert_eq!(errors_of(""), none);
+    assert_eq!(errors_of("nodes 3\n"), none);
     assert_eq!(
-        told("protocol raft with bug forget-votes, x, x\n"),
+        errors_of("protocol rft\n"),
+        ["1:10+3 unknown protocol “rft”. / Did you mean raft?"]
+    );
+    assert_eq!(
+        errors_of("protocol raft with bug forget-votes, x, x\n"),
         ["1:41+1 “x” is named twice. / Remove the duplicate."]
     );
     assert_eq!(
-        told("protocol raft with bug forget-votes, x\n"),
+        errors_of("protocol raft with bug forget-votes, x\n"),
         [
             "1:24+12 unknown bug “forget-votes”. / Did you mean forget-vote?",
             "1:38+1 unknown bug “x”. / Choose from: forget-vote, forget-term, commit-earlier-term."
         ]
     );
     assert_eq!(
-        told("protocol raft\nseed 1\nseed 2\nlatency 1ms\nlatency n1->n2 1ms\nlatency 2ms\n"),
+        errors_of("protocol raft\nseed 1\nseed 2\nlatency 1ms\nlatency n1->n2 1ms\nlatency 2ms\n"),
         [
             "3:1+4 line 2 already sets the seed. / Remove one of the two.",
             "6:1+7 line 4 already sets the latency. / Remove one of the two."
@@ -159,17 +162,17 @@ fn what_is_wrong_with_the_whole() {
 }
 
 #[test]
-fn every_mistake_is_told_and_none_twice() {
+fn every_error_is_reported_once() {
     let text =
         "protocol raft\nnodes five\nclient c1 every\nat 1s crash n99\nat 2s c7 get x\nfoo 1\n";
-    let places: Vec<(u32, u32)> =
+    let positions: Vec<(u32, u32)> =
         read(text).err().unwrap_or_default().iter().map(|d| (d.line, d.column)).collect();
     // Lines 2 and 3 are invalid, so the nodes are unknown and lines 4 and 5 are not blamed.
-    assert_eq!(places, [(2, 7), (3, 16), (6, 1)]);
+    assert_eq!(positions, [(2, 7), (3, 16), (6, 1)]);
 }
 
 #[test]
-fn a_protocol_that_has_little() {
+fn features_that_a_protocol_lacks_are_errors() {
     let mut small = RAFT;
     small.name = "echo";
     small.title = "Echo";
@@ -177,12 +180,15 @@ fn a_protocol_that_has_little() {
     small.starting_log = false;
     small.bugs = &[];
     small.roles = &RAFT.roles[..1];
-    let told = |text: &str| -> Vec<String> {
-        let wrong = parse(text, &[&RAFT, &small]).err().unwrap_or_default();
-        wrong.into_iter().map(|d| format!("{}:{} {}", d.line, d.column, d.message)).collect()
+    let errors_of = |text: &str| -> Vec<String> {
+        let errors = parse(text, &[&RAFT, &small]).err().unwrap_or_default();
+        errors.into_iter().map(|d| format!("{}:{} {}", d.line, d.column, d.message)).collect()
     };
-    assert_eq!(told("protocol echo\n"), [""; 0]);
-    assert_eq!(told("protocol echo\nnodes 3"), ["2:7 Echo cannot run with a node count of 3."]);
+    assert_eq!(errors_of("protocol echo\n"), [""; 0]);
+    assert_eq!(
+        errors_of("protocol echo\nnodes 3"),
+        ["2:7 Echo cannot run with a node count of 3."]
+    );
     let text = "protocol echo with bug x\nnodes 1\nlog n1 1\nclient c1\nat 1s crash n2\n";
     let expected = [
         "1:24 unknown bug “x”.",
@@ -190,15 +196,15 @@ fn a_protocol_that_has_little() {
         "4:8 Echo has no clients.",
         "5:13 there is no n2.",
     ];
-    assert_eq!(told(text), expected);
+    assert_eq!(errors_of(text), expected);
 }
 
 #[test]
-fn a_text_has_an_end() {
+fn oversized_scenarios_are_rejected() {
     let text = format!("protocol raft\n{}", "at 1s heal\n".repeat(LINES_MAX - 1));
     assert!(read(&text).is_ok());
     assert_eq!(
-        told(&format!("{text}# one more\n\n")),
+        errors_of(&format!("{text}# one more\n\n")),
         ["10001:1+1 a scenario can have at most 10000 lines. / Remove this line and those \
              below it."]
     );
@@ -211,7 +217,7 @@ fn a_text_has_an_end() {
 /// The example lines in `docs/scenario.md` parse, and its example error is printed as shown. The
 /// tests in `reference` cover its tables, and `happens-before test` runs its whole scenarios.
 #[test]
-fn the_reference_is_true() {
+fn the_examples_in_the_docs_are_correct() {
     let reference = include_str!("../../../../../docs/scenario.md");
     let blocks: Vec<&str> = reference.split("\n```lines\n").skip(1).collect();
     assert!(!blocks.is_empty());
@@ -220,6 +226,6 @@ fn the_reference_is_true() {
         assert!(read(&text).is_ok(), "{line}: {:?}", read(&text));
     }
     let text = format!("{}at 1800ms partion n1 | n2\nprotocol raft\n", "\n".repeat(11));
-    let wrong = read(&text).err().unwrap_or_default();
-    assert!(reference.contains(&wrong[0].render(&text, "minority.hb")));
+    let errors = read(&text).err().unwrap_or_default();
+    assert!(reference.contains(&errors[0].render(&text, "minority.hb")));
 }

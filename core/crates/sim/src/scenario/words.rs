@@ -8,81 +8,81 @@ use alloc::vec::Vec;
 
 /// A keyword that begins a line or an action.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Form {
+pub(super) struct Keyword {
     pub word: &'static str,
     /// An example of its use. Words in capitals are placeholders.
-    pub form: &'static str,
+    pub usage: &'static str,
 }
 
-const fn form(word: &'static str, form: &'static str) -> Form {
-    Form { word, form }
+const fn keyword(word: &'static str, usage: &'static str) -> Keyword {
+    Keyword { word, usage }
 }
 
 /// The keywords that begin a line.
-pub(super) const STATEMENTS: &[Form] = &[
-    form("scenario", "scenario \"TITLE\""),
-    form("protocol", "protocol NAME with bug A, B"),
-    form("nodes", "nodes 5"),
-    form("seed", "seed 42"),
-    form("latency", "latency 20ms..40ms"),
-    form("loss", "loss 1%"),
-    form("duplicate", "duplicate 2%"),
-    form("reorder", "reorder 5%"),
-    form("bandwidth", "bandwidth 100KB/s"),
-    form("order", "order fifo"),
-    form("disk", "disk 1ms..3ms"),
-    form("timing", "timing synchronous 50ms"),
-    form("failures", "failures crash-stop"),
-    form("set", "set PARAMETER 75ms"),
-    form("client", "client c1 at n3 every 100ms OPERATION or OPERATION"),
-    form("log", "log n1 1 1 4"),
-    form("at", "at 900ms ACTION"),
-    form("when", "when EVENT of n1 again by 2s: ACTION"),
-    form("drop", "drop n3->n1 MESSAGE #4"),
-    form("hold", "hold n3->n1 MESSAGE #4"),
-    form("delay", "delay n3->n1 MESSAGE #4 by 50ms"),
-    form("chaos", "chaos intensity=5 crash partition pause clock disk link"),
-    form("expect", "expect PROPERTY at 2s"),
-    form("always", "always PROPERTY"),
-    form("goal", "goal \"DESCRIPTION\" violated CHECK"),
-    form("never", "never PROPERTY"),
-    form("end", "end 4s"),
+pub(super) const STATEMENTS: &[Keyword] = &[
+    keyword("scenario", "scenario \"TITLE\""),
+    keyword("protocol", "protocol NAME with bug A, B"),
+    keyword("nodes", "nodes 5"),
+    keyword("seed", "seed 42"),
+    keyword("latency", "latency 20ms..40ms"),
+    keyword("loss", "loss 1%"),
+    keyword("duplicate", "duplicate 2%"),
+    keyword("reorder", "reorder 5%"),
+    keyword("bandwidth", "bandwidth 100KB/s"),
+    keyword("order", "order fifo"),
+    keyword("disk", "disk 1ms..3ms"),
+    keyword("timing", "timing synchronous 50ms"),
+    keyword("failures", "failures crash-stop"),
+    keyword("set", "set PARAMETER 75ms"),
+    keyword("client", "client c1 at n3 every 100ms OPERATION or OPERATION"),
+    keyword("log", "log n1 1 1 4"),
+    keyword("at", "at 900ms ACTION"),
+    keyword("when", "when EVENT of n1 again by 2s: ACTION"),
+    keyword("drop", "drop n3->n1 MESSAGE #4"),
+    keyword("hold", "hold n3->n1 MESSAGE #4"),
+    keyword("delay", "delay n3->n1 MESSAGE #4 by 50ms"),
+    keyword("chaos", "chaos intensity=5 crash partition pause clock disk link"),
+    keyword("expect", "expect PROPERTY at 2s"),
+    keyword("always", "always PROPERTY"),
+    keyword("goal", "goal \"DESCRIPTION\" violated CHECK"),
+    keyword("never", "never PROPERTY"),
+    keyword("end", "end 4s"),
 ];
 
 /// The keywords that begin an action. A client's name can also begin one.
-pub(super) const ACTIONS: &[Form] = &[
-    form("crash", "crash n3"),
-    form("kill", "kill n3"),
-    form("restart", "restart n3"),
-    form("pause", "pause n3 for 300ms"),
-    form("suspend", "suspend n3 for 300ms"),
-    form("resume", "resume n3"),
-    form("slow", "slow n3 by 5ms for 2s"),
-    form("wipe", "wipe n3"),
-    form("disk", "disk n3 lies"),
-    form("cut", "cut n1--n2"),
-    form("heal", "heal"),
-    form("partition", "partition n1 n2 | n3 n4 n5"),
-    form("clog", "clog n1->n2 for 2s"),
-    form("drift", "drift n2 500ppm"),
-    form("step", "step n2 by -5s"),
-    form("slew", "slew n2 by 20ms"),
-    form("timeout", "timeout n3"),
-    form("set", "set PARAMETER 75ms"),
-    form("tell", "tell n3 COMMAND"),
-    form("traitor", "traitor n3 lies"),
-    form("adversary", "adversary within 200ms"),
-    form("drop", "drop n3->n1 MESSAGE #4"),
-    form("hold", "hold n3->n1 MESSAGE #4"),
-    form("deliver", "deliver n3->n1 MESSAGE #4"),
-    form("delay", "delay n3->n1 MESSAGE #4 by 50ms"),
-    form("duplicate", "duplicate n3->n1 MESSAGE #4"),
-    form("latency", "latency 20ms..40ms"),
-    form("loss", "loss 1%"),
-    form("reorder", "reorder 5%"),
-    form("bandwidth", "bandwidth 100KB/s"),
-    form("order", "order fifo"),
-    form("say", "say \"CAPTION\" \"SECOND LINE\""),
+pub(super) const ACTIONS: &[Keyword] = &[
+    keyword("crash", "crash n3"),
+    keyword("kill", "kill n3"),
+    keyword("restart", "restart n3"),
+    keyword("pause", "pause n3 for 300ms"),
+    keyword("suspend", "suspend n3 for 300ms"),
+    keyword("resume", "resume n3"),
+    keyword("slow", "slow n3 by 5ms for 2s"),
+    keyword("wipe", "wipe n3"),
+    keyword("disk", "disk n3 lies"),
+    keyword("cut", "cut n1--n2"),
+    keyword("heal", "heal"),
+    keyword("partition", "partition n1 n2 | n3 n4 n5"),
+    keyword("clog", "clog n1->n2 for 2s"),
+    keyword("drift", "drift n2 500ppm"),
+    keyword("step", "step n2 by -5s"),
+    keyword("slew", "slew n2 by 20ms"),
+    keyword("timeout", "timeout n3"),
+    keyword("set", "set PARAMETER 75ms"),
+    keyword("tell", "tell n3 COMMAND"),
+    keyword("traitor", "traitor n3 lies"),
+    keyword("adversary", "adversary within 200ms"),
+    keyword("drop", "drop n3->n1 MESSAGE #4"),
+    keyword("hold", "hold n3->n1 MESSAGE #4"),
+    keyword("deliver", "deliver n3->n1 MESSAGE #4"),
+    keyword("delay", "delay n3->n1 MESSAGE #4 by 50ms"),
+    keyword("duplicate", "duplicate n3->n1 MESSAGE #4"),
+    keyword("latency", "latency 20ms..40ms"),
+    keyword("loss", "loss 1%"),
+    keyword("reorder", "reorder 5%"),
+    keyword("bandwidth", "bandwidth 100KB/s"),
+    keyword("order", "order fifo"),
+    keyword("say", "say \"CAPTION\" \"SECOND LINE\""),
 ];
 
 /// The selectors that an action can use instead of node names.
@@ -106,13 +106,13 @@ pub const CHAOS: &[(&str, ChaosKind)] = &[
 ];
 
 /// The keywords in a table.
-pub(super) fn heads(forms: &[Form]) -> Vec<&'static str> {
-    forms.iter().map(|form| form.word).collect()
+pub(super) fn keywords(table: &[Keyword]) -> Vec<&'static str> {
+    table.iter().map(|keyword| keyword.word).collect()
 }
 
 /// The usage example for a keyword, or an empty string if the table does not have it.
-pub(super) fn form_of(forms: &[Form], word: &str) -> &'static str {
-    forms.iter().find(|form| form.word == word).map_or("", |form| form.form)
+pub(super) fn usage_of(table: &[Keyword], word: &str) -> &'static str {
+    table.iter().find(|keyword| keyword.word == word).map_or("", |keyword| keyword.usage)
 }
 
 /// Parses the name of a node, such as `n3`: a lower-case letter and a number from 1 without leading
@@ -154,8 +154,8 @@ pub fn check_words(plain: &str) -> String {
 pub const TRAITOR: &str = "traitor-";
 
 /// The ways in which this protocol's traitors can behave.
-pub(super) fn manners(declaration: &Declaration) -> Vec<&'static str> {
-    declaration.orders.iter().filter_map(|order| order.name.strip_prefix(TRAITOR)).collect()
+pub(super) fn behaviours(declaration: &Declaration) -> Vec<&'static str> {
+    declaration.orders.iter().filter_map(|command| command.name.strip_prefix(TRAITOR)).collect()
 }
 
 /// The name by which a scenario refers to the linearizability check, whatever the protocol calls
@@ -165,16 +165,16 @@ pub const LINEARIZABLE: &str = "linearizable";
 /// The index in [`Declaration::checks`] of the check with this plain, former or formal name. The
 /// name must be in the form that [`check_words`] gives.
 pub fn check_index(declaration: &Declaration, name: &str) -> Option<usize> {
-    let meant = |check: &CheckInfo| {
+    let is_current = |check: &CheckInfo| {
         check_words(check.plain) == name
             || name == LINEARIZABLE && check.kind() == crate::declare::CheckKind::Linearizability
     };
-    let renamed = |check: &CheckInfo| {
+    let is_former = |check: &CheckInfo| {
         super::former_names::current(name).any(|current| check_words(check.plain) == current)
     };
     let checks = declaration.checks;
     let formal = || checks.iter().position(|check| check_words(check.formal) == name);
-    checks.iter().position(meant).or_else(|| checks.iter().position(renamed)).or_else(formal)
+    checks.iter().position(is_current).or_else(|| checks.iter().position(is_former)).or_else(formal)
 }
 
 /// Like [`check_index`], but ignores the case and punctuation of the name.
@@ -195,13 +195,13 @@ mod tests {
     fn names() {
         assert_eq!(name("n3"), Some(Name { prefix: 'n', number: 3 }));
         assert_eq!(name("c65535"), Some(Name { prefix: 'c', number: 65535 }));
-        for wrong in ["", "n", "c0", "n03", "N3", "3", "n65536", "n-1", "n+1", "node3", "é1"] {
-            assert_eq!(name(wrong), None, "{wrong}");
+        for invalid in ["", "n", "c0", "n03", "N3", "3", "n65536", "n-1", "n+1", "node3", "é1"] {
+            assert_eq!(name(invalid), None, "{invalid}");
         }
     }
 
     #[test]
-    fn check_names_in_a_text() {
+    fn check_names_are_normalised() {
         assert_eq!(check_words("Same index, same term: same log"), "same index same term same log");
     }
 }

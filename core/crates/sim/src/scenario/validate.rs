@@ -5,8 +5,8 @@
 use super::ast::*;
 use super::comparison::MESSAGES;
 use super::cursor::Mention;
-use super::diagnose::{Diagnostic, Place, nearest, suggest};
-use super::protocol_names::{NODES, default_nodes, resolve, suggest_protocol};
+use super::diagnose::{Diagnostic, Location, nearest, suggest};
+use super::protocol_names::{DEFAULT_NODES, default_nodes, resolve, suggest_protocol};
 use super::words::{self, LINEARIZABLE, TRAITOR};
 use crate::declare::{Argument, CommandArgument, Declaration, WORLD_EVENTS};
 use crate::measure::Measure;
@@ -18,27 +18,27 @@ use alloc::vec::Vec;
 pub(super) const CLIENTS_MAX: u16 = 100;
 
 /// Validation stops after this many errors.
-const MISTAKES_MAX: usize = 1_000;
+const ERRORS_MAX: usize = 1_000;
 
 /// A parsed line, with what validation needs to know about it.
 pub(super) struct Line {
     pub statement: Statement,
     /// The location of its first word.
-    pub head: Place,
-    pub mentions: Vec<(Place, Mention)>,
+    pub head: Location,
+    pub mentions: Vec<(Location, Mention)>,
     /// If the line has a syntax error, its first word. Other lines are then not blamed for the
     /// absence of what this line would have declared.
-    pub unreadable: Option<String>,
+    pub unparsed: Option<String>,
 }
 
 impl Line {
-    pub(super) fn unreadable(source: &str) -> Line {
+    pub(super) fn unparsed(source: &str) -> Line {
         let first = source.split_whitespace().next().unwrap_or("").trim_end_matches(':');
         Line {
             statement: Statement { kind: Kind::Blank, comment: None },
-            head: Place { column: 1, length: 1 },
+            head: Location { column: 1, length: 1 },
             mentions: Vec::new(),
-            unreadable: Some(first.to_string()),
+            unparsed: Some(first.to_string()),
         }
     }
 }
@@ -52,29 +52,29 @@ pub(super) struct Context<'a> {
 }
 
 /// Finds the errors in a scenario other than syntax errors.
-pub(super) fn whole(
+pub(super) fn scenario(
     lines: &[Line],
     declaration: Option<&Declaration>,
     protocols: &[&Declaration],
 ) -> Vec<Diagnostic> {
-    let mut wrong = Vec::new();
-    duplicates(lines, &mut wrong);
-    let broken = |word: &str| lines.iter().any(|l| l.unreadable.as_deref() == Some(word));
+    let mut errors = Vec::new();
+    validate_unique_settings(lines, &mut errors);
+    let has_syntax_error = |word: &str| lines.iter().any(|l| l.unparsed.as_deref() == Some(word));
     let numbered = || (1u32..).zip(lines);
     let has_protocol = lines.iter().any(|it| matches!(it.statement.kind, Kind::Protocol { .. }));
-    if !has_protocol && !broken("protocol") {
-        let place = Place { column: 1, length: 1 };
+    if !has_protocol && !has_syntax_error("protocol") {
+        let location = Location { column: 1, length: 1 };
         let hint = match protocols {
             [only] => format!("Add a line: protocol {}.", only.name),
             _ => format!("Add a line: protocol NAME. {}", suggest_protocol("", protocols)),
         };
-        wrong.push(Diagnostic::new(1, place, "this scenario does not name a protocol.", hint));
+        errors.push(Diagnostic::new(1, location, "this scenario does not name a protocol.", hint));
     }
     let nodes = lines.iter().find_map(|line| match line.statement.kind {
         Kind::Nodes(nodes) => Some(nodes),
         _ => None,
     });
-    let nodes = nodes.unwrap_or(declaration.map_or(NODES, default_nodes));
+    let nodes = nodes.unwrap_or(declaration.map_or(DEFAULT_NODES, default_nodes));
     let clients = lines.iter().filter_map(|line| match line.statement.kind {
         Kind::Client { name, .. } => Some(name),
         _ => None,
@@ -86,40 +86,40 @@ pub(super) fn whole(
     let clients = clients.chain(generated);
     let context = Context {
         declaration,
-        nodes: if broken("nodes") { None } else { Some(nodes) },
-        clients: if broken("client") { None } else { Some(clients.collect()) },
+        nodes: if has_syntax_error("nodes") { None } else { Some(nodes) },
+        clients: if has_syntax_error("client") { None } else { Some(clients.collect()) },
         services: declaration.map_or(Vec::new(), |declaration| {
-            super::services::named(declaration, lines.iter().map(|line| &line.statement.kind))
+            super::services::names(declaration, lines.iter().map(|line| &line.statement.kind))
         }),
     };
-    questions(lines, &mut wrong);
+    validate_questions(lines, &mut errors);
     for (number, line) in numbered() {
-        wrong.extend(declaration.and_then(|it| super::program::judge(it, number, line)));
-        for (place, mention) in &line.mentions {
+        errors.extend(declaration.and_then(|it| super::program::validate(it, number, line)));
+        for (location, mention) in &line.mentions {
             let found = match mention {
                 Mention::Protocol(name) if resolve(name, protocols).is_none() => {
                     let message = format!("unknown protocol “{name}”.");
                     Some(Diagnostic::new(
                         number,
-                        *place,
+                        *location,
                         message,
                         suggest_protocol(name, protocols),
                     ))
                 }
-                mention => judge(mention, &context, number, *place),
+                mention => validate_mention(mention, &context, number, *location),
             };
-            wrong.extend(found);
-            if wrong.len() >= MISTAKES_MAX {
-                return wrong;
+            errors.extend(found);
+            if errors.len() >= ERRORS_MAX {
+                return errors;
             }
         }
     }
-    wrong
+    errors
 }
 
 /// If a scenario may have this setting only once, its description, worded to follow "line 3 already
 /// sets".
-pub(super) fn single(kind: &Kind) -> Option<String> {
+pub(super) fn unique_setting(kind: &Kind) -> Option<String> {
     let of_link = |what: &str, link: &Option<Link>| match link {
         Some(link) => format!("the {what} of {link}"),
         None => format!("the {what}"),
@@ -129,14 +129,14 @@ pub(super) fn single(kind: &Kind) -> Option<String> {
         Kind::Protocol { .. } => Some("the protocol".to_string()),
         Kind::Nodes(_) => Some("the number of nodes".to_string()),
         Kind::Seed(_) => Some("the seed".to_string()),
-        Kind::Network { link, law } => {
-            let what = match law {
-                Law::Latency(..) => "latency",
-                Law::Loss(_) => "loss",
-                Law::Duplicate(_) => "duplication",
-                Law::Reorder(_) => "reordering",
-                Law::Bandwidth(_) => "bandwidth",
-                Law::Fifo(_) => "delivery order",
+        Kind::Network { link, law: setting } => {
+            let what = match setting {
+                LinkSetting::Latency(..) => "latency",
+                LinkSetting::Loss(_) => "loss",
+                LinkSetting::Duplicate(_) => "duplication",
+                LinkSetting::Reorder(_) => "reordering",
+                LinkSetting::Bandwidth(_) => "bandwidth",
+                LinkSetting::Fifo(_) => "delivery order",
             };
             Some(of_link(what, link))
         }
@@ -152,52 +152,53 @@ pub(super) fn single(kind: &Kind) -> Option<String> {
     }
 }
 
-fn duplicates(lines: &[Line], wrong: &mut Vec<Diagnostic>) {
-    let mut said: Vec<(String, u32)> = Vec::new();
+fn validate_unique_settings(lines: &[Line], errors: &mut Vec<Diagnostic>) {
+    let mut seen: Vec<(String, u32)> = Vec::new();
     for (number, line) in (1u32..).zip(lines) {
-        let Some(what) = single(&line.statement.kind) else { continue };
-        match said.iter().find(|(earlier, _)| *earlier == what) {
+        let Some(what) = unique_setting(&line.statement.kind) else { continue };
+        match seen.iter().find(|(earlier, _)| *earlier == what) {
             Some((_, first)) => {
                 let message = format!("line {first} already sets {what}.");
-                wrong.push(Diagnostic::new(number, line.head, message, "Remove one of the two."));
+                errors.push(Diagnostic::new(number, line.head, message, "Remove one of the two."));
             }
-            None => said.push((what, number)),
+            None => seen.push((what, number)),
         }
     }
 }
 
 /// Checks that each `bears out` names an answer to an earlier question, and that each question has
 /// an answer that some caption confirms.
-fn questions(lines: &[Line], wrong: &mut Vec<Diagnostic>) {
+fn validate_questions(lines: &[Line], errors: &mut Vec<Diagnostic>) {
     let mentions = || {
         let numbered = (1u32..).zip(lines);
         numbered.flat_map(|(number, line)| {
-            line.mentions.iter().map(move |(place, mention)| (number, *place, mention))
+            line.mentions.iter().map(move |(location, mention)| (number, *location, mention))
         })
     };
-    let outcomes = mentions().filter_map(|(_, _, mention)| match mention {
+    let confirmed = mentions().filter_map(|(_, _, mention)| match mention {
         Mention::BearsOut(answer) => Some(answer),
         _ => None,
     });
-    let outcomes: Vec<&String> = outcomes.collect();
-    let borne_out = |answers: &[String]| answers.iter().any(|answer| outcomes.contains(&answer));
+    let confirmed: Vec<&String> = confirmed.collect();
+    let is_confirmed =
+        |answers: &[String]| answers.iter().any(|answer| confirmed.contains(&answer));
     let mut asked: Vec<&str> = Vec::new();
-    for (number, place, mention) in mentions() {
+    for (number, location, mention) in mentions() {
         match mention {
             Mention::Question(answers) => {
                 asked.extend(answers.iter().map(String::as_str));
-                if !borne_out(answers) {
+                if !is_confirmed(answers) {
                     let first = answers.first().map_or("", String::as_str);
                     let hint =
                         format!("For example: when leader say \"...\" bears out \"{first}\"");
                     let message = "no caption confirms an answer to this question.";
-                    wrong.push(Diagnostic::new(number, place, message, hint));
+                    errors.push(Diagnostic::new(number, location, message, hint));
                 }
             }
             Mention::BearsOut(answer) if !asked.contains(&answer.as_str()) => {
                 let latest = &asked[asked.len().saturating_sub(30)..];
                 let message = format!("no question above has the answer “{answer}”.");
-                wrong.push(Diagnostic::new(number, place, message, suggest(answer, latest)));
+                errors.push(Diagnostic::new(number, location, message, suggest(answer, latest)));
             }
             _ => {}
         }
@@ -205,65 +206,65 @@ fn questions(lines: &[Line], wrong: &mut Vec<Diagnostic>) {
 }
 
 /// Validates one mention.
-pub(super) fn judge(
+pub(super) fn validate_mention(
     mention: &Mention,
     context: &Context,
     line: u32,
-    place: Place,
+    location: Location,
 ) -> Option<Diagnostic> {
     let declaration = context.declaration?;
     match mention {
         Mention::Node(name) | Mention::Server(name) | Mention::Client(name) => {
-            node(mention, *name, context, line, place)
+            validate_node(mention, *name, context, line, location)
         }
         Mention::Bug(bug) if declaration.bugs.iter().any(|it| it.name == bug && it.rule == 0) => {
             let message =
                 format!("the bug “{bug}” is declared with rule 0, so it switches nothing off.");
             let hint = "`Bug::rule` is a bit mask, not an index: use 1 << 0, 1 << 1, and so on.";
-            Some(Diagnostic::new(line, place, message, hint))
+            Some(Diagnostic::new(line, location, message, hint))
         }
         Mention::Bug(bug) => {
             let known = declaration.bugs.iter().map(|bug| bug.name);
-            unknown("bug", bug, known, line, place)
+            unknown("bug", bug, known, line, location)
         }
-        Mention::Nodes(nodes) => nodes_in_range(declaration, *nodes, line, place),
+        Mention::Nodes(nodes) => nodes_in_range(declaration, *nodes, line, location),
         Mention::Parameter(name) => {
             let known = declaration.parameters.iter().map(|parameter| parameter.name);
-            let mut wrong = unknown("parameter", name, known, line, place)?;
-            let form = words::form_of(words::STATEMENTS, name);
-            if !form.is_empty() && !wrong.hint.starts_with("Did you mean") {
-                wrong.hint = format!("Write it without set. For example: {form}");
+            let mut error = unknown("parameter", name, known, line, location)?;
+            let usage = words::usage_of(words::STATEMENTS, name);
+            if !usage.is_empty() && !error.hint.starts_with("Did you mean") {
+                error.hint = format!("Write it without set. For example: {usage}");
             }
-            Some(wrong)
+            Some(error)
         }
         Mention::LiveParameter(name) if !declaration.is_live(name) => {
             declaration.parameters.iter().find(|parameter| parameter.name == name)?;
             let message = format!("{name} cannot change during a run.");
             let hint = format!("Set it on a line of its own: set {name} VALUE");
-            Some(Diagnostic::new(line, place, message, hint))
+            Some(Diagnostic::new(line, location, message, hint))
         }
         Mention::Setting(name, value) => {
             let parameter = declaration.parameters.iter().find(|p| p.name == name)?;
-            super::setting::judge(parameter, value, line, place)
+            super::setting::validate(parameter, value, line, location)
         }
         Mention::Event(name) => {
             let events = declaration.events.iter().chain(WORLD_EVENTS);
-            unknown("event", name, events.map(|event| event.name), line, place)
+            unknown("event", name, events.map(|event| event.name), line, location)
         }
         Mention::Message(kind) => {
             let known = declaration.messages.iter().map(|message| message.name);
-            unknown("message", kind, known, line, place)
+            unknown("message", kind, known, line, location)
         }
-        Mention::Order(call) => order(declaration, call, line, place),
-        Mention::Operation(call) => operation(declaration, call, line, place),
-        Mention::Check(name) => check(declaration, name, line, place),
-        Mention::NewClient(name) => new_client(declaration, *name, line, place),
-        Mention::StartingLog if !declaration.starting_log => {
+        Mention::Command(call) => validate_command(declaration, call, line, location),
+        Mention::Operation(call) => validate_operation(declaration, call, line, location),
+        Mention::Check(name) => validate_check(declaration, name, line, location),
+        Mention::NewClient(name) => validate_new_client(declaration, *name, line, location),
+        Mention::InitialLog if !declaration.starting_log => {
             let message = format!("{} does not support initial logs.", declaration.title);
-            Some(Diagnostic::new(line, place, message, "Remove this line."))
+            Some(Diagnostic::new(line, location, message, "Remove this line."))
         }
         Mention::Placeholder { event, field } => {
-            placeholder(declaration, event.as_deref(), field, line, place)
+            validate_placeholder(declaration, event.as_deref(), field, line, location)
         }
         _ => None,
     }
@@ -275,41 +276,41 @@ fn unknown<'a>(
     word: &str,
     known: impl Iterator<Item = &'a str>,
     line: u32,
-    place: Place,
+    location: Location,
 ) -> Option<Diagnostic> {
     let known: Vec<&str> = known.collect();
     if known.contains(&word) {
         return None;
     }
     let message = format!("unknown {what} “{word}”.");
-    Some(Diagnostic::new(line, place, message, suggest(word, &known)))
+    Some(Diagnostic::new(line, location, message, suggest(word, &known)))
 }
 
 pub(super) fn nodes_in_range(
     declaration: &Declaration,
     nodes: u16,
     line: u32,
-    place: Place,
+    location: Location,
 ) -> Option<Diagnostic> {
-    let (least, most) = declaration.nodes;
-    if (least..=most).contains(&nodes) {
+    let (min, max) = declaration.nodes;
+    if (min..=max).contains(&nodes) {
         return None;
     }
     let message = format!("{} cannot run with a node count of {nodes}.", declaration.title);
-    let hint = match least == most {
-        true => format!("Write “nodes {least}”."),
-        false => format!("Use {least} to {most} nodes."),
+    let hint = match min == max {
+        true => format!("Write “nodes {min}”."),
+        false => format!("Use {min} to {max} nodes."),
     };
-    Some(Diagnostic::new(line, place, message, hint))
+    Some(Diagnostic::new(line, location, message, hint))
 }
 
 /// Checks that a node exists and is of the required kind.
-fn node(
+fn validate_node(
     mention: &Mention,
     name: Name,
     context: &Context,
     line: u32,
-    place: Place,
+    location: Location,
 ) -> Option<Diagnostic> {
     let (Some(nodes), Some(clients)) = (context.nodes, &context.clients) else { return None };
     // Only the declaration says which letter the servers have.
@@ -320,29 +321,29 @@ fn node(
     let is_client = clients.contains(&name);
     let services = &context.services;
     let is_service = services.iter().any(|service| name.selects(*service));
-    let mut all: Vec<String> = Vec::new();
+    let mut choices: Vec<String> = Vec::new();
     if !matches!(mention, Mention::Client(_)) {
-        all.push(servers);
+        choices.push(servers);
     }
     if !matches!(mention, Mention::Server(_) | Mention::Client(_)) {
-        all.extend(services.iter().map(Name::to_string));
+        choices.extend(services.iter().map(Name::to_string));
     }
     if !matches!(mention, Mention::Server(_)) {
-        all.extend(clients.iter().take(12).map(Name::to_string));
+        choices.extend(clients.iter().take(12).map(Name::to_string));
     }
     let is_client_name = declaration.roles.get(1).is_some_and(|role| role.prefix == name.prefix);
-    let possible = if all.is_empty() && is_client_name {
+    let hint = if choices.is_empty() && is_client_name {
         format!("Add a line: client {name}")
-    } else if all.is_empty() {
+    } else if choices.is_empty() {
         "Operations need a client, such as “client c1”. Servers take commands with tell.".into()
     } else if name.prefix == last.prefix && name > last && name.number <= declaration.nodes.1 {
         format!(
             "Choose from: {}. Or write: nodes {}",
-            all.join(", "),
+            choices.join(", "),
             name.number + 1 - first.number
         )
     } else {
-        format!("Choose from: {}.", all.join(", "))
+        format!("Choose from: {}.", choices.join(", "))
     };
     let message = match mention {
         _ if !is_server && !is_service && !is_client => format!("there is no {name}."),
@@ -351,18 +352,18 @@ fn node(
         Mention::Client(_) if !is_client => format!("{name} is not a client."),
         _ => return None,
     };
-    Some(Diagnostic::new(line, place, message, possible))
+    Some(Diagnostic::new(line, location, message, hint))
 }
 
-fn new_client(
+fn validate_new_client(
     declaration: &Declaration,
     name: Name,
     line: u32,
-    place: Place,
+    location: Location,
 ) -> Option<Diagnostic> {
     let Some(role) = declaration.roles.get(1) else {
         let message = format!("{} has no clients.", declaration.title);
-        return Some(Diagnostic::new(line, place, message, "Remove this line."));
+        return Some(Diagnostic::new(line, location, message, "Remove this line."));
     };
     let known = declaration.roles.iter().skip(1).any(|role| role.prefix == name.prefix);
     if known && name.number <= CLIENTS_MAX {
@@ -371,31 +372,31 @@ fn new_client(
     let message = format!("{name} is not a valid client name.");
     let prefix = role.prefix;
     let hint = format!("Clients are named {prefix}1 to {prefix}{CLIENTS_MAX}.");
-    Some(Diagnostic::new(line, place, message, hint))
+    Some(Diagnostic::new(line, location, message, hint))
 }
 
-fn operation(
+fn validate_operation(
     declaration: &Declaration,
     call: &OperationCall,
     line: u32,
-    place: Place,
+    location: Location,
 ) -> Option<Diagnostic> {
-    let head = Place { length: call.name.chars().count() as u32, ..place };
+    let head = Location { length: call.name.chars().count() as u32, ..location };
     let Some(known) = declaration.operations.iter().find(|op| op.name == call.name) else {
         let known = declaration.operations.iter().map(|operation| operation.name);
-        let mut wrong = unknown("operation", &call.name, known, line, head)?;
+        let mut error = unknown("operation", &call.name, known, line, head)?;
         if let Some(hint) = super::hints::command(&call.name, declaration) {
-            wrong.hint = hint;
+            error.hint = hint;
         } else if declaration.operations.is_empty() && declaration.is_live("rate") {
-            wrong.hint = "These clients generate their own requests. Write “client c1” and \
+            error.hint = "These clients generate their own requests. Write “client c1” and \
                           “set rate 100/s”."
                 .to_string();
         }
-        return Some(wrong);
+        return Some(error);
     };
-    let mut form = known.name.to_string();
+    let mut usage = known.name.to_string();
     for argument in known.arguments {
-        form.push_str(match argument {
+        usage.push_str(match argument {
             Argument::Key => " KEY",
             Argument::Value => " [VALUE]",
         });
@@ -408,56 +409,63 @@ fn operation(
     } else {
         return None;
     };
-    Some(Diagnostic::new(line, place, message, format!("Usage: {form}")))
+    Some(Diagnostic::new(line, location, message, format!("Usage: {usage}")))
 }
 
-fn order(
+fn validate_command(
     declaration: &Declaration,
-    call: &OrderCall,
+    call: &CommandCall,
     line: u32,
-    place: Place,
+    location: Location,
 ) -> Option<Diagnostic> {
-    if let Some(manner) = call.name.strip_prefix(TRAITOR) {
-        let manners = words::manners(declaration);
-        if manners.is_empty() {
+    if let Some(behaviour) = call.name.strip_prefix(TRAITOR) {
+        let behaviours = words::behaviours(declaration);
+        if behaviours.is_empty() {
             let message = format!("{} has no traitors.", declaration.title);
-            return Some(Diagnostic::new(line, place, message, "Remove this line."));
+            return Some(Diagnostic::new(line, location, message, "Remove this line."));
         }
-        if !manners.contains(&manner) {
-            return unknown("traitor behaviour", manner, manners.into_iter(), line, place);
+        if !behaviours.contains(&behaviour) {
+            return unknown("traitor behaviour", behaviour, behaviours.into_iter(), line, location);
         }
     }
     if declaration.commands().next().is_none() {
         let message = format!("{} has no operator commands.", declaration.title);
-        return Some(Diagnostic::new(line, place, message, "Remove this line."));
+        return Some(Diagnostic::new(line, location, message, "Remove this line."));
     }
-    let Some(known) = declaration.commands().find(|order| order.name == call.name) else {
-        let known = declaration.commands().map(|order| order.name);
-        return unknown("command", &call.name, known, line, place);
+    let Some(known) = declaration.commands().find(|command| command.name == call.name) else {
+        let known = declaration.commands().map(|command| command.name);
+        return unknown("command", &call.name, known, line, location);
     };
-    let mut form = known.name.to_string();
+    let mut usage = known.name.to_string();
     let mut given = call.arguments.iter();
     let mut fits = true;
     for argument in known.arguments {
         let (word, taken) = match argument {
-            CommandArgument::Node => (" n3", matches!(given.next(), Some(OrderWord::Node(_)))),
-            CommandArgument::Number => (" 5", matches!(given.next(), Some(OrderWord::Number(_)))),
+            CommandArgument::Node => (" n3", matches!(given.next(), Some(CommandValue::Node(_)))),
+            CommandArgument::Number => {
+                (" 5", matches!(given.next(), Some(CommandValue::Number(_))))
+            }
             CommandArgument::Nodes => {
-                let all = given.clone().all(|word| matches!(word, OrderWord::Node(_)));
+                let all = given.clone().all(|word| matches!(word, CommandValue::Node(_)));
                 (" n1 n2 n3", given.by_ref().count() > 0 && all)
             }
         };
-        form.push_str(word);
+        usage.push_str(word);
         fits &= taken;
     }
     if fits && given.next().is_none() {
         return None;
     }
     let message = format!("wrong arguments for the command {}.", known.name);
-    Some(Diagnostic::new(line, place, message, format!("For example: {form}")))
+    Some(Diagnostic::new(line, location, message, format!("For example: {usage}")))
 }
 
-fn check(declaration: &Declaration, name: &str, line: u32, place: Place) -> Option<Diagnostic> {
+fn validate_check(
+    declaration: &Declaration,
+    name: &str,
+    line: u32,
+    location: Location,
+) -> Option<Diagnostic> {
     if words::check_index(declaration, name).is_some() {
         return None;
     }
@@ -467,7 +475,7 @@ fn check(declaration: &Declaration, name: &str, line: u32, place: Place) -> Opti
         let message = format!("the measurement {word} needs a comparison.");
         return Some(Diagnostic::new(
             line,
-            place,
+            location,
             message,
             format!("For example: {word} {example}"),
         ));
@@ -478,21 +486,21 @@ fn check(declaration: &Declaration, name: &str, line: u32, place: Place) -> Opti
         && first == "leader"
     {
         let hint = format!("Did you mean leader {node}?");
-        return Some(Diagnostic::new(line, place, format!("unknown check “{name}”."), hint));
+        return Some(Diagnostic::new(line, location, format!("unknown check “{name}”."), hint));
     }
     let is_compared = name.rsplit(' ').next().is_some_and(|it| it.starts_with(char::is_numeric));
     if is_compared && (first == MESSAGES || first == "sent" || is_message(&first)) {
         let kind = name.split(' ').find(is_message).map(|kind| format!(" {kind}"));
-        let sign = name.split(' ').find(|word| ["<", "<=", ">", ">="].contains(word));
+        let operator = name.split(' ').find(|word| ["<", "<=", ">", ">="].contains(word));
         let count = name.rsplit(' ').next().and_then(|word| word.parse::<u64>().ok());
-        let (kind, sign, count) =
-            (kind.unwrap_or_default(), sign.unwrap_or("="), count.unwrap_or(10));
-        let hint = format!("For example: {MESSAGES}{kind} {sign} {count}");
+        let (kind, operator, count) =
+            (kind.unwrap_or_default(), operator.unwrap_or("="), count.unwrap_or(10));
+        let hint = format!("For example: {MESSAGES}{kind} {operator} {count}");
         let message = match first {
             MESSAGES => "a count of messages needs a comparison.",
             _ => "a count of messages needs the word “messages” and a comparison.",
         };
-        return Some(Diagnostic::new(line, place, message, hint));
+        return Some(Diagnostic::new(line, location, message, hint));
     }
     let own: Vec<String> =
         declaration.checks.iter().map(|check| words::check_words(check.plain)).collect();
@@ -514,20 +522,20 @@ fn check(declaration: &Declaration, name: &str, line: u32, place: Place) -> Opti
         }
         None => suggest("", &known),
     };
-    Some(Diagnostic::new(line, place, message, hint))
+    Some(Diagnostic::new(line, location, message, hint))
 }
 
-fn placeholder(
+fn validate_placeholder(
     declaration: &Declaration,
     event: Option<&str>,
     field: &str,
     line: u32,
-    place: Place,
+    location: Location,
 ) -> Option<Diagnostic> {
     let Some(event) = event else {
         let message = format!("{{{field}}} has no value here, because this caption has no event.");
         let hint = "Placeholders only work in captions of the form `when EVENT say`.";
-        return Some(Diagnostic::new(line, place, message, hint));
+        return Some(Diagnostic::new(line, location, message, hint));
     };
     // An unknown event gets its own error, at the event's name.
     let known = words::event(declaration, event)?;
@@ -536,5 +544,5 @@ fn placeholder(
         return None;
     }
     let message = format!("the event “{event}” has no field {{{field}}}.");
-    Some(Diagnostic::new(line, place, message, suggest(field, &names)))
+    Some(Diagnostic::new(line, location, message, suggest(field, &names)))
 }
