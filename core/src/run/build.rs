@@ -1,4 +1,4 @@
-//! From a checked text to a world at time 0. Never judges the text.
+//! Builds the world at time 0 from a scenario that has already been validated.
 
 use crate::declare::{Declaration, Parameter};
 use crate::process::{NodeId, Role};
@@ -12,19 +12,21 @@ use crate::world::{
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-/// The run's nodes in order: servers, services, then clients as their lines stand.
+/// The names of a scenario's nodes, indexed by node ID: servers, then services, then clients in the
+/// order of their lines.
 pub fn names_of(scenario: &Scenario, declaration: &Declaration) -> Vec<Name> {
     let servers =
-        (0..scenario.nodes()).map(|place| Name { prefix: 'n', ..declaration.server(place) });
+        (0..scenario.nodes()).map(|index| Name { prefix: 'n', ..declaration.server(index) });
     let services = scenario.services(declaration);
     servers.chain(services).chain(scenario.client_names(declaration)).collect()
 }
 
-/// The world of a text that names one of these protocols, its nodes booted: for who only wants
-/// to play on. A `Run` keeps the trace, too, tells, judges and goes back.
+/// Builds the booted world of a scenario that names one of the `known` protocols. Use it if you
+/// only need to step forward; a [`Run`](super::Run) also keeps the trace, judges expectations and
+/// rewinds.
 ///
 /// # Errors
-/// Everything that is wrong with the text.
+/// Returns a diagnostic for each mistake in the scenario.
 pub fn world_among(text: &str, known: &[Registered]) -> Result<World, Vec<Diagnostic>> {
     let declarations: Vec<_> = known.iter().map(|protocol| protocol.declaration).collect();
     let scenario = parse(text, &declarations)?;
@@ -45,7 +47,7 @@ pub(super) fn mention_selection(mut errors: Vec<Diagnostic>) -> Vec<Diagnostic> 
     errors
 }
 
-/// The world of a checked text, its nodes booted.
+/// The booted world of a validated scenario.
 pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
     let names = names_of(scenario, protocol.declaration);
     let (servers, services) =
@@ -116,12 +118,12 @@ fn fresh_node(name: Name, role: Role) -> Node {
     }
 }
 
-/// The values of the declared parameters, in their order: (lowest, highest).
+/// The value of each declared parameter as (lowest, highest), in the order of declaration.
 pub fn parameters_of(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, u64)> {
     parameters_at(scenario, declaration, None)
 }
 
-/// The same for one node, whose own `set` lines come first.
+/// Like [`parameters_of`], but the `set` lines for `node` take precedence.
 pub(crate) fn parameters_at(
     scenario: &Scenario,
     declaration: &Declaration,
@@ -143,11 +145,11 @@ fn rules_off(scenario: &Scenario, declaration: &Declaration) -> u32 {
 
 fn links_of(scenario: &Scenario, names: &[Name]) -> Links {
     let mut links = Links::new(scenario.latency());
-    for (link, law) in scenario.network() {
+    for (link, setting) in scenario.network() {
         let ends = link.map(|link| (find(names, link.from), find(names, link.to)));
         match ends {
-            None => links.set(None, law),
-            Some((Some(from), Some(to))) => links.set(Some((from, to)), law),
+            None => links.set(None, setting),
+            Some((Some(from), Some(to))) => links.set(Some((from, to)), setting),
             Some(_) => {}
         }
     }

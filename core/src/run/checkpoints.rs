@@ -1,113 +1,116 @@
-//! Worlds kept to go back to, within a bound of memory: how many there are depends on what
-//! they weigh. Never more than `BYTES_MAX` in all beyond what they share with the run itself;
-//! when that is reached every second one goes, so that the way from one to the next stays
-//! even.
+//! Copies of the world to rewind to, within a memory limit. Not counting what they share with the
+//! live world, they own at most `BYTES_MAX` bytes. Beyond that, every second one is dropped, so
+//! they stay evenly spaced.
 
 use super::judge::Progress;
 use crate::world::World;
 use alloc::vec::Vec;
 
-/// All checkpoints of a run together own at most so many bytes.
+/// The most bytes that the checkpoints of one run may own together.
 pub const BYTES_MAX: usize = 16 << 20;
 
-/// Effort between checkpoints at first. A step is 1; a boot is more, for it reads a whole disk.
-const EFFORT: u64 = 1_000;
+/// The initial effort between checkpoints. A step costs 1, and a boot costs more because it reads a
+/// whole disk.
+const INITIAL_SPACING: u64 = 1_000;
 
-/// So many records read at a boot cost as much as one step.
+/// Reading this many records at boot costs as much effort as one step.
 pub const RECORDS_PER_STEP: u64 = 8;
 
-/// What a world has in common with so many checkpoints before it, it shares with them.
-const LEAN_ON: usize = 4;
+/// A new checkpoint shares equal data with up to this many earlier ones.
+const SHARE_WITH_MAX: usize = 4;
 
-/// A world, and how far the judge was.
+/// A copy of the world, and the judge's state at that point.
 pub struct Checkpoint {
-    /// Steps of that world.
+    /// The number of steps that the world has taken.
     pub steps: u64,
-    /// Its time, virtual µs.
+    /// The world's time, in virtual µs.
     pub time_us: u64,
-    /// It goes on exactly as the run did.
+    /// Stepping it gives exactly the events that the run had.
     pub world: World,
-    /// What was decided by then.
+    /// The judge's state.
     pub judge: Progress,
-    /// What it owns beyond what the next one has, bytes.
-    weight: usize,
+    /// The bytes that it does not share with the next checkpoint.
+    size_bytes: usize,
 }
 
-/// See the file's head.
+/// A run's checkpoints, oldest first.
 pub struct Checkpoints {
     kept: Vec<Checkpoint>,
-    /// Effort between two of them.
+    /// The effort between two checkpoints.
     spacing: u64,
-    /// Effort at the head since the last.
+    /// The effort spent at the head since the last checkpoint.
     effort: u64,
 }
 
 impl Checkpoints {
-    /// None yet.
     pub fn new() -> Checkpoints {
-        Checkpoints { kept: Vec::new(), spacing: EFFORT, effort: 0 }
+        Checkpoints { kept: Vec::new(), spacing: INITIAL_SPACING, effort: 0 }
     }
 
-    /// From now on none is due.
+    /// Makes sure that no further checkpoint falls due.
     pub fn stop(&mut self) {
         self.spacing = u64::MAX;
     }
 
-    /// So much has been done at the head; whether the next checkpoint is due.
+    /// Records effort spent at the head, and returns whether a checkpoint is due.
     pub fn spend(&mut self, effort: u64) -> bool {
         self.effort += effort;
         self.effort >= self.spacing
     }
 
-    /// Keeps the world as it is, if it can be copied.
+    /// Takes a checkpoint of the world, if it can be copied.
     pub fn keep(&mut self, world: &mut World, judge: Progress) {
         self.effort = 0;
-        // Not only on the last: a node may have been down then.
-        self.kept.iter().rev().take(LEAN_ON).for_each(|earlier| world.lean_on(&earlier.world));
+        // The last checkpoint alone is not enough, because a node may have been down then.
+        self.kept
+            .iter()
+            .rev()
+            .take(SHARE_WITH_MAX)
+            .for_each(|earlier| world.lean_on(&earlier.world));
         if let Some(last) = self.kept.last_mut() {
-            last.weigh(world);
+            last.measure(world);
         }
         let Some(copy) = world.copy() else { return };
         let (steps, time_us) = (world.kernel.steps, world.kernel.now_us);
-        let mut checkpoint = Checkpoint { steps, time_us, world: copy, judge, weight: 0 };
-        // What the world beside it shares now, it may change later; then it owns that.
-        checkpoint.weigh(world);
+        let mut checkpoint = Checkpoint { steps, time_us, world: copy, judge, size_bytes: 0 };
+        // The live world may later change what the two share, so the next call measures again.
+        checkpoint.measure(world);
         self.kept.push(checkpoint);
         while self.bytes() > BYTES_MAX && !self.kept.is_empty() {
             self.thin();
         }
     }
 
+    /// Drops every second checkpoint, or the only one, and doubles the spacing.
     fn thin(&mut self) {
-        let alone = self.kept.len() == 1;
-        let mut rank = 0;
+        let is_only = self.kept.len() == 1;
+        let mut position = 0;
         self.kept.retain(|_| {
-            rank += 1;
-            rank % 2 == 1 && !alone
+            position += 1;
+            position % 2 == 1 && !is_only
         });
-        for place in 1..self.kept.len() {
-            let (before, from) = self.kept.split_at_mut(place);
-            before[place - 1].weigh(&from[0].world);
+        for index in 1..self.kept.len() {
+            let (before, from) = self.kept.split_at_mut(index);
+            before[index - 1].measure(&from[0].world);
         }
         self.spacing *= 2;
     }
 
-    /// What all of them own, bytes.
+    /// The bytes that all checkpoints own together.
     pub fn bytes(&self) -> usize {
-        self.kept.iter().map(|checkpoint| checkpoint.weight).sum()
+        self.kept.iter().map(|checkpoint| checkpoint.size_bytes).sum()
     }
 
-    /// How many there are.
     pub fn len(&self) -> usize {
         self.kept.len()
     }
 
-    /// The last of those of which this holds up to there.
-    pub fn last_with(&self, holds: impl Fn(&Checkpoint) -> bool) -> Option<&Checkpoint> {
-        self.kept[..self.kept.partition_point(holds)].last()
+    /// The last checkpoint that satisfies the predicate, which must be true of a prefix of them.
+    pub fn last_with(&self, is_early_enough: impl Fn(&Checkpoint) -> bool) -> Option<&Checkpoint> {
+        self.kept[..self.kept.partition_point(is_early_enough)].last()
     }
 
-    /// Forgets those from `time_us` on.
+    /// Drops the checkpoints from `time_us` on.
     pub fn forget_from(&mut self, time_us: u64) {
         let kept = self.kept.partition_point(|checkpoint| checkpoint.time_us < time_us);
         if kept < self.kept.len() {
@@ -116,21 +119,22 @@ impl Checkpoints {
         }
     }
 
-    /// The run is judged anew: what was decided after so many steps.
-    pub fn judged(&mut self, steps: u64, judge: impl FnOnce() -> Progress) {
-        if let Ok(place) = self.kept.binary_search_by_key(&steps, |kept| kept.steps) {
-            self.kept[place].judge = judge();
+    /// Replaces the judge's state in the checkpoint taken after `steps` steps, if there is one.
+    pub fn update_progress(&mut self, steps: u64, judge: impl FnOnce() -> Progress) {
+        if let Ok(index) = self.kept.binary_search_by_key(&steps, |kept| kept.steps) {
+            self.kept[index].judge = judge();
         }
     }
 
-    /// All worlds, to give them another script.
+    /// The worlds of all checkpoints, so that an edit can replace their script.
     pub fn worlds(&mut self) -> impl Iterator<Item = &mut World> {
         self.kept.iter_mut().map(|checkpoint| &mut checkpoint.world)
     }
 }
 
 impl Checkpoint {
-    fn weigh(&mut self, next: &World) {
-        self.weight = size_of::<Checkpoint>() + self.judge.weight() + self.world.weight(next);
+    fn measure(&mut self, next: &World) {
+        self.size_bytes =
+            size_of::<Checkpoint>() + self.judge.heap_size() + self.world.weight(next);
     }
 }

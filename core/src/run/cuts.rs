@@ -1,7 +1,6 @@
-//! Cuts through a run: for each snapshot that a protocol takes, the event at which each server
-//! recorded its state. A protocol says so by an event called `declare::CUT` whose index is the
-//! snapshot's number. Whether a cut is consistent is judged here by the trace alone: by what
-//! left and what was taken, whatever the protocol believes.
+//! Finds the cuts of a run: for each snapshot that a protocol takes, the event at which each server
+//! recorded its state. The protocol marks that with a `declare::CUT` event whose index is the
+//! snapshot's number. Consistency is judged from the trace alone, whatever the protocol believes.
 
 use super::Run;
 use crate::declare;
@@ -10,41 +9,43 @@ use crate::world::{EventId, TraceEvent, TraceEventKind};
 use alloc::vec::Vec;
 use litemap::LiteMap;
 
-/// One snapshot, as a line through the space-time diagram: what happened at a node up to and
-/// with its event lies before the cut, all else after it.
+/// One snapshot, as a line through the space-time diagram. A node's events up to and including the
+/// one at which it recorded are before the cut, and the rest are after it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Cut {
     /// The snapshot's number.
     pub number: u64,
-    /// Node (its place in the run) and event at which it recorded, in the order of time; a node
-    /// that records twice counts by the first.
+    /// Each node's ID and the event at which it recorded, in order of time. If a node records
+    /// twice, the first time counts.
     pub events: Vec<(u16, EventId)>,
     /// Whether every server has recorded.
     pub complete: bool,
-    /// What makes it inconsistent: the events (leaves, taken) of each message that is taken before
-    /// the cut and leaves after it. Only among nodes that have recorded.
+    /// The messages that make the cut inconsistent, because they are sent after it and delivered
+    /// before it, as (send event, delivery event). Only nodes that have recorded count.
     pub backwards: Vec<(EventId, EventId)>,
-    /// What is on its way through it: the events (leaves, taken) of each message that leaves
-    /// before the cut and is taken after it, as far as it has been taken.
+    /// The messages in flight across the cut, as (send event, delivery event). A message is listed
+    /// only once it has been delivered.
     pub across: Vec<(EventId, EventId)>,
 }
 
 impl Cut {
-    /// No message is received before it that is sent after it (Chandy and Lamport 1985, §2;
-    /// Mattern 1989): some instant of some run with the same messages looks like this.
+    /// Whether no message is sent after the cut and received before it (Chandy and Lamport 1985,
+    /// §2; Mattern 1989). If so, some run with the same messages passes through this state.
     pub fn is_consistent(&self) -> bool {
         self.backwards.is_empty()
     }
 
     /// The event at which a node recorded.
-    fn of(&self, node: u16) -> Option<EventId> {
+    fn recorded_at(&self, node: u16) -> Option<EventId> {
         self.events.iter().find(|(known, _)| *known == node).map(|(_, event)| *event)
     }
 
-    /// Where a message lies that goes from one recorded node to another.
-    fn place(&mut self, send: (EventId, &TraceEvent), receive: (EventId, &TraceEvent)) {
-        let (Some(from), Some(to)) = (self.of(send.1.node.0), self.of(receive.1.node.0)) else {
+    /// Records a message that crosses the cut, if both of its nodes have recorded.
+    fn classify(&mut self, send: (EventId, &TraceEvent), receive: (EventId, &TraceEvent)) {
+        let (Some(from), Some(to)) =
+            (self.recorded_at(send.1.node.0), self.recorded_at(receive.1.node.0))
+        else {
             return;
         };
         match (send.0 <= from, receive.0 <= to) {
@@ -56,11 +57,12 @@ impl Cut {
 }
 
 impl Run {
-    /// The cuts up to the cursor, in the order in which they began; none under a protocol that
-    /// declares no event `declare::CUT`. A message counts from the event by which its sender
-    /// says that it leaves (`declare::LEAVES`) to the one by which its receiver takes it
-    /// (`declare::TAKEN`): one that waits in its receiver for an earlier one is still on its way,
-    /// and markers are not part of what a snapshot looks at.
+    /// The snapshots' cuts up to the cursor, in the order in which they began. It is empty unless
+    /// the protocol declares a [`declare::CUT`] event.
+    ///
+    /// A message is in flight from its sender's [`declare::LEAVES`] event to its receiver's
+    /// [`declare::TAKEN`] event. So one that the receiver buffers behind an earlier message is
+    /// still in flight, and markers do not count.
     pub fn cuts(&self) -> Vec<Cut> {
         let events = self.events();
         let declared = self.declaration().events;
@@ -74,7 +76,7 @@ impl Run {
         let mut leaves: LiteMap<(NodeId, NodeId, u32), EventId> = LiteMap::new();
         for (id, event, name) in named {
             match name {
-                declare::CUT => note(&mut cuts, id, event),
+                declare::CUT => record_state(&mut cuts, id, event),
                 declare::LEAVES => {
                     leaves.insert((event.node, event.peer, event.b), id);
                 }
@@ -85,7 +87,7 @@ impl Run {
         for (id, event) in taken {
             let Some(&left) = leaves.get(&(event.peer, event.node, event.b)) else { continue };
             let (send, receive) = ((left, &events[left as usize]), (id, event));
-            cuts.iter_mut().for_each(|cut| cut.place(send, receive));
+            cuts.iter_mut().for_each(|cut| cut.classify(send, receive));
         }
         let servers = usize::from(self.world().kernel.servers);
         cuts.iter_mut().for_each(|cut| cut.complete = cut.events.len() == servers);
@@ -93,14 +95,14 @@ impl Run {
     }
 }
 
-/// A node records its part of a snapshot.
-fn note(cuts: &mut Vec<Cut>, id: EventId, event: &TraceEvent) {
+/// Adds the event at which a node recorded its state to that snapshot's cut.
+fn record_state(cuts: &mut Vec<Cut>, id: EventId, event: &TraceEvent) {
     let number = u64::from(event.b);
-    let place = cuts.iter().position(|cut| cut.number == number).unwrap_or(cuts.len());
-    if place == cuts.len() {
+    let index = cuts.iter().position(|cut| cut.number == number).unwrap_or(cuts.len());
+    if index == cuts.len() {
         cuts.push(Cut { number, ..Cut::default() });
     }
-    if cuts[place].of(event.node.0).is_none() {
-        cuts[place].events.push((event.node.0, id));
+    if cuts[index].recorded_at(event.node.0).is_none() {
+        cuts[index].events.push((event.node.0, id));
     }
 }

@@ -1,7 +1,7 @@
 //! The protocol's diagram at the cursor.
 //!
-//! Its history is noted in a second copy of the world, which follows the cursor only when somebody
-//! draws. So a run that is never drawn pays nothing.
+//! The diagram's history is collected from a second copy of the world, which follows the cursor
+//! only on demand. So a run that is never drawn pays nothing.
 
 use super::Run;
 use super::outages::Outages;
@@ -11,15 +11,15 @@ use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
-/// History begins at a multiple of so many events. That bounds its memory and the cost of a seek,
+/// History begins at a multiple of this many events. That bounds its memory and the cost of a seek,
 /// and keeps a picture independent of how the cursor got there.
-const CHAPTER_EVENTS: u32 = 100_000;
-/// It reaches back at least so many events.
-const LEAST_EVENTS: u32 = 25_000;
+const HISTORY_ALIGNMENT_EVENTS: u32 = 100_000;
+/// History reaches back at least this many events.
+const HISTORY_EVENTS_MIN: u32 = 25_000;
 
-/// What has been worked out for drawing. It is dropped when the scenario changes.
+/// What has been computed for drawing. It is dropped when the scenario changes.
 #[derive(Default)]
-pub(super) struct Drawn {
+pub(super) struct DiagramCache {
     follower: Option<Follower>,
     /// The first event that sent each kind of message, among the first `scanned` events.
     first_sent: BTreeMap<u8, usize>,
@@ -27,6 +27,7 @@ pub(super) struct Drawn {
     outages: Outages,
 }
 
+/// A copy of the world that has collected history from event `start` on.
 struct Follower {
     start: u32,
     world: World,
@@ -43,22 +44,22 @@ impl Run {
         past.complete(&mut diagram, world, trace);
         (diagram.delay_us, diagram.end_us) = (self.median_flight_us(), self.end_us());
 
-        let drawn = &mut *self.drawn.borrow_mut();
-        for (place, event) in trace.iter().enumerate().skip(drawn.scanned) {
+        let cache = &mut *self.diagram_cache.borrow_mut();
+        for (index, event) in trace.iter().enumerate().skip(cache.scanned) {
             if event.what == TraceEventKind::Send {
-                drawn.first_sent.entry(event.sub).or_insert(place);
+                cache.first_sent.entry(event.sub).or_insert(index);
             }
-            drawn.outages.follow(place, event, &self.names);
+            cache.outages.follow(index, event, &self.names);
         }
         if diagram.plots_load() {
             for panel in &mut diagram.panels {
                 if let Panel::Plot(plot) = panel {
-                    plot.bands.extend(drawn.outages.bands(trace.len()));
+                    plot.bands.extend(cache.outages.bands(trace.len()));
                 }
             }
         }
-        drawn.scanned = drawn.scanned.max(trace.len());
-        let sent = drawn.first_sent.iter().filter(|(_, first)| **first < trace.len());
+        cache.scanned = cache.scanned.max(trace.len());
+        let sent = cache.first_sent.iter().filter(|(_, first)| **first < trace.len());
         diagram.kinds = sent.map(|(kind, _)| *kind).collect();
         diagram
     }
@@ -68,11 +69,12 @@ impl Run {
         self.world.members.traces(&self.world.kernel, self.events())
     }
 
-    /// The notes up to the cursor, or beyond it.
+    /// The history up to the cursor. After a rewind it may reach further.
     fn history(&self) -> Rc<History> {
         let cursor = self.world.kernel.events;
-        let start = cursor.saturating_sub(LEAST_EVENTS) / CHAPTER_EVENTS * CHAPTER_EVENTS;
-        let slot = &mut self.drawn.borrow_mut().follower;
+        let start = cursor.saturating_sub(HISTORY_EVENTS_MIN) / HISTORY_ALIGNMENT_EVENTS
+            * HISTORY_ALIGNMENT_EVENTS;
+        let slot = &mut self.diagram_cache.borrow_mut().follower;
         let kept = slot.take().filter(|follower| follower.start == start);
         let Follower { world, history, .. } =
             slot.insert(kept.unwrap_or_else(|| self.follower(start)));
@@ -91,7 +93,7 @@ impl Run {
 
     fn follower(&self, start: u32) -> Follower {
         let kept = self.checkpoints.last_with(|kept| kept.world.kernel.events < start);
-        let mut world = self.copy_of(kept);
+        let mut world = self.world_from(kept);
         while world.kernel.events < start && world.step() {
             world.kernel.out.clear();
         }

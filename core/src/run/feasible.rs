@@ -1,7 +1,7 @@
-//! Whether an action can be done at the cursor. It is tried on a copy of the world, so the answer is
-//! exactly what would happen to its line.
+//! Whether an action can be done at the cursor. It is tried on a copy of the world, so the answer
+//! is exactly what would happen to its line.
 
-use super::{Edit, Run, STEPS_PER_CALL, story};
+use super::{Edit, Run, STEPS_PER_CALL, line_effects};
 use crate::scenario::ast::Action;
 use crate::scenario::{Diagnostic, shorten};
 use crate::world::{LineClass, Script, Skip, TraceEvent, TraceEventKind};
@@ -38,7 +38,7 @@ impl Run {
         let (why, hint) = if is(Skip::Nobody) {
             ("no node has that role".into(), "Name a node, such as n1, or try again later.")
         } else {
-            (story::reason(skipped.b, skipped.node, &self.names), "")
+            (line_effects::skip_reason(skipped.b, skipped.node, &self.names), "")
         };
         Err(alloc::vec![Diagnostic {
             line: 1,
@@ -49,14 +49,15 @@ impl Run {
         }])
     }
 
-    /// Plays a copy of the run up to the new line; the `Skipped` event, if the line causes one.
+    /// Plays a copy of the run up to the new line, and returns its `Skipped` event if it causes
+    /// one.
     fn try_line(&self, edit: &Edit) -> Result<Option<TraceEvent>, Vec<Diagnostic>> {
-        let scenario = self.parsed(&edit.replaced)?;
+        let scenario = self.parse_scenario(&edit.replaced)?;
         let script = Script::new(&scenario, self.declaration(), self.world.names());
         let Some(rank) = script.at.iter().position(|at| at.line == edit.line) else {
             return Ok(None);
         };
-        let mut world = self.world.copy().unwrap_or_else(|| self.copy_of(None));
+        let mut world = self.world.copy().unwrap_or_else(|| self.world_from(None));
         world.set_script(Rc::new(script));
         let is_of_line = |event: &&TraceEvent| {
             matches!(event.what, TraceEventKind::Line | TraceEventKind::Skipped)

@@ -1,4 +1,4 @@
-//! All that a node says of itself when somebody looks, by name.
+//! Lists a node's state as named fields.
 
 use super::{Run, seconds};
 use crate::process::NodeId;
@@ -9,14 +9,18 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 impl Run {
-    /// All that a node says of itself, by name; a node that is down says nothing but that.
+    /// The named node's state at the cursor, as (field, value). Returns `None` if there is no such
+    /// node.
+    ///
+    /// The fields are `status`, then the protocol's own, such as Raft's `term`, then `disk`,
+    /// `clock`, `wall clock` and `inbox`. A node that is down has none of the protocol's fields.
     pub fn inspect(&self, name: &str) -> Option<Vec<(String, String)>> {
-        let place = self.names.iter().position(|known| known == name)?;
-        Some(fields(&self.world, NodeId(place as u16), self.now_us))
+        let index = self.names.iter().position(|known| known == name)?;
+        Some(fields(&self.world, NodeId(index as u16), self.now_us))
     }
 }
 
-/// Whether a node can act, in a word.
+/// The value of a node's `status` field.
 pub(super) fn status_word(node: &Node) -> &'static str {
     match node.status {
         Status::Up if node.halted => "halted",
@@ -26,12 +30,12 @@ pub(super) fn status_word(node: &Node) -> &'static str {
     }
 }
 
-/// What a node of a world says, its clocks read at this time, virtual µs.
+/// A node's fields, with its clocks read at virtual time `now_us`.
 pub(super) fn fields(world: &World, id: NodeId, now_us: u64) -> Vec<(String, String)> {
     let node = world.kernel.node(id);
     let mut fields = alloc::vec![("status".to_string(), status_word(node).to_string())];
-    if let Some(seen) = world.members.inspect(id) {
-        fields.extend(seen.fields);
+    if let Some(inspection) = world.members.inspect(id) {
+        fields.extend(inspection.fields);
     }
     let disk = &node.disk;
     fields.push(("disk".to_string(), format!("{} records, {} synced", disk.written, disk.durable)));

@@ -22,7 +22,7 @@ pub struct Measurements {
 }
 
 impl Measurements {
-    /// None if the protocol measures nothing.
+    /// The measurements at the cursor. Returns `None` if the protocol measures nothing.
     pub fn of(run: &Run) -> Option<Measurements> {
         let (meter, now_us) = (run.world().members.meter()?, run.time_us());
         let sampled = Measure::ALL.iter().filter(|measure| measure.is_sampled());
@@ -30,7 +30,7 @@ impl Measurements {
         Some(Measurements { series, ..Measurements::latest(run)? })
     }
 
-    /// The same without any series.
+    /// Like [`of`](Measurements::of), but without the series.
     pub fn latest(run: &Run) -> Option<Measurements> {
         let (meter, now_us) = (run.world().members.meter()?, run.time_us());
         Some(Measurements {

@@ -1,67 +1,139 @@
-//! A run: a text being played. What page, tests and tools all drive. It holds the world at
-//! the cursor, the trace up to the head, and checkpoints to go back to.
+//! Plays a scenario, moves back and forth in it, edits it, and judges the result.
 //!
-//! Invariant: the world at the cursor is what a fresh run of the text gives at that time.
+//! A *scenario* is a short text that names a protocol, its nodes and clients, the faults to inject
+//! and what to expect. A [`Run`] simulates it. The scenario contains the random seed, so it gives
+//! the same events on every machine. This page explains the terms, and [`Run`] has examples and a
+//! table of its methods.
+//!
+//! # Time: cursor, head and end
+//!
+//! All times are *virtual*, in microseconds since the start. The simulator works in *steps*, such
+//! as delivering one message or firing one timer. Each step appends any number of
+//! [events](TraceEvent) to the *trace*, and an event's ID is its index there.
+//!
+//! ```text
+//! 0                 cursor              head                end
+//! |-------------------|===================|. . . . . . . . . .|
+//!     has happened      computed earlier     not computed yet
+//! ```
+//!
+//! - The *cursor* ([`Run::time_us`]) is the present. Methods describe the run at the cursor unless
+//!   they say otherwise.
+//! - The *head* ([`Run::head_us`]) is the furthest time that has been computed.
+//! - The *end* ([`Run::end_us`]) comes from the scenario's `end` line, if it has one. The cursor
+//!   never passes it.
+//!
+//! # Seeking
+//!
+//! [`Run::seek`] moves the cursor in either direction. To go back, the run restores an earlier copy
+//! of the simulated [`World`], a *checkpoint*, and replays from there. However the cursor reached a
+//! time, the world is exactly what a fresh run of the same scenario gives at that time.
+//!
+//! # Editing
+//!
+//! The only way to influence a run is to change its scenario. [`Run::act`] adds a line, such as a
+//! crash, just after the cursor, and [`Run::edit`] replaces the whole scenario. Both keep the
+//! events that the change cannot affect and discard the rest. So [`Run::text`] always reproduces
+//! the run, including everything that you did to it.
+//!
+//! # Verdicts
+//!
+//! A protocol declares *checks*, such as "one leader per term", and a scenario can add
+//! *expectations* in `expect`, `always` and `never` lines. [`Run::verdicts`] gives a [`Verdict`] on
+//! each, and [`Verdict::status`] is one of these:
+//!
+//! | Status | Meaning |
+//! |---|---|
+//! | [`Holds`](VerdictStatus::Holds) | It was checked, and no violation was found |
+//! | [`Violated`](VerdictStatus::Violated) | The run contains a counterexample |
+//! | [`Unknown`](VerdictStatus::Unknown) | A search ran out of budget, or the run cannot tell yet |
+//! | [`NotJudged`](VerdictStatus::NotJudged) | It does not apply, or nothing exercised it |
+//! | [`NotDue`](VerdictStatus::NotDue) | It is an expectation whose time has not come |
+//!
+//! A scenario may expect a violation, for example to demonstrate a bug. So use [`Verdict::fails`]
+//! to decide whether a run has failed.
+//!
+//! # Limits
+//!
+//! One call takes at most [`STEPS_PER_CALL`] steps, a trace stops growing at [`EVENTS_MAX`] events,
+//! and checkpoints use at most [`BYTES_MAX`] bytes. [`Limit`] lists the simulator's other limits. A
+//! run that reaches a limit stops early, and its verdicts cover only the part that was played.
+//! [`Run::limit_before`] tells you whether that happened.
 
-mod account;
-mod actions;
-mod again;
-mod ails;
+mod act;
+mod action_bar;
+mod active_faults;
 mod build;
-mod cap;
-mod causes;
-mod change;
+mod caption_pins;
+mod captions;
+mod causality;
 mod checkpoints;
+mod chronicle;
 mod cite;
 mod compare;
-mod cones;
 mod counts;
+mod cursor;
 mod cuts;
+mod describe;
 mod diagram;
+mod edit;
+mod event_fields;
+mod explain_event;
 mod feasible;
 mod former_names;
-mod ghosts;
 mod inspect;
 mod judge;
-mod look;
+mod line_effects;
+mod lost_entries;
 mod measurements;
 mod menus;
+mod operations;
 mod outages;
 #[cfg(test)]
-mod papers;
-mod pins;
+mod paper_cost_tests;
+mod partition_report;
 mod properties;
+mod replay;
+mod stage;
 mod stall;
-mod story;
-mod tell;
+mod state_change;
+#[cfg(test)]
+mod switch_tests;
 #[cfg(test)]
 mod tests;
+mod timeline;
+mod trace_index;
 mod unjudged;
 mod verdict;
 mod warnings;
 mod why_not;
 mod yielding;
 
-pub use account::{Account, Before, Fired, Handled};
-pub use actions::ActionView;
-pub use again::{FieldChange, StateChange};
-pub use ails::AilNote;
+#[doc(hidden)]
+pub use crate::released_run::run::*;
+pub use act::Edit;
+pub use action_bar::ActionView;
+pub use active_faults::FaultNote;
 pub use build::{names_of, world_among};
-pub use cap::{PartitionReport, Side};
+pub use captions::Beat;
 pub use checkpoints::BYTES_MAX;
+pub use chronicle::{Chronicle, Link, Order};
 pub use cite::cite;
-pub use compare::{Parting, compare};
-pub use cones::{Chronicle, Link, Order};
+pub use compare::{Divergence, compare};
 pub use counts::{Counts, KindCount, Path};
+pub use cursor::Stop;
 pub use cuts::Cut;
+pub(crate) use describe::with_text;
+pub use describe::{seconds, words, words_of};
+pub use explain_event::{Account, Before, Fired, Handled};
 pub use former_names::former_check_name;
 pub use judge::GoalView;
-pub use look::{OperationState, OperationView, seconds};
+pub use line_effects::{AppliedAction, FlagView, LineState, LineView};
 pub use measurements::Measurements;
 pub use menus::Choice;
-pub use story::{Beat, Deed, FlagView, LineState, LineView};
-pub(crate) use tell::with_text;
-pub use tell::{words, words_of};
+pub use operations::{OperationState, OperationView};
+pub use partition_report::{PartitionReport, Side};
+pub use state_change::{FieldChange, StateChange};
 pub use unjudged::why_unjudged;
 pub use verdict::{Outcome, Verdict, VerdictStatus};
 pub use yielding::StepGuard;
@@ -69,96 +141,177 @@ pub use yielding::StepGuard;
 use crate::check::Violation;
 use crate::declare::Declaration;
 use crate::protocols::{PROTOCOLS, Registered};
-use crate::scenario::ast::{Action, Scenario};
-use crate::scenario::{
-    Diagnostic, Switched, insert_action, parse, parse_action, protocol_of_alias, set_time, switch,
-};
+use crate::scenario::ast::Scenario;
+use crate::scenario::{Diagnostic, parse};
 use crate::stamps::Stamps;
-use crate::world::{Limit, TraceEvent, TraceEventKind, World};
+#[cfg(doc)]
+use crate::world::Limit;
+use crate::world::{TraceEvent, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 pub(crate) use build::{parameters_at, parameters_of, world_of};
-use checkpoints::{Checkpoint, Checkpoints, RECORDS_PER_STEP};
+use checkpoints::Checkpoints;
 use core::cell::RefCell;
-use ghosts::Ghosts;
 pub(crate) use judge::Judge;
-use story::Story;
+use lost_entries::LostEntryCache;
+use trace_index::TraceIndex;
 use yielding::Yielding;
 
-/// A tool plays a text without an `end` for so long, µs.
+/// How long [`Run::finish`] plays a scenario that has no `end` line, in virtual µs.
 pub const PLAY_US: u64 = 10_000_000;
 
-/// One call of `advance` handles at most so many steps: a run at one instant can't hang a tab.
+/// The most steps that one call of [`Run::advance`], [`Run::seek`] or [`Run::finish`] takes. A run
+/// that never gets past one instant therefore cannot hang its caller.
 pub const STEPS_PER_CALL: u64 = 5_000_000;
 
-/// One call of `advance` lets guest programs do about so much counted work.
+/// Roughly how much counted work guest programs may do in one call of `advance`.
 const GUEST_WORK_PER_CALL: u64 = 5_000_000;
 
-/// A run has at most so many events: 64 MB of trace. `advance` and `step` go no further.
+/// The number of events at which a run stops, which is 64 MB of trace.
 pub const EVENTS_MAX: usize = 2_000_000;
 
-/// Why `advance` came back.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stop {
-    /// The time is reached.
-    Reached,
-    /// A check failed at the last event.
-    Violated,
-    /// The text's end is reached.
-    Ended,
-    /// So many steps are enough for one call, or the run has reached a [limit](Run::limit).
-    Budget,
-}
-
-/// What an action writes.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
-pub struct Edit {
-    /// Number of the new line, from 1.
-    pub line: u32,
-    /// The new line.
-    pub text: String,
-    /// Its time, µs.
-    pub at: u64,
-    /// The whole new text.
-    pub replaced: String,
-}
-
-/// See the file's head.
+/// A scenario being played: the simulated world, the trace of its events, and the verdicts so far.
+///
+/// The [module's page](self) explains the cursor, the head, editing, verdicts and limits.
+///
+/// # Methods by purpose
+///
+/// | To | Use |
+/// |---|---|
+/// | Start | [`new`](Self::new), or [`among`](Self::among) for a protocol of your own |
+/// | Play | [`finish`](Self::finish), [`advance`](Self::advance), [`step`](Self::step) |
+/// | Rewind | [`seek`](Self::seek), [`step_back`](Self::step_back) |
+/// | Tell the time | [`time_us`](Self::time_us), [`head_us`](Self::head_us), [`end_us`](Self::end_us), [`limit`](Self::limit) |
+/// | Change the scenario | [`act`](Self::act), [`edit`](Self::edit) |
+/// | Prepare a change | [`preview`](Self::preview), [`retimed`](Self::retimed), [`switched`](Self::switched), [`without_bug`](Self::without_bug) |
+/// | Judge | [`verdicts`](Self::verdicts), [`violation`](Self::violation), [`goals`](Self::goals), [`warnings`](Self::warnings) |
+/// | Look at nodes and clients | [`inspect`](Self::inspect), [`active_faults`](Self::active_faults), [`operations`](Self::operations), [`world`](Self::world) |
+/// | Read the trace | [`events`](Self::events), [`digest`](Self::digest), [`words_of`], [`compare`] |
+/// | Explain | [`account`](Self::account), [`state_change`](Self::state_change), [`why_not`](Self::why_not) |
+/// | Follow causality | [`relation`](Self::relation), [`past`](Self::past), [`future`](Self::future), [`cuts`](Self::cuts) |
+/// | Measure | [`counts`](Self::counts), [`partition_report`](Self::partition_report), [`Measurements::of`] |
+/// | Draw | [`diagram`](Self::diagram), [`stage`](Self::stage) |
+/// | Build a player | [`beats`](Self::beats), [`lines`](Self::lines), [`flags`](Self::flags), [`actions`](Self::actions), [`menu`](Self::menu) |
+///
+/// # Play and judge
+///
+/// ```
+/// use happens_before::run::{Run, VerdictStatus};
+///
+/// let mut run = Run::new(
+///     "protocol raft
+///      nodes 3
+///      client c1 every 100ms put x
+///      at 900ms crash leader
+///      expect leader within 1s of crash
+///      end 2s",
+/// )
+/// .expect("a valid scenario");
+/// let expectation = |run: &Run| run.verdicts().pop().expect("expectations come last");
+/// assert_eq!(expectation(&run).status(), VerdictStatus::NotDue);
+///
+/// let verdicts = run.finish();
+/// assert_eq!(run.limit_before(2_000_000), None); // It was played to its end.
+/// assert!(verdicts.iter().all(|verdict| !verdict.fails));
+/// assert_eq!(expectation(&run).status(), VerdictStatus::Holds);
+/// ```
+///
+/// # Step and seek
+///
+/// ```
+/// use happens_before::run::{Run, Stop};
+///
+/// let mut run = Run::new("protocol raft\nnodes 3\nend 2s").expect("a valid scenario");
+/// assert_eq!(run.seek(500_000), Stop::Reached);
+/// let (events, digest) = (run.events().len(), run.digest());
+///
+/// assert!(run.step());
+/// assert!(run.events().len() > events);
+/// assert!(run.step_back());
+/// assert_eq!(run.events().len(), events);
+///
+/// // Going to the end and back gives the same run, and the head stays at the end.
+/// assert_eq!(run.seek(5_000_000), Stop::Ended);
+/// run.seek(500_000);
+/// assert_eq!(run.digest(), digest);
+/// assert_eq!((run.time_us(), run.head_us()), (500_000, 2_000_000));
+/// ```
+///
+/// # Add a fault
+///
+/// ```
+/// use happens_before::run::Run;
+///
+/// let mut run = Run::new("protocol raft\nnodes 3\nend 2s").expect("a valid scenario");
+/// assert!(run.act("crash leader").is_err()); // There is no leader yet.
+///
+/// run.seek(1_000_000);
+/// let edit = run.act("crash leader").expect("there is a leader now");
+/// assert_eq!(edit.at, 1_000_001);
+/// assert!(run.text().contains("crash leader"));
+/// run.finish();
+/// assert_eq!(run.counts().leaders, 2); // The other two nodes elected a new one.
+///
+/// // The edited scenario reproduces the run.
+/// let mut replay = Run::new(run.text()).expect("a valid scenario");
+/// replay.finish();
+/// assert_eq!(replay.digest(), run.digest());
+/// ```
+///
+/// # Inspect a node
+///
+/// ```
+/// use happens_before::run::Run;
+/// use std::collections::BTreeMap;
+///
+/// let scenario = "protocol raft\nnodes 3\nat 20ms timeout n1\nat 1s crash n1\nend 2s";
+/// let mut run = Run::new(scenario).expect("a valid scenario");
+/// let n1 = |run: &Run| BTreeMap::from_iter(run.inspect("n1").expect("n1 exists"));
+///
+/// run.seek(500_000);
+/// assert_eq!(n1(&run)["state"], "leader");
+/// assert_eq!(n1(&run)["term"], "1");
+///
+/// run.seek(1_000_000);
+/// assert_eq!(n1(&run)["status"], "down");
+/// ```
 pub struct Run {
     text: String,
     scenario: Scenario,
-    /// The protocols that its text may name.
+    /// The protocols that the scenario may name.
     known: &'static [Registered],
     protocol: &'static Registered,
     names: Vec<String>,
+    /// The world at the cursor. It always equals that of a fresh run at the same time.
     world: World,
     now_us: u64,
     head_us: u64,
+    /// The events up to the head.
     trace: Vec<TraceEvent>,
     checkpoints: Checkpoints,
-    story: Story,
+    index: TraceIndex,
     judge: Judge,
-    ghosts: Ghosts,
-    /// Stamps of the trace's events, as far as somebody has asked.
+    lost_entry_cache: LostEntryCache,
+    /// The logical timestamps of the trace's events, computed on demand.
     stamps: RefCell<Stamps>,
-    drawn: RefCell<diagram::Drawn>,
+    diagram_cache: RefCell<diagram::DiagramCache>,
     yielding: Yielding,
 }
 
 impl Run {
-    /// A run of this text, at time 0.
+    /// Parses a scenario for one of the built-in protocols, and returns its run at time 0.
     ///
     /// # Errors
-    /// Everything that is wrong with the text.
+    /// Returns a diagnostic for each mistake in the scenario.
     pub fn new(text: &str) -> Result<Run, Vec<Diagnostic>> {
         Run::among(text, PROTOCOLS).map_err(build::mention_selection)
     }
 
-    /// A run of a text that names one of these protocols, of this crate or of any other.
+    /// Like [`new`](Run::new), but the scenario must name one of the `known` protocols. They may
+    /// come from any crate.
     ///
     /// # Errors
-    /// Everything that is wrong with the text.
+    /// Returns a diagnostic for each mistake in the scenario.
     pub fn among(text: &str, known: &'static [Registered]) -> Result<Run, Vec<Diagnostic>> {
         let scenario = parse(text, &declarations(known))?;
         let named = |protocol: &&Registered| protocol.declaration.name == scenario.protocol();
@@ -166,7 +319,7 @@ impl Run {
         let world = build::world_of(&scenario, protocol);
         let names =
             names_of(&scenario, protocol.declaration).iter().map(ToString::to_string).collect();
-        let story = Story::new(&scenario, protocol.declaration, &world);
+        let index = TraceIndex::new(&scenario, protocol.declaration, &world);
         let judge = Judge::new(&scenario, protocol.declaration, &world);
         let mut run = Run {
             text: text.to_string(),
@@ -179,82 +332,81 @@ impl Run {
             head_us: 0,
             trace: Vec::new(),
             checkpoints: Checkpoints::new(),
-            story,
+            index,
             judge,
-            ghosts: Ghosts::default(),
+            lost_entry_cache: LostEntryCache::default(),
             stamps: RefCell::default(),
-            drawn: RefCell::default(),
+            diagram_cache: RefCell::default(),
             yielding: Yielding::default(),
         };
-        // The start is no checkpoint: it is made of the text again.
-        run.collect();
+        // The start needs no checkpoint, because it can be rebuilt from the scenario.
+        run.collect_events();
         Ok(run)
     }
 
-    /// Keeps no more checkpoints: the way back begins at the start. A program that plays short runs
-    /// only saves the code that copies a world.
+    /// Stops taking checkpoints, so a run that has none yet rewinds by replaying from the start. A
+    /// program that plays only short runs then never executes the code that copies a world.
     pub fn keep_no_checkpoints(&mut self) {
         self.checkpoints.stop();
     }
 
-    // ---- what it is ----
-
-    /// The text.
+    /// The scenario's text, including all edits.
     pub fn text(&self) -> &str {
         &self.text
     }
 
-    /// The text as data.
+    /// The parsed scenario.
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
-    /// What its protocol declares.
+    /// The protocol's declaration: its messages, parameters, checks and bugs.
     pub fn declaration(&self) -> &'static Declaration {
         self.protocol.declaration
     }
 
-    /// The nodes' names in order.
+    /// The names of all nodes, indexed by node ID: servers, then services, then clients.
     pub fn names(&self) -> &[String] {
         &self.names
     }
 
-    /// The cursor, virtual µs: everything at or before it has happened.
+    /// The cursor's time, in virtual µs. Everything up to this time has happened, although stepping
+    /// or a violation can leave the cursor between two steps of the same instant.
     pub fn time_us(&self) -> u64 {
         self.now_us
     }
 
-    /// How far the run has been computed, virtual µs.
+    /// The furthest time that has been computed, in virtual µs.
     pub fn head_us(&self) -> u64 {
         self.head_us
     }
 
-    /// When the text says that it ends, virtual µs.
+    /// The time of the scenario's `end` line, in virtual µs.
     pub fn end_us(&self) -> Option<u64> {
         self.scenario.end_us()
     }
 
-    /// Whether the cursor is at the text's end.
+    /// Whether the cursor is at the scenario's end.
     pub fn ended(&self) -> bool {
         self.end_us().is_some_and(|end_us| self.now_us >= end_us)
     }
 
-    /// Events up to the cursor.
+    /// The events up to the cursor.
     pub fn events(&self) -> &[TraceEvent] {
         &self.trace[..self.world.kernel.events as usize]
     }
 
-    /// Events up to the head.
+    /// The events up to the head.
     pub fn all_events(&self) -> &[TraceEvent] {
         &self.trace
     }
 
-    /// Steps up to the cursor.
+    /// The number of simulator steps up to the cursor.
     pub fn steps(&self) -> u64 {
         self.world.kernel.steps
     }
 
-    /// The digest of all steps up to the cursor, 16 hex digits.
+    /// A hash of all steps up to the cursor, as 16 hex digits. It is the same on every machine.
     pub fn digest(&self) -> String {
         alloc::format!("{:016x}", self.world.kernel.digest_value())
     }
@@ -264,274 +416,27 @@ impl Run {
         &self.world
     }
 
-    /// When the next step is due, virtual µs.
+    /// When the next step is due, in virtual µs. Returns `None` if nothing is scheduled.
     pub fn next_time(&mut self) -> Option<u64> {
         self.world.next_time()
     }
 
-    /// Violations up to the cursor, the first of each check.
+    /// The first violation of each check, up to the cursor.
     pub fn violations(&self) -> &[Violation] {
         self.world.violations()
     }
 
-    // ---- forward ----
-
-    /// Plays all that happens up to `until_us`, at most to the text's end, where all that it
-    /// expects is judged. Stops at a violation; calling again goes on.
-    pub fn advance(&mut self, until_us: u64) -> Stop {
-        self.play(until_us, true)
-    }
-
-    fn play(&mut self, until_us: u64, stop_at_violation: bool) -> Stop {
-        let until_us = until_us.min(self.end_us().unwrap_or(u64::MAX));
-        let mut left = STEPS_PER_CALL;
-        let work_max = self.guest_work_max();
-        let takes_breaks = stop_at_violation || self.yielding.is_on();
-        self.yielding.has_yielded = false;
-        while let Some(next_us) = self.world.next_time().filter(|&next_us| next_us <= until_us) {
-            if left == 0 || self.is_full() {
-                return Stop::Budget;
-            }
-            left -= 1;
-            let before = self.world.violations().len();
-            let needs_break = takes_breaks && self.world.kernel.guest_work() > work_max;
-            if needs_break || !self.one_step(next_us) {
-                self.yielding.has_yielded = true;
-                return Stop::Budget;
-            }
-            if stop_at_violation && self.world.violations().len() > before {
-                self.judge_the_end();
-                return Stop::Violated;
-            }
-        }
-        // The last step may have dropped a message, so the end is not judged.
-        if self.world.is_overloaded() {
-            return Stop::Budget;
-        }
-        self.now_us = self.now_us.max(until_us);
-        if self.now_us >= self.head_us {
-            self.judge.before(self.now_us + 1, &self.world);
-            self.head_us = self.now_us;
-        }
-        self.judge_the_end();
-        if self.ended() { Stop::Ended } else { Stop::Reached }
-    }
-
-    /// The limit that keeps the run from taking another step, if it has reached one at the cursor.
-    pub fn limit(&self) -> Option<Limit> {
-        self.world.limit().or(self.is_full().then_some(Limit::Events(EVENTS_MAX as u64)))
-    }
-
-    /// The limit that has kept [`finish`](Run::finish) from getting as far as `until_us`, if any.
-    pub fn limit_before(&self, until_us: u64) -> Option<Limit> {
-        let is_short = self.now_us < until_us || self.world.is_overloaded();
-        is_short.then(|| self.limit().unwrap_or(Limit::Steps(STEPS_PER_CALL)))
-    }
-
-    /// Whether the run may take no further step.
-    fn is_full(&self) -> bool {
-        self.world.kernel.events as usize >= EVENTS_MAX || self.world.is_overloaded()
-    }
-
-    /// Decides what is expected by the end, once the last step of that instant is made.
-    fn judge_the_end(&mut self) {
-        if self.ended() && self.world.next_time().is_none_or(|next_us| next_us > self.now_us) {
-            self.judge.before(self.now_us + 1, &self.world);
-            self.judge.finish(self.now_us, &self.world);
-        }
-    }
-
-    /// False if the step was interrupted. The world is then as it was before.
-    fn one_step(&mut self, next_us: u64) -> bool {
-        let is_new = self.world.kernel.events as usize == self.trace.len();
-        if is_new {
-            self.judge.before(next_us, &self.world);
-        }
-        let steps = self.world.kernel.steps;
-        if !self.yielding.step(&mut self.world) {
-            self.restore(steps);
-            return false;
-        }
-        self.now_us = self.world.kernel.now_us;
-        let from = self.trace.len();
-        self.collect();
-        if is_new {
-            self.head_us = self.head_us.max(self.now_us);
-            self.judge.after(&self.trace[from..], &self.world);
-            let due = self.checkpoints.spend(self.effort_since(from));
-            // Only after a step that made an event: stepping back may end at a checkpoint.
-            if due && self.trace.len() > from {
-                self.checkpoints.keep(&mut self.world, self.judge.progress());
-            }
-        }
-        true
-    }
-
-    /// Takes the new events out of the world; those of a past that is played again are known.
-    fn collect(&mut self) {
-        let first = self.world.kernel.events as usize - self.world.kernel.out.len();
-        for (k, event) in self.world.kernel.out.drain(..).enumerate() {
-            // Somebody's process may do another thing when it is played again: then that is what
-            // happened. Ours never do, as the laws show.
-            if self.trace.get(first + k) != Some(&event) {
-                if first + k < self.trace.len() {
-                    self.drawn.take();
-                }
-                self.trace.truncate(first + k);
-                self.stamps.take();
-                self.trace.push(event);
-            }
-        }
-        self.story.scan(self.world.kernel.events, &self.trace, &self.names, &self.world);
-    }
-
-    /// What it cost to make the events from this one on.
-    fn effort_since(&self, from: usize) -> u64 {
-        let boots = self.trace[from..].iter().filter(|event| event.what == TraceEventKind::Boot);
-        let read = boots.map(|event| self.world.kernel.node(event.node).disk.written);
-        1 + read.sum::<u64>() / RECORDS_PER_STEP
-    }
-
-    /// On to the next event; false when nothing is left.
-    pub fn step(&mut self) -> bool {
-        let before = self.world.kernel.events;
-        self.yielding.has_yielded = false;
-        if self.is_full() {
-            return false;
-        }
-        let end_us = self.end_us().unwrap_or(u64::MAX);
-        while self.world.kernel.events == before {
-            match self.world.next_time().filter(|&next_us| next_us <= end_us) {
-                Some(next_us) => self.yielding.has_yielded = !self.one_step(next_us),
-                None => return false,
-            }
-            if self.yielding.has_yielded {
-                return true;
-            }
-        }
-        self.judge_the_end();
-        true
-    }
-
-    // ---- back ----
-
-    /// A copy of a world that was kept. Where none is, processes that cannot be cloned are told
-    /// again all that they were told, from the start.
-    fn copy_of(&self, kept: Option<&Checkpoint>) -> World {
-        kept.and_then(|checkpoint| checkpoint.world.copy()).unwrap_or_else(|| {
-            let mut world = build::world_of(&self.scenario, self.protocol);
-            world.kernel.out.clear();
-            world
-        })
-    }
-
-    /// Back to the event before; false at the start.
-    pub fn step_back(&mut self) -> bool {
-        let now_events = self.world.kernel.events;
-        let target = self.world.kernel.steps;
-        if target <= 1 {
-            return false;
-        }
-        // Step counts of the last step that made an event, found by playing up to here.
-        self.world = self.copy_of(self.checkpoints.last_with(|kept| kept.steps < target));
-        let mut last = self.world.kernel.steps;
-        let mut events = self.world.kernel.events;
-        while self.world.kernel.steps + 1 < target {
-            self.world.step();
-            self.collect();
-            if self.world.kernel.events > events && self.world.kernel.events < now_events {
-                (last, events) = (self.world.kernel.steps, self.world.kernel.events);
-            }
-        }
-        if self.world.kernel.steps != last {
-            self.world = self.copy_of(self.checkpoints.last_with(|kept| kept.steps < target));
-            while self.world.kernel.steps < last {
-                self.world.step();
-                self.collect();
-            }
-        }
-        self.now_us = self.world.kernel.now_us;
-        true
-    }
-
-    /// The cursor goes to `time_us`, back or forth; what was computed beyond stays known.
-    pub fn seek(&mut self, time_us: u64) -> Stop {
-        let kept = self.checkpoints.last_with(|kept| kept.time_us <= time_us);
-        let nearer = kept.is_some_and(|kept| kept.steps > self.world.kernel.steps);
-        if time_us < self.now_us || nearer {
-            self.world = self.copy_of(kept);
-            self.now_us = self.world.kernel.now_us;
-        }
-        self.play(time_us, false)
-    }
-
-    // ---- acting ----
-
-    /// What `act` would write, and where.
-    ///
-    /// # Errors
-    /// What is wrong with the action.
-    pub fn ghost(&self, action: &str) -> Result<Edit, Vec<Diagnostic>> {
-        self.written(action).map(|(edit, _)| edit)
-    }
-
-    fn written(&self, action: &str) -> Result<(Edit, Action), Vec<Diagnostic>> {
-        let parsed = parse_action(action, &self.scenario, self.protocol.declaration)?;
-        let at = self.now_us + 1;
-        let (replaced, line) = insert_action(&self.text, &self.scenario, at, &parsed);
-        let text = replaced.lines().nth(line as usize - 1).unwrap_or("").to_string();
-        Ok((Edit { line, text, at, replaced }, parsed))
-    }
-
-    /// Does something 1 µs after the cursor, by writing a line. What was known of the future
-    /// is gone; later lines stay. Captions without a `# run:` note get one, see
-    /// [`text_with_run_notes`](Run::text_with_run_notes).
-    ///
-    /// # Errors
-    /// What is wrong with the action or with the text that it would make, or why it cannot be done
-    /// now: `crash leader` needs a leader. The run then stays as it is. Asking for what is already
-    /// so, such as `heal` with nothing cut, is not an error.
-    pub fn act(&mut self, action: &str) -> Result<Edit, Vec<Diagnostic>> {
-        let (mut edit, parsed) = self.written(action)?;
-        self.check_feasible(action, &parsed, &edit)?;
-        if !matches!(parsed, Action::Say(_)) {
-            // Notes are comments, so the lines and their numbers are the same.
-            let noted = self.text_with_run_notes();
-            edit.replaced = insert_action(&noted, &self.scenario, edit.at, &parsed).0;
-        }
-        self.edit(&edit.replaced)?;
-        Ok(edit)
-    }
-
-    /// What another time for an `at` line would write; none for any other line.
-    pub fn retimed(&self, line: u32, time_us: u64) -> Option<Edit> {
-        let (replaced, line) = set_time(&self.text, &self.scenario, line, time_us)?;
-        let text = replaced.lines().nth(line as usize - 1).unwrap_or("").to_string();
-        Some(Edit { line, text, at: time_us, replaced })
-    }
-
-    /// The text under another protocol of this build, by its name.
-    ///
-    /// # Errors
-    /// What keeps it from running there; nothing is said of a protocol that is not known.
-    pub fn switched(&self, protocol: &str) -> Result<Switched, Vec<Diagnostic>> {
-        let called = |name: &str| self.known.iter().find(|it| it.declaration.name == name);
-        let other = called(protocol).or_else(|| called(protocol_of_alias(protocol)?));
-        switch(&self.text, self.declaration(), other.ok_or(Vec::new())?.declaration)
-    }
-
-    fn parsed(&self, text: &str) -> Result<Scenario, Vec<Diagnostic>> {
+    fn parse_scenario(&self, text: &str) -> Result<Scenario, Vec<Diagnostic>> {
         parse(text, &declarations(self.known))
     }
 
-    /// How many checkpoints there are to go back to, and how many bytes they own.
+    /// The number of checkpoints, and the bytes that they own.
     pub fn checkpoints(&self) -> (usize, usize) {
         (self.checkpoints.len(), self.checkpoints.bytes())
     }
 
-    // ---- judging ----
-
-    /// Whether each check and each expectation of the text holds, as known at the cursor.
+    /// The verdicts at the cursor: first on the protocol's checks, then on the scenario's
+    /// expectations.
     pub fn verdicts(&self) -> Vec<Verdict> {
         self.judge.verdicts(self.now_us, &self.world)
     }
@@ -542,25 +447,12 @@ impl Run {
         self.judge.switched_off(&self.world)
     }
 
-    /// What the text sets as goals, and which of them are reached, as far as the cursor.
+    /// The scenario's `goal` lines, and which of them have been reached by the cursor.
     pub fn goals(&self) -> Vec<GoalView> {
         self.judge.goals(self.now_us)
     }
-
-    /// Plays to the end (or for `PLAY_US`), whatever is violated on the way, and judges all.
-    pub fn finish(&mut self) -> Vec<Verdict> {
-        let until_us = self.end_us().unwrap_or(PLAY_US);
-        while self.now_us < until_us {
-            if self.play(until_us, false) == Stop::Budget {
-                return self.verdicts(); // what comes later nobody knows
-            }
-        }
-        self.judge.finish(self.now_us, &self.world);
-        self.verdicts()
-    }
 }
 
-/// What these protocols declare.
 fn declarations(known: &[Registered]) -> Vec<&'static Declaration> {
     known.iter().map(|protocol| protocol.declaration).collect()
 }

@@ -8,7 +8,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A plot shows at most so many of the latest changes.
+/// A plot shows at most this many of the latest changes.
 const CHANGES_MAX: usize = 120;
 
 #[derive(Default)]
@@ -16,13 +16,13 @@ pub(super) struct Outages {
     /// "down" or "paused", by node.
     stopped: BTreeMap<usize, &'static str>,
     is_partitioned: bool,
-    /// The event and time of each change, and what is wrong from then on.
+    /// Each change as (event index, time in µs, description of the outage from then on).
     changes: Vec<(usize, u64, String)>,
 }
 
 impl Outages {
     /// Takes the next event of the trace.
-    pub fn follow(&mut self, place: usize, event: &TraceEvent, names: &[String]) {
+    pub fn follow(&mut self, index: usize, event: &TraceEvent, names: &[String]) {
         let node = event.node.index();
         match event.what {
             TraceEventKind::Face if event.b == Status::Down as u32 => {
@@ -46,16 +46,16 @@ impl Outages {
             (_, count) => format!("{count} nodes stopped"),
         };
         if self.changes.last().map_or("", |(_, _, last)| last) != words {
-            self.changes.push((place, event.time_us, words));
+            self.changes.push((index, event.time_us, words));
         }
     }
 
     /// The outages among the first `events` events.
     pub fn bands(&self, events: usize) -> impl Iterator<Item = Band> {
-        let end = self.changes.partition_point(|(place, ..)| *place < events);
+        let end = self.changes.partition_point(|(index, ..)| *index < events);
         let changes = &self.changes[end.saturating_sub(CHANGES_MAX)..end];
-        changes.iter().enumerate().filter_map(|(place, (_, from_us, words))| {
-            let to_us = changes.get(place + 1).map(|(_, time_us, _)| *time_us);
+        changes.iter().enumerate().filter_map(|(index, (_, from_us, words))| {
+            let to_us = changes.get(index + 1).map(|(_, time_us, _)| *time_us);
             let is_shown = !words.is_empty() && to_us != Some(*from_us);
             is_shown.then(|| Band::new(*from_us, to_us, Chip::faulty(words)))
         })

@@ -12,12 +12,12 @@ use crate::view::Status;
 use crate::world::{World, find};
 use alloc::string::{String, ToString};
 
-/// Whether a property holds of the cluster now; progress is counted from `since_us` on.
+/// Whether a property holds now. `progress` counts only what has happened from `since_us` on.
 pub(super) fn holds(property: &Property, since_us: u64, now_us: u64, world: &World) -> bool {
     let leads = |id: NodeId| {
-        let face = world.members.face(id);
+        let status = world.members.face(id);
         world.kernel.node(id).standing() != Status::Down
-            && face.is_some_and(|face| world.family(face.state) == Family::Leads)
+            && status.is_some_and(|status| world.family(status.state) == Family::Leads)
     };
     let mut servers = (0..world.kernel.servers).map(NodeId);
     match property {
@@ -37,9 +37,9 @@ pub(super) fn holds(property: &Property, since_us: u64, now_us: u64, world: &Wor
         Property::NoLeader => !servers.any(leads),
         Property::Committed(index) => world.members.committed() >= *index,
         Property::Progress => world.progressed(since_us),
-        Property::Answered(least) => answered(world) >= *least,
+        Property::Answered(minimum) => answered(world) >= *minimum,
         Property::Field { node, field, value } => {
-            shown(*node, field, world).and_then(|text| matches(&text, value)) == Some(true)
+            field_text(*node, field, world).and_then(|text| matches(&text, value)) == Some(true)
         }
     }
 }
@@ -52,7 +52,7 @@ pub(super) fn breaks(property: &Property, wanted: bool, now_us: u64, world: &Wor
             total(compared, now_us, world).and_then(|it| comparison.holds_of(&it)) == Some(!wanted)
         }
         Property::Field { node, field, value } if is_comparison(property) => {
-            shown(*node, field, world).and_then(|text| matches(&text, value)) == Some(!wanted)
+            field_text(*node, field, world).and_then(|text| matches(&text, value)) == Some(!wanted)
         }
         _ => holds(property, 0, now_us, world) != wanted,
     }
@@ -68,7 +68,7 @@ pub(super) fn is_comparison(property: &Property) -> bool {
     }
 }
 
-/// Whether a field's text is what a line asks for; none if the two cannot be compared.
+/// Whether a field's text matches what a line asks for. `None` if the two cannot be compared.
 pub(super) fn matches(text: &str, wanted: &str) -> Option<bool> {
     match Comparison::parse(wanted) {
         Some(comparison) => comparison.holds_of(text),
@@ -83,10 +83,10 @@ fn answered(world: &World) -> u64 {
 fn sent(count: MessageCount, world: &World) -> u64 {
     let kinds = world.members.declaration().messages;
     let kind = count.kind.and_then(|name| kinds.iter().position(|kind| kind.name == name));
-    world.kernel.sent_in_all(kind.map(|place| place as u8))
+    world.kernel.sent_in_all(kind.map(|index| index as u8))
 }
 
-/// A total as a scenario writes it; none for a measurement that has no value now.
+/// A total, formatted as in a scenario. `None` for a measurement that has no value now.
 pub(super) fn total(total: Total, now_us: u64, world: &World) -> Option<String> {
     Some(match total {
         Total::Committed => world.members.committed().to_string(),
@@ -96,12 +96,13 @@ pub(super) fn total(total: Total, now_us: u64, world: &World) -> Option<String> 
     })
 }
 
-pub(super) fn shown(node: Name, field: &str, world: &World) -> Option<String> {
+pub(super) fn field_text(node: Name, field: &str, world: &World) -> Option<String> {
     field_of(find(world.names(), node)?, field, world)
 }
 
-/// The value that is there instead of the one that is wanted; nothing of other properties.
-pub(super) fn instead(property: &Property, now_us: u64, world: &World) -> String {
+/// Describes the actual value, for a failed line about a field, total or message count. It is empty
+/// for other properties.
+pub(super) fn actual_value(property: &Property, now_us: u64, world: &World) -> String {
     if let Property::Check(name) = property
         && let Some((compared, _)) = Total::compared_in(name)
     {
@@ -133,8 +134,8 @@ pub(super) fn instead(property: &Property, now_us: u64, world: &World) -> String
     }
 }
 
-/// What is shown of a node under this name. What a protocol says of itself comes before the keys of
-/// its machine, which clients choose.
+/// The value of a node's field. The protocol's own fields take precedence over the keys of its
+/// state machine, which clients choose.
 fn field_of(id: NodeId, field: &str, world: &World) -> Option<String> {
     if field == "status" {
         return Some(status_word(world.kernel.node(id)).to_string());

@@ -1,5 +1,5 @@
-//! Why there is no progress: what a core lacks, read from what its servers show and from the
-//! clients that wait. Only looks; the rules that are waited for stand in the protocol.
+//! Explains why an `expect progress` line failed, from the states of the servers in the core (the
+//! group that should make progress) and from the clients that are waiting.
 
 use crate::declare::Family;
 use crate::measure::{Measure, Meter};
@@ -10,42 +10,46 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// What is missing, in one sentence.
-pub fn missing(world: &World) -> String {
+/// The reason for the lack of progress, in one sentence.
+pub fn explain(world: &World) -> String {
     let kernel = &world.kernel;
     let name = |id: NodeId| world.names()[id.index()].to_string();
     let servers = || (0..kernel.servers).map(NodeId);
     let is_core = |id: &NodeId| kernel.links.groups.get(id.index()).is_none_or(|group| *group == 1);
     let up = |id: &NodeId| kernel.node(*id).standing() == Status::Up;
-    let able: Vec<NodeId> = servers().filter(|id| is_core(id) && up(id)).collect();
-    if !world.members.suffices(kernel.servers, &able) {
-        let lacking = servers().filter(|id| !able.contains(id)).map(name);
-        return format!("too few servers are up and connected (unavailable: {})", list(lacking));
+    let available: Vec<NodeId> = servers().filter(|id| is_core(id) && up(id)).collect();
+    if !world.members.suffices(kernel.servers, &available) {
+        let unavailable = servers().filter(|id| !available.contains(id)).map(name);
+        return format!(
+            "too few servers are up and connected (unavailable: {})",
+            list(unavailable)
+        );
     }
     if let Some(meter) = world.members.meter().filter(|_| world.awaited().last().is_none()) {
         return without_success(meter, kernel.now_us);
     }
-    let shows = |id: NodeId| {
-        let face = world.members.face(id)?;
-        let state = world.members.declaration().states.get(usize::from(face.state))?;
+    let describe = |id: NodeId| {
+        let status = world.members.face(id)?;
+        let state = world.members.declaration().states.get(usize::from(status.state))?;
         let epoch = match world.members.declaration().epoch {
             "" => String::new(),
-            word => format!(" in {word} {}", face.epoch),
+            word => format!(" in {word} {}", status.epoch),
         };
-        Some((state.family, format!("{} is {}{epoch}", name(id), state.name)))
+        // A state's name may be a noun, an adjective or a verb, so it is quoted.
+        Some((state.family, format!("{} is in state “{}”{epoch}", name(id), state.name)))
     };
-    let leads = |id: &&NodeId| shows(**id).is_some_and(|(family, _)| family == Family::Leads);
+    let leads = |id: &&NodeId| describe(**id).is_some_and(|(family, _)| family == Family::Leads);
     let waits = world.awaited().last();
     let waits = waits.map_or("no client is waiting".to_string(), |operation| {
-        let since = super::look::seconds(operation.invoked_us);
+        let since = super::seconds(operation.invoked_us);
         format!(
             "{} has been waiting for “{}” since {since}",
             name(operation.id.client),
             operation.request
         )
     });
-    let Some(leader) = able.iter().find(leads) else {
-        let all = list(able.iter().filter_map(|&id| Some(shows(id)?.1)));
+    let Some(leader) = available.iter().find(leads) else {
+        let all = list(available.iter().filter_map(|&id| Some(describe(id)?.1)));
         // Not every protocol has a leader that could be missing.
         let states = world.members.declaration().states;
         let has_leaders = states.iter().any(|state| state.family == Family::Leads);
@@ -59,11 +63,11 @@ pub fn missing(world: &World) -> String {
     format!("{} is the leader and its commit index is {committed}, but {waits}", name(*leader))
 }
 
-/// What has become of generated load.
+/// Describes how generated load has been failing.
 fn without_success(meter: &Meter, now_us: u64) -> String {
     let since = match meter.newest_success_began_us() {
         Some(began_us) => {
-            format!("no request that began after {} has succeeded", super::look::seconds(began_us))
+            format!("no request that began after {} has succeeded", super::seconds(began_us))
         }
         None => "no request has succeeded".to_string(),
     };
@@ -73,12 +77,24 @@ fn without_success(meter: &Meter, now_us: u64) -> String {
 }
 
 fn list(items: impl Iterator<Item = String>) -> String {
-    let mut out = String::new();
-    for item in items {
-        if !out.is_empty() {
-            out.push_str(", ");
-        }
-        out.push_str(&item);
+    items.collect::<Vec<_>>().join(", ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::run::Run;
+
+    fn explained(scenario: &str) -> String {
+        explain(Run::new(scenario).expect("a valid scenario").world())
     }
-    out
+
+    #[test]
+    fn a_state_is_quoted_so_that_any_name_fits_the_sentence() {
+        assert_eq!(
+            explained("protocol raft\nnodes 2"),
+            "there is no leader: n1 is in state “follower” in term 0, n2 is in state “follower” \
+             in term 0"
+        );
+    }
 }

@@ -1,11 +1,23 @@
+//! Tests of `Run` as a whole: the stage, goals, captions, expectations and the effects of lines.
+
 use super::*;
+use crate::world::TraceEventKind;
 use alloc::format;
 
-const TEXT: &str = "scenario \"smoke\"\nprotocol raft\nnodes 5\nseed 7\nclient c1 every 100ms put x\nat 900ms crash leader\nat 1600ms restart all\nend 4s\nexpect linearizable\n";
+const SCENARIO: &str = "scenario \"smoke\"\nprotocol raft\nnodes 5\nseed 7\n\
+                        client c1 every 100ms put x\nat 900ms crash leader\n\
+                        at 1600ms restart all\nend 4s\nexpect linearizable\n";
+
+/// Plays a scenario to its end.
+pub(super) fn played(text: &str) -> Run {
+    let mut run = Run::new(text).unwrap_or_else(|errors| panic!("{text}\n{errors:?}"));
+    run.finish();
+    run
+}
 
 #[test]
 fn a_leader_is_elected_dies_and_is_replaced() {
-    let mut run = Run::new(TEXT).expect("parses");
+    let mut run = Run::new(SCENARIO).expect("parses");
     let verdicts = run.finish();
     let failed: Vec<_> = verdicts.iter().filter(|verdict| verdict.fails).collect();
     assert!(failed.is_empty(), "{failed:?}");
@@ -15,7 +27,7 @@ fn a_leader_is_elected_dies_and_is_replaced() {
 
 #[test]
 fn a_node_that_is_down_shows_what_its_disk_holds() {
-    let mut run = Run::new(TEXT).expect("parses");
+    let mut run = Run::new(SCENARIO).expect("parses");
     run.seek(1_000_000);
     let stage = run.stage();
     let down = stage.nodes.iter().find(|node| node.status == crate::view::Status::Down);
@@ -26,7 +38,7 @@ fn a_node_that_is_down_shows_what_its_disk_holds() {
 
 #[test]
 fn a_client_that_is_down_waits_for_nothing() {
-    let mut run = Run::new(TEXT).expect("parses");
+    let mut run = Run::new(SCENARIO).expect("parses");
     let waits = |run: &Run| run.stage().nodes[5].waiting_since_us.is_some();
     while !waits(&run) {
         assert!(run.step(), "the client asks sooner or later");
@@ -41,8 +53,8 @@ fn a_run_of_frozen_chaos_is_the_same_run() {
     for (seed, intensity) in [(1, 1), (2, 5), (3, 10), (4, 10)] {
         let text = format!(
             "protocol raft\nnodes 5\nseed {seed}\nclient c1 every 100ms put x\n\
-             at 900ms crash leader\nchaos intensity={intensity} beyond-model\nat 900ms restart all\n\
-             when leader again: pause random for 20ms\nend 3s\n"
+             at 900ms crash leader\nchaos intensity={intensity} beyond-model\n\
+             at 900ms restart all\nwhen leader again: pause random for 20ms\nend 3s\n"
         );
         let mut drawn = Run::new(&text).expect("parses");
         drawn.finish();
@@ -55,31 +67,31 @@ fn a_run_of_frozen_chaos_is_the_same_run() {
     }
 }
 
-/// Node, index, term, how it went.
-type Seen = (u16, u64, u64, crate::view::Gone);
+/// The node, the index, the term, and how the entry was lost.
+type LostEntry = (u16, u64, u64, crate::view::Gone);
 
-fn ghosts_of(run: &Run) -> Vec<Seen> {
+fn lost_entries(run: &Run) -> Vec<LostEntry> {
     let ghosts = run.stage().ghosts;
     ghosts.iter().map(|ghost| (ghost.node, ghost.index, ghost.epoch, ghost.gone)).collect()
 }
 
-/// At these times ghosts are there or not, whichever way one comes to them.
-fn ghosts_are(text: &str, at: &[(u64, &[Seen])]) {
-    let mut to_and_fro = Run::new(text).expect("parses");
-    to_and_fro.finish();
-    for way in [at.iter().collect::<Vec<_>>(), at.iter().rev().collect()] {
-        for &&(time_us, expected) in &way {
-            to_and_fro.seek(time_us);
-            assert_eq!(ghosts_of(&to_and_fro), expected, "at {time_us} µs");
+/// Asserts which lost entries are shown at each time, however the cursor gets there.
+fn assert_lost_entries(text: &str, at: &[(u64, &[LostEntry])]) {
+    let mut rewound = Run::new(text).expect("parses");
+    rewound.finish();
+    for order in [at.iter().collect::<Vec<_>>(), at.iter().rev().collect()] {
+        for &&(time_us, expected) in &order {
+            rewound.seek(time_us);
+            assert_eq!(lost_entries(&rewound), expected, "at {time_us} µs");
             let mut fresh = Run::new(text).expect("parses");
             fresh.seek(time_us);
-            assert_eq!(ghosts_of(&fresh), expected, "at {time_us} µs, played once");
+            assert_eq!(lost_entries(&fresh), expected, "at {time_us} µs, played once");
         }
     }
 }
 
 #[test]
-fn what_a_leader_overwrites_is_a_ghost_for_a_moment() {
+fn an_overwritten_entry_stays_visible_for_a_moment() {
     let text = crate::catalogue::find("old-leader-returns").expect("in the catalogue").text;
     let mut run = Run::new(text).expect("parses");
     run.finish();
@@ -88,14 +100,17 @@ fn what_a_leader_overwrites_is_a_ghost_for_a_moment() {
         |e: &&TraceEvent| e.what == TraceEventKind::Mark && Some(usize::from(e.sub)) == declared;
     let at = run.all_events().iter().find(is_it).expect("n3's entry is overwritten").time_us;
     let gone = [(2, 1, 1, crate::view::Gone::Overwritten)];
-    // 30 ms is the median flight, 600 ms of 1 s on screen.
-    ghosts_are(text, &[(at - 1, &[]), (at, &gone), (at + 49_999, &gone), (at + 50_000, &[])]);
+    // The median latency of 30 ms takes 600 ms on screen, so 50 ms take one second.
+    assert_lost_entries(
+        text,
+        &[(at - 1, &[]), (at, &gone), (at + 49_999, &gone), (at + 50_000, &[])],
+    );
     run.seek(at);
     assert_eq!(run.fades_us(), Some(at + 50_000));
 }
 
 #[test]
-fn what_a_crash_loses_is_a_ghost_for_a_moment() {
+fn an_entry_lost_in_a_crash_stays_visible_for_a_moment() {
     let text = crate::catalogue::find("not-yet-on-disk").expect("in the catalogue").text;
     let lost = crate::view::Gone::Lost;
     let (both, entry) = ([(1, 1, 1, lost), (0, 1, 1, lost)], |run: &Run| {
@@ -106,27 +121,30 @@ fn what_a_crash_loses_is_a_ghost_for_a_moment() {
     assert_eq!(entry(&run), [1, 1, 0, 0]);
     run.seek(405_000);
     assert_eq!(entry(&run), [0, 0, 0, 0]);
-    ghosts_are(text, &[(404_999, &[]), (405_000, &both), (454_999, &both), (455_000, &[])]);
-    // They boot again within that moment: what was lost stays lost.
+    assert_lost_entries(
+        text,
+        &[(404_999, &[]), (405_000, &both), (454_999, &both), (455_000, &[])],
+    );
+    // The nodes restart while the entries are still shown, and do not get them back.
     run.seek(440_000);
     assert_eq!(run.stage().nodes[0].status, crate::view::Status::Up);
-    assert_eq!(ghosts_of(&run), both);
+    assert_eq!(lost_entries(&run), both);
 }
 
 #[test]
-fn another_text_forgets_the_ghosts_of_the_old_one() {
+fn an_edit_forgets_the_lost_entries_of_the_old_scenario() {
     let text = crate::catalogue::find("not-yet-on-disk").expect("in the catalogue").text;
     let mut run = Run::new(text).expect("parses");
     run.seek(410_000);
-    assert!(!ghosts_of(&run).is_empty());
+    assert!(!lost_entries(&run).is_empty());
     run.edit(&text.replace("405ms crash", "405ms kill")).expect("parses");
-    assert!(ghosts_of(&run).is_empty(), "a killed process loses nothing that it wrote");
+    assert!(lost_entries(&run).is_empty(), "a killed process loses nothing that it wrote");
     run.edit(text).expect("parses");
-    assert!(!ghosts_of(&run).is_empty());
+    assert!(!lost_entries(&run).is_empty());
 }
 
 #[test]
-fn only_who_needs_others_cannot_commit_alone() {
+fn only_a_leader_that_needs_a_quorum_is_marked_as_unable_to_commit() {
     let role = |text: &str, at_us: u64, node: usize| {
         let mut run = Run::new(text).expect("parses");
         run.seek(at_us);
@@ -154,7 +172,7 @@ fn a_goal_is_reached_at_its_instant_and_not_before() {
     assert!(reached[0].is_some_and(|at_us| at_us >= 700_000), "{reached:?}");
     assert!(reached[1].is_some_and(|at_us| at_us < 400_000), "{reached:?}");
     assert_eq!(reached[2], None);
-    // Back before it, it is not reached; the run is the same without them.
+    // Rewinding undoes a goal, and goals do not affect the run.
     run.seek(reached[1].unwrap() - 1);
     assert!(run.goals().iter().all(|goal| goal.reached.is_none()));
     run.finish();
@@ -166,7 +184,7 @@ fn a_goal_is_reached_at_its_instant_and_not_before() {
 }
 
 #[test]
-fn a_goal_by_violation_is_reached_by_a_line_of_ones_own() {
+fn a_user_s_actions_can_reach_a_goal_that_asks_for_a_violation() {
     let text = "protocol raft with bug read-locally\nnodes 5\nseed 1\nset client-timeout 5s\n\
                 client c1 at n1\nclient c2 at n3\nat 20ms timeout n1\nat 250ms c1 put x old\n\
                 at 580ms c2 put x new\nat 800ms c1 get x\nend 1s\n\
@@ -183,13 +201,13 @@ fn a_goal_by_violation_is_reached_by_a_line_of_ones_own() {
 }
 
 #[test]
-fn a_question_is_asked_and_borne_out() {
+fn a_question_is_asked_and_its_answer_confirmed() {
     let text = "protocol raft\nnodes 3\nseed 1\nat 20ms timeout n1\nend 1s\n\
                 when timeout say \"It asks.\" ask \"Who leads?\" \"n1\" \"n2\"\n\
                 when leader of n1 say \"{node} leads.\" bears out \"n1\"\n\
                 when leader of n2 say \"{node} leads.\" bears out \"n2\"\n";
     let text = text.replace("when timeout", "when election");
-    let mut run = Run::new(&text).unwrap_or_else(|wrong| panic!("{wrong:?}"));
+    let mut run = Run::new(&text).unwrap_or_else(|invalid| panic!("{invalid:?}"));
     run.finish();
     let (beats, _) = run.beats();
     assert_eq!(
@@ -198,7 +216,7 @@ fn a_question_is_asked_and_borne_out() {
     );
     assert_eq!(beats[0].under, "");
     assert_eq!((beats[1].text.as_str(), beats[1].bears_out.as_str()), ("n1 leads.", "n1"));
-    for (wrong, said) in [
+    for (invalid, message) in [
         (text.replace("bears out \"n1\"", "bears out \"n4\""), "no question above has the answer"),
         (
             text.replace(" \"n2\"\n", "\n").replace(" bears out \"n2\"", ""),
@@ -209,13 +227,13 @@ fn a_question_is_asked_and_borne_out() {
             "no caption confirms",
         ),
     ] {
-        let found = Run::new(&wrong).err().expect("it is wrong");
-        assert!(found[0].message.contains(said), "{said}: {found:?}");
+        let found = Run::new(&invalid).err().expect("it is wrong");
+        assert!(found[0].message.contains(message), "{message}: {found:?}");
     }
 }
 
 #[test]
-fn a_number_is_named_only_where_it_is_counted_and_by_what_it_is() {
+fn epochs_are_labelled_only_if_counted_and_by_the_protocol_s_word() {
     let stage = |name: &str| {
         let entry = crate::catalogue::find(name).expect(name);
         let mut run = Run::new(entry.text).expect(name);
@@ -237,7 +255,7 @@ fn a_number_is_named_only_where_it_is_counted_and_by_what_it_is() {
 }
 
 #[test]
-fn a_run_speaks_so_often_and_no_more() {
+fn the_number_of_captions_is_limited() {
     let text = "protocol raft\nseed 7\nlatency 1ms\nclient c1 every 1ms put x\n\
                 when append again say \"{node}\"\nend 5s\n";
     let mut run = Run::new(text).expect("parses");
@@ -247,12 +265,12 @@ fn a_run_speaks_so_often_and_no_more() {
 }
 
 #[test]
-fn what_is_not_met_says_what_a_node_has_instead() {
+fn a_failed_expectation_reports_the_actual_value() {
     let text = "protocol raft\nat 500ms crash n2\nend 1s\nexpect n1 trem 1 at 300ms\n\
                 expect n1 term 7\nexpect n2 term 1\nexpect n1 term 1\n";
-    let said: Vec<String> = expected(text).into_iter().map(|(_, detail)| detail).collect();
+    let message: Vec<String> = expected(text).into_iter().map(|(_, detail)| detail).collect();
     assert_eq!(
-        said,
+        message,
         [
             "not met at 0.300 s: n1 has no field called trem",
             "not met at 1.000 s: the value is 1",
@@ -262,15 +280,15 @@ fn what_is_not_met_says_what_a_node_has_instead() {
     );
 }
 
-/// What a text expects, and how that stands at its end.
+/// The outcome and detail of each of a scenario's expectations at its end.
 fn expected(text: &str) -> Vec<(Outcome, String)> {
-    let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:?}"));
+    let mut run = Run::new(text).unwrap_or_else(|invalid| panic!("{invalid:?}"));
     let verdicts = run.finish().into_iter().filter(|verdict| verdict.formal.is_empty());
     verdicts.map(|verdict| (verdict.outcome, verdict.detail)).collect()
 }
 
 #[test]
-fn nothing_is_said_to_hold_of_what_is_not_there_or_not_over() {
+fn a_missing_field_or_an_open_deadline_does_not_hold() {
     let unknown = expected("protocol raft\nend 1s\nnever n3 role leader\nnever n3 state leader\n");
     let (outcome, why) = &unknown[0];
     assert_eq!(*outcome, Outcome::Violated);
@@ -284,20 +302,24 @@ fn nothing_is_said_to_hold_of_what_is_not_there_or_not_over() {
 }
 
 #[test]
-fn lines_are_told_in_their_order_with_whom_they_struck() {
+fn applied_actions_are_listed_in_order_with_the_nodes_they_affected() {
     let text = "protocol raft\nwhen crash again: restart all\nwhen leader again: crash leader\n\
                 at 200ms crash n1\nend 1s\n";
     let mut run = Run::new(text).expect("parses");
     run.finish();
-    let deeds = run.deeds();
-    let [first, second, ..] = &deeds[..] else { panic!("{deeds:?}") };
+    let applied_actions = run.applied_actions();
+    let [first, second, ..] = &applied_actions[..] else { panic!("{applied_actions:?}") };
     assert_eq!((&*first.action, &*first.note), ("crash n1", ""), "the action names it");
     assert_eq!((&*second.action, &*second.note), ("restart all", "n1"));
-    let struck = run.events().iter().filter(|event| event.what == TraceEventKind::Crash);
-    let struck: Vec<String> = struck.map(|event| run.names()[event.node.index()].clone()).collect();
-    let told = deeds.iter().filter(|deed| deed.action == "crash leader").map(|deed| &deed.note);
-    assert!(struck[1..].iter().eq(told), "{struck:?} in {deeds:?}");
-    assert!(struck[1..].iter().any(|name| *name != struck[1]), "else it shows nothing");
+    let crashed = run.events().iter().filter(|event| event.what == TraceEventKind::Crash);
+    let crashed: Vec<String> =
+        crashed.map(|event| run.names()[event.node.index()].clone()).collect();
+    let reported = applied_actions
+        .iter()
+        .filter(|applied| applied.action == "crash leader")
+        .map(|applied| &applied.note);
+    assert!(crashed[1..].iter().eq(reported), "{crashed:?} in {applied_actions:?}");
+    assert!(crashed[1..].iter().any(|name| *name != crashed[1]), "else it shows nothing");
 }
 
 #[test]
@@ -308,20 +330,20 @@ fn a_line_whose_time_never_comes_has_no_effect() {
     run.finish();
     let lines: Vec<u32> = run.without_effect().iter().map(|(line, _)| *line).collect();
     assert_eq!(lines, [2, 3], "what a synchronous system forbids is meant to have none");
-    let forbidden = run.deeds().pop().expect("it is told");
+    let forbidden = run.applied_actions().pop().expect("it is told");
     assert!(forbidden.note.starts_with("no effect: a synchronous system"), "{forbidden:?}");
 }
 
 #[test]
-fn what_is_expected_by_the_end_is_judged_by_whoever_gets_there() {
+fn final_expectations_are_judged_however_the_cursor_reaches_the_end() {
     let text = "protocol raft\nnodes 3\nend 1s\nexpect no leader\n";
     let last = |run: &Run| run.verdicts().pop().map(|verdict| verdict.detail).unwrap_or_default();
     let mut run = Run::new(text).expect("parses");
     run.advance(1_000_000);
     assert_eq!(last(&run), "not met at 1.000 s");
-    let mut calm = Run::new(text).expect("parses");
-    while calm.step_change() {}
-    assert_eq!(last(&calm), "not met at 1.000 s");
+    let mut stepped = Run::new(text).expect("parses");
+    while stepped.step_change() {}
+    assert_eq!(last(&stepped), "not met at 1.000 s");
     let mut late = Run::new(&format!("{text}at 1s crash all")).expect("parses");
     while late.step() {}
     assert_eq!(last(&late), "held at 1.000 s");

@@ -1,5 +1,4 @@
-//! Checks that a text leaves out by what it sets: nobody judges them, so they are neither kept nor
-//! broken.
+//! Finds the checks that a scenario's settings switch off. They neither hold nor are violated.
 
 use crate::declare::{Conditional, Declaration};
 use crate::faults::chosen;
@@ -12,34 +11,35 @@ pub fn unjudged(
     declaration: &'static Declaration,
 ) -> impl Iterator<Item = &'static Conditional> {
     let own = scenario.nodes_with_parameters();
-    let is_out = move |one: &&Conditional| {
-        let word_at = |node: Name| match scenario.parameter_of(node, one.parameter)? {
+    let is_off = move |condition: &&Conditional| {
+        let word_at = |node: Name| match scenario.parameter_of(node, condition.parameter)? {
             Value::Word(word) => Some(word),
             _ => None,
         };
-        let mut servers = (0..scenario.nodes()).map(|place| declaration.server(place));
+        let mut servers = (0..scenario.nodes()).map(|index| declaration.server(index));
         let is_shared = own.is_empty() || servers.any(|server| word_at(server).is_none());
-        let by_shared =
-            is_shared && one.words.contains(&chosen(one.parameter, declaration, scenario));
+        let by_shared = is_shared
+            && condition.words.contains(&chosen(condition.parameter, declaration, scenario));
         let mut own_words = own.iter().filter_map(|&node| word_at(node));
-        !by_shared && !own_words.any(|word| one.words.contains(&&*word))
+        !by_shared && !own_words.any(|word| condition.words.contains(&&*word))
     };
-    declaration.conditional.iter().filter(is_out)
+    declaration.conditional.iter().filter(is_off)
 }
 
-/// Why a text does not judge the check at this place; none if it does.
+/// Why a scenario's settings switch off the check with this index in the protocol's declaration.
+/// Returns `None` if they do not.
 pub fn why_unjudged(
     scenario: &Scenario,
     declaration: &'static Declaration,
     check: usize,
 ) -> Option<String> {
     let formal = declaration.checks.get(check)?.formal;
-    unjudged(scenario, declaration).find(|one| one.check == formal).map(judged_with)
+    unjudged(scenario, declaration).find(|condition| condition.check == formal).map(judged_with)
 }
 
-/// "judged only with set order causal or total".
-pub fn judged_with(one: &Conditional) -> String {
-    alloc::format!("only checked with set {} {}", one.parameter, one.words.join(" or "))
+/// Says which settings a check needs: "only checked with set order causal or total".
+pub fn judged_with(condition: &Conditional) -> String {
+    alloc::format!("only checked with set {} {}", condition.parameter, condition.words.join(" or "))
 }
 
 #[cfg(test)]
@@ -51,11 +51,15 @@ mod tests {
     use crate::run::{Outcome, Run, Verdict};
     use alloc::vec::Vec;
 
-    /// Whatever has a table, each with every word of the parameters that decide.
+    /// Every protocol with conditional checks, with each value of each parameter that they depend
+    /// on.
     fn cases() -> impl Iterator<Item = (&'static Declaration, &'static Parameter, &'static str)> {
         let of = |declaration: &'static Declaration| {
             let decides = |parameter: &&Parameter| {
-                declaration.conditional.iter().any(|one| one.parameter == parameter.name)
+                declaration
+                    .conditional
+                    .iter()
+                    .any(|condition| condition.parameter == parameter.name)
             };
             let words = move |parameter: &'static Parameter| {
                 let Unit::Choice(words) = parameter.unit else { panic!("{}", parameter.name) };
@@ -66,7 +70,7 @@ mod tests {
         DECLARATIONS.iter().copied().flat_map(of)
     }
 
-    /// Formal names of the checks that a run of this text lists.
+    /// The formal names of the checks that a run of this scenario lists.
     fn listed(text: &str) -> Vec<String> {
         let verdicts = Run::new(text).expect("parses").finish();
         verdicts.into_iter().map(|verdict| verdict.formal).collect()
@@ -80,11 +84,19 @@ mod tests {
             let text =
                 alloc::format!("protocol {protocol}\nnodes {nodes}\nset {name} {word}\nend 1ms\n");
             let listed = listed(&text);
-            for one in declaration.conditional.iter().filter(|one| one.parameter == name) {
-                let is_listed = listed.iter().any(|formal| formal == one.check);
-                let conditions = declaration.conditional.iter().filter(|it| it.check == one.check);
-                if !one.words.contains(&word) || conditions.count() == 1 {
-                    assert_eq!(is_listed, one.words.contains(&word), "{} in\n{text}", one.check);
+            for condition in
+                declaration.conditional.iter().filter(|condition| condition.parameter == name)
+            {
+                let is_listed = listed.iter().any(|formal| formal == condition.check);
+                let conditions =
+                    declaration.conditional.iter().filter(|it| it.check == condition.check);
+                if !condition.words.contains(&word) || conditions.count() == 1 {
+                    assert_eq!(
+                        is_listed,
+                        condition.words.contains(&word),
+                        "{} in\n{text}",
+                        condition.check
+                    );
                 }
             }
         }
@@ -131,7 +143,7 @@ mod tests {
             for check in checks.iter().filter(|check| check.kind() != CheckKind::Assertions) {
                 let expected = !left_out.contains(&check.formal);
                 let is_there = listed.iter().any(|formal| formal == check.formal);
-                // The other parameter of a detector leaves out its own.
+                // The detector's other parameter switches off further checks.
                 if protocol != "detector" || !expected {
                     assert_eq!(is_there, expected, "{protocol}, {set}: {}", check.formal);
                 }
@@ -142,25 +154,29 @@ mod tests {
     #[test]
     fn every_check_is_judged_with_some_setting_and_promised_with_no_other() {
         for declaration in DECLARATIONS {
-            for one in declaration.conditional {
-                let parameter = declaration.parameters.iter().find(|it| it.name == one.parameter);
+            for condition in declaration.conditional {
+                let parameter =
+                    declaration.parameters.iter().find(|it| it.name == condition.parameter);
                 let Some(Unit::Choice(words)) = parameter.map(|it| it.unit) else {
-                    panic!("{}: {}", declaration.name, one.parameter)
+                    panic!("{}: {}", declaration.name, condition.parameter)
                 };
-                assert!(!one.words.is_empty() && one.words.iter().all(|word| words.contains(word)));
-                assert!(declaration.checks.iter().any(|check| check.formal == one.check));
-                let of_it = declaration.promises.iter().filter(|it| it.check == one.check);
-                for (name, word) in of_it.flat_map(|promise| promise.given) {
-                    let fits = *name != one.parameter || one.words.contains(word);
-                    assert!(fits, "{}: {} with {name} {word}", declaration.name, one.check);
+                assert!(
+                    !condition.words.is_empty()
+                        && condition.words.iter().all(|word| words.contains(word))
+                );
+                assert!(declaration.checks.iter().any(|check| check.formal == condition.check));
+                let promises = declaration.promises.iter().filter(|it| it.check == condition.check);
+                for (name, word) in promises.flat_map(|promise| promise.given) {
+                    let fits = *name != condition.parameter || condition.words.contains(word);
+                    assert!(fits, "{}: {} with {name} {word}", declaration.name, condition.check);
                 }
             }
         }
     }
 
-    /// Else the table hides what a check has found.
+    /// Otherwise the table of conditions would hide a violation.
     #[test]
-    fn what_is_left_out_is_never_violated() {
+    fn a_check_that_is_switched_off_is_never_violated() {
         for (declaration, parameter, word) in cases() {
             let lines = alloc::format!("set {} {word}", parameter.name);
             let bugs: Vec<&str> = declaration.bugs.iter().map(|bug| bug.name).collect();
@@ -169,8 +185,8 @@ mod tests {
             let mut run = Run::new(&trial.text(1)).expect("parses");
             run.finish();
             for violation in run.violations() {
-                let place = usize::from(violation.check);
-                let why = why_unjudged(run.scenario(), declaration, place);
+                let index = usize::from(violation.check);
+                let why = why_unjudged(run.scenario(), declaration, index);
                 assert_eq!(why, None, "{protocol}, {lines}: {}", violation.statement);
             }
         }
@@ -185,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn who_asks_for_a_check_that_is_left_out_is_told_so() {
+    fn a_line_that_names_a_switched_off_check_says_which_setting_it_needs() {
         let why = "only checked with set order total";
         for line in [
             "expect the same order everywhere",
@@ -203,7 +219,8 @@ mod tests {
         let (_, verdicts) = finish("expect violated the same order everywhere");
         assert!(verdicts[0].fails && verdicts[0].detail.ends_with(why), "{verdicts:?}");
         let (_, verdicts) = finish(
-            "set order total\nlatency 1ms\nat 1ms tell n1 broadcast 1\nat 2ms tell n2 broadcast 2\nexpect the same order everywhere",
+            "set order total\nlatency 1ms\nat 1ms tell n1 broadcast 1\nat 2ms tell n2 broadcast 2\n\
+             expect the same order everywhere",
         );
         assert_eq!(verdicts[0].outcome, Outcome::Holds);
     }

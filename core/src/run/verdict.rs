@@ -18,7 +18,7 @@ pub enum Outcome {
     Pending,
 }
 
-/// What a verdict says to its reader.
+/// The status of a [`Verdict`], as shown to users.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum VerdictStatus {
@@ -47,23 +47,24 @@ impl VerdictStatus {
     }
 }
 
-/// A check or an expectation, judged.
+/// The verdict on one of the protocol's checks or one of the scenario's expectations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Verdict {
-    /// In plain words.
+    /// The check's name in plain words, or the expectation's line.
     pub plain: String,
-    /// The formal name, empty for an expectation.
+    /// The check's formal name. Empty for an expectation.
     pub formal: String,
-    /// Its result.
+    /// The coarse result. [`Verdict::status`] tells more cases apart.
     pub outcome: Outcome,
-    /// "violated at 1.318 s", "18 operations", "not judged: no reads so far", "not due yet".
+    /// The evidence or reason, such as "violated at 1.318 s", "18 operations", "not judged: no
+    /// reads so far" or "not due yet".
     pub detail: String,
-    /// A violation that the scenario itself expects.
+    /// Whether the scenario expects this check to be violated.
     pub expected: bool,
-    /// Its line in the scenario, from 1; 0 for none.
+    /// Its line in the scenario, counted from 1, or 0 if it has none.
     pub line: u32,
-    /// Whether this alone makes a run fail.
+    /// Whether it makes the run fail: it is violated, and the scenario does not expect that.
     pub fails: bool,
 }
 

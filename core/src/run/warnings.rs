@@ -42,7 +42,7 @@ impl Run {
                 .filter_map(|(line, kind)| Some((line, self.load_on_server(kind)?))),
         );
         warnings.extend(self.too_many_captions());
-        let hidden = self.story.hidden(self.world.kernel.events, self.now_us);
+        let hidden = self.index.captions.hidden(self.world.kernel.events, self.now_us);
         warnings.extend(hidden.map(|line| (line, "written for another run".to_string())));
         for (line, statement) in (1..).zip(&self.scenario.statements) {
             if RunNote::written(statement).is_some() && RunNote::of(statement).is_none() {
@@ -122,7 +122,7 @@ impl Run {
         let repeats =
             |kind: &Kind| matches!(kind, Kind::When { again: true, then: Action::Say(_), .. });
         let (line, _) = self.scenario.lines().find(|(_, kind)| repeats(kind))?;
-        self.story.is_full(self.world.kernel.events).then(|| {
+        self.index.captions.is_full(self.world.kernel.events).then(|| {
             (line, format!("the limit of {SPOKEN_MAX} captions is reached, so no more are shown"))
         })
     }

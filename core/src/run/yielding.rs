@@ -29,9 +29,10 @@ impl Yielding {
 }
 
 impl Run {
-    /// From now on, every call that moves the cursor returns early once guest programs have done
-    /// some work, even in the middle of a step. [`Run::has_yielded`] then says so, and repeating
-    /// the call goes on. After `edit` or `act`, go on with `seek`.
+    /// From now on, every call that moves the cursor returns early once guest programs (users' own
+    /// code running as nodes) have done some work, even in the middle of a step.
+    /// [`Run::has_yielded`] then says so, and repeating the call continues. After `edit` or `act`,
+    /// continue with `seek`.
     pub fn yield_to_host(&mut self, guard: StepGuard) {
         self.yielding.guard = Some(guard);
     }
@@ -44,13 +45,5 @@ impl Run {
     /// The count of guest work at which a call that begins now should return.
     pub(super) fn guest_work_max(&self) -> u64 {
         self.world.kernel.guest_work() + GUEST_WORK_PER_CALL
-    }
-
-    /// Builds the world again as it was after so many steps.
-    pub(super) fn restore(&mut self, steps: u64) {
-        self.world = self.copy_of(self.checkpoints.last_with(|kept| kept.steps <= steps));
-        while self.world.kernel.steps < steps && self.world.step() {
-            self.world.kernel.out.clear();
-        }
     }
 }

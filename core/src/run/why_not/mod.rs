@@ -1,5 +1,5 @@
-//! What has not happened though somebody waits for it, and why, as the protocol reads it from the
-//! state of all nodes at the cursor.
+//! Explains why something has not happened yet, such as an election or an answer. The protocol
+//! derives the reasons from the state of all nodes at the cursor.
 
 use super::Run;
 use crate::declare::Family;
@@ -9,43 +9,44 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// So many clients' operations are asked about: of each the one that has waited longest.
-const CLIENTS: usize = 5;
+/// The most clients to explain a wait for. For each, the oldest open operation is chosen.
+const CLIENTS_MAX: usize = 5;
 
 impl Run {
-    /// All that can be asked now; nothing if nobody waits for anything.
+    /// Questions about what has not happened by the cursor, such as "Why is there no leader?", each
+    /// with its reasons. Empty if nothing is waiting.
     pub fn why_not(&self) -> Vec<WhyNot> {
         let (kernel, members) = (&self.world.kernel, &self.world.members);
-        let asked = |question: String, of: Question| {
-            let because = members.why_not(kernel, self.events(), of);
-            WhyNot { question, because }
+        let ask = |question: String, of: Question| WhyNot {
+            question,
+            because: members.why_not(kernel, self.events(), of),
         };
         let mut all = Vec::new();
-        if let Some(word) = self.leading().filter(|_| !self.is_led()) {
-            all.push(asked(format!("Why is there no {word}?"), Question::Leader));
+        if let Some(word) = self.leader_state_name().filter(|_| !self.has_working_leader()) {
+            all.push(ask(format!("Why is there no {word}?"), Question::Leader));
         }
         let mut clients: Vec<NodeId> = Vec::new();
         for operation in members.history().iter().filter(|operation| self.is_awaited(operation)) {
-            if clients.contains(&operation.id.client) || clients.len() == CLIENTS {
+            if clients.contains(&operation.id.client) || clients.len() == CLIENTS_MAX {
                 continue;
             }
             clients.push(operation.id.client);
             let client = &self.names[operation.id.client.index()];
             let question = format!("Why has {client} had no answer to “{}”?", operation.request);
-            all.push(asked(question, Question::Answer(operation.id)));
+            all.push(ask(question, Question::Answer(operation.id)));
         }
         all.extend(members.waits(kernel, self.events()));
-        // Of some protocols a state means to lead, and yet nobody is missed while none is in it.
-        all.retain(|one| !one.because.is_empty());
-        // What is on its way does not always come by itself.
+        // Some protocols have a leading state but do not need a leader, so they give no reason.
+        all.retain(|answer| !answer.because.is_empty());
+        // A message that is on its way may be held, and then it does not arrive by itself.
         if !all.is_empty() {
-            all.extend(self.what_stands());
+            all.extend(self.held_messages());
         }
         all
     }
 
-    /// Messages that stand still in the network, by link.
-    fn what_stands(&self) -> Option<WhyNot> {
+    /// The messages that are held in the network, by link.
+    fn held_messages(&self) -> Option<WhyNot> {
         let held = self.world.kernel.flights().filter_map(|flight| {
             let why = match flight.held? {
                 Held::ByLine => "until it is delivered by hand or by the scenario",
@@ -63,7 +64,7 @@ impl Run {
         }
         links.sort_by_key(|((_, from, to), _)| (from.0, to.0));
         let name = |id: NodeId| &self.names[id.index()];
-        let because = links.iter().map(|&((why, from, to), count)| {
+        let reasons = links.iter().map(|&((why, from, to), count)| {
             let (from, to) = (name(from), name(to));
             let sentence = match count {
                 1 => format!("A message from {from} to {to} is held {why}."),
@@ -71,13 +72,13 @@ impl Run {
             };
             Reason::new(sentence, "")
         });
-        let because: Vec<Reason> = because.collect();
+        let reasons: Vec<Reason> = reasons.collect();
         let question = "What is stuck in the network?".into();
-        (!because.is_empty()).then_some(WhyNot { question, because })
+        (!reasons.is_empty()).then_some(WhyNot { question, because: reasons })
     }
 
-    /// Whether somebody still waits for an operation: a client that was started anew has forgotten
-    /// those from before.
+    /// Whether an operation's client is still waiting for it. A client that has restarted has
+    /// forgotten its earlier operations.
     fn is_awaited(&self, operation: &Operation) -> bool {
         let later = self.events().iter().rev();
         let mut later = later.take_while(|event| event.time_us > operation.invoked_us);
@@ -87,17 +88,18 @@ impl Run {
         operation.returned_us.is_none() && !operation.given_up && !later.any(boots)
     }
 
-    /// The protocol's word for who leads, if anybody can.
-    fn leading(&self) -> Option<&'static str> {
+    /// What the protocol calls its leader, if it has one.
+    fn leader_state_name(&self) -> Option<&'static str> {
         let states = self.declaration().states;
         states.iter().find(|state| state.family == Family::Leads).map(|state| state.name)
     }
 
-    /// Somebody leads, and can commit.
-    fn is_led(&self) -> bool {
+    /// Whether there is a running leader that can commit.
+    fn has_working_leader(&self) -> bool {
         let leads = |id: &NodeId| {
-            let face = self.world.members.face(*id).filter(|_| self.world.kernel.node(*id).ready());
-            face.is_some_and(|face| self.world.family(face.state) == Family::Leads)
+            let status =
+                self.world.members.face(*id).filter(|_| self.world.kernel.node(*id).ready());
+            status.is_some_and(|status| self.world.family(status.state) == Family::Leads)
                 && self.reaches_quorum(*id)
         };
         (0..self.world.kernel.servers).map(NodeId).any(|id| leads(&id))
@@ -105,9 +107,7 @@ impl Run {
 }
 
 #[cfg(test)]
-#[path = "why_not_tests.rs"]
 mod tests;
 
 #[cfg(test)]
-#[path = "why_not_truth.rs"]
-mod truth;
+mod truth_tests;

@@ -1,5 +1,5 @@
-//! What a visitor can do now, as labels and the lines they write: the bar under the stage. Read
-//! off the world, from declared families; knows no protocol.
+//! Chooses the actions for the bar under the stage. It uses the world and the declared families of
+//! states, and has no code for any one protocol.
 
 use super::Run;
 use crate::declare::{Argument, Family, Operation, StateKind};
@@ -11,17 +11,18 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// An action that makes sense now.
+/// An action that a player can offer as a button at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct ActionView {
-    /// What the button says.
+    /// The button's label.
     pub label: String,
-    /// What it writes, without the time. What begins with `!` is for the page itself.
+    /// The action to pass to [`Run::act`]. One that begins with `!` is a command for the player
+    /// itself.
     pub action: String,
-    /// Its key.
+    /// The keyboard shortcut, or an empty string.
     pub key: String,
-    /// Whom a selector means now.
+    /// The node that the action's selector, such as `leader`, refers to now. May be empty.
     pub resolved: String,
 }
 
@@ -35,15 +36,15 @@ fn action(label: impl Into<String>, writes: impl Into<String>, key: &str) -> Act
 }
 
 impl Run {
-    fn selected(&self, who: &Selector) -> Option<NodeId> {
-        self.world.select(who, (LineClass::At, 0)).first().copied()
+    fn selected(&self, selector: &Selector) -> Option<NodeId> {
+        self.world.select(selector, (LineClass::At, 0)).first().copied()
     }
 
     pub(super) fn is_cut(&self) -> bool {
         self.world.kernel.links.has_cuts()
     }
 
-    /// At most four actions for the bar, the best first.
+    /// Up to four actions to offer at the cursor, the most useful first.
     pub fn actions(&self) -> Vec<ActionView> {
         if let Some((violation, _)) = self.violation()
             && violation.time_us == self.now_us
@@ -55,24 +56,26 @@ impl Run {
         let servers = || (0..kernel.servers).map(NodeId);
         let down = servers().find(|&id| kernel.node(id).standing() == Status::Down);
         let paused = servers().find(|&id| kernel.node(id).status == Status::Paused);
-        // The text's word about time and failures leaves some of it without effect.
-        let may = |action: Action| self.world.permitted(&action).is_ok();
+        // The scenario's timing and failure models rule out some actions.
+        let is_permitted = |action: Action| self.world.permitted(&action).is_ok();
         let mut bar = Vec::new();
         if self.is_cut() {
             bar.push(action("Heal the network", "heal", "H"));
         }
-        if let Some(id) = down.filter(|_| may(Action::Restart(Selector::All))) {
+        if let Some(id) = down.filter(|_| is_permitted(Action::Restart(Selector::All))) {
             bar.push(action(format!("Restart {}", name(id)), format!("restart {}", name(id)), "R"));
         }
         bar.extend(self.crash_action());
-        if !self.is_cut() && kernel.servers > 1 && may(Action::Partition(Vec::new())) {
+        if !self.is_cut() && kernel.servers > 1 && is_permitted(Action::Partition(Vec::new())) {
             bar.push(action("Partition the network", "!partition", "X"));
         }
         bar.extend(match paused {
             Some(id) => {
                 Some(action(format!("Resume {}", name(id)), format!("resume {}", name(id)), "Z"))
             }
-            None => self.pause_action().filter(|_| may(Action::Pause(Selector::All, None))),
+            None => {
+                self.pause_action().filter(|_| is_permitted(Action::Pause(Selector::All, None)))
+            }
         });
         // A guest program understands only the requests of its workload.
         bar.extend(self.write_action().filter(|_| !self.declaration().has_guests()));
@@ -85,12 +88,12 @@ impl Run {
         if self.violation().is_some_and(|(_, cause)| cause.time_us.is_some()) {
             bar.push(action("Go to the first cause", "!first-cause", "G"));
         }
-        let on = |name: &str| self.declaration().bugs.iter().find(|bug| bug.name == name);
-        if let Some(bug) = self.scenario.bugs().first().and_then(|name| on(name)) {
+        let bug_named = |name: &str| self.declaration().bugs.iter().find(|bug| bug.name == name);
+        if let Some(bug) = self.scenario.bugs().first().and_then(|name| bug_named(name)) {
             let repair = bug.repair;
             let mut label = String::from("Fix it: ");
-            for (place, c) in repair.chars().enumerate() {
-                label.push(if place == 0 { c.to_ascii_lowercase() } else { c });
+            for (index, c) in repair.chars().enumerate() {
+                label.push(if index == 0 { c.to_ascii_lowercase() } else { c });
             }
             bar.push(action(label, format!("!repair {}", bug.name), ""));
         }
@@ -101,17 +104,17 @@ impl Run {
     fn crash_action(&self) -> Option<ActionView> {
         let name = |id: NodeId| self.names[id.index()].clone();
         if let Some(leader) = self.selected(&Selector::Leader) {
-            let two = self.selected(&Selector::OldLeader).is_some();
+            let has_two_leaders = self.selected(&Selector::OldLeader).is_some();
             let epoch = self.world.members.face(leader).map_or(0, |face| face.epoch);
-            // Of two that lead the epoch tells which is meant, where one is counted.
-            let word = self.leading_word().filter(|_| !two || self.counts_epochs());
+            // With two leaders, the epoch tells them apart, if the protocol has epochs.
+            let word = self.leader_word().filter(|_| !has_two_leaders || self.counts_epochs());
             let Some(word) = word else {
                 let name = name(leader);
                 return Some(action(format!("Crash {name}"), format!("crash {name}"), "C"));
             };
-            let label = if two {
-                let of = self.declaration().epoch;
-                format!("Crash {} ({of} {epoch})", name(leader))
+            let label = if has_two_leaders {
+                let epoch_word = self.declaration().epoch;
+                format!("Crash {} ({epoch_word} {epoch})", name(leader))
             } else {
                 format!("Crash the {word}")
             };
@@ -131,8 +134,7 @@ impl Run {
             let writes = format!("pause {} for 300ms", name(old));
             return Some(action(format!("Pause {} for 300 ms", name(old)), writes, "Z"));
         }
-        if let (Some(leader), Some(word)) = (self.selected(&Selector::Leader), self.leading_word())
-        {
+        if let (Some(leader), Some(word)) = (self.selected(&Selector::Leader), self.leader_word()) {
             let label = format!("Pause the {word} for 300 ms");
             let pause = action(label, "pause leader for 300ms", "Z");
             return Some(ActionView { resolved: name(leader), ..pause });
@@ -144,9 +146,9 @@ impl Run {
         Some(action(label, writes, "Z"))
     }
 
-    /// What one who leads is called: "leader", "primary"; none where the family's colour stands
-    /// for something else, as for those who tell a rumour.
-    fn leading_word(&self) -> Option<&'static str> {
+    /// What the protocol calls its leader: "leader" or "primary". Returns `None` if it uses the
+    /// leader's colour for something else, such as nodes that spread a rumour.
+    fn leader_word(&self) -> Option<&'static str> {
         let leads = |state: &&StateKind| state.family == Family::Leads;
         let state = self.declaration().states.iter().find(leads)?;
         ["leader", "primary"].contains(&state.name).then_some(state.name)
@@ -162,7 +164,7 @@ impl Run {
             Some((operation, key)) => (operation, key),
             None => (self.declaration().operations.first()?, "x"),
         };
-        let value = 100 * (1 + self.written_by_hand());
+        let value = 100 * (1 + self.scripted_requests());
         let words = operation.arguments.iter().map(|argument| match argument {
             Argument::Key => key.to_string(),
             Argument::Value => value.to_string(),
@@ -183,7 +185,7 @@ impl Run {
         Some(action(label, format!("{client} {} {}", operation.name, words.join(" ")), "W"))
     }
 
-    /// How the text's clients write, and under which key: what a visitor adds belongs to that.
+    /// The first write operation in the scenario, and its key. The user's writes use the same.
     fn usual_write(&self) -> Option<(&'static Operation, &str)> {
         let operations = self.declaration().operations;
         let writes = |operation: &&Operation| {
@@ -202,10 +204,10 @@ impl Run {
         })
     }
 
-    fn written_by_hand(&self) -> u64 {
-        let by_hand =
+    fn scripted_requests(&self) -> u64 {
+        let is_request =
             |(_, kind): &(u32, &Kind)| matches!(kind, Kind::At { action: Action::Request(..), .. });
-        self.scenario.lines().filter(by_hand).count() as u64
+        self.scenario.lines().filter(is_request).count() as u64
     }
 }
 
@@ -216,56 +218,56 @@ mod tests {
     use crate::run::LineState;
     use crate::test_seeds::test_runs;
 
-    /// The scenario at a part of its length, in thousandths.
-    fn at(text: &str, part: u64) -> Run {
+    /// Plays a scenario for this many thousandths of its length.
+    fn at(text: &str, thousandths: u64) -> Run {
         let mut run = Run::new(text).expect("a scenario of the catalogue");
-        run.seek(run.end_us().unwrap_or(2_000_000) * part / 1_000);
+        run.seek(run.end_us().unwrap_or(2_000_000) * thousandths / 1_000);
         run
     }
 
     #[test]
-    fn what_the_bar_offers_has_an_effect() {
-        let mut wrong = Vec::new();
+    fn every_offered_action_has_an_effect() {
+        let mut ineffective = Vec::new();
         let entries = CATALOGUE.iter().enumerate();
-        for (place, entry) in entries.filter(|(place, _)| *place as u64 % 9 < test_runs(9)) {
-            let part = 100 + 377 * place as u64 % 800;
-            for offered in at(entry.text, part).actions() {
+        for (index, entry) in entries.filter(|(index, _)| *index as u64 % 9 < test_runs(9)) {
+            let thousandths = 100 + 377 * index as u64 % 800;
+            for offered in at(entry.text, thousandths).actions() {
                 if offered.action.starts_with('!') {
                     continue;
                 }
-                let mut run = at(entry.text, part);
+                let mut run = at(entry.text, thousandths);
                 let edit = run.act(&offered.action).expect("a line");
                 run.seek(run.time_us() + 1);
                 let line = &run.lines()[edit.line as usize - 1];
                 if line.state != LineState::Played {
-                    wrong.push((entry.name, offered.label, line.reason.clone()));
+                    ineffective.push((entry.name, offered.label, line.reason.clone()));
                 }
             }
         }
-        assert!(wrong.is_empty(), "{wrong:#?}");
+        assert!(ineffective.is_empty(), "{ineffective:#?}");
     }
 
     #[test]
-    fn a_synchronous_system_offers_nothing_that_is_late() {
+    fn a_synchronous_system_offers_no_pause_or_partition() {
         let text = "protocol raft\nnodes 3\ntiming synchronous 50ms\nclient c1\nend 2s";
         let bar: Vec<String> = at(text, 500).actions().into_iter().map(|a| a.action).collect();
         assert_eq!(bar, ["crash leader", "c1 put x 100"]);
     }
 
     #[test]
-    fn a_visitor_writes_as_the_text_does() {
+    fn the_offered_write_follows_the_scenario() {
         let write = |client: &str| {
             let text = format!("protocol kafka\nnodes 3\n{client}\nend 2s");
             let actions = at(&text, 500).actions();
             let write = actions.iter().find(|action| action.key == "W").expect("there is a client");
             (write.label.clone(), write.action.clone())
         };
-        let is = |label: &str, action: &str| (label.to_string(), action.to_string());
-        assert_eq!(write("client c1"), is("Write x = 100", "c1 put x 100"));
+        let pair = |label: &str, action: &str| (label.to_string(), action.to_string());
+        assert_eq!(write("client c1"), pair("Write x = 100", "c1 put x 100"));
         let appends = write("client c1 every 100ms get log or append log");
-        assert_eq!(appends, is("Append 100 to log", "c1 append log 100"));
-        // Who waits for an answer is left in peace.
+        assert_eq!(appends, pair("Append 100 to log", "c1 append log 100"));
+        // A client that is waiting for an answer is not chosen.
         let waits = write("client c1\nclient c2\nat 999ms c1 put y 1");
-        assert_eq!(waits, is("Write y = 200", "c2 put y 200"));
+        assert_eq!(waits, pair("Write y = 200", "c2 put y 200"));
     }
 }

@@ -1,5 +1,5 @@
-//! Causal past and future of an event, and how two events stand to each other, as the page asks
-//! for them and says them. What happened before what is read off the trace by `crate::stamps`.
+//! Answers a player's questions about causality: an event's causal past and future, and how two
+//! events are ordered. It works on any trace, live or recorded, using `crate::stamps`.
 
 use super::{Run, seconds};
 use crate::declare::Declaration;
@@ -11,7 +11,7 @@ use alloc::string::{String, ToString};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// How two events stand to each other.
+/// How two events are ordered by the happens-before relation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "lowercase"))]
 pub enum Order {
@@ -25,33 +25,33 @@ pub enum Order {
     Concurrent,
 }
 
-/// How two events stand to each other, and through which messages.
+/// How two events are ordered, and which messages connect them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Link {
-    /// In a word.
+    /// The order.
     pub word: Order,
-    /// In a sentence.
+    /// The same in a sentence.
     pub sentence: String,
-    /// Receipts of the messages on a shortest way from the earlier to the later one, in order.
+    /// The receive events on a shortest chain of messages from the earlier event to the later.
     pub receives: Vec<EventId>,
 }
 
-/// A trace and what is needed to speak of it: of a run that is played, or of one on file.
+/// A trace, live or recorded, with what is needed to answer questions about causality.
 pub struct Chronicle<'a> {
-    /// Its events in order.
+    /// The events, in order.
     pub events: &'a [TraceEvent],
-    /// Names of the nodes.
+    /// The names of the nodes.
     pub names: &'a [String],
-    /// What the protocol declares.
+    /// The protocol's declaration.
     pub declaration: &'static Declaration,
-    /// Stamps of all events.
+    /// The logical timestamps of all events.
     pub stamps: &'a Stamps,
 }
 
 impl Chronicle<'_> {
-    /// For each node: its events with a smaller number happened before an event, or belong to
-    /// its step.
+    /// The border of an event's causal past, as one ID for each node. That node's events with
+    /// smaller IDs happened before the event or belong to its step.
     pub fn past_border(&self, of: EventId) -> Vec<EventId> {
         let past = self.anchor(of).and_then(|of| self.stamps.past(of));
         past.map_or(vec![0; self.names.len()], |past| {
@@ -59,8 +59,8 @@ impl Chronicle<'_> {
         })
     }
 
-    /// For each node: its events from this number on happened after an event, or belong to its
-    /// step; `NONE` for none.
+    /// The border of an event's causal future, as one ID for each node. That node's events from
+    /// this ID on happened after the event or belong to its step. [`NONE`] means that none did.
     pub fn future_border(&self, of: EventId) -> Vec<EventId> {
         let future = self.anchor(of).and_then(|of| self.stamps.future(of));
         future.map_or(vec![NONE; self.names.len()], |future| {
@@ -68,7 +68,7 @@ impl Chronicle<'_> {
         })
     }
 
-    /// How two events stand to each other; nothing if no process has to do with one of them.
+    /// How two events are ordered. Returns `None` if either involves no process.
     pub fn link(&self, a: EventId, b: EventId) -> Option<Link> {
         let relation = self.stamps.relation(self.anchor(a)?, self.anchor(b)?)?;
         let (one, other) = (self.noun(a), self.noun(b));
@@ -99,7 +99,7 @@ impl Chronicle<'_> {
         Some(Link { word, sentence, receives: hops.iter().map(|hop| hop.receive).collect() })
     }
 
-    /// "n1's send of append #4 at 1.131 s"
+    /// An event as a noun phrase: "n1's send of append #4 at 1.131 s".
     fn noun(&self, id: EventId) -> String {
         let event = &self.events[id as usize];
         let declaration = self.declaration;
@@ -120,8 +120,8 @@ impl Chronicle<'_> {
         format!("{node}'s {what} at {}", seconds(event.time_us))
     }
 
-    /// The client operation that an event goes back to: along its causes, the first request on
-    /// the way. Operations are numbered in the order of their requests.
+    /// The client operation that caused an event, found by following its direct causes. Operations
+    /// are numbered in the order of their requests.
     pub fn operation_of(&self, event: EventId) -> Option<u32> {
         let mut at = self.events.get(event as usize)?;
         loop {
@@ -131,21 +131,21 @@ impl Chronicle<'_> {
             ) {
                 return Some(at.a);
             }
-            // A cause has a smaller number: the way ends.
+            // A cause always has a smaller ID, so the loop ends.
             at = self.events.get(at.cause as usize)?;
         }
     }
 
-    /// The events of an operation: its request, and its answer or giving up if it came to that.
+    /// An operation's request event, followed by its answer or the client's giving up, if any.
     pub fn events_of(&self, operation: u32) -> Vec<EventId> {
-        let its = |event: &TraceEvent| {
+        let own = |event: &TraceEvent| {
             event.a == operation
                 && matches!(
                     event.what,
                     TraceEventKind::Request | TraceEventKind::Answer | TraceEventKind::GiveUp
                 )
         };
-        let found = self.events.iter().zip(0..).filter(|(event, _)| its(event));
+        let found = self.events.iter().zip(0..).filter(|(event, _)| own(event));
         found.map(|(_, id)| id).collect()
     }
 
@@ -159,8 +159,8 @@ impl Chronicle<'_> {
 }
 
 impl Run {
-    fn chronicle<T>(&self, asked: impl FnOnce(&Chronicle) -> T) -> T {
-        asked(&Chronicle {
+    fn chronicle<T>(&self, query: impl FnOnce(&Chronicle) -> T) -> T {
+        query(&Chronicle {
             events: self.all_events(),
             names: self.names(),
             declaration: self.declaration(),
@@ -168,27 +168,27 @@ impl Run {
         })
     }
 
-    /// See `Chronicle::past_border`.
+    /// The border of an event's causal past. See [`Chronicle::past_border`].
     pub fn past_border(&self, of: EventId) -> Vec<EventId> {
         self.chronicle(|chronicle| chronicle.past_border(of))
     }
 
-    /// See `Chronicle::future_border`.
+    /// The border of an event's causal future. See [`Chronicle::future_border`].
     pub fn future_border(&self, of: EventId) -> Vec<EventId> {
         self.chronicle(|chronicle| chronicle.future_border(of))
     }
 
-    /// See `Chronicle::operation_of`.
+    /// The client operation that caused an event. See [`Chronicle::operation_of`].
     pub fn operation_of(&self, event: EventId) -> Option<u32> {
         self.chronicle(|chronicle| chronicle.operation_of(event))
     }
 
-    /// See `Chronicle::events_of`.
+    /// The events that begin and end a client operation. See [`Chronicle::events_of`].
     pub fn events_of(&self, operation: u32) -> Vec<EventId> {
         self.chronicle(|chronicle| chronicle.events_of(operation))
     }
 
-    /// See `Chronicle::link`.
+    /// How two events are ordered, with a sentence that says so. See [`Chronicle::link`].
     pub fn link(&self, a: EventId, b: EventId) -> Option<Link> {
         self.chronicle(|chronicle| chronicle.link(a, b))
     }
@@ -198,36 +198,36 @@ impl Run {
 mod tests {
     use super::*;
 
-    const TEXT: &str = "protocol raft\nnodes 3\nseed 4\nclient c1 every 50ms put x\nloss 10%\n\
+    const SCENARIO: &str = "protocol raft\nnodes 3\nseed 4\nclient c1 every 50ms put x\nloss 10%\n\
                         at 200ms crash leader\nat 400ms restart all\nend 600ms\n";
 
-    /// What serves a client's request goes back to it, and only that; each operation has its
-    /// request and at most one end.
+    /// Only events that serve a request are attributed to it. Each operation has one request and at
+    /// most one end.
     #[test]
     fn an_operation_and_its_messages_lead_to_each_other() {
         let text = "protocol raft\nnodes 3\nseed 4\nclient c1 every 50ms put x\nend 2s\n";
         let mut run = Run::new(text).unwrap();
         run.seek(2_000_000);
         let events = run.all_events();
-        let mut led = 0;
+        let mut attributed = 0;
         for (id, event) in (0..).zip(events) {
             let Some(operation) = run.operation_of(id) else { continue };
-            let its = run.events_of(operation);
-            assert!(its.len() <= 2 && its.first().is_some_and(|&request| request <= id), "{id}");
-            assert_eq!(events[its[0] as usize].what, TraceEventKind::Request);
-            led += usize::from(event.what == TraceEventKind::Send && event.node.index() < 3);
+            let own = run.events_of(operation);
+            assert!(own.len() <= 2 && own.first().is_some_and(|&request| request <= id), "{id}");
+            assert_eq!(events[own[0] as usize].what, TraceEventKind::Request);
+            attributed += usize::from(event.what == TraceEventKind::Send && event.node.index() < 3);
         }
-        // Servers' messages among them; those that elect a leader serve nobody.
+        // Some messages of servers are attributed, but not those of elections.
         let sent =
             |event: &&TraceEvent| event.what == TraceEventKind::Send && event.node.index() < 3;
-        assert!(led > 10 && led < events.iter().filter(sent).count(), "{led}");
+        assert!(attributed > 10 && attributed < events.iter().filter(sent).count(), "{attributed}");
     }
 
-    /// Each message of a way is sent after the one before it has arrived, at the same node, and
-    /// the borders of pasts and futures say the same as the word.
+    /// Each message of a chain is sent by the node that received the previous one, and the borders
+    /// of the past and future agree with the order.
     #[test]
-    fn words_ways_and_borders_agree() {
-        let mut run = Run::new(TEXT).unwrap();
+    fn orders_chains_and_borders_agree() {
+        let mut run = Run::new(SCENARIO).unwrap();
         run.seek(600_000);
         let events = run.all_events();
         let count = events.len().min(700) as u32;
@@ -262,8 +262,8 @@ mod tests {
     }
 
     #[test]
-    fn a_relation_is_told_in_a_sentence() {
-        let mut run = Run::new(TEXT).unwrap();
+    fn a_relation_is_described_in_a_sentence() {
+        let mut run = Run::new(SCENARIO).unwrap();
         run.seek(600_000);
         let events = run.all_events();
         let receive =

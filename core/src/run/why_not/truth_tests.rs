@@ -1,6 +1,6 @@
-//! What is said of a random run at a random instant is true of it. The sentences are read back, and
-//! what they claim of nodes, links and messages is looked up without the code that said it: in the
-//! kernel, and in what happened later.
+//! Tests that the reasons given for random runs are true. It parses each sentence, and checks its
+//! claims about nodes, links and messages independently of the code that wrote it: against the
+//! kernel, and against what happened later.
 
 use super::*;
 use crate::catalogue::{CATALOGUE, FILES, FOLDER};
@@ -10,27 +10,27 @@ use crate::view::Status;
 use crate::world::{EventId, Reason};
 use alloc::vec;
 
-/// Claims that were looked up, by what they are about.
+/// How many claims of each kind have been checked.
 #[derive(Debug, Default)]
-struct Seen {
+struct Checked {
     answers: usize,
-    standings: usize,
-    ways: usize,
+    statuses: usize,
+    in_flight: usize,
     losses: usize,
     reach: usize,
 }
 
-/// A run that is known to its end, at one instant.
+/// One question and its answer, at one instant of a run that has been played to its end.
 struct Instant<'a> {
     run: &'a Run,
-    asked: &'a WhyNot,
+    answer: &'a WhyNot,
 }
 
 impl Instant<'_> {
     fn node(&self, word: &str) -> Option<NodeId> {
         let word = word.trim_matches(|c: char| !c.is_alphanumeric());
-        let place = self.run.names().iter().position(|name| name == word)?;
-        Some(NodeId(place as u16))
+        let index = self.run.names().iter().position(|name| name == word)?;
+        Some(NodeId(index as u16))
     }
 
     /// All nodes that a piece of a sentence names.
@@ -39,13 +39,13 @@ impl Instant<'_> {
     }
 
     #[track_caller]
-    fn holds(&self, claim: bool, sentence: &str) {
+    fn assert_claim(&self, claim: bool, sentence: &str) {
         let at_us = self.run.time_us();
-        assert!(claim, "at {at_us} µs: “{sentence}” in {:#?}\n{}", self.asked, self.run.text());
+        assert!(claim, "at {at_us} µs: “{sentence}” in {:#?}\n{}", self.answer, self.run.text());
     }
 
-    /// "n3 is down", "n3 is paused", wherever it stands.
-    fn standings(&self, sentence: &str, seen: &mut Seen) {
+    /// Checks "n3 is down" and "n3 is paused", anywhere in a sentence.
+    fn statuses(&self, sentence: &str, checked: &mut Checked) {
         let words: Vec<&str> = sentence.split(' ').collect();
         for window in words.windows(3) {
             let Some(id) = self.node(window[0]).filter(|_| window[1] == "is") else { continue };
@@ -54,13 +54,13 @@ impl Instant<'_> {
                 "paused" => Status::Paused,
                 _ => continue,
             };
-            seen.standings += 1;
-            self.holds(self.run.world().kernel.node(id).standing() == status, sentence);
+            checked.statuses += 1;
+            self.assert_claim(self.run.world().kernel.node(id).standing() == status, sentence);
         }
     }
 
-    /// Messages that left before now, from one of these to one of those, all if there are none.
-    fn letters(&self, from: &[NodeId], to: &[NodeId]) -> Vec<EventId> {
+    /// The messages sent so far from one of `from` to one of `to`. An empty list matches any node.
+    fn messages(&self, from: &[NodeId], to: &[NodeId]) -> Vec<EventId> {
         let among = |nodes: &[NodeId], id: &NodeId| nodes.is_empty() || nodes.contains(id);
         let sent = self.run.events().iter().zip(0..);
         let is = |event: &TraceEvent| {
@@ -69,24 +69,25 @@ impl Instant<'_> {
         sent.filter(|(event, _)| is(event)).map(|(_, id)| id).collect()
     }
 
-    /// Whether one of these messages ends as `what` says, from an event on.
-    fn ends(&self, letters: &[EventId], what: &[TraceEventKind], from: usize) -> bool {
+    /// Whether one of these messages has an event of a kind in `what`, at index `from` or later.
+    fn ends(&self, messages: &[EventId], what: &[TraceEventKind], from: usize) -> bool {
         let later = self.run.all_events()[from..].iter();
-        later.into_iter().any(|event| what.contains(&event.what) && letters.contains(&event.cause))
+        later.into_iter().any(|event| what.contains(&event.what) && messages.contains(&event.cause))
     }
 
-    /// "The answers from n2 and n3 are on their way." "c1's request to n2 was lost in the network."
-    fn ways(&self, sentence: &str, seen: &mut Seen) {
-        let places = [" on its way", " on their way", " in the network"];
-        let Some((before, behind)) = places.iter().find_map(|place| sentence.split_once(place))
+    /// Checks claims about messages, such as "The answers from n2 and n3 are on their way." and
+    /// "c1's request to n2 was lost in the network."
+    fn in_flight(&self, sentence: &str, checked: &mut Checked) {
+        let phrases = [" on its way", " on their way", " in the network"];
+        let Some((before, after)) = phrases.iter().find_map(|phrase| sentence.split_once(phrase))
         else {
             return;
         };
         let (lost, held) = (before.ends_with(" lost"), before.ends_with(" held up"));
-        let (from, to) = if let Some((asks, asked)) =
+        let (from, to) = if let Some((sender, receivers)) =
             before.split_once("'s request to ").or(before.split_once("'s requests to "))
         {
-            (self.nodes(asks), self.nodes(asked))
+            (self.nodes(sender), self.nodes(receivers))
         } else if let Some((_, from)) =
             ["he answer", "he acknowledgement"].iter().find_map(|what| before.split_once(what))
         {
@@ -99,7 +100,7 @@ impl Instant<'_> {
         } else if before == "It is"
             || ["The question", "The request"].iter().any(|it| before.starts_with(it)) && !lost
         {
-            (Vec::new(), [self.nodes(before), self.nodes(behind)].concat())
+            (Vec::new(), [self.nodes(before), self.nodes(after)].concat())
         } else {
             return;
         };
@@ -110,25 +111,25 @@ impl Instant<'_> {
         };
         let (from, to) = (each(&from), each(&to));
         for (from, to) in from.iter().flat_map(|from| to.iter().map(move |to| (from, to))) {
-            let letters = self.letters(from, to);
+            let messages = self.messages(from, to);
             if lost {
-                seen.losses += 1;
-                self.holds(self.ends(&letters, &[TraceEventKind::Lost], 0), sentence);
+                checked.losses += 1;
+                self.assert_claim(self.ends(&messages, &[TraceEventKind::Lost], 0), sentence);
             } else {
-                // What is on its way ends later, or not before the run does.
-                let open = |letter: &EventId| {
-                    !self.ends(&[*letter], &[TraceEventKind::Receive, TraceEventKind::Lost], 0)
+                // A message in flight is received or lost later, or outlasts the run.
+                let open = |message: &EventId| {
+                    !self.ends(&[*message], &[TraceEventKind::Receive, TraceEventKind::Lost], 0)
                 };
                 let ends =
-                    self.ends(&letters, &[TraceEventKind::Receive, TraceEventKind::Lost], now);
-                seen.ways += usize::from(!held);
-                self.holds(ends || letters.iter().any(open), sentence);
+                    self.ends(&messages, &[TraceEventKind::Receive, TraceEventKind::Lost], now);
+                checked.in_flight += usize::from(!held);
+                self.assert_claim(ends || messages.iter().any(open), sentence);
             }
         }
     }
 
-    /// Who keeps the key that Dynamo's replicas are asked about, if nobody stands in for them: so
-    /// many from its place on the ring on.
+    /// The Dynamo replicas of the key that the headline names: the first N servers from the key's
+    /// position on the ring. `None` with a sloppy quorum, where others can stand in.
     fn replicas(&self, headline: &str) -> Option<Vec<NodeId>> {
         let (_, after) = headline.split_once("the replicas of “")?;
         let (key, _) = after.split_once('”')?;
@@ -137,73 +138,73 @@ impl Instant<'_> {
         if set("set quorum ") == Some("sloppy") {
             return None;
         }
-        let kept = set("set n ").map_or(3, |n| n.parse().unwrap());
+        let replicas = set("set n ").map_or(3, |n| n.parse().unwrap());
         let servers = self.run.world().kernel.servers;
-        let place = (key.bytes().map(u64::from).sum::<u64>() % u64::from(servers)) as u16;
-        Some((0..kept.min(servers)).map(|step| NodeId((place + step) % servers)).collect())
+        let index = (key.bytes().map(u64::from).sum::<u64>() % u64::from(servers)) as u16;
+        Some((0..replicas.min(servers)).map(|step| NodeId((index + step) % servers)).collect())
     }
 
-    /// Nobody can say that too few are in reach when enough are.
-    fn reach(&self, seen: &mut Seen) {
+    /// Checks claims that too few servers are reachable.
+    fn reach(&self, checked: &mut Checked) {
         let kernel = &self.run.world().kernel;
         let ready = |id: NodeId| kernel.node(id).ready();
         let servers = || (0..kernel.servers).map(NodeId);
         let reaches = |a: NodeId, b: NodeId| {
             ready(a) && ready(b) && kernel.links.connected(a, b) && kernel.links.connected(b, a)
         };
-        let because = &self.asked.because;
-        for (place, Reason { sentence, .. }) in because.iter().enumerate() {
+        let reasons = &self.answer.because;
+        for (index, Reason { sentence, .. }) in reasons.iter().enumerate() {
             if sentence.starts_with("It cannot get that many") {
-                let headline = &because[place - 1].sentence;
+                let headline = &reasons[index - 1].sentence;
                 let need = headline.split(" of the ").nth(1).unwrap().split(' ').next().unwrap();
                 let me = self.nodes(headline)[0];
-                let asked = self.replicas(headline).unwrap_or_else(|| servers().collect());
-                let reached = asked.iter().filter(|&&other| reaches(me, other)).count();
-                seen.reach += 1;
-                self.holds(reached < need.parse().unwrap(), sentence);
+                let replicas = self.replicas(headline).unwrap_or_else(|| servers().collect());
+                let reached = replicas.iter().filter(|&&other| reaches(me, other)).count();
+                checked.reach += 1;
+                self.assert_claim(reached < need.parse().unwrap(), sentence);
             }
             if let Some((_, group)) = sentence.split_once(" reach each other is ") {
-                // Who has no vote is not counted in it.
+                // The group leaves out servers that have no vote.
                 let group = self.nodes(group);
                 let size = |id| servers().filter(|&other| reaches(id, other)).count();
                 let largest = servers().filter(|&id| ready(id)).map(size).max();
                 let is_one = group.iter().any(|&id| group.iter().all(|&other| reaches(id, other)));
-                seen.reach += 1;
-                self.holds(is_one && largest >= Some(group.len()), sentence);
+                checked.reach += 1;
+                self.assert_claim(is_one && largest >= Some(group.len()), sentence);
             }
         }
     }
 }
 
-/// Looks at a run at so many instants.
-fn look(text: &str, instants: u64, seen: &mut Seen) {
-    let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:?} in\n{text}"));
+/// Checks the reasons at evenly spaced instants of a run.
+fn check_run(text: &str, instants: u64, checked: &mut Checked) {
+    let mut run = Run::new(text).unwrap_or_else(|errors| panic!("{errors:?} in\n{text}"));
     run.finish();
     let end_us = run.time_us();
-    for place in 1..instants {
-        run.seek(end_us / instants * place + 37 * place);
+    for index in 1..instants {
+        run.seek(end_us / instants * index + 37 * index);
         let all = run.why_not();
         for operation in run.world().members.history().iter() {
             let client = &run.names()[operation.id.client.index()];
             let about = format!("Why has {client} had no answer");
             let is_asked = all.iter().any(|one| one.question.starts_with(&about));
             let clients = all.iter().filter(|one| one.question.starts_with("Why has c")).count();
-            // Whoever waits has an answer to why.
+            // Every waiting client gets an explanation.
             assert!(
-                !run.is_awaited(operation) || is_asked || clients == CLIENTS,
+                !run.is_awaited(operation) || is_asked || clients == CLIENTS_MAX,
                 "{client} waits for {} at {} µs of\n{text}",
                 operation.request,
                 run.time_us()
             );
         }
-        for asked in &all {
-            let instant = Instant { run: &run, asked };
-            seen.answers += 1;
-            instant.reach(seen);
-            for because in &asked.because {
-                assert!(because.sentence.ends_with('.'), "{because:?}");
-                instant.standings(&because.sentence, seen);
-                instant.ways(&because.sentence, seen);
+        for answer in &all {
+            let instant = Instant { run: &run, answer };
+            checked.answers += 1;
+            instant.reach(checked);
+            for reason in &answer.because {
+                assert!(reason.sentence.ends_with('.'), "{reason:?}");
+                instant.statuses(&reason.sentence, checked);
+                instant.in_flight(&reason.sentence, checked);
             }
         }
     }
@@ -217,38 +218,38 @@ fn has_explanations(folder: &Folder) -> bool {
     !folder.declaration.operations.is_empty() || file.exists()
 }
 
-fn look_at_all(seeds: core::ops::Range<u64>, instants: u64) {
-    let mut all = Seen::default();
+fn check_all_protocols(seeds: core::ops::Range<u64>, instants: u64) {
+    let mut all = Checked::default();
     let mut silent = Vec::new();
     for folder in FOLDERS {
         let declaration = folder.declaration;
-        let mut seen = Seen::default();
+        let mut checked = Checked::default();
         for seed in seeds.clone() {
-            look(&random_text_of(declaration.name, seed, &[]), instants, &mut seen);
+            check_run(&random_text_of(declaration.name, seed, &[]), instants, &mut checked);
         }
         // The instants may all miss a short wait, so look closely at the protocol's own scenarios.
         for (entry, file) in CATALOGUE.iter().zip(FILES) {
-            if seen.answers == 0 && file.folder == folder.name {
-                look(entry.text, 100, &mut seen);
+            if checked.answers == 0 && file.folder == folder.name {
+                check_run(entry.text, 100, &mut checked);
             }
         }
-        if seen.answers == 0 && has_explanations(folder) {
+        if checked.answers == 0 && has_explanations(folder) {
             silent.push(declaration.name);
         }
-        all.answers += seen.answers;
-        all.standings += seen.standings;
-        all.ways += seen.ways;
-        all.losses += seen.losses;
-        all.reach += seen.reach;
+        all.answers += checked.answers;
+        all.statuses += checked.statuses;
+        all.in_flight += checked.in_flight;
+        all.losses += checked.losses;
+        all.reach += checked.reach;
     }
     assert_eq!(silent, [""; 0]);
-    let Seen { standings, ways, losses, reach, .. } = all;
-    assert!(standings.min(ways).min(losses).min(reach) > 0, "{all:?}");
+    let Checked { statuses, in_flight, losses, reach, .. } = all;
+    assert!(statuses.min(in_flight).min(losses).min(reach) > 0, "{all:?}");
 }
 
 #[test]
-fn what_is_said_of_random_runs_is_true_of_them() {
-    look_at_all(0..1, 7);
+fn the_reasons_given_for_random_runs_are_true() {
+    check_all_protocols(0..1, 7);
 }
 
 #[test]
@@ -262,23 +263,23 @@ fn what_a_slow_node_has_not_sent_is_not_on_its_way() {
             "protocol {protocol}\nnodes 3\nseed 7\nlatency 1ms\n{lines}\n\
              at 1ms slow n1 n2 n3 c1 by 6ms\nat 700ms crash leader\nend 1500ms\n"
         );
-        let mut seen = Seen::default();
-        look(&text, 300, &mut seen);
-        assert!(seen.ways > 0, "{protocol}");
+        let mut checked = Checked::default();
+        check_run(&text, 300, &mut checked);
+        assert!(checked.in_flight > 0, "{protocol}");
     }
 }
 
-/// Others stand in for replicas that are cut off, and where they may not the rest is too few.
+/// With a sloppy quorum, others stand in for replicas that are cut off. Otherwise too few remain.
 #[test]
 #[ignore = "long"]
 fn whether_enough_replicas_can_answer_is_true() {
     for seed in 2..12 {
-        look(&random_text_of("dynamo", seed, &[]), 30, &mut Seen::default());
+        check_run(&random_text_of("dynamo", seed, &[]), 30, &mut Checked::default());
     }
 }
 
 #[test]
 #[ignore = "long"]
-fn what_is_said_of_many_random_runs_is_true_of_them() {
-    look_at_all(0..200, 30);
+fn the_reasons_given_for_many_random_runs_are_true() {
+    check_all_protocols(0..200, 30);
 }

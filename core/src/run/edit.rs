@@ -1,11 +1,11 @@
-//! Another text in the middle of a run: how much of what has been played still holds. By the
-//! prefix law it is all that lies before the first line that differs; what can't be told apart
-//! so is played anew from the start.
+//! Replaces the scenario in the middle of a run. The past does not depend on later lines, so
+//! everything before the first differing line is kept. If that time cannot be determined, the run
+//! is replayed from the start.
 
 use super::Run;
 use super::build::final_judgement_us;
 use super::judge::Judge;
-use super::story::Story;
+use super::trace_index::TraceIndex;
 use crate::scenario::ast::{Kind, Scenario};
 use crate::scenario::{Diagnostic, comment_out, remove_bug};
 use crate::world::{LineClass, Script, TraceEvent, TraceEventKind, World};
@@ -13,8 +13,8 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Lines that say what the world is, before anything happens: when they differ, all differs.
-fn laws(scenario: &Scenario) -> impl Iterator<Item = &Kind> {
+/// The lines that configure the world. A change to any of them affects the run from its start.
+fn header_lines(scenario: &Scenario) -> impl Iterator<Item = &Kind> {
     scenario.lines().map(|(_, kind)| kind).filter(|kind| {
         !matches!(
             kind,
@@ -33,45 +33,48 @@ fn laws(scenario: &Scenario) -> impl Iterator<Item = &Kind> {
     })
 }
 
-/// Where two lists begin to differ; none when they don't.
-fn differ<T>(a: &[T], b: &[T], same: impl Fn(&T, &T) -> bool) -> Option<usize> {
+/// The first index at which two lists differ, if any.
+fn first_difference<T>(a: &[T], b: &[T], same: impl Fn(&T, &T) -> bool) -> Option<usize> {
     let common = a.iter().zip(b).take_while(|(a, b)| same(a, b)).count();
     (common < a.len().max(b.len())).then_some(common)
 }
 
 fn when_at_lines_differ(old: &Script, new: &Script) -> u64 {
-    let same = differ(&old.at, &new.at, |a, b| a.time_us == b.time_us && a.action == b.action);
-    let Some(place) = same else { return u64::MAX };
-    let next = [old, new].map(|script| script.at.get(place).map(|line| line.time_us));
+    let same =
+        first_difference(&old.at, &new.at, |a, b| a.time_us == b.time_us && a.action == b.action);
+    let Some(index) = same else { return u64::MAX };
+    let next = [old, new].map(|script| script.at.get(index).map(|line| line.time_us));
     next.into_iter().flatten().min().unwrap_or(u64::MAX)
 }
 
-/// Triggers that are gone matter from their first time on. Of one that is new nobody knows when
-/// it would have fired: what a handler raised need not stand in the trace.
+/// A removed trigger matters from the time that it first fired. A new one matters from the start:
+/// the trace need not contain every event that a handler raised, so it cannot tell when the trigger
+/// would have fired.
 fn when_triggers_differ(old: &Script, new: &Script, trace: &[TraceEvent]) -> u64 {
     let same = |a: &crate::world::WhenLine, b: &crate::world::WhenLine| {
         (a.event, a.of, a.again, a.by_us) == (b.event, b.of, b.again, b.by_us)
             && a.action == b.action
     };
-    let Some(place) = differ(&old.when, &new.when, same) else { return u64::MAX };
-    let gone = old.when.len().saturating_sub(new.when.len());
-    let rest = old.when.get(place + gone..).unwrap_or(&[]);
-    if gone == 0 || differ(rest, &new.when[place..], same).is_some() {
+    let Some(index) = first_difference(&old.when, &new.when, same) else { return u64::MAX };
+    let removed = old.when.len().saturating_sub(new.when.len());
+    let rest = old.when.get(index + removed..).unwrap_or(&[]);
+    if removed == 0 || first_difference(rest, &new.when[index..], same).is_some() {
         return 0;
     }
     let fired = |event: &&TraceEvent| {
         event.what == TraceEventKind::Line
             && event.sub == LineClass::When as u8
-            && event.a as usize >= place
+            && event.a as usize >= index
     };
     trace.iter().find(fired).map_or(u64::MAX, |event| event.time_us)
 }
 
-/// Fates matter from the sending of their message on.
+/// A line such as `drop` or `delay` matters from the time that its message is sent.
 fn when_fates_differ(old: &Script, new: &Script, world: &World, trace: &[TraceEvent]) -> u64 {
-    let same = differ(&old.fates, &new.fates, |a, b| a.message == b.message && a.fate == b.fate);
-    let Some(place) = same else { return u64::MAX };
-    let changed = [old, new].into_iter().flat_map(|script| &script.fates[place..]);
+    let same =
+        first_difference(&old.fates, &new.fates, |a, b| a.message == b.message && a.fate == b.fate);
+    let Some(index) = same else { return u64::MAX };
+    let changed = [old, new].into_iter().flat_map(|script| &script.fates[index..]);
     let messages: Vec<_> = changed.filter_map(|line| world.message_key(&line.message)).collect();
     let sent = |event: &&TraceEvent| {
         event.what == TraceEventKind::Send
@@ -81,11 +84,11 @@ fn when_fates_differ(old: &Script, new: &Script, world: &World, trace: &[TraceEv
 }
 
 impl Run {
-    /// From when on, in virtual µs, a run of another text may differ from what this one has
-    /// computed; 0 is from the start.
+    /// The earliest time, in virtual µs, at which a run of another scenario may differ from what
+    /// this one has computed.
     fn differs_from(&self, scenario: &Scenario, script: &Script) -> u64 {
         // A program's errors name the scenario's lines, so it also matters where the program is.
-        if !laws(&self.scenario).eq(laws(scenario))
+        if !header_lines(&self.scenario).eq(header_lines(scenario))
             || !self.scenario.program().eq(scenario.program())
         {
             return 0;
@@ -112,14 +115,14 @@ impl Run {
         if may_have_found { old_us.min(new_us + 1) } else { new_us + 1 }
     }
 
-    /// Another text at the same instant. What was played before the first line that differs
-    /// stays as it is.
+    /// Replaces the scenario, and puts the cursor back at the same time, or at the new end if that
+    /// is earlier. Events that the change cannot affect are kept.
     ///
     /// # Errors
-    /// Everything that is wrong with the text; the run stays as it is.
+    /// Returns a diagnostic for each mistake in the new scenario. The run is then unchanged.
     pub fn edit(&mut self, text: &str) -> Result<(), Vec<Diagnostic>> {
         let now_us = self.now_us;
-        let scenario = self.parsed(text)?;
+        let scenario = self.parse_scenario(text)?;
         let names = self.world.names();
         let script = Script::new(&scenario, self.protocol.declaration, names);
         match self.differs_from(&scenario, &script) {
@@ -134,9 +137,10 @@ impl Run {
         Ok(())
     }
 
-    /// The text with this bug switched off. It is played, and what it expects in vain now, the bug's
-    /// violation for example, becomes comments. Captions that were written for the bug are no longer
-    /// shown.
+    /// The scenario with this bug switched off, to pass to [`edit`](Run::edit).
+    ///
+    /// It plays the result, and comments out the expectations that no longer hold, such as the one
+    /// for the bug's violation. Captions that were written for the bug are no longer shown.
     pub fn without_bug(&self, bug: &str) -> String {
         if !self.scenario.bugs().iter().any(|known| known == bug) {
             return self.text.clone();
@@ -151,13 +155,13 @@ impl Run {
         unmet.fold(text, |text, verdict| comment_out(&text, verdict.line, "only with the bug"))
     }
 
-    /// Forgets all from `from_us` on, for it is to be played with other lines.
+    /// Discards everything from `from_us` on, so that it can be played with the new script.
     fn forget_from(&mut self, from_us: u64, script: Rc<Script>) {
         let events = self.trace.partition_point(|event| event.time_us < from_us);
         self.trace.truncate(events);
         self.stamps.take();
-        self.drawn.take();
-        self.ghosts.forget_from(events as u32);
+        self.diagram_cache.take();
+        self.lost_entry_cache.forget_from(events as u32);
         self.checkpoints.forget_from(from_us);
         let end_us = final_judgement_us(&self.scenario, self.protocol.declaration);
         for world in self.checkpoints.worlds().chain([&mut self.world]) {
@@ -166,26 +170,26 @@ impl Run {
         }
         self.head_us = self.head_us.min(from_us - 1);
         self.now_us = self.now_us.min(self.head_us);
-        self.look_again();
+        self.rebuild_from_trace();
     }
 
-    /// Captions and expectations may be others: reads the trace again, and judges what has to
-    /// be judged. The states for that are those since the last checkpoint, or all of them when
-    /// the expectations have changed.
-    fn look_again(&mut self) {
+    /// Rebuilds the judge and the trace's index, because expectations and captions may have
+    /// changed. Judging replays from the last checkpoint, or from the start if the expectations
+    /// differ.
+    fn rebuild_from_trace(&mut self) {
         let declaration = self.protocol.declaration;
         let before = core::mem::replace(
             &mut self.judge,
             Judge::new(&self.scenario, declaration, &self.world),
         );
         let same = self.judge.expects_the_same(&before);
-        let kept = self.checkpoints.last_with(|_| true).filter(|_| same);
-        let mut world = match kept {
+        let last = self.checkpoints.last_with(|_| true).filter(|_| same);
+        let mut world = match last {
             Some(checkpoint) => {
                 self.judge.resume(&checkpoint.judge);
-                self.copy_of(Some(checkpoint))
+                self.world_from(Some(checkpoint))
             }
-            None => self.copy_of(None),
+            None => self.world_from(None),
         };
         while (world.kernel.events as usize) < self.trace.len() {
             let Some(next_us) = world.next_time() else { break };
@@ -195,12 +199,12 @@ impl Run {
             world.kernel.out.clear();
             self.judge.after(&self.trace[seen..world.kernel.events as usize], &world);
             if !same {
-                self.checkpoints.judged(world.kernel.steps, || self.judge.progress());
+                self.checkpoints.update_progress(world.kernel.steps, || self.judge.progress());
             }
         }
         self.judge.before(self.head_us + 1, &world);
-        self.story = Story::new(&self.scenario, declaration, &world);
-        self.story.scan(world.kernel.events, &self.trace, &self.names, &world);
+        self.index = TraceIndex::new(&self.scenario, declaration, &world);
+        self.index.scan(world.kernel.events, &self.trace, &self.names, &world);
         if self.world.kernel.now_us > self.head_us {
             self.world = world;
         }

@@ -36,9 +36,10 @@ pub(super) enum Validity {
 /// The checksums of one scenario.
 pub(super) struct Checksums {
     has_bug: bool,
-    /// Of the settings without the seed.
+    /// The checksum of the settings, without the seed.
     similar: u64,
-    /// Of the settings and the first 0, 1, 2... timed actions, each with the time of the last, µs.
+    /// The checksums of the settings plus the first 0, 1, 2... timed actions, as (time of the last
+    /// action in µs, checksum).
     prefixes: Vec<(u64, u64)>,
 }
 
@@ -74,9 +75,9 @@ impl Checksums {
         if pin >> HALF_BITS == self.until(u64::MAX) {
             return Some(ALWAYS);
         }
-        let place = self.prefixes.iter().position(|&(_, sum)| sum == pin & HALF_MASK)?;
-        let next_us = self.prefixes.get(place + 1).map_or(u64::MAX, |&(from_us, _)| from_us);
-        Some(self.prefixes[place].0..next_us)
+        let index = self.prefixes.iter().position(|&(_, sum)| sum == pin & HALF_MASK)?;
+        let next_us = self.prefixes.get(index + 1).map_or(u64::MAX, |&(from_us, _)| from_us);
+        Some(self.prefixes[index].0..next_us)
     }
 
     pub(super) fn validity(&self, caption: &Statement) -> Validity {
@@ -181,9 +182,11 @@ impl Run {
     }
 
     fn without_any_bug(&self) -> String {
-        self.scenario.bugs().iter().fold(self.text.clone(), |text, bug| match self.parsed(&text) {
-            Ok(scenario) => remove_bug(&text, &scenario, bug),
-            Err(_) => text,
+        self.scenario.bugs().iter().fold(self.text.clone(), |text, bug| {
+            match self.parse_scenario(&text) {
+                Ok(scenario) => remove_bug(&text, &scenario, bug),
+                Err(_) => text,
+            }
         })
     }
 
@@ -193,12 +196,12 @@ impl Run {
         let mut run = Run::among(text, self.known).ok()?;
         run.keep_no_checkpoints();
         let end_us = run.end_us().unwrap_or(PLAY_US);
-        while run.story.awaits_an_event() && run.now_us < end_us {
+        while run.index.captions.awaits_an_event() && run.now_us < end_us {
             if run.play(run.now_us + SLICE_US, false) == Stop::Budget {
                 break;
             }
         }
         let checksums = Checksums::new(&run.scenario, run.world.script());
-        Some(Played { checksums, due: run.story.first_times().collect() })
+        Some(Played { checksums, due: run.index.captions.first_times().collect() })
     }
 }

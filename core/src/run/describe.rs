@@ -1,4 +1,4 @@
-//! An event in one line of plain words, for reports and transcripts. Reads only the trace.
+//! Describes an event in one line of plain words, for reports and transcripts.
 
 use super::Run;
 use crate::declare::Declaration;
@@ -9,7 +9,12 @@ use crate::world::{DISK_WORDS, NO_NODE, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
 
-/// What an event of a run says: "n1 sends append #4 to n2 (term 1)".
+/// Formats a time as seconds with three decimals, such as "1.318 s".
+pub fn seconds(time_us: u64) -> String {
+    format!("{}.{:03} s", time_us / 1_000_000, time_us / 1_000 % 1_000)
+}
+
+/// Describes the event with this ID in one line, such as "n1 sends append #4 to n2 (term 1)".
 ///
 /// # Panics
 /// If the run has no such event.
@@ -28,7 +33,7 @@ impl Run {
     }
 }
 
-/// An event's words together with its text, which may be empty.
+/// Describes an event, followed by its message body or log text, which may be empty.
 pub(crate) fn with_text(
     event: &TraceEvent,
     names: &[String],
@@ -43,7 +48,7 @@ pub(crate) fn with_text(
     }
 }
 
-/// The same of an event of any trace.
+/// Like [`words_of`], for an event of any trace.
 pub fn words(event: &TraceEvent, names: &[String], declaration: &Declaration) -> String {
     let name = |node: NodeId| names.get(node.index()).map_or("the network", String::as_str);
     let (node, peer) = (name(event.node), name(event.peer));
@@ -62,7 +67,7 @@ pub fn words(event: &TraceEvent, names: &[String], declaration: &Declaration) ->
         }
         TraceEventKind::Lost => format!("{node}: a message to {peer} is lost"),
         TraceEventKind::Law => {
-            let setting = event.law().map(|law| format!("{}", Action::Network(None, law)));
+            let setting = event.law().map(|setting| format!("{}", Action::Network(None, setting)));
             let setting = setting.as_deref().unwrap_or("a link setting changes");
             match event.peer {
                 NO_NODE => format!("{node}: {setting}"),
@@ -94,11 +99,11 @@ pub fn words(event: &TraceEvent, names: &[String], declaration: &Declaration) ->
             format!("{node}: {mark}")
         }
         TraceEventKind::Step | TraceEventKind::Slew => {
-            let much = Shift((u64::from(event.b) << 32 | u64::from(event.a)) as i64);
+            let shift = Shift((u64::from(event.b) << 32 | u64::from(event.a)) as i64);
             if event.what == TraceEventKind::Step {
-                format!("{node}: wall clock steps by {much}")
+                format!("{node}: wall clock steps by {shift}")
             } else {
-                format!("{node}: wall clock slews by {much} at {}ppm", event.c)
+                format!("{node}: wall clock slews by {shift} at {}ppm", event.c)
             }
         }
         what if event.peer == NO_NODE => {

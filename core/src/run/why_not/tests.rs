@@ -1,43 +1,43 @@
-//! For each kind of reason a scenario in which exactly this is the answer.
+//! Tests each kind of reason with a scenario in which it is the exact answer.
 
 use super::*;
 use crate::world::Reason;
 
 /// The questions at an instant, and the sentences of each answer.
-fn asked(text: &str, time_ms: u64) -> Vec<(String, Vec<String>)> {
-    let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:?} in\n{text}"));
+fn answers(text: &str, time_ms: u64) -> Vec<(String, Vec<String>)> {
+    let mut run = Run::new(text).unwrap_or_else(|errors| panic!("{errors:?} in\n{text}"));
     run.seek(time_ms * 1_000 + 999);
-    let sentences = |because: Vec<Reason>| because.into_iter().map(|one| one.sentence).collect();
-    run.why_not().into_iter().map(|one| (one.question, sentences(one.because))).collect()
+    let sentences = |reasons: Vec<Reason>| reasons.into_iter().map(|it| it.sentence).collect();
+    run.why_not().into_iter().map(|it| (it.question, sentences(it.because))).collect()
 }
 
 const RAFT: &str = "protocol raft\nnodes 5\nseed 7\nclient c1 every 100ms put x\n";
 
-/// Why nobody leads, in a run of five that n2 leads from 240 ms on.
+/// Asserts why there is no leader, in a run of five servers that n2 leads from 240 ms on.
 #[track_caller]
 fn no_leader(lines: &str, time_ms: u64, expected: &[&str]) {
-    let asked = asked(&format!("{RAFT}{lines}end 4s\n"), time_ms);
-    let of = asked.into_iter().find(|(question, _)| question == "Why is there no leader?");
-    assert_eq!(of.unwrap_or_default().1, expected);
+    let answers = answers(&format!("{RAFT}{lines}end 4s\n"), time_ms);
+    let answer = answers.into_iter().find(|(question, _)| question == "Why is there no leader?");
+    assert_eq!(answer.unwrap_or_default().1, expected);
 }
 
-/// Why c1 has no answer there.
+/// Asserts why c1 has no answer, in the same run.
 #[track_caller]
 fn no_answer(lines: &str, time_ms: u64, expected: &[&str]) {
-    let asked = asked(&format!("{RAFT}{lines}end 4s\n"), time_ms);
-    let of = asked.into_iter().find(|(question, _)| question.starts_with("Why has c1"));
-    assert_eq!(of.unwrap_or_default().1, expected);
+    let answers = answers(&format!("{RAFT}{lines}end 4s\n"), time_ms);
+    let answer = answers.into_iter().find(|(question, _)| question.starts_with("Why has c1"));
+    assert_eq!(answer.unwrap_or_default().1, expected);
 }
 
 #[test]
-fn nobody_waits_where_somebody_leads_and_all_is_answered() {
-    assert_eq!(asked(&format!("{RAFT}end 4s\n"), 950), []);
-    // Nobody leads this protocol, and nobody is asked for.
-    assert_eq!(asked("protocol echo\nnodes 3\nend 1s\n", 500), []);
+fn there_are_no_questions_with_a_leader_and_no_open_operation() {
+    assert_eq!(answers(&format!("{RAFT}end 4s\n"), 950), []);
+    // This protocol has no leader, so none is missing.
+    assert_eq!(answers("protocol echo\nnodes 3\nend 1s\n", 500), []);
 }
 
 #[test]
-fn who_still_hears_a_leader_without_a_majority_waits_for_no_timer() {
+fn followers_that_still_hear_an_isolated_leader_do_not_time_out() {
     no_leader(
         "at 900ms cut n2->n1\nat 900ms cut n2->n4\nat 900ms cut n2->n5\n",
         1_000,
@@ -144,7 +144,7 @@ fn a_candidate_waits_for_votes() {
     );
 }
 
-/// Two candidates of one term: whose vote the one has, the other does not get.
+/// Two candidates in one term split the vote.
 #[test]
 fn votes_were_refused_or_lost() {
     no_leader(
@@ -177,7 +177,7 @@ fn votes_were_refused_or_lost() {
 }
 
 #[test]
-fn a_candidate_asks_first_whether_it_could_win() {
+fn a_candidate_waits_for_pre_votes() {
     no_leader(
         "set pre-vote on\nat 900ms crash leader\n",
         1_110,
@@ -190,7 +190,7 @@ fn a_candidate_asks_first_whether_it_could_win() {
 }
 
 #[test]
-fn nobody_leads_who_could_commit_it() {
+fn there_is_no_leader_to_commit_the_entry() {
     no_answer(
         "at 900ms crash leader\n",
         901,
@@ -203,7 +203,7 @@ fn nobody_leads_who_could_commit_it() {
 }
 
 #[test]
-fn the_client_asks_whom_it_cannot_reach() {
+fn the_client_cannot_reach_its_server() {
     no_answer(
         "at 900ms crash leader\n",
         1_180,
@@ -247,11 +247,11 @@ fn an_entry_is_on_too_few_disks() {
 }
 
 #[test]
-fn it_is_done_and_the_answer_is_not_there() {
+fn the_answer_is_on_its_way() {
     no_answer("", 500, &["The operation is done, and n2's answer is on its way."]);
 }
 
-/// n3 cannot win with a log that is behind: while it may hope, and when it has lost.
+/// n3 cannot win with a log that is behind. This asks during its election and after it.
 #[test]
 fn a_log_is_behind() {
     let logs = "protocol raft\nnodes 3\nseed 7\nlog n1 1 1\nlog n2 1 1\nlog n3 1\n\
@@ -262,7 +262,7 @@ fn a_log_is_behind() {
              index 1 in term 1."
         )
     };
-    let sentences = asked(&format!("{logs}at 2ms crash n2\n"), 90).remove(0).1;
+    let sentences = answers(&format!("{logs}at 2ms crash n2\n"), 90).remove(0).1;
     assert_eq!(
         sentences,
         [
@@ -272,12 +272,12 @@ fn a_log_is_behind() {
             "n1 will time out next, in 156 ms.",
         ]
     );
-    let sentences = asked(logs, 120).remove(0).1;
+    let sentences = answers(logs, 120).remove(0).1;
     let lost = ["Nobody won term 2: n3 voted for n3.", &behind("n1"), &behind("n2")];
     assert_eq!(sentences[..3], lost);
 }
 
-/// Every server has it, and it is of a term that is over (figure 8).
+/// A majority has the entry, but it is from an earlier term (figure 8).
 #[test]
 fn an_entry_waits_for_one_of_the_leaders_own_term() {
     no_answer(
@@ -375,11 +375,11 @@ fn a_leader_hands_over() {
 }
 
 #[test]
-fn multi_paxos_speaks_of_promises() {
+fn multi_paxos_explains_in_terms_of_promises() {
     let text = "protocol multipaxos\nnodes 5\nseed 7\nclient c1 every 100ms put x\n";
     let crash = format!("{text}at 900ms crash leader\nend 4s\n");
     assert_eq!(
-        asked(&crash, 1_100)[0].1,
+        answers(&crash, 1_100)[0].1,
         [
             "n3 asks for promises for ballot 8, and has 1 of the 3 that it needs.",
             "n1's answer is on its way.",
@@ -390,7 +390,7 @@ fn multi_paxos_speaks_of_promises() {
     );
     let cut = format!("{text}at 900ms partition n1 n2 | n3 | n4 n5\nend 4s\n");
     assert_eq!(
-        asked(&cut, 1_500)[0].1,
+        answers(&cut, 1_500)[0].1,
         [
             "A leader needs promises from 3 servers, but the largest group of running servers that \
              can reach each other is n1 and n2.",
@@ -402,11 +402,11 @@ fn multi_paxos_speaks_of_promises() {
 }
 
 #[test]
-fn primary_backup_speaks_of_who_was_last_to_work() {
+fn primary_backup_explains_in_terms_of_in_sync_servers() {
     let text = "protocol primary-backup\nnodes 3\nseed 7\nclient c1 every 100ms put x\n";
     let all = format!("{text}at 900ms crash all\nat 1s restart n2\nend 4s\n");
     assert_eq!(
-        asked(&all, 1_300)[0].1,
+        answers(&all, 1_300)[0].1,
         [
             "n2 is polling the others, and will choose a primary in 6 ms.",
             "n1 is down.",
@@ -417,7 +417,7 @@ fn primary_backup_speaks_of_who_was_last_to_work() {
     );
     let slow = format!("{text}set mode sync\nat 880ms crash n3\nend 4s\n");
     assert_eq!(
-        asked(&slow, 880)[0].1,
+        answers(&slow, 880)[0].1,
         [
             "n1 has logged entry 3, and is waiting for every backup that it has not excluded.",
             "n2's acknowledgement is on its way.",
@@ -426,9 +426,9 @@ fn primary_backup_speaks_of_who_was_last_to_work() {
     );
 }
 
-/// All that is said of a run in these ms, at every fifth.
-fn said(text: &str, times_ms: core::ops::Range<u64>) -> Vec<String> {
-    let at = |time_ms| asked(text, time_ms).into_iter().flat_map(|(_, sentences)| sentences);
+/// Every reason given in this period, sampled every 5 ms.
+fn sentences_during(text: &str, times_ms: core::ops::Range<u64>) -> Vec<String> {
+    let at = |time_ms| answers(text, time_ms).into_iter().flat_map(|(_, sentences)| sentences);
     times_ms.step_by(5).flat_map(at).collect()
 }
 
@@ -437,15 +437,16 @@ fn nothing_is_called_lost_where_nothing_is_lost() {
     let slow = "at 900ms slow n1 by 60ms\nat 900ms slow n4 by 60ms\nat 900ms slow n5 by 60ms\n";
     let overtaken = "client c2 at n2 every 30ms put y\nclient c3 at n2 every 40ms put z\n";
     for lines in [slow, &format!("{slow}at 901ms pause n2\n"), overtaken] {
-        let said = said(&format!("{RAFT}{lines}end 4s\n"), 900..1_500);
-        let lost =
-            said.iter().find(|one| one.contains("lost") || one.contains("no acknowledgement"));
+        let sentences_during = sentences_during(&format!("{RAFT}{lines}end 4s\n"), 900..1_500);
+        let lost = sentences_during
+            .iter()
+            .find(|it| it.contains("lost") || it.contains("no acknowledgement"));
         assert_eq!(lost, None, "{lines}");
     }
 }
 
 #[test]
-fn who_hears_a_leader_ignores_a_candidate() {
+fn a_follower_that_hears_a_leader_ignores_a_candidate() {
     no_leader(
         "set check-quorum on\nat 900ms crash leader\nat 905ms timeout n3\n",
         950,
@@ -463,8 +464,11 @@ fn who_hears_a_leader_ignores_a_candidate() {
 fn a_leader_refuses_as_a_leader() {
     let lines = "latency n2->n3 5ms\nlatency n3->n2 5ms\nset pre-vote on\nat 900ms cut n2--n1\n\
                  at 900ms cut n2--n4\nat 900ms cut n2--n5\nat 905ms timeout n3\n";
-    let said = said(&format!("{RAFT}{lines}end 4s\n"), 905..960);
-    assert!(said.iter().any(|one| one == "n2 refused: it leads term 1."), "{said:#?}");
+    let sentences_during = sentences_during(&format!("{RAFT}{lines}end 4s\n"), 905..960);
+    assert!(
+        sentences_during.iter().any(|it| it == "n2 refused: it leads term 1."),
+        "{sentences_during:#?}"
+    );
 }
 
 #[test]
@@ -483,36 +487,45 @@ fn joint_configurations_each_need_a_majority() {
 }
 
 #[test]
-fn entries_gather_behind_what_is_on_its_way() {
+fn entries_are_batched_behind_those_in_flight() {
     let lines = "set gather 10\nclient c2 at n2\nclient c3 at n2\nat 900ms c2 put y 1\n\
                  at 910ms c3 put y 2\n";
-    let said = said(&format!("{RAFT}{lines}end 4s\n"), 930..1_000);
-    assert!(said.iter().any(|one| one.ends_with("or once 10 entries are waiting.")), "{said:#?}");
-    assert!(said.iter().all(|one| !one.contains("in-flight limit")), "{said:#?}");
+    let sentences_during = sentences_during(&format!("{RAFT}{lines}end 4s\n"), 930..1_000);
+    assert!(
+        sentences_during.iter().any(|it| it.ends_with("or once 10 entries are waiting.")),
+        "{sentences_during:#?}"
+    );
+    assert!(
+        sentences_during.iter().all(|it| !it.contains("in-flight limit")),
+        "{sentences_during:#?}"
+    );
 }
 
-/// The fifth answer hangs somewhere, and c1 has had it on its second try.
+/// The fifth reply is held, and c1 has already got that answer by retrying.
 #[test]
-fn an_answer_to_an_earlier_question_is_none() {
+fn a_reply_to_an_earlier_request_does_not_count() {
     let lines = "hold n2->c1 reply #5\ndrop n2->c1 reply #7\n";
-    let said = said(&format!("{RAFT}{lines}end 4s\n"), 1_600..1_650);
+    let sentences_during = sentences_during(&format!("{RAFT}{lines}end 4s\n"), 1_600..1_650);
     let lost = "n2 has completed the operation, but its answer did not reach c1; c1 will retry \
          with the next server ";
     let held = "A message from n2 to c1 is held until it is delivered by hand or by the scenario.";
-    assert!(said.len() > 1, "{said:#?}");
-    assert!(said.iter().all(|one| one.starts_with(lost) || one == held), "{said:#?}");
+    assert!(sentences_during.len() > 1, "{sentences_during:#?}");
+    assert!(
+        sentences_during.iter().all(|it| it.starts_with(lost) || it == held),
+        "{sentences_during:#?}"
+    );
 }
 
 #[test]
-fn what_stands_still_in_the_network_is_told_while_somebody_waits() {
+fn held_messages_are_listed_while_a_client_waits() {
     let lines = "at 895ms clog n2->n1\nat 895ms clog n2->n4\nat 895ms clog n2->n5\n";
-    let asked = asked(&format!("{RAFT}{lines}end 4s\n"), 1_000);
-    let (question, because) = asked.last().expect("c1 waits");
+    let answers = answers(&format!("{RAFT}{lines}end 4s\n"), 1_000);
+    let (question, reasons) = answers.last().expect("c1 waits");
     assert_eq!(question, "What is stuck in the network?");
     let expected = ["n1", "n4", "n5"].map(|to| {
         format!("A message from n2 to {to} is held until the link is no longer clogged.")
     });
-    assert_eq!(*because, expected);
+    assert_eq!(*reasons, expected);
 }
 
 #[test]
@@ -523,12 +536,12 @@ fn the_answer_to_an_earlier_entry_is_not_taken_for_this_one() {
             "protocol {protocol}\nnodes 3\nseed 7\nlatency 20ms\ndisk 1ms\nclient c1\nclient c2\n\
              at 1s c1 put x 1\nat 1s c2 put y 1\nat 2s c1 put x 2\nat 2015ms c2 put y 2\nend 3s\n"
         );
-        let asked = asked(&text, 2_050);
-        let [(_, first), (_, second)] = &asked[..] else { panic!("{asked:#?}") };
+        let answers = answers(&text, 2_050);
+        let [(_, first), (_, second)] = &answers[..] else { panic!("{answers:#?}") };
         let goes = |sentence: &String| sentence.starts_with("It is on its way to");
         let returns =
             |it: &String| it.ends_with("is on its way.") || it.ends_with("are on their way.");
-        assert!(first.last().is_some_and(returns), "{asked:#?}");
-        assert!(second.last().is_some_and(goes), "{asked:#?}");
+        assert!(first.last().is_some_and(returns), "{answers:#?}");
+        assert!(second.last().is_some_and(goes), "{answers:#?}");
     }
 }

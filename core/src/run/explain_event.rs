@@ -1,32 +1,32 @@
-//! Why an event happened: what its process was handling, the rules that fired there with their
-//! operands and where the paper states them, and the way back through direct causes. Read off the
-//! trace; decides nothing.
+//! Explains why an event happened: the input that its process was handling, the rules that fired,
+//! and the chain of direct causes.
 
-use super::story::{raised_of, value_of};
+use super::event_fields::{raised_of, value_of};
 use super::{Run, words_of};
 use crate::declare::{EventKind, WORLD_EVENTS};
 use crate::world::{EventId, NONE, Raised, TraceEvent, TraceEventKind};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// So many direct causes are told.
-const CAUSES: usize = 8;
+/// The most direct causes that an account lists.
+const CAUSES_MAX: usize = 8;
 
-/// Something that a process was told, and what it was: by that its handler can be found.
+/// An input to a process, with enough detail to find the code that handled it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Handled {
-    /// Its event.
+    /// The input's event.
     pub event: EventId,
-    /// In one line.
+    /// The event, described in one line.
     pub words: String,
-    /// `message`, `timer`, `request`, `disk`, `order` or `boot`.
+    /// The kind of input: `message`, `timer`, `request`, `disk`, `boot`, or `order` for an
+    /// operator's command.
     pub what: &'static str,
-    /// Of a message: its kind.
+    /// The kind of message. Empty for other inputs.
     pub kind: &'static str,
-    /// Of a timer: its place among the protocol's timers.
+    /// For a timer, its index among the protocol's timers.
     pub timer: Option<u64>,
-    /// It was told to a client.
+    /// Whether the process is a client.
     pub client: bool,
 }
 
@@ -34,27 +34,27 @@ pub struct Handled {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Fired {
-    /// Its event.
+    /// The event that records it.
     pub event: EventId,
-    /// The word of the event.
+    /// The event's declared name.
     pub name: &'static str,
-    /// The rule, one sentence.
+    /// The rule, in one sentence.
     pub about: &'static str,
-    /// Where the paper states it; may be empty.
+    /// Where the paper states the rule. May be empty.
     pub source: &'static str,
-    /// What it was about: name, value.
+    /// The event's fields, as (name, value).
     pub operands: Vec<(&'static str, String)>,
 }
 
-/// An event that led here.
+/// An event in the chain of causes of an [`Account`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Before {
-    /// Its event.
+    /// The event's ID.
     pub event: EventId,
-    /// In one line.
+    /// The event, described in one line.
     pub words: String,
-    /// When, virtual µs.
+    /// Its time, in virtual µs.
     pub time: u64,
 }
 
@@ -62,25 +62,26 @@ pub struct Before {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Account {
-    /// The event in one line.
+    /// The event, described in one line.
     pub words: String,
-    /// When, virtual µs.
+    /// Its time, in virtual µs.
     pub time: u64,
-    /// Where; empty for the network.
+    /// The name of its node. Empty for an event of the network.
     pub node: String,
-    /// What the process was handling. Of what waited for the disk: the sync, then what had written
-    /// last of all that it stored.
+    /// The input that the process was handling. If the event waited for the disk, this lists the
+    /// sync and then the input that wrote the last of the synced records.
     pub handled: Vec<Handled>,
-    /// The rules that fired meanwhile; of the world, what its event means.
+    /// The rules that fired while handling those inputs. For an event of the simulator, such as a
+    /// crash, it also says what that event means.
     pub rules: Vec<Fired>,
-    /// Each the direct cause of the one before, the nearest first.
+    /// The nearest direct causes, latest first. Each entry is caused by the next.
     pub causes: Vec<Before>,
 }
 
 impl Run {
-    /// Why an event happened; none if there is no such event.
+    /// Explains why an event happened. Returns `None` if the trace has no such event.
     pub fn account(&self, event: EventId) -> Option<Account> {
-        let happened = self.all_events().get(event as usize)?;
+        let traced = self.all_events().get(event as usize)?;
         let mut steps: Vec<EventId> = self.step_of(event).into_iter().collect();
         if let Some(&synced) = steps.first()
             && self.trace[synced as usize].what == TraceEventKind::Durable
@@ -94,19 +95,23 @@ impl Run {
         let causes = core::iter::successors(self.cause_of(event), |&cause| self.cause_of(cause));
         Some(Account {
             words: words_of(self, event),
-            time: happened.time_us,
-            node: self.names.get(happened.node.index()).cloned().unwrap_or_default(),
+            time: traced.time_us,
+            node: self.names.get(traced.node.index()).cloned().unwrap_or_default(),
             handled: steps.iter().map(|&step| self.handled(step)).collect(),
             rules: marks.iter().filter_map(|&mark| self.fired(mark)).collect(),
-            causes: causes.take(CAUSES).map(|cause| self.led_from(cause)).collect(),
+            causes: causes.take(CAUSES_MAX).map(|cause| self.cause_view(cause)).collect(),
         })
     }
 
-    /// What a node was told last, up to the cursor; none if it was told nothing yet.
+    /// The event of the last input that the named node handled, up to the cursor. Returns `None` if
+    /// there is none.
     pub fn last_step(&self, name: &str) -> Option<EventId> {
         let node = self.names.iter().position(|known| known == name)?;
-        let here = |event: &EventId| self.trace[*event as usize].node.index() == node;
-        (0..self.events().len() as EventId).rev().filter(here).find(|&event| self.is_step(event))
+        let is_same_node = |event: &EventId| self.trace[*event as usize].node.index() == node;
+        (0..self.events().len() as EventId)
+            .rev()
+            .filter(is_same_node)
+            .find(|&event| self.is_step(event))
     }
 
     fn cause_of(&self, event: EventId) -> Option<EventId> {
@@ -114,7 +119,7 @@ impl Run {
         (cause != NONE && cause < event).then_some(cause)
     }
 
-    /// Whether an event is that a process is told something.
+    /// Whether an event is an input to a process, and so begins a step.
     fn is_step(&self, event: EventId) -> bool {
         matches!(
             self.trace[event as usize].what,
@@ -128,25 +133,25 @@ impl Run {
         )
     }
 
-    /// What its process was told when it did this.
+    /// The input that the process was handling when it produced this event.
     fn step_of(&self, event: EventId) -> Option<EventId> {
         if self.is_step(event) {
             return Some(event);
         }
-        let here = |cause: &EventId| {
-            let (told, done) = (&self.trace[*cause as usize], &self.trace[event as usize]);
-            told.node == done.node && self.is_step(*cause)
+        let is_same_node = |cause: &EventId| {
+            let (input, effect) = (&self.trace[*cause as usize], &self.trace[event as usize]);
+            input.node == effect.node && self.is_step(*cause)
         };
-        self.cause_of(event).filter(here)
+        self.cause_of(event).filter(is_same_node)
     }
 
-    /// What a process marked when it was told this.
+    /// The events that a process emitted while handling this input.
     fn marks_of(&self, step: EventId) -> Vec<EventId> {
-        let told = &self.trace[step as usize];
+        let input = &self.trace[step as usize];
         let after = self.trace[step as usize..].iter().zip(step..);
-        // On a slow node its effects leave later, and say no more what they come from.
+        // A slow node's effects leave later, and no longer name their cause.
         after
-            .take_while(|(event, _)| event.time_us == told.time_us)
+            .take_while(|(event, _)| event.time_us == input.time_us)
             .filter(|(event, _)| event.what == TraceEventKind::Mark && event.cause == step)
             .map(|(_, id)| id)
             .collect()
@@ -180,7 +185,7 @@ impl Run {
         }
     }
 
-    /// Which timer has run out: the process knows it until then.
+    /// Which timer fired. The process knows that only until the step, so this replays the run.
     fn timer_of(&self, step: EventId, event: &TraceEvent) -> Option<u64> {
         self.world_before(step)?.members.timer(event.node, event.sub)
     }
@@ -188,8 +193,8 @@ impl Run {
     fn fired(&self, id: EventId) -> Option<Fired> {
         let event = &self.trace[id as usize];
         let kind: &EventKind = match raised_of(event)? {
-            Raised::Mark(place) => self.declaration().events.get(usize::from(place))?,
-            Raised::World(place) => WORLD_EVENTS.get(usize::from(place))?,
+            Raised::Mark(index) => self.declaration().events.get(usize::from(index))?,
+            Raised::World(index) => WORLD_EVENTS.get(usize::from(index))?,
         };
         let value = |field| value_of(field, event, &self.names, &self.world);
         let operands = kind.fields.iter().map(|&field| (field.name(), value(field)));
@@ -198,7 +203,7 @@ impl Run {
         Some(Fired { event: id, name, about, source, operands })
     }
 
-    fn led_from(&self, event: EventId) -> Before {
+    fn cause_view(&self, event: EventId) -> Before {
         let time = self.trace[event as usize].time_us;
         Before { event, words: words_of(self, event), time }
     }
@@ -209,21 +214,21 @@ mod tests {
     use super::*;
     use alloc::format;
 
-    const TEXT: &str = "protocol raft\nnodes 3\nseed 4\nclient c1 every 50ms put x\n\
+    const SCENARIO: &str = "protocol raft\nnodes 3\nseed 4\nclient c1 every 50ms put x\n\
                         at 200ms crash leader\nat 400ms restart all\nend 900ms\n";
 
     fn played() -> Run {
-        let mut run = Run::new(TEXT).unwrap();
+        let mut run = Run::new(SCENARIO).unwrap();
         run.finish();
         run
     }
 
     fn marks(run: &Run, name: &str) -> Vec<EventId> {
-        let is = |event: &TraceEvent| {
+        let has_name = |event: &TraceEvent| {
             event.what == TraceEventKind::Mark
                 && run.declaration().events[usize::from(event.sub)].name == name
         };
-        (0..).zip(run.all_events()).filter(|(_, event)| is(event)).map(|(id, _)| id).collect()
+        (0..).zip(run.all_events()).filter(|(_, event)| has_name(event)).map(|(id, _)| id).collect()
     }
 
     #[test]
@@ -236,16 +241,18 @@ mod tests {
         let names: Vec<&str> = rule.operands.iter().map(|(name, _)| *name).collect();
         assert_eq!(names, ["node", "to", "term"]);
         assert_eq!((account.handled[0].what, account.handled[0].kind), ("message", "vote-request"));
-        let led = |what: TraceEventKind| {
+        let has_cause = |what: TraceEventKind| {
             account.causes.iter().any(|before| run.all_events()[before.event as usize].what == what)
         };
         assert!(
-            led(TraceEventKind::Receive) && led(TraceEventKind::Send) && led(TraceEventKind::Timer),
+            has_cause(TraceEventKind::Receive)
+                && has_cause(TraceEventKind::Send)
+                && has_cause(TraceEventKind::Timer),
             "{account:?}"
         );
     }
 
-    /// What a rule says holds whatever made it fire.
+    /// A rule's sentence must be true for every reason that makes the rule fire.
     #[test]
     fn a_rule_names_each_of_its_reasons() {
         const RAFT: &str = "protocol raft\nnodes 3\nseed 7\nlatency 10ms\n";
@@ -274,9 +281,9 @@ mod tests {
         }
     }
 
-    /// The first timer that a server sets is that of elections, and an election begins with it.
+    /// Raft's first timer is the election timeout, and it starts every election here.
     #[test]
-    fn a_timer_is_known_by_its_place() {
+    fn a_timer_is_identified_by_its_index() {
         let run = played();
         for election in marks(&run, "election") {
             let account = run.account(election).unwrap();
@@ -285,22 +292,22 @@ mod tests {
         }
     }
 
-    /// A granted vote leaves when it is on disk: both steps are told, and the rule of the first.
+    /// A granted vote is sent once it is on disk. The account lists both the sync and the request,
+    /// with the rule that the request fired.
     #[test]
-    fn what_waited_for_the_disk_says_what_had_written() {
+    fn a_message_that_waited_for_the_disk_names_the_input_that_wrote() {
         let run = played();
         let granted = run.all_events().iter().position(|event| {
             event.what == TraceEventKind::Send
                 && run.declaration().messages[usize::from(event.sub)].name == "vote-granted"
         });
         let account = run.account(granted.unwrap() as EventId).unwrap();
-        let told: Vec<&str> = account.handled.iter().map(|handled| handled.what).collect();
-        assert_eq!(told, ["disk", "message"]);
+        let inputs: Vec<&str> = account.handled.iter().map(|handled| handled.what).collect();
+        assert_eq!(inputs, ["disk", "message"]);
         assert!(account.rules.iter().any(|rule| rule.name == "vote"), "{account:?}");
     }
 
-    /// What a step made of its node is what `inspect` says on both sides of it, and the run stays
-    /// where it is.
+    /// A state change agrees with `inspect`, and computing it does not move the cursor.
     #[test]
     fn a_state_is_known_on_both_sides_of_a_step() {
         let mut run = played();
@@ -317,12 +324,12 @@ mod tests {
         assert_eq!((run.time_us(), run.digest()), (time_us, digest));
         run.seek(run.all_events()[vote as usize].time_us);
         let after = run.inspect(&change.node).unwrap();
-        let told = change.fields.into_iter().map(|field| (field.name, field.after.unwrap()));
-        assert_eq!(told.collect::<Vec<_>>(), after);
+        let reported = change.fields.into_iter().map(|field| (field.name, field.after.unwrap()));
+        assert_eq!(reported.collect::<Vec<_>>(), after);
     }
 
     #[test]
-    fn the_last_step_of_a_node_is_of_that_node_and_not_of_the_future() {
+    fn the_last_step_belongs_to_the_node_and_is_not_after_the_cursor() {
         let mut run = played();
         run.seek(300_000);
         for name in ["n1", "n2", "n3", "c1"] {

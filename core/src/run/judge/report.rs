@@ -1,0 +1,172 @@
+//! Turns the judge's decisions and the world's checks into verdicts.
+
+use super::{Condition, GoalView, Item, Judge, violated};
+use crate::check::Judgement;
+use crate::declare::CheckKind;
+use crate::run::properties::is_comparison;
+use crate::run::seconds;
+use crate::run::unjudged::judged_with;
+use crate::run::verdict::{Outcome, Verdict, describe};
+use crate::scenario::ast::Property;
+use crate::scenario::check_index;
+use crate::world::World;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+impl Judge {
+    /// Whether a line of the scenario has failed, which is cheaper to ask than all verdicts.
+    pub(crate) fn has_failed_line(&self, world: &World) -> bool {
+        self.items.iter().any(|item| match item.condition.check(self.declaration) {
+            Some(check) if self.is_a_check(item) => {
+                violated(check, None, world).is_some() && !self.expects(check)
+            }
+            _ => matches!(item.decided, Some((false, _))),
+        })
+    }
+
+    /// Why the scenario's settings switch this check off, if they do.
+    fn why_off(&self, check: usize, world: &World) -> Option<String> {
+        let formal = self.declaration.checks[check].formal;
+        let conditional = self.unjudged.iter().find(|conditional| conditional.check == formal);
+        let applies = world.members.applies(check as u8);
+        let other = || (!applies).then(|| "it does not apply to these settings".to_string());
+        conditional.map(|conditional| judged_with(conditional)).or_else(other)
+    }
+
+    /// A check that is switched off is listed only if the scenario names it or it is violated.
+    fn is_listed(&self, check: usize, world: &World) -> bool {
+        self.why_off(check, world).is_none()
+            || self.expecting(check).is_some()
+            || world.members.applies(check as u8) && violated(check, None, world).is_some()
+    }
+
+    /// The checks that [`verdicts`](Judge::verdicts) leaves out because they are switched off.
+    pub(crate) fn switched_off(&self, world: &World) -> Vec<Verdict> {
+        let checks = self.declaration.checks.iter().enumerate();
+        let off = checks.filter(|&(check, _)| !self.is_listed(check, world));
+        let verdicts = off.filter_map(|(check, declared)| {
+            let (outcome, detail) =
+                describe(Judgement::NotJudged(self.why_off(check, world)?), false);
+            let (plain, formal) = (declared.plain.to_string(), declared.formal.to_string());
+            Some(Verdict { plain, formal, outcome, detail, expected: false, line: 0, fails: false })
+        });
+        verdicts.collect()
+    }
+
+    /// The verdicts at `now_us` on the checks, then on the scenario's expectations.
+    pub fn verdicts(&self, now_us: u64, world: &World) -> Vec<Verdict> {
+        let checks = (0..self.declaration.checks.len()).filter(|&it| self.is_listed(it, world));
+        let checks = checks.map(|check| self.check_verdict(check, now_us, world));
+        // The protocol's assertions are listed only when one has failed.
+        let checks = checks.filter(|v| {
+            CheckKind::of(&v.formal) != CheckKind::Assertions || v.outcome == Outcome::Violated
+        });
+        let items =
+            self.items.iter().filter(|item| !self.is_a_check(item) && !item.condition.is_goal());
+        checks.chain(items.map(|item| self.item_verdict(item, now_us, world))).collect()
+    }
+
+    /// The goals, and when each was reached, up to `now_us`.
+    pub fn goals(&self, now_us: u64) -> Vec<GoalView> {
+        let goals = self.items.iter().filter(|item| item.condition.is_goal());
+        let view = |item: &Item| GoalView {
+            text: item.text.clone(),
+            line: item.line,
+            reached: item.decided.map(|(_, at_us)| at_us).filter(|&at_us| at_us <= now_us),
+        };
+        goals.map(view).collect()
+    }
+
+    /// Whether a line is `expect CHECK`, which adds nothing to the check's own verdict.
+    fn is_a_check(&self, item: &Item) -> bool {
+        let Condition::Finally(property @ Property::Check(_)) = &item.condition else {
+            return false;
+        };
+        !is_comparison(property)
+    }
+
+    /// Whether the scenario expects this check to be violated.
+    pub(crate) fn expects(&self, check: usize) -> bool {
+        self.items
+            .iter()
+            .any(|item| matches!(item.condition, Condition::Violated(c, _) if c == check))
+    }
+
+    /// The line that expects this check to hold at the end.
+    fn expecting(&self, check: usize) -> Option<&Item> {
+        self.items.iter().find(|item| {
+            matches!(&item.condition, Condition::Finally(Property::Check(name))
+                if check_index(self.declaration, name) == Some(check))
+        })
+    }
+
+    fn check_verdict(&self, check: usize, now_us: u64, world: &World) -> Verdict {
+        let declared = &self.declaration.checks[check];
+        let violation = world.violations().iter().find(|v| usize::from(v.check) == check);
+        let expecting = self.expecting(check);
+        let (outcome, detail) = match violation {
+            Some(violation) => {
+                let at = seconds(violation.time_us);
+                (Outcome::Violated, alloc::format!("violated at {at}"))
+            }
+            None => {
+                match self.unjudged.iter().find(|conditional| conditional.check == declared.formal)
+                {
+                    Some(conditional) => (Outcome::Unknown, judged_with(conditional)),
+                    None => {
+                        let decided = expecting.and_then(|item| item.decided);
+                        let is_due = decided.is_some_and(|(_, at_us)| at_us <= now_us);
+                        describe(world.judgement(check as u8, now_us), is_due)
+                    }
+                }
+            }
+        };
+        let expected = self.expects(check);
+        Verdict {
+            plain: declared.plain.to_string(),
+            formal: declared.formal.to_string(),
+            outcome,
+            detail,
+            expected,
+            line: expecting.map_or(0, |item| item.line),
+            fails: outcome == Outcome::Violated && !expected,
+        }
+    }
+
+    fn item_verdict(&self, item: &Item, now_us: u64, world: &World) -> Verdict {
+        let decided = item.decided.filter(|&(_, at_us)| at_us <= now_us);
+        let decided = match item.condition {
+            // Ask the world, because a time cannot tell whether the violating step was taken yet.
+            Condition::Violated(check, by_us) => {
+                violated(check, by_us, world).or(decided.filter(|(met, _)| !met))
+            }
+            _ => decided,
+        };
+        let (outcome, detail) = match decided {
+            Some((true, at_us)) => (Outcome::Holds, alloc::format!("held at {}", seconds(at_us))),
+            Some((false, at_us)) => {
+                let at = seconds(at_us);
+                let why = if item.reason.is_empty() { "" } else { ": " };
+                (Outcome::Violated, alloc::format!("not met at {at}{why}{}", item.reason))
+            }
+            None if let Some((why, at_us)) = &item.no_verdict
+                && *at_us <= now_us =>
+            {
+                describe(why.clone(), true)
+            }
+            None if item.condition == Condition::Unjudged => {
+                (Outcome::Unknown, item.reason.clone())
+            }
+            None => (Outcome::Pending, "not due yet".to_string()),
+        };
+        Verdict {
+            plain: item.text.clone(),
+            formal: String::new(),
+            outcome,
+            detail,
+            expected: false,
+            line: item.line,
+            fails: outcome == Outcome::Violated,
+        }
+    }
+}
