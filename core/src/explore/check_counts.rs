@@ -67,12 +67,13 @@ pub(super) fn of_run(
 ) -> impl Iterator<Item = (&'static str, CheckCounts)> {
     let declaration = world.members.declaration();
     let checks = (0u8..).zip(declaration.checks);
-    checks.filter(|(_, check)| check.kind() != CheckKind::Assertions).map(move |(place, check)| {
-        let counts = if world.violations().iter().any(|violation| violation.check == place) {
+    checks.filter(|(_, check)| check.kind() != CheckKind::Assertions).map(move |(index, check)| {
+        let counts = if world.violations().iter().any(|violation| violation.check == index) {
             CheckCounts { violated: 1, ..CheckCounts::default() }
         } else {
-            let off = why_unjudged(scenario, declaration, place.into()).map(Judgement::NotJudged);
-            CheckCounts::of(off.unwrap_or_else(|| world.last_judgement(place)))
+            let reason =
+                why_unjudged(scenario, declaration, index.into()).map(Judgement::NotJudged);
+            CheckCounts::of(reason.unwrap_or_else(|| world.last_judgement(index)))
         };
         (check.plain, counts)
     })

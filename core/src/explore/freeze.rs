@@ -1,8 +1,8 @@
-//! Freezing: an equivalent text that leaves nothing to chance or to circumstance. Selectors
-//! become names, rates become single messages, triggers become lines with a time where that
-//! gives the same run. Never changes what is run, only how it is said.
+//! Freezes a scenario: rewrites it so that its faults are explicit and its run is the same.
+//! Selectors become node names, rates become faults of single messages, and triggers become `at`
+//! lines where that gives the same run.
 
-use super::trial::{Recording, befallen, record};
+use super::recording::{Recording, affected_nodes, record};
 use crate::declare::Declaration;
 use crate::draw::StableHasher;
 use crate::process::NodeId;
@@ -15,36 +15,40 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
-/// A frozen text.
+/// The result of [`freeze`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Frozen {
-    /// The text.
+    /// The frozen scenario.
     pub text: String,
-    /// Its run has the same digest. If not, all is the same but the moment at which messages
-    /// are noted as lost: what a line does to a message moves that place on its way.
+    /// Whether its run has the same digest as the original. If not, the runs differ only in when
+    /// messages are recorded as lost, because a line that drops or delays a message changes where
+    /// on its way that happens.
     pub exact: bool,
 }
 
-/// Freezes a text.
+/// Rewrites a scenario so that its lines name the nodes and messages that its faults hit. The run
+/// stays the same.
 ///
 /// # Errors
-/// What is wrong with the text.
+/// The scenario is invalid.
 pub fn freeze(text: &str) -> Result<Frozen, Vec<Diagnostic>> {
     let scenario = parse(text, DECLARATIONS)?;
     let Some(protocol) = find(scenario.protocol()) else { return Err(Vec::new()) };
     let until_us = scenario.end_us().unwrap_or(PLAY_US);
-    let scenario = chaos(&scenario, protocol.declaration);
+    let scenario = expand_chaos(&scenario, protocol.declaration);
     let original = record(&scenario, protocol, until_us);
-    let mut frozen = rates(&selectors(&scenario, &original), &original);
-    // One trigger after the other, the last first: what was tried does not move the rest.
-    for line in lines_of_triggers(&frozen).into_iter().rev() {
+    let mut frozen = expand_rates(&resolve_selectors(&scenario, &original), &original);
+    // Rewrite the last trigger first, so that the line numbers of the remaining ones stay valid.
+    for line in trigger_lines(&frozen).into_iter().rev() {
         let recording = record(&frozen, protocol, until_us);
-        let known = course(&recording.trace);
-        let ways = [trigger_timed, trigger_named, trigger_upon];
-        let mut others = ways.into_iter().map(|way| way(&frozen, &recording, line));
-        let same = |other: &Scenario| course(&record(other, protocol, until_us).trace) == known;
-        if let Some(other) = others.find(same) {
-            frozen = other;
+        let expected = trace_hash(&recording.trace);
+        let rewrites = [expand_trigger, name_trigger_nodes, name_trigger_targets];
+        let mut candidates = rewrites.into_iter().map(|rewrite| rewrite(&frozen, &recording, line));
+        let runs_the_same = |candidate: &Scenario| {
+            trace_hash(&record(candidate, protocol, until_us).trace) == expected
+        };
+        if let Some(candidate) = candidates.find(runs_the_same) {
+            frozen = candidate;
         }
     }
     let digest = record(&frozen, protocol, until_us).world.kernel.digest_value();
@@ -52,8 +56,9 @@ pub fn freeze(text: &str) -> Result<Frozen, Vec<Diagnostic>> {
     Ok(Frozen { text: frozen.to_string(), exact })
 }
 
-/// Everything that happens, but for losses, rates and what lines say of themselves.
-pub(super) fn course(trace: &[TraceEvent]) -> u64 {
+/// A hash of the trace without the events that freezing may change: losses, duplications, changes
+/// of rate, and the events that record a line being run or skipped.
+pub(super) fn trace_hash(trace: &[TraceEvent]) -> u64 {
     let rate_codes = [Law::Loss(0), Law::Duplicate(0), Law::Reorder(0)].map(|law| law_code(law).0);
     let mut hasher = StableHasher::default();
     for event in trace {
@@ -67,47 +72,47 @@ pub(super) fn course(trace: &[TraceEvent]) -> u64 {
                     | TraceEventKind::Doubled
             )
         {
-            let of = (event.time_us, event.what as u8, event.sub, event.node, event.peer);
-            (of, event.a, event.b, event.c).hash(&mut hasher);
+            let header = (event.time_us, event.what as u8, event.sub, event.node, event.peer);
+            (header, event.a, event.b, event.c).hash(&mut hasher);
         }
     }
     hasher.finish()
 }
 
-/// The faults of a `chaos` line, written out in its place.
-pub(super) fn chaos(scenario: &Scenario, declaration: &Declaration) -> Scenario {
+/// Replaces the `chaos` line with the faults that it draws.
+pub(super) fn expand_chaos(scenario: &Scenario, declaration: &Declaration) -> Scenario {
     let Some((line, _)) = scenario.chaos() else { return scenario.clone() };
     let drawn = expand(scenario, declaration).into_iter();
     let lines = drawn
         .map(|(time_us, action)| Statement { kind: Kind::At { time_us, action }, comment: None });
     let mut frozen = scenario.clone();
-    let place = line as usize - 1;
-    frozen.statements.splice(place..=place, lines);
+    let index = line as usize - 1;
+    frozen.statements.splice(index..=index, lines);
     frozen
 }
 
-/// Lines with a time name their nodes; those without effect are gone.
-pub(super) fn selectors(scenario: &Scenario, recording: &Recording) -> Scenario {
+/// Replaces the selectors of `at` lines with node names, and removes the lines that had no effect.
+pub(super) fn resolve_selectors(scenario: &Scenario, recording: &Recording) -> Scenario {
     let mut frozen = scenario.clone();
-    for acted in &recording.lines {
-        let statement = &mut frozen.statements[acted.line as usize - 1];
+    for effect in &recording.lines {
+        let statement = &mut frozen.statements[effect.line as usize - 1];
         let Kind::At { action, .. } = &mut statement.kind else { continue };
-        match &acted.action {
+        match &effect.action {
             Some(named) => *action = named.clone(),
             None => statement.kind = Kind::Blank,
         }
     }
-    // A line that has become blank goes, unless it carries a comment.
-    let was_blank = |place: usize| scenario.statements[place].kind == Kind::Blank;
-    let mut place = 0;
+    // Remove the lines that have become blank, unless they have a comment.
+    let was_blank = |index: usize| scenario.statements[index].kind == Kind::Blank;
+    let mut index = 0;
     frozen.statements.retain(|statement| {
-        place += 1;
-        statement.kind != Kind::Blank || statement.comment.is_some() || was_blank(place - 1)
+        index += 1;
+        statement.kind != Kind::Blank || statement.comment.is_some() || was_blank(index - 1)
     });
     frozen
 }
 
-/// Says how often messages are lost, doubled or overtaken.
+/// Whether a line sets the rate of loss, duplication or reordering.
 pub(super) fn is_rate(kind: &Kind) -> bool {
     let (Kind::Network { law, .. } | Kind::At { action: Action::Network(_, law), .. }) = kind
     else {
@@ -116,8 +121,9 @@ pub(super) fn is_rate(kind: &Kind) -> bool {
     matches!(law, Law::Loss(_) | Law::Duplicate(_) | Law::Reorder(_))
 }
 
-/// What `loss`, `duplicate` and `reorder` did to single messages, said of those messages.
-pub(super) fn rates(scenario: &Scenario, recording: &Recording) -> Scenario {
+/// Replaces the `loss`, `duplicate` and `reorder` lines with one line for each message that they
+/// hit.
+pub(super) fn expand_rates(scenario: &Scenario, recording: &Recording) -> Scenario {
     let mut frozen = scenario.clone();
     if !frozen.statements.iter().any(|s| is_rate(&s.kind)) {
         return frozen;
@@ -125,16 +131,16 @@ pub(super) fn rates(scenario: &Scenario, recording: &Recording) -> Scenario {
     frozen.statements.retain(|statement| !is_rate(&statement.kind));
     let fates = drawn_fates(recording);
     let fates = fates.into_iter().map(|kind| Statement { kind, comment: None });
-    let at = place_of_timed(&frozen);
+    let at = timed_lines_index(&frozen);
     frozen.statements.splice(at..at, fates);
     frozen
 }
 
-/// Messages that were lost, arrived twice or were overtaken by a draw.
+/// A line for each message that was randomly lost, duplicated or reordered.
 fn drawn_fates(recording: &Recording) -> Vec<Kind> {
     let (trace, names) = (&recording.trace, recording.world.names());
     let kinds = recording.world.members.declaration().messages;
-    let fated = |send: EventId, fate: Fate| {
+    let fate_line = |send: EventId, fate: Fate| {
         let sent = trace[send as usize];
         let link = Link { from: names[sent.node.index()], to: names[sent.peer.index()] };
         let kind = kinds[usize::from(sent.sub)].name.to_string();
@@ -146,36 +152,36 @@ fn drawn_fates(recording: &Recording) -> Vec<Kind> {
         match event.what {
             TraceEventKind::Lost if event.sub == Loss::Drawn as u8 => {
                 lost.push(event.cause);
-                fates.push(fated(event.cause, Fate::Drop));
+                fates.push(fate_line(event.cause, Fate::Drop));
             }
-            TraceEventKind::Doubled => fates.push(fated(event.cause, Fate::Duplicate)),
+            TraceEventKind::Doubled => fates.push(fate_line(event.cause, Fate::Duplicate)),
             _ => {}
         }
     }
-    for &(send, by_us) in recording.overtaken.iter().filter(|(send, _)| !lost.contains(send)) {
-        fates.push(fated(send, Fate::Delay(by_us)));
+    for &(send, by_us) in recording.reordered.iter().filter(|(send, _)| !lost.contains(send)) {
+        fates.push(fate_line(send, Fate::Delay(by_us)));
     }
     fates
 }
 
-/// Where a block of timed lines stands or would stand: before the first one, else before what
-/// is expected.
-fn place_of_timed(scenario: &Scenario) -> usize {
+/// The index at which `at` lines belong: that of the first one, or else before the expectations and
+/// the end.
+fn timed_lines_index(scenario: &Scenario) -> usize {
     let statements = &scenario.statements;
     let timed = statements.iter().position(|s| matches!(s.kind, Kind::At { .. }));
-    let closes = |s: &Statement| {
+    let is_closing = |s: &Statement| {
         matches!(
             s.kind,
             Kind::Expect(_) | Kind::Goal(_) | Kind::Always(_) | Kind::Never(_) | Kind::End(_)
         )
     };
-    let closing = || statements.iter().position(closes);
+    let closing = || statements.iter().position(is_closing);
     timed.or_else(closing).unwrap_or(statements.len())
 }
 
-/// More lines with a time, each behind those that stand for the same time.
-pub(super) fn with_timed(scenario: &Scenario, more: Vec<(u64, Action)>) -> Scenario {
-    let at = place_of_timed(scenario);
+/// Adds `at` lines, each after any existing line with the same time.
+pub(super) fn with_timed_lines(scenario: &Scenario, added: Vec<(u64, Action)>) -> Scenario {
+    let at = timed_lines_index(scenario);
     let mut rest = scenario.statements.clone();
     let mut timed: Vec<(u64, Statement)> = Vec::new();
     rest.retain(|statement| match statement.kind {
@@ -188,7 +194,7 @@ pub(super) fn with_timed(scenario: &Scenario, more: Vec<(u64, Action)>) -> Scena
     let new = |(time_us, action)| {
         (time_us, Statement { kind: Kind::At { time_us, action }, comment: None })
     };
-    timed.extend(more.into_iter().map(new));
+    timed.extend(added.into_iter().map(new));
     timed.sort_by_key(|&(time_us, _)| time_us);
     let at = at.min(rest.len());
     rest.splice(at..at, timed.into_iter().map(|(_, statement)| statement));
@@ -197,17 +203,19 @@ pub(super) fn with_timed(scenario: &Scenario, more: Vec<(u64, Action)>) -> Scena
 
 // ---- triggers ----
 
-/// Numbers of the lines that do something on an event.
-pub(super) fn lines_of_triggers(scenario: &Scenario) -> Vec<u32> {
+/// The line numbers of the `when` lines, except those that only show a caption.
+pub(super) fn trigger_lines(scenario: &Scenario) -> Vec<u32> {
     let acts =
         |kind: &Kind| matches!(kind, Kind::When { then, .. } if !matches!(then, Action::Say(..)));
     scenario.lines().filter(|(_, kind)| acts(kind)).map(|(line, _)| line).collect()
 }
 
-/// One firing of a trigger: when, at whose event, and to whom it did something.
+/// One firing of a trigger.
 struct Firing {
     time_us: u64,
+    /// The node whose event fired it.
     at: Option<NodeId>,
+    /// The nodes that it affected.
     nodes: Vec<NodeId>,
 }
 
@@ -215,58 +223,63 @@ fn firings(recording: &Recording, line: u32) -> Vec<Firing> {
     let script = &recording.world.script().when;
     let Some(rank) = script.iter().position(|when| when.line == line) else { return Vec::new() };
     let trace = &recording.trace;
-    let of_rank = |e: &TraceEvent| e.sub == LineClass::When as u8 && e.a == rank as u32;
+    let is_this_trigger = |e: &TraceEvent| e.sub == LineClass::When as u8 && e.a == rank as u32;
     let skipped: Vec<u32> = trace
         .iter()
-        .filter(|e| e.what == TraceEventKind::Skipped && of_rank(e))
+        .filter(|e| e.what == TraceEventKind::Skipped && is_this_trigger(e))
         .map(|e| e.cause)
         .collect();
     let mut firings = Vec::new();
     for (id, event) in (0u32..).zip(trace) {
-        if event.what != TraceEventKind::Line || !of_rank(event) || skipped.contains(&id) {
+        if event.what != TraceEventKind::Line || !is_this_trigger(event) || skipped.contains(&id) {
             continue;
         }
         let cause = trace.get(event.cause as usize);
         let at = cause.map(|cause| cause.node).filter(|node| *node != crate::world::NO_NODE);
-        firings.push(Firing { time_us: event.time_us, at, nodes: befallen(trace, id) });
+        firings.push(Firing { time_us: event.time_us, at, nodes: affected_nodes(trace, id) });
     }
     firings
 }
 
 /// The action with these nodes in place of its selector.
-fn upon(action: &Action, nodes: &[NodeId], names: &[Name]) -> Action {
+fn with_targets(action: &Action, nodes: &[NodeId], names: &[Name]) -> Action {
     let mut action = action.clone();
-    if let Some(who) = super::names::selector_mut(&mut action)
+    if let Some(selector) = super::rename::selector_mut(&mut action)
         && !nodes.is_empty()
     {
-        *who = Selector::Names(nodes.iter().map(|id| names[id.index()]).collect());
+        *selector = Selector::Names(nodes.iter().map(|id| names[id.index()]).collect());
     }
     action
 }
 
-fn triggered(scenario: &Scenario, line: u32) -> Option<&Action> {
+fn trigger_action(scenario: &Scenario, line: u32) -> Option<&Action> {
     match &scenario.statements.get(line as usize - 1)?.kind {
         Kind::When { then, .. } => Some(then),
         _ => None,
     }
 }
 
-/// Each firing as a line at its time, and the trigger gone. Not the same where it acted between
-/// a handler and the release of its effects.
-pub(super) fn trigger_timed(scenario: &Scenario, recording: &Recording, line: u32) -> Scenario {
-    let Some(then) = triggered(scenario, line) else { return scenario.clone() };
+/// Replaces a trigger with an `at` line for each firing. This changes the run if the trigger fired
+/// between a handler and the release of its effects.
+pub(super) fn expand_trigger(scenario: &Scenario, recording: &Recording, line: u32) -> Scenario {
+    let Some(then) = trigger_action(scenario, line) else { return scenario.clone() };
     let names = recording.world.names();
     let timed = firings(recording, line)
         .iter()
-        .map(|firing| (firing.time_us, upon(then, &firing.nodes, names)))
+        .map(|firing| (firing.time_us, with_targets(then, &firing.nodes, names)))
         .collect();
     let mut rest = scenario.clone();
     rest.statements.remove(line as usize - 1);
-    with_timed(&rest, timed)
+    with_timed_lines(&rest, timed)
 }
 
-/// The trigger says upon whom, where all its firings agree; one that never fired is gone.
-pub(super) fn trigger_upon(scenario: &Scenario, recording: &Recording, line: u32) -> Scenario {
+/// Names a trigger's targets, if they were the same in every firing. Removes a trigger that never
+/// fired.
+pub(super) fn name_trigger_targets(
+    scenario: &Scenario,
+    recording: &Recording,
+    line: u32,
+) -> Scenario {
     let mut named = scenario.clone();
     let all = firings(recording, line);
     let Some(first) = all.first() else {
@@ -276,15 +289,20 @@ pub(super) fn trigger_upon(scenario: &Scenario, recording: &Recording, line: u32
     if let Kind::When { then, .. } = &mut named.statements[line as usize - 1].kind
         && all.iter().all(|firing| firing.nodes == first.nodes)
     {
-        *then = upon(then, &first.nodes, recording.world.names());
+        *then = with_targets(then, &first.nodes, recording.world.names());
     }
     named
 }
 
-/// The same, and at which node, where all firings agree. Not the same if what it waits for is
-/// done to one node by another's handler.
-pub(super) fn trigger_named(scenario: &Scenario, recording: &Recording, line: u32) -> Scenario {
-    let mut named = trigger_upon(scenario, recording, line);
+/// Like [`name_trigger_targets`], and also names the node whose event fires the trigger, if that
+/// was always the same. This changes the run if the event is something that one node's handler does
+/// to another node.
+pub(super) fn name_trigger_nodes(
+    scenario: &Scenario,
+    recording: &Recording,
+    line: u32,
+) -> Scenario {
+    let mut named = name_trigger_targets(scenario, recording, line);
     let all = firings(recording, line);
     let Some(at) = all.first().and_then(|firing| firing.at) else { return named };
     if let Kind::When { event, .. } = &mut named.statements[line as usize - 1].kind
@@ -298,19 +316,20 @@ pub(super) fn trigger_named(scenario: &Scenario, recording: &Recording, line: u3
 
 // ---- clients ----
 
-/// Regular operations of the clients as single requests.
-pub(super) fn workloads(scenario: &Scenario, recording: &Recording) -> Scenario {
+/// Replaces the clients' periodic workloads with one line for each request.
+pub(super) fn expand_workloads(scenario: &Scenario, recording: &Recording) -> Scenario {
     let world = &recording.world;
     let names = world.names();
     let mut requests = Vec::new();
     for event in &recording.trace {
-        // A line's request has that line as its cause.
+        // Skip scripted requests, which have their line as their cause.
         if event.what != TraceEventKind::Request || event.cause != NONE {
             continue;
         }
         let mut workloads = world.script().workloads.iter();
-        let Some(workload) = workloads.find(|of| of.client == event.node) else { continue };
-        // Where that leaves out a value, it would be another one with fewer operations.
+        let Some(workload) = workloads.find(|it| it.client == event.node) else { continue };
+        // Prefer the operation as it ran. The workload may omit a value, and the generated value
+        // would change once other operations are removed.
         let regular = || workload.drawn(&world.kernel, event.time_us).clone();
         let call = world.members.spelled(event.a).unwrap_or_else(regular);
         requests.push((event.time_us, Action::Request(names[event.node.index()], call)));
@@ -322,7 +341,7 @@ pub(super) fn workloads(scenario: &Scenario, recording: &Recording) -> Scenario 
             operations.clear();
         }
     }
-    with_timed(&idle, requests)
+    with_timed_lines(&idle, requests)
 }
 
 #[cfg(test)]
@@ -330,20 +349,20 @@ mod tests {
     use super::*;
     use crate::explore::random_text;
 
-    /// The course of a text's run.
-    fn course_of(text: &str) -> u64 {
+    /// The hash of a scenario's trace.
+    fn trace_hash_of(text: &str) -> u64 {
         let scenario = parse(text, DECLARATIONS).expect("parses");
         let protocol = find(scenario.protocol()).expect("is known");
-        course(&record(&scenario, protocol, scenario.end_us().unwrap_or(PLAY_US)).trace)
+        trace_hash(&record(&scenario, protocol, scenario.end_us().unwrap_or(PLAY_US)).trace)
     }
 
     fn frozen(text: &str) -> (Scenario, bool) {
         let frozen = freeze(text).expect("parses");
-        (parse(&frozen.text, DECLARATIONS).expect("a frozen text is a text"), frozen.exact)
+        (parse(&frozen.text, DECLARATIONS).expect("the frozen scenario parses"), frozen.exact)
     }
 
     #[test]
-    fn a_frozen_text_names_nodes_and_messages_and_gives_the_same_run() {
+    fn a_frozen_scenario_names_nodes_and_messages_and_gives_the_same_run() {
         let text = "protocol raft\nnodes 5\nseed 7\nduplicate 3%\nclient c1 every 50ms put x\n\
                     at 900ms crash leader\nat 950ms resume all\nat 1500ms restart all\n\
                     at 2s partition leader | all\nat 3s heal\nend 4s\n";
@@ -362,26 +381,26 @@ mod tests {
         let (scenario, _) = frozen(text);
         let frozen = scenario.to_string();
         assert!(frozen.contains("drop n") && !frozen.contains("loss"), "{frozen}");
-        assert_eq!(course_of(text), course_of(&frozen));
+        assert_eq!(trace_hash_of(text), trace_hash_of(&frozen));
     }
 
     #[test]
-    fn an_overtaken_message_is_a_delayed_one() {
+    fn a_reordered_message_becomes_a_delayed_one() {
         let text = "protocol raft\nseed 7\nreorder 10%\nclient c1 every 50ms put x\nend 3s\n";
         let (scenario, exact) = frozen(text);
         let frozen = scenario.to_string();
         assert!(exact && frozen.contains("delay n") && !frozen.contains("reorder"), "{frozen}");
-        assert_eq!(course_of(text), course_of(&frozen));
+        assert_eq!(trace_hash_of(text), trace_hash_of(&frozen));
     }
 
     #[test]
-    fn a_trigger_becomes_a_line_where_that_is_the_same() {
+    fn a_trigger_becomes_a_timed_line_if_the_run_stays_the_same() {
         let (scenario, exact) =
             frozen("protocol raft\nseed 7\nat 1s crash n2\nwhen crash: restart all\nend 2s\n");
         assert!(exact);
         let text = scenario.to_string();
         assert!(text.contains("at 1s crash n2\nat 1s restart n2\n"), "{text}");
-        // Between a handler and what it sends there is no time for a line.
+        // An `at` line cannot run between a handler and the release of its messages.
         let (scenario, exact) =
             frozen("protocol raft\nseed 7\nwhen leader: pause leader for 300ms\nend 2s\n");
         assert!(exact);
@@ -390,31 +409,43 @@ mod tests {
     }
 
     #[test]
-    fn lines_ask_for_what_clients_ask_by_themselves_whatever_their_protocol_speaks() {
-        let asked = |recording: &Recording| -> Vec<_> {
+    fn an_expanded_workload_makes_the_same_requests_in_every_protocol() {
+        let requests_of = |recording: &Recording| -> Vec<_> {
             let history = recording.world.members.history().iter();
-            history.map(|one| (one.invoked_us, one.id, one.request.clone())).collect()
+            history
+                .map(|operation| (operation.invoked_us, operation.id, operation.request.clone()))
+                .collect()
         };
         let (mut seen, mut drawn) = (Vec::<String>::new(), 0);
-        for story in crate::catalogue::CATALOGUE {
-            let scenario = parse(story.text, DECLARATIONS).expect("parses");
+        for entry in crate::catalogue::CATALOGUE {
+            let scenario = parse(entry.text, DECLARATIONS).expect("parses");
             let protocol = find(scenario.protocol()).expect("is known");
             let is_seen = seen.iter().any(|name| name == scenario.protocol());
-            if is_seen || !story.text.contains(" every ") {
+            if is_seen || !entry.text.contains(" every ") {
                 continue;
             }
             let regular = record(&scenario, protocol, 1_000_000);
-            let written = workloads(&scenario, &regular).to_string();
-            let again = parse(&written, DECLARATIONS).expect("a text in the same words");
-            assert_eq!(asked(&regular), asked(&record(&again, protocol, 1_000_000)), "{written}");
-            // Where a protocol says it in other words, a line asks for what was drawn.
+            let written = expand_workloads(&scenario, &regular).to_string();
+            let again = parse(&written, DECLARATIONS).expect("the rewritten scenario parses");
+            assert_eq!(
+                requests_of(&regular),
+                requests_of(&record(&again, protocol, 1_000_000)),
+                "{written}"
+            );
+            // If the protocol spells out an operation itself, it must be the one that the workload
+            // drew.
             let world = &regular.world;
-            for (place, one) in (0..).zip(world.members.history().iter()) {
+            for (index, operation) in (0..).zip(world.members.history().iter()) {
                 let mut workloads = world.script().workloads.iter();
-                let workload = workloads.find(|workload| workload.client == one.id.client);
-                let Some(said) = world.members.spelled(place) else { continue };
-                if let Some(workload) = workload.filter(|it| one.invoked_us % it.every_us == 0) {
-                    assert_eq!(workload.drawn(&world.kernel, one.invoked_us).name, said.name);
+                let workload = workloads.find(|workload| workload.client == operation.id.client);
+                let Some(spelled) = world.members.spelled(index) else { continue };
+                if let Some(workload) =
+                    workload.filter(|it| operation.invoked_us % it.every_us == 0)
+                {
+                    assert_eq!(
+                        workload.drawn(&world.kernel, operation.invoked_us).name,
+                        spelled.name
+                    );
                     drawn += 1;
                 }
             }
@@ -430,21 +461,22 @@ mod tests {
         let (scenario, _) = frozen(text);
         assert!(scenario.chaos().is_none());
         assert!(scenario.statements.len() > 10, "{scenario}");
-        assert_eq!(course_of(text), course_of(&scenario.to_string()));
+        assert_eq!(trace_hash_of(text), trace_hash_of(&scenario.to_string()));
     }
 
     #[test]
     #[ignore = "long"]
-    fn random_runs_freeze_to_the_same_course() {
+    fn freezing_a_random_scenario_keeps_its_trace() {
         for seed in crate::test_seeds::test_seeds(60) {
             let text = random_text(seed, &[]);
             let (scenario, exact) = frozen(&text);
             let again = scenario.to_string();
-            assert_eq!(course_of(&text), course_of(&again), "seed {seed}\n{again}");
-            // A message that waits and is cut off is noted as lost elsewhere on its way, too;
-            // chaos may do all of it.
-            let elsewhere = ["loss", "reorder", "chaos"].iter().any(|word| text.contains(word));
-            assert!(exact || elsewhere, "seed {seed}");
+            assert_eq!(trace_hash_of(&text), trace_hash_of(&again), "seed {seed}\n{again}");
+            // A delayed message that is then cut off is also recorded as lost at another point, and
+            // chaos can cause all of these.
+            let may_move_losses =
+                ["loss", "reorder", "chaos"].iter().any(|word| text.contains(word));
+            assert!(exact || may_move_losses, "seed {seed}");
         }
     }
 }

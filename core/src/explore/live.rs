@@ -1,6 +1,7 @@
-//! Liveness in the manner of TigerBeetle's VOPR: a random run whose faults end, after which a
-//! drawn core is made whole while the rest stays broken, and progress is demanded within a bound
-//! that the text states. Only rewrites a text; what makes a core stands in `world`.
+//! Liveness testing in the style of TigerBeetle's VOPR. The faults of a random run stop, a random
+//! quorum (the core) is healed while the other nodes stay broken, and the cluster must make
+//! progress within a stated time. This module only rewrites the scenario. `world` chooses and heals
+//! the core.
 
 mod hanging_disk;
 
@@ -14,12 +15,13 @@ use alloc::string::ToString;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Progress is demanded within so many of the longest election timeouts, ...
-const ELECTIONS: u64 = 20;
-/// ... and so many tries of a client at every server.
-const ROUNDS: u64 = 4;
+/// The deadline for progress allows for this many of the longest election timeouts.
+const ELECTION_TIMEOUTS_ALLOWED: u64 = 20;
+/// The deadline also allows a client to try every server this many times.
+const CLIENT_ROUNDS_ALLOWED: u64 = 4;
 
-/// The same run with its faults over by two thirds of it, a core healed, and progress demanded.
+/// Turns a scenario into a liveness test: its faults stop by two thirds of its length, then a core
+/// is healed and must make progress.
 ///
 /// For a protocol that promises progress while a server's disk hangs, one seed in four gets that
 /// fault in place of its own.
@@ -27,10 +29,10 @@ pub fn demand_progress(scenario: Scenario) -> Scenario {
     if let Some(scenario) = hanging_disk::demand_progress(&scenario) {
         return scenario;
     }
-    ask_for_progress(scenario, |bound_us, gst_us| Timing::Partial { bound_us, gst_us })
+    demand_progress_under(scenario, |bound_us, gst_us| Timing::Partial { bound_us, gst_us })
 }
 
-/// The times of a run in which progress is demanded.
+/// The time limits of a liveness test.
 struct Deadlines {
     /// The longest that a message takes.
     bound_us: u64,
@@ -43,43 +45,51 @@ struct Deadlines {
 /// Lengthens the timeouts that are too short for any progress.
 fn relax_timeouts(scenario: &mut Scenario) -> Deadlines {
     let bound_us = scenario.latency().high.max(500) * 2;
-    let round_us = 2 * (bound_us + scenario.disk().high);
-    let election_us = patient(scenario, "election-timeout", 3 * round_us);
-    let try_us = patient(scenario, "client-timeout", 3 * round_us);
-    patient(scenario, "round-timeout", 2 * round_us);
-    // Proposers that come back at once outbid each other for ever.
-    widen(scenario, "back-off", 4 * round_us);
-    let tries = ROUNDS * (u64::from(scenario.nodes()) + 1);
-    Deadlines { bound_us, election_us, within_us: ELECTIONS * election_us + tries * try_us }
+    let round_trip_us = 2 * (bound_us + scenario.disk().high);
+    let election_us = raise_timeout(scenario, "election-timeout", 3 * round_trip_us);
+    let client_timeout_us = raise_timeout(scenario, "client-timeout", 3 * round_trip_us);
+    raise_timeout(scenario, "round-timeout", 2 * round_trip_us);
+    // Proposers that retry at once would outbid each other for ever.
+    widen_range(scenario, "back-off", 4 * round_trip_us);
+    let tries = CLIENT_ROUNDS_ALLOWED * (u64::from(scenario.nodes()) + 1);
+    Deadlines {
+        bound_us,
+        election_us,
+        within_us: ELECTION_TIMEOUTS_ALLOWED * election_us + tries * client_timeout_us,
+    }
 }
 
-/// The same in another system, made of the bound that messages get and of the time at which the
-/// faults are over.
-pub(super) fn ask_for_progress(
+/// Like [`demand_progress`], but under any timing model and without the hanging disk. `timing`
+/// receives the bound on message delay and the global stabilisation time, in microseconds.
+pub(super) fn demand_progress_under(
     mut scenario: Scenario,
     timing: impl Fn(u64, u64) -> Timing,
 ) -> Scenario {
     let Deadlines { bound_us, within_us, .. } = relax_timeouts(&mut scenario);
     let end_us = scenario.end_us().unwrap_or(10_000_000);
     let core_us = (end_us / 1_500).max(10) * 1_000;
-    let calm_us = core_us * 8 / 10;
+    let faults_end_us = core_us * 8 / 10;
     for statement in &mut scenario.statements {
         match &mut statement.kind {
             Kind::At { time_us, action }
-                if *time_us > calm_us && !matches!(action, Action::Request(..)) =>
+                if *time_us > faults_end_us && !matches!(action, Action::Request(..)) =>
             {
                 statement.kind = Kind::Blank;
             }
-            // The core is a majority of all servers: they are the members, and stay so.
-            Kind::At { action: Action::Tell(_, order), .. }
-                if ["add", "remove", "learner", "members"].contains(&order.name.as_str()) =>
+            // The core is a majority of all servers, so they must all be members throughout.
+            Kind::At { action: Action::Tell(_, command), .. }
+                if ["add", "remove", "learner", "members"].contains(&command.name.as_str()) =>
             {
                 statement.kind = Kind::Blank;
             }
             Kind::Set { name, .. } if name == "members" => statement.kind = Kind::Blank,
-            Kind::When { by_us, .. } => *by_us = Some(by_us.map_or(calm_us, |us| us.min(calm_us))),
-            Kind::Chaos(chaos) if chaos.from_us < calm_us => chaos.until_us = Some(calm_us),
-            // It would only begin when all is to be calm.
+            Kind::When { by_us, .. } => {
+                *by_us = Some(by_us.map_or(faults_end_us, |us| us.min(faults_end_us)))
+            }
+            Kind::Chaos(chaos) if chaos.from_us < faults_end_us => {
+                chaos.until_us = Some(faults_end_us)
+            }
+            // This chaos would begin only after the faults must have stopped.
             Kind::Chaos(_) => statement.kind = Kind::Blank,
             Kind::End(_) | Kind::Timing(_) | Kind::Expect(_) | Kind::Goal(_) => {
                 statement.kind = Kind::Blank
@@ -92,17 +102,17 @@ pub(super) fn ask_for_progress(
     let clients: Vec<Name> = scenario.clients().map(|client| client.name).collect();
     let at = |action| Kind::At { time_us: core_us, action };
     let core = EventName { name: "core".to_string(), of: None };
-    let mut more = vec![
+    let mut added = vec![
         Kind::Timing(timing(bound_us, core_us - 1)),
         at(Action::HealCore),
         Kind::Expect(Expectation::Within(Property::Progress, within_us, core)),
         Kind::End(core_us + within_us + 1_000),
     ];
     // Progress means an answered operation. Without clients only the checks are judged.
-    more.retain(|kind| !clients.is_empty() || !matches!(kind, Kind::Expect(_)));
-    more.extend(clients.into_iter().map(|name| at(Action::Restart(Selector::Names(vec![name])))));
+    added.retain(|kind| !clients.is_empty() || !matches!(kind, Kind::Expect(_)));
+    added.extend(clients.into_iter().map(|name| at(Action::Restart(Selector::Names(vec![name])))));
     scenario.statements.retain(|statement| statement.kind != Kind::Blank);
-    scenario.statements.extend(more.into_iter().map(|kind| Statement { kind, comment: None }));
+    scenario.statements.extend(added.into_iter().map(|kind| Statement { kind, comment: None }));
     scenario
 }
 
@@ -120,33 +130,34 @@ fn end_own_faults(scenario: &mut Scenario, latency_us: u64, core_us: u64) {
     }
 }
 
-/// Sets a span to at least `least_us`, where the text sets it; its longest value, µs.
-fn patient(scenario: &mut Scenario, parameter: &str, least_us: u64) -> u64 {
-    let declared = DECLARATIONS.iter().find(|known| known.name == scenario.protocol());
-    let ranges = declared.is_some_and(|known| {
+/// Raises a timeout to at least `min_us`, if the scenario sets it, and returns its upper bound.
+/// Otherwise it returns twice `min_us`.
+fn raise_timeout(scenario: &mut Scenario, parameter: &str, min_us: u64) -> u64 {
+    let declared = DECLARATIONS.iter().find(|it| it.name == scenario.protocol());
+    let takes_range = declared.is_some_and(|it| {
         let range = |p: &Parameter| p.name == parameter && p.unit == Unit::DurationRange;
-        known.parameters.iter().any(range)
+        it.parameters.iter().any(range)
     });
     for statement in &mut scenario.statements {
         if let Kind::Set { name, value: Value::Duration(range) } = &mut statement.kind
             && name == parameter
         {
-            range.low = range.low.max(least_us);
-            // A wide range, so that one candidate is first.
-            range.high = if ranges { range.high.max(2 * range.low) } else { range.low };
+            range.low = range.low.max(min_us);
+            // A wide range makes one candidate time out well before the others.
+            range.high = if takes_range { range.high.max(2 * range.low) } else { range.low };
             return range.high;
         }
     }
-    2 * least_us
+    2 * min_us
 }
 
-/// Sets the end of a range to at least `most_us`, where the text sets it.
-fn widen(scenario: &mut Scenario, parameter: &str, most_us: u64) {
+/// Raises the upper bound of a range to at least `high_us`, if the scenario sets it.
+fn widen_range(scenario: &mut Scenario, parameter: &str, high_us: u64) {
     for statement in &mut scenario.statements {
         if let Kind::Set { name, value: Value::Duration(range) } = &mut statement.kind
             && name == parameter
         {
-            range.high = range.high.max(most_us);
+            range.high = range.high.max(high_us);
         }
     }
 }
@@ -154,14 +165,14 @@ fn widen(scenario: &mut Scenario, parameter: &str, most_us: u64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::explore::{Extent, judge_run, random_scenario};
+    use crate::explore::{CrossChecks, judge_run, random_scenario};
 
     #[test]
     #[ignore = "long"]
     fn a_core_makes_progress() {
         for seed in 0..12 {
             let text = demand_progress(random_scenario(seed, &[])).to_string();
-            let report = judge_run(&text, Extent::default()).expect("parses");
+            let report = judge_run(&text, CrossChecks::default()).expect("parses");
             assert!(
                 report.holds(),
                 "seed {seed}: {:?} {:?}\n{text}",
@@ -177,17 +188,17 @@ mod tests {
     fn a_missed_deadline_counts_even_if_no_step_follows_it() {
         let text = "protocol raft\nnodes 3\nclient c1\nat 1s heal core\nat 1001ms crash all\n\
                     expect progress within 3s of core\nend 5s\n";
-        let report = judge_run(text, Extent::default()).expect("parses");
+        let report = judge_run(text, CrossChecks::default()).expect("parses");
         assert_eq!(report.broken.len(), 1, "{:?}", report.broken);
     }
 
     #[test]
-    fn a_core_that_makes_none_is_told_of() {
-        // Election timeouts shorter than the way: nobody ever leads.
+    fn a_core_that_makes_no_progress_is_reported() {
+        // The election timeout is shorter than the latency, so no leader is ever elected.
         let text = "protocol raft\nnodes 3\nlatency 40ms..50ms\nclient c1 every 100ms put x\n\
                     set election-timeout 10ms..12ms\nset heartbeat 5ms\nat 1s heal core\n\
                     expect progress within 3s of core\nend 5s\n";
-        let report = judge_run(text, Extent::default()).expect("parses");
+        let report = judge_run(text, CrossChecks::default()).expect("parses");
         assert_eq!(report.broken.len(), 1);
         assert!(report.broken[0].contains("there is no leader"), "{:?}", report.broken);
     }

@@ -1,38 +1,62 @@
-//! Many runs: random texts, what a sweep over seeds exercised, and what it found. Never
-//! starts a thread: that is for whoever calls.
+//! Finds bugs by running a protocol many times.
+//!
+//! | Task | Start with |
+//! |---|---|
+//! | Generate a random scenario from a seed | [`random_scenario_of`], [`chaos_scenario`] |
+//! | Turn it into a liveness test | [`demand_progress`] |
+//! | Run it, and count what it exercised | [`judge_run`], [`Tally`] |
+//! | Reduce a failing scenario to a small one | [`Shrink`], [`freeze()`] |
+//! | Check every interleaving within bounds | [`exhaust`] |
+//! | Compare protocols, or system models | [`side_by_side`], [`survey()`] |
+//!
+//! Nothing here starts a thread. Runs are independent, so the caller can spread them over threads.
+//!
+//! ```
+//! use happens_before::explore::{CrossChecks, judge_run, random_text_of};
+//!
+//! let scenario = random_text_of("raft", 7, &[]);
+//! let report = judge_run(&scenario, CrossChecks::default()).expect("a valid scenario");
+//! assert!(report.holds());
+//! ```
 
 mod catalogue;
 mod check_counts;
+mod compare;
 pub mod exhaust;
 mod freeze;
 mod generate;
-mod hanging_disks;
 mod live;
-mod models;
-mod names;
-mod passes;
+mod promises;
+mod recording;
+mod reference_checker;
+mod rename;
 mod shrink;
-mod side;
+mod survey;
 mod sweep;
 mod tally;
-mod trial;
-mod trials;
-mod twin;
 
-pub use catalogue::{chaos_scenario, chaos_text, some_bugs};
-pub use check_counts::CheckCounts;
-pub use freeze::{Frozen, freeze};
-pub use generate::{random_scenario, random_scenario_of, random_text, random_text_of};
 #[doc(hidden)]
-pub use hanging_disks::HANGING_DISK;
-pub use live::demand_progress;
-pub use models::{
-    Kept, PROGRESS, Row, SYSTEMS, Survey, Words, survey, survey_with_unknown, system_text,
+pub use crate::released_explore::explore::*;
+pub use catalogue::{chaos_scenario, chaos_text, random_bugs};
+pub use check_counts::CheckCounts;
+pub use compare::{Column, side_by_side};
+pub use freeze::{Frozen, freeze};
+#[doc(hidden)]
+pub use generate::HANGING_DISK;
+pub use generate::{
+    System, Trial, random_scenario, random_scenario_of, random_text, random_text_of,
 };
-pub use shrink::{NoShrink, Progress, Proposal, Shrink, Size, violates_under, violates_with};
-pub use side::{Column, side_by_side};
-pub use sweep::{Extent, Report, STEPS_MAX, ignored_expectations, judge_expectations, judge_run};
+pub use live::demand_progress;
+pub use promises::{is_promised, promised_under};
+pub use reference_checker::ReferenceChecker;
+pub use shrink::{
+    Hit, Progress, Proposal, Shrink, ShrinkError, Size, violates_under, violates_with,
+};
+pub use survey::{
+    PROGRESS, PromiseResult, Row, SYSTEMS, Survey, SystemModel, survey, survey_with_unknown,
+    system_text,
+};
+pub use sweep::{
+    CrossChecks, Report, STEPS_MAX, ignored_expectations, judge_expectations, judge_run,
+};
 pub use tally::{Count, Counter, HEADINGS, Tally};
-pub use trial::Hit;
-pub use trials::{System, Trial, is_promised, promised_under};
-pub use twin::Twin;

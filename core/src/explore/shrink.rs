@@ -1,11 +1,15 @@
-//! Shrinking: from a text that fails to a small one that fails in the same way, that is, with
-//! the same check violated. Asks for proposals to be played and is told how they went, so that
-//! threads, workers and slices of a page's time can all drive it; the result does not depend on
-//! who does. Deterministic; never plays more than its budget.
+//! Shrinks a failing scenario to a small one that violates the same check.
+//!
+//! The shrinker has an ask-and-tell interface: it hands out candidates, and the caller runs them
+//! and reports the results. So threads, web workers or a page's time slices can drive it, and the
+//! result is the same. It is deterministic, and stops after a fixed number of candidates.
 
-use super::passes::{Best, Cursor, PHASES, Pass, fault_lines, next, with_seed};
-use super::trial::{Aim, Hit, Limit, trial};
-use super::trials::is_promised;
+mod passes;
+mod reproduce;
+
+pub use reproduce::Hit;
+
+use super::promises::is_promised;
 use crate::protocols::{PROTOCOLS, Registered, find};
 use crate::run::{PLAY_US, world_of};
 use crate::scenario::ast::*;
@@ -13,14 +17,16 @@ use crate::scenario::{Diagnostic, check_called, check_words, parse};
 use crate::world::World;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use passes::{Best, Cursor, PHASES, Pass, fault_lines, next_candidate, with_seed};
+use reproduce::{Failure, Limit, reproduce};
 
-/// Proposals that are played at most.
+/// The shrinker stops after this many proposals have been run.
 const PROPOSALS_MAX: u64 = 20_000;
 
-/// Why a text cannot be shrunk.
+/// Why a scenario cannot be shrunk.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum NoShrink {
-    /// It cannot be read.
+pub enum ShrinkError {
+    /// The scenario is invalid.
     Wrong(Vec<Diagnostic>),
     /// No check has this name.
     NoCheck,
@@ -28,114 +34,121 @@ pub enum NoShrink {
     Holds,
 }
 
-/// A text being shrunk.
+/// A shrinker for one failing scenario. Call [`step`](Shrink::step) until it returns false, or use
+/// [`ask`](Shrink::ask) and [`tell`](Shrink::tell) to run proposals in parallel.
+/// [`text`](Shrink::text) gives the result.
 #[derive(Clone)]
 pub struct Shrink {
     protocol: &'static Registered,
-    aim: Aim,
+    failure: Failure,
     best: Best,
     before: Size,
     cursor: Cursor,
+    /// Whether a proposal was accepted in this round of the phase. If so, the phase is repeated.
     changed: bool,
-    over: bool,
+    is_finished: bool,
     played: u64,
     steps: u64,
 }
 
-/// How large a text is.
+/// The size of a failing scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Size {
-    /// All lines but blank ones.
+    /// The number of lines that are not blank.
     pub lines: usize,
-    /// Lines of faults.
+    /// The number of lines that inject faults.
     pub faults: usize,
-    /// Steps up to the violation.
+    /// The number of steps up to the violation.
     pub steps: u64,
 }
 
 impl Size {
     fn of(best: &Best) -> Size {
-        let full = |statement: &&Statement| statement.kind != Kind::Blank;
+        let has_content = |statement: &&Statement| statement.kind != Kind::Blank;
         Size {
-            lines: best.scenario.statements.iter().filter(full).count(),
+            lines: best.scenario.statements.iter().filter(has_content).count(),
             faults: fault_lines(&best.scenario),
             steps: best.hit.steps,
         }
     }
 }
 
-/// How far the shrinking is.
+/// How far shrinking has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Progress {
-    /// The text as given.
+    /// The size of the original scenario.
     pub before: Size,
-    /// The smallest text so far.
+    /// The size of the smallest failing scenario so far.
     pub now: Size,
-    /// Proposals played.
+    /// The number of proposals that have been run.
     pub played: u64,
-    /// Steps that they took.
+    /// The total number of steps in those runs.
     pub steps: u64,
-    /// Nothing makes it smaller, or the budget is spent.
+    /// Whether shrinking has finished, because no proposal helps or the budget is spent.
     pub over: bool,
 }
 
-/// A text to be tried in place of the smallest one so far.
+/// A candidate to replace the smallest failing scenario so far.
 #[derive(Clone)]
 pub struct Proposal {
     scenario: Scenario,
     cursor: Cursor,
     limit: Limit,
-    aim: Aim,
+    failure: Failure,
     protocol: &'static Registered,
 }
 
 impl Proposal {
-    /// What it proposes, for whoever asks more of a smaller text than that it fails.
+    /// The candidate scenario, for callers that require more of it than the same violation.
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
-    /// Plays it: where it fails in the same way, if it does, and the steps that took.
+    /// Runs the candidate. Returns where it reproduces the failure, if it does, and the number of
+    /// steps taken.
     pub fn play(&self) -> (Option<Hit>, u64) {
-        let (hit, steps) = trial(&self.scenario, self.protocol, &self.aim, self.limit);
-        // What is accepted must be a text.
-        let readable =
+        let (hit, steps) = reproduce(&self.scenario, self.protocol, &self.failure, self.limit);
+        // Accept only a scenario that still parses when it is printed.
+        let parses =
             |_: &Hit| parse(&self.scenario.to_string(), &[self.protocol.declaration]).is_ok();
-        (hit.filter(readable), steps)
+        (hit.filter(parses), steps)
     }
 }
 
 impl Shrink {
-    /// Begins to shrink a text by a check, named by its plain or formal words; without one by the
-    /// first promised check that its run violates, or by the first of any.
+    /// Starts to shrink a scenario that violates `check`, given by its plain or formal name. The
+    /// default is the first promised check that the run violates, or else the first violated check.
     ///
     /// # Errors
-    /// Why it cannot be shrunk.
-    pub fn new(text: &str, check: Option<&str>) -> Result<Shrink, NoShrink> {
+    /// The scenario is invalid, the check is unknown, or the run does not violate it.
+    pub fn new(text: &str, check: Option<&str>) -> Result<Shrink, ShrinkError> {
         Shrink::among(text, check, PROTOCOLS)
     }
 
-    /// The same for a text that names one of these protocols, of this crate or of any other.
+    /// Like [`Shrink::new`], but looks up the scenario's protocol in `protocols`, which may come
+    /// from any crate.
     ///
     /// # Errors
-    /// Why it cannot be shrunk.
+    /// The same as for [`Shrink::new`].
     pub fn among(
         text: &str,
         check: Option<&str>,
-        known: &'static [Registered],
-    ) -> Result<Shrink, NoShrink> {
-        let declarations: Vec<_> = known.iter().map(|protocol| protocol.declaration).collect();
-        let scenario = parse(text, &declarations).map_err(NoShrink::Wrong)?;
+        protocols: &'static [Registered],
+    ) -> Result<Shrink, ShrinkError> {
+        let declarations: Vec<_> = protocols.iter().map(|protocol| protocol.declaration).collect();
+        let scenario = parse(text, &declarations).map_err(ShrinkError::Wrong)?;
         let named = |protocol: &&Registered| protocol.declaration.name == scenario.protocol();
-        let protocol = known.iter().find(named).ok_or(NoShrink::NoCheck)?;
+        let protocol = protocols.iter().find(named).ok_or(ShrinkError::NoCheck)?;
         let wanted = match check {
-            Some(name) => Some(check_called(protocol.declaration, name).ok_or(NoShrink::NoCheck)?),
+            Some(name) => {
+                Some(check_called(protocol.declaration, name).ok_or(ShrinkError::NoCheck)?)
+            }
             None => None,
         };
         let before = scenario.clone();
-        let scenario = plain(&scenario);
+        let scenario = without_annotations(&scenario);
         let promised = |check: u8| is_promised(&scenario, protocol.declaration, usize::from(check));
         let world = play_until(&scenario, protocol, |world| match wanted {
             Some(check) => violates(world, check as u8),
@@ -145,50 +158,54 @@ impl Shrink {
         let first = violations.iter().find(|violation| promised(violation.check));
         let check = match (wanted, first.or(violations.first())) {
             (Some(check), _) => check as u8,
-            (None, first) => first.ok_or(NoShrink::Holds)?.check,
+            (None, first) => first.ok_or(ShrinkError::Holds)?.check,
         };
         if !violates(&world, check) {
-            return Err(NoShrink::Holds);
+            return Err(ShrinkError::Holds);
         }
-        let company = violations.iter().map(|v| v.check).filter(|&known| known != check);
+        let also_violated = violations.iter().map(|v| v.check).filter(|&other| other != check);
         let hit = Hit { time_us: world.kernel.now_us, steps: world.kernel.steps };
-        let aim = Aim { check, company: company.collect(), promised: promised(check) };
+        let failure =
+            Failure { check, also_violated: also_violated.collect(), promised: promised(check) };
         let before = Size::of(&Best { scenario: before, hit });
         Ok(Shrink {
             protocol,
-            aim,
+            failure,
             best: Best { scenario, hit },
             before,
             cursor: Cursor::default(),
             changed: false,
-            over: false,
+            is_finished: false,
             played: 0,
             steps: 0,
         })
     }
 
-    /// Plain name of the check.
+    /// The plain name of the violated check.
     pub fn check(&self) -> &'static str {
-        self.protocol.declaration.checks[usize::from(self.aim.check)].plain
+        self.protocol.declaration.checks[usize::from(self.failure.check)].plain
     }
 
-    /// When it is violated in the smallest text so far, virtual µs.
+    /// The virtual time of the violation in the smallest scenario so far.
     pub fn time_us(&self) -> u64 {
         self.best.hit.time_us
     }
 
-    /// The next proposals, at most so many, as if each were of no use. They may be played in any
-    /// order and at once. Empty when it is over.
-    pub fn ask(&self, most: usize) -> Vec<Proposal> {
+    /// The next proposals, up to `count_max`. Each assumes that the earlier ones are rejected, so
+    /// they can be run in any order or in parallel. The list is empty at the end of a round, and
+    /// when shrinking has finished.
+    pub fn ask(&self, count_max: usize) -> Vec<Proposal> {
         let mut proposals = Vec::new();
         let mut cursor = self.cursor;
-        while !self.over && proposals.len() < most {
-            let Some((at, scenario)) = next(&self.best, self.protocol, cursor) else { break };
+        while !self.is_finished && proposals.len() < count_max {
+            let Some((at, scenario)) = next_candidate(&self.best, self.protocol, cursor) else {
+                break;
+            };
             proposals.push(Proposal {
                 limit: self.limit(at),
                 scenario,
                 cursor: at,
-                aim: self.aim.clone(),
+                failure: self.failure.clone(),
                 protocol: self.protocol,
             });
             cursor = at.skipped();
@@ -196,27 +213,28 @@ impl Shrink {
         proposals
     }
 
-    /// How far a proposal is played: somewhat longer than the smallest text so far.
+    /// A proposal runs somewhat longer than the smallest scenario so far needed to fail.
     fn limit(&self, cursor: Cursor) -> Limit {
         let hit = self.best.hit;
         let pass = cursor.pass();
         let time_us = hit.time_us + hit.time_us / 4 + 1_000;
-        let near = self.best.scenario.end_us().is_some_and(|end_us| end_us <= time_us);
-        let whole = near || pass == Some(Pass::End);
-        Limit { time_us, steps: 4 * hit.steps + 10_000, whole }
+        let ends_soon = self.best.scenario.end_us().is_some_and(|end_us| end_us <= time_us);
+        let to_end = ends_soon || pass == Some(Pass::End);
+        Limit { time_us, steps: 4 * hit.steps + 10_000, to_end }
     }
 
-    /// How the proposals of `ask` went, in their order; those behind the first success do not
-    /// count. None were left: one round is through.
-    pub fn tell(&mut self, proposals: Vec<Proposal>, went: &[(Option<Hit>, u64)]) {
+    /// Reports the results of the proposals from [`Shrink::ask`], in the same order. The first that
+    /// reproduces the failure is accepted, and later ones are ignored. An empty list must be
+    /// reported too, because it ends the round.
+    pub fn tell(&mut self, proposals: Vec<Proposal>, results: &[(Option<Hit>, u64)]) {
         if proposals.is_empty() {
             let phase = self.cursor.phase + usize::from(!self.changed);
-            self.over |= phase == PHASES.len();
+            self.is_finished |= phase == PHASES.len();
             self.changed = false;
             self.cursor = Cursor::of_phase(phase);
             return;
         }
-        for (proposal, &(hit, steps)) in proposals.into_iter().zip(went) {
+        for (proposal, &(hit, steps)) in proposals.into_iter().zip(results) {
             self.played += 1;
             self.steps += steps;
             let Some(hit) = hit else {
@@ -228,36 +246,37 @@ impl Shrink {
             self.changed = true;
             break;
         }
-        self.over |= self.played >= PROPOSALS_MAX;
+        self.is_finished |= self.played >= PROPOSALS_MAX;
     }
 
-    /// Plays one proposal. False when it is over.
+    /// Runs one proposal. Returns false when shrinking has finished.
     pub fn step(&mut self) -> bool {
         let proposals = self.ask(1);
-        let went: Vec<_> = proposals.iter().map(Proposal::play).collect();
-        self.tell(proposals, &went);
-        !self.over
+        let results: Vec<_> = proposals.iter().map(Proposal::play).collect();
+        self.tell(proposals, &results);
+        !self.is_finished
     }
 
-    /// How far it is.
+    /// The sizes and the work done so far.
     pub fn progress(&self) -> Progress {
         Progress {
             before: self.before,
             now: Size::of(&self.best),
             played: self.played,
             steps: self.steps,
-            over: self.over,
+            over: self.is_finished,
         }
     }
 
-    /// The smallest text so far; it expects what it violates, so it holds as a scenario.
+    /// The smallest failing scenario so far, as text. It has an `expect violated` line for each
+    /// violation, so it passes when it is run.
     pub fn text(&self) -> String {
         let mut scenario = self.best.scenario.clone();
         let world = play_until(&scenario, self.protocol, |_| false);
         let checks = self.protocol.declaration.checks;
-        // All that are violated up to the end, the aim first.
+        // List every check that is violated by the end, starting with the one being shrunk.
         let mut violated: Vec<u8> = world.violations().iter().map(|v| v.check).collect();
-        violated.sort_by_key(|&check| check != self.aim.check);
+        violated.sort_by_key(|&check| check != self.failure.check);
         let end = scenario.statements.iter().position(|s| matches!(s.kind, Kind::End(_)));
         let at = end.unwrap_or(scenario.statements.len());
         for check in violated.into_iter().rev() {
@@ -269,26 +288,26 @@ impl Shrink {
     }
 }
 
-/// Only what decides the run: no captions, no comments, nothing that is expected.
-fn plain(scenario: &Scenario) -> Scenario {
-    let decides = |statement: &&Statement| match &statement.kind {
+/// Keeps only what affects the run, dropping captions, comments and expectations.
+fn without_annotations(scenario: &Scenario) -> Scenario {
+    let affects_run = |statement: &&Statement| match &statement.kind {
         Kind::Blank | Kind::Expect(_) | Kind::Goal(_) | Kind::Always(_) | Kind::Never(_) => false,
         Kind::At { action, .. } | Kind::When { then: action, .. } => {
             !matches!(action, Action::Say(..))
         }
         _ => true,
     };
-    let kept = scenario.statements.iter().filter(decides);
+    let kept = scenario.statements.iter().filter(affects_run);
     let bare = kept.map(|statement| Statement { kind: statement.kind.clone(), comment: None });
     Scenario { statements: bare.collect() }
 }
 
-/// Whether the run of a text under this seed violates a check.
+/// Whether the scenario violates any check when it runs with this seed.
 pub fn violates_under(scenario: &Scenario, seed: u64) -> bool {
     find(scenario.protocol()).is_some_and(|protocol| violates_with(scenario, protocol, seed))
 }
 
-/// The same with the scenario's protocol given, so that it need not be a built-in one.
+/// Like [`violates_under`], but takes the scenario's protocol, which need not be a built-in one.
 pub fn violates_with(scenario: &Scenario, protocol: &Registered, seed: u64) -> bool {
     let scenario = with_seed(scenario, seed);
     let world = play_until(&scenario, protocol, |world| !world.violations().is_empty());
@@ -299,19 +318,19 @@ fn violates(world: &World, check: u8) -> bool {
     world.violations().iter().any(|violation| violation.check == check)
 }
 
-/// Plays a text until `enough`, or to its end.
+/// Runs a scenario until `is_done` holds, the scenario ends or a limit is reached.
 fn play_until(
     scenario: &Scenario,
     protocol: &Registered,
-    enough: impl Fn(&World) -> bool,
+    is_done: impl Fn(&World) -> bool,
 ) -> World {
     let mut world = world_of(scenario, protocol);
     let until_us = scenario.end_us().unwrap_or(PLAY_US);
     loop {
         world.kernel.out.clear();
-        let spent =
-            world.kernel.steps >= super::STEPS_MAX || world.is_overloaded() || enough(&world);
-        match world.next_time().filter(|&next_us| next_us <= until_us && !spent) {
+        let must_stop =
+            world.kernel.steps >= super::STEPS_MAX || world.is_overloaded() || is_done(&world);
+        match world.next_time().filter(|&next_us| next_us <= until_us && !must_stop) {
             Some(_) => world.step(),
             None => return world,
         };

@@ -1,11 +1,11 @@
-//! One run of a sweep: played to its end or its first violation, counted, and on a share of
-//! the seeds judged by slower means that must agree: the whole history searched for an
-//! order, the run played twice, the invariants by brute force.
+//! Judges one run of a sweep. It plays the run to its end or its first violation, and counts what
+//! it exercised. Some seeds also get slower cross-checks: a linearizability search over the whole
+//! history, a second run, or the brute-force reference checker.
 
 use super::live::STILL_HANGS;
+use super::promises::is_promised;
+use super::reference_checker::ReferenceChecker;
 use super::tally::{Counter, Tally};
-use super::trials::is_promised;
-use super::twin::Twin;
 use crate::check::{Judgement, Verdict, Violation};
 use crate::declare::CheckKind;
 use crate::protocols::{DECLARATIONS, Registered, find, profile};
@@ -18,30 +18,33 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// A run of a sweep takes at most so many steps.
+/// The maximum number of steps in one run of a sweep.
 pub const STEPS_MAX: u64 = 5_000_000;
 
-/// Machine steps that the search of a whole history may take.
-const SEARCH_BUDGET: u64 = 2_000_000;
+/// How many state-machine steps the linearizability search over a whole history may take.
+const SEARCH_STEPS_MAX: u64 = 2_000_000;
 
-/// By what means a run is judged beside the checks that always run.
+/// Which cross-checks a run gets, besides the protocol's own checks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Extent {
-    /// The text was drawn: everything declared must be reached by some seed.
+pub struct CrossChecks {
+    /// Whether the scenario is randomly generated. If so, the sweep expects some seed to reach each
+    /// event that the protocol declares.
     pub random: bool,
-    /// Search the whole history for an order; must agree with the protocol's own.
+    /// Search the whole history for a linearization. The result must agree with the protocol's own
+    /// check.
     pub search: bool,
-    /// Play it again; must give the same digest.
+    /// Run the scenario a second time. The digest must be the same.
     pub twice: bool,
-    /// The invariants by brute force; must agree with the incremental ones.
+    /// Run the brute-force [`ReferenceChecker`](super::ReferenceChecker). It must agree with the
+    /// incremental checks.
     pub twin: bool,
 }
 
-impl Extent {
-    /// What a seed gets: every 16th a search, another 16th is played twice, every 64th has a
-    /// twin.
-    pub fn of_seed(seed: u64, random: bool) -> Extent {
-        Extent {
+impl CrossChecks {
+    /// The cross-checks for a seed. One seed in 16 gets the search, another one in 16 runs twice,
+    /// and one in 64 gets the reference checker.
+    pub fn of_seed(seed: u64, random: bool) -> CrossChecks {
+        CrossChecks {
             random,
             search: seed.is_multiple_of(16),
             twice: seed % 16 == 5,
@@ -50,92 +53,102 @@ impl Extent {
     }
 }
 
-/// What a run of a sweep gave.
+/// The result of one run of a sweep.
 #[derive(Clone, Debug, Default)]
 pub struct Report {
-    /// Its digest, 16 hex digits.
+    /// The run's digest, as 16 hexadecimal digits.
     pub digest: String,
-    /// Violations at the step of the first one; those of checks that are not promised for the
-    /// text do not count.
+    /// Violations of promised checks. The run stops at the first step that has any.
     pub violations: Vec<Violation>,
-    /// Violations of checks that are not promised for the text.
+    /// Violations that do not fail the run, because the check is not promised for this scenario or
+    /// the scenario expects them.
     pub beyond: Vec<Violation>,
-    /// The lines that were judged and do not hold.
+    /// The scenario's lines that were judged and do not hold.
     pub broken: Vec<String>,
-    /// Two means that must agree and do not.
+    /// A description of each cross-check that failed.
     pub disagreements: Vec<String>,
     /// A budget ran out, or an expectation that counts was still open at the end.
     pub unknown: bool,
-    /// What it exercised.
+    /// What the run exercised.
     pub tally: Tally,
 }
 
 impl Report {
-    /// Nothing is wrong with it.
+    /// Whether the run passed: no promised check, line or cross-check failed.
     pub fn holds(&self) -> bool {
         self.violations.is_empty() && self.broken.is_empty() && self.disagreements.is_empty()
     }
 }
 
-/// Plays a text to its end or its first violation. It ignores `expect` lines, which are usually
+/// Runs a scenario to its end or its first violation. It ignores `expect` lines, which are usually
 /// written for one seed, except `expect progress within TIME of core`. See [`judge_expectations`].
 ///
 /// # Errors
-/// What is wrong with the text.
-pub fn judge_run(text: &str, extent: Extent) -> Result<Report, Vec<Diagnostic>> {
-    judge(text, extent, false)
+/// The scenario is invalid.
+pub fn judge_run(text: &str, cross_checks: CrossChecks) -> Result<Report, Vec<Diagnostic>> {
+    judge(text, cross_checks, false)
 }
 
-/// Like [`judge_run`], but the text's `expect` lines must be met too. A violation that the text
-/// expects is no failure.
+/// Like [`judge_run`], but the scenario's `expect` lines must be met too. A violation that the
+/// scenario expects is no failure.
 ///
 /// # Errors
-/// What is wrong with the text.
-pub fn judge_expectations(text: &str, extent: Extent) -> Result<Report, Vec<Diagnostic>> {
-    judge(text, extent, true)
+/// The scenario is invalid.
+pub fn judge_expectations(
+    text: &str,
+    cross_checks: CrossChecks,
+) -> Result<Report, Vec<Diagnostic>> {
+    judge(text, cross_checks, true)
 }
 
-fn judge(text: &str, extent: Extent, expects: bool) -> Result<Report, Vec<Diagnostic>> {
+fn judge(text: &str, cross_checks: CrossChecks, expects: bool) -> Result<Report, Vec<Diagnostic>> {
     let scenario = parse(text, DECLARATIONS)?;
     let Some(protocol) = find(scenario.protocol()) else { return Err(Vec::new()) };
-    let play = |extent| play(&scenario, protocol, extent, expects);
-    let mut report = play(extent);
-    if extent.twice {
-        let again = play(Extent { twin: false, search: false, ..extent });
+    let play = |cross_checks| play(&scenario, protocol, cross_checks, expects);
+    let mut report = play(cross_checks);
+    if cross_checks.twice {
+        let again = play(CrossChecks { twin: false, search: false, ..cross_checks });
         if again.digest != report.digest {
-            let both = format!(
+            let message = format!(
                 "two runs of the same scenario differ: digest {}, then {}",
                 report.digest, again.digest
             );
-            report.disagreements.push(both);
+            report.disagreements.push(message);
         }
     }
     Ok(report)
 }
 
-fn play(scenario: &Scenario, protocol: &Registered, extent: Extent, expects: bool) -> Report {
+fn play(
+    scenario: &Scenario,
+    protocol: &Registered,
+    cross_checks: CrossChecks,
+    expects: bool,
+) -> Report {
     let mut world = world_of(scenario, protocol);
     let judged = if expects { scenario.clone() } else { without_expectations(scenario) };
     let mut judge = Judge::new(&judged, protocol.declaration, &world);
     let mut counter = Counter::new(protocol.declaration);
-    // The twin knows Raft's promises: it has nothing to say where they are not made.
+    // The reference checker tests Raft's properties, so it applies only to protocols that have
+    // them.
     let hints = profile(protocol.declaration.name).and_then(|profile| profile.random_runs);
-    let has_twin = extent.twin && hints.is_some_and(|hints| hints.reference_checker);
-    let mut twin = has_twin.then(|| Twin::new(world.kernel.servers));
-    let counts: Vec<bool> = (0..protocol.declaration.checks.len())
+    let has_reference = cross_checks.twin && hints.is_some_and(|hints| hints.reference_checker);
+    let mut reference = has_reference.then(|| ReferenceChecker::new(world.kernel.servers));
+    let counted: Vec<bool> = (0..protocol.declaration.checks.len())
         .map(|check| is_promised(scenario, protocol.declaration, check) && !judge.expects(check))
         .collect();
-    // Where one copy is not promised nobody needs to know whether the clients saw one.
-    let one_copy = protocol.declaration.checks.iter().zip(&counts);
-    let one_copy =
-        one_copy.filter(|(check, _)| check.kind() == CheckKind::Linearizability).any(|(_, &c)| c);
-    let is_counted = |check: u8| counts[usize::from(check)];
+    // The search is needed only if linearizability is promised.
+    let promises_linearizability = protocol.declaration.checks.iter().zip(&counted);
+    let promises_linearizability = promises_linearizability
+        .filter(|(check, _)| check.kind() == CheckKind::Linearizability)
+        .any(|(_, &c)| c);
+    let is_counted = |check: u8| counted[usize::from(check)];
     let counts = |violation: &&Violation| is_counted(violation.check);
     let mut disagreements = Vec::new();
     let mut events: Vec<TraceEvent> = Vec::new();
     let end_us = scenario.end_us().unwrap_or(PLAY_US);
     let (mut broken, mut has_ended) = (false, false);
-    let spent = loop {
+    let hit_limit = loop {
         events.clear();
         events.append(&mut world.kernel.out);
         events.iter().for_each(|event| counter.take(event));
@@ -144,13 +157,13 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent, expects: boo
             // Only lines count here: a violated check that is not promised does not end the run.
             broken = judge.has_failed_line(&world);
         }
-        if let Some(twin) = &mut twin {
-            disagreements.extend(compare(twin, &world, &events));
+        if let Some(reference) = &mut reference {
+            disagreements.extend(compare_checkers(reference, &world, &events));
         }
-        let spent = world.kernel.steps >= STEPS_MAX || world.is_overloaded();
+        let hit_limit = world.kernel.steps >= STEPS_MAX || world.is_overloaded();
         let violated = world.violations().iter().any(|violation| counts(&violation));
-        if spent || broken || violated || !disagreements.is_empty() {
-            break spent;
+        if hit_limit || broken || violated || !disagreements.is_empty() {
+            break hit_limit;
         }
         let next_us = world.next_time().filter(|&next_us| next_us <= end_us);
         judge.before(next_us.unwrap_or(end_us + 1), &world);
@@ -160,9 +173,10 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent, expects: boo
         }
         world.step();
     };
-    if extent.search && one_copy && world.violations().is_empty() {
-        // The protocol's own order explained every answer, or an online search did.
-        let found = world.members.search(SEARCH_BUDGET);
+    if cross_checks.search && promises_linearizability && world.violations().is_empty() {
+        // The protocol's own order or an online search has explained every answer, so a search of
+        // the whole history must succeed too.
+        let found = world.members.search(SEARCH_STEPS_MAX);
         if found == Verdict::Violated {
             disagreements.push("no order of operations explains the whole history".to_string());
         }
@@ -184,7 +198,7 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent, expects: boo
     };
     let unmet =
         verdicts.into_iter().filter(|v| v.line > 0 && v.fails && !is_excused(v)).map(|verdict| {
-            // What is missing follows the words of a line that asks for progress.
+            // For a line that demands progress, the detail gives the reason after a colon.
             let why = verdict.detail.split_once(": ").map(|(_, why)| why);
             why.map_or(verdict.plain.clone(), |why| format!("{}: {why}", verdict.plain))
         });
@@ -194,8 +208,8 @@ fn play(scenario: &Scenario, protocol: &Registered, extent: Extent, expects: boo
         beyond: world.violations().iter().filter(|v| !counts(v)).cloned().collect(),
         broken: unmet.collect(),
         disagreements,
-        unknown: spent || has_unknown_check || has_open_line,
-        tally: counter.finish(scenario, &world, extent.random),
+        unknown: hit_limit || has_unknown_check || has_open_line,
+        tally: counter.finish(scenario, &world, cross_checks.random),
     }
 }
 
@@ -234,37 +248,42 @@ fn without_expectations(scenario: &Scenario) -> Scenario {
     scenario
 }
 
-/// The twin looks at who was touched; what it finds the incremental checks must have found,
-/// and what they find of elections and of the committed history it must see as well.
-fn compare(twin: &mut Twin, world: &World, events: &[TraceEvent]) -> Option<String> {
+/// Runs the reference checker on the servers that these events involve, and describes any
+/// disagreement. The incremental checks must find every violation that it finds. It must in turn
+/// find their violations of election safety and state machine safety.
+fn compare_checkers(
+    reference: &mut ReferenceChecker,
+    world: &World,
+    events: &[TraceEvent],
+) -> Option<String> {
     let checks = world.members.declaration().checks;
     let formal = |check: u8| checks[usize::from(check)].formal;
-    let mut seen = Vec::new();
+    let mut checked = Vec::new();
     let mut found = Vec::new();
     for event in events.iter().filter(|event| event.node.0 < world.kernel.servers) {
         if event.what == TraceEventKind::Boot {
-            twin.forget(event.node);
+            reference.reset_server(event.node);
         }
     }
     for event in events {
-        if event.node.0 < world.kernel.servers && !seen.contains(&event.node) {
-            seen.push(event.node);
-            found.extend(twin.look(world, event.node));
+        if event.node.0 < world.kernel.servers && !checked.contains(&event.node) {
+            checked.push(event.node);
+            found.extend(reference.check_server(world, event.node));
         }
     }
-    let known: Vec<&str> = world.violations().iter().map(|v| formal(v.check)).collect();
-    if let Some(check) = found.iter().find(|check| !known.contains(check)) {
+    let reported: Vec<&str> = world.violations().iter().map(|v| formal(v.check)).collect();
+    if let Some(check) = found.iter().find(|check| !reported.contains(check)) {
         return Some(format!(
             "the brute-force checker found a violation that the incremental one missed: {check}"
         ));
     }
-    let by_trigger =
+    let is_trigger =
         |e: &TraceEvent| e.what == TraceEventKind::Line && e.sub == LineClass::When as u8;
-    twin.blind |= events.iter().any(by_trigger);
-    let must_see = ["Election safety", "State machine safety"];
-    let missed = known.iter().find(|check| must_see.contains(check));
+    reference.blind |= events.iter().any(is_trigger);
+    let always_visible = ["Election safety", "State machine safety"];
+    let missed = reported.iter().find(|check| always_visible.contains(check));
     match missed {
-        Some(check) if found.is_empty() && !twin.blind => Some(format!(
+        Some(check) if found.is_empty() && !reference.blind => Some(format!(
             "the incremental checker found a violation that the brute-force one missed: \
                  {check}"
         )),
@@ -278,8 +297,8 @@ mod tests {
     use crate::explore::random_text;
 
     #[test]
-    fn correct_code_holds_and_every_means_agrees() {
-        let all = Extent { random: true, search: true, twice: true, twin: true };
+    fn correct_code_passes_every_cross_check() {
+        let all = CrossChecks { random: true, search: true, twice: true, twin: true };
         for seed in 0..4 {
             let report = judge_run(&random_text(seed, &[]), all).expect("parses");
             assert!(report.holds(), "seed {seed}: {report:?}");
@@ -288,19 +307,19 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_must_always_hold_is_judged_and_one_of_this_run_is_not() {
+    fn always_lines_are_judged_and_expect_lines_are_ignored() {
         let text = "protocol raft\nseed 3\nend 2s\nexpect no leader\nalways no leader\n";
-        let report = judge_run(text, Extent::default()).expect("parses");
+        let report = judge_run(text, CrossChecks::default()).expect("parses");
         assert_eq!(report.broken, ["always no leader"]);
         let text = text.replace("always no leader\n", "");
-        assert!(judge_run(&text, Extent::default()).expect("parses").holds());
+        assert!(judge_run(&text, CrossChecks::default()).expect("parses").holds());
     }
 
     #[test]
     fn expectations_are_judged_on_request() {
         let judged = |lines: &str| {
             let text = format!("protocol raft\nseed 3\nend 2s\n{lines}\n");
-            judge_expectations(&text, Extent::default()).expect("parses")
+            judge_expectations(&text, CrossChecks::default()).expect("parses")
         };
         assert_eq!(judged("expect no leader").broken, ["expect no leader"]);
         assert_eq!(judged("expect violated one leader per term").broken.len(), 1);
@@ -310,16 +329,16 @@ mod tests {
 
     #[test]
     fn an_expected_violation_fails_only_where_expectations_are_ignored() {
-        let has_it = |entry: &&crate::catalogue::Entry| entry.text.contains("bug forget-vote");
-        let text = crate::catalogue::CATALOGUE.iter().find(has_it).expect("a scenario").text;
-        assert!(!judge_run(text, Extent::default()).expect("parses").holds());
-        assert!(judge_expectations(text, Extent::default()).expect("parses").holds());
+        let has_bug = |entry: &&crate::catalogue::Entry| entry.text.contains("bug forget-vote");
+        let text = crate::catalogue::CATALOGUE.iter().find(has_bug).expect("a scenario").text;
+        assert!(!judge_run(text, CrossChecks::default()).expect("parses").holds());
+        assert!(judge_expectations(text, CrossChecks::default()).expect("parses").holds());
     }
 
     #[test]
     fn a_check_that_nothing_exercises_is_never_judged() {
         let never = |text: &str| -> Vec<String> {
-            let tally = judge_run(text, Extent::default()).expect("parses").tally;
+            let tally = judge_run(text, CrossChecks::default()).expect("parses").tally;
             tally.never_judged().map(|(name, _)| name.to_string()).collect()
         };
         assert_eq!(never("protocol echo\nend 1s\n"), ["Replies match their requests"]);
@@ -327,9 +346,9 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_never_acts_is_missed() {
+    fn a_fault_that_never_happens_is_reported_as_missing() {
         let text = "protocol raft\nseed 3\nend 2s\nat 1s crash n1\nat 3s kill n2\n";
-        let report = judge_run(text, Extent::default()).expect("parses");
+        let report = judge_run(text, CrossChecks::default()).expect("parses");
         assert_eq!(report.tally.missing(), ["faults: kill"]);
         assert_eq!(report.tally.times("faults", "crash"), 1);
     }

@@ -1,30 +1,36 @@
-//! Exhaustive exploration: from the state of a run at some time on, every order in which
-//! messages arrive, timers run out, syncs complete and power fails, within stated bounds.
+//! A bounded, explicit-state model checker. Starting from the state of a run at some time, it
+//! explores every order in which messages arrive, timers fire, syncs complete and servers crash.
 //!
-//! The world is untimed. Whatever is in flight may arrive next, or never; any armed timer may
-//! run out next. Clocks stand, the k-th draw of a handler is always the same. Links are whole.
-//! A power cut takes the unsynced records but for any first part of them, and the server boots
-//! at once: while it is down nothing happens to it, so that coming back later is coming back at
-//! once and doing nothing. Clients are not played: a request arrives at any server as a step of
-//! its own, each of a client and session of its own; what a server tells a client is forgotten.
-//! So the protocol's invariants are judged and its assertions, not the clients' history.
+//! The model is untimed. Any message in flight may arrive next, or never, and any armed timer may
+//! fire next. Clocks are stopped, the k-th random draw of a handler is always the same, and all
+//! links work.
 //!
-//! Processes and checks are those of every other run. The search goes breadth first, so that
-//! the first violation has the shortest way.
+//! A crash keeps the synced records and any prefix of the unsynced ones, and the server reboots at
+//! once. That loses no behaviour: nothing happens to a server while it is down, so a later restart
+//! is equivalent to an immediate one followed by idling.
+//!
+//! Clients do not run. A request arrives at any server as a transition of its own, each from a new
+//! client and session, and replies are discarded. So the model checker judges the protocol's
+//! invariants and assertions, but not the clients' history.
+//!
+//! The processes and checkers are the same code as in any other run. The search is breadth-first,
+//! so the first counterexample that it finds is a shortest one.
 
+mod counterexample;
 mod hash;
-mod member;
+mod scenario;
 mod search;
+mod server;
 mod start;
 mod table;
 #[cfg(test)]
 mod tests;
-mod text;
-mod way;
 
+#[doc(hidden)]
+pub use crate::released_explore::exhaust::*;
 pub use crate::world::{CommandOf, ConfigOf, Ends, Explored};
-pub use text::retell;
-pub use way::{Move, Sent, Syncing};
+pub use counterexample::{Move, Sent, Syncing};
+pub use scenario::counterexample_text;
 
 use crate::declare::Declaration;
 use crate::protocols::{DECLARATIONS, find};
@@ -37,32 +43,33 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// How far to go. A step that would pass a bound is not taken.
+/// The bounds of a search. A transition that would exceed one is not taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// Terms, ballots, ... beyond the highest at the start.
+    /// The maximum number of epochs (terms, ballots) above the highest one in the initial state.
     pub epochs: u64,
-    /// Client requests, each with a value of its own.
+    /// The maximum number of client requests. Each has a different value.
     pub requests: u8,
-    /// Further arrivals of a request that has arrived before: what a retry does.
+    /// The maximum number of retries, in which a request that has already arrived arrives again.
     pub retries: u8,
-    /// Timers that run out and start a campaign: the one that `timeout` fires.
+    /// The maximum number of election timeouts. This is the timer that a `timeout` line fires.
     pub campaigns: u8,
-    /// Other timers of servers that run out.
+    /// The maximum number of firings of other server timers, such as heartbeats.
     pub beats: u8,
-    /// Power cuts.
+    /// The maximum number of crashes (power cuts).
     pub crashes: u8,
-    /// Messages that arrive and stay in flight.
+    /// The maximum number of duplications, in which a message arrives and also stays in flight.
     pub duplicates: u8,
-    /// A sync is a step of its own; else it is part of the step that writes.
+    /// Whether a disk sync is a separate transition. Otherwise it is part of the one that writes.
     pub split_sync: bool,
-    /// Steps from the start.
+    /// The maximum number of transitions from the initial state.
     pub depth: u32,
-    /// States.
+    /// The search stops once it has found this many states.
     pub states: u64,
-    /// Take states for one that differ by the servers' names, where the protocol allows it.
+    /// Whether to use symmetry reduction, which merges states that differ only in the servers'
+    /// names. It applies only if the protocol allows it.
     pub symmetry: bool,
-    /// Drop messages that can change nothing any more.
+    /// Whether to drop messages that can no longer have any effect.
     pub drop_inert: bool,
 }
 
@@ -85,140 +92,141 @@ impl Default for Bounds {
     }
 }
 
-/// How a search stands.
+/// The statistics of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Count {
-    /// Different states reached.
+    /// The number of distinct states found.
     pub states: u64,
-    /// The same, those that differ by names counted one by one.
+    /// The number of states that these stand for without symmetry reduction.
     pub unreduced: u64,
-    /// Steps tried that lead somewhere.
+    /// The number of transitions taken, including those that led to a known state.
     pub steps: u64,
-    /// Steps from the start to the last level, or to the violation.
+    /// The depth of the current level, or the length of the counterexample.
     pub depth: u32,
-    /// States on the last level that have not been looked at.
+    /// The number of states that have been found but not yet expanded.
     pub waiting: u64,
 }
 
-/// What a search has come to.
+/// The result of a search so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It goes on.
+    /// The search has not finished.
     Searching,
-    /// Every state within the bounds holds.
+    /// No state within the bounds violates a check.
     Clean,
-    /// The bound on states or depth cut it off: nobody knows.
+    /// The search reached the bound on states or depth, so the result is unknown.
     CutOff,
-    /// A check fails.
-    Violated(Way),
+    /// A check is violated.
+    Violated(Counterexample),
 }
 
-/// The shortest way to a violation.
+/// A shortest sequence of transitions that leads to a violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Way {
-    /// Index in the declaration's checks.
+pub struct Counterexample {
+    /// The index of the violated check in the declaration.
     pub check: u8,
-    /// What is wrong, one sentence.
+    /// One sentence that describes the violation.
     pub statement: String,
-    /// The steps in words, in order.
+    /// A description of each transition, in order.
     pub steps: Vec<String>,
-    /// The same for a text.
+    /// The same transitions as data, from which [`counterexample_text`] writes a scenario.
     pub moves: Vec<Move>,
-    /// Messages that they name, in the order in which they were sent.
+    /// The messages that were in flight at the start or sent later, in that order.
     pub messages: Vec<Sent>,
-    /// Where syncs are steps: each that has begun.
+    /// The syncs that began, if [`Bounds::split_sync`] is set.
     pub syncs: Vec<Syncing>,
-    /// The clients' requests by number, from 1.
+    /// The client requests. Request number 1 is at index 0.
     pub calls: Vec<OperationCall>,
 }
 
-/// A search, whatever its protocol.
+/// A search in progress, for any protocol.
 pub trait Search {
-    /// Looks at so many more states.
+    /// Expands up to this many more states.
     fn advance(&mut self, states: u64);
-    /// How far it is.
+    /// The statistics so far.
     fn count(&self) -> Count;
-    /// What it has come to.
+    /// The result so far.
     fn outcome(&self) -> &Outcome;
 }
 
-/// What cannot be explored, in words.
+/// A sentence that says why the model checker cannot start.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unfit(pub String);
+pub struct Unsupported(pub String);
 
-/// A search, or why there is none.
-pub type Begun = Result<Box<dyn Search>, Unfit>;
+/// A new search, or the reason why it cannot start.
+pub type StartResult = Result<Box<dyn Search>, Unsupported>;
 
-/// A way into the typed search.
+/// The model checker for one protocol, with the protocol's types erased.
 #[derive(Clone, Copy)]
 pub struct Explorer {
     /// The protocol.
     pub declaration: &'static Declaration,
-    /// Begins at a world's present state; `wanted` is the only check that ends the search.
-    pub begin: fn(&World, &Bounds, wanted: Option<u8>) -> Begun,
+    /// Starts a search from a world's current state. If `wanted` is given, only a violation of the
+    /// check at that index ends the search.
+    pub begin: fn(&World, &Bounds, wanted: Option<u8>) -> StartResult,
 }
 
 impl Explorer {
-    /// Of a protocol of this crate or of any other.
+    /// The model checker for `P`, which may come from any crate.
     pub const fn of<P: Explored>() -> Explorer {
         Explorer {
             declaration: P::DECLARATION,
             begin: |world, bounds, wanted| {
-                let search = search::Space::<P>::new(world, bounds, wanted)?;
+                let search = search::StateSpace::<P>::new(world, bounds, wanted)?;
                 Ok(Box::new(search))
             },
         }
     }
 }
 
-/// The explorer of a protocol of this crate.
+/// The model checker for a built-in protocol, if that protocol supports one.
 pub fn explorer(protocol: &str) -> Option<&'static Explorer> {
-    let mut known = crate::protocols::EXPLORERS.iter();
-    known.find(|explorer| explorer.declaration.name == protocol)
+    let mut explorers = crate::protocols::EXPLORERS.iter();
+    explorers.find(|explorer| explorer.declaration.name == protocol)
 }
 
-/// Why a text cannot be explored.
+/// Why a scenario cannot be model-checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum NoSearch {
-    /// What is wrong with it.
+pub enum SearchError {
+    /// The scenario is invalid.
     Unreadable(Vec<Diagnostic>),
-    /// No check is called so.
+    /// No check has this name.
     NoCheck,
-    /// Its state at that time cannot be explored.
-    Unfit(Unfit),
+    /// The model checker does not support the protocol, the check or the state at that time.
+    Unfit(Unsupported),
 }
 
-/// Plays a text up to and including a time, µs, and begins a search there. With `check`, in
-/// plain or formal words, only a violation of that one ends it.
+/// Runs a scenario up to and including `from_us`, and starts a search from that state. If `check`
+/// gives a check's plain or formal name, only a violation of that check ends the search.
 ///
 /// # Errors
-/// Why it cannot be explored.
+/// The scenario is invalid, the check is unknown, or the search cannot start there.
 pub fn begin(
     text: &str,
     from_us: u64,
     bounds: &Bounds,
     check: Option<&str>,
-) -> Result<Box<dyn Search>, NoSearch> {
-    let scenario = parse(text, DECLARATIONS).map_err(NoSearch::Unreadable)?;
+) -> Result<Box<dyn Search>, SearchError> {
+    let scenario = parse(text, DECLARATIONS).map_err(SearchError::Unreadable)?;
     let name = scenario.protocol();
     let (Some(protocol), Some(explorer)) = (find(name), explorer(name)) else {
-        let known = crate::protocols::EXPLORERS.iter();
-        let known: Vec<&str> = known.map(|explorer| explorer.declaration.name).collect();
-        let possible = known.join(", ");
+        let explorers = crate::protocols::EXPLORERS.iter();
+        let explorers: Vec<&str> = explorers.map(|explorer| explorer.declaration.name).collect();
+        let supported = explorers.join(", ");
         let why =
-            format!("{name} does not support exhaustive search. These protocols do: {possible}.");
-        return Err(NoSearch::Unfit(Unfit(why)));
+            format!("{name} does not support exhaustive search. These protocols do: {supported}.");
+        return Err(SearchError::Unfit(Unsupported(why)));
     };
-    let called = |words: &str| check_called(protocol.declaration, words);
+    let index_of = |name: &str| check_called(protocol.declaration, name);
     let wanted = match check {
-        Some(words) => Some(called(words).ok_or(NoSearch::NoCheck)? as u8),
+        Some(name) => Some(index_of(name).ok_or(SearchError::NoCheck)? as u8),
         None => None,
     };
-    let left_out = |check| why_unjudged(&scenario, protocol.declaration, usize::from(check));
-    if let Some(why) = wanted.and_then(left_out) {
-        return Err(NoSearch::Unfit(Unfit(format!("That check is {why}."))));
+    let why_skipped = |check| why_unjudged(&scenario, protocol.declaration, usize::from(check));
+    if let Some(why) = wanted.and_then(why_skipped) {
+        return Err(SearchError::Unfit(Unsupported(format!("That check is {why}."))));
     }
     let mut world = world_of(&scenario, protocol);
     while world.next_time().is_some_and(|next_us| next_us <= from_us) && world.step() {}
-    (explorer.begin)(&world, bounds, wanted).map_err(NoSearch::Unfit)
+    (explorer.begin)(&world, bounds, wanted).map_err(SearchError::Unfit)
 }

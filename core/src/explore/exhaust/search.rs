@@ -1,7 +1,7 @@
-//! The state space and its initial state. Servers, messages and checker states are stored once each
-//! and named by numbers, so a state is a row of numbers. The submodules search it.
+//! The state space and its initial state. Servers, messages and checker states are interned: each
+//! distinct value is stored once and has an id, so a state is a short list of ids. The submodules
+//! search the space.
 
-mod actions;
 mod breadth_first;
 mod checks;
 mod fingerprint;
@@ -11,25 +11,26 @@ mod state;
 mod steps;
 #[cfg(test)]
 mod tests;
+mod transitions;
 
-pub(super) use state::{Act, State};
+pub(super) use state::{State, Transition};
 
-use super::hash::renamings;
-use super::member::{Ask, Doing, Member, Setting};
-use super::table::{Seen, Table};
-use super::{Bounds, Explored, MessageOf, Outcome, ProcessOf, Unfit};
+use super::hash;
+use super::server::{ClientRequest, Environment, Execution, Server};
+use super::table::{FingerprintSet, Table};
+use super::{Bounds, Explored, MessageOf, Outcome, ProcessOf, Unsupported};
 use crate::check::Violation;
 use crate::process::NodeId;
 use crate::world::{Kernel, World};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
-use breadth_first::Next;
-use checks::Judged;
+use breadth_first::Successor;
+use checks::CheckResult;
 use happens_before_sim::released::forward;
-use state::{Row, Spent};
-use steps::{Step, Told};
+use state::{Frontier, Usage};
+use steps::{Step, StepTrace};
 
-/// A message on its way.
+/// A message with its sender and receiver.
 pub(super) struct Packet<P: Explored> {
     pub from: NodeId,
     pub to: NodeId,
@@ -37,163 +38,182 @@ pub(super) struct Packet<P: Explored> {
 }
 
 /// Everything that the search has found so far, and its caches.
-pub(super) struct Space<P: Explored> {
+pub(super) struct StateSpace<P: Explored> {
     pub(super) bounds: Bounds,
     wanted: Option<u8>,
-    pub(super) setting: Setting<P>,
-    /// Only its disks and who is up are looked at.
+    pub(super) environment: Environment<P>,
+    /// The kernel that the checker sees. Only its disks and the nodes' statuses are kept up to
+    /// date.
     kernel: Kernel,
-    /// What clients ask, by number from 1.
-    asks: Vec<Ask<P>>,
-    /// Clients that no text knows have these places and later ones.
-    pub(super) clients_from: u16,
-    epochs_end: u64,
-    names: Vec<Vec<u16>>,
-    members: Vec<Rc<Member<P>>>,
-    member_ids: Table,
-    member_hashes: Vec<u64>,
-    /// What the checks see of other servers: records written and synced, and whether it is up.
+    /// The client requests. Request number 1 is at index 0.
+    client_requests: Vec<ClientRequest<P>>,
+    /// The index of the first client that the search adds to the scenario's nodes.
+    pub(super) first_new_client: u16,
+    /// The highest epoch that a server may reach.
+    epoch_max: u64,
+    /// The permutations of the servers' names that symmetry reduction uses. The first is the
+    /// identity.
+    renamings: Vec<Vec<u16>>,
+    /// The interned servers, indexed by id. Packets and checker states are stored in the same way.
+    servers: Vec<Rc<Server<P>>>,
+    /// Maps a server's exact hash to its id.
+    server_ids: Table,
+    /// Each server's hash under each renaming, at `id * renamings.len() + renaming`.
+    server_hashes: Vec<u64>,
+    /// For each interned server, what the checker can see of it during another server's step: the
+    /// numbers of written and synced records, and whether it is up.
     disks: Vec<u64>,
     packets: Vec<Packet<P>>,
     packet_ids: Table,
     packet_hashes: Vec<u64>,
-    checks: Vec<P::Check>,
-    check_ids: Table,
-    check_hashes: Vec<u64>,
+    checkers: Vec<P::Check>,
+    checker_ids: Table,
+    checker_hashes: Vec<u64>,
+    /// The cached results of the servers' handlers.
     steps: Vec<Step>,
     step_ids: Table,
-    /// Each at its step's number by `KEPT`.
-    told: Vec<Option<Rc<Told<P>>>>,
-    judged: Table<Judged>,
+    /// A direct-mapped cache, indexed by step id modulo `TRACES_MAX`.
+    traces: Vec<Option<Rc<StepTrace<P>>>>,
+    /// The checker's cached results, by `check_key`.
+    check_results: Table<CheckResult>,
     violations: Vec<Vec<Violation>>,
-    seen: Seen,
+    visited: FingerprintSet,
+    /// The number of states that the visited ones stand for without symmetry reduction.
     unreduced: u64,
-    taken: u64,
-    /// For each state the one before it, and which of its acts led on.
+    /// The number of transitions taken.
+    transition_count: u64,
+    /// For each state, its parent and the ordinal of the parent's transition that led to it.
     parents: Vec<(u32, u16)>,
     pub(super) start: State,
-    now: Row,
-    at: usize,
-    next: Row,
+    /// The level that is being expanded.
+    level: Frontier,
+    /// The offset in `level` of the next state to expand.
+    level_offset: usize,
+    next_level: Frontier,
     depth: u32,
     outcome: Outcome,
-    /// Room for the steps that can follow a state with their `judged_key`, and for what they change.
-    room: (Vec<(usize, u64)>, Vec<Next>),
-    /// For each renaming the sum of a state's parts, and of what an act makes of it.
-    base: Vec<u64>,
-    sums: Vec<u64>,
-    pub(super) world_names: Vec<alloc::string::String>,
+    /// Buffers that `expand` reuses: a state's steps with their `check_key`, and its successors.
+    scratch: (Vec<(usize, u64)>, Vec<Successor>),
+    /// For each renaming, the sum of the hashes of a state's parts.
+    state_sums: Vec<u64>,
+    /// The same sums for one of its successors.
+    successor_sums: Vec<u64>,
+    pub(super) node_names: Vec<alloc::string::String>,
     pub(super) origin: super::start::Origin,
 }
 
-impl<P: Explored> Space<P> {
-    /// Begins at a world's present state.
+impl<P: Explored> StateSpace<P> {
+    /// Starts a search from a world's current state. If `wanted` is given, only a violation of that
+    /// check ends it.
     pub(super) fn new(
         world: &World,
         bounds: &Bounds,
         wanted: Option<u8>,
-    ) -> Result<Space<P>, Unfit> {
+    ) -> Result<StateSpace<P>, Unsupported> {
         let start = super::start::read::<P>(world, bounds)?;
         let servers = world.kernel.servers;
-        let alike = P::alike(&start.setting.config, servers);
-        let alike = if bounds.symmetry { &alike[..] } else { &[] };
-        let mut space = Space {
+        let symmetric = P::alike(&start.environment.config, servers);
+        let symmetric = if bounds.symmetry { &symmetric[..] } else { &[] };
+        let mut space = StateSpace {
             // A protocol without client operations has no request to make.
-            bounds: Bounds { requests: start.asks.len() as u8, ..*bounds },
+            bounds: Bounds { requests: start.client_requests.len() as u8, ..*bounds },
             wanted,
-            setting: start.setting,
+            environment: start.environment,
             kernel: world.kernel.clone(),
-            asks: start.asks,
-            clients_from: world.kernel.nodes.len() as u16,
-            epochs_end: 0,
-            names: renamings(servers, alike),
-            members: Vec::new(),
-            member_ids: Table::default(),
-            member_hashes: Vec::new(),
+            client_requests: start.client_requests,
+            first_new_client: world.kernel.nodes.len() as u16,
+            epoch_max: 0,
+            renamings: hash::renamings(servers, symmetric),
+            servers: Vec::new(),
+            server_ids: Table::default(),
+            server_hashes: Vec::new(),
             disks: Vec::new(),
             packets: Vec::new(),
             packet_ids: Table::default(),
             packet_hashes: Vec::new(),
-            checks: Vec::new(),
-            check_ids: Table::default(),
-            check_hashes: Vec::new(),
+            checkers: Vec::new(),
+            checker_ids: Table::default(),
+            checker_hashes: Vec::new(),
             steps: Vec::new(),
             step_ids: Table::default(),
-            told: Vec::new(),
-            judged: Table::default(),
+            traces: Vec::new(),
+            check_results: Table::default(),
             violations: Vec::new(),
-            seen: Seen::default(),
+            visited: FingerprintSet::default(),
             unreduced: 0,
-            taken: 0,
+            transition_count: 0,
             parents: Vec::new(),
             start: State::default(),
-            now: Row::default(),
-            at: 0,
-            next: Row::default(),
+            level: Frontier::default(),
+            level_offset: 0,
+            next_level: Frontier::default(),
             depth: 0,
             outcome: Outcome::Searching,
-            room: Default::default(),
-            base: Vec::new(),
-            sums: Vec::new(),
-            world_names: world.names().iter().map(alloc::string::ToString::to_string).collect(),
+            scratch: Default::default(),
+            state_sums: Vec::new(),
+            successor_sums: Vec::new(),
+            node_names: world.names().iter().map(alloc::string::ToString::to_string).collect(),
             origin: start.origin,
         };
         space.kernel.out.clear();
-        for ask in &space.asks {
+        for request in &space.client_requests {
             let mut node = space.kernel.nodes[0].clone();
             node.role = crate::process::Role::Client;
             node.disk = crate::world::DiskState::default();
-            debug_assert_eq!(ask.client.index(), space.kernel.nodes.len());
+            debug_assert_eq!(request.client.index(), space.kernel.nodes.len());
             space.kernel.nodes.push(node);
         }
-        space.begin(start.members, start.fresh, start.flights, start.check);
+        space.add_initial_state(start.servers, start.pending, start.flights, start.checker);
         Ok(space)
     }
 
-    /// The first state: what waited to leave has left, and with syncs at once all is synced.
-    fn begin(
+    /// Builds the initial state. Pending effects are released first, and everything is synced
+    /// unless syncs are separate transitions.
+    fn add_initial_state(
         &mut self,
-        members: Vec<Member<P>>,
-        fresh: Vec<Vec<crate::process::EffectOf<ProcessOf<P>>>>,
+        servers: Vec<Server<P>>,
+        pending: Vec<Vec<crate::process::EffectOf<ProcessOf<P>>>>,
         flights: Vec<(NodeId, NodeId, MessageOf<P>)>,
-        check: P::Check,
+        checker: P::Check,
     ) {
         let mut state = State::default();
         let epoch =
-            |member: &Member<P>| member.process.as_ref().map_or(0, |p| forward::status(p).epoch);
-        self.epochs_end = members.iter().map(epoch).max().unwrap_or(0) + self.bounds.epochs;
+            |server: &Server<P>| server.process.as_ref().map_or(0, |p| forward::status(p).epoch);
+        self.epoch_max = servers.iter().map(epoch).max().unwrap_or(0) + self.bounds.epochs;
         for (from, to, message) in flights {
-            let packet = self.packet(from, to, message);
-            state.net.push(packet);
+            let packet = self.intern_packet(from, to, message);
+            state.in_flight.push(packet);
         }
-        self.origin.flights.clone_from(&state.net);
-        for member in &members {
-            let member = self.member(member.clone());
-            state.members.push(member);
+        self.origin.flights.clone_from(&state.in_flight);
+        for server in &servers {
+            let id = self.intern_server(server.clone());
+            state.servers.push(id);
         }
-        state.check = self.check(check);
-        for (place, fresh) in fresh.into_iter().enumerate() {
-            let member = (*self.members[state.members[place] as usize]).clone();
-            let mut doing = Doing::new(&self.setting, member);
-            doing.take_up(fresh);
-            let (sent, moments, broken) = (doing.sent, doing.moments, doing.broken);
-            let member = doing.member;
-            let node = member.node;
-            let (check, _) = self.judge(state.check, &state.members, node, &moments, broken, None);
-            state.check = self.check(check);
-            state.members[place] = self.member(member);
+        state.checker = self.intern_checker(checker);
+        for (index, pending) in pending.into_iter().enumerate() {
+            let server = (*self.servers[state.servers[index] as usize]).clone();
+            let mut execution = Execution::new(&self.environment, server);
+            execution.release_pending(pending);
+            let (sent, observations, broken) =
+                (execution.sent, execution.observations, execution.broken);
+            let server = execution.server;
+            let node = server.node;
+            let (checker, _) =
+                self.run_checker(state.checker, &state.servers, node, &observations, broken, None);
+            state.checker = self.intern_checker(checker);
+            state.servers[index] = self.intern_server(server);
             for (to, message) in sent {
-                let packet = self.packet(node, to, message);
-                state.net.push(packet);
+                let packet = self.intern_packet(node, to, message);
+                state.in_flight.push(packet);
             }
         }
         self.drop_inert(&mut state, None);
-        state.net.sort_unstable();
+        state.in_flight.sort_unstable();
         let (fingerprint, orbit) = self.fingerprint(&state);
-        self.seen.add(fingerprint);
+        self.visited.insert(fingerprint);
         self.unreduced = orbit;
         self.parents.push((0, 0));
-        self.now.push(&state, 0);
+        self.level.push(&state, 0);
         self.start = state;
     }
 }

@@ -1,56 +1,57 @@
-//! Open addressing for fingerprints, and things kept once each. Nobody ever walks through a
-//! table: its order means nothing.
+//! Hash tables with open addressing, keyed by fingerprints. They cannot be iterated, so their order
+//! never affects a result.
 
 use alloc::vec::Vec;
 
-/// Small values by fingerprint, each beside its key: one look into memory finds both.
+/// A map from fingerprints to small values. A value is stored next to its key, so one memory access
+/// finds both.
 #[derive(Default)]
 pub(super) struct Table<V = u32> {
-    /// Key 0 is free.
+    /// Key 0 marks an empty slot, so the fingerprint 0 is stored as 1.
     slots: Vec<(u64, V)>,
     len: usize,
 }
 
 impl<V: Copy + Default> Table<V> {
-    /// The value of this fingerprint, which is `fresh` if there was none; whether it is new.
-    pub(super) fn put(&mut self, key: u64, fresh: V) -> (V, bool) {
+    /// Inserts `value` unless the key is present. Returns the stored value, and whether it is new.
+    pub(super) fn get_or_insert(&mut self, key: u64, value: V) -> (V, bool) {
         if 4 * (self.len + 1) > 3 * self.slots.len() {
             self.grow();
         }
         let key = key.max(1);
-        let place = self.place(key);
-        let new = self.slots[place].0 == 0;
-        if new {
-            self.slots[place] = (key, fresh);
+        let slot = self.find_slot(key);
+        let is_new = self.slots[slot].0 == 0;
+        if is_new {
+            self.slots[slot] = (key, value);
             self.len += 1;
         }
-        (self.slots[place].1, new)
+        (self.slots[slot].1, is_new)
     }
 
-    /// The value of this fingerprint.
     pub(super) fn get(&self, key: u64) -> Option<V> {
-        let &(known, value) = self.slots.get(self.place(key.max(1)))?;
-        (known != 0).then_some(value)
+        let &(stored, value) = self.slots.get(self.find_slot(key.max(1)))?;
+        (stored != 0).then_some(value)
     }
 
-    /// Reads where these would stand. A table is larger than the processor's cache, so that each look
-    /// into it waits for the memory; looks with nothing between them wait together.
-    pub(super) fn warm(&self, keys: impl Iterator<Item = u64>) {
-        let found = keys.filter_map(|key| self.slots.get(self.home(key)));
+    /// Loads the slots of these keys into the processor's cache. A table is larger than that cache,
+    /// so every lookup waits for memory, but back-to-back reads wait in parallel.
+    pub(super) fn prefetch(&self, keys: impl Iterator<Item = u64>) {
+        let found = keys.filter_map(|key| self.slots.get(self.home_slot(key)));
         core::hint::black_box(found.fold(0, |all, (key, _)| all ^ key));
     }
 
-    fn home(&self, key: u64) -> usize {
+    /// The slot at which probing for this key starts.
+    fn home_slot(&self, key: u64) -> usize {
         (key ^ (key >> 32)) as usize & self.slots.len().wrapping_sub(1)
     }
 
-    /// Where it stands or would stand.
-    fn place(&self, key: u64) -> usize {
-        let mut place = self.home(key);
-        while self.slots.get(place).is_some_and(|&(known, _)| known != 0 && known != key) {
-            place = (place + 1) & (self.slots.len() - 1);
+    /// The slot that holds this key, or the empty slot where it belongs.
+    fn find_slot(&self, key: u64) -> usize {
+        let mut slot = self.home_slot(key);
+        while self.slots.get(slot).is_some_and(|&(stored, _)| stored != 0 && stored != key) {
+            slot = (slot + 1) & (self.slots.len() - 1);
         }
-        place
+        slot
     }
 
     #[cold]
@@ -58,23 +59,22 @@ impl<V: Copy + Default> Table<V> {
         let larger = alloc::vec![(0, V::default()); (2 * self.slots.len()).max(1024)];
         for (key, value) in core::mem::replace(&mut self.slots, larger) {
             if key != 0 {
-                let place = self.place(key);
-                self.slots[place] = (key, value);
+                let slot = self.find_slot(key);
+                self.slots[slot] = (key, value);
             }
         }
     }
 }
 
-/// Fingerprints alone: 8 bytes each and what is free.
-pub(super) type Seen = Table<()>;
+/// A set of fingerprints, which takes 8 bytes for each slot.
+pub(super) type FingerprintSet = Table<()>;
 
-impl Seen {
-    /// Adds one; whether it is new.
-    pub(super) fn add(&mut self, key: u64) -> bool {
-        self.put(key, ()).1
+impl FingerprintSet {
+    /// Returns whether the fingerprint is new.
+    pub(super) fn insert(&mut self, key: u64) -> bool {
+        self.get_or_insert(key, ()).1
     }
 
-    /// So many.
     pub(super) fn len(&self) -> u64 {
         self.len as u64
     }
@@ -86,16 +86,16 @@ mod tests {
     use crate::draw::mix;
 
     #[test]
-    fn what_is_put_is_found_and_nothing_else() {
-        let (mut table, mut seen) = (Table::default(), Seen::default());
+    fn finds_exactly_the_inserted_keys() {
+        let (mut table, mut seen) = (Table::default(), FingerprintSet::default());
         for k in 0..5_000 {
-            assert_eq!(table.put(mix(k), k as u32), (k as u32, true));
-            assert!(seen.add(mix(k)));
+            assert_eq!(table.get_or_insert(mix(k), k as u32), (k as u32, true));
+            assert!(seen.insert(mix(k)));
         }
         for k in 0..5_000 {
-            assert_eq!(table.put(mix(k), 7), (k as u32, false));
+            assert_eq!(table.get_or_insert(mix(k), 7), (k as u32, false));
             assert_eq!(table.get(mix(k)), Some(k as u32));
-            assert!(!seen.add(mix(k)));
+            assert!(!seen.insert(mix(k)));
         }
         assert_eq!((table.get(mix(5_000)), seen.len()), (None, 5_000));
     }

@@ -3,7 +3,7 @@
 
 use super::{Deadlines, relax_timeouts};
 use crate::draw::Purpose;
-use crate::explore::hanging_disks::HANGING_DISK;
+use crate::explore::generate::HANGING_DISK;
 use crate::protocols::find;
 use crate::rng::Rng;
 use crate::scenario::ast::*;
@@ -13,8 +13,8 @@ use alloc::vec;
 /// The comment on the line from which progress is demanded.
 pub(in crate::explore) const STILL_HANGS: &str = "the disk still hangs";
 
-/// The protocols that promise progress with one hanging disk. Each has the number of servers that
-/// every further faulty one calls for, and the server that its runs crash.
+/// The protocols that promise progress with one hanging disk. Each entry has the number of extra
+/// servers needed to tolerate one more faulty server, and the server that its runs crash.
 const PROMISES: &[(&str, u16, Selector)] = &[
     ("raft", 2, Selector::Leader),
     ("multipaxos", 2, Selector::Leader),
@@ -93,7 +93,7 @@ fn keep_without_faults(kind: &mut Kind) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::explore::{Extent, judge_run, random_scenario_of};
+    use crate::explore::{CrossChecks, judge_run, random_scenario_of};
 
     #[test]
     fn each_protocol_keeps_its_promise() {
@@ -101,7 +101,7 @@ mod tests {
             let hanging = |seed| demand_progress(&random_scenario_of(protocol, seed, &[]));
             assert!(hanging(0).is_none(), "{protocol}");
             let text = (1..40).find_map(hanging).expect("some seed is chosen").to_string();
-            let report = judge_run(&text, Extent::default()).expect("parses");
+            let report = judge_run(&text, CrossChecks::default()).expect("parses");
             assert!(report.holds(), "{:?} {:?}\n{text}", report.broken, report.violations);
         }
     }
@@ -111,6 +111,6 @@ mod tests {
         let hanging = |seed| demand_progress(&random_scenario_of("raft", seed, &[]));
         let scenario = (1..40).find_map(hanging).expect("some seed is chosen");
         let text = scenario.to_string() + "at 0ms disk all slow by 600s\n";
-        assert_eq!(judge_run(&text, Extent::default()).expect("parses").broken.len(), 1);
+        assert_eq!(judge_run(&text, CrossChecks::default()).expect("parses").broken.len(), 1);
     }
 }

@@ -1,94 +1,117 @@
-//! Shows a step to the protocol's checks, and caches their verdict.
+//! Runs the protocol's checker on a step, and caches the result.
 
-use super::{Act, Space, State};
+use super::{State, StateSpace, Transition};
 use crate::check::{Checker, Violation};
 use crate::draw::mix;
 use crate::explore::exhaust::Explored;
-use crate::explore::exhaust::member::{Call, Moment};
+use crate::explore::exhaust::server::{CheckerCall, Observation};
 use crate::process::NodeId;
 use crate::view::Status;
 use crate::world::Kernel;
 use alloc::vec::Vec;
 use core::num::NonZeroU32;
 
-/// What the checks say of a step.
+/// The checker's result for one step.
 #[derive(Clone, Copy, Default)]
-pub(in crate::explore::exhaust) struct Judged {
-    pub check: u32,
-    /// Their place in `Space::violations`, from 1.
+pub(in crate::explore::exhaust) struct CheckResult {
+    /// The id of the checker's state after the step.
+    pub checker: u32,
+    /// The position of the step's violations in `StateSpace::violations`, counted from 1.
     pub violations: Option<NonZeroU32>,
 }
 
-impl<P: Explored> Space<P> {
-    /// All that decides what the checks say of a step: what they remember, and the others' disks.
-    pub(super) fn judged_key(&self, state: &State, server: u16, step: usize) -> u64 {
-        let mut key = mix((step as u64) << 32 | u64::from(state.check));
-        for other in 0..self.setting.servers {
+impl<P: Explored> StateSpace<P> {
+    /// A hash of everything that the checker's result depends on: the step, the checker's state and
+    /// the other servers' disks.
+    pub(super) fn check_key(&self, state: &State, server: u16, step: usize) -> u64 {
+        let mut key = mix((step as u64) << 32 | u64::from(state.checker));
+        for other in 0..self.environment.servers {
             if other != server {
-                key = mix(key ^ self.disks[state.members[usize::from(other)] as usize]);
+                key = mix(key ^ self.disks[state.servers[usize::from(other)] as usize]);
             }
         }
         key
     }
 
-    /// What the checks say of a step, computed once.
-    pub(super) fn judged(
+    /// The checker's result for a step, from the cache if possible.
+    pub(super) fn check_step(
         &mut self,
         state: &State,
         server: u16,
         before: u32,
         step: usize,
-        act: Act,
-    ) -> Judged {
-        let key = self.judged_key(state, server, step);
-        if let Some(known) = self.judged.get(key) {
-            return known;
+        transition: Transition,
+    ) -> CheckResult {
+        let key = self.check_key(state, server, step);
+        if let Some(cached) = self.check_results.get(key) {
+            return cached;
         }
-        let told = self.told(state, before, step, act);
-        let ask = match act {
-            Act::Request { number, .. } => Some(usize::from(number) - 1),
+        let trace = self.trace_of(state, before, step, transition);
+        let request = match transition {
+            Transition::Request { number, .. } => Some(usize::from(number) - 1),
             _ => None,
         };
         let node = NodeId(server);
-        let (check, violations) =
-            self.judge(state.check, &state.members, node, &told.moments, told.broken, ask);
-        let mut judged = Judged { check: self.check(check), violations: None };
+        let (checker, violations) = self.run_checker(
+            state.checker,
+            &state.servers,
+            node,
+            &trace.observations,
+            trace.broken,
+            request,
+        );
+        let mut result = CheckResult { checker: self.intern_checker(checker), violations: None };
         if !violations.is_empty() {
             self.violations.push(violations);
-            judged.violations = NonZeroU32::new(self.violations.len() as u32);
+            result.violations = NonZeroU32::new(self.violations.len() as u32);
         }
-        self.judged.put(key, judged).0
+        self.check_results.get_or_insert(key, result).0
     }
 
-    /// Tells the checks of a step.
-    pub(super) fn judge(
+    /// Replays a step's observations to a copy of the checker. Returns its new state and the
+    /// violations that it found.
+    pub(super) fn run_checker(
         &mut self,
-        check: u32,
-        members: &[u32],
+        checker: u32,
+        servers: &[u32],
         node: NodeId,
-        moments: &[Moment<P>],
+        observations: &[Observation<P>],
         broken: Option<&'static str>,
-        ask: Option<usize>,
+        request: Option<usize>,
     ) -> (P::Check, Vec<Violation>) {
-        let mut check = self.checks[check as usize].clone();
+        let mut checker = self.checkers[checker as usize].clone();
         let mut found = Vec::new();
-        for &id in members {
-            let member = &self.members[id as usize];
-            let up = member.process.is_some();
-            set_disk(&mut self.kernel, member.node, member.written(), member.durable, up);
+        for &id in servers {
+            let server = &self.servers[id as usize];
+            let up = server.process.is_some();
+            set_disk(&mut self.kernel, server.node, server.written(), server.durable, up);
         }
-        if let Some(ask) = ask.and_then(|ask| self.asks.get(ask)) {
-            check.handled(ask.client, &ask.process, &ask.fresh, &self.kernel, &mut found);
+        if let Some(request) = request.and_then(|request| self.client_requests.get(request)) {
+            checker.handled(
+                request.client,
+                &request.process,
+                &request.pending,
+                &self.kernel,
+                &mut found,
+            );
         }
-        for moment in moments {
-            set_disk(&mut self.kernel, node, moment.written, moment.durable, moment.up);
-            match &moment.call {
-                Call::Booted(process, records) => check.booted(node, process, records),
-                Call::Handled(process, fresh) => {
-                    check.handled(node, process, fresh, &self.kernel, &mut found);
+        for observation in observations {
+            set_disk(
+                &mut self.kernel,
+                node,
+                observation.written,
+                observation.durable,
+                observation.up,
+            );
+            match &observation.call {
+                CheckerCall::Booted(process, records) => checker.booted(node, process, records),
+                CheckerCall::Handled(process, effects) => {
+                    checker.handled(node, process, effects, &self.kernel, &mut found);
                 }
-                Call::Released(records) => check.released(node, records, &self.kernel, &mut found),
-                Call::Ended(records) => check.ended(node, records),
+                CheckerCall::Released(records) => {
+                    checker.released(node, records, &self.kernel, &mut found)
+                }
+                CheckerCall::Ended(records) => checker.ended(node, records),
             }
         }
         if let Some(name) = broken {
@@ -96,7 +119,7 @@ impl<P: Explored> Space<P> {
             let statement = alloc::format!("An assumption of the protocol is broken: {name}.");
             found.push(Violation::at_node(assertions, node, statement));
         }
-        (check, found)
+        (checker, found)
     }
 }
 

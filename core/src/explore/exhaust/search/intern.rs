@@ -1,42 +1,45 @@
-//! Stores each server, message and checker state once, and names it by a number.
+//! Interns servers, packets and checker states: stores each distinct value once, with its hash
+//! under every renaming, and gives it an id.
 
-use super::{Packet, Space, State};
-use crate::explore::exhaust::hash::{EXACT, Renamed, exact};
-use crate::explore::exhaust::member::Member;
+use super::{Packet, State, StateSpace};
+use crate::explore::exhaust::hash::{EXACT_HASHER, RenamingHasher, exact_hash};
+use crate::explore::exhaust::server::Server;
 use crate::explore::exhaust::{Explored, MessageOf};
 use crate::process::NodeId;
 use alloc::rc::Rc;
 use core::hash::{Hash, Hasher};
 
-/// Kinds of parts, for their fingerprints.
+/// Seeds that make the three kinds of part hash differently.
 const SERVER: u64 = 1;
 const PACKET: u64 = 2;
-const CHECKS: u64 = 3;
+const CHECKER: u64 = 3;
 
-impl<P: Explored> Space<P> {
-    pub(super) fn member(&mut self, member: Member<P>) -> u32 {
-        let mut hasher = EXACT;
-        member.tell_all(&mut hasher);
-        let (id, new) = self.member_ids.put(hasher.finish(), self.members.len() as u32);
-        if new {
-            for names in &self.names {
-                let mut hasher = Renamed::new(SERVER, names, member.durable);
-                member.tell(&mut hasher);
-                self.member_hashes.push(hasher.finish());
+impl<P: Explored> StateSpace<P> {
+    pub(super) fn intern_server(&mut self, server: Server<P>) -> u32 {
+        let mut hasher = EXACT_HASHER;
+        server.hash_exact(&mut hasher);
+        let (id, is_new) =
+            self.server_ids.get_or_insert(hasher.finish(), self.servers.len() as u32);
+        if is_new {
+            for renaming in &self.renamings {
+                let mut hasher = RenamingHasher::new(SERVER, renaming, server.durable);
+                server.hash_abstract(&mut hasher);
+                self.server_hashes.push(hasher.finish());
             }
-            let up = u64::from(member.process.is_some());
-            self.disks.push(member.written() << 33 | member.durable << 1 | up);
-            self.members.push(Rc::new(member));
+            let up = u64::from(server.process.is_some());
+            self.disks.push(server.written() << 33 | server.durable << 1 | up);
+            self.servers.push(Rc::new(server));
         }
         id
     }
 
-    pub(super) fn packet(&mut self, from: NodeId, to: NodeId, message: MessageOf<P>) -> u32 {
+    pub(super) fn intern_packet(&mut self, from: NodeId, to: NodeId, message: MessageOf<P>) -> u32 {
         let content = (from, to, message);
-        let (id, new) = self.packet_ids.put(exact(&content), self.packets.len() as u32);
-        if new {
-            for names in &self.names {
-                let mut hasher = Renamed::new(PACKET, names, 0);
+        let (id, is_new) =
+            self.packet_ids.get_or_insert(exact_hash(&content), self.packets.len() as u32);
+        if is_new {
+            for renaming in &self.renamings {
+                let mut hasher = RenamingHasher::new(PACKET, renaming, 0);
                 content.hash(&mut hasher);
                 self.packet_hashes.push(hasher.finish());
             }
@@ -46,28 +49,29 @@ impl<P: Explored> Space<P> {
         id
     }
 
-    pub(super) fn check(&mut self, check: P::Check) -> u32 {
-        let (id, new) = self.check_ids.put(exact(&check), self.checks.len() as u32);
-        if new {
-            for names in &self.names {
-                let mut hasher = Renamed::new(CHECKS, names, 0);
-                check.hash(&mut hasher);
-                self.check_hashes.push(hasher.finish());
+    pub(super) fn intern_checker(&mut self, checker: P::Check) -> u32 {
+        let (id, is_new) =
+            self.checker_ids.get_or_insert(exact_hash(&checker), self.checkers.len() as u32);
+        if is_new {
+            for renaming in &self.renamings {
+                let mut hasher = RenamingHasher::new(CHECKER, renaming, 0);
+                checker.hash(&mut hasher);
+                self.checker_hashes.push(hasher.finish());
             }
-            self.checks.push(check);
+            self.checkers.push(checker);
         }
         id
     }
 
-    pub(in crate::explore::exhaust) fn member_at(
+    pub(in crate::explore::exhaust) fn server_at(
         &self,
         state: &State,
         server: u16,
-    ) -> &Rc<Member<P>> {
-        &self.members[state.members[usize::from(server)] as usize]
+    ) -> &Rc<Server<P>> {
+        &self.servers[state.servers[usize::from(server)] as usize]
     }
 
-    pub(in crate::explore::exhaust) fn packet_of(&self, id: u32) -> &Packet<P> {
+    pub(in crate::explore::exhaust) fn packet_by_id(&self, id: u32) -> &Packet<P> {
         &self.packets[id as usize]
     }
 }

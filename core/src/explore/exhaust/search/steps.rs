@@ -1,114 +1,119 @@
-//! Runs one server's handler for an action, and caches the result.
+//! Runs one server's handler for a transition, and caches the result. A step is this local part of
+//! a transition, so many transitions share one step.
 
-use super::{Act, Space, State};
+use super::{State, StateSpace, Transition};
 use crate::draw::mix;
 use crate::explore::exhaust::Explored;
-use crate::explore::exhaust::member::{Doing, Input, Moment};
+use crate::explore::exhaust::server::{Execution, Input, Observation};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use happens_before_sim::released::forward;
 
-/// What a step of one server comes to.
+/// The result of one server handling one input.
 pub(super) struct Step {
+    /// The id of the server's next state.
     pub to: u32,
-    /// What it sends, in order.
+    /// The packets that it sends, in order.
     pub sends: Vec<u32>,
+    /// The server's epoch afterwards.
     pub epoch: u64,
 }
 
-/// What the checks are told of a step: the same whatever they remember.
-pub(super) struct Told<P: Explored> {
+/// What the checker observes of a step. It does not depend on the checker's state.
+pub(super) struct StepTrace<P: Explored> {
     pub step: usize,
-    pub moments: Vec<Moment<P>>,
+    pub observations: Vec<Observation<P>>,
     pub broken: Option<&'static str>,
 }
 
-/// So many of them are kept, for steps come again soon.
-const KEPT: usize = 16_384;
+/// The size of the cache of traces. A step tends to recur soon, so a small cache is enough.
+const TRACES_MAX: usize = 16_384;
 
-impl<P: Explored> Space<P> {
-    fn input(&self, state: &State, act: Act) -> Input<P> {
-        match act {
-            Act::Deliver { packet, .. } => {
+impl<P: Explored> StateSpace<P> {
+    fn input(&self, state: &State, transition: Transition) -> Input<P> {
+        match transition {
+            Transition::Deliver { packet, .. } => {
                 let packet = &self.packets[packet as usize];
                 Input::Message(packet.from, packet.message.clone())
             }
-            Act::Timer { server, place } => {
-                Input::Timer(self.member_at(state, server).timers[usize::from(place)])
+            Transition::Timer { server, index } => {
+                Input::Timer(self.server_at(state, server).timers[usize::from(index)])
             }
-            Act::Sync { .. } => Input::Sync,
-            Act::Cut { keep, .. } => Input::Cut(u64::from(keep)),
-            Act::Boot { .. } => Input::Boot,
-            Act::Request { number, .. } => {
-                let ask = &self.asks[usize::from(number) - 1];
-                Input::Message(ask.client, ask.message.clone())
+            Transition::Sync { .. } => Input::Sync,
+            Transition::Crash { keep, .. } => Input::Crash(u64::from(keep)),
+            Transition::Boot { .. } => Input::Boot,
+            Transition::Request { number, .. } => {
+                let request = &self.client_requests[usize::from(number) - 1];
+                Input::Message(request.client, request.message.clone())
             }
         }
     }
 
-    /// What a server does at an act, computed once.
-    pub(super) fn step(&mut self, state: &State, act: Act) -> usize {
-        let before = state.members[usize::from(self.server_of(act))];
-        let key = mix(mix(u64::from(before)) ^ act_key(act));
-        if let Some(known) = self.step_ids.get(key) {
-            return known as usize;
+    /// The id of the step that a transition makes its server take. The handler runs only the first
+    /// time.
+    pub(super) fn step(&mut self, state: &State, transition: Transition) -> usize {
+        let before = state.servers[usize::from(self.server_of(transition))];
+        let key = mix(mix(u64::from(before)) ^ input_key(transition));
+        if let Some(id) = self.step_ids.get(key) {
+            return id as usize;
         }
-        let doing = self.handle(state, before, act);
-        let (member, sent) = (doing.member, doing.sent);
-        let node = member.node;
-        let (moments, broken) = (doing.moments, doing.broken);
-        let epoch = member.process.as_ref().map_or(0, |process| forward::status(process).epoch);
-        let to = self.member(member);
-        let sends = sent.into_iter().map(|(to, message)| self.packet(node, to, message)).collect();
+        let execution = self.execute(state, before, transition);
+        let (server, sent) = (execution.server, execution.sent);
+        let node = server.node;
+        let (observations, broken) = (execution.observations, execution.broken);
+        let epoch = server.process.as_ref().map_or(0, |process| forward::status(process).epoch);
+        let to = self.intern_server(server);
+        let sends =
+            sent.into_iter().map(|(to, message)| self.intern_packet(node, to, message)).collect();
         let id = self.steps.len();
         self.steps.push(Step { to, sends, epoch });
-        self.step_ids.put(key, id as u32);
-        self.keep(Told { step: id, moments, broken });
+        self.step_ids.get_or_insert(key, id as u32);
+        self.cache_trace(StepTrace { step: id, observations, broken });
         id
     }
 
-    fn handle(&self, state: &State, before: u32, act: Act) -> Doing<'_, P> {
-        let member = (*self.members[before as usize]).clone();
-        let mut doing = Doing::new(&self.setting, member);
-        doing.handle(&self.input(state, act));
-        doing
+    fn execute(&self, state: &State, before: u32, transition: Transition) -> Execution<'_, P> {
+        let server = (*self.servers[before as usize]).clone();
+        let mut execution = Execution::new(&self.environment, server);
+        execution.handle(&self.input(state, transition));
+        execution
     }
 
-    fn keep(&mut self, told: Told<P>) -> Rc<Told<P>> {
-        let (place, told) = (told.step % KEPT, Rc::new(told));
-        if self.told.len() <= place {
-            self.told.resize(place + 1, None);
+    fn cache_trace(&mut self, trace: StepTrace<P>) -> Rc<StepTrace<P>> {
+        let (index, trace) = (trace.step % TRACES_MAX, Rc::new(trace));
+        if self.traces.len() <= index {
+            self.traces.resize(index + 1, None);
         }
-        self.told[place] = Some(told.clone());
-        told
+        self.traces[index] = Some(trace.clone());
+        trace
     }
 
-    /// What the checks are told of a step; it is played again when that is forgotten.
-    pub(super) fn told(
+    /// A step's trace. If it has been evicted from the cache, the step is run again.
+    pub(super) fn trace_of(
         &mut self,
         state: &State,
         before: u32,
         step: usize,
-        act: Act,
-    ) -> Rc<Told<P>> {
-        if let Some(Some(told)) = self.told.get(step % KEPT)
-            && told.step == step
+        transition: Transition,
+    ) -> Rc<StepTrace<P>> {
+        if let Some(Some(trace)) = self.traces.get(step % TRACES_MAX)
+            && trace.step == step
         {
-            return told.clone();
+            return trace.clone();
         }
-        let Doing { moments, broken, .. } = self.handle(state, before, act);
-        self.keep(Told { step, moments, broken })
+        let Execution { observations, broken, .. } = self.execute(state, before, transition);
+        self.cache_trace(StepTrace { step, observations, broken })
     }
 }
 
-/// What one server can tell of an act.
-fn act_key(act: Act) -> u64 {
-    match act {
-        Act::Deliver { packet, .. } => 1 << 60 | u64::from(packet),
-        Act::Timer { place, .. } => 2 << 60 | u64::from(place),
-        Act::Sync { .. } => 3 << 60,
-        Act::Cut { keep, .. } => 4 << 60 | u64::from(keep),
-        Act::Boot { .. } => 5 << 60,
-        Act::Request { number, .. } => 6 << 60 | u64::from(number),
+/// A key for the input that a transition gives to its server.
+fn input_key(transition: Transition) -> u64 {
+    match transition {
+        Transition::Deliver { packet, .. } => 1 << 60 | u64::from(packet),
+        Transition::Timer { index, .. } => 2 << 60 | u64::from(index),
+        Transition::Sync { .. } => 3 << 60,
+        Transition::Crash { keep, .. } => 4 << 60 | u64::from(keep),
+        Transition::Boot { .. } => 5 << 60,
+        Transition::Request { number, .. } => 6 << 60 | u64::from(number),
     }
 }

@@ -1,5 +1,5 @@
-//! The two reductions against the search without them: nothing is lost, and what is merged is
-//! exactly what may be.
+//! Compares the two reductions with the unreduced search. They must lose no state, and merge
+//! exactly the states that are equivalent.
 
 use super::*;
 use crate::explore::exhaust::{Count, Search};
@@ -8,7 +8,7 @@ use crate::protocols::raft::Raft;
 use crate::run::world_of;
 use crate::scenario::parse;
 
-/// One term, every fault there is.
+/// One term, with one request and one crash, and no reductions.
 const ONE_TERM: Bounds = Bounds {
     epochs: 1,
     requests: 1,
@@ -24,10 +24,10 @@ const ONE_TERM: Bounds = Bounds {
     drop_inert: false,
 };
 
-fn space(text: &str, bounds: &Bounds) -> Space<Raft> {
+fn space(text: &str, bounds: &Bounds) -> StateSpace<Raft> {
     let raft = find("raft").expect("known");
     let scenario = parse(text, &[raft.declaration]).expect("parses");
-    Space::new(&world_of(&scenario, raft), bounds, None).expect("can be explored")
+    StateSpace::new(&world_of(&scenario, raft), bounds, None).expect("can be explored")
 }
 
 fn count(text: &str, bounds: &Bounds) -> (Count, bool) {
@@ -54,8 +54,8 @@ fn each_state_stands_for_as_many_as_there_are_without_symmetry() {
         for drop_inert in [false, true] {
             let bounds = Bounds { drop_inert, ..bounds };
             let (plain, clean) = count(&text, &bounds);
-            let (reduced, also) = count(&text, &Bounds { symmetry: true, ..bounds });
-            assert!(clean && also);
+            let (reduced, is_reduced_clean) = count(&text, &Bounds { symmetry: true, ..bounds });
+            assert!(clean && is_reduced_clean);
             assert_eq!(plain.unreduced, plain.states);
             assert_eq!(reduced.unreduced, plain.states, "{bounds:?}");
             assert!(reduced.states < plain.states, "{bounds:?}");
@@ -65,38 +65,40 @@ fn each_state_stands_for_as_many_as_there_are_without_symmetry() {
 
 #[test]
 #[ignore = "long"]
-fn dropping_what_is_inert_loses_nothing_else() {
-    // All states of the whole search, each without its inert messages, are the states of the
-    // search that drops them at once, and no more.
+fn dropping_inert_messages_loses_nothing_else() {
+    // Removing the inert messages from each state of the full search must give exactly the states
+    // of the search that drops them as it goes.
     for bounds in CASES {
         let dropping = Bounds { drop_inert: true, ..bounds };
-        let (mut whole, mut judge) = (space("protocol raft\nnodes 3\n", &bounds), Seen::default());
-        let mut queue = alloc::vec![whole.start.clone()];
-        let (mut acts, mut to, mut known) = (Vec::new(), State::default(), Seen::default());
-        known.add(whole.fingerprint(&whole.start.clone()).0);
+        let (mut full, mut normalised) =
+            (space("protocol raft\nnodes 3\n", &bounds), FingerprintSet::default());
+        let mut queue = alloc::vec![full.start.clone()];
+        let (mut transitions, mut to, mut visited) =
+            (Vec::new(), State::default(), FingerprintSet::default());
+        visited.insert(full.fingerprint(&full.start.clone()).0);
         while let Some(state) = queue.pop() {
             let mut normal = state.clone();
-            whole.bounds.drop_inert = true;
-            whole.drop_inert(&mut normal, None);
-            whole.bounds.drop_inert = false;
-            judge.add(whole.fingerprint(&normal).0);
-            whole.acts(&state, &mut acts);
-            for act in acts.clone() {
-                let Some(judged) = whole.after(&state, act, &mut to) else { continue };
-                assert!(judged.violations.is_none());
-                if known.add(whole.fingerprint(&to).0) {
+            full.bounds.drop_inert = true;
+            full.drop_inert(&mut normal, None);
+            full.bounds.drop_inert = false;
+            normalised.insert(full.fingerprint(&normal).0);
+            full.transitions(&state, &mut transitions);
+            for transition in transitions.clone() {
+                let Some(result) = full.successor(&state, transition, &mut to) else { continue };
+                assert!(result.violations.is_none());
+                if visited.insert(full.fingerprint(&to).0) {
                     queue.push(to.clone());
                 }
             }
         }
         let (dropped, clean) = count("protocol raft\nnodes 3\n", &dropping);
-        assert!(clean && dropped.states < known.len(), "{bounds:?}");
-        assert_eq!(dropped.states, judge.len(), "{bounds:?}");
+        assert!(clean && dropped.states < visited.len(), "{bounds:?}");
+        assert_eq!(dropped.states, normalised.len(), "{bounds:?}");
     }
 }
 
 #[test]
-fn a_search_says_the_same_every_time_and_in_any_portions() {
+fn a_search_gives_the_same_counts_however_it_is_sliced() {
     let bounds = Bounds { symmetry: true, ..CASES[0] };
     let (once, _) = count("protocol raft\nnodes 3\n", &bounds);
     let mut space = space("protocol raft\nnodes 3\n", &bounds);

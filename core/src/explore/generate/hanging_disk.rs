@@ -1,9 +1,9 @@
 //! Adds a hanging disk to some random scenarios. `chaos` slows a sync by a few latencies at most,
 //! whereas a hang outlasts many timeouts while the node goes on sending and receiving.
 
-use super::trials::{is_promised, promised_under};
 use crate::declare::Declaration;
 use crate::draw::Purpose;
+use crate::explore::promises::{is_promised, promised_under};
 use crate::faults::{of_action, tolerated};
 use crate::rng::Rng;
 use crate::scenario::ast::*;

@@ -1,5 +1,5 @@
-//! One text under several protocols: the same seeds, networks, faults and clients, and what each
-//! run costs. Decides nothing about which is better.
+//! Runs one scenario under several protocols, with the same seeds, network, faults and clients, and
+//! reports what each costs. It does not rank them.
 
 use crate::protocols::Registered;
 use crate::run::{Counts, Outcome, PLAY_US, Run};
@@ -7,61 +7,62 @@ use crate::scenario::{Diagnostic, set_seed};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// What a text costs under one protocol.
+/// One protocol's results in a comparison.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Column {
-    /// The protocol's word in a text.
+    /// The protocol's name in scenarios, such as `raft`.
     pub protocol: String,
-    /// Its name.
+    /// The protocol's display name.
     pub title: String,
-    /// Lines of the text that it has no word for.
+    /// How many of the scenario's lines were set aside because this protocol does not support them.
     pub aside: u32,
-    /// Runs played, one for each seed.
+    /// The number of runs, one for each seed.
     pub runs: u32,
-    /// Runs that violate a check, unless the text expects that.
+    /// Runs with a violation that the scenario does not expect.
     pub violated: u32,
     /// Runs that reached a limit, or whose history could not be judged within the budget.
     pub unknown: u32,
-    /// Of all runs the medians, one number by itself.
+    /// The median of each count over all runs. Each median is taken separately.
     pub counts: Counts,
 }
 
-/// Plays a text to its end (or for `PLAY_US`) under each protocol and seed; without seeds under
-/// the text's own.
+/// Runs a scenario to its end (or for [`PLAY_US`]) under each protocol and seed. If `seeds` is
+/// empty, it uses the scenario's own seed.
 ///
 /// # Errors
-/// What is wrong with the text, or keeps it from running under one of the protocols.
+/// The scenario is invalid, or cannot run under one of the protocols.
 pub fn side_by_side(
     text: &str,
     protocols: &[&Registered],
     seeds: &[u64],
 ) -> Result<Vec<Column>, Vec<Diagnostic>> {
-    let own = Run::new(text)?;
-    let own_seed = [own.scenario().seed()];
-    let seeds = if seeds.is_empty() { &own_seed } else { seeds };
+    let original = Run::new(text)?;
+    let original_seed = [original.scenario().seed()];
+    let seeds = if seeds.is_empty() { &original_seed } else { seeds };
     let column = |protocol: &&Registered| {
         let declaration = protocol.declaration;
-        let switched = own.switched(declaration.name)?;
+        let switched = original.switched(declaration.name)?;
         let mut column = Column {
             protocol: declaration.name.to_string(),
             title: declaration.title.to_string(),
             aside: switched.aside.len() as u32,
             ..Column::default()
         };
-        let mut all = Vec::new();
+        let mut counts = Vec::new();
         for &seed in seeds {
-            all.push(play(&set_seed(own.text(), own.scenario(), seed), &mut column)?);
+            counts.push(play(&set_seed(original.text(), original.scenario(), seed), &mut column)?);
         }
-        column.counts = Counts::median_of(&all);
+        column.counts = Counts::median_of(&counts);
         Ok(column)
     };
     protocols.iter().map(column).collect()
 }
 
-/// Plays a text under the column's protocol.
+/// Runs a scenario under the column's protocol, and adds its verdicts to the column.
 fn play(text: &str, column: &mut Column) -> Result<Counts, Vec<Diagnostic>> {
-    // Each seed is switched by itself: what chaos draws may have to be written out.
+    // Switch the protocol for each seed separately, because the faults that `chaos` draws for that
+    // seed may have to be written out.
     let switched = Run::new(text)?.switched(&column.protocol)?;
     let mut run = Run::new(&switched.text)?;
     let verdicts = run.finish();

@@ -1,27 +1,28 @@
-//! Whom a line is about: its selectors, and its names, to be resolved, renamed or taken out.
-//! Exhaustive on purpose: whoever adds a line says here whom it names. Never plays anything.
+//! Renames or removes the nodes that a scenario's lines mention. The matches over lines and actions
+//! are exhaustive on purpose, so that a new kind of line must say here which nodes it names.
 
 use crate::scenario::ast::*;
 use crate::scenario::split_parameter;
 use alloc::vec::Vec;
 
-/// The selectors of an action whose nodes are each acted on; a partition's are groups.
+/// The selector of an action that applies to each selected node. A partition has none, because its
+/// selectors are groups.
 pub fn selector_mut(action: &mut Action) -> Option<&mut Selector> {
     match action {
-        Action::Crash(who)
-        | Action::Kill(who)
-        | Action::Restart(who)
-        | Action::Pause(who, _)
-        | Action::Suspend(who, _)
-        | Action::Resume(who)
-        | Action::Slow(who, ..)
-        | Action::Wipe(who)
-        | Action::Disk(who, ..)
-        | Action::Drift(who, _)
-        | Action::Step(who, _)
-        | Action::Slew(who, ..)
-        | Action::Tell(who, _)
-        | Action::Timeout(who) => Some(who),
+        Action::Crash(selector)
+        | Action::Kill(selector)
+        | Action::Restart(selector)
+        | Action::Pause(selector, _)
+        | Action::Suspend(selector, _)
+        | Action::Resume(selector)
+        | Action::Slow(selector, ..)
+        | Action::Wipe(selector)
+        | Action::Disk(selector, ..)
+        | Action::Drift(selector, _)
+        | Action::Step(selector, _)
+        | Action::Slew(selector, ..)
+        | Action::Tell(selector, _)
+        | Action::Timeout(selector) => Some(selector),
         Action::Cut { .. }
         | Action::Clog { .. }
         | Action::Network(..)
@@ -36,11 +37,11 @@ pub fn selector_mut(action: &mut Action) -> Option<&mut Selector> {
     }
 }
 
-/// The same line with other names; none when it is about nobody any more. `to` gives a node's
-/// new name, or none when the node is gone.
+/// The line with its nodes renamed, or `None` if it needs a node that was removed. `to` gives a
+/// node's new name, or `None` for a removed node.
 pub fn renamed(kind: &Kind, to: &impl Fn(Name) -> Option<Name>) -> Option<Kind> {
     let mut kind = kind.clone();
-    let lasts = match &mut kind {
+    let is_kept = match &mut kind {
         Kind::Network { link, .. } => link.as_mut().is_none_or(|link| rename_link(link, to)),
         Kind::Client { name, at, .. } => {
             *at = at.and_then(to);
@@ -86,9 +87,11 @@ pub fn renamed(kind: &Kind, to: &impl Fn(Name) -> Option<Name>) -> Option<Kind> 
         | Kind::Chaos(_)
         | Kind::End(_) => true,
     };
-    lasts.then_some(kind)
+    is_kept.then_some(kind)
 }
 
+/// Returns false if the node was removed. The functions below return false if their part of the
+/// line can no longer be kept.
 fn rename(name: &mut Name, to: &impl Fn(Name) -> Option<Name>) -> bool {
     let new = to(*name);
     *name = new.unwrap_or(*name);
@@ -99,16 +102,16 @@ fn rename_link(link: &mut Link, to: &impl Fn(Name) -> Option<Name>) -> bool {
     rename(&mut link.from, to) && rename(&mut link.to, to)
 }
 
-/// Names of a selector; a selector by role stays as it is.
-fn rename_selector(who: &mut Selector, to: &impl Fn(Name) -> Option<Name>) -> bool {
-    let Selector::Names(names) = who else { return true };
+/// A selector by role, such as `leader`, is left unchanged.
+fn rename_selector(selector: &mut Selector, to: &impl Fn(Name) -> Option<Name>) -> bool {
+    let Selector::Names(names) = selector else { return true };
     *names = names.iter().filter_map(|&name| to(name)).collect();
     !names.is_empty()
 }
 
 fn rename_action(action: &mut Action, to: &impl Fn(Name) -> Option<Name>) -> bool {
-    if let Some(who) = selector_mut(action) {
-        return rename_selector(who, to);
+    if let Some(selector) = selector_mut(action) {
+        return rename_selector(selector, to);
     }
     match action {
         Action::Cut { a, b, .. } | Action::Clog { a, b, .. } | Action::Heal(Some((a, b))) => {
@@ -132,29 +135,29 @@ fn rename_property(property: &mut Property, to: &impl Fn(Name) -> Option<Name>) 
     }
 }
 
-/// The scenario without one server: lines about it alone are gone, higher numbers move down.
-pub fn without_server(scenario: &Scenario, gone: Name) -> Scenario {
-    let to = |name: Name| match name.prefix == gone.prefix {
-        true if name.number == gone.number => None,
-        true if name.number > gone.number => Some(Name { number: name.number - 1, ..name }),
+/// Removes a server and the lines that depend on it, and renumbers the servers after it.
+pub fn without_server(scenario: &Scenario, removed: Name) -> Scenario {
+    let to = |name: Name| match name.prefix == removed.prefix {
+        true if name.number == removed.number => None,
+        true if name.number > removed.number => Some(Name { number: name.number - 1, ..name }),
         _ => Some(name),
     };
-    let fewer = scenario.nodes().saturating_sub(1);
-    let mut smaller = without(scenario, &to);
+    let server_count = scenario.nodes().saturating_sub(1);
+    let mut smaller = with_names(scenario, &to);
     for statement in &mut smaller.statements {
         if let Kind::Nodes(nodes) = &mut statement.kind {
-            *nodes = fewer;
+            *nodes = server_count;
         }
     }
     smaller
 }
 
-/// The scenario without one client and all lines about it alone.
-pub fn without_client(scenario: &Scenario, gone: Name) -> Scenario {
-    without(scenario, &|name| (name != gone).then_some(name))
+/// Removes a client and the lines that depend on it.
+pub fn without_client(scenario: &Scenario, removed: Name) -> Scenario {
+    with_names(scenario, &|name| (name != removed).then_some(name))
 }
 
-fn without(scenario: &Scenario, to: &impl Fn(Name) -> Option<Name>) -> Scenario {
+fn with_names(scenario: &Scenario, to: &impl Fn(Name) -> Option<Name>) -> Scenario {
     let kept = scenario.statements.iter().filter_map(|statement| {
         let kind = renamed(&statement.kind, to)?;
         Some(Statement { kind, comment: statement.comment.clone() })
@@ -170,20 +173,20 @@ mod tests {
     use alloc::string::ToString;
 
     #[test]
-    fn a_node_goes_with_the_lines_about_it_alone() {
+    fn removing_a_node_removes_the_lines_that_depend_on_it() {
         let text = "protocol raft\nnodes 4\nclient c1 at n2\nclient c2\nlatency n2->n3 5ms\n\
                     log n3 1 1\ndrop n2->n1 append #4\nat 1s crash n2 n4\nat 2s kill n2\n\
                     at 3s partition n2 | n3 | n1 c2\nat 4s partition n2 | n1\nat 5s cut n3--n4\n";
         let scenario = parse(text, DECLARATIONS).expect("parses");
-        let gone = without_server(&scenario, name("n2").expect("a name")).to_string();
-        let left = "protocol raft\nnodes 3\nclient c1\nclient c2\nlog n2 1 1\nat 1s crash n3\n\
+        let smaller = without_server(&scenario, name("n2").expect("a name")).to_string();
+        let expected = "protocol raft\nnodes 3\nclient c1\nclient c2\nlog n2 1 1\nat 1s crash n3\n\
                     at 3s partition n2 | n1 c2\nat 5s cut n2--n3\n";
-        assert_eq!(gone, left);
+        assert_eq!(smaller, expected);
         let smaller = without_client(&scenario, name("c2").expect("a name")).to_string();
         assert_eq!(
             smaller,
             text.replace("client c2\n", "").replace("n1 c2\n", "n1\n"),
-            "only what was about it"
+            "only the client's own lines and mentions are removed"
         );
     }
 }
