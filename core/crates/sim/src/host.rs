@@ -1,51 +1,57 @@
-//! What a process runs on, in the simulated world or without it: whoever runs it says what time it
-//! is, keeps what it writes and carries what it sends. Knows no protocol and no network.
-//!
-//! The caller's duties are those of the world. What a handler writes goes to disk in order; a
-//! message or reply leaves once all up to its `after` is there; then the process hears of it
-//! (`DiskEvent::Durable`).
+//! The machine that a process runs on. It also runs a process without the simulator.
 
 use crate::draw::{Draws, Purpose};
 use crate::process::{Context, EffectOf, NodeId, Process, Role, WriteId};
 use alloc::vec::Vec;
 
-/// The machine that a process runs on, as the process sees it.
+/// The machine that a process runs on: its identity, clocks, position on disk and random numbers.
+///
+/// The simulator keeps one for each node. You can also use one to run a process in a unit test or over
+/// a real network, as the example of [`Process`] does. You then take over the simulator's duties:
+///
+/// 1. Set the clocks, and call a handler through [`run`](Host::run).
+/// 2. Append the records that it writes to the disk, in order, and set the timers that it asks for.
+/// 3. Hold each message or reply back until all records up to its
+///    [`after`](crate::process::Effect::after) are synced.
+/// 4. After each sync, pass [`DiskEvent::Durable`](crate::process::DiskEvent::Durable) to
+///    [`Process::on_disk`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Host {
-    /// Which node it is.
+    /// The node's ID.
     pub id: NodeId,
-    /// What it is for.
+    /// Whether the node is a server, a service or a client.
     pub role: Role,
-    /// So many servers take part: `NodeId(0)..NodeId(servers)`.
+    /// The number of servers. Their IDs are `NodeId(0)..NodeId(servers)`.
     pub servers: u16,
-    /// And so many services after those.
+    /// The number of service nodes, whose IDs follow the servers'.
     pub services: u16,
-    /// The monotonic clock, µs.
+    /// The monotonic clock, in microseconds.
     pub monotonic_us: u64,
-    /// The wall clock, µs.
+    /// The wall clock, in microseconds.
     pub wall_us: u64,
-    /// The last record written.
+    /// The last record written. Set it before booting from a disk that is not empty.
     pub written: WriteId,
-    /// Records up to this one are gone from the disk.
+    /// The last record that compaction has removed from the disk.
     pub compacted: WriteId,
-    /// Whether `Effect::Mark` and `Effect::Applied` are told, which ask nothing of the caller. At
-    /// first they are.
+    /// Whether handlers produce `Effect::Mark` and `Effect::Applied`, which only inform the caller.
+    /// It starts as `true`.
     pub observed: bool,
-    /// What its process draws, and how often it has.
+    /// The source of the process's random numbers.
     #[doc(hidden)]
     pub draws: Draws,
+    /// How many random numbers the process has drawn.
     #[doc(hidden)]
     pub drawn: u64,
 }
 
 impl Host {
-    /// A machine with an empty disk, its clocks at 0. Processes with the same seed and id draw
-    /// the same.
+    /// A machine with an empty disk and both clocks at 0. It is a server if `id` is below `servers`,
+    /// and otherwise a client. Hosts with the same `seed` and `id` draw the same random numbers.
     pub fn new(id: NodeId, servers: u16, seed: u64) -> Host {
         Host::keyed(id, servers, seed, id.0.into())
     }
 
-    /// The same, whose draws go by another key than its id.
+    /// Like `new`, but the random numbers depend on `key` instead of `id`.
     #[doc(hidden)]
     pub fn keyed(id: NodeId, servers: u16, seed: u64, key: u64) -> Host {
         Host {
@@ -63,7 +69,7 @@ impl Host {
         }
     }
 
-    /// Runs one handler. What it wants done is added to `effects`, in order.
+    /// Runs one handler, appends its effects to `effects` in order, and returns its result.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn run<P: Process, T>(
         &mut self,
@@ -73,9 +79,9 @@ impl Host {
         handler(&mut Context::new(self, effects))
     }
 
-    /// As `run`, for a caller that does not ask between which effects a record was written: records
-    /// are appended to its write buffer, and no `Effect::Write` is told. After `Effect::Exit` the caller
-    /// cuts the buffer back to its length before the call.
+    /// Like [`run`](Host::run), but appends records directly to the write buffer `records` instead of
+    /// producing `Effect::Write`. Use it if the order of writes among the other effects does not
+    /// matter. After an `Effect::Exit`, truncate the buffer to its length before the call.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn run_writing<P: Process, T>(
         &mut self,

@@ -1,7 +1,19 @@
-//! The deterministic simulator. It knows no protocol.
+//! A deterministic simulator of networks, disks and clocks. It contains no protocol: you supply one,
+//! and a *scenario*, a short text with a seed, says what happens to it. The same scenario gives the
+//! same run on every machine.
 //!
-//! A protocol implements [`process`] and describes itself with [`declare`]. [`scenario`] parses
-//! the text of a run, [`world`] runs it, and [`check`] judges it after every step.
+//! | To | Read |
+//! |---|---|
+//! | Write the code that runs on a node | [`Process`](process::Process), which explains the programming model |
+//! | Describe a protocol to the simulator | [`Protocol`](world::Protocol) and its [`Declaration`](declare::Declaration) |
+//! | Check invariants after every step | [`Checker`](check::Checker) |
+//! | Run a process without the simulator | [`Host`](host::Host) |
+//! | Parse, print and edit scenarios | [`scenario`] |
+//! | Step through a simulation | [`World`](world::World) |
+//!
+//! Most programs use these modules through the crate `happens-before`, and so do the examples here.
+//! That crate adds the `kit`, whose macros write the repetitive parts of a protocol, and `Run`, which
+//! builds a world from a scenario.
 #![no_std]
 #![forbid(unsafe_code)]
 extern crate alloc;

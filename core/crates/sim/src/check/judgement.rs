@@ -56,7 +56,7 @@ impl Judgement {
 pub struct Examined(Vec<u64>);
 
 impl Examined {
-    /// Counts one case in which the check at this place of the declaration could have failed.
+    /// Counts one case in which the check with this index could have failed.
     #[inline]
     pub fn note(&mut self, check: u8) {
         self.add(check, 1);
@@ -65,11 +65,11 @@ impl Examined {
     /// Counts several such cases.
     #[inline]
     pub fn add(&mut self, check: u8, cases: u64) {
-        let place = usize::from(check);
-        if self.0.len() <= place {
-            self.0.resize(place + 1, 0);
+        let index = usize::from(check);
+        if self.0.len() <= index {
+            self.0.resize(index + 1, 0);
         }
-        self.0[place] += cases;
+        self.0[index] += cases;
     }
 
     /// How many cases the check has examined.

@@ -1,6 +1,8 @@
-//! What must hold, checked while the world runs: the trait of a protocol's invariants, and
-//! the judgement of clients' histories, our own and those of other systems. Never changes what
-//! it looks at.
+//! Checks: the properties that a run must satisfy. They observe a run and never change it.
+//!
+//! A protocol's own invariants are in its [`Checker`], which reports each [`Violation`]. A check
+//! without a violation has a [`Judgement`]. The submodules check recorded histories of client
+//! operations, from the simulator or from other systems.
 
 mod judgement;
 mod linearization;
@@ -24,29 +26,29 @@ use crate::world::Kernel;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A check that failed, once, at one event.
+/// The failure of a check. A run keeps only the first violation of each check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// Index in the declaration's checks.
+    /// An index into [`Declaration::checks`](crate::declare::Declaration::checks).
     pub check: u8,
-    /// When, virtual µs.
+    /// The virtual time of the violation, in microseconds.
     pub time_us: u64,
-    /// At which event of the trace.
+    /// The index of its event in the trace.
     pub event: u32,
-    /// What is wrong, one sentence with the values involved.
+    /// What is wrong, in one sentence with the values involved.
     pub statement: String,
-    /// The nodes concerned.
+    /// The nodes involved.
     pub nodes: Vec<NodeId>,
-    /// The cells concerned: (node, log index).
+    /// The log entries involved, each as a node and a log index.
     pub cells: Vec<(NodeId, u64)>,
-    /// The epoch concerned, or 0.
+    /// The epoch involved, or 0.
     pub epoch: u64,
-    /// The log index concerned, or 0.
+    /// The log index involved, or 0.
     pub index: u64,
 }
 
 impl Violation {
-    /// A violation at one node; the world adds time and event.
+    /// A violation at one node. The simulator fills in the time and the event.
     pub fn at_node(check: u8, node: NodeId, statement: String) -> Violation {
         Violation {
             check,
@@ -61,32 +63,87 @@ impl Violation {
     }
 }
 
-/// The invariants of a protocol. Called after every handler for the node that was touched;
-/// each rule looks only at what may have changed, so that a step costs the same in a long run.
-/// What an invariant does not look at it leaves out.
+/// Checks a protocol's invariants while it runs.
 ///
-/// A check that finds no violation holds only if
-/// [`Protocol::judgement`](crate::world::Protocol::judgement) says what it has examined.
+/// A run has one checker, which watches from outside. It sees the state and the effects of every node,
+/// and crashes do not affect it, so it can remember what the nodes forget. The simulator calls it for
+/// the one node that a step has touched. Look only at what that step can have changed, so that steps
+/// do not get slower as the run gets longer.
+///
+/// Only [`new`](Checker::new) is required, and most checkers add just [`handled`](Checker::handled).
+/// A protocol without invariants of its own uses `()`.
+///
+/// Finding no violation is not enough for a check to hold:
+/// [`Protocol::judgement`](crate::world::Protocol::judgement) must also say what it has examined.
+///
+/// # Example
+///
+/// This checker requires that a server's epoch never decreases, even across a crash.
+///
+/// ```
+/// # use happens_before_sim as happens_before;
+/// use happens_before::check::{Checker, Examined, Violation};
+/// use happens_before::process::{EffectOf, NodeId, Process};
+/// use happens_before::world::Kernel;
+///
+/// /// The index of the check in the protocol's declaration.
+/// const EPOCHS_GROW: u8 = 0;
+///
+/// #[derive(Clone)]
+/// struct Epochs {
+///     latest: Vec<u64>,
+///     examined: Examined,
+/// }
+///
+/// impl<P: Process> Checker<P> for Epochs {
+///     fn new(servers: u16) -> Self {
+///         Epochs { latest: vec![0; servers.into()], examined: Examined::default() }
+///     }
+///
+///     fn handled(
+///         &mut self,
+///         node: NodeId,
+///         process: &P,
+///         _: &[EffectOf<P>],
+///         _: &Kernel,
+///         found: &mut Vec<Violation>,
+///     ) {
+///         let Some(latest) = self.latest.get_mut(node.index()) else { return }; // not a server
+///         let epoch = process.status().epoch;
+///         self.examined.note(EPOCHS_GROW);
+///         if epoch < *latest {
+///             let statement = format!("The epoch fell from {latest} to {epoch}.");
+///             found.push(Violation::at_node(EPOCHS_GROW, node, statement));
+///         }
+///         *latest = epoch;
+///     }
+/// }
+/// ```
 pub trait Checker<P: Process>: Clone {
-    /// For a cluster of so many servers.
+    /// The checker for a run with this many servers.
     fn new(servers: u16) -> Self;
-    /// A process has started; `records` is its disk.
+    /// Called when a process has started. `records` is everything on its disk, including records that
+    /// were compacted. A call to [`handled`](Checker::handled) with the boot's effects follows.
     fn booted(&mut self, node: NodeId, process: &P, records: &Chunked<P::Record>) {
         let _ = (node, process, records);
     }
-    /// A handler has run; its effects have not left. An effect that waits for the disk is in `fresh`
-    /// twice: when it is made, and again when the sync releases it.
+    /// Called after every handler, before its `effects` are carried out. Push violations to `found`.
+    /// `kernel` has the true time, and the state of all links, disks and clocks.
+    ///
+    /// An effect that waits for the disk appears twice: when the handler asks for it, and again when
+    /// the sync releases it.
     fn handled(
         &mut self,
         node: NodeId,
         process: &P,
-        fresh: &[EffectOf<P>],
+        effects: &[EffectOf<P>],
         kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        let _ = (node, process, fresh, kernel, found);
+        let _ = (node, process, effects, kernel, found);
     }
-    /// The effects have left; `records` is its disk, synced up to what `kernel` says.
+    /// Called after a handler's effects have been carried out. `records` is the node's disk with the
+    /// new writes, and `kernel` says how much of it is synced.
     fn released(
         &mut self,
         node: NodeId,
@@ -96,31 +153,33 @@ pub trait Checker<P: Process>: Clone {
     ) {
         let _ = (node, records, kernel, found);
     }
-    /// The process has ended; `records` is what is left.
+    /// Called when a node has gone down or its disk was wiped. `records` is what is left on the disk.
     fn ended(&mut self, node: NodeId, records: &Chunked<P::Record>) {
         let _ = (node, records);
     }
-    /// Takes over from an earlier state the chunks that say what its own say.
+    /// Shares storage with an `earlier` copy of the checker wherever the contents are equal, which makes
+    /// checkpoints smaller.
     fn share_with(&mut self, earlier: &Self) {
         let _ = earlier;
     }
-    /// About how many bytes it owns on the heap that a `later` state does not share.
+    /// Roughly how many heap bytes the checker owns and does not share with a `later` copy.
     fn heap_size(&self, later: Option<&Self>) -> usize {
         let _ = later;
         0
     }
-    /// Why the check at this place of the declaration cannot be said to hold, although it has found
-    /// no violation: for example, "the search budget ran out". Its verdict is then unknown.
+    /// Why the check with this index cannot be said to hold although it has found no violation, such as
+    /// "the search budget ran out". Its verdict is then unknown.
     fn undecided(&self, check: u8) -> Option<String> {
         let _ = check;
         None
     }
-    /// Whether the run's settings ask for this check. If not, it is left out of the verdicts.
+    /// Whether the check with this index applies to the run's settings. If not, it is not judged.
     fn applies(&self, check: u8) -> bool {
         let _ = check;
         true
     }
-    /// How many indexes are really committed.
+    /// How many log entries are really committed, whatever each node believes. Pictures show it, and
+    /// `expect committed` tests it.
     fn committed(&self) -> u64 {
         0
     }
@@ -128,7 +187,7 @@ pub trait Checker<P: Process>: Clone {
     crate::released::former_methods!(Checker);
 }
 
-/// No invariants: what the clients see says it all.
+/// The checker of a protocol that has no invariants of its own.
 impl<P: Process> Checker<P> for () {
     fn new(_servers: u16) {}
 }

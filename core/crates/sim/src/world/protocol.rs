@@ -1,5 +1,4 @@
-//! What the world asks of a protocol, and the object-safe face behind which the kernel's
-//! driver sees it. Only names and shapes: what is done with them stands in `members`.
+//! The [`Protocol`] trait, which describes a protocol to the simulator, and the types in its methods.
 
 use super::Members;
 use super::kernel::Kernel;
@@ -20,79 +19,184 @@ use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::any::Any;
 use core::fmt::Display;
 
-/// The machine that a protocol replicates.
+/// The state machine that the clients of the protocol `P` see.
 pub type MachineOf<P> = <P as Protocol>::Machine;
 
-/// What a text sets for a protocol.
+/// The settings that a scenario has chosen. [`Protocol::config`] turns them into the protocol's own type.
 #[derive(Clone, Debug)]
 pub struct Setup {
-    /// Number of servers.
+    /// The number of servers.
     pub servers: u16,
-    /// Number of services.
+    /// The number of service nodes.
     pub services: u16,
-    /// Number of clients.
+    /// The number of clients.
     pub clients: u16,
-    /// Values of the declared parameters, in their order: (lowest, highest).
+    /// The value of each declared parameter, in the order of the declaration. A value is a range
+    /// `(lowest, highest)`, whose ends are equal unless it is a range of durations. Durations are in
+    /// microseconds, and a choice is the index of its word.
     pub parameters: Vec<(u64, u64)>,
-    /// Bits of the rules that are off.
+    /// The rules that the scenario's bugs switch off, as a union of [`Bug::rule`](crate::declare::Bug::rule)
+    /// masks.
     pub rules_off: u32,
-    /// For each client the server it speaks to first.
+    /// For each client, the server to contact first, if the scenario names one.
     pub first_servers: Vec<Option<NodeId>>,
 }
 
-/// A protocol: its processes, its checks, what it declares.
+/// Everything that the simulator needs to know about a protocol.
+///
+/// Implement it on an empty struct. It has no state of its own, and ties four parts together:
+///
+/// - a [`Process`], the code that runs on each node. Read its documentation first;
+/// - a [`Machine`], the specification: what a single server without faults would answer to clients;
+/// - a [`Checker`] for the protocol's own invariants;
+/// - a [`Declaration`], which names its messages, states, parameters, operations, checks and bugs.
+///
+/// Two functions translate a scenario into the protocol's types: [`config`](Self::config) for its
+/// settings and [`request`](Self::request) for its client operations. Everything else is optional.
+///
+/// # Example
+///
+/// `Node` is the [`Process`] of a key-value store, whose code is not shown. The documentation of
+/// `happens_before::kit` has a complete protocol, and runs it.
+///
+/// ```
+/// # mod happens_before {
+/// #     pub use happens_before_primitives::machine;
+/// #     pub use happens_before_sim::*;
+/// # }
+/// use happens_before::declare::{Declaration, Symbol, Unit, message, parameter};
+/// use happens_before::machine::{Command, KeyValue};
+/// use happens_before::scenario::{OperationCall, parse};
+/// use happens_before::world::{Protocol, Registered, Setup};
+/// # use happens_before::{machine::Answer, process::*};
+/// # #[derive(Clone, Debug, Hash)]
+/// # struct Message;
+/// # impl Wire for Message {
+/// #     fn kind(&self) -> u8 { 0 }
+/// # }
+/// # #[derive(Clone)]
+/// # struct Node;
+/// # impl Process for Node {
+/// #     type Message = Message;
+/// #     type Record = Command;
+/// #     type Request = Command;
+/// #     type Response = Answer;
+/// #     type Timer = ();
+/// #     type Config = Config;
+/// #     fn boot(
+/// #         _: &mut Context<Self>,
+/// #         _: &std::rc::Rc<Config>,
+/// #         _: &mut dyn Iterator<Item = Stored<'_, Command>>,
+/// #     ) -> Result<Self, BootError> { Ok(Node) }
+/// #     fn on_message(&mut self, _: NodeId, _: &Message, _: &mut Context<Self>) {}
+/// #     fn on_timer(&mut self, _: (), _: &mut Context<Self>) {}
+/// #     fn on_request(&mut self, _: RequestId, _: &Command, _: &mut Context<Self>) {}
+/// # }
+///
+/// struct Config {
+///     tries: u64,
+/// }
+///
+/// struct Store;
+///
+/// impl Protocol for Store {
+///     type Process = Node;
+///     type Machine = KeyValue;
+///     type Check = ();
+///
+///     // `minimal` declares the key-value operations and a linearizability check.
+///     const DECLARATION: &'static Declaration = &Declaration {
+///         nodes: (1, 3),
+///         parameters: &[parameter("tries", Unit::Count, (3, 3), (1, 9), "Attempts per request.")],
+///         ..Declaration::minimal("store", &[
+///             message("request", Symbol::Request, "request"),
+///             message("reply", Symbol::Reply, "reply"),
+///         ])
+///     };
+///
+///     fn config(setup: &Setup) -> Config {
+///         Config { tries: setup.parameters[0].0 }
+///     }
+///
+///     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
+///         Command::parse(&call.name, &call.arguments, fresh)
+///     }
+/// }
+///
+/// // `Run::among` takes such a list, and runs a scenario of any protocol in it.
+/// const KNOWN: &[Registered] = &[Registered::of::<Store>()];
+///
+/// // Scenarios can use the declared words, within the declared limits.
+/// let is_valid = |scenario| parse(scenario, &[KNOWN[0].declaration]).is_ok();
+/// assert!(is_valid("protocol store\nnodes 3\nset tries 5\nclient c1 every 50ms put x"));
+/// assert!(!is_valid("protocol store\nnodes 3\nset tries 10"));
+/// ```
+///
+/// # Checks and judgements
+///
+/// The declaration lists the protocol's checks. The simulator judges two kinds itself: that the
+/// clients' history is linearizable with respect to the `Machine`, and that no
+/// [`Context::ensure`](crate::process::Context::ensure) has failed. All others are *invariants*, for
+/// which the `Checker` reports [`Violation`]s.
+///
+/// An invariant without a violation may never have been exercised: "one leader per term" says nothing
+/// about a run without an election. So it counts as holding only if [`judgement`](Self::judgement)
+/// says what it has examined, such as "3 elections".
+///
+/// # The optional methods
+///
+/// | Purpose | Methods |
+/// |---|---|
+/// | Judge invariants | [`judgement`](Self::judgement), [`final_judgement`](Self::final_judgement) |
+/// | Support more of the scenario language | [`starting_log`](Self::starting_log), [`election_timer`](Self::election_timer), [`connection_refused`](Self::connection_refused) |
+/// | Warn about lines that have no effect | [`ignores_command`](Self::ignores_command), [`overrules`](Self::overrules) |
+/// | Use quorums other than a majority | [`suffices`](Self::suffices), [`relies_on`](Self::relies_on), [`can_commit`](Self::can_commit) |
+/// | Explain a violation or a wait | [`explain`](Self::explain), [`why_not`](Self::why_not), [`waits`](Self::waits) |
+/// | Draw the protocol | [`diagram`](Self::diagram), [`observe`](Self::observe), [`label`](Self::label), [`traces`](Self::traces) |
+/// | Shape random scenarios | [`RANDOM_RUNS`](Self::RANDOM_RUNS), [`adjust_random_run`](Self::adjust_random_run), [`adjust_live_run`](Self::adjust_live_run) |
+/// | Run a program from the scenario on each node | [`load`](Self::load), [`coordinate`](Self::coordinate), [`activity`](Self::activity), [`body`](Self::body) |
 pub trait Protocol: 'static {
-    /// Servers and clients.
+    /// The code of every node: servers, services and clients. Its requests and responses are the
+    /// machine's commands and answers.
     type Process: Process<
             Request = <Self::Machine as Machine>::Command,
             Response = <Self::Machine as Machine>::Answer,
         >;
-    /// What its clients believe that they talk to.
+    /// The state machine that the clients believe they are talking to. A protocol that has none uses
+    /// the kit's `NoMachine`.
     type Machine: Machine<Command: Display, Answer: Display>;
-    /// Its invariants.
+    /// The checker of the protocol's invariants, or `()` if it has none.
     type Check: Checker<Self::Process>;
-    /// Everything else that it says of itself.
+    /// The protocol's names and limits. Start from [`Declaration::minimal`].
     const DECLARATION: &'static Declaration;
-    /// Hints for its random scenarios. Without them it gets generic ones.
-    const RANDOM_RUNS: Option<&'static RandomRuns> = None;
-    /// Adjusts a generic random scenario before its `chaos` line is drawn, for a protocol that needs
-    /// its own workload or has settings that depend on each other. `latency_us` is the longest
-    /// latency, which all other times should scale with.
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        let _ = (draft, latency_us, rng);
-    }
-    /// Adjusts a random scenario that will demand progress from `core_us` on. The simulator ends its
-    /// own faults by then. This must end those that the protocol injects through parameters, such as
-    /// an error rate of 100%.
-    fn adjust_live_run(draft: &mut Draft, latency_us: u64, core_us: u64) {
-        let _ = (draft, latency_us, core_us);
-    }
-    /// Parameters and rules as its processes want them.
+
+    /// Builds the configuration that processes boot with. It is called again for each node that has
+    /// settings of its own, and whenever a parameter changes during the run.
     fn config(setup: &Setup) -> <Self::Process as Process>::Config;
-    /// A client operation; `fresh` stands for a value that the text leaves out.
+
+    /// Turns an operation in a scenario, such as `put x 3`, into a command, or returns `None` if it is
+    /// not valid. `fresh` is a number that is unique in the run: use it for a value that the scenario
+    /// leaves out, as in `put x`.
     fn request(call: &OperationCall, fresh: u64) -> Option<<Self::Machine as Machine>::Command>;
-    /// The records of a disk that starts with entries of these terms, where the declaration
-    /// allows that.
+
+    // Scenarios
+
+    /// The records of a disk whose log starts with entries of these terms, for a line such as
+    /// `log n1 1 1 4`. Scenarios may use that line only if [`Declaration::starting_log`] is set.
     fn starting_log(terms: &[u64]) -> Vec<<Self::Process as Process>::Record> {
         let _ = terms;
         Vec::new()
     }
-    /// Whether these servers, up and connected, suffice to make progress: a quorum of each kind.
-    fn suffices(config: &<Self::Process as Process>::Config, servers: u16, up: &[NodeId]) -> bool {
-        let _ = config;
-        up.len() >= usize::from(majority(servers))
+
+    /// The timer that a scenario's `timeout` action fires.
+    fn election_timer() -> Option<<Self::Process as Process>::Timer> {
+        None
     }
-    /// Servers that this process cannot make progress without, where that depends on its state.
-    /// `heal core` adds them to any core that has this process.
-    fn relies_on(process: &Self::Process) -> Vec<NodeId> {
-        let _ = process;
-        Vec::new()
-    }
-    /// Why a process would do nothing about this command now, in words that follow its name: "is
-    /// not the leader". The `tell` line is then reported as having no effect.
+
+    /// Why this process would ignore an operator's command now, in words that follow the node's name,
+    /// such as "is not the leader". The `tell` line is then reported as having no effect.
     fn ignores_command(
         process: &Self::Process,
         command: u8,
@@ -101,8 +205,9 @@ pub trait Protocol: 'static {
         let _ = (process, command, arguments);
         None
     }
-    /// The value really used for a parameter that the protocol may adjust, and the reason. A `set`
-    /// line with a different value is reported.
+
+    /// The value really used for a parameter that the protocol may adjust, and the reason. A `set` line
+    /// with a different value gets a warning.
     fn overrules(
         config: &<Self::Process as Process>::Config,
         servers: u16,
@@ -111,25 +216,24 @@ pub trait Protocol: 'static {
         let _ = (config, servers, parameter);
         None
     }
-    /// The timer that a scenario's `timeout` line fires.
-    fn election_timer() -> Option<<Self::Process as Process>::Timer> {
+
+    /// The message that comes back when this one reaches a machine whose process was killed or has
+    /// exited, like TCP's "connection refused". By default nothing comes back. A machine that has lost
+    /// power is always silent.
+    fn connection_refused(
+        message: &<Self::Process as Process>::Message,
+    ) -> Option<<Self::Process as Process>::Message> {
+        let _ = message;
         None
     }
-    /// Whether a leader that reaches these of so many servers, itself among them, can commit:
-    /// of one that can't it is said.
-    fn can_commit(
-        process: &Self::Process,
-        servers: u16,
-        reached: &[(NodeId, &Self::Process)],
-    ) -> bool {
-        let _ = process;
-        reached.len() >= usize::from(majority(servers))
-    }
-    /// What the invariant at this place of the declaration has judged so far, given that it has
-    /// found no violation. Count its cases with [`Examined`](crate::check::Examined). Without this
-    /// method, invariants are shown as not judged.
+
+    // Checks
+
+    /// What the invariant with index `check` has examined so far, given that it has found no violation.
+    /// Count its cases in the checker with [`Examined`](crate::check::Examined). Without this method,
+    /// invariants are shown as not judged.
     ///
-    /// The page calls it for every frame, so keep it cheap. The view has no events.
+    /// The playground calls it for every frame, so keep it cheap. The view has no events.
     fn judgement(view: &WorldView<'_, Self>, check: u8) -> Judgement
     where
         Self: Sized,
@@ -137,8 +241,10 @@ pub trait Protocol: 'static {
         let _ = (view, check);
         Judgement::Unreported
     }
-    /// The same, once, after the run's last step. It may examine the whole history, and operations
-    /// that never ended. A scenario without an `end` line gets it after 10 s.
+
+    /// Like [`judgement`](Self::judgement), but called once, after the run's last step. It may examine
+    /// the whole history, including operations that never ended. A scenario without an `end` line gets
+    /// this call after 10 s.
     ///
     /// # Errors
     /// A violation of this check, which is recorded at the end's time. It must be one that no
@@ -149,32 +255,76 @@ pub trait Protocol: 'static {
     {
         Ok(Self::judgement(view, check))
     }
-    /// Why a violation came about: reads only the trace.
+
+    // Quorums
+
+    /// Whether the protocol can make progress if only the servers in `up` are running and connected.
+    /// They must contain a quorum of every kind that it uses; the default asks for a majority.
+    ///
+    /// Liveness tests rely on it: a scenario's `heal core` repairs such a set of servers, the *core*.
+    fn suffices(config: &<Self::Process as Process>::Config, servers: u16, up: &[NodeId]) -> bool {
+        let _ = config;
+        up.len() >= usize::from(majority(servers))
+    }
+
+    /// The servers without which this process cannot make progress, if that depends on its state.
+    /// `heal core` adds them to any core that contains this process.
+    fn relies_on(process: &Self::Process) -> Vec<NodeId> {
+        let _ = process;
+        Vec::new()
+    }
+
+    /// Whether the leader `process` can commit with the servers in `reached`: itself, and those that are
+    /// running and connected to it both ways. If not, the picture labels it "cannot commit". The default
+    /// asks for a majority.
+    fn can_commit(
+        process: &Self::Process,
+        servers: u16,
+        reached: &[(NodeId, &Self::Process)],
+    ) -> bool {
+        let _ = process;
+        reached.len() >= usize::from(majority(servers))
+    }
+
+    // Explanations
+
+    /// Finds the cause of a violation in the trace. `names` has the name of each node, by ID. The
+    /// default gives no explanation.
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         let _ = (violation, trace, names);
         Cause::default()
     }
-    /// Why something has not happened, read from the true state of all nodes: the answer, then
-    /// what it follows from. Never a guess; nothing if it has happened, or for a leader if there is
-    /// no such thing. Of itself it says what became of the client's messages.
-    fn why_not(scene: &WorldView<'_, Self>, question: Question) -> Vec<Reason>
+
+    /// Explains why there is no leader, or why an operation has no answer. The first reason answers the
+    /// question, and the others support it.
+    ///
+    /// Derive the reasons from the true state of the nodes, and never guess. Return none if the awaited
+    /// thing has happened, or if the protocol has no leaders. The default says what became of the
+    /// client's messages.
+    fn why_not(view: &WorldView<'_, Self>, question: Question) -> Vec<Reason>
     where
         Self: Sized,
     {
         match question {
             Question::Leader => Vec::new(),
-            Question::Answer(id) => scene.unanswered(id),
+            Question::Answer(id) => view.unanswered(id),
         }
     }
-    /// What else somebody waits for now, in the protocol's own terms, each with its answer.
-    fn waits(scene: &WorldView<'_, Self>) -> Vec<WhyNot>
+
+    /// Anything else that nodes are waiting for now, as questions in the protocol's own terms, each with
+    /// its answer.
+    fn waits(view: &WorldView<'_, Self>) -> Vec<WhyNot>
     where
         Self: Sized,
     {
-        let _ = scene;
+        let _ = view;
         Vec::new()
     }
-    /// The protocol's picture at one instant. By default it is a ring beside the nodes' logs.
+
+    // Pictures
+
+    /// The protocol's picture at one instant. `past` has the notes that [`observe`](Self::observe) has
+    /// taken. The default is a ring of nodes beside their logs.
     fn diagram(view: &WorldView<'_, Self>, past: &Past) -> Diagram
     where
         Self: Sized,
@@ -182,6 +332,7 @@ pub trait Protocol: 'static {
         let _ = (view, past);
         Diagram::default()
     }
+
     /// Takes notes for [`diagram`](Protocol::diagram) after a step that concerned this node.
     /// `events` are the node's events in that step. It is also called once for every node, at the
     /// start and now and then in a long run.
@@ -195,7 +346,14 @@ pub trait Protocol: 'static {
     {
         let _ = (view, node, events, history);
     }
-    /// The latest traced requests, newest first. The page lists them and draws their waterfalls.
+
+    /// A message's name and arguments in a diagram, such as `Accept(4, Y)`.
+    fn label(message: &<Self::Process as Process>::Message) -> Option<Chip> {
+        let _ = message;
+        None
+    }
+
+    /// The latest traced requests, newest first. The playground lists them and draws their waterfalls.
     fn traces(view: &WorldView<'_, Self>) -> Vec<RequestTrace>
     where
         Self: Sized,
@@ -203,21 +361,30 @@ pub trait Protocol: 'static {
         let _ = view;
         Vec::new()
     }
-    /// What comes back when this message reaches a machine whose process was killed or has exited,
-    /// like TCP's "connection refused". A machine that has lost power is always silent.
-    fn connection_refused(
-        message: &<Self::Process as Process>::Message,
-    ) -> Option<<Self::Process as Process>::Message> {
-        let _ = message;
-        None
+
+    // Random scenarios
+
+    /// Hints for generating the protocol's random scenarios. Without them it gets generic ones.
+    const RANDOM_RUNS: Option<&'static RandomRuns> = None;
+
+    /// Adjusts a generic random scenario before its `chaos` line is drawn, for a protocol that needs
+    /// its own workload or has settings that depend on each other. `latency_us` is the longest
+    /// latency, which all other times should scale with.
+    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
+        let _ = (draft, latency_us, rng);
     }
-    /// A message's name and arguments in a diagram, such as `Accept(4, Y)`.
-    fn label(message: &<Self::Process as Process>::Message) -> Option<Chip> {
-        let _ = message;
-        None
+
+    /// Adjusts a random scenario that will demand progress from `core_us` on. The simulator ends its
+    /// own faults by then. This must end those that the protocol injects through parameters, such as
+    /// an error rate of 100%.
+    fn adjust_live_run(draft: &mut Draft, latency_us: u64, core_us: u64) {
+        let _ = (draft, latency_us, core_us);
     }
-    /// For a protocol with [guest nodes](Declaration::has_guests): takes the program from the
-    /// scenario, before any node boots.
+
+    // Guest nodes
+
+    /// For a protocol with [guest nodes](Declaration::has_guests), which run a program that the scenario
+    /// contains: takes that program from the scenario, before any node boots.
     fn load(
         config: &mut <Self::Process as Process>::Config,
         scenario: &Scenario,
@@ -225,6 +392,7 @@ pub trait Protocol: 'static {
     ) {
         let _ = (config, scenario, kernel);
     }
+
     /// For a protocol with guest nodes: lets a process use state that all processes share, after
     /// each of its handlers. That state is kept in the checker, so that a checkpoint copies it.
     fn coordinate(
@@ -235,7 +403,9 @@ pub trait Protocol: 'static {
     ) {
         let _ = (id, process, checker, kernel);
     }
-    /// For a protocol with guest nodes: takes what a process has done in its last handler.
+
+    /// For a protocol with guest nodes: takes what the process has done in its last handler, apart from
+    /// its effects.
     fn activity(process: &mut Self::Process) -> Activity<Self>
     where
         Self: Sized,
@@ -243,6 +413,7 @@ pub trait Protocol: 'static {
         let _ = process;
         Activity::default()
     }
+
     /// For a protocol with guest nodes: the content of a message, which its events show.
     fn body(message: &<Self::Process as Process>::Message) -> Option<Rc<str>> {
         let _ = message;
@@ -252,17 +423,18 @@ pub trait Protocol: 'static {
     crate::released::former_methods!(Protocol);
 }
 
-/// A protocol with its types erased.
+/// A [`Protocol`] with its types erased, so that different protocols fit in one list. `Run::among`
+/// takes such a list and picks the protocol that a scenario names.
 #[derive(Clone, Copy)]
 pub struct Registered {
-    /// What it declares.
+    /// The protocol's declaration.
     pub declaration: &'static Declaration,
-    /// Its processes, none of them started.
+    /// Creates the protocol's nodes for one run. None of them has booted yet.
     pub cast: fn(&Setup) -> Box<dyn Members>,
 }
 
 impl Registered {
-    /// Registers a protocol, built in or your own.
+    /// The entry for the protocol `P`.
     pub const fn of<P: Protocol<Process: Clone>>() -> Registered {
         Registered {
             declaration: P::DECLARATION,
@@ -271,18 +443,18 @@ impl Registered {
     }
 }
 
-/// Why a violation came about.
+/// The cause of a violation, as [`Protocol::explain`] finds it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cause {
-    /// One sentence.
+    /// The explanation, in one sentence. It is empty if there is none.
     pub sentence: String,
-    /// When it began, µs.
+    /// The virtual time at which things began to go wrong, in microseconds.
     pub time_us: Option<u64>,
-    /// Messages that did it (from, to).
+    /// The messages to blame, each as the IDs of its sender and its receiver.
     pub arrows: Vec<(u16, u16)>,
 }
 
-/// Roles of a run's nodes: servers, then services, then clients.
+/// The role of the node with this index. Servers come first, then services, then clients.
 pub fn role_at(index: usize, servers: u16, services: u16) -> Role {
     match index {
         _ if index < usize::from(servers) => Role::Server,
