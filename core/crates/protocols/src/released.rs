@@ -136,3 +136,11 @@ kind_numbers! { raft_kind from 0:
     REDIRECT PRE_VOTE_REQUEST PRE_VOTE_GRANTED PRE_VOTE_REFUSED TIMEOUT_NOW SNAPSHOT RECEIVED
     INSTALLED
 }
+
+#[doc(hidden)]
+impl crate::kit::Services {
+    #[deprecated(note = "renamed to `index_of`")]
+    pub fn place(&self, letter: char, node: crate::kit::NodeId) -> Option<usize> {
+        self.index_of(letter, node)
+    }
+}

@@ -6,8 +6,9 @@ use alloc::vec::Vec;
 
 /// The machine that a process runs on: its identity, clocks, position on disk and random numbers.
 ///
-/// The simulator keeps one for each node. You can also use one to run a process in a unit test or over
-/// a real network, as the example of [`Process`] does. You then take over the simulator's duties:
+/// The simulator keeps one for each node. You can also use one to run a process in a unit test or
+/// over a real network, as the example of [`Process`] does. You then take over the simulator's
+/// duties:
 ///
 /// 1. Set the clocks, and call a handler through [`run`](Host::run).
 /// 2. Append the records that it writes to the disk, in order, and set the timers that it asks for.
@@ -45,8 +46,9 @@ pub struct Host {
 }
 
 impl Host {
-    /// A machine with an empty disk and both clocks at 0. It is a server if `id` is below `servers`,
-    /// and otherwise a client. Hosts with the same `seed` and `id` draw the same random numbers.
+    /// A machine with an empty disk and both clocks at 0. It is a server if `id` is below
+    /// `servers`, and otherwise a client. Hosts with the same `seed` and `id` draw the same random
+    /// numbers.
     pub fn new(id: NodeId, servers: u16, seed: u64) -> Host {
         Host::keyed(id, servers, seed, id.0.into())
     }
@@ -79,8 +81,8 @@ impl Host {
         handler(&mut Context::new(self, effects))
     }
 
-    /// Like [`run`](Host::run), but appends records directly to the write buffer `records` instead of
-    /// producing `Effect::Write`. Use it if the order of writes among the other effects does not
+    /// Like [`run`](Host::run), but appends records directly to the write buffer `records` instead
+    /// of producing `Effect::Write`. Use it if the order of writes among the other effects does not
     /// matter. After an `Effect::Exit`, truncate the buffer to its length before the call.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn run_writing<P: Process, T>(

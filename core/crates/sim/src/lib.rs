@@ -1,6 +1,6 @@
-//! A deterministic simulator of networks, disks and clocks. It contains no protocol: you supply one,
-//! and a *scenario*, a short text with a seed, says what happens to it. The same scenario gives the
-//! same run on every machine.
+//! A deterministic simulator of networks, disks and clocks. It contains no protocol: you supply
+//! one, and a *scenario*, a short text with a seed, says what happens to it. The same scenario
+//! gives the same run on every machine.
 //!
 //! | To | Read |
 //! |---|---|
@@ -12,8 +12,8 @@
 //! | Step through a simulation | [`World`](world::World) |
 //!
 //! Most programs use these modules through the crate `happens-before`, and so do the examples here.
-//! That crate adds the `kit`, whose macros write the repetitive parts of a protocol, and `Run`, which
-//! builds a world from a scenario.
+//! That crate adds the `kit`, whose macros write the repetitive parts of a protocol, and `Run`,
+//! which builds a world from a scenario.
 #![no_std]
 #![forbid(unsafe_code)]
 extern crate alloc;

@@ -11,14 +11,23 @@ use super::{
 /// The records on a node's disk at boot, oldest first. See [`replay`](super::replay).
 pub type Disk<'a, 'b, R> = &'a mut dyn Iterator<Item = Stored<'b, R>>;
 
-/// One kind of node in the protocol whose node type is `N`. It does no I/O itself: it asks the
-/// context to send, write and set timers.
+/// One kind of node, such as a server or a client, in the protocol whose node type is `N`.
+///
+/// The simulator runs a single [`Process`] type for all nodes of a protocol.
+/// [`nodes!`](crate::nodes) defines that type as an enum of actors, and forwards each call to the
+/// actor that the node runs. So the methods here are those of `Process`, whose documentation
+/// explains the model. Only [`boot`](Actor::boot) and [`on_message`](Actor::on_message) are
+/// required.
+///
+/// An actor does no I/O itself: it asks the [`Context`] to send, write and set timers. The
+/// [kit's documentation](super#a-complete-protocol) has an example.
 #[allow(unused_variables)]
 pub trait Actor<N: Process>: Sized {
-    /// The nodes that run this actor.
+    /// The role of the nodes that run this actor, unless it overrides [`runs_on`](Actor::runs_on).
     const ROLE: Role = Role::Server;
 
-    /// Whether this node runs this actor. The first actor in `nodes!` that says yes is booted.
+    /// Whether the node of `cx` runs this actor. The first actor in `nodes!` that says yes is
+    /// booted.
     fn runs_on(config: &N::Config, cx: &Context<N>) -> bool {
         cx.role() == Self::ROLE
     }
@@ -33,23 +42,26 @@ pub trait Actor<N: Process>: Sized {
         cx: &mut Context<N>,
     ) -> Result<Self, BootError>;
 
-    /// A message arrives.
+    /// Handles a message from the node `from`.
     fn on_message(&mut self, from: NodeId, message: &N::Message, cx: &mut Context<N>);
 
-    /// A timer fires.
+    /// Handles a timer that has fired.
     fn on_timer(&mut self, timer: N::Timer, cx: &mut Context<N>) {}
 
-    /// The workload gives a client an operation.
+    /// Handles a new operation from the workload. Only clients get this call; see
+    /// [`Process::on_request`].
     fn on_request(&mut self, id: RequestId, request: &N::Request, cx: &mut Context<N>) {}
 
-    /// An operator gives a command, which `at` of the [`commands!`](crate::commands) enum decodes.
-    /// The arguments are node indexes and numbers.
+    /// Handles an operator's command. Decode `command` with `at` of your
+    /// [`commands!`](crate::commands) enum. Each argument is a node's ID or a plain number.
     fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context<N>) {}
 
-    /// A scenario has changed a [live](super::Param::live) parameter.
+    /// Takes the new configuration after a scenario has changed a [live](super::Param::live)
+    /// parameter.
     fn reconfigure(&mut self, config: &Rc<N::Config>, cx: &mut Context<N>) {}
 
-    /// All records up to `upto` are on disk.
+    /// Called when all records up to `upto` are synced. Messages that wait for the disk through
+    /// `after` need no code here.
     fn on_synced(&mut self, upto: WriteId, cx: &mut Context<N>) {}
 
     /// A sync has failed, so the records from `from` on may be lost. A later sync cannot be trusted
@@ -68,13 +80,14 @@ pub trait Actor<N: Process>: Sized {
         Inspection::default()
     }
 
-    /// `inspect` without the fields. It is read in every frame; override it if they are expensive.
+    /// Like [`inspect`](Actor::inspect), but it may leave out the fields. It is read in every
+    /// frame, so override it if they are expensive.
     fn summary(&self) -> Inspection<N::Timer> {
         self.inspect()
     }
 
-    /// The last `most` entries of the node's log, for the log table.
-    fn cells(&self, most: usize) -> Cells {
+    /// The last `count_max` entries of the node's log, for the log table.
+    fn cells(&self, count_max: usize) -> Cells {
         Cells::default()
     }
 
@@ -129,8 +142,8 @@ impl<N: Process, A: Actor<N>> Actor<N> for Box<A> {
     fn summary(&self) -> Inspection<N::Timer> {
         A::summary(self)
     }
-    fn cells(&self, most: usize) -> Cells {
-        A::cells(self, most)
+    fn cells(&self, count_max: usize) -> Cells {
+        A::cells(self, count_max)
     }
     fn share_with(&mut self, earlier: &Self) {
         A::share_with(self, earlier);
@@ -140,8 +153,63 @@ impl<N: Process, A: Actor<N>> Actor<N> for Box<A> {
     }
 }
 
-/// Declares a protocol's node type: an enum with one [`Actor`](crate::kit::Actor) in each variant,
-/// followed by an `impl Process` with only the associated types. The macro writes the methods.
+/// Declares a protocol's node type: an enum with one [`Actor`](crate::kit::Actor) in each variant.
+///
+/// Follow the enum with an `impl Process` that has only the associated types; the macro writes the
+/// methods. A node boots as the first variant whose actor
+/// [`runs_on`](crate::kit::Actor::runs_on) it. Box an actor that is much larger than the others.
+///
+/// ```
+/// use happens_before::host::Host;
+/// use happens_before::kit::*;
+/// # #[derive(Clone, Debug, Hash)]
+/// # struct Message;
+/// # impl Wire for Message {
+/// #     fn kind(&self) -> u8 { 0 }
+/// # }
+///
+/// nodes! {
+///     enum Node {
+///         Server(Server),
+///         Reader(Reader),
+///     }
+///     impl Process for Node {
+///         type Message = Message;
+///         type Record = ();
+///         type Request = UnitRequest;
+///         type Response = Done;
+///         type Timer = ();
+///         type Config = ();
+///     }
+/// }
+///
+/// struct Server;
+///
+/// impl Actor<Node> for Server {
+///     fn boot(_: &Rc<()>, _: Disk<()>, _: &mut Context<Node>) -> Result<Self, BootError> {
+///         Ok(Server)
+///     }
+///
+///     fn on_message(&mut self, _: NodeId, _: &Message, _: &mut Context<Node>) {}
+/// }
+///
+/// struct Reader;
+///
+/// impl Actor<Node> for Reader {
+///     const ROLE: Role = Role::Client;
+///
+///     fn boot(_: &Rc<()>, _: Disk<()>, _: &mut Context<Node>) -> Result<Self, BootError> {
+///         Ok(Reader)
+///     }
+///
+///     fn on_message(&mut self, _: NodeId, _: &Message, _: &mut Context<Node>) {}
+/// }
+///
+/// // With three servers, the fourth node is a client.
+/// let mut host = Host::new(NodeId(3), 3, 0);
+/// let node = host.run(&mut Vec::new(), |cx| Node::boot(cx, &Rc::new(()), &mut [].into_iter()));
+/// assert!(matches!(node, Ok(Node::Reader(_))));
+/// ```
 #[macro_export]
 macro_rules! nodes {
     (
@@ -195,15 +263,28 @@ macro_rules! nodes {
                 $crate::dispatch!(self, [$($variant)+], on_request(id, request, cx))
             }
 
-            fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut $crate::kit::Context<Self>) {
+            fn on_command(
+                &mut self,
+                command: u8,
+                arguments: &[u64],
+                cx: &mut $crate::kit::Context<Self>,
+            ) {
                 $crate::dispatch!(self, [$($variant)+], on_command(command, arguments, cx))
             }
 
-            fn reconfigure(&mut self, config: &$crate::kit::Rc<Self::Config>, cx: &mut $crate::kit::Context<Self>) {
+            fn reconfigure(
+                &mut self,
+                config: &$crate::kit::Rc<Self::Config>,
+                cx: &mut $crate::kit::Context<Self>,
+            ) {
                 $crate::dispatch!(self, [$($variant)+], reconfigure(config, cx))
             }
 
-            fn on_disk(&mut self, event: $crate::kit::DiskEvent, cx: &mut $crate::kit::Context<Self>) {
+            fn on_disk(
+                &mut self,
+                event: $crate::kit::DiskEvent,
+                cx: &mut $crate::kit::Context<Self>,
+            ) {
                 match event {
                     $crate::kit::DiskEvent::Durable(upto) => {
                         $crate::dispatch!(self, [$($variant)+], on_synced(upto, cx))
@@ -226,8 +307,8 @@ macro_rules! nodes {
                 $crate::dispatch!(self, [$($variant)+], summary())
             }
 
-            fn cells(&self, most: usize) -> $crate::kit::Cells {
-                $crate::dispatch!(self, [$($variant)+], cells(most))
+            fn cells(&self, count_max: usize) -> $crate::kit::Cells {
+                $crate::dispatch!(self, [$($variant)+], cells(count_max))
             }
 
             fn share_with(&mut self, earlier: &Self) {

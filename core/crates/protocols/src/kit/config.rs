@@ -16,7 +16,7 @@ pub const fn secs(seconds: u64) -> u64 {
 }
 
 /// How random runs set a duration. Each run draws its own network latency, so a timeout has to
-/// scale with it.
+/// scale with it. Only built-in protocols are varied in this way; in your own crate, use `Fixed`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Scale {
@@ -46,23 +46,26 @@ pub enum Scale {
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Sample {
-    /// One of these is picked.
+    /// The values to pick from.
     pub values: &'static [u64],
-    /// So many random numbers are skipped first.
+    /// How many random numbers to skip before picking.
     pub skip: u8,
 }
 
-/// A parameter's declaration, and how random runs vary it. They always vary a choice.
+/// A parameter in [`config!`](crate::config): its declaration, and how random runs vary it.
+///
+/// Make one with [`duration`], [`duration_range`], [`count`], [`switch`] or [`choice`]. The random
+/// runs of a built-in protocol always vary its switches and choices.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Param {
     /// What scenarios, the page and the docs see.
     pub declared: Parameter,
-    /// For a duration.
+    /// How random runs set it, if it is a duration.
     pub scale: Scale,
-    /// For a count.
+    /// How random runs choose it, if it is a count. Without this it keeps its default.
     pub sample: Option<Sample>,
-    /// Scenarios can change it during a run.
+    /// Whether scenarios can change it during a run.
     pub is_live: bool,
 }
 
@@ -82,7 +85,8 @@ impl Param {
         self.sampled_after(0, values)
     }
 
-    /// The same after skipping some random numbers, to keep the runs of existing seeds.
+    /// Like [`sampled_from`](Param::sampled_from), but skips some random numbers first, so that
+    /// existing seeds keep their runs.
     pub const fn sampled_after(self, skip: u8, values: &'static [u64]) -> Param {
         Param { sample: Some(Sample { values, skip }), ..self }
     }
@@ -94,8 +98,8 @@ impl Param {
     }
 
     /// Replaces the largest value allowed.
-    pub const fn at_most(mut self, most: u64) -> Param {
-        self.declared.range.1 = most;
+    pub const fn at_most(mut self, max: u64) -> Param {
+        self.declared.range.1 = max;
         self
     }
 }
@@ -104,7 +108,7 @@ const fn ends(range: RangeInclusive<u64>) -> (u64, u64) {
     (*range.start(), *range.end())
 }
 
-/// A duration, for a `u64` of microseconds.
+/// A parameter that is a duration, for a field of type `u64` in microseconds.
 pub const fn duration(
     name: &'static str,
     default_us: u64,
@@ -116,7 +120,7 @@ pub const fn duration(
     Param::new(parameter(name, Unit::Duration, default, ends(allowed_us), about), scale)
 }
 
-/// A range of durations, for a `(u64, u64)` of microseconds.
+/// A parameter that is a range of durations, for a field of type `(u64, u64)` in microseconds.
 pub const fn duration_range(
     name: &'static str,
     default_us: RangeInclusive<u64>,
@@ -128,7 +132,7 @@ pub const fn duration_range(
     Param::new(declared, scale)
 }
 
-/// A number, for any unsigned integer that holds the allowed values.
+/// A parameter that is a number, for a field of any unsigned type that holds the allowed values.
 pub const fn count(
     name: &'static str,
     default: u64,
@@ -138,7 +142,7 @@ pub const fn count(
     Param::new(parameter(name, Unit::Count, (default, default), ends(allowed), about), Scale::Fixed)
 }
 
-/// `off` or `on`, for a `bool`. The default is `off`.
+/// A parameter that is `off` or `on`, for a field of type `bool`. The default is `off`.
 pub const fn switch(name: &'static str, about: &'static str) -> Param {
     Param::new(crate::declare::choice(name, OFF_ON, about), Scale::Fixed)
 }
@@ -153,13 +157,13 @@ pub const fn choice(
     Param::new(crate::declare::choice(name, Unit::Choice(words), about), Scale::Fixed)
 }
 
-/// The first parameter of a [`RetryPolicy`].
+/// The parameter `client-timeout`, the first of the two that set a [`RetryPolicy`] field.
 pub const fn client_timeout(default_us: u64) -> Param {
     let about = "How long a client waits for a reply before it retries.";
     duration("client-timeout", default_us, ms(1)..=secs(60), Scale::ClientTimeouts(1), about)
 }
 
-/// The second parameter of a [`RetryPolicy`].
+/// The parameter `client-tries`, the second of the two that set a [`RetryPolicy`] field.
 pub const fn client_tries(default: u64) -> Param {
     count(
         "client-tries",
@@ -176,7 +180,7 @@ pub type FirstServers = Vec<Option<NodeId>>;
 pub trait Setting {
     /// How many parameters it is made of.
     const PARAMETERS: usize = 1;
-    /// Builds it from those parameters' values, each a lowest and a highest.
+    /// Builds it from those parameters' values, which have the form of [`Setup::parameters`].
     fn read(values: &[(u64, u64)], setup: &Setup) -> Self;
 }
 
@@ -268,8 +272,29 @@ pub const fn with_live<const N: usize>(
     table
 }
 
-/// The `orders` of a declaration whose configuration has [live](crate::kit::Param::live) parameters.
-/// The second argument is the table of its operator commands, if it has any.
+/// Builds the `orders` of a declaration whose configuration has [live](crate::kit::Param::live)
+/// parameters, which a scenario can change during a run.
+///
+/// If the protocol also has operator [`commands!`](crate::commands), pass their `TABLE` as a second
+/// argument.
+///
+/// ```
+/// use happens_before::kit::*;
+///
+/// config! {
+///     struct Config {
+///         batch: u32 = count("batch", 10, 1..=100, "The size of a batch.").live(),
+///     }
+/// }
+///
+/// const QUEUE: Declaration = Declaration {
+///     parameters: Config::TABLE,
+///     orders: live_commands!(Config),
+///     ..Declaration::minimal("queue", &[])
+/// };
+///
+/// assert!(QUEUE.is_live("batch")); // allows `at 5s set batch 50`
+/// ```
 #[macro_export]
 macro_rules! live_commands {
     ($config:ty) => {
@@ -284,8 +309,39 @@ macro_rules! live_commands {
     }};
 }
 
-/// Declares a configuration struct. A field is followed by `=` and the parameter that sets it, or
-/// by several separated by `;`. Fields of type `Rules` and `FirstServers` need none.
+/// Declares a protocol's configuration: a struct whose fields a scenario can `set`.
+///
+/// Each field is followed by `=` and the [`Param`](crate::kit::Param) that sets it, or by several
+/// separated by `;`. Fields of type [`Rules`](crate::kit::Rules) and
+/// [`FirstServers`](crate::kit::FirstServers) need none. Put `TABLE` in the declaration's
+/// `parameters`, and return `Config::new(setup)` from
+/// [`Protocol::config`](crate::kit::Protocol::config).
+///
+/// ```
+/// use happens_before::kit::*;
+///
+/// config! {
+///     struct Config {
+///         heartbeat_us: u64 = duration("heartbeat", ms(50), ms(1)..=secs(10), Scale::Fixed,
+///             "The time between heartbeats."),
+///         has_pre_vote: bool = switch("pre-vote", "Whether candidates poll before an election."),
+///         retry: RetryPolicy = client_timeout(ms(150)); client_tries(20),
+///         first_servers: FirstServers,
+///     }
+/// }
+///
+/// // The simulator builds this from the scenario. Here, every parameter has its default.
+/// let setup = Setup {
+///     servers: 3,
+///     services: 0,
+///     clients: 0,
+///     parameters: Config::TABLE.iter().map(|parameter| parameter.default).collect(),
+///     rules_off: 0,
+///     first_servers: Vec::new(),
+/// };
+/// let config = Config::new(&setup);
+/// assert_eq!((config.heartbeat_us, config.has_pre_vote, config.retry.tries), (50_000, false, 20));
+/// ```
 #[macro_export]
 macro_rules! config {
     (
@@ -332,7 +388,28 @@ macro_rules! config {
     };
 }
 
-/// Declares the values of a [`choice`](crate::kit::choice). Each row is the word in a scenario.
+/// Declares the values of a [`choice`](crate::kit::choice) parameter. Each row is the value's word
+/// in a scenario, and the first is the default.
+///
+/// ```
+/// use happens_before::kit::*;
+///
+/// choices! {
+///     enum Reads {
+///         Log = "log",
+///         Lease = "lease",
+///     }
+/// }
+///
+/// config! {
+///     struct Config {
+///         // A scenario says `set reads lease`.
+///         reads: Reads = choice("reads", Reads::TABLE, "How the leader serves reads."),
+///     }
+/// }
+///
+/// assert_eq!(Reads::TABLE, ["log", "lease"]);
+/// ```
 #[macro_export]
 macro_rules! choices {
     ($(#[$meta:meta])* $vis:vis enum $name:ident $variants:tt) => {

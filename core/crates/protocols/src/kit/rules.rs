@@ -3,7 +3,8 @@
 use super::{Bug, Declared};
 use core::marker::PhantomData;
 
-/// The rules of `R` that are on in a run.
+/// The rules that are on in a run. `R` is an enum made by [`rules!`](crate::rules), and a field of
+/// this type in [`config!`](crate::config) is filled in from the scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules<R>(u32, PhantomData<R>);
 
@@ -51,7 +52,26 @@ pub const fn with_masks<const N: usize>(mut bugs: [Bug; N]) -> [Bug; N] {
     bugs
 }
 
-/// Declares a protocol's switchable rules, with [`bug`](crate::kit::bug) rows.
+/// Declares the safety rules that a scenario can switch off, with [`bug`](crate::kit::bug) rows.
+///
+/// Each variant names a rule, and its row describes the bug that a run without the rule has. A
+/// scenario asks for that run with `protocol NAME with bug forget-vote`. Put `TABLE` in the
+/// declaration's `bugs`. A protocol can have up to 32 rules.
+///
+/// ```
+/// use happens_before::kit::*;
+///
+/// rules! {
+///     enum Rule {
+///         VoteOnDisk = bug("forget-vote", "Keep votes on disk", "A node votes twice.", "§5.2"),
+///         CompareLogs = bug("any-log", "Compare logs", "A stale node is elected.", "§5.4.1"),
+///     }
+/// }
+///
+/// let rules = Rules::<Rule>::without(Rule::VoteOnDisk.row().rule);
+/// assert!(!rules.is_on(Rule::VoteOnDisk));
+/// assert!(rules.is_on(Rule::CompareLogs));
+/// ```
 #[macro_export]
 macro_rules! rules {
     ($($item:tt)*) => {

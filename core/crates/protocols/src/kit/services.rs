@@ -15,8 +15,8 @@ impl Services {
         let (mut next, end) = (setup.servers, setup.servers + setup.services);
         let mut kinds = Vec::new();
         for service in declaration.services {
-            let counted = counting_parameter(declaration, service);
-            let count = counted.map_or(1, |place| setup.parameters[place].0 as u16);
+            let parameter = counting_parameter(declaration, service);
+            let count = parameter.map_or(1, |index| setup.parameters[index].0 as u16);
             let first = next;
             next = (next + count).min(end);
             kinds.push((service.prefix, first..next));
@@ -24,14 +24,15 @@ impl Services {
         Services(kinds)
     }
 
-    /// The nodes of the service with this letter.
+    /// The nodes of the service whose names start with this letter, such as `k` for k1 and k2.
     pub fn all(&self, letter: char) -> impl ExactSizeIterator<Item = NodeId> + Clone + use<> {
         let service = self.0.iter().find(|(prefix, _)| *prefix == letter);
         service.map_or(0..0, |(_, ids)| ids.clone()).map(NodeId)
     }
 
-    /// A node's place, from 0, among those of the service with this letter.
-    pub fn place(&self, letter: char, node: NodeId) -> Option<usize> {
+    /// A node's index, from 0, among the nodes of the service with this letter, if it is one of
+    /// them.
+    pub fn index_of(&self, letter: char, node: NodeId) -> Option<usize> {
         self.all(letter).position(|id| id == node)
     }
 }

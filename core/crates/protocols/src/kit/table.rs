@@ -3,7 +3,20 @@
 
 use super::{AdminCommand, Argument, CheckInfo, CommandArgument, Family, Operation, StateKind};
 
-/// An enum made by one of the kit's macros.
+/// An enum made by one of the kit's macros. Each variant stands for one row of a table in the
+/// protocol's [`Declaration`](super::Declaration).
+///
+/// Every such enum is `Copy`, `Debug`, `Eq` and `Hash`, and has these items of its own:
+///
+/// | Item | Meaning |
+/// |---|---|
+/// | `TABLE` | The rows, for the declaration |
+/// | `ALL` | The variants, in order |
+/// | `variant.index()` | The variant's position in the table |
+/// | `at(index)` | The variant at that position, if there is one |
+/// | `variant.row()` | The variant's row |
+///
+/// Add new variants last, because the digests of existing runs depend on the positions.
 pub trait Declared: Copy + 'static {
     /// What the declaration says about each variant.
     type Row: 'static;
@@ -115,8 +128,28 @@ macro_rules! table {
     };
 }
 
-/// Declares the events that a protocol emits, with [`event`](crate::kit::event) rows. Scenarios
-/// name them in `when` lines.
+/// Declares the events that a protocol emits, with [`event`](crate::kit::event) rows.
+///
+/// An event marks a moment in the trace. Scenarios react to it with lines such as
+/// `when elected say "{node} leads term {term}."`. Put `TABLE` in the declaration's `events`. The
+/// enum's function `of` recognises its variants in a [`TraceEvent`](crate::kit::TraceEvent).
+///
+/// ```
+/// use happens_before::kit::*;
+///
+/// events! {
+///     enum Event {
+///         Vote = event("vote", &[Field::Node, Field::To], "A node grants its vote.", "§5.2"),
+///         Elected = event("elected", &[Field::Node, Field::Term], "A candidate wins.", "§5.2"),
+///     }
+/// }
+///
+/// fn grant_vote<P: Process>(candidate: NodeId, term: u64, cx: &mut Context<P>) {
+///     cx.emit(Event::Vote, Some(candidate), term, 0);
+/// }
+///
+/// assert_eq!(Event::TABLE[1].name, "elected");
+/// ```
 #[macro_export]
 macro_rules! events {
     ($(#[$meta:meta])* $vis:vis enum $name:ident $variants:tt) => {
@@ -133,6 +166,22 @@ macro_rules! events {
 }
 
 /// Declares the states that a node can be in, with [`state`](crate::kit::state) rows.
+///
+/// Put `TABLE` in the declaration's `states`. For [`Actor::status`](crate::kit::Actor::status),
+/// each variant has `in_epoch(epoch)`, and `status()` for a node without an epoch.
+///
+/// ```
+/// use happens_before::kit::*;
+///
+/// states! {
+///     enum State {
+///         Follower = state("follower", Family::Follows),
+///         Leader = state("leader", Family::Leads).labelled(),
+///     }
+/// }
+///
+/// assert_eq!(State::Leader.in_epoch(3), NodeStatus { state: 1, epoch: 3 });
+/// ```
 #[macro_export]
 macro_rules! states {
     ($(#[$meta:meta])* $vis:vis enum $name:ident $variants:tt) => {
@@ -153,9 +202,33 @@ macro_rules! states {
     };
 }
 
-/// Declares a protocol's checks, with [`invariant`](crate::kit::invariant) rows. The simulator
-/// itself judges a row made by `CheckInfo::linearizable`. The macro adds a last variant,
-/// `Assertions`, for failures of `cx.ensure`.
+/// Declares a protocol's checks, with [`invariant`](crate::kit::invariant) rows.
+///
+/// Your [`Checker`](crate::kit::Checker) judges the invariants. The simulator itself judges a row
+/// made by [`CheckInfo::linearizable`](crate::kit::CheckInfo::linearizable), and the last variant,
+/// `Assertions`, which the macro adds for failures of `cx.ensure`. Put `TABLE` in the declaration's
+/// `checks`.
+///
+/// | Method of a variant | Result |
+/// |---|---|
+/// | `violated_at(node, statement)` | A [`Violation`](crate::kit::Violation), for the checker to report |
+/// | `promised(settings, timing)` | A [`Promise`](crate::kit::Promise), for the declaration's `promises` |
+/// | `only_if(parameter, words)` | A [`Conditional`](crate::kit::Conditional), for its `conditional` |
+///
+/// ```
+/// use happens_before::kit::*;
+///
+/// checks! {
+///     enum Invariant {
+///         OneLeader = invariant("One leader per term", "Election safety"),
+///         Linearizable = CheckInfo::linearizable("Clients see one copy"),
+///     }
+/// }
+///
+/// let violation = Invariant::OneLeader.violated_at(NodeId(1), "Term 3 has two leaders.".into());
+/// assert_eq!(Invariant::at(violation.check), Some(Invariant::OneLeader));
+/// assert_eq!(Invariant::ALL.last(), Some(&Invariant::Assertions));
+/// ```
 #[macro_export]
 macro_rules! checks {
     (
@@ -202,6 +275,24 @@ macro_rules! checks {
 }
 
 /// Declares what clients can ask for, with [`operation`](crate::kit::operation) rows.
+///
+/// Scenarios use these words in lines such as `at 1s c1 add x 5`. Put `TABLE` in the declaration's
+/// `operations`, and use the enum's function `of` in
+/// [`Protocol::request`](crate::kit::Protocol::request).
+///
+/// ```
+/// use happens_before::kit::*;
+///
+/// operations! {
+///     enum Op {
+///         Add = operation("add", &[Argument::Key, Argument::Value], "Adds to a counter."),
+///         Read = operation("read", &[Argument::Key], "Reads a counter."),
+///     }
+/// }
+///
+/// let call = OperationCall { name: "read".into(), arguments: vec!["x".into()] };
+/// assert_eq!(Op::of(&call), Some(Op::Read));
+/// ```
 #[macro_export]
 macro_rules! operations {
     ($(#[$meta:meta])* $vis:vis enum $name:ident $variants:tt) => {
@@ -217,7 +308,25 @@ macro_rules! operations {
     };
 }
 
-/// Declares what an operator can `tell` a server, with [`command`](crate::kit::command) rows.
+/// Declares what an operator can tell a server, with [`command`](crate::kit::command) rows.
+///
+/// Scenarios use these words in lines such as `at 1s tell n1 transfer n3`. Put `TABLE` in the
+/// declaration's `orders`, and use the enum's function `at` in
+/// [`Actor::on_command`](crate::kit::Actor::on_command).
+///
+/// ```
+/// use happens_before::kit::*;
+///
+/// commands! {
+///     enum Admin {
+///         Resign = command("resign", &[], "Step down", "The leader steps down."),
+///         Transfer = command("transfer", &[CommandArgument::Node], "Hand over to {n}",
+///             "The leader hands over to another server."),
+///     }
+/// }
+///
+/// assert_eq!(Admin::at(1), Some(Admin::Transfer));
+/// ```
 #[macro_export]
 macro_rules! commands {
     ($($item:tt)*) => {
@@ -225,9 +334,33 @@ macro_rules! commands {
     };
 }
 
-/// Declares the kinds of message apart from the message type, with
-/// [`message`](crate::kit::message) rows. Use it when one variant has several kinds, as Raft's
-/// AppendEntries does; otherwise use [`messages!`](crate::messages).
+/// Declares the kinds of message apart from the message type, with [`message`](crate::kit::message)
+/// rows.
+///
+/// Use it when one variant has several kinds, as Raft's AppendEntries does; otherwise use
+/// [`messages!`](crate::messages). Put `TABLE` in the declaration's `messages`.
+///
+/// ```
+/// use happens_before::kit::*;
+///
+/// #[derive(Clone, Debug, Hash)]
+/// struct AppendEntries(Vec<u64>);
+///
+/// message_kinds! {
+///     enum Kind {
+///         Append = message("append", Symbol::Carry, "entry"),
+///         Heartbeat = message("heartbeat", Symbol::Pulse, "heartbeat"),
+///     }
+/// }
+///
+/// impl Wire for AppendEntries {
+///     fn kind(&self) -> u8 {
+///         if self.0.is_empty() { Kind::Heartbeat.index() } else { Kind::Append.index() }
+///     }
+/// }
+///
+/// assert_eq!(Kind::at(AppendEntries(Vec::new()).kind()), Some(Kind::Heartbeat));
+/// ```
 #[macro_export]
 macro_rules! message_kinds {
     ($($item:tt)*) => {
@@ -235,8 +368,31 @@ macro_rules! message_kinds {
     };
 }
 
-/// Declares a message type whose variants each have a [`message`](crate::kit::message) row. It
-/// also defines `Kind`, an enum of the same variants without their fields.
+/// Declares a message type whose variants each have a [`message`](crate::kit::message) row.
+///
+/// A row gives the message's name in scenarios, its symbol in pictures and its label in the legend.
+/// The macro also defines `Kind`, an enum of the same variants without their fields. Put
+/// `Kind::TABLE` in the declaration's `messages`.
+///
+/// ```
+/// use happens_before::kit::*;
+///
+/// messages! {
+///     #[derive(Clone, Debug, Hash)]
+///     enum Message {
+///         Ping { round: u64 } = message("ping", Symbol::Ask, "ping"),
+///         Pong(u64) = message("pong", Symbol::Grant, "answer"),
+///     }
+/// }
+///
+/// impl Wire for Message {
+///     fn kind(&self) -> u8 {
+///         Kind::of(self).index()
+///     }
+/// }
+///
+/// assert_eq!(Kind::of(&Message::Pong(7)).row().name, "pong");
+/// ```
 #[macro_export]
 macro_rules! messages {
     (

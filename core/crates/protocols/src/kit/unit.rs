@@ -1,5 +1,5 @@
 //! Requests whose only result is that they were carried out, for protocols that replicate no state
-//! machine. Their own checks judge such protocols, not the clients' history.
+//! machine. Such a protocol is judged by its own checks, not by the clients' history.
 
 use crate::machine::{Machine, Text};
 use crate::scenario::ast::OperationCall;
@@ -7,38 +7,45 @@ use alloc::string::{String, ToString};
 use core::fmt::{self, Display};
 
 /// The older name of [`NoMachine`].
+#[doc(hidden)]
 pub use NoMachine as Errands;
 /// The older name of [`UnitRequest`].
+#[doc(hidden)]
 pub use UnitRequest as Errand;
 
-/// An operation by its word, with what is said by it.
+/// A client operation that has no result but [`Done`], such as `broadcast hello`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct UnitRequest {
-    /// The word in the text.
+    /// The operation's name in the scenario.
     pub word: Text,
-    /// Its argument, or else a fresh number that tells it from all others.
+    /// Its argument. If it has none, this is a unique number that tells it from other requests.
     pub said: Text,
-    /// Whether it takes an argument.
-    speaks: bool,
+    /// Whether the operation takes an argument, which is then displayed after its name.
+    takes_argument: bool,
 }
 
 impl UnitRequest {
-    /// An operation with an argument, if `speaks`; `fresh` stands for one left out.
-    pub fn parse(call: &OperationCall, fresh: u64, speaks: bool) -> UnitRequest {
-        let said: Option<&String> = call.arguments.first().filter(|_| speaks);
-        let said = said.cloned().unwrap_or_else(|| fresh.to_string());
-        UnitRequest { word: call.name.as_str().into(), said: said.as_str().into(), speaks }
+    /// The request for a call, as [`Protocol::request`](super::Protocol::request) needs it. `fresh`
+    /// replaces the argument if the call leaves it out or the operation takes none.
+    pub fn parse(call: &OperationCall, fresh: u64, takes_argument: bool) -> UnitRequest {
+        let argument: Option<&String> = call.arguments.first().filter(|_| takes_argument);
+        let argument = argument.cloned().unwrap_or_else(|| fresh.to_string());
+        UnitRequest {
+            word: call.name.as_str().into(),
+            said: argument.as_str().into(),
+            takes_argument,
+        }
     }
 }
 
 impl Display for UnitRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.word)?;
-        if self.speaks { write!(f, " {}", self.said) } else { Ok(()) }
+        if self.takes_argument { write!(f, " {}", self.said) } else { Ok(()) }
     }
 }
 
-/// It was done.
+/// The answer to a [`UnitRequest`]. It is displayed as "ok".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Done;
 
@@ -48,7 +55,8 @@ impl Display for Done {
     }
 }
 
-/// A machine without a state: it allows every history.
+/// The [`Machine`] of a protocol that has none. It answers every request with [`Done`], so it
+/// allows every history.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct NoMachine;
 

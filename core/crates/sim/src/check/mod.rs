@@ -65,13 +65,13 @@ impl Violation {
 
 /// Checks a protocol's invariants while it runs.
 ///
-/// A run has one checker, which watches from outside. It sees the state and the effects of every node,
-/// and crashes do not affect it, so it can remember what the nodes forget. The simulator calls it for
-/// the one node that a step has touched. Look only at what that step can have changed, so that steps
-/// do not get slower as the run gets longer.
+/// A run has one checker, which watches from outside. It sees the state and the effects of every
+/// node, and crashes do not affect it, so it can remember what the nodes forget. The simulator
+/// calls it for the one node that a step has touched. Look only at what that step can have changed,
+/// so that steps do not get slower as the run gets longer.
 ///
-/// Only [`new`](Checker::new) is required, and most checkers add just [`handled`](Checker::handled).
-/// A protocol without invariants of its own uses `()`.
+/// Only [`new`](Checker::new) is required, and most checkers add just
+/// [`handled`](Checker::handled). A protocol without invariants of its own uses `()`.
 ///
 /// Finding no violation is not enough for a check to hold:
 /// [`Protocol::judgement`](crate::world::Protocol::judgement) must also say what it has examined.
@@ -122,16 +122,17 @@ impl Violation {
 pub trait Checker<P: Process>: Clone {
     /// The checker for a run with this many servers.
     fn new(servers: u16) -> Self;
-    /// Called when a process has started. `records` is everything on its disk, including records that
-    /// were compacted. A call to [`handled`](Checker::handled) with the boot's effects follows.
+    /// Called when a process has started. `records` is everything on its disk, including records
+    /// that were compacted. A call to [`handled`](Checker::handled) with the boot's effects
+    /// follows.
     fn booted(&mut self, node: NodeId, process: &P, records: &Chunked<P::Record>) {
         let _ = (node, process, records);
     }
-    /// Called after every handler, before its `effects` are carried out. Push violations to `found`.
-    /// `kernel` has the true time, and the state of all links, disks and clocks.
+    /// Called after every handler, before its `effects` are carried out. Push violations to
+    /// `found`. `kernel` has the true time, and the state of all links, disks and clocks.
     ///
-    /// An effect that waits for the disk appears twice: when the handler asks for it, and again when
-    /// the sync releases it.
+    /// An effect that waits for the disk appears twice: when the handler asks for it, and again
+    /// when the sync releases it.
     fn handled(
         &mut self,
         node: NodeId,
@@ -142,8 +143,8 @@ pub trait Checker<P: Process>: Clone {
     ) {
         let _ = (node, process, effects, kernel, found);
     }
-    /// Called after a handler's effects have been carried out. `records` is the node's disk with the
-    /// new writes, and `kernel` says how much of it is synced.
+    /// Called after a handler's effects have been carried out. `records` is the node's disk with
+    /// the new writes, and `kernel` says how much of it is synced.
     fn released(
         &mut self,
         node: NodeId,
@@ -153,12 +154,13 @@ pub trait Checker<P: Process>: Clone {
     ) {
         let _ = (node, records, kernel, found);
     }
-    /// Called when a node has gone down or its disk was wiped. `records` is what is left on the disk.
+    /// Called when a node has gone down or its disk was wiped. `records` is what is left on the
+    /// disk.
     fn ended(&mut self, node: NodeId, records: &Chunked<P::Record>) {
         let _ = (node, records);
     }
-    /// Shares storage with an `earlier` copy of the checker wherever the contents are equal, which makes
-    /// checkpoints smaller.
+    /// Shares storage with an `earlier` copy of the checker wherever the contents are equal, which
+    /// makes checkpoints smaller.
     fn share_with(&mut self, earlier: &Self) {
         let _ = earlier;
     }
@@ -167,8 +169,8 @@ pub trait Checker<P: Process>: Clone {
         let _ = later;
         0
     }
-    /// Why the check with this index cannot be said to hold although it has found no violation, such as
-    /// "the search budget ran out". Its verdict is then unknown.
+    /// Why the check with this index cannot be said to hold although it has found no violation,
+    /// such as "the search budget ran out". Its verdict is then unknown.
     fn undecided(&self, check: u8) -> Option<String> {
         let _ = check;
         None
@@ -178,8 +180,8 @@ pub trait Checker<P: Process>: Clone {
         let _ = check;
         true
     }
-    /// How many log entries are really committed, whatever each node believes. Pictures show it, and
-    /// `expect committed` tests it.
+    /// How many log entries are really committed, whatever each node believes. Pictures show it,
+    /// and `expect committed` tests it.
     fn committed(&self) -> u64 {
         0
     }

@@ -18,7 +18,8 @@ pub struct StateKind {
     pub name: &'static str,
     /// How a node in this state is drawn.
     pub family: Family,
-    /// Whether the name appears beside the node. A resting state, such as follower, usually has no label.
+    /// Whether the name appears beside the node. A resting state, such as follower, usually has no
+    /// label.
     pub shown: bool,
 }
 

@@ -71,16 +71,17 @@ impl Field {
 /// table then shows the removed entries for a moment.
 pub const TRUNCATE: &str = "truncate";
 
-/// The event name by which a protocol reports that a server has recorded its state for a distributed
-/// snapshot. The event's index is the snapshot's number. `Run::cuts` collects these events into cuts.
+/// The event name by which a protocol reports that a server has recorded its state for a
+/// distributed snapshot. The event's index is the snapshot's number. `Run::cuts` collects these
+/// events into cuts.
 pub const CUT: &str = "record";
 
-/// The event name for sending a message that decides whether a [cut](CUT) is consistent. The event's
-/// peer is the receiver, and its index numbers the messages to that peer.
+/// The event name for sending a message that decides whether a [cut](CUT) is consistent. The
+/// event's peer is the receiver, and its index numbers the messages to that peer.
 pub const CUT_SEND: &str = "transfer";
 
-/// The event name for accepting such a message. The event's peer is the sender, and its index is that
-/// of the matching [`CUT_SEND`].
+/// The event name for accepting such a message. The event's peer is the sender, and its index is
+/// that of the matching [`CUT_SEND`].
 pub const CUT_RECEIVE: &str = "receive";
 
 /// The simulator's own events, which scenarios can name under every protocol.

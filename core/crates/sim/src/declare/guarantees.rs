@@ -1,5 +1,5 @@
-//! What a protocol guarantees: its checks, the assumptions under which they hold, and the faults and
-//! bugs that break them.
+//! What a protocol guarantees: its checks, the assumptions under which they hold, and the faults
+//! and bugs that break them.
 
 use super::{Given, same};
 
@@ -54,7 +54,8 @@ impl CheckKind {
     }
 }
 
-/// Limits a check to runs in which a choice parameter has certain values. Other runs do not judge it.
+/// Limits a check to runs in which a choice parameter has certain values. Other runs do not judge
+/// it.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Conditional {
@@ -151,8 +152,8 @@ pub struct Bug {
     /// Its name after `with bug` in a scenario, in kebab case.
     pub name: &'static str,
     /// The rule that it switches off, as a bit mask for
-    /// [`Setup::rules_off`](crate::world::Setup::rules_off): `1 << 0`, `1 << 1`, and so on. A mask of 0
-    /// would switch nothing, so a scenario that names such a bug is refused.
+    /// [`Setup::rules_off`](crate::world::Setup::rules_off): `1 << 0`, `1 << 1`, and so on. A mask
+    /// of 0 would switch nothing, so a scenario that names such a bug is refused.
     pub rule: u32,
     /// The label of the button that fixes the bug, such as "Keep votes on disk".
     pub repair: &'static str,

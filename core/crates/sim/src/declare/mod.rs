@@ -27,9 +27,9 @@ use crate::scenario::ast::Name;
 
 /// A protocol's description of itself: names, limits and sentences, but no behaviour.
 ///
-/// The scenario parser, the playground, the editor's completions and the reference pages all read it.
-/// Code refers to a state, message, event or check by its index in one of these tables. The kit's
-/// macros generate each table together with an enum of its rows.
+/// The scenario parser, the playground, the editor's completions and the reference pages all read
+/// it. Code refers to a state, message, event or check by its index in one of these tables. The
+/// kit's macros generate each table together with an enum of its rows.
 ///
 /// Start from [`minimal`](Declaration::minimal), and set the fields that differ:
 ///
@@ -58,33 +58,35 @@ pub struct Declaration {
     pub version: u32,
     /// The paper that it implements.
     pub source: &'static str,
-    /// The protocol's word for an epoch, such as "term", or empty if it has none. Pictures give each
-    /// epoch its own colour.
+    /// The protocol's word for an epoch, such as "term", or empty if it has none. Pictures give
+    /// each epoch its own colour.
     pub epoch: &'static str,
-    /// The settings under which the protocol has epochs. Under others, a cell of the log table shows its
-    /// contents instead of an epoch.
+    /// The settings under which the protocol has epochs. Under others, a cell of the log table
+    /// shows its contents instead of an epoch.
     pub counted: Given,
     /// The word for a service's epoch if it differs from the servers', such as "token".
     pub service_epoch: &'static str,
     /// The heading of the log table, such as "Logs", or empty for a picture without that table.
     pub rack: &'static str,
-    /// What the three fills of the log table's cells mean, lightest first, as in [`LOG_CELLS`]. A fill
-    /// that never occurs has an empty label.
+    /// What the three fills of the log table's cells mean, lightest first, as in [`LOG_CELLS`]. A
+    /// fill that never occurs has an empty label.
     pub cells: [&'static str; 3],
     /// What servers and clients are called, in that order. A `nodes` line counts the servers.
     pub roles: &'static [NodeKind],
-    /// The supporting nodes, such as a storage `s1`. A run has one of each, unless a count parameter has
-    /// the service's name in the plural: `set consumers 3` gives three of the service `consumer`.
+    /// The supporting nodes, such as a storage `s1`. A run has one of each, unless a count
+    /// parameter has the service's name in the plural: `set consumers 3` gives three of the service
+    /// `consumer`.
     pub services: &'static [NodeKind],
     /// The smallest and the largest number of servers.
     pub nodes: (u16, u16),
-    /// The states that a node can be in. [`NodeStatus::state`](crate::process::NodeStatus::state) is an
-    /// index into this table.
+    /// The states that a node can be in. [`NodeStatus::state`](crate::process::NodeStatus::state)
+    /// is an index into this table.
     pub states: &'static [StateKind],
-    /// The kinds of message. [`Wire::kind`](crate::process::Wire::kind) returns an index into this table.
+    /// The kinds of message. [`Wire::kind`](crate::process::Wire::kind) returns an index into this
+    /// table.
     pub messages: &'static [MessageKind],
-    /// The protocol's own events. [`Context::mark`](crate::process::Context::mark) takes an index into
-    /// this table.
+    /// The protocol's own events. [`Context::mark`](crate::process::Context::mark) takes an index
+    /// into this table.
     pub events: &'static [EventKind],
     /// The parameters that a scenario can `set`.
     pub parameters: &'static [Parameter],
@@ -93,8 +95,8 @@ pub struct Declaration {
     /// The commands that an operator can `tell` a server.
     /// [`Process::on_command`](crate::process::Process::on_command) gets an index into this table.
     ///
-    /// It also lists the [parameters that can change during a run](AdminCommand::setting). Those are not
-    /// serialized, because a reader of the declaration would offer them as commands.
+    /// It also lists the [parameters that can change during a run](AdminCommand::setting). Those
+    /// are not serialized, because a reader of the declaration would offer them as commands.
     #[cfg_attr(feature = "serde", serde(serialize_with = "operations::serialize_commands"))]
     pub orders: &'static [AdminCommand],
     /// The bugs that a scenario can switch on.
@@ -104,8 +106,8 @@ pub struct Declaration {
     pub checks: &'static [CheckInfo],
     /// The checks that are judged only under some settings. All others are always judged.
     pub conditional: &'static [Conditional],
-    /// Which checks hold under which assumptions. If this is empty, every check is promised within the
-    /// fault model.
+    /// Which checks hold under which assumptions. If this is empty, every check is promised within
+    /// the fault model.
     pub promises: &'static [Promise],
     /// Whether a scenario can give nodes an initial log, as in `log n1 1 1 4`.
     pub starting_log: bool,
@@ -119,9 +121,10 @@ const MINIMAL_CHECKS: &[CheckInfo] =
 impl Declaration {
     /// A declaration with defaults for everything but the name and the messages.
     ///
-    /// It has 1 to 100 servers with a single state, the [key-value operations](KEY_VALUE_OPERATIONS),
-    /// and two checks: linearizability and [assertions](CheckInfo::ASSERTIONS). It tolerates every fault
-    /// except [`LOST_DISKS`], and has no parameters, events or bugs.
+    /// It has 1 to 100 servers with a single state, the
+    /// [key-value operations](KEY_VALUE_OPERATIONS), and two checks: linearizability and
+    /// [assertions](CheckInfo::ASSERTIONS). It tolerates every fault except [`LOST_DISKS`], and has
+    /// no parameters, events or bugs.
     pub const fn minimal(name: &'static str, messages: &'static [MessageKind]) -> Declaration {
         Declaration {
             name,

@@ -61,9 +61,9 @@ pub struct AdminCommand {
 impl AdminCommand {
     const SETTING_LABEL: &str = "Change the parameter";
 
-    /// An entry for [`Declaration::orders`](super::Declaration::orders) that lets scenarios change this
-    /// parameter during a run, as in `at 5s set rate 280`. Running processes get the new value through
-    /// [`Process::reconfigure`](crate::process::Process::reconfigure).
+    /// An entry for [`Declaration::orders`](super::Declaration::orders) that lets scenarios change
+    /// this parameter during a run, as in `at 5s set rate 280`. Running processes get the new value
+    /// through [`Process::reconfigure`](crate::process::Process::reconfigure).
     pub const fn setting(parameter: &Parameter) -> AdminCommand {
         let (name, about) = (parameter.name, parameter.about);
         AdminCommand {
@@ -74,7 +74,8 @@ impl AdminCommand {
         }
     }
 
-    /// Whether this entry was made by [`setting`](AdminCommand::setting), and so is not a real command.
+    /// Whether this entry was made by [`setting`](AdminCommand::setting), and so is not a real
+    /// command.
     pub const fn is_setting(&self) -> bool {
         same(self.label, AdminCommand::SETTING_LABEL)
     }

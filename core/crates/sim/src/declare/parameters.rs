@@ -30,8 +30,8 @@ pub struct Parameter {
     pub default: (u64, u64),
     /// The smallest and the largest value allowed. Durations are in microseconds.
     pub range: (u64, u64),
-    /// A description in one sentence. If a count's description says "percent", "per second" or "parts
-    /// per million", a scenario may write the value with `%`, `/s` or `ppm`.
+    /// A description in one sentence. If a count's description says "percent", "per second" or
+    /// "parts per million", a scenario may write the value with `%`, `/s` or `ppm`.
     pub about: &'static str,
 }
 
@@ -52,6 +52,6 @@ pub const fn choice(name: &'static str, unit: Unit, about: &'static str) -> Para
     parameter(name, unit, (0, 0), (0, words - 1), about)
 }
 
-/// A condition on a run's settings. Each pair names a choice parameter and the word that it must have,
-/// so an empty list always holds.
+/// A condition on a run's settings. Each pair names a choice parameter and the word that it must
+/// have, so an empty list always holds.
 pub type Given = &'static [(&'static str, &'static str)];

@@ -8,9 +8,9 @@ use alloc::vec::Vec;
 
 /// A handler's only access to the world outside its process.
 ///
-/// It tells the handler which node it runs on and what time it is, and records what the handler asks
-/// for as [`Effect`]s. Nothing is sent or written until the handler returns. [`Process`] explains the
-/// model and has an example.
+/// It tells the handler which node it runs on and what time it is, and records what the handler
+/// asks for as [`Effect`]s. Nothing is sent or written until the handler returns. [`Process`]
+/// explains the model and has an example.
 pub struct Context<'a, P: Process> {
     pub(crate) host: &'a mut Host,
     pub(crate) effects: &'a mut Vec<EffectOf<P>>,
@@ -61,8 +61,8 @@ impl<'a, P: Process> Context<'a, P> {
 
 /// # Messages and replies
 impl<P: Process> Context<'_, P> {
-    /// Sends a message once all records up to `after` are synced. [`WriteId::NONE`] sends it at once,
-    /// ahead of any earlier messages that still wait for the disk.
+    /// Sends a message once all records up to `after` are synced. [`WriteId::NONE`] sends it at
+    /// once, ahead of any earlier messages that still wait for the disk.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn send(&mut self, to: NodeId, message: P::Message, after: WriteId) {
         self.effects.push(Effect::Send { to, message, after });
@@ -76,8 +76,8 @@ impl<P: Process> Context<'_, P> {
         self.effects.push(Effect::Reply { request, response, after });
     }
 
-    /// Stops waiting for an operation, so that the client can go on to the next. The operation stays
-    /// open in the history, because it may still take effect.
+    /// Stops waiting for an operation, so that the client can go on to the next. The operation
+    /// stays open in the history, because it may still take effect.
     pub fn give_up(&mut self, request: RequestId) {
         self.effects.push(Effect::GiveUp(request));
     }
@@ -85,8 +85,8 @@ impl<P: Process> Context<'_, P> {
 
 /// # The disk
 impl<P: Process> Context<'_, P> {
-    /// Appends a record to the disk and returns its position. The record is not synced yet: pass the
-    /// position as `after` to whatever depends on it.
+    /// Appends a record to the disk and returns its position. The record is not synced yet: pass
+    /// the position as `after` to whatever depends on it.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn write(&mut self, record: P::Record) -> WriteId {
         self.host.written.0 += 1;
@@ -138,8 +138,8 @@ impl<P: Process> Context<'_, P> {
     }
 
     /// Sets a timer to fire once, after `delay_us` on the monotonic clock, or never if that is
-    /// `u64::MAX`. It replaces an equal timer that is already set. A node can have 256 timers set at
-    /// once.
+    /// `u64::MAX`. It replaces an equal timer that is already set. A node can have 256 timers set
+    /// at once.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn set_timer(&mut self, timer: P::Timer, delay_us: u64) {
         self.effects.push(Effect::SetTimer(timer, self.host.monotonic_us.saturating_add(delay_us)));
@@ -158,8 +158,8 @@ impl<P: Process> Context<'_, P> {
     }
 
     /// Adjusts the node's wall clock gradually, as `adjtime` does: by `by_us` in total, at an extra
-    /// rate of `ppm` parts per million. It replaces what is left of an earlier slew. Below 1,000,000
-    /// ppm the clock never runs backwards.
+    /// rate of `ppm` parts per million. It replaces what is left of an earlier slew. Below
+    /// 1,000,000 ppm the clock never runs backwards.
     pub fn slew_clock(&mut self, by_us: i64, ppm: u32) {
         self.effects.push(Effect::SlewClock { by_us, ppm });
     }
@@ -176,8 +176,8 @@ impl<P: Process> Context<'_, P> {
 impl<P: Process> Context<'_, P> {
     /// Asserts an assumption of the protocol, and returns `condition`. Use it instead of `assert!`.
     ///
-    /// If the condition is false, the check "Assumptions hold" is violated with `name` as the reason.
-    /// The handler's effects are discarded and the node halts, while the other nodes go on.
+    /// If the condition is false, the check "Assumptions hold" is violated with `name` as the
+    /// reason. The handler's effects are discarded and the node halts, while the other nodes go on.
     #[inline]
     pub fn ensure(&mut self, condition: bool, name: &'static str) -> bool {
         if !condition {
@@ -211,13 +211,13 @@ impl<P: Process> Context<'_, P> {
 
 /// # Hints for the linearizability check
 ///
-/// A protocol usually knows in which order its operations took effect. If it reports that order, the
-/// simulator can verify each reply against it cheaply. These calls are optional: for a reply that
-/// they do not explain, the simulator searches for an order that does.
+/// A protocol usually knows in which order its operations took effect. If it reports that order,
+/// the simulator can verify each reply against it cheaply. These calls are optional: for a reply
+/// that they do not explain, the simulator searches for an order that does.
 impl<P: Process> Context<'_, P> {
-    /// Reports that this node has applied the log entry at `index`, counted from 1. `request` is the
-    /// client operation in that entry, if any. Report every index, in order; the first node to report
-    /// one counts.
+    /// Reports that this node has applied the log entry at `index`, counted from 1. `request` is
+    /// the client operation in that entry, if any. Report every index, in order; the first node to
+    /// report one counts.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn applied(&mut self, index: u64, request: Option<RequestId>) {
         if self.host.observed {
@@ -225,8 +225,8 @@ impl<P: Process> Context<'_, P> {
         }
     }
 
-    /// Reports that a read without a log entry of its own was answered from the state after the entry
-    /// at `index`. Index 0 is the initial state.
+    /// Reports that a read without a log entry of its own was answered from the state after the
+    /// entry at `index`. Index 0 is the initial state.
     pub fn read_at(&mut self, index: u64, request: RequestId) {
         self.effects.push(Effect::Read { index, request });
     }
@@ -250,8 +250,9 @@ impl<P: Process> Context<'_, P> {
 
 /// # One process inside another
 impl<P: Process> Context<'_, P> {
-    /// Runs a handler of a process that is embedded in this one, such as Raft inside a lock service.
-    /// It sees the same node, clocks, random numbers and disk. Its measurements are ignored.
+    /// Runs a handler of a process that is embedded in this one, such as Raft inside a lock
+    /// service. It sees the same node, clocks, random numbers and disk. Its measurements are
+    /// ignored.
     ///
     /// Its effects are only appended to `effects`. The outer process must repeat them on its own
     /// context, in order and before it writes anything else, so that the records get the positions

@@ -4,10 +4,10 @@ use super::{NodeId, Process, RequestId, WriteId};
 
 /// An action that a handler has asked for.
 ///
-/// Handlers create effects through their [`Context`](super::Context), whose methods describe them in
-/// full. A [`Checker`](crate::check::Checker) or the caller of a [`Host`](crate::host::Host) reads
-/// them. The effects of one handler are carried out together after it returns, and its writes are
-/// one batch.
+/// Handlers create effects through their [`Context`](super::Context), whose methods describe them
+/// in full. A [`Checker`](crate::check::Checker) or the caller of a [`Host`](crate::host::Host)
+/// reads them. The effects of one handler are carried out together after it returns, and its writes
+/// are one batch.
 ///
 /// The type parameters are the process's message, record, response and timer; see [`EffectOf`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -4,7 +4,8 @@ use crate::view::{Cell, Votes};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A node's state and epoch, such as "leader in term 3". See [`Process::status`](super::Process::status).
+/// A node's state and epoch, such as "leader in term 3". See
+/// [`Process::status`](super::Process::status).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct NodeStatus {
     /// An index into [`Declaration::states`](crate::declare::Declaration::states).
@@ -21,7 +22,7 @@ pub struct Inspection<T> {
     pub arc: Option<T>,
     /// The votes that the node has collected.
     pub votes: Option<Votes>,
-    /// A remark to show with the name of the node's state, such as "cannot commit".
+    /// A remark on the node's state, such as "cannot commit". The built-in pictures do not show it.
     pub note: &'static str,
     /// The contents of the node's state machine, in a few characters.
     pub state: String,

@@ -17,8 +17,8 @@ pub enum Role {
     Client,
 }
 
-/// The position of a record in a node's log, counted from 1. The count continues across restarts and
-/// compactions, but the positions of records that a crash has lost are used again.
+/// The position of a record in a node's log, counted from 1. The count continues across restarts
+/// and compactions, but the positions of records that a crash has lost are used again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct WriteId(pub u64);
 

@@ -35,8 +35,8 @@ use core::hash::Hash;
 /// timer. The context only records these [`Effect`]s. The simulator carries them out, in order,
 /// after the handler has returned.
 ///
-/// Messages may be delayed, reordered, duplicated or lost, so a process cannot tell a slow peer from
-/// a dead one.
+/// Messages may be delayed, reordered, duplicated or lost, so a process cannot tell a slow peer
+/// from a dead one.
 ///
 /// A handler must be deterministic. It takes [time](Context::now_us) and
 /// [randomness](Context::random) only from the context, and does not depend on the iteration order
@@ -45,11 +45,12 @@ use core::hash::Hash;
 /// # Durability
 ///
 /// Each node's disk is an append-only log of [records](Process::Record). [`Context::write`] appends
-/// one and returns its [`WriteId`]. The simulator syncs the log in the background, which takes time.
+/// one and returns its [`WriteId`]. The simulator syncs the log in the background, which takes
+/// time.
 ///
-/// [`Context::send`] and [`Context::reply`] have an argument `after`: the simulator holds the message
-/// back until that record, and every record before it, is synced. Pass [`cx.written()`] to wait for
-/// everything written so far, or [`WriteId::NONE`] to send at once.
+/// [`Context::send`] and [`Context::reply`] have an argument `after`: the simulator holds the
+/// message back until that record, and every record before it, is synced. Pass [`cx.written()`] to
+/// wait for everything written so far, or [`WriteId::NONE`] to send at once.
 ///
 /// # Crashes and restarts
 ///
@@ -62,13 +63,13 @@ use core::hash::Hash;
 /// | `kill`, or [`Context::exit`] | Every record that earlier handlers wrote |
 /// | `wipe` | Nothing |
 ///
-/// [`boot`](Process::boot) builds a new process from those records. The first start is simply a boot
-/// from an empty disk.
+/// [`boot`](Process::boot) builds a new process from those records. The first start is simply a
+/// boot from an empty disk.
 ///
 /// # Roles
 ///
-/// A node is a server, a service or a client ([`Role`]). The scenario's *workload* gives operations to
-/// the clients through [`on_request`](Process::on_request). A client exchanges ordinary messages
+/// A node is a server, a service or a client ([`Role`]). The scenario's *workload* gives operations
+/// to the clients through [`on_request`](Process::on_request). A client exchanges ordinary messages
 /// with the servers, and ends the operation with [`Context::reply`] or [`Context::give_up`]. These
 /// requests and replies form the *history* that is checked for linearizability.
 ///
@@ -158,8 +159,8 @@ use core::hash::Hash;
 /// # `Hash` and `Clone`
 ///
 /// Messages, records, requests, responses and timers are hashed into the run's *digest*, the
-/// fingerprint that shows whether two runs were the same. A process that is `Clone` lets a run rewind
-/// from checkpoints. Otherwise, rewinding replays the run from its start.
+/// fingerprint that shows whether two runs were the same. A process that is `Clone` lets a run
+/// rewind from checkpoints. Otherwise, rewinding replays the run from its start.
 ///
 /// [`cx.written()`]: Context::written
 pub trait Process: Sized + 'static {
@@ -210,9 +211,9 @@ pub trait Process: Sized + 'static {
         }
     }
 
-    /// Handles an operator's command, which a scenario gives with a `tell` line. `command` is an index
-    /// into [`Declaration::orders`](crate::declare::Declaration::orders), and each argument is a
-    /// node's ID or a plain number. Commands are not part of the clients' history.
+    /// Handles an operator's command, which a scenario gives with a `tell` line. `command` is an
+    /// index into [`Declaration::orders`](crate::declare::Declaration::orders), and each argument
+    /// is a node's ID or a plain number. Commands are not part of the clients' history.
     fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context<Self>) {
         let _ = (command, arguments, cx);
     }
@@ -242,21 +243,23 @@ pub trait Process: Sized + 'static {
         self.inspect()
     }
 
-    /// Up to `count_max` entries from the end of the node's log, or its register, for the log table.
-    /// It is read in every frame, so a long log must not cost more than a short one.
+    /// Up to `count_max` entries from the end of the node's log, or its register, for the log
+    /// table. It is read in every frame, so a long log must not cost more than a short one.
     fn cells(&self, count_max: usize) -> Cells {
         let _ = count_max;
         Cells::default()
     }
 
-    /// Shares storage with an `earlier` copy of the same node wherever the contents are equal, which
-    /// makes checkpoints smaller. A log kept in a [`Chunked`](crate::chunks::Chunked) can do this.
+    /// Shares storage with an `earlier` copy of the same node wherever the contents are equal,
+    /// which makes checkpoints smaller. A log kept in a [`Chunked`](crate::chunks::Chunked) can do
+    /// this.
     fn share_with(&mut self, earlier: &Self) {
         let _ = earlier;
     }
 
     /// Roughly how many heap bytes the process owns and does not share with a `later` copy of the
-    /// same node. Implement it if the state grows large, because it bounds the memory of checkpoints.
+    /// same node. Implement it if the state grows large, because it bounds the memory of
+    /// checkpoints.
     fn heap_size(&self, later: Option<&Self>) -> usize {
         let _ = later;
         0

@@ -1,4 +1,5 @@
-//! The [`Protocol`] trait, which describes a protocol to the simulator, and the types in its methods.
+//! The [`Protocol`] trait, which describes a protocol to the simulator, and the types in its
+//! methods.
 
 use super::Members;
 use super::kernel::Kernel;
@@ -24,7 +25,8 @@ use core::fmt::Display;
 /// The state machine that the clients of the protocol `P` see.
 pub type MachineOf<P> = <P as Protocol>::Machine;
 
-/// The settings that a scenario has chosen. [`Protocol::config`] turns them into the protocol's own type.
+/// The settings that a scenario has chosen. [`Protocol::config`] turns them into the protocol's own
+/// type.
 #[derive(Clone, Debug)]
 pub struct Setup {
     /// The number of servers.
@@ -34,11 +36,11 @@ pub struct Setup {
     /// The number of clients.
     pub clients: u16,
     /// The value of each declared parameter, in the order of the declaration. A value is a range
-    /// `(lowest, highest)`, whose ends are equal unless it is a range of durations. Durations are in
-    /// microseconds, and a choice is the index of its word.
+    /// `(lowest, highest)`, whose ends are equal unless it is a range of durations. Durations are
+    /// in microseconds, and a choice is the index of its word.
     pub parameters: Vec<(u64, u64)>,
-    /// The rules that the scenario's bugs switch off, as a union of [`Bug::rule`](crate::declare::Bug::rule)
-    /// masks.
+    /// The rules that the scenario's bugs switch off, as a union of
+    /// [`Bug::rule`](crate::declare::Bug::rule) masks.
     pub rules_off: u32,
     /// For each client, the server to contact first, if the scenario names one.
     pub first_servers: Vec<Option<NodeId>>,
@@ -138,12 +140,12 @@ pub struct Setup {
 ///
 /// The declaration lists the protocol's checks. The simulator judges two kinds itself: that the
 /// clients' history is linearizable with respect to the `Machine`, and that no
-/// [`Context::ensure`](crate::process::Context::ensure) has failed. All others are *invariants*, for
-/// which the `Checker` reports [`Violation`]s.
+/// [`Context::ensure`](crate::process::Context::ensure) has failed. All others are *invariants*,
+/// for which the `Checker` reports [`Violation`]s.
 ///
-/// An invariant without a violation may never have been exercised: "one leader per term" says nothing
-/// about a run without an election. So it counts as holding only if [`judgement`](Self::judgement)
-/// says what it has examined, such as "3 elections".
+/// An invariant without a violation may never have been exercised: "one leader per term" says
+/// nothing about a run without an election. So it counts as holding only if
+/// [`judgement`](Self::judgement) says what it has examined, such as "3 elections".
 ///
 /// # The optional methods
 ///
@@ -164,8 +166,8 @@ pub trait Protocol: 'static {
             Request = <Self::Machine as Machine>::Command,
             Response = <Self::Machine as Machine>::Answer,
         >;
-    /// The state machine that the clients believe they are talking to. A protocol that has none uses
-    /// the kit's `NoMachine`.
+    /// The state machine that the clients believe they are talking to. A protocol that has none
+    /// uses the kit's `NoMachine`.
     type Machine: Machine<Command: Display, Answer: Display>;
     /// The checker of the protocol's invariants, or `()` if it has none.
     type Check: Checker<Self::Process>;
@@ -176,9 +178,9 @@ pub trait Protocol: 'static {
     /// settings of its own, and whenever a parameter changes during the run.
     fn config(setup: &Setup) -> <Self::Process as Process>::Config;
 
-    /// Turns an operation in a scenario, such as `put x 3`, into a command, or returns `None` if it is
-    /// not valid. `fresh` is a number that is unique in the run: use it for a value that the scenario
-    /// leaves out, as in `put x`.
+    /// Turns an operation in a scenario, such as `put x 3`, into a command, or returns `None` if it
+    /// is not valid. `fresh` is a number that is unique in the run: use it for a value that the
+    /// scenario leaves out, as in `put x`.
     fn request(call: &OperationCall, fresh: u64) -> Option<<Self::Machine as Machine>::Command>;
 
     // Scenarios
@@ -195,8 +197,8 @@ pub trait Protocol: 'static {
         None
     }
 
-    /// Why this process would ignore an operator's command now, in words that follow the node's name,
-    /// such as "is not the leader". The `tell` line is then reported as having no effect.
+    /// Why this process would ignore an operator's command now, in words that follow the node's
+    /// name, such as "is not the leader". The `tell` line is then reported as having no effect.
     fn ignores_command(
         process: &Self::Process,
         command: u8,
@@ -206,8 +208,8 @@ pub trait Protocol: 'static {
         None
     }
 
-    /// The value really used for a parameter that the protocol may adjust, and the reason. A `set` line
-    /// with a different value gets a warning.
+    /// The value really used for a parameter that the protocol may adjust, and the reason. A `set`
+    /// line with a different value gets a warning.
     fn overrules(
         config: &<Self::Process as Process>::Config,
         servers: u16,
@@ -218,8 +220,8 @@ pub trait Protocol: 'static {
     }
 
     /// The message that comes back when this one reaches a machine whose process was killed or has
-    /// exited, like TCP's "connection refused". By default nothing comes back. A machine that has lost
-    /// power is always silent.
+    /// exited, like TCP's "connection refused". By default nothing comes back. A machine that has
+    /// lost power is always silent.
     fn connection_refused(
         message: &<Self::Process as Process>::Message,
     ) -> Option<<Self::Process as Process>::Message> {
@@ -229,9 +231,9 @@ pub trait Protocol: 'static {
 
     // Checks
 
-    /// What the invariant with index `check` has examined so far, given that it has found no violation.
-    /// Count its cases in the checker with [`Examined`](crate::check::Examined). Without this method,
-    /// invariants are shown as not judged.
+    /// What the invariant with index `check` has examined so far, given that it has found no
+    /// violation. Count its cases in the checker with [`Examined`](crate::check::Examined). Without
+    /// this method, invariants are shown as not judged.
     ///
     /// The playground calls it for every frame, so keep it cheap. The view has no events.
     fn judgement(view: &WorldView<'_, Self>, check: u8) -> Judgement
@@ -242,9 +244,9 @@ pub trait Protocol: 'static {
         Judgement::Unreported
     }
 
-    /// Like [`judgement`](Self::judgement), but called once, after the run's last step. It may examine
-    /// the whole history, including operations that never ended. A scenario without an `end` line gets
-    /// this call after 10 s.
+    /// Like [`judgement`](Self::judgement), but called once, after the run's last step. It may
+    /// examine the whole history, including operations that never ended. A scenario without an
+    /// `end` line gets this call after 10 s.
     ///
     /// # Errors
     /// A violation of this check, which is recorded at the end's time. It must be one that no
@@ -258,10 +260,12 @@ pub trait Protocol: 'static {
 
     // Quorums
 
-    /// Whether the protocol can make progress if only the servers in `up` are running and connected.
-    /// They must contain a quorum of every kind that it uses; the default asks for a majority.
+    /// Whether the protocol can make progress if only the servers in `up` are running and
+    /// connected. They must contain a quorum of every kind that it uses; the default asks for a
+    /// majority.
     ///
-    /// Liveness tests rely on it: a scenario's `heal core` repairs such a set of servers, the *core*.
+    /// Liveness tests rely on it: a scenario's `heal core` repairs such a set of servers, the
+    /// *core*.
     fn suffices(config: &<Self::Process as Process>::Config, servers: u16, up: &[NodeId]) -> bool {
         let _ = config;
         up.len() >= usize::from(majority(servers))
@@ -274,9 +278,9 @@ pub trait Protocol: 'static {
         Vec::new()
     }
 
-    /// Whether the leader `process` can commit with the servers in `reached`: itself, and those that are
-    /// running and connected to it both ways. If not, the picture labels it "cannot commit". The default
-    /// asks for a majority.
+    /// Whether the leader `process` can commit with the servers in `reached`: itself, and those
+    /// that are running and connected to it both ways. If not, the picture labels it "cannot
+    /// commit". The default asks for a majority.
     fn can_commit(
         process: &Self::Process,
         servers: u16,
@@ -295,12 +299,12 @@ pub trait Protocol: 'static {
         Cause::default()
     }
 
-    /// Explains why there is no leader, or why an operation has no answer. The first reason answers the
-    /// question, and the others support it.
+    /// Explains why there is no leader, or why an operation has no answer. The first reason answers
+    /// the question, and the others support it.
     ///
-    /// Derive the reasons from the true state of the nodes, and never guess. Return none if the awaited
-    /// thing has happened, or if the protocol has no leaders. The default says what became of the
-    /// client's messages.
+    /// Derive the reasons from the true state of the nodes, and never guess. Return none if the
+    /// awaited thing has happened, or if the protocol has no leaders. The default says what became
+    /// of the client's messages.
     fn why_not(view: &WorldView<'_, Self>, question: Question) -> Vec<Reason>
     where
         Self: Sized,
@@ -311,8 +315,8 @@ pub trait Protocol: 'static {
         }
     }
 
-    /// Anything else that nodes are waiting for now, as questions in the protocol's own terms, each with
-    /// its answer.
+    /// Anything else that nodes are waiting for now, as questions in the protocol's own terms, each
+    /// with its answer.
     fn waits(view: &WorldView<'_, Self>) -> Vec<WhyNot>
     where
         Self: Sized,
@@ -323,8 +327,8 @@ pub trait Protocol: 'static {
 
     // Pictures
 
-    /// The protocol's picture at one instant. `past` has the notes that [`observe`](Self::observe) has
-    /// taken. The default is a ring of nodes beside their logs.
+    /// The protocol's picture at one instant. `past` has the notes that [`observe`](Self::observe)
+    /// has taken. The default is a ring of nodes beside their logs.
     fn diagram(view: &WorldView<'_, Self>, past: &Past) -> Diagram
     where
         Self: Sized,
@@ -353,7 +357,8 @@ pub trait Protocol: 'static {
         None
     }
 
-    /// The latest traced requests, newest first. The playground lists them and draws their waterfalls.
+    /// The latest traced requests, newest first. The playground lists them and draws their
+    /// waterfalls.
     fn traces(view: &WorldView<'_, Self>) -> Vec<RequestTrace>
     where
         Self: Sized,
@@ -367,24 +372,24 @@ pub trait Protocol: 'static {
     /// Hints for generating the protocol's random scenarios. Without them it gets generic ones.
     const RANDOM_RUNS: Option<&'static RandomRuns> = None;
 
-    /// Adjusts a generic random scenario before its `chaos` line is drawn, for a protocol that needs
-    /// its own workload or has settings that depend on each other. `latency_us` is the longest
-    /// latency, which all other times should scale with.
+    /// Adjusts a generic random scenario before its `chaos` line is drawn, for a protocol that
+    /// needs its own workload or has settings that depend on each other. `latency_us` is the
+    /// longest latency, which all other times should scale with.
     fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
         let _ = (draft, latency_us, rng);
     }
 
-    /// Adjusts a random scenario that will demand progress from `core_us` on. The simulator ends its
-    /// own faults by then. This must end those that the protocol injects through parameters, such as
-    /// an error rate of 100%.
+    /// Adjusts a random scenario that will demand progress from `core_us` on. The simulator ends
+    /// its own faults by then. This must end those that the protocol injects through parameters,
+    /// such as an error rate of 100%.
     fn adjust_live_run(draft: &mut Draft, latency_us: u64, core_us: u64) {
         let _ = (draft, latency_us, core_us);
     }
 
     // Guest nodes
 
-    /// For a protocol with [guest nodes](Declaration::has_guests), which run a program that the scenario
-    /// contains: takes that program from the scenario, before any node boots.
+    /// For a protocol with [guest nodes](Declaration::has_guests), which run a program that the
+    /// scenario contains: takes that program from the scenario, before any node boots.
     fn load(
         config: &mut <Self::Process as Process>::Config,
         scenario: &Scenario,
@@ -404,8 +409,8 @@ pub trait Protocol: 'static {
         let _ = (id, process, checker, kernel);
     }
 
-    /// For a protocol with guest nodes: takes what the process has done in its last handler, apart from
-    /// its effects.
+    /// For a protocol with guest nodes: takes what the process has done in its last handler, apart
+    /// from its effects.
     fn activity(process: &mut Self::Process) -> Activity<Self>
     where
         Self: Sized,
