@@ -1,6 +1,6 @@
 //! What a failing test prints, and the files that it leaves.
 
-use crate::play::By;
+use crate::play::Detector;
 use crate::shrink::Failing;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use happens_before::draw::StableHasher;
@@ -12,36 +12,37 @@ use std::path::{Path, PathBuf};
 /// Where `happens-before open` and `npm start` serve the playground.
 const LOCAL_PAGE: &str = "http://localhost:5173/";
 
-/// A seed that fails, and how to see it.
+/// A failed test: what went wrong with which seed, and how to see it again. Its `Display` is the
+/// report that [`Harness::run`](crate::Harness::run) prints.
 #[derive(Clone, Debug)]
 pub struct Failure {
     /// The test's name.
     pub name: String,
-    /// The seed.
+    /// The seed that fails.
     pub seed: u64,
-    /// Runs played up to this one.
+    /// How many seeds were run, up to and including this one.
     pub runs: u64,
-    /// The violated check in plain words.
+    /// The name of the violated check, such as "Clients see one copy".
     pub check: String,
     /// What is wrong, with the values involved.
     pub statement: String,
-    /// When, virtual µs.
+    /// The virtual time of the violation, in microseconds.
     pub time_us: u64,
-    /// Only the search of the whole history found it.
+    /// Whether only the final search of the whole history found the violation.
     pub searched: bool,
-    /// The whole text that failed.
+    /// The scenario that failed.
     pub text: String,
-    /// The shortest text found that fails in the same way.
+    /// The smallest scenario found that fails in the same way.
     pub shrunk: String,
-    /// What is wrong there: the same check, with other values.
+    /// What is wrong in the shrunk run. It violates the same check, possibly with other values.
     pub shrunk_statement: String,
-    /// When that one fails, virtual µs.
+    /// The virtual time of the violation in the shrunk run, in microseconds.
     pub shrunk_us: u64,
-    /// Opens the shrunk run in the page; only protocols of the catalogue run there.
+    /// A link that opens the shrunk run in the playground, which can run only built-in protocols.
     pub link: Option<String>,
-    /// The recording of the shrunk run, which the page plays.
+    /// The file with the recording of the shrunk run, or the reason why there is none.
     pub trace: Result<PathBuf, String>,
-    /// Plays just this seed again.
+    /// The shell command that runs only this seed again.
     pub replay: String,
 }
 
@@ -56,7 +57,7 @@ impl Failure {
             shrunk_statement: found.statement.clone(),
             statement: found.statement,
             time_us: found.time_us,
-            searched: found.by == By::Search,
+            searched: found.detector == Detector::Search,
             shrunk: text.clone(),
             shrunk_us: found.time_us,
             text,
@@ -66,7 +67,7 @@ impl Failure {
         }
     }
 
-    /// What is known at once: which seed fails, and how.
+    /// The part of the report that is known before shrinking: which seed fails, and how.
     pub(crate) fn headline(&self) -> String {
         let Failure { name, seed, runs, check, statement, .. } = self;
         let time = seconds(self.time_us);
@@ -108,7 +109,7 @@ impl Display for Failure {
     }
 }
 
-/// The command that plays one seed of the running test again.
+/// The command that repeats one seed of the running test.
 fn replay(seed: u64) -> String {
     let package = std::env::var("CARGO_PKG_NAME").map_or(String::new(), |p| format!(" -p {p}"));
     let thread = std::thread::current();
@@ -146,23 +147,23 @@ pub fn link_note() -> Option<&'static str> {
     configured_page().is_none().then_some(note)
 }
 
-/// The address of a run: the text, packed as the page packs it, and the moment.
+/// A link that opens this scenario in the playground, at the virtual time `time_us`.
 pub fn link(text: &str, time_us: u64) -> String {
     let packed =
         BASE64_URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 9));
     format!("{}#1={packed}&t={time_us}", page())
 }
 
-/// The file for a failing seed, in the build's own folder.
+/// The path of a failing seed's recording, inside Cargo's target folder.
 pub fn trace_path(name: &str, seed: u64) -> PathBuf {
     target().join("happens-before").join(format!("{}-{seed}.jsonl", file_name(name)))
 }
 
-/// The longest name that stays as it is: a file's name has at most 255 bytes.
+/// How many characters of a test's name are kept, since a file name can have only 255 bytes.
 const NAME_MAX: usize = 100;
 
-/// A test's name as part of a file's. Small letters, digits and blanks tell names apart; where
-/// there is anything else, the name's hash does.
+/// A test's name as part of a file name. If the name has anything but lower-case letters, digits
+/// and spaces, or is too long, its hash is added so that different names give different files.
 fn file_name(name: &str) -> String {
     let plain = |c: char| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' };
     let mut file: String = name.chars().take(NAME_MAX).map(plain).collect();
@@ -174,7 +175,7 @@ fn file_name(name: &str) -> String {
     file
 }
 
-/// `target`: a test's program stands in `target/debug/deps`.
+/// Cargo's target folder, found from the test's executable in `target/debug/deps`.
 fn target() -> PathBuf {
     let program = std::env::current_exe().unwrap_or_default();
     match program.parent() {

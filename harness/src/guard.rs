@@ -1,47 +1,50 @@
-//! A panic of the code under test becomes words: what it said and where. The panic hook of
-//! the program stays in force for every other panic. Never swallows a panic of our own.
+//! Catches panics of the code under test, and turns each into a description with its message and
+//! location. Every other panic, including the harness's own, goes to the program's panic hook.
 
 use std::cell::{Cell, RefCell};
 use std::panic::{AssertUnwindSafe, PanicHookInfo, catch_unwind, set_hook, take_hook};
 use std::sync::Once;
 
 thread_local! {
-    static WATCHING: Cell<bool> = const { Cell::new(false) };
-    static SAID: RefCell<String> = const { RefCell::new(String::new()) };
+    static IS_CATCHING: Cell<bool> = const { Cell::new(false) };
+    static LAST_PANIC: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Calls into a process or one of its checks.
+/// The simulator calls processes and checkers through this function.
 pub fn guard(call: &mut dyn FnMut()) -> Result<(), String> {
     caught(call)
 }
 
-/// Plays a run, of which not every call is guarded. One may stand within another.
+/// Calls `call`, and returns the description of its panic if it panics. Calls may be nested.
 pub fn caught<T>(call: impl FnOnce() -> T) -> Result<T, String> {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
-        let before = take_hook();
-        set_hook(Box::new(move |info| if WATCHING.get() { note(info) } else { before(info) }));
+        let previous_hook = take_hook();
+        set_hook(Box::new(
+            move |info| if IS_CATCHING.get() { remember(info) } else { previous_hook(info) },
+        ));
     });
-    let outer = WATCHING.replace(true);
-    // What it leaves half done belongs to a node that halts at once, or to a run that is over.
+    let outer = IS_CATCHING.replace(true);
+    // State that a panic leaves inconsistent belongs to a node that halts, or to a run that is
+    // over.
     let outcome = catch_unwind(AssertUnwindSafe(call));
-    WATCHING.set(outer);
-    outcome.map_err(|_| SAID.take())
+    IS_CATCHING.set(outer);
+    outcome.map_err(|_| LAST_PANIC.take())
 }
 
-/// How the words of a panic begin.
+/// How the description of a panic begins.
 const PANICKED: &str = "it panicked";
 
-/// Where it panicked, if a statement tells of a panic.
-pub fn place(statement: &str) -> Option<&str> {
-    let (_, place) = statement.split_once(PANICKED)?;
-    place.split(": ").next()
+/// The source location in a violation's statement, if that describes a panic.
+pub fn panic_location(statement: &str) -> Option<&str> {
+    let (_, location) = statement.split_once(PANICKED)?;
+    location.split(": ").next()
 }
 
-fn note(info: &PanicHookInfo<'_>) {
-    let said = info.payload_as_str().unwrap_or("without a message");
-    let place = info.location().map_or(String::new(), |at| format!(" at {at}"));
-    SAID.set(format!("{PANICKED}{place}: {said}"));
+fn remember(info: &PanicHookInfo<'_>) {
+    let message = info.payload_as_str().unwrap_or("without a message");
+    let location = info.location().map_or(String::new(), |at| format!(" at {at}"));
+    LAST_PANIC.set(format!("{PANICKED}{location}: {message}"));
 }
 
 #[cfg(test)]
@@ -52,11 +55,14 @@ mod tests {
     fn a_panic_within_a_guarded_call_leaves_the_outer_one_guarded() {
         let outer = caught(|| {
             let inner = caught(|| panic!("first: it breaks"));
-            assert!(inner.is_err_and(|said: String| said.ends_with(": first: it breaks")));
+            assert!(inner.is_err_and(|message: String| message.ends_with(": first: it breaks")));
             panic!("second")
         });
-        let said = outer.map(|()| String::new()).unwrap_or_else(|said| said);
-        assert!(said.ends_with(": second"), "{said}");
-        assert!(place(&said).is_some_and(|place| place.contains("guard.rs:")), "{said}");
+        let message = outer.map(|()| String::new()).unwrap_or_else(|message| message);
+        assert!(message.ends_with(": second"), "{message}");
+        assert!(
+            panic_location(&message).is_some_and(|location| location.contains("guard.rs:")),
+            "{message}"
+        );
     }
 }

@@ -11,7 +11,7 @@ pub fn cores() -> usize {
     thread::available_parallelism().map_or(1, usize::from)
 }
 
-/// Calls `work` once on each of so many threads, one of which is the caller's, and returns the
+/// Calls `work` once on each of `threads` threads, one of which is the caller's, and returns the
 /// results. A panic on any thread is passed on.
 pub fn on_threads<T: Send>(threads: usize, work: impl Fn() -> T + Sync) -> Vec<T> {
     thread::scope(|scope| {

@@ -1,7 +1,7 @@
-//! One run of a test: played to its end or its first failure, with the checks of the text, of
-//! the protocol and of the test; or played twice, event by event.
+//! Runs one scenario to its end or its first failure, with the checks of the scenario, the protocol
+//! and the test. It also runs a scenario twice in lockstep, to check determinism.
 
-use crate::guard::{caught, place};
+use crate::guard::{caught, panic_location};
 use crate::{Harness, Invariant};
 use happens_before::check;
 use happens_before::declare::CheckKind;
@@ -10,103 +10,104 @@ use happens_before::run::{Outcome, PLAY_US, Run, seconds, words_of};
 use happens_before::scenario::Diagnostic;
 use happens_before::world::{Limit, Protocol};
 
-/// Machine steps that the search of a whole history may take.
-const SEARCH_BUDGET: u64 = 2_000_000;
+/// How many state machine steps the search of a whole history may take.
+const SEARCH_STEPS_MAX: u64 = 2_000_000;
 
-/// The name under which a run that cannot be repeated fails.
+/// The name of the check that a nondeterministic run violates.
 pub const REPEATABLE: &str = "The same seed gives the same run";
 
-/// The name under which a run fails that reaches a limit.
+/// The name of the check that a run violates by reaching a limit of the simulator.
 pub const ENDS: &str = "The run comes to its end";
 
 /// What went wrong in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
-    /// The check's plain name: what a shrunk text must violate as well.
+pub struct Finding {
+    /// The check's plain name. A shrunk scenario must violate the same check.
     pub check: String,
-    /// What is wrong, in words.
+    /// What is wrong, with the values involved.
     pub statement: String,
-    /// When, virtual µs.
+    /// The virtual time of the failure.
     pub time_us: u64,
-    /// What found it.
-    pub by: By,
+    pub detector: Detector,
 }
 
-impl Found {
-    /// Whether another text fails in this way. Assumptions and invariants go by one name, whatever
-    /// they say: there the words count, or where it panicked.
-    pub fn is_like(&self, other: &Found) -> bool {
-        let worded = matches!(self.by, By::Assumption | By::Test | By::Panic);
-        (self.by, &self.check) == (other.by, &other.check)
-            && (!worded || kind(&self.statement) == kind(&other.statement))
+impl Finding {
+    /// Whether `other` is the same kind of failure. Different assertions, panics and failures of a
+    /// test's invariant can share a check's name, so for those the statements must match too.
+    pub fn is_same_kind(&self, other: &Finding) -> bool {
+        let shares_name =
+            matches!(self.detector, Detector::Assumption | Detector::Test | Detector::Panic);
+        (self.detector, &self.check) == (other.detector, &other.check)
+            && (!shares_name || signature(&self.statement) == signature(&other.statement))
     }
 }
 
-/// The place of a panic, else the words without their numbers.
-fn kind(statement: &str) -> String {
-    match place(statement) {
-        Some(place) => place.to_string(),
+/// What identifies a statement across runs: a panic's location, or else the words without digits.
+fn signature(statement: &str) -> String {
+    match panic_location(statement) {
+        Some(location) => location.to_string(),
         None => statement.chars().filter(|c| !c.is_ascii_digit()).collect(),
     }
 }
 
-/// What finds a failure; it decides how a text that fails is shrunk.
+/// What detected a failure. It decides how the scenario is shrunk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum By {
+pub enum Detector {
     /// A check that the protocol declares.
     Check,
-    /// That one of them which stands for all assumptions of the protocol's code.
+    /// The declared check for assertions: a failed `ensure`, or a panic in a handler.
     Assumption,
     /// An invariant of the test.
     Test,
-    /// A panic at which no node halts.
+    /// A panic that ends the whole run instead of halting one node.
     Panic,
-    /// The search of the whole history.
+    /// The search of the whole history for a linearization.
     Search,
-    /// The run as a whole: what it should have come to, or whether it can be repeated.
+    /// The run as a whole: an unmet expectation, a limit, nondeterminism or a lack of answers.
     Run,
 }
 
-/// A run that was played.
+/// The result of one run.
 #[derive(Default)]
 pub struct Played {
-    /// What it exercised; nothing if it panicked.
+    /// What the run exercised. It is empty after a panic.
     pub tally: Tally,
     /// What went wrong, if anything did.
-    pub found: Option<Found>,
-    /// Steps that it took.
+    pub found: Option<Finding>,
+    /// How many steps the run took.
     pub steps: u64,
 }
 
 impl<P: Protocol> Harness<P> {
-    /// Plays a text to its end or its first failure.
+    /// Runs a scenario to its end or its first failure. With `search`, it then searches the whole
+    /// history for a linearization.
     pub(crate) fn play(&self, text: &str, search: bool) -> Result<Played, Vec<Diagnostic>> {
-        Self::played(text, |run| {
+        Self::with_run(text, |run| {
             let found = self.judge(run, search);
             Played { tally: tally(run), found, steps: 0 }
         })
     }
 
-    /// Plays a text up to this time, only for a failure that shows on the way.
-    pub(crate) fn try_out(&self, text: &str, until_us: u64) -> Result<Played, Vec<Diagnostic>> {
-        Self::played(text, |run| {
+    /// Runs a scenario up to `until_us`, and looks only for failures on the way there.
+    pub(crate) fn play_until(&self, text: &str, until_us: u64) -> Result<Played, Vec<Diagnostic>> {
+        Self::with_run(text, |run| {
             let until_us = until_us.min(run.end_us().unwrap_or(PLAY_US));
-            Played { found: self.first(run, until_us), ..Played::default() }
+            Played { found: self.first_failure(run, until_us), ..Played::default() }
         })
     }
 
-    /// A panic is a failure, wherever it comes from.
-    fn played(
+    /// Builds the run and passes it to `play`. A panic anywhere in that becomes a failure.
+    fn with_run(
         text: &str,
         play: impl FnOnce(&mut Run) -> Played,
     ) -> Result<Played, Vec<Diagnostic>> {
-        let failed = |time_us, said: &str| {
-            let found = Some(panicked::<P>(time_us, said));
+        let failed = |time_us, message: &str| {
+            let found = Some(panicked::<P>(time_us, message));
             Played { found, ..Played::default() }
         };
         let mut run = match caught(|| Run::among(text, Self::KNOWN)) {
             Ok(run) => run?,
-            Err(said) => return Ok(failed(0, &said)),
+            Err(message) => return Ok(failed(0, &message)),
         };
         run.keep_no_checkpoints();
         let played = caught(|| play(&mut run));
@@ -114,33 +115,34 @@ impl<P: Protocol> Harness<P> {
         // Processes may also panic when they are dropped.
         let dropped = caught(|| drop(run));
         let played = played.and_then(|played| dropped.map(|()| played));
-        Ok(Played { steps, ..played.unwrap_or_else(|said| failed(now_us, &said)) })
+        Ok(Played { steps, ..played.unwrap_or_else(|message| failed(now_us, &message)) })
     }
 
-    /// Plays a run to its end or its first failure.
-    fn judge(&self, run: &mut Run, search: bool) -> Option<Found> {
+    /// Runs to the end or the first failure, and then judges the final verdicts.
+    fn judge(&self, run: &mut Run, search: bool) -> Option<Finding> {
         let until_us = run.end_us().unwrap_or(PLAY_US);
-        let found = self.first(run, until_us);
-        let unmet_of = |run: &mut Run| {
+        let found = self.first_failure(run, until_us);
+        let final_failure = |run: &mut Run| {
             let verdicts = run.finish();
             let failed = verdicts.iter().find(|verdict| verdict.fails)?;
-            Some(unmet(run, &failed.plain, &failed.detail))
+            Some(run_failure(run, &failed.plain, &failed.detail))
         };
-        let found = found.or_else(|| unmet_of(run));
-        found.or_else(|| if search { searched(run) } else { None })
+        let found = found.or_else(|| final_failure(run));
+        found.or_else(|| if search { search_history(run) } else { None })
     }
 
-    /// The first failure that shows while a run is played.
-    fn first(&self, run: &mut Run, until_us: u64) -> Option<Found> {
+    /// Advances the run up to `until_us`, and returns the first failure on the way.
+    fn first_failure(&self, run: &mut Run, until_us: u64) -> Option<Finding> {
         loop {
-            if let Some(found) = self.broken(run) {
+            if let Some(found) = self.current_failure(run) {
                 return Some(found);
             }
             let is_over = run.next_time().is_none_or(|next_us| next_us > until_us);
-            // The limit on events only keeps a run from going on. Others may have dropped something.
+            // The limit on events matters only if the run has to go on. Other limits may already
+            // have dropped something.
             let limit = if is_over { run.world().limit() } else { run.limit() };
             if let Some(limit) = limit {
-                return Some(cut_off(run, limit, until_us));
+                return Some(limit_reached(run, limit, until_us));
             }
             if is_over {
                 return None;
@@ -153,8 +155,8 @@ impl<P: Protocol> Harness<P> {
         }
     }
 
-    /// The violation or the invariant that makes the run fail where it stands.
-    fn broken(&self, run: &Run) -> Option<Found> {
+    /// The unexpected violation, or the broken invariant of the test, at the run's current step.
+    fn current_failure(&self, run: &Run) -> Option<Finding> {
         if !run.violations().is_empty() {
             let verdicts = run.verdicts();
             let checks = run.declaration().checks;
@@ -164,31 +166,35 @@ impl<P: Protocol> Harness<P> {
             };
             if let Some(violation) = run.violations().iter().find(fails) {
                 let check = checks[usize::from(violation.check)];
-                let assumes = check.kind() == CheckKind::Assertions;
-                return Some(Found {
+                let is_assertion = check.kind() == CheckKind::Assertions;
+                return Some(Finding {
                     check: check.plain.to_string(),
                     statement: violation.statement.clone(),
                     time_us: violation.time_us,
-                    by: if assumes { By::Assumption } else { By::Check },
+                    detector: if is_assertion { Detector::Assumption } else { Detector::Check },
                 });
             }
         }
         let world = run.world();
         let broken = |invariant: &Invariant| {
-            let mut said = None;
-            let panicked = caught(|| said = (invariant.holds)(world).err());
-            let said = panicked.err().or(said)?;
-            Some(Found { by: By::Test, ..unmet(run, &invariant.name, &said) })
+            let mut message = None;
+            let panicked = caught(|| message = (invariant.holds)(world).err());
+            let message = panicked.err().or(message)?;
+            Some(Finding {
+                detector: Detector::Test,
+                ..run_failure(run, &invariant.name, &message)
+            })
         };
         self.invariants.iter().find_map(broken)
     }
 
-    /// Plays a text twice at once; the first event at which they part.
-    pub(crate) fn parts(text: &str) -> Result<Option<Found>, Vec<Diagnostic>> {
-        caught(|| Self::compare(text)).unwrap_or_else(|said| Ok(Some(panicked::<P>(0, &said))))
+    /// Runs a scenario twice in lockstep, and reports the first event at which the runs differ.
+    pub(crate) fn check_determinism(text: &str) -> Result<Option<Finding>, Vec<Diagnostic>> {
+        caught(|| Self::compare(text))
+            .unwrap_or_else(|message| Ok(Some(panicked::<P>(0, &message))))
     }
 
-    fn compare(text: &str) -> Result<Option<Found>, Vec<Diagnostic>> {
+    fn compare(text: &str) -> Result<Option<Finding>, Vec<Diagnostic>> {
         let mut one = Run::among(text, Self::KNOWN)?;
         let mut two = Run::among(text, Self::KNOWN)?;
         let until_us = one.end_us().unwrap_or(PLAY_US);
@@ -213,31 +219,32 @@ fn tally(run: &Run) -> Tally {
     counter.finish(run.scenario(), run.world(), false)
 }
 
-/// A panic that no node halts at: of a check, of the machine, of what is asked between handlers.
-fn panicked<P: Protocol>(time_us: u64, said: &str) -> Found {
+/// The failure for a panic outside of any handler, such as in the state machine or in `status`.
+fn panicked<P: Protocol>(time_us: u64, message: &str) -> Finding {
     let check = const { P::DECLARATION.checks[P::DECLARATION.assertions() as usize].plain };
-    Found {
+    Finding {
         check: check.to_string(),
-        statement: format!("An assumption of the protocol is broken: {said}."),
+        statement: format!("An assumption of the protocol is broken: {message}."),
         time_us,
-        by: By::Panic,
+        detector: Detector::Panic,
     }
 }
 
-/// Searches the whole history, where clients are promised one copy.
-fn searched(run: &Run) -> Option<Found> {
+/// Searches the whole history for a linearization, if the protocol promises one.
+fn search_history(run: &Run) -> Option<Finding> {
     let checks = run.declaration().checks;
     let promise = checks.iter().find(|check| check.kind() == CheckKind::Linearizability)?;
     let expected = run.verdicts().iter().any(|verdict| verdict.outcome == Outcome::Violated);
-    if expected || run.world().members.search(SEARCH_BUDGET) != check::Verdict::Violated {
+    if expected || run.world().members.search(SEARCH_STEPS_MAX) != check::Verdict::Violated {
         return None;
     }
-    let found = unmet(run, promise.plain, "No order of operations explains the whole history.");
-    Some(Found { by: By::Search, ..found })
+    let found =
+        run_failure(run, promise.plain, "No order of operations explains the whole history.");
+    Some(Finding { detector: Detector::Search, ..found })
 }
 
-/// What is said of a run that is full before its time is over: the rest has not been tested.
-fn cut_off(run: &Run, limit: Limit, until_us: u64) -> Found {
+/// The failure of a run that reached a limit before its end, so that the rest was not tested.
+fn limit_reached(run: &Run, limit: Limit, until_us: u64) -> Finding {
     let last = words_of(run, run.events().len().saturating_sub(1) as u32);
     let statement = format!(
         "The run reached {limit} at {} of {}. The last event was: \
@@ -245,29 +252,30 @@ fn cut_off(run: &Run, limit: Limit, until_us: u64) -> Found {
         seconds(run.time_us()),
         seconds(until_us),
     );
-    unmet(run, ENDS, &statement)
+    run_failure(run, ENDS, &statement)
 }
 
-fn unmet(run: &Run, check: &str, statement: &str) -> Found {
-    Found {
+fn run_failure(run: &Run, check: &str, statement: &str) -> Finding {
+    Finding {
         check: check.to_string(),
         statement: statement.to_string(),
         time_us: run.time_us(),
-        by: By::Run,
+        detector: Detector::Run,
     }
 }
 
-/// The first of the last events in which two runs differ, else the last: its content differs.
-fn difference(one: &Run, two: &Run) -> Found {
+/// Describes the first event in which two runs differ. If their traces are equal, the difference is
+/// in the content or the effects of the last event.
+fn difference(one: &Run, two: &Run) -> Finding {
     let (a, b) = (one.events(), two.events());
     let shared = a.iter().zip(b).take_while(|(a, b)| a == b).count();
-    let place = shared.min(a.len().max(b.len()) - 1);
-    let after = match place.checked_sub(1) {
+    let index = shared.min(a.len().max(b.len()) - 1);
+    let after = match index.checked_sub(1) {
         Some(before) => format!("after {}", words_of(one, before as u32)),
         None => "at the very start".to_string(),
     };
-    let words = |run: &Run| match run.events().get(place) {
-        Some(_) => words_of(run, place as u32),
+    let words = |run: &Run| match run.events().get(index) {
+        Some(_) => words_of(run, index as u32),
         None => "nothing more happens".to_string(),
     };
     let (first, second) = (words(one), words(two));
@@ -276,16 +284,16 @@ fn difference(one: &Run, two: &Run) -> Found {
     } else {
         format!("“{first}” in one run and “{second}” in the other")
     };
-    let time_us = a.get(place).or(b.get(place)).map_or(0, |event| event.time_us);
-    Found {
+    let time_us = a.get(index).or(b.get(index)).map_or(0, |event| event.time_us);
+    Finding {
         check: REPEATABLE.to_string(),
         statement: format!(
-            "Two runs with the same seed diverge at event {place}, at {}, {after}: {how}. A \
+            "Two runs with the same seed diverge at event {index}, at {}, {after}: {how}. A \
              process must take time and randomness only from its context. Hash map order, system \
              clocks, threads and memory addresses all make runs nondeterministic.",
             seconds(time_us)
         ),
         time_us,
-        by: By::Run,
+        detector: Detector::Run,
     }
 }

@@ -1,38 +1,38 @@
-//! Smaller texts that fail in the same way. What a protocol declares as a check is shrunk by
-//! `explore::Shrink`; for what only the test knows, or what ends in a panic, lines are taken out.
-//! Never touches what the test itself chose, and never plays more than it may.
+//! Shrinks a failing scenario to a smaller one that fails in the same way.
+//!
+//! A violation of a declared check goes to `explore::Shrink`. That knows nothing of the test's own
+//! invariants or of panics that end a run, so for those this file removes lines itself. Both keep
+//! the test's settings, and both stop when their budget is spent.
 
 use crate::Harness;
 use crate::guard::caught;
-use crate::play::{By, Found};
+use crate::play::{Detector, Finding};
 use happens_before::explore::{Hit, Proposal, Shrink};
 use happens_before::scenario::{
     Action, Expectation, Kind, Scenario, check_words, freeze_chaos, parse,
 };
 use happens_before::world::Protocol;
 
-/// Texts that may be tried for one failure.
-const TRIES: u64 = 5_000;
+/// How many scenarios may be tried for one failure.
+const TRIES_MAX: u64 = 5_000;
 
-/// Steps that their runs may take in all.
-const STEPS: u64 = 5_000_000;
+/// How many steps their runs may take in total.
+const STEPS_MAX: u64 = 5_000_000;
 
-/// So many lines are read as easily as one `chaos` line, which leaves open what goes wrong.
+/// A `chaos` line counts as this many lines, because it hides which faults matter.
 const CHAOS_LINES: usize = 10;
 
-/// A workload that needs more requests than these to fail stays one line.
-const REQUESTS: usize = 40;
+/// A workload that needs more requests than this to fail is not written out as single requests.
+const REQUESTS_MAX: usize = 40;
 
-/// A text and how it fails.
+/// A scenario and its failure.
 #[derive(Clone)]
 pub struct Failing {
-    /// The text.
     pub text: String,
-    /// Its failure.
-    pub found: Found,
+    pub found: Finding,
 }
 
-/// What has been spent on one failure.
+/// How much of the budget for one failure has been used.
 #[derive(Default)]
 struct Spent {
     tries: u64,
@@ -45,25 +45,25 @@ impl Spent {
         self.steps += steps;
     }
 
-    fn is_all(&self) -> bool {
-        self.tries >= TRIES || self.steps >= STEPS
+    fn is_exhausted(&self) -> bool {
+        self.tries >= TRIES_MAX || self.steps >= STEPS_MAX
     }
 }
 
 impl<P: Protocol> Harness<P> {
-    /// The smallest text found that fails in the same way, or the same text.
+    /// The smallest scenario found that fails in the same way, which may be the original.
     pub(crate) fn shrink(&self, failing: Failing) -> Failing {
-        let shrunk = match failing.found.by {
-            By::Check | By::Assumption => self.shrink_declared(&failing),
-            By::Test | By::Panic => self.shrink_lines(&failing),
-            By::Search | By::Run => None,
+        let shrunk = match failing.found.detector {
+            Detector::Check | Detector::Assumption => self.shrink_declared(&failing),
+            Detector::Test | Detector::Panic => self.shrink_lines(&failing),
+            Detector::Search | Detector::Run => None,
         };
         let shorter = shrunk.filter(|shrunk| length(&shrunk.text) <= length(&failing.text));
         shorter.unwrap_or(failing)
     }
 
-    /// By what all of the project shrinks with. On its way a text may grow, when its workload is
-    /// written out: if it is not shrunk to the end, the shortest one counts.
+    /// Shrinks with `explore::Shrink`. A scenario may grow on the way, when its workload is written
+    /// out, so if shrinking does not finish, the shortest one so far is the result.
     fn shrink_declared(&self, failing: &Failing) -> Option<Failing> {
         let mut smaller = Vec::new();
         // The shrinker also plays runs of its own, and these may panic.
@@ -73,67 +73,69 @@ impl<P: Protocol> Harness<P> {
         smaller.last().filter(fits).or_else(shortest).cloned()
     }
 
-    /// Gathers ever smaller texts; whether the last one can't be made smaller.
+    /// Appends each of the shrinker's successes to `smaller`. Returns whether it finished within
+    /// budget.
     fn propose(&self, failing: &Failing, smaller: &mut Vec<Failing>) -> bool {
         let check = check_words(&failing.found.check);
-        let Ok(own) = parse(&failing.text, &[P::DECLARATION]) else { return true };
+        let Ok(original) = parse(&failing.text, &[P::DECLARATION]) else { return true };
         let Ok(mut shrink) = Shrink::among(&failing.text, Some(&check), Self::KNOWN) else {
             return true;
         };
         let mut spent = Spent::default();
         while !shrink.progress().over {
-            if spent.is_all() {
+            if spent.is_exhausted() {
                 return false;
             }
             let proposals = shrink.ask(1);
-            let mut went = Vec::new();
+            let mut results = Vec::new();
             for proposal in &proposals {
-                let (hit, text) = self.consider(proposal, &own, &failing.found, &mut spent);
-                went.push((hit, 0));
+                let (hit, text) = self.consider(proposal, &original, &failing.found, &mut spent);
+                results.push((hit, 0));
                 smaller.extend(text);
             }
-            shrink.tell(proposals, &went);
+            shrink.tell(proposals, &results);
         }
         true
     }
 
-    /// Whether a proposal fails as the first text does, by the judgement of a test.
+    /// Tries a proposal. It succeeds only if the harness, too, finds the original kind of failure
+    /// in it.
     fn consider(
         &self,
         proposal: &Proposal,
-        own: &Scenario,
-        found: &Found,
+        original: &Scenario,
+        found: &Finding,
         spent: &mut Spent,
     ) -> (Option<Hit>, Option<Failing>) {
-        if !self.keeps(own, proposal.scenario()) {
+        if !self.is_acceptable(original, proposal.scenario()) {
             return (None, None);
         }
         let (hit, steps) = caught(|| proposal.play()).unwrap_or((None, 0));
         spent.add(steps);
         let Some(hit) = hit else { return (None, None) };
-        let text = with_expected(proposal.scenario(), own);
+        let text = with_expected(proposal.scenario(), original);
         let found = self.fails_alike(&text, found, hit.time_us, spent);
         (found.is_some().then_some(hit), found.map(|found| Failing { text, found }))
     }
 
-    /// How a text fails up to this time, if it does so in the same way.
+    /// The failure of a scenario up to `until_us`, if it is of the same kind as `found`.
     fn fails_alike(
         &self,
         text: &str,
-        found: &Found,
+        found: &Finding,
         until_us: u64,
         spent: &mut Spent,
-    ) -> Option<Found> {
-        let played = self.try_out(text, until_us).ok()?;
+    ) -> Option<Finding> {
+        let played = self.play_until(text, until_us).ok()?;
         spent.add(played.steps);
-        played.found.filter(|other| other.is_like(found))
+        played.found.filter(|other| other.is_same_kind(found))
     }
 
-    /// Whether a smaller text leaves alone what the test chose, its nodes and its settings, and
-    /// can be read.
-    fn keeps(&self, own: &Scenario, smaller: &Scenario) -> bool {
+    /// Whether a smaller scenario keeps the test's settings and range of nodes, and has few enough
+    /// requests to be readable.
+    fn is_acceptable(&self, original: &Scenario, smaller: &Scenario) -> bool {
         let nodes = match self.scenario {
-            Some(_) => own.nodes()..=own.nodes(),
+            Some(_) => original.nodes()..=original.nodes(),
             None => self.nodes.clone(),
         };
         let settings = |of: &Scenario| -> Vec<Kind> {
@@ -147,18 +149,18 @@ impl<P: Protocol> Harness<P> {
                 .count()
         };
         nodes.contains(&smaller.nodes())
-            && settings(own) == settings(smaller)
-            && requests(smaller) <= REQUESTS.max(requests(own))
+            && settings(original) == settings(smaller)
+            && requests(smaller) <= REQUESTS_MAX.max(requests(original))
     }
 
-    /// Takes lines out as long as the rest still fails.
+    /// Removes lines for as long as the rest still fails.
     fn shrink_lines(&self, failing: &Failing) -> Option<Failing> {
         let known = [P::DECLARATION];
         let mut spent = Spent::default();
         let mut found = failing.found.clone();
         let mut fails = |text: &str| {
             let until_us = found.time_us + found.time_us / 4;
-            let again = if spent.is_all() {
+            let again = if spent.is_exhausted() {
                 None
             } else {
                 self.fails_alike(text, &found, until_us, &mut spent)
@@ -170,14 +172,14 @@ impl<P: Protocol> Harness<P> {
         let from = frozen.filter(|text| fails(text)).unwrap_or_else(|| failing.text.clone());
         let scenario = parse(&from, &known).ok()?;
         let kinds = scenario.statements.iter().map(|statement| &statement.kind);
-        let lines = from.lines().zip(kinds.map(is_chosen)).collect();
+        let lines = from.lines().zip(kinds.map(must_keep)).collect();
         let text = without_lines(lines, &mut fails);
         Some(Failing { text, found })
     }
 }
 
-/// Whether a line says what is tested, and not what happens to it.
-fn is_chosen(kind: &Kind) -> bool {
+/// Whether a line defines what is tested, so that shrinking must keep it.
+fn must_keep(kind: &Kind) -> bool {
     matches!(
         kind,
         Kind::Title(_)
@@ -189,16 +191,17 @@ fn is_chosen(kind: &Kind) -> bool {
     )
 }
 
-/// A smaller text with the violations that the first one expects: these are no failures.
-fn with_expected(smaller: &Scenario, own: &Scenario) -> String {
+/// The smaller scenario with the original's `expect violated` lines, since those violations are not
+/// failures.
+fn with_expected(smaller: &Scenario, original: &Scenario) -> String {
     let is_expected = |kind: &Kind| matches!(kind, Kind::Expect(Expectation::Violated(..)));
     let mut whole = smaller.clone();
-    let expected = own.statements.iter().filter(|statement| is_expected(&statement.kind));
+    let expected = original.statements.iter().filter(|statement| is_expected(&statement.kind));
     whole.statements.extend(expected.cloned());
     whole.to_string()
 }
 
-/// How much there is to read.
+/// How much a person has to read, in lines.
 fn length(text: &str) -> usize {
     let weight = |line: &str| match line.split_whitespace().next() {
         Some("chaos") => CHAOS_LINES,
@@ -207,8 +210,8 @@ fn length(text: &str) -> usize {
     text.lines().map(weight).sum()
 }
 
-/// Takes out lines, many at once at first, while `fails` says that the rest still fails. Those
-/// that are marked stay.
+/// Removes lines, in large chunks at first, while `fails` says that the rest still fails. Lines
+/// that are paired with `true` are kept.
 fn without_lines(mut lines: Vec<(&str, bool)>, fails: &mut dyn FnMut(&str) -> bool) -> String {
     let text = |lines: &[(&str, bool)]| -> String {
         lines.iter().flat_map(|(line, _)| [line, "\n"]).collect()
@@ -241,14 +244,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_go_that_do_not_matter_and_are_not_marked() {
+    fn irrelevant_lines_are_removed_unless_they_must_be_kept() {
         let lines = ["nodes 1", "a", "b", "c", "d", "e"].map(|line| (line, line == "nodes 1"));
         let mut fails = |text: &str| text.contains("b\n") && text.contains("e\n");
         assert_eq!(without_lines(lines.to_vec(), &mut fails), "nodes 1\nb\ne\n");
     }
 
     #[test]
-    fn a_line_of_chaos_weighs_as_much_as_some_faults() {
+    fn a_chaos_line_counts_as_several_lines() {
         assert_eq!(length("nodes 1\n\nchaos intensity=5\n"), 1 + CHAOS_LINES);
     }
 }

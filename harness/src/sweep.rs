@@ -1,32 +1,31 @@
-//! Plays many seeds, each on one core and as many at once as there are cores. What it gives does
-//! not depend on how many there are: of the seeds that fail the first one counts.
+//! Runs a range of seeds in parallel. The result does not depend on the number of threads, because
+//! the lowest failing seed is the one that is reported.
 
-use crate::play::Found;
+use crate::play::Finding;
 use crate::shrink::Failing;
-use crate::{Harness, SHARE, parallel};
+use crate::{EXPENSIVE_CHECK_INTERVAL, Harness, parallel};
 use happens_before::explore::Tally;
 use happens_before::scenario::Diagnostic;
 use happens_before::world::Protocol;
 use std::ops::Range;
 
-/// What was played up to the first seed that ends a sweep.
+/// The result of a sweep, which stops at the first seed that fails.
 pub struct Swept {
     /// What the runs exercised.
     pub tally: Tally,
-    /// That seed, if there is one.
+    /// The seed that stopped the sweep, and why.
     pub ended: Option<(u64, End)>,
 }
 
-/// Why a seed ends a sweep.
+/// Why a seed stops a sweep.
 pub enum End {
-    /// It fails.
+    /// Its run fails.
     Fails(Failing),
-    /// Its text cannot be read.
+    /// Its scenario cannot be parsed.
     Unreadable(String, Vec<Diagnostic>),
 }
 
 impl<P: Protocol> Harness<P> {
-    /// Plays these seeds.
     pub(crate) fn play_all(&self, seeds: &Range<u64>) -> Swept {
         let play = |seed, tally: &mut Tally| self.play_seed(seed, seeds, tally);
         let (tallies, ended) = parallel::find_first(seeds.clone(), threads(), play);
@@ -35,12 +34,12 @@ impl<P: Protocol> Harness<P> {
         Swept { tally, ended }
     }
 
-    /// Plays one of these seeds; why the sweep ends there, if it does.
+    /// Runs one of the `seeds`, and returns why the sweep must stop there, if it must.
     fn play_seed(&self, seed: u64, seeds: &Range<u64>, tally: &mut Tally) -> Option<End> {
-        let text = self.text(seed);
+        let text = self.scenario_for(seed);
         match self.judge_seed(&text, seed, seeds, tally) {
             Ok(found) => found.map(|found| End::Fails(Failing { text, found })),
-            Err(wrong) => Some(End::Unreadable(text, wrong)),
+            Err(diagnostics) => Some(End::Unreadable(text, diagnostics)),
         }
     }
 
@@ -50,14 +49,14 @@ impl<P: Protocol> Harness<P> {
         seed: u64,
         seeds: &Range<u64>,
         tally: &mut Tally,
-    ) -> Result<Option<Found>, Vec<Diagnostic>> {
-        // A seed that is asked for by name is judged by all means.
-        let single = seeds.end.saturating_sub(seeds.start) == 1;
-        let share = (seed - seeds.start) % SHARE;
-        let played = self.play(text, share == 0 || single)?;
+    ) -> Result<Option<Finding>, Vec<Diagnostic>> {
+        // A single seed is usually a replay, so it gets both of the expensive checks.
+        let is_single = seeds.end.saturating_sub(seeds.start) == 1;
+        let phase = (seed - seeds.start) % EXPENSIVE_CHECK_INTERVAL;
+        let played = self.play(text, phase == 0 || is_single)?;
         tally.merge(&played.tally);
-        if played.found.is_none() && (share == 1 || single) {
-            return Self::parts(text);
+        if played.found.is_none() && (phase == 1 || is_single) {
+            return Self::check_determinism(text);
         }
         Ok(played.found)
     }
@@ -76,7 +75,7 @@ pub fn open_checks(test: &str, tally: &Tally) -> String {
     never.chain(unknown).collect()
 }
 
-/// As many threads as the tests are told to use, or else one for each core.
+/// The number of threads in `RUST_TEST_THREADS`, or else one for each core.
 fn threads() -> usize {
     let wanted = std::env::var("RUST_TEST_THREADS").ok().and_then(|count| count.parse().ok());
     wanted.unwrap_or_else(parallel::cores)

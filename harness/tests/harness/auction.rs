@@ -1,5 +1,7 @@
+//! An auction with its own state machine and checker, written without the kit's macros.
+
 use happens_before_test::Harness;
-use happens_before_test::happens_before::check::{Check, Violation};
+use happens_before_test::happens_before::check::{Checker, Violation};
 use happens_before_test::happens_before::declare::{
     self, Argument, Declaration, Operation, Symbol,
 };
@@ -7,14 +9,16 @@ use happens_before_test::happens_before::machine::Machine;
 use happens_before_test::happens_before::process::{
     BootError, Context, Effect, EffectOf, NodeId, Process, RequestId, Role, Stored, Wire,
 };
-use happens_before_test::happens_before::protocols::client::{Client, Patience, Said, Served};
+use happens_before_test::happens_before::protocols::client::{
+    Client, ClientReply, RetryPolicy, Served,
+};
 use happens_before_test::happens_before::scenario::OperationCall;
 use happens_before_test::happens_before::world::{Kernel, Protocol, Setup};
 use std::collections::BTreeMap;
 use std::fmt::{self, Display};
 use std::rc::Rc;
 
-/// What the clients believe that they talk to: the highest bid for each lot.
+/// The specification that clients see: the highest bid for each lot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Bids(BTreeMap<String, u64>);
 
@@ -47,8 +51,8 @@ impl Machine for Bids {
         }
     }
 
-    // No lot depends on another: each has a history of its own, which is judged much sooner.
-    // Where commands touch several parts at once, all have the same: "".
+    // Lots are independent, so each one's history is checked separately, which is much faster.
+    // If commands could touch several lots, they would all have to return the same part, "".
     fn part<'a>(&self, command: &'a Command) -> &'a str {
         match command {
             Command::Bid(lot, _) | Command::Highest(lot) => lot,
@@ -56,7 +60,7 @@ impl Machine for Bids {
     }
 }
 
-// Reports say commands and answers in these words.
+// Reports print commands and answers in this form.
 impl Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -75,32 +79,31 @@ impl Display for Answer {
     }
 }
 
-/// The protocol's own check: what each client was told last of each lot.
+/// The checker. It remembers the highest bid that each client last saw for each lot.
 #[derive(Clone)]
 pub struct NeverFalls(BTreeMap<(NodeId, String), u64>);
 
-impl Check<Node> for NeverFalls {
+impl Checker<Node> for NeverFalls {
     fn new(_servers: u16) -> NeverFalls {
         NeverFalls(BTreeMap::new())
     }
 
-    // After each handler of any node, with the effects that it wants.
     fn handled(
         &mut self,
         node: NodeId,
         _process: &Node,
-        fresh: &[EffectOf<Node>],
+        effects: &[EffectOf<Node>],
         _kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        for effect in fresh {
+        for effect in effects {
             let Effect::Reply { response: Answer::Highest(lot, bid), .. } = effect else {
                 continue;
             };
             let last = self.0.insert((node, lot.clone()), *bid).unwrap_or(0);
             if *bid < last {
                 let statement = format!("The highest bid for {lot} fell from {last} to {bid}.");
-                found.push(Violation::at_node(0, node, statement)); // 0: its place in `checks`
+                found.push(Violation::at_node(0, node, statement)); // its index in `checks`
             }
         }
     }
@@ -108,13 +111,13 @@ impl Check<Node> for NeverFalls {
 
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    Ask(RequestId, Command),
-    Back(RequestId, Answer),
+    Request(RequestId, Command),
+    Reply(RequestId, Answer),
 }
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
-        u8::from(matches!(self, Message::Back(..)))
+        u8::from(matches!(self, Message::Reply(..)))
     }
 }
 
@@ -137,8 +140,8 @@ impl Process for Node {
         disk: &mut dyn Iterator<Item = Stored<'_, Command>>,
     ) -> Result<Self, BootError> {
         if cx.role() == Role::Client {
-            let patience = Patience { retry_us: 150_000, pause_us: 50_000, tries: 20 };
-            return Ok(Node::Client(Client::new(NodeId(0), patience)));
+            let retry = RetryPolicy { retry_us: 150_000, pause_us: 50_000, tries: 20 };
+            return Ok(Node::Client(Client::new(NodeId(0), retry)));
         }
         let mut bids = Bids::default();
         for stored in disk {
@@ -153,17 +156,17 @@ impl Process for Node {
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Self>) {
         match (self, message) {
-            // Calls `cx.reply`: only a client does, a server sends it a message.
-            (Node::Client(client), Message::Back(id, answer)) => {
-                client.on_said(from, *id, &Said::Result(answer.clone()), cx);
+            // The client calls `cx.reply`. A server only sends messages.
+            (Node::Client(client), Message::Reply(id, answer)) => {
+                client.on_said(from, *id, &ClientReply::Result(answer.clone()), cx);
             }
-            // A bid that comes twice changes nothing, so nobody's last answer is remembered.
-            (Node::Server(bids), Message::Ask(id, command)) => {
+            // Bids are idempotent, so the server needs no deduplication.
+            (Node::Server(bids), Message::Request(id, command)) => {
                 let answer = bids.apply(command);
                 if let Command::Bid(..) = command {
                     cx.write(command.clone());
                 }
-                cx.send(from, Message::Back(*id, answer), cx.written());
+                cx.send(from, Message::Reply(*id, answer), cx.written());
             }
             _ => {}
         }
@@ -185,7 +188,7 @@ impl Process for Node {
 impl Served for Node {
     const RETRY: () = ();
     fn ask(id: RequestId, command: &Command) -> Message {
-        Message::Ask(id, command.clone())
+        Message::Request(id, command.clone())
     }
 }
 
@@ -197,7 +200,7 @@ impl Protocol for Auction {
     type Check = NeverFalls;
     const DECLARATION: &'static Declaration = &Declaration {
         nodes: (1, 1),
-        // As a text says them: `bid x 7`, or `bid x` for a number that is drawn.
+        // A scenario writes `bid x 7`, or `bid x` to get a fresh number.
         operations: &[
             Operation {
                 name: "bid",
@@ -218,8 +221,8 @@ impl Protocol for Auction {
         ..Declaration::minimal(
             "auction",
             &[
-                declare::message("ask", Symbol::Request, "request"),
-                declare::message("back", Symbol::Reply, "reply"),
+                declare::message("request", Symbol::Request, "request"),
+                declare::message("reply", Symbol::Reply, "reply"),
             ],
         )
     };
@@ -235,7 +238,6 @@ impl Protocol for Auction {
     }
 }
 
-// In a test of your own: #[test]
 pub fn no_bid_is_lost() {
     Harness::<Auction>::new("an auction").nodes(1..=1).seeds(0..50).run();
 }

@@ -1,7 +1,9 @@
-//! The harness from outside: what passes, what fails, and how it says so.
+//! Tests of the harness through its public interface: what passes, what fails, and how it is
+//! reported.
 
 mod auction;
-mod mistakes;
+mod buggy_store;
+mod failures;
 mod store;
 mod tickets;
 mod verdicts;
@@ -16,7 +18,7 @@ fn protocols_with_and_without_the_kit_survive_chaos() {
 }
 
 #[test]
-fn a_failure_of_the_catalogue_has_a_link() {
+fn a_failure_of_a_built_in_protocol_has_a_link() {
     let never = Harness::<Raft>::new("link").always("never", |_| Err("as it should".to_string()));
     let link = never.try_run().expect_err("it fails at once").link.expect("the page has Raft");
     assert!(link.contains("#1="), "{link}");

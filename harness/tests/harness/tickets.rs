@@ -1,4 +1,4 @@
-//! A state machine of one's own on this crate's Raft: it gives out numbered tickets.
+//! A custom state machine, which hands out numbered tickets, replicated by the built-in Raft.
 
 use happens_before_test::Harness;
 use happens_before_test::happens_before::declare::{Declaration, Operation};
@@ -62,7 +62,7 @@ fn no_ticket_is_given_out_twice() {
 }
 
 #[test]
-fn unless_a_snapshot_lacks_its_last_command() {
+fn a_snapshot_that_lacks_its_last_command_is_caught() {
     let failure =
         harness().bug("index-before-state").try_run().expect_err("a ticket would come twice");
     assert!(failure.to_string().contains("does not match the committed log"), "{failure}");

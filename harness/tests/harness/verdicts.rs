@@ -1,4 +1,4 @@
-//! What a protocol of one's own says about its checks, as runs and the harness report it.
+//! How runs and the harness report the judgements of a user's protocol.
 
 use happens_before_test::Harness;
 use happens_before_test::happens_before::kit::*;
