@@ -2,6 +2,10 @@
 //! end is copied. What grows with a run (logs, disks, histories) stands in it, so that a
 //! checkpoint of a long run costs a pointer for each thousand items. Grows and shrinks at its
 //! end.
+//!
+//! The engine has this type for more than a hundred item types, so the code for each is kept small.
+//! The functions marked `#[inline(never)]` that only handle pointers compile to the same instructions
+//! for every item type, and the compiler merges their copies.
 
 use crate::order::border;
 use alloc::rc::Rc;
@@ -54,10 +58,16 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
     fn close_chunk(&mut self) {
         // What has filled a chunk will fill another.
         let next = Vec::with_capacity(CHUNK);
-        self.chunks.push(Rc::new(core::mem::replace(&mut self.tail, next)));
+        let chunk = core::mem::replace(&mut self.tail, next);
+        self.push_chunk(chunk);
+    }
+
+    #[inline(never)]
+    fn push_chunk(&mut self, chunk: Vec<T>) {
+        self.chunks.push(shared(chunk));
         self.full += CHUNK;
         if self.chunks.len() == CHUNK {
-            self.blocks.push(Rc::new(core::mem::take(&mut self.chunks)));
+            self.blocks.push(shared(core::mem::take(&mut self.chunks)));
         }
     }
 
@@ -74,9 +84,7 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
             return;
         }
         if len / Self::BLOCK < self.blocks.len() {
-            self.tail.clear();
-            self.chunks.clear();
-            self.chunks.extend_from_slice(&self.blocks[len / Self::BLOCK]);
+            self.chunks = Vec::clone(&self.blocks[len / Self::BLOCK]);
             self.blocks.truncate(len / Self::BLOCK);
         }
         let kept = len % Self::BLOCK / CHUNK;
@@ -94,19 +102,20 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
     #[inline]
     pub fn get(&self, place: usize) -> Option<&T> {
         // Most ask for the end.
-        if let Some(place) = place.checked_sub(self.full) {
-            return self.tail.get(place);
-        }
-        self.get_full(place)
+        let (items, offset) = match place.checked_sub(self.full) {
+            Some(offset) => (&self.tail, offset),
+            None => (self.chunk_at(place), place % CHUNK),
+        };
+        items.get(offset)
     }
 
+    /// The full chunk that holds the item at `index`.
     #[inline(never)]
-    fn get_full(&self, place: usize) -> Option<&T> {
-        let chunk = match place.checked_sub(self.blocks.len() * Self::BLOCK) {
+    fn chunk_at(&self, index: usize) -> &Vec<T> {
+        match index.checked_sub(self.blocks.len() * Self::BLOCK) {
             Some(behind) => &self.chunks[behind / CHUNK],
-            None => &self.blocks[place / Self::BLOCK][place % Self::BLOCK / CHUNK],
-        };
-        chunk.get(place % CHUNK)
+            None => &self.blocks[index / Self::BLOCK][index % Self::BLOCK / CHUNK],
+        }
     }
 
     /// The item at a place, to change it; a shared chunk is copied first.
@@ -122,10 +131,11 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
     fn get_full_mut(&mut self, place: usize) -> Option<&mut T> {
         let chunk = match place.checked_sub(self.blocks.len() * Self::BLOCK) {
             Some(behind) => &mut self.chunks[behind / CHUNK],
-            None => &mut Rc::make_mut(&mut self.blocks[place / Self::BLOCK])
-                [place % Self::BLOCK / CHUNK],
+            None => {
+                &mut unshared(&mut self.blocks[place / Self::BLOCK])[place % Self::BLOCK / CHUNK]
+            }
         };
-        Rc::make_mut(chunk).get_mut(place % CHUNK)
+        unshared(chunk).get_mut(place % CHUNK)
     }
 
     /// The last item.
@@ -153,6 +163,19 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
     }
 }
 
+#[inline(never)]
+fn shared<T>(items: Vec<T>) -> Rc<Vec<T>> {
+    Rc::new(items)
+}
+
+/// Like [`Rc::make_mut`], without its code for weak pointers, which chunks never have.
+fn unshared<T: Clone>(items: &mut Rc<Vec<T>>) -> &mut Vec<T> {
+    if Rc::strong_count(items) > 1 {
+        *items = shared(Vec::clone(items));
+    }
+    Rc::get_mut(items).expect("it has one owner")
+}
+
 impl<T: Clone + PartialEq, const CHUNK: usize> Chunked<T, CHUNK> {
     /// Takes over the chunks of an earlier state of the same thing that say what its own say:
     /// after a restart a log is read anew, and says for the most part what it said before.
@@ -162,7 +185,7 @@ impl<T: Clone + PartialEq, const CHUNK: usize> Chunked<T, CHUNK> {
                 Some(known) if Rc::ptr_eq(block, known) => {}
                 Some(known) if block == known => *block = known.clone(),
                 _ => {
-                    let chunks = Rc::make_mut(block).iter_mut();
+                    let chunks = unshared(block).iter_mut();
                     (place * CHUNK..).zip(chunks).for_each(|(k, chunk)| earlier.lend(k, chunk));
                 }
             }
@@ -186,6 +209,7 @@ const RC_VEC: usize = 9 * size_of::<usize>();
 
 impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
     /// The `k`-th full chunk.
+    #[inline(never)]
     fn chunk(&self, k: usize) -> Option<&Chunk<T>> {
         match self.blocks.get(k / CHUNK) {
             Some(block) => block.get(k % CHUNK),
@@ -196,24 +220,77 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
     /// About how many bytes it owns that a `later` state of the same thing does not share;
     /// `heap` gives those of an item beyond its own size.
     pub fn weight(&self, later: Option<&Self>, heap: impl Fn(&T) -> usize) -> usize {
-        let of_items = |items: &[T]| size_of_val(items) + items.iter().map(&heap).sum::<usize>();
-        let of_chunk = |k: usize, chunk: &Chunk<T>| {
-            let other = later.and_then(|later| later.chunk(k));
-            let shared = other.is_some_and(|other| Rc::ptr_eq(chunk, other));
-            if shared { 0 } else { RC_VEC + of_items(chunk) }
-        };
-        let mut bytes = size_of_val(&*self.blocks) + size_of_val(&*self.chunks);
-        for (place, block) in self.blocks.iter().enumerate() {
-            let other = later.and_then(|later| later.blocks.get(place));
-            if other.is_none_or(|other| !Rc::ptr_eq(block, other)) {
-                let chunks = (place * CHUNK..).zip(block.iter());
-                let apart: usize = chunks.map(|(k, chunk)| of_chunk(k, chunk)).sum();
-                bytes += RC_VEC + CHUNK * size_of::<Chunk<T>>() + apart;
+        let mut unshared = Unshared::new(self, later.map(|later| later as &dyn Addresses), CHUNK);
+        let mut bytes = 0;
+        while let Some(number) = unshared.next_chunk() {
+            let items = self.chunk(number).map_or(&self.tail, |chunk| chunk);
+            bytes += size_of_val(items.as_slice());
+            for item in items {
+                bytes += heap(item);
             }
         }
-        let loose = (self.blocks.len() * CHUNK..).zip(&self.chunks);
-        let apart: usize = loose.map(|(k, chunk)| of_chunk(k, chunk)).sum();
-        bytes + apart + of_items(&self.tail)
+        bytes + unshared.overhead_bytes
+    }
+}
+
+/// Where a [`Chunked`] keeps its items, whatever their type. Equal addresses mean shared memory.
+trait Addresses {
+    /// The addresses of the full chunk with this number, and of its block if it is in one.
+    fn of_chunk(&self, number: usize) -> Option<(*const (), Option<*const ()>)>;
+}
+
+impl<T: Clone, const CHUNK: usize> Addresses for Chunked<T, CHUNK> {
+    fn of_chunk(&self, number: usize) -> Option<(*const (), Option<*const ()>)> {
+        let block = self.blocks.get(number / CHUNK).map(|block| Rc::as_ptr(block).cast());
+        Some((Rc::as_ptr(self.chunk(number)?).cast(), block))
+    }
+}
+
+/// Walks the chunks of a [`Chunked`] that a later state does not share.
+struct Unshared<'a> {
+    own: &'a dyn Addresses,
+    later: Option<&'a dyn Addresses>,
+    chunks_per_block: usize,
+    /// The next chunk to look at, or none after the tail.
+    next: Option<usize>,
+    /// The bytes of the pointers and headers seen so far, without any items.
+    overhead_bytes: usize,
+}
+
+impl<'a> Unshared<'a> {
+    fn new(
+        own: &'a dyn Addresses,
+        later: Option<&'a dyn Addresses>,
+        chunks_per_block: usize,
+    ) -> Unshared<'a> {
+        Unshared { own, later, chunks_per_block, next: Some(0), overhead_bytes: 0 }
+    }
+
+    /// The number of the next unshared chunk. The last is the tail, which is never shared.
+    #[inline(never)]
+    fn next_chunk(&mut self) -> Option<usize> {
+        const POINTER: usize = size_of::<Chunk<()>>();
+        let mut number = self.next.take()?;
+        while let Some((chunk, block)) = self.own.of_chunk(number) {
+            let (later_chunk, later_block) =
+                self.later.and_then(|later| later.of_chunk(number)).unzip();
+            if block.is_some() && number.is_multiple_of(self.chunks_per_block) {
+                self.overhead_bytes += POINTER;
+                if block == later_block.flatten() {
+                    number += self.chunks_per_block;
+                    continue;
+                }
+                self.overhead_bytes += RC_VEC;
+            }
+            self.overhead_bytes += POINTER;
+            if later_chunk != Some(chunk) {
+                self.overhead_bytes += RC_VEC;
+                self.next = Some(number + 1);
+                break;
+            }
+            number += 1;
+        }
+        Some(number)
     }
 }
 
@@ -312,6 +389,26 @@ mod tests {
         assert!(other == kept, "sharing changes nothing");
         let weight = before.weight(Some(&other), |_| 0);
         assert!((2 * 8 * CHUNK..16 * BLOCK).contains(&weight), "{weight} bytes");
+    }
+
+    #[test]
+    fn weight_counts_each_unshared_chunk_and_block_once() {
+        let pointer = size_of::<usize>();
+        let (chunk, block) = (RC_VEC + 4 * (8 + 3), RC_VEC + 4 * pointer);
+        // Two blocks of four chunks, two more chunks, and a tail of three items.
+        let before: Chunked<u64, 4> = (0..43).collect();
+        let weight = |later: Option<&Chunked<u64, 4>>| before.weight(later, |_| 3);
+        let own = 4 * pointer + 3 * (8 + 3);
+        assert_eq!(weight(None), own + 2 * block + 10 * chunk);
+
+        let mut later = before.clone();
+        assert_eq!(weight(Some(&later)), own);
+        (43..100).for_each(|item| later.push(item));
+        assert_eq!(weight(Some(&later)), own, "chunks stay shared when they become a block");
+        *later.get_mut(21).expect("in range") = 0;
+        assert_eq!(weight(Some(&later)), own + block + chunk);
+        later.truncate(9);
+        assert_eq!(weight(Some(&later)), own + 2 * block + 8 * chunk);
     }
 
     #[test]
