@@ -8,6 +8,7 @@ use super::memory::States;
 use super::specification::{Outcomes, Specification};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// No step: where all orders begin.
 const ROOT: u32 = 0;
@@ -84,7 +85,7 @@ impl<S: Specification> JustInTime<S> {
     /// so many.
     pub fn ends(&self, most: usize) -> Vec<Vec<usize>> {
         let mut ends: Vec<u32> = self.ends.iter().map(|end| end.step).collect();
-        ends.sort_by_key(|&step| core::cmp::Reverse(self.steps[step as usize].length));
+        ends.order_by_key(|&step| core::cmp::Reverse(self.steps[step as usize].length));
         ends.into_iter().take(most).map(|step| self.way(step)).collect()
     }
 
@@ -195,7 +196,7 @@ impl<S: Specification> JustInTime<S> {
             }
         }
         // Ways that meet in one configuration go on as one.
-        next.sort_by(|a: &Configuration, b| self.key(a).cmp(&self.key(b)));
+        next.order_by(|a: &Configuration, b| self.key(a).cmp(&self.key(b)));
         next.dedup_by(|a, b| self.key(a) == self.key(b));
         if next.is_empty() {
             self.ends = ends;

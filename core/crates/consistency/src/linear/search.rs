@@ -12,6 +12,7 @@ use super::violation::{Violation, report};
 use alloc::boxed::Box;
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// Steps of a part's first turn; each round of turns has twice the steps of the one before.
 const FIRST_TURN: u64 = 256;
@@ -480,7 +481,7 @@ impl<S: Specification> Search<S> {
         self.explanation_steps += shrink.steps() - before;
         if !more {
             violation.shrunk = shrink.left();
-            violation.shrunk.sort_unstable();
+            violation.shrunk.order();
             self.phase = Phase::Done(Verdict::Violated(violation.clone()));
         }
     }

@@ -15,6 +15,7 @@ use super::history::History;
 use super::layout::{Chosen, Role, prefix};
 use super::specification::{Effect, Effects, Passage, Specification};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// A time, or before or after all times that histories have.
 type Moment = i128;
@@ -114,7 +115,7 @@ pub fn first_unexplained<S: Specification>(
         Some((end.time, end.source, operation))
     };
     let mut returns: Vec<(u64, u64, u32)> = operations.iter().filter_map(ending).collect();
-    returns.sort_unstable();
+    returns.order();
     let explained = |&(time, source, _): &(u64, u64, u32)| {
         let chosen = prefix(history, operations.iter().copied(), (time, source));
         matches!(order(specification, history, &chosen), Some(Some(_)))

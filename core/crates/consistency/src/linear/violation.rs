@@ -5,6 +5,7 @@ use super::part::Part;
 use super::specification::Specification;
 use alloc::string::String;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// What a refutation leaves to show. Operations are given as indexes in the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,7 +68,7 @@ fn states<S: Specification>(specification: &S, part: &Part<S>) -> String {
     let mut sentence = String::new();
     let mut names: Vec<String> =
         furthest.states.iter().map(|&state| specification.name_state(part.state(state))).collect();
-    names.sort_unstable();
+    names.order();
     for (index, name) in names.iter().enumerate() {
         let last = index + 1 == names.len() && !furthest.more_states;
         sentence.push_str(match index {

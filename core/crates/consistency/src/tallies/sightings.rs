@@ -4,6 +4,7 @@ use super::{Add, Outcome, elements, new_gaps};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
+use happens_before_primitives::order::CompactSort;
 
 /// One read of a whole set, with an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,7 +73,7 @@ pub fn set_full(adds: &[Add], reads: &[SetRead]) -> Sightings {
     let mut not_missed: BTreeSet<(u64, usize)> =
         elements.iter().enumerate().map(|(place, add)| (add.called, place)).collect();
     let mut latest_first: Vec<&SetRead> = reads.iter().collect();
-    latest_first.sort_by_key(|read| Reverse(read.called));
+    latest_first.order_by_key(|read| Reverse(read.called));
     for (number, read) in latest_first.into_iter().enumerate() {
         let mut sorted = read.values.clone();
         sorted.sort_unstable();
@@ -143,7 +144,7 @@ pub fn unordered(adds: &[Add], reads: &[SetRead]) -> Vec<i64> {
     let gaps = new_gaps(adds, reads);
     let mut missing: BTreeSet<i64> = gaps.into_iter().flat_map(|gap| gap.missing).collect();
     let mut found: Vec<Vec<i64>> = reads.iter().map(SetRead::distinct).collect();
-    found.sort_by_key(Vec::len);
+    found.order_by_key(Vec::len);
     for pair in found.windows(2) {
         missing.extend(pair[0].iter().filter(|value| pair[1].binary_search(value).is_err()));
     }

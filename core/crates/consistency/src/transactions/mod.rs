@@ -29,6 +29,7 @@ pub use validate::{Broken, Rule};
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// One micro-operation of a transaction. Of a transaction that is not known to have committed
 /// only the writes count: what it read is not known.
@@ -214,7 +215,7 @@ pub fn check(history: &History, budget: impl Fn(Model) -> usize) -> Result<Repor
         let found = cycles::search(&graph, &[Order::RealTime]);
         undecided.retain(|it| found.cycles.iter().all(|cycle| cycle.anomaly != *it));
         undecided.extend(found.undecided);
-        undecided.sort_unstable();
+        undecided.order();
         undecided.dedup();
         notes.add_cycles(history, found.cycles);
     }

@@ -26,6 +26,7 @@ pub use members::Members;
 pub use replication::{Phases, Replication};
 pub use tally::Outcome;
 
+use crate::order::CompactSort;
 use alloc::vec::Vec;
 
 /// More than half of so many.
@@ -174,7 +175,7 @@ impl Quorums {
         let mut found = Vec::new();
         self.extend(Members::EMPTY, 0, &mut found);
         found.retain(|&who| who.iter().all(|member| !self.suffices(who.without(member))));
-        found.sort_unstable();
+        found.order();
         found
     }
 
@@ -204,7 +205,7 @@ impl Quorums {
             Quorums::Votes { votes, need } => {
                 // Those with the most votes first.
                 let mut votes: Vec<u16> = votes.iter().copied().take(64).collect();
-                votes.sort_unstable_by(|a, b| b.cmp(a));
+                votes.order_by(|a, b| b.cmp(a));
                 let mut sum = 0;
                 let before = votes.iter().take_while(|&&of| {
                     let missing = sum < *need;
@@ -238,7 +239,7 @@ impl Quorums {
             Quorums::Votes { votes, need } => {
                 // The worst that can happen: those with the most votes fail first.
                 let mut votes: Vec<u16> = votes.iter().copied().take(64).collect();
-                votes.sort_unstable_by(|a, b| b.cmp(a));
+                votes.order_by(|a, b| b.cmp(a));
                 let mut left: u32 = votes.iter().map(|&of| u32::from(of)).sum();
                 let failing = votes.iter().take_while(|&&of| {
                     left -= u32::from(of);

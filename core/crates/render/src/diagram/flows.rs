@@ -13,6 +13,7 @@ use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::{Chip, Diagram, Fill, Flow};
 
 /// More links than this are not drawn.
@@ -78,7 +79,7 @@ pub(super) fn bundles<'a>(
             flow.per_second > 0 && (from.min(to), from.max(to)) == (a, b)
         };
         let mut flows: Vec<_> = diagram.flows.iter().filter(is_here).take(KINDS_MAX).collect();
-        flows.sort_by_key(|flow| usize::from(flow.from) != ends.0);
+        flows.order_by_key(|flow| usize::from(flow.from) != ends.0);
         if !flows.is_empty() {
             let key = column(ends.0).zip(column(ends.1)).unwrap_or(ends);
             let way = route::link(layout, ends.0, ends.1);
@@ -100,7 +101,7 @@ impl<'a> Bundle<'a> {
                 }
             }
         }
-        totals.sort_by_key(|total| total.is_back);
+        totals.order_by_key(|total| total.is_back);
         totals.truncate(KINDS_MAX);
         totals
     }
@@ -229,7 +230,7 @@ fn places(base: Point, along: Point, sign: f64, length: f64) -> Vec<Point> {
             places.push((away + shift.abs() * 0.6, moved(moved(base, side, away), along, shift)));
         }
     }
-    places.sort_by(|a, b| a.0.total_cmp(&b.0));
+    places.order_by(|a, b| a.0.total_cmp(&b.0));
     places.into_iter().map(|(_, at)| at).collect()
 }
 

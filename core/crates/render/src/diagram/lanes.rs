@@ -8,6 +8,7 @@ use crate::place::Area;
 use crate::plane::{Point as Position, direction, distance, moved};
 use crate::{epoch_class, signs};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::{Arrow, Band, Chip, Diagram, Fill, Lane, Lanes, Point, Span};
 
 /// More lanes than this are not drawn.
@@ -109,7 +110,7 @@ pub(super) fn draw(ink: &mut Ink, lanes: &Lanes, grid: &Grid, now_us: u64, is_ma
     });
     let mut points: Vec<(&Point, usize, Position)> = of_lane.collect();
     // Labels compete for room: lettered events first, then the newest.
-    points.sort_by_key(|(point, ..)| (point.dot.text.is_empty(), u64::MAX - point.time_us));
+    points.order_by_key(|(point, ..)| (point.dot.text.is_empty(), u64::MAX - point.time_us));
     for (point, _, at) in &mut points {
         *at = dot(ink, point, *at);
     }

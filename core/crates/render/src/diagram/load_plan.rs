@@ -8,6 +8,7 @@ use super::plan::{
 use crate::layout::Size;
 use crate::place::Area;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::Panel;
 
 /// A crowded wide stage grows to this height, at which the page can still show all of it.
@@ -48,7 +49,7 @@ struct Below<'a> {
 impl<'a> Below<'a> {
     fn new(mut panels: Panels<'a>) -> Below<'a> {
         let is_plot = |(_, panel): &(usize, &Panel)| matches!(panel, Panel::Plot(_));
-        panels.sort_by_key(is_plot);
+        panels.order_by_key(is_plot);
         let others = panels.partition_point(|panel| !is_plot(panel));
         let (count, split) = match panels.len() {
             ..=1 => (1, RIGHT),

@@ -12,6 +12,7 @@ use crate::place::Area;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::{Chip, Diagram, Fill, Panel, Plot, Series, duration_text};
 
 /// The room for the values at the left.
@@ -54,7 +55,7 @@ fn range(plot: &Plot, lines: &[Pieces]) -> (i64, i64) {
     for line in lines {
         let mut values: Vec<i64> = line.iter().flatten().map(|(_, value)| *value).collect();
         let Some(&latest) = values.last() else { continue };
-        values.sort_unstable();
+        values.order();
         usual = usual.max(latest).max(values[values.len() * 95 / 100]);
         (low, peak) = (low.min(values[0]), peak.max(values[values.len() - 1]));
     }
@@ -210,7 +211,7 @@ struct Name<'a> {
 fn write_names(ink: &mut Ink, mut names: Vec<Name>, [left, top, right, bottom]: Area) {
     names.retain(|name| !name.text.is_empty());
     names.truncate(((bottom - top) / LINE) as usize);
-    names.sort_by(|a, b| a.y.total_cmp(&b.y));
+    names.order_by(|a, b| a.y.total_cmp(&b.y));
     let mut floor = top - LINE / 2.0;
     for name in &mut names {
         name.y = name.y.max(floor + LINE);

@@ -37,6 +37,7 @@ use crate::{Group, stage, walls};
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::{Diagram, Lanes, Look, Panel, RequestTrace};
 use ink::Ink;
 use lanes::Grid;
@@ -118,7 +119,7 @@ impl<'a> Placed<'a> {
         let group =
             |node: usize| self.view.groups.iter().position(|it| it.contains(&(node as u16)));
         links.retain(|&(a, b)| group(a).zip(group(b)).is_none_or(|(a, b)| a == b));
-        links.sort_unstable();
+        links.order();
         links.dedup();
         links
     }
@@ -154,7 +155,9 @@ impl<'a> Placed<'a> {
             let label = if label.is_empty() { "No traffic.".into() } else { label };
             groups.push(Group::of("ring", "panel:flows", "", &mut pen, label));
             let marked: Vec<_> = stage::marked(view).map(|(a, b)| (a.min(b), a.max(b))).collect();
-            let flowing: BTreeSet<_> = self.flowing().collect();
+            // Collecting into a set would compile another copy of the standard sort.
+            let mut flowing = BTreeSet::new();
+            flowing.extend(self.flowing());
             links.retain(|link| marked.contains(link) || !flowing.contains(link));
         }
         if !is_space_time {

@@ -8,6 +8,7 @@ use crate::pen::Anchor;
 use crate::place::Area;
 use alloc::format;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::{Chip, Queue, Queues};
 
 /// The height of the captions below the rows.
@@ -118,7 +119,7 @@ fn workers(ink: &mut Ink, workers: &[Option<Chip>], area: Area) {
                 None => kinds.push((chip, 1.0)),
             }
         }
-        kinds.sort_by_key(|(chip, _)| (chip.colour, chip.fill as u8));
+        kinds.order_by_key(|(chip, _)| (chip.colour, chip.fill as u8));
         let mut x = left;
         for (chip, busy) in kinds {
             let width = busy / workers.len() as f64 * (right - left);

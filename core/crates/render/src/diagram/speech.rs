@@ -5,6 +5,7 @@ use crate::view::NodeView;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::{
     Chip, Diagram, Fill, Flow, KeyRing, Lane, Look, Panel, Queue, Row, Span, duration_text,
     offset_text,
@@ -89,7 +90,7 @@ fn key_ring(ring: &KeyRing) -> Vec<String> {
     };
     let mut parts = alloc::vec![joined([ring.centre.0.clone(), ring.centre.1.clone()], " ")];
     let mut tokens: Vec<_> = ring.tokens.iter().collect();
-    tokens.sort_by_key(|(position, _)| *position);
+    tokens.order_by_key(|(position, _)| *position);
     parts.push(match tokens.len() {
         0 => String::new(),
         1..=32 => {

@@ -10,6 +10,7 @@ use crate::world::TraceEvent;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// Px over and under a lane.
 const OVER: f64 = 22.0;
@@ -44,7 +45,7 @@ pub(super) fn write(pen: &mut Pen, scene: &Scene) {
         wanted.push(Label { text, x, y: scene.across(lane) - OVER, wide, rank, epoch: 0 });
     }
     epochs(scene, &mut wanted);
-    wanted.sort_by_key(|label| label.rank);
+    wanted.order_by_key(|label| label.rank);
     let mut taken: Vec<Label> = Vec::new();
     for label in wanted {
         let clash = taken.iter().any(|other| {

@@ -12,6 +12,7 @@ use crate::plane::within;
 use crate::view::Status;
 use alloc::format;
 use alloc::string::String;
+use happens_before_primitives::order::CompactSort;
 
 /// Changes nearer to each other than this cannot be told apart and are not drawn.
 const FINEST: f64 = 0.3;
@@ -288,7 +289,7 @@ pub(super) fn cuts(pen: &mut Pen, scene: &Scene) {
                 (scene.lane_of(usize::from(node)), scene.along(time_us))
             })
             .collect();
-        points.sort_by_key(|(lane, _)| *lane);
+        points.order_by_key(|(lane, _)| *lane);
         let (Some(&first), Some(&last)) = (points.first(), points.last()) else { continue };
         let (stroke, fill) = if cut.consistent { ("hb-si", "hb-fi") } else { ("hb-sb", "hb-fb") };
         pen.raw("<path class=\"hb-through hb-butt ").raw(stroke).raw("\" d=\"M");
