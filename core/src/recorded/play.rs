@@ -2,7 +2,7 @@
 //! watched, not changed. Going back begins at the start again; nothing is computed but what
 //! the file says.
 
-use super::diagram::{Edit, is_drawable};
+use super::diagram::{DiagramEdit, is_drawable};
 use crate::declare::{Declaration, Family, Symbol};
 use crate::diagram::Diagram;
 use crate::run::{
@@ -45,7 +45,7 @@ pub(super) struct Changes {
     pub cuts: Option<Vec<(u16, u16)>>,
     pub clogs: Option<Vec<(u16, u16)>>,
     pub laws: Option<Vec<OwnLaw>>,
-    pub diagram: Option<Edit<Diagram>>,
+    pub diagram: Option<DiagramEdit>,
 }
 
 /// What is different of a node; `Some(None)` takes something away.
@@ -335,7 +335,7 @@ impl Recorded {
             self.stage.laws.clone_from(laws);
         }
         if let Some(edit) = &change.diagram {
-            edit(self.diagram.get_or_insert_default());
+            edit.apply(self.diagram.get_or_insert_default());
         }
         let now_us = self.now_us;
         self.flights.retain(|(_, copy)| copy.until_us >= now_us || copy.stays());

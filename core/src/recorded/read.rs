@@ -2,13 +2,12 @@
 //! file holds, the answer is a recording or a sentence about one line: never a panic, never a
 //! recording whose numbers lead nowhere. Fields that it does not know it passes over.
 
-use super::diagram::Part;
+use super::diagram::DiagramEdit;
 use super::play::{Changes, InFlight, NodeChange, Recorded, Violated};
 use super::{FAMILIES, FATES, FORMAT, SAFETIES, SIGNS, STATUSES, VERSION};
 use crate::declare::{
     CheckInfo, Declaration, EventKind, FaultModel, LOG_CELLS, MessageKind, NodeKind, StateKind,
 };
-use crate::diagram::Diagram;
 use crate::faults::FAULTS;
 use crate::process::NodeId;
 use crate::run::{
@@ -462,7 +461,7 @@ fn change<V: Value>(
         let groups = groups.iter().map(|group| places(recorded, group));
         change.groups = Some(groups.collect::<Read<Vec<Vec<u16>>>>()?);
     }
-    let diagram = now.field("diagram").map(|diagram| Diagram::edit(&diagram)).transpose();
+    let diagram = now.field("diagram").map(|diagram| DiagramEdit::read(&diagram)).transpose();
     change.diagram = diagram.map_err(|error| format!("In the diagram, {error}"))?;
     change.cuts = links(recorded, now, "cuts")?;
     change.clogs = links(recorded, now, "clogs")?;

@@ -1,7 +1,7 @@
 //! Writes a recording of a run, line by line: plays it from the start and says what each
 //! event changed on stage. Never changes the run but for its cursor.
 
-use super::diagram::{Json, Part};
+use super::diagram::{Json, diff};
 use super::line::{Change, End, EventLine, FlightChange, Header, NodeChange, ViolationLine};
 use super::{FORMAT, VERSION, family_word, fate_word, safety_word, status_word};
 use crate::diagram::Diagram;
@@ -219,7 +219,7 @@ impl Known {
     /// What has changed in the diagram since it was last written.
     fn diagram_change(&mut self, run: &Run) -> Option<Json> {
         let before = core::mem::replace(&mut self.diagram, run.diagram());
-        (self.diagram != before).then(|| self.diagram.since(&before))
+        (self.diagram != before).then(|| diff(&before, &self.diagram))
     }
 
     /// Messages whose copies in flight are others than was said, those that have landed aside.
