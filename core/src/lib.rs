@@ -35,10 +35,10 @@
 //! | `all-protocols` | Every protocol |
 //! | `catalogue` | The scenarios of the protocols that are built |
 //! | `whole` (default) | `all-protocols` and `catalogue` |
-//! | `serde` | `Serialize` for views and results, and `Deserialize` for recordings |
+//! | `serde` | `Serialize` for views and results, `Deserialize` for diagrams, and writing recordings |
 //!
-//! Cargo joins the features of all crates in a build. So a library should name the protocols that it
-//! needs, and leave `select` to the application.
+//! Cargo unifies the features of all crates in a build, so a library should name the protocols that
+//! it needs, and leave `select` to the application.
 //!
 //! # Vector clocks tell cause from concurrency
 //!

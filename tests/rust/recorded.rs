@@ -235,6 +235,36 @@ fn a_diagram_takes_the_same_space_for_each_event_however_long_the_run() {
 }
 
 #[test]
+fn an_error_in_a_diagram_has_the_path_to_the_value() {
+    let (_, file) = written("protocol paxos\nnodes 3\nend 10ms\n");
+    let header = file.lines().next().expect("a header");
+    let cases = [
+        (r#"{"hides_messages":1}"#, "“hides_messages” must be true or false."),
+        (r#"{"kinds":[256]}"#, "“kinds” must be a whole number that fits in u8."),
+        (r#"{"links":[[1]]}"#, "“links” must be a list of 2 values."),
+        (r#"{"end_us":[1,2]}"#, "“end_us” must be a list of one value, or an empty list."),
+        (r#"{"looks":{}}"#, "“looks” must be a list, or an object with a list of “steps”."),
+        (
+            r#"{"legend":[{"fill":"Red"}]}"#,
+            "“legend” “fill” must be one of Plain Pending Outlined Held Settled Faulty.",
+        ),
+        (
+            r#"{"panels":{"steps":[{"at":0,"edit":{"Table":{"title":1}}}]}}"#,
+            "“panels” “edit” “Table” “title” must be a string.",
+        ),
+        (
+            r#"{"panels":{"steps":[{"at":0}]}}"#,
+            "“panels” has a step without “edit”, “insert” or “remove”.",
+        ),
+    ];
+    for (diagram, expected) in cases {
+        let event = format!(r#"{{"id":0,"t":0,"kind":"boot","now":{{"diagram":{diagram}}}}}"#);
+        let error = read(&format!("{header}\n{event}")).err().expect(diagram);
+        assert_eq!(error.message, format!("In the diagram, {expected}"));
+    }
+}
+
+#[test]
 fn a_senseless_diagram_gives_a_harmless_picture() {
     let (_, file) = written("protocol paxos\nnodes 3\nend 10ms\n");
     let with = |diagram: &str| {

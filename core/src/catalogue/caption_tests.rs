@@ -1,11 +1,11 @@
-//! No caption lies: not after the bug is fixed, and not after any other edit.
+//! Tests that captions stay true after a bug is fixed, and after any other edit.
 
 use super::*;
 use crate::run::{Beat, compare};
 use crate::scenario::{RunNote, Runs, completions, is_caption, set_seed};
 
 fn played(text: &str) -> Run {
-    let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:?}\n{text}"));
+    let mut run = Run::new(text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}"));
     run.finish();
     run
 }
@@ -26,13 +26,13 @@ fn without_notes(text: &str) -> String {
     lines.flat_map(|line| [line.split(" # run:").next().unwrap_or(line), "\n"]).collect()
 }
 
-fn runs_of(run: &Run, beat: &Beat) -> Option<Runs> {
-    let statement = run.scenario().statements.get((beat.line as usize).checked_sub(1)?)?;
+fn runs_of(run: &Run, caption: &Beat) -> Option<Runs> {
+    let statement = run.scenario().statements.get((caption.line as usize).checked_sub(1)?)?;
     RunNote::of(statement).map(|note| note.runs)
 }
 
 fn headlines(run: &Run) -> Vec<String> {
-    run.beats().0.into_iter().map(|beat| beat.text).collect()
+    run.beats().0.into_iter().map(|caption| caption.text).collect()
 }
 
 #[test]
@@ -56,17 +56,17 @@ fn every_caption_is_pinned_to_its_run() {
 fn the_buggy_and_the_fixed_run_each_have_their_own_captions() {
     for Entry { name, text, .. } in with_a_bug() {
         let (buggy, fixed) = (played(text), played(&fixed(text)));
-        for (run, wrong) in [(&buggy, Runs::Fixed), (&fixed, Runs::Buggy)] {
-            let (beats, total) = run.beats();
-            assert!(beats.iter().all(|beat| runs_of(run, beat) != Some(wrong)), "{name}");
+        for (run, other) in [(&buggy, Runs::Fixed), (&fixed, Runs::Buggy)] {
+            let (captions, total) = run.beats();
+            assert!(captions.iter().all(|caption| runs_of(run, caption) != Some(other)), "{name}");
             assert_eq!(run.unspoken(), [0; 0], "{name}");
-            let mut lines: Vec<u32> = beats.iter().map(|beat| beat.line).collect();
+            let mut lines: Vec<u32> = captions.iter().map(|caption| caption.line).collect();
             lines.sort_unstable();
             lines.dedup();
             assert_eq!(lines.len(), total, "{name}: some captions are hidden");
         }
-        let last = fixed.beats().0.pop().and_then(|beat| runs_of(&fixed, &beat));
-        assert_eq!(last, Some(Runs::Fixed), "{name}: the outcome of the fix is not told");
+        let last = fixed.beats().0.pop().and_then(|caption| runs_of(&fixed, &caption));
+        assert_eq!(last, Some(Runs::Fixed), "{name}: the outcome of the fix has no caption");
     }
 }
 
@@ -90,11 +90,11 @@ fn doubtful_captions(text: &str) -> usize {
         last_action.map_or(text.into(), |line| text.replacen(line, "", 1)),
     ];
     let doubtful = |edited: Run| {
-        let Some(parting) = compare(&original, &edited) else { return 0 };
-        let is_doubtful = |beat: &&Beat| {
-            beat.line > 0
-                && beat.time > parting.time
-                && runs_of(&edited, beat) != Some(Runs::Similar)
+        let Some(divergence) = compare(&original, &edited) else { return 0 };
+        let is_doubtful = |caption: &&Beat| {
+            caption.line > 0
+                && caption.time > divergence.time
+                && runs_of(&edited, caption) != Some(Runs::Similar)
         };
         edited.beats().0.iter().filter(is_doubtful).count()
     };
@@ -107,7 +107,7 @@ fn no_caption_is_shown_after_an_edited_run_has_diverged() {
         assert_eq!(doubtful_captions(text), 0, "{name}");
         assert_eq!(doubtful_captions(&fixed(text)), 0, "{name}, fixed");
     }
-    // The check can fail: it does without the pins.
+    // Without the pins, this check fails as it should.
     assert!(doubtful_captions(&without_notes(find("two-holders").expect("exists").text)) > 0);
 }
 
@@ -123,7 +123,7 @@ fn an_action_keeps_the_captions_before_it_and_replaces_the_last_with_a_notice() 
         run.finish();
         assert_eq!(headlines(&run), expected);
         assert_eq!(run.beats().1, expected.len() - 1);
-        // A share link carries only the text.
+        // A share link carries only the scenario.
         assert_eq!(played(run.text()).beats(), run.beats());
     }
 }
@@ -142,9 +142,9 @@ fn the_opening_scenario_describes_what_the_user_does() {
     run.seek(600_000);
     run.act("crash n2").expect("n2 is up");
     run.seek(2_000_000);
-    let said = headlines(&run);
-    assert!(said.contains(&"n2 is dead. Nobody knows yet.".into()), "{said:?}");
-    assert!(said.iter().any(|it| it.ends_with("Nothing committed was lost.")), "{said:?}");
+    let shown = headlines(&run);
+    assert!(shown.contains(&"n2 is dead. Nobody knows yet.".into()), "{shown:?}");
+    assert!(shown.iter().any(|it| it.ends_with("Nothing committed was lost.")), "{shown:?}");
 
     let mut wiped = Run::new(&format!("{}at 1s wipe n3\n", hero.text)).expect("parses");
     wiped.seek(2_000_000);

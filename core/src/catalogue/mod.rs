@@ -1,5 +1,5 @@
-//! The scenarios that come with the crate. Each is a lesson and a test: an `expect` line checks what
-//! its captions claim. The files are in the protocols' folders.
+//! The scenarios that come with the crate. Each is a lesson and a test: an `expect` line checks
+//! what its captions claim. The files are in the protocols' folders.
 
 #[cfg(test)]
 mod caption_tests;
@@ -29,10 +29,10 @@ pub fn path(name: &str) -> Option<String> {
     Some(format!("{FOLDER}/{}/scenarios/{name}.hb", file.folder))
 }
 
-/// Runs every scenario and lists its digest, under a line with the versions of the simulator and the
-/// protocols. A digest may change only with one of those versions.
+/// Runs every scenario and lists its digest, under a line with the versions of the simulator and
+/// the protocols. A digest may change only with one of those versions.
 pub fn digests() -> String {
-    listed(CATALOGUE.iter().filter_map(|entry| {
+    digest_list(CATALOGUE.iter().filter_map(|entry| {
         let mut run = Run::new(entry.text).ok()?;
         run.finish();
         Some(format!("{} {}\n", entry.name, run.digest()))
@@ -41,10 +41,10 @@ pub fn digests() -> String {
 
 /// The same list with the digests that are pinned in the files, without running anything.
 pub fn pinned_digests() -> String {
-    listed(FILES.iter().map(|file| format!("{} {}\n", file.name, file.digest)))
+    digest_list(FILES.iter().map(|file| format!("{} {}\n", file.name, file.digest)))
 }
 
-fn listed(lines: impl Iterator<Item = String>) -> String {
+fn digest_list(lines: impl Iterator<Item = String>) -> String {
     let version = |protocol: &&Declaration| format!("{} {}", protocol.name, protocol.version);
     let versions: Vec<String> = DECLARATIONS.iter().map(version).collect();
     let mut list = format!("# world {}, {}\n", crate::world::VERSION, versions.join(", "));

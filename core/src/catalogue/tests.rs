@@ -1,32 +1,34 @@
+//! Tests that every built-in scenario is well formed, fits on screen and shows what it claims.
+
 use super::*;
 use crate::declare::Symbol;
 use crate::explore::is_promised;
 use crate::run::Beat;
 use crate::scenario::{Action, Kind, parse, remove_bug};
 
-/// What fits on two lines of the stage, in characters.
+/// The characters that fit on two lines of the stage.
 const CAPTION_MAX: usize = 72;
-const UNDER_MAX: usize = 140;
-/// What fits on three lines of a phone, behind "Violated:".
+const SECOND_LINE_MAX: usize = 140;
+/// The characters that fit on three lines of a phone, after "Violated:".
 const STATEMENT_MAX: usize = 78;
 const QUESTION_MAX: usize = 80;
 const ANSWER_MAX: usize = 24;
 
-/// The longest that a story may last on screen, seconds.
-const SCREEN_MAX: u64 = 90;
-/// By default a median flight takes this long on screen, ms.
+/// The longest that a scenario may take to play on screen.
+const SCREEN_MAX_S: u64 = 90;
+/// How long the median message delay takes on screen at the default speed.
 const FLIGHT_MS: u64 = 600;
 
 fn play(entry: &Entry) -> Run {
-    let mut run = Run::new(entry.text).unwrap_or_else(|wrong| {
-        panic!("{}", wrong[0].render(entry.text, &format!("{}.hb", entry.name)))
+    let mut run = Run::new(entry.text).unwrap_or_else(|errors| {
+        panic!("{}", errors[0].render(entry.text, &format!("{}.hb", entry.name)))
     });
     run.finish();
     run
 }
 
 #[test]
-fn every_text_is_canonical_and_matches_its_entry() {
+fn every_scenario_is_canonical_and_matches_its_entry() {
     for entry in CATALOGUE {
         let scenario = parse(entry.text, DECLARATIONS).expect(entry.name);
         assert_eq!(format!("{scenario}"), entry.text, "{}: happens-before fmt", entry.name);
@@ -41,8 +43,8 @@ fn every_text_is_canonical_and_matches_its_entry() {
     assert_eq!(CATALOGUE.iter().filter(|entry| entry.hero).count(), 1);
 }
 
-/// Widths of the page's letters from the blank to the tilde, hundredths of their size: Inter at
-/// the weight of captions.
+/// The widths of the characters from space to tilde, in hundredths of an em, for Inter at the
+/// captions' font weight.
 const WIDTHS: [u8; 95] = [
     24, 33, 54, 65, 65, 101, 67, 33, 38, 38, 55, 68, 33, 47, 33, 38, 67, 67, 67, 67, 67, 67, 67,
     67, 67, 67, 33, 34, 68, 68, 68, 55, 101, 74, 66, 74, 72, 61, 59, 75, 75, 28, 58, 71, 57, 93,
@@ -50,11 +52,11 @@ const WIDTHS: [u8; 95] = [
     59, 39, 63, 62, 27, 27, 58, 27, 91, 62, 61, 63, 63, 40, 56, 36, 62, 59, 85, 58, 60, 57, 46, 37,
     46, 68,
 ];
-/// A caption's line at 1280 px, in the same.
-const LINE: i32 = 2_700;
+/// The width of a caption's line in a 1280 px window, in the same unit.
+const LINE_WIDTH: i32 = 2_700;
 
-/// How many lines a caption takes beside the stage's other things at 1280 px.
-fn lines(caption: &str) -> usize {
+/// How many lines a caption wraps to in a 1280 px window.
+fn line_count(caption: &str) -> usize {
     let width = |word: &str| -> i32 {
         let of = |c: char| WIDTHS.get((c as usize).wrapping_sub(32)).copied().unwrap_or(70);
         // Captions are set a little narrower.
@@ -62,7 +64,7 @@ fn lines(caption: &str) -> usize {
     };
     let (mut lines, mut at) = (1, 0);
     for word in caption.split(' ').map(width) {
-        if at > 0 && at + width(" ") + word > LINE {
+        if at > 0 && at + width(" ") + word > LINE_WIDTH {
             (lines, at) = (lines + 1, word);
         } else {
             at += word + if at > 0 { width(" ") } else { 0 };
@@ -81,24 +83,24 @@ fn captions_fit_and_stories_are_short() {
         if fixed != entry.text {
             after_fix.finish();
         }
-        for beat in run.beats().0.into_iter().chain(after_fix.beats().0) {
-            let Beat { text, under, .. } = &beat;
+        for caption in run.beats().0.into_iter().chain(after_fix.beats().0) {
+            let Beat { text, under, .. } = &caption;
             assert!(text.chars().count() <= CAPTION_MAX, "{}: {text}", entry.name);
-            assert!(lines(text) <= 2, "{}: {text}", entry.name);
-            assert!(under.chars().count() <= UNDER_MAX, "{}: {under}", entry.name);
-            let asked = beat.question.chars().count();
-            assert!(asked <= QUESTION_MAX, "{}: {}", entry.name, beat.question);
+            assert!(line_count(text) <= 2, "{}: {text}", entry.name);
+            assert!(under.chars().count() <= SECOND_LINE_MAX, "{}: {under}", entry.name);
+            let question_len = caption.question.chars().count();
+            assert!(question_len <= QUESTION_MAX, "{}: {}", entry.name, caption.question);
             let fits = |answer: &String| answer.chars().count() <= ANSWER_MAX;
-            assert!(beat.answers.iter().all(fits), "{}: {:?}", entry.name, beat.answers);
-            last_us = last_us.max(beat.time);
+            assert!(caption.answers.iter().all(fits), "{}: {:?}", entry.name, caption.answers);
+            last_us = last_us.max(caption.time);
         }
-        // A violation stands in the caption's place.
+        // A violation is shown in place of the caption.
         for violation in run.violations() {
-            let said = format!("Violated: {}", violation.statement);
-            assert!(lines(&said) <= 2, "{}: {said}", entry.name);
-            assert!(violation.statement.chars().count() <= STATEMENT_MAX, "{said}");
+            let shown = format!("Violated: {}", violation.statement);
+            assert!(line_count(&shown) <= 2, "{}: {shown}", entry.name);
+            assert!(violation.statement.chars().count() <= STATEMENT_MAX, "{shown}");
         }
-        assert!(run.beats().1 > 0, "{}: says nothing", entry.name);
+        assert!(run.beats().1 > 0, "{}: has no captions", entry.name);
         // The hero has no end: it goes on for as long as someone watches.
         assert!(entry.hero || run.end_us().is_some(), "{}", entry.name);
         let length_us = run.end_us().unwrap_or(last_us);
@@ -108,12 +110,12 @@ fn captions_fit_and_stories_are_short() {
         } else {
             length_us / 1_000_000
         };
-        assert!(screen_s <= SCREEN_MAX, "{}: {screen_s} s", entry.name);
+        assert!(screen_s <= SCREEN_MAX_S, "{}: {screen_s} s", entry.name);
     }
 }
 
 #[test]
-fn a_mistake_is_what_breaks_the_rule() {
+fn without_its_bugs_a_scenario_violates_nothing_that_is_promised() {
     for entry in CATALOGUE {
         let scenario = parse(entry.text, DECLARATIONS).expect(entry.name);
         if scenario.bugs().is_empty() {
@@ -126,15 +128,14 @@ fn a_mistake_is_what_breaks_the_rule() {
         }
         let mut run = Run::new(&text).expect(entry.name);
         run.finish();
-        let mended = parse(&text, DECLARATIONS).expect(entry.name);
-        let promised = |check: u8| is_promised(&mended, run.declaration(), usize::from(check));
+        let fixed = parse(&text, DECLARATIONS).expect(entry.name);
+        let promised = |check: u8| is_promised(&fixed, run.declaration(), usize::from(check));
         let broken = run.violations().iter().find(|violation| promised(violation.check));
         assert!(broken.is_none(), "{}: {broken:?}", entry.name);
     }
 }
 
-/// The page opens on this instant, and its first minute is made for these times.
-/// Lines that reach the goals of a text, each at its instant in ms.
+/// The actions that reach each scenario's goals, with their times in ms.
 const SOLUTIONS: &[(&str, &[(u64, &str)])] = &[
     ("goal-stale-read", &[(1_000, "partition n1 n2 c1 | n3 n4 n5 c2")]),
     (
@@ -150,9 +151,9 @@ const SOLUTIONS: &[(&str, &[(u64, &str)])] = &[
     ("goal-two-primaries", &[(1_000, "partition n1 c1 | n2 n3 c2"), (2_500, "heal")]),
 ];
 
-/// Nobody reaches a goal by waiting; each can be reached, and the checks say so.
+/// No goal is reached by just waiting, and each has a solution.
 #[test]
-fn goals_are_reached_by_lines_and_not_without() {
+fn goals_are_reached_by_their_solutions_and_not_by_waiting() {
     for entry in CATALOGUE {
         let mut run = play(entry);
         let goals = run.goals();
@@ -164,7 +165,7 @@ fn goals_are_reached_by_lines_and_not_without() {
         let (_, lines) = solution.unwrap_or_else(|| panic!("{}: no solution", entry.name));
         for (at_ms, action) in *lines {
             run.seek(at_ms * 1_000);
-            run.act(action).unwrap_or_else(|wrong| panic!("{}: {action}: {wrong:?}", entry.name));
+            run.act(action).unwrap_or_else(|errors| panic!("{}: {action}: {errors:?}", entry.name));
         }
         run.finish();
         let goals = run.goals();
@@ -172,11 +173,11 @@ fn goals_are_reached_by_lines_and_not_without() {
     }
 }
 
-/// Whoever is paused has its lease run out by its own clock: an update is lost, but at no instant
-/// do two rely on the lock.
+/// A paused client's own clock shows that its lease has expired. An update is lost, but at no
+/// instant do two clients believe that they hold the lock.
 #[test]
 fn a_lost_update_alone_does_not_reach_the_goal_of_two_holders() {
-    let entry = super::find("goal-two-holders").expect("it comes along");
+    let entry = super::find("goal-two-holders").expect("it is built in");
     let mut run = Run::new(entry.text).expect("parses");
     run.seek(400_000);
     run.act("pause c1 for 900ms").expect("a client can be paused");
@@ -185,8 +186,9 @@ fn a_lost_update_alone_does_not_reach_the_goal_of_two_holders() {
     assert_eq!(reached, [false, true]);
 }
 
+/// The page opens on this scenario, and its first minute is designed around these times.
 #[test]
-fn the_hero_is_the_story_that_the_page_tells() {
+fn the_opening_scenario_shows_its_captions_at_the_expected_times() {
     let hero = CATALOGUE.iter().find(|entry| entry.hero).expect("a hero");
     let scenario = parse(hero.text, DECLARATIONS).expect("parses");
     let crash =
@@ -201,7 +203,7 @@ fn the_hero_is_the_story_that_the_page_tells() {
     let squares = stage.messages.iter().filter(|m| m.sign == Symbol::Carry && m.from == 2);
     assert_eq!(squares.count(), 4, "four squares leave n3");
     assert_eq!(
-        run.beats().0.last().map(|beat| beat.text.clone()).unwrap_or_default(),
+        run.beats().0.last().map(|caption| caption.text.clone()).unwrap_or_default(),
         "n3 wins a majority of the votes and becomes the leader."
     );
 
@@ -210,9 +212,9 @@ fn the_hero_is_the_story_that_the_page_tells() {
     run.seek(900_000);
     assert_eq!(run.beats().0.last().expect("a caption").text, "n3 is dead. Nobody knows yet.");
     run.seek(1_250_000);
-    let said: Vec<String> = run.beats().0.iter().rev().take(2).map(|b| b.text.clone()).collect();
-    assert_eq!(said[1], "n1 asks for votes in term 2.");
-    assert_eq!(said[0], "n1 leads term 2. Nothing committed was lost.");
+    let shown: Vec<String> = run.beats().0.iter().rev().take(2).map(|b| b.text.clone()).collect();
+    assert_eq!(shown[1], "n1 asks for votes in term 2.");
+    assert_eq!(shown[0], "n1 leads term 2. Nothing committed was lost.");
     run.seek(1_650_000);
     assert_eq!(
         run.beats().0.last().expect("a caption").text,
@@ -221,14 +223,15 @@ fn the_hero_is_the_story_that_the_page_tells() {
 }
 
 #[test]
-fn a_repaired_story_does_not_fail_for_want_of_its_violation() {
-    let read = |text: &str| Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:?}"));
+fn a_fixed_scenario_does_not_fail_because_its_violation_is_gone() {
+    let read = |text: &str| Run::new(text).unwrap_or_else(|errors| panic!("{errors:?}"));
     let mut repaired = 0;
     for entry in CATALOGUE.iter().filter(|entry| entry.text.contains("expect violated")) {
         let mut broken = read(entry.text);
         let [bug] = broken.scenario().bugs() else { continue };
         let verdicts = read(&broken.without_bug(bug)).finish();
-        // What its protocol never promised may break only now; what broke before is still expected.
+        // The fix may expose a violation of something that the protocol never promised. Only the
+        // `expect` lines, and the checks that were expected to fail before, must not fail now.
         let before = broken.finish();
         let was_expected =
             |formal: &str| before.iter().any(|it| it.formal == formal && it.expected);

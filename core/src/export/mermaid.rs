@@ -1,5 +1,5 @@
-//! A run as a Mermaid sequence diagram. A diagram is for the eye: it has few lines, and says what
-//! it leaves out.
+//! Exports a run as a Mermaid sequence diagram. It is kept short enough to read, and says what it
+//! leaves out.
 
 use super::is_fault;
 use crate::declare::{Declaration, Symbol};
@@ -9,12 +9,13 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// So many messages and notes are drawn. First pulses are left out, then what comes last.
+/// The limit on messages and notes. Above it, heartbeats are left out first, and then the latest
+/// lines.
 pub const LINES_MAX: usize = 250;
 
-/// The diagram, up to the run's cursor: a participant for each node, an arrow for each message
-/// where it arrives, one with a cross where it is lost; notes for faults, for nodes that take an
-/// active role, and for violations.
+/// The diagram up to the run's cursor. Each node is a participant. Each message is an arrow at the
+/// time of its arrival, or a crossed arrow if it is lost. Notes mark faults, violations, and nodes
+/// that take an active role.
 pub fn mermaid(run: &Run) -> String {
     let mut out = String::from("sequenceDiagram\n");
     for name in run.names() {
@@ -27,10 +28,10 @@ pub fn mermaid(run: &Run) -> String {
     let mut left_out: Vec<String> = Vec::new();
     if lines.len() > LINES_MAX {
         let before = lines.len();
-        lines.retain(|line| !line.is_pulse);
-        let pulses = before - lines.len();
-        if pulses > 0 {
-            left_out.push(format!("{pulses} heartbeats and similar messages"));
+        lines.retain(|line| !line.is_heartbeat);
+        let heartbeats = before - lines.len();
+        if heartbeats > 0 {
+            left_out.push(format!("{heartbeats} heartbeats and similar messages"));
         }
     }
     if let Some(line) = lines.get(LINES_MAX) {
@@ -42,62 +43,61 @@ pub fn mermaid(run: &Run) -> String {
         out += &format!("    {}\n", line.text);
     }
     if !left_out.is_empty() {
-        let whom = everybody(run);
-        out += &format!("    Note over {whom}: left out: {}\n", left_out.join(" and "));
+        let participants = all_participants(run);
+        out += &format!("    Note over {participants}: left out: {}\n", left_out.join(" and "));
     }
     out
 }
 
 struct Line {
     time_us: u64,
-    /// Whether it is a message that only says that somebody is there.
-    is_pulse: bool,
+    is_heartbeat: bool,
     text: String,
 }
 
 fn line_of(run: &Run, id: u32, event: &TraceEvent) -> Option<Line> {
     let declaration = run.declaration();
     let name = |node: crate::process::NodeId| run.names().get(node.index());
-    let mut is_pulse = false;
+    let mut is_heartbeat = false;
     let text = match event.what {
         TraceEventKind::Receive | TraceEventKind::Lost => {
-            // A loss says less of its message than the sending does.
+            // Only the send event of a lost message has its kind.
             let sent = run.events().get(event.cause as usize).unwrap_or(event);
             let kind = declaration.messages.get(usize::from(sent.sub))?;
-            is_pulse = kind.sign == Symbol::Pulse;
+            is_heartbeat = kind.sign == Symbol::Pulse;
             let (from, to, arrow) = match event.what {
                 TraceEventKind::Receive => (event.peer, event.node, "->>"),
                 _ => (event.node, event.peer, "-x"),
             };
-            let label = format!("{}{}", kind.name, epoch(declaration, sent.a));
-            format!("{}{arrow}{}: {}", name(from)?, name(to)?, plain(&label))
+            let label = format!("{}{}", kind.name, epoch_suffix(declaration, sent.a));
+            format!("{}{arrow}{}: {}", name(from)?, name(to)?, escape(&label))
         }
         TraceEventKind::Face => {
             let state = declaration.states.get(usize::from(event.sub)).filter(|it| it.shown)?;
-            let label = format!("{}{}", state.name, epoch(declaration, event.a));
-            format!("Note over {}: {}", name(event.node)?, plain(&label))
+            let label = format!("{}{}", state.name, epoch_suffix(declaration, event.a));
+            format!("Note over {}: {}", name(event.node)?, escape(&label))
         }
         TraceEventKind::Violated => {
             let check = declaration.checks.get(usize::from(event.sub))?;
             let label = format!("violated: {}", check.plain);
-            format!("Note over {}: {}", everybody(run), plain(&label))
+            format!("Note over {}: {}", all_participants(run), escape(&label))
         }
-        what if is_fault(what) => {
-            let whom = match (name(event.node), name(event.peer)) {
+        kind if is_fault(kind) => {
+            let participants = match (name(event.node), name(event.peer)) {
                 (Some(node), Some(peer)) if node != peer => format!("{node},{peer}"),
                 (Some(node), _) => node.clone(),
-                (None, _) => everybody(run),
+                (None, _) => all_participants(run),
             };
             let label = format!("{} {}", seconds(event.time_us), words_of(run, id));
-            format!("Note over {whom}: {}", plain(&label))
+            format!("Note over {participants}: {}", escape(&label))
         }
         _ => return None,
     };
-    Some(Line { time_us: event.time_us, is_pulse, text })
+    Some(Line { time_us: event.time_us, is_heartbeat, text })
 }
 
-/// The first and the last participant: a note over both is over all.
-fn everybody(run: &Run) -> String {
+/// The first and the last participant, which make a note span them all.
+fn all_participants(run: &Run) -> String {
     match run.names() {
         [] => String::new(),
         [only] => only.to_string(),
@@ -105,14 +105,14 @@ fn everybody(run: &Run) -> String {
     }
 }
 
-fn epoch(declaration: &Declaration, number: u32) -> String {
+fn epoch_suffix(declaration: &Declaration, number: u32) -> String {
     match declaration.epoch {
         "" => String::new(),
         word => format!(" ({word} {number})"),
     }
 }
 
-/// Without the signs that end a statement or begin an entity.
-fn plain(text: &str) -> String {
+/// Replaces the characters that end a Mermaid statement or begin an entity.
+fn escape(text: &str) -> String {
     text.replace('#', "#35;").replace(';', ",").replace("#35,", "#35;").replace('\n', " ")
 }

@@ -1,26 +1,29 @@
-//! A run, up to its cursor, as a text that other tools read: a ShiViz log, a Jepsen history, a
-//! Mermaid diagram, a picture in SVG, plain sentences, a block of HTML. Recordings, which lose nothing, are in `recorded`. Reads runs, changes none.
+//! Exports a run, up to its cursor, for other tools: as a ShiViz log, a Jepsen history, a Mermaid
+//! diagram, an SVG picture, a description in sentences or a block of HTML. For a recording, which
+//! can be played back, see [`recorded`](crate::recorded).
 
 mod block;
+mod describe;
 mod jepsen;
 mod mermaid;
 mod shiviz;
 mod still;
-mod telling;
 
-pub use block::{Wrong, block, block_among, options, played};
+#[doc(hidden)]
+pub use crate::released_recorded::export::*;
+pub use block::{BlockError, block, block_among, block_scenario, options};
+pub use describe::describe;
 pub use jepsen::jepsen;
 pub use mermaid::{LINES_MAX, mermaid};
 pub use shiviz::{SHIVIZ_BYTES_MAX, shiviz, shiviz_within};
-pub use still::{Still, View, still, telling_instant};
-pub use telling::telling;
+pub use still::{Still, View, key_instant, still};
 
 use crate::world::TraceEventKind;
 
-/// Whether an event is something done to the system, and not by it.
-fn is_fault(what: TraceEventKind) -> bool {
+/// Whether an event is a fault or a repair, as opposed to something that the system does itself.
+fn is_fault(kind: TraceEventKind) -> bool {
     matches!(
-        what,
+        kind,
         TraceEventKind::Crash
             | TraceEventKind::Kill
             | TraceEventKind::Restart

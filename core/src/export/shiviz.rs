@@ -1,4 +1,4 @@
-//! A run as a ShiViz log: what each process did, with its vector clock.
+//! Exports a run as a ShiViz log: each step of each process, with its vector clock.
 
 use crate::run::{Run, words_of};
 use crate::world::{NONE, TraceEventKind};
@@ -7,21 +7,22 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::Write;
 
-/// The first line: ShiViz reads its parser there, and no delimiter in the second.
+/// ShiViz reads its parser from the first line. The second, the delimiter between runs, stays
+/// empty.
 const PARSER: &str = r"(?<time>\S+) (?<host>\S+) (?<clock>{[^}]*}) (?<event>.*)";
 
-/// So much of what a step does is told; the rest is counted.
-const TOLD_MAX: usize = 6;
+/// A line describes at most this many of its step's events, and counts the rest.
+const EVENTS_PER_LINE_MAX: usize = 6;
 
 /// A log ends after this many bytes. Every line has an entry for every node, so the log of a large
 /// cluster would otherwise run to gigabytes.
 pub const SHIVIZ_BYTES_MAX: usize = 200_000_000;
 
-/// The log, up to the run's cursor or [`SHIVIZ_BYTES_MAX`]. An event is a step of a process, as in
-/// `stamps`: what begins it and what it does stand in one line. What the environment does is no
-/// event of a process and is not in it.
+/// The log up to the run's cursor or [`SHIVIZ_BYTES_MAX`]. Each line is one step of a process, as
+/// in `stamps`: its trigger and its effects. The environment's actions belong to no process, and
+/// are left out.
 ///
-/// Open the file in ShiViz: its first two lines say how it is to be read.
+/// ShiViz can open the file directly, because its first two lines say how to parse it.
 pub fn shiviz(run: &Run) -> String {
     shiviz_within(run, SHIVIZ_BYTES_MAX).0
 }
@@ -33,13 +34,13 @@ pub fn shiviz_within(run: &Run, bytes: usize) -> (String, Option<u64>) {
     let mut steps = steps(run);
     let mut clocks = alloc::vec![alloc::vec![0u32; names.len()]; names.len()];
     let mut out = format!("{PARSER}\n\n");
-    for place in 0..steps.len() {
-        let event = &events[steps[place].events[0] as usize];
+    for index in 0..steps.len() {
+        let event = &events[steps[index].events[0] as usize];
         if out.len() >= bytes {
             return (out, Some(event.time_us));
         }
         let (host, clock) = (&names[event.node.index()], &mut clocks[event.node.index()]);
-        if let Some(sender) = steps[place].sender {
+        if let Some(sender) = steps[index].sender {
             let sender = &mut steps[sender];
             clock.iter_mut().zip(&sender.clock).for_each(|(own, sent)| *own = (*own).max(*sent));
             sender.receipts -= 1;
@@ -48,7 +49,7 @@ pub fn shiviz_within(run: &Run, bytes: usize) -> (String, Option<u64>) {
             }
         }
         clock[event.node.index()] += 1;
-        let step = &mut steps[place];
+        let step = &mut steps[index];
         if step.receipts > 0 {
             step.clock.clone_from(clock);
         }
@@ -59,12 +60,16 @@ pub fn shiviz_within(run: &Run, bytes: usize) -> (String, Option<u64>) {
             let _ = write!(out, "{separator}\"{name}\":{count}");
             separator = ',';
         }
-        let mut told: Vec<String> =
-            step.events.iter().take(TOLD_MAX).map(|&id| said(run, host, id)).collect();
-        if step.events.len() > TOLD_MAX {
-            told.push(format!("and {} more", step.events.len() - TOLD_MAX));
+        let mut descriptions: Vec<String> = step
+            .events
+            .iter()
+            .take(EVENTS_PER_LINE_MAX)
+            .map(|&id| describe_event(run, host, id))
+            .collect();
+        if step.events.len() > EVENTS_PER_LINE_MAX {
+            descriptions.push(format!("and {} more", step.events.len() - EVENTS_PER_LINE_MAX));
         }
-        let _ = writeln!(out, "}} {}", told.join("; "));
+        let _ = writeln!(out, "}} {}", descriptions.join("; "));
     }
     (out, None)
 }
@@ -82,7 +87,7 @@ struct Step {
     clock: Vec<u32>,
 }
 
-/// The steps of a run, each after all that happened before it.
+/// The steps of a run, in an order that is consistent with happens-before.
 fn steps(run: &Run) -> Vec<Step> {
     let (stamps, events) = (run.stamps(), run.events());
     let mut steps: Vec<Step> = Vec::new();
@@ -91,7 +96,7 @@ fn steps(run: &Run) -> Vec<Step> {
         let Some((first, _)) = stamps.step_of(id) else { continue };
         if first == id {
             let sender = step_of.get(event.cause as usize).copied();
-            // A step that begins with a sending is the refusal of a connection.
+            // A step that begins with a send is the refusal of a connection.
             let receives = matches!(event.what, TraceEventKind::Receive | TraceEventKind::Send);
             let sender = sender.filter(|step| *step != NONE && receives);
             let sender = sender.map(|step| step as usize);
@@ -107,9 +112,9 @@ fn steps(run: &Run) -> Vec<Step> {
     steps
 }
 
-/// What an event says, without the name of its own node in front.
-fn said(run: &Run, host: &str, id: u32) -> String {
-    let words = words_of(run, id);
-    let rest = words.strip_prefix(host).unwrap_or(&words);
+/// An event's description, without its own node's name in front.
+fn describe_event(run: &Run, host: &str, id: u32) -> String {
+    let description = words_of(run, id);
+    let rest = description.strip_prefix(host).unwrap_or(&description);
     String::from(rest.trim_start_matches([':', ' ']))
 }

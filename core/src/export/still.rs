@@ -1,8 +1,8 @@
-//! A run at its cursor as a picture that stands alone: the stage or the space-time diagram, under
-//! the caption that belongs there. The command, the page and plug-ins of documentation tools all
-//! take it from here, so that one text gives one picture, byte for byte.
+//! Draws a run at its cursor as a standalone picture with its caption: the stage or the space-time
+//! diagram. The command, the page and the documentation plug-ins all use this, so a scenario gives
+//! the same bytes everywhere.
 
-use super::telling::telling;
+use super::describe::describe;
 use crate::declare::Family;
 use crate::picture::spacetime::{self, Bar, CutLine, Flying, Scene, Span, Window, troubles};
 use crate::picture::{self, Shape, Theme, Words};
@@ -13,10 +13,10 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// What is drawn of a run.
+/// Which picture of a run to draw.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum View {
-    /// Nodes, logs, messages in flight.
+    /// The nodes, their logs and the messages in flight.
     #[default]
     Stage,
     /// Lanes of events, and the messages between them.
@@ -34,30 +34,31 @@ impl View {
     }
 }
 
-/// How a picture is to be.
+/// The options for a still picture.
 #[derive(Clone, Debug, Default)]
 pub struct Still {
-    /// What is drawn.
+    /// Which picture to draw.
     pub view: View,
-    /// The stage for a narrow column: its logs stand below.
+    /// Lays the stage out for a narrow column, with the logs below the nodes.
     pub narrow: bool,
-    /// Whose colours.
+    /// The colour theme.
     pub theme: Theme,
-    /// Room for at least so many lines of the caption.
+    /// Reserves room for at least this many lines of caption.
     pub lines: usize,
-    /// Where the space-time diagram begins, virtual µs; else some flights before the instant.
+    /// Where the space-time diagram begins, in virtual µs. The default is a few message delays
+    /// before the cursor.
     pub since_us: Option<u64>,
-    /// Or exactly this of it.
+    /// The exact part of the space-time diagram to draw. It overrides `since_us`.
     pub window: Option<Window>,
-    /// Nodes that a hand has put somewhere else on the stage.
+    /// The nodes that the user has moved on the stage.
     pub moved: Vec<MovedNode>,
 }
 
 /// The picture of a run at its cursor, as an SVG file.
 pub fn still(run: &Run, still: &Still) -> String {
     let words = Words {
-        title: format!("{} at {}", name(run), seconds(run.time_us())),
-        description: telling(run).join(" "),
+        title: format!("{} at {}", title(run), seconds(run.time_us())),
+        description: describe(run).join(" "),
         caption: caption(run),
         about: format!("{} · {}", run.subtitle(), seconds(run.time_us())),
         lines: still.lines,
@@ -70,40 +71,43 @@ pub fn still(run: &Run, still: &Still) -> String {
             let drawn = picture::Stage::new(&stage, run.declaration(), Some(&diagram), shape);
             drawn.document(&words, still.theme)
         }
-        View::Spacetime => spacetime::document(&scene(run, &stage, still), &words, still.theme),
+        View::Spacetime => {
+            spacetime::document(&spacetime_scene(run, &stage, still), &words, still.theme)
+        }
     }
 }
 
-/// What a run is called.
-pub(super) fn name(run: &Run) -> &str {
+/// The scenario's title, or else the protocol's.
+pub(super) fn title(run: &Run) -> &str {
     match run.scenario().title() {
         "" => run.declaration().title,
         title => title,
     }
 }
 
-/// What the stage says at the cursor.
+/// The caption at the cursor.
 fn caption(run: &Run) -> String {
-    let spoken = run.beats().0.pop();
+    let shown = run.beats().0.pop();
     match run.violation() {
-        // Where the story goes on after it, it is told on.
-        Some((violation, _)) if spoken.as_ref().is_none_or(|it| it.time <= violation.time_us) => {
+        // A violation replaces the caption, until a later caption continues the story.
+        Some((violation, _)) if shown.as_ref().is_none_or(|it| it.time <= violation.time_us) => {
             format!("Violated: {}", violation.statement)
         }
-        _ => spoken.map_or_else(|| name(run).to_string(), |beat| beat.text),
+        _ => shown.map_or_else(|| title(run).to_string(), |caption| caption.text),
     }
 }
 
-/// The instant that tells most of a run, virtual µs: its first violation, else the caption in the
-/// middle of its story, else its last fault, else its middle. Leaves the cursor there.
-pub fn telling_instant(run: &mut Run) -> u64 {
+/// Moves the cursor to the instant that best represents a run, and returns it in virtual µs. In
+/// order of preference, that is its first violation, its middle caption, its last fault, or its
+/// midpoint.
+pub fn key_instant(run: &mut Run) -> u64 {
     let end_us = run.end_us().unwrap_or(PLAY_US);
     run.seek(end_us);
-    let spoken = run.beats().0;
+    let shown = run.beats().0;
     let instant_us = match run.violation() {
         Some((violation, _)) => violation.time_us,
-        None => match spoken.get(spoken.len().saturating_sub(1) / 2) {
-            Some(beat) => beat.time,
+        None => match shown.get(shown.len().saturating_sub(1) / 2) {
+            Some(caption) => caption.time,
             None => run.flags().last().map_or(end_us / 2, |flag| flag.time),
         },
     };
@@ -111,9 +115,8 @@ pub fn telling_instant(run: &mut Run) -> u64 {
     instant_us
 }
 
-// ---- The diagram's data ------------------------------------------------------------------------
-
-fn scene<'a>(run: &'a Run, stage: &StageView, still: &Still) -> Scene<'a> {
+/// Collects the data for the space-time diagram.
+fn spacetime_scene<'a>(run: &'a Run, stage: &StageView, still: &Still) -> Scene<'a> {
     let now_us = run.time_us();
     let window = still.window.unwrap_or_else(|| {
         Window::before(now_us, still.since_us, run.median_flight_us(), run.names().len())
@@ -152,7 +155,7 @@ fn scene<'a>(run: &'a Run, stage: &StageView, still: &Still) -> Scene<'a> {
     }
 }
 
-/// How each node was, up to the cursor.
+/// Each node's states over time, up to the cursor.
 fn spans(run: &Run) -> Vec<Vec<Span>> {
     let mut spans: Vec<Vec<Span>> = run.names().iter().map(|_| Vec::new()).collect();
     let declaration = run.declaration();
@@ -173,13 +176,13 @@ fn spans(run: &Run) -> Vec<Vec<Span>> {
     spans
 }
 
-/// Messages that have no end yet.
+/// The messages that are still in flight.
 fn flying(stage: &StageView) -> Vec<Flying> {
     let now_us = stage.time_us;
-    let under_way = stage.messages.iter().filter(|message| message.flight != Flight::Lost);
-    under_way
+    let in_flight = stage.messages.iter().filter(|message| message.flight != Flight::Lost);
+    in_flight
         .map(|message| {
-            // One that waits has no end yet: half of its way is seen.
+            // A waiting message has no arrival time yet, so it is drawn at most half-way.
             let waits = matches!(message.flight, Flight::Held | Flight::Waits);
             let half_us = now_us + now_us.saturating_sub(message.sent_us);
             let planned_us = message.planned_us;
@@ -189,30 +192,21 @@ fn flying(stage: &StageView) -> Vec<Flying> {
         .collect()
 }
 
-/// When the network was in parts, up to the cursor.
+/// The intervals in which the network was partitioned, up to the cursor.
 fn partitions(run: &Run) -> Vec<(u64, u64)> {
-    let mut parts = Vec::new();
+    let mut intervals = Vec::new();
     let mut since_us = None;
     for event in run.events() {
         if !matches!(event.what, TraceEventKind::Partition | TraceEventKind::Heal) {
             continue;
         }
         if let Some(since_us) = since_us.take() {
-            parts.push((since_us, event.time_us));
+            intervals.push((since_us, event.time_us));
         }
         if event.what == TraceEventKind::Partition {
             since_us = Some(event.time_us);
         }
     }
-    parts.extend(since_us.map(|since_us| (since_us, run.time_us())));
-    parts
-}
-
-/// Names of nodes in a row: "n1, n2 and n4".
-pub(super) fn listed(names: &[&str]) -> String {
-    match names {
-        [] => String::new(),
-        [only] => (*only).to_string(),
-        [first @ .., last] => format!("{} and {last}", first.join(", ")),
-    }
+    intervals.extend(since_us.map(|since_us| (since_us, run.time_us())));
+    intervals
 }

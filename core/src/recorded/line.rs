@@ -1,5 +1,5 @@
-//! The lines of a recording as data, in the words of `docs/trace.md`. What is not said is as
-//! it was. Holds no logic.
+//! The lines of a recording, as `docs/trace.md` describes them. In a change, a missing field keeps
+//! its previous value.
 
 use super::diagram::Json;
 use crate::declare::Declaration;
@@ -13,100 +13,100 @@ use serde::Serialize;
 pub struct Header<'a> {
     /// Always `FORMAT`.
     pub format: &'static str,
-    /// Of the format.
+    /// The format's version.
     pub version: u32,
-    /// Version of what wrote it.
+    /// The version of the program that wrote the recording.
     pub made_by: &'static str,
     /// What the protocol declares.
     pub protocol: &'static Declaration,
-    /// The text that was played.
+    /// The scenario that was recorded.
     pub scenario: &'a str,
-    /// Its title.
+    /// The scenario's title.
     pub title: &'a str,
-    /// As text: many readers of JSON cannot hold 64 bits.
+    /// The seed, as a string because many JSON readers cannot hold 64 bits.
     pub seed: String,
-    /// So many nodes are servers.
+    /// How many of the nodes are servers.
     pub servers: u16,
-    /// Names of nodes, servers first.
+    /// The nodes' names, with the servers first.
     pub nodes: &'a [String],
-    /// Sets the default pace, virtual µs.
+    /// The median message delay in virtual µs, which sets the default playback speed.
     pub median_flight: u64,
-    /// What the rack says of its cells.
+    /// The note beside the log table's heading.
     pub rack_note: String,
 }
 
 /// One event.
 #[derive(Serialize)]
 pub struct EventLine<'a> {
-    /// Its number, from 0 without gaps.
+    /// The event's id. Ids count from 0 without gaps.
     pub id: u32,
-    /// Virtual µs.
+    /// Its time, in virtual µs.
     pub t: u64,
-    /// What happened, by its word.
+    /// The keyword for its kind.
     pub kind: &'static str,
-    /// Where.
+    /// The node at which it happened.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<&'a str>,
-    /// The other node.
+    /// The other node involved.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub peer: Option<&'a str>,
-    /// Number of the event that caused it.
+    /// The id of the event that caused it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause: Option<u32>,
-    /// The message's kind, the mark's event, the state, the check: by its declared name.
+    /// The name of its message kind, mark, state, check or fault.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<&'static str>,
-    /// Term, ballot, ... .
+    /// A term, ballot or other epoch.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub epoch: Option<u32>,
     /// A log index or request number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub number: Option<u32>,
-    /// Which of its kind on its link.
+    /// The message's position among those of its kind on its link.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub count: Option<u32>,
     /// `up`, `paused` or `down`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub status: Option<&'static str>,
-    /// The operation's number, from 0, in the order of beginnings.
+    /// The operation's number, counted from 0 in order of invocation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<u32>,
     /// The operation's request or answer, the body that is sent, or the lines that are logged.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// Planned length of a lost flight, µs.
+    /// The delay that a lost message would have had, in µs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub planned: Option<u32>,
-    /// What else it carries, as the engine numbers it.
+    /// A number whose meaning depends on the kind of event.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub detail: Option<u32>,
-    /// How the stage looks from this event on, where it differs.
+    /// Its changes to the picture.
     #[serde(skip_serializing_if = "Change::is_empty")]
     pub now: Change<'a>,
 }
 
-/// What is different on stage.
+/// The changes that one event makes to the picture.
 #[derive(Default, PartialEq, Eq, Serialize)]
 pub struct Change<'a> {
-    /// Nodes.
+    /// The nodes that have changed.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub nodes: Vec<NodeChange<'a>>,
-    /// Messages in flight.
+    /// The messages whose copies in flight have changed.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub flights: Vec<FlightChange>,
-    /// Really committed indexes.
+    /// The number of log entries that are really committed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub committed: Option<u64>,
-    /// Groups of the partition, as places of nodes.
+    /// The partition's groups, as node indexes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub groups: Option<Vec<Vec<u16>>>,
-    /// Cut directed links, as places of nodes.
+    /// The directed links that are cut, as node indexes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cuts: Option<Vec<(u16, u16)>>,
-    /// Clogged directed links.
+    /// The directed links that are clogged.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub clogs: Option<Vec<(u16, u16)>>,
-    /// Directed links with laws of their own, and these in words.
+    /// The directed links that have their own settings, each with a description of them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub laws: Option<Vec<(u16, u16, String)>>,
     /// What has changed in the protocol's diagram.
@@ -115,90 +115,90 @@ pub struct Change<'a> {
 }
 
 impl Change<'_> {
-    /// Nothing is different.
+    /// Whether nothing has changed.
     pub fn is_empty(&self) -> bool {
         *self == Change::default()
     }
 }
 
-/// What is different of a node; an empty list stands for none.
+/// The changes to one node. An empty list removes a value.
 #[derive(Default, PartialEq, Eq, Serialize)]
 pub struct NodeChange<'a> {
-    /// Its name.
+    /// The node's name.
     pub node: &'a str,
     /// `up`, `paused` or `down`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub status: Option<&'static str>,
-    /// What else is wrong with it: the fault's word, and how it is said.
+    /// Its other faults, each as a keyword and a label.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ails: Option<Vec<(&'static str, String)>>,
-    /// How it is drawn, by the family's word.
+    /// The keyword of its family, which decides how it is drawn.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub family: Option<&'static str>,
-    /// The word beside it.
+    /// The label beside it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub role: Option<String>,
-    /// Its epoch and how that is said.
+    /// Its epoch, as a number and a label.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub epoch: Option<(u64, String)>,
-    /// Its timer: set at, due at.
+    /// When its timer was set, and when it is due.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub timer: Option<Vec<u64>>,
-    /// Its votes: has, needs, of.
+    /// How many votes it has, how many it needs, and how many there are.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub votes: Option<Vec<u16>>,
-    /// The log index of its first cell; cells before that one are gone.
+    /// The log index of its first cell. Earlier cells are discarded.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub first: Option<u64>,
-    /// So many of the cells it had stay.
+    /// How many of its previous cells are kept.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub keep: Option<usize>,
-    /// Behind those come these: epoch, safety (`written`, `disk`, `committed`), label.
+    /// The cells that follow those: epoch, safety (`written`, `disk` or `committed`) and label.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cells: Option<Vec<(u64, &'static str, String)>>,
-    /// Its machine, or a client's last request.
+    /// A summary of its state machine, or a client's last request.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub state: Option<String>,
-    /// Since when a client waits.
+    /// The time since which a client has been waiting.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub waiting: Option<Vec<u64>>,
     /// A client's last answer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub answer: Option<String>,
-    /// All that it says of itself, by name.
+    /// The names and values that the inspector shows.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fields: Option<Vec<(String, String)>>,
 }
 
-/// Copies of a message in flight: all that there are from now on.
+/// All copies of a message that are in flight. They replace the previous list.
 #[derive(PartialEq, Eq, Serialize)]
 pub struct FlightChange {
-    /// The event of its sending.
+    /// The id of its send event.
     pub id: u32,
-    /// Each copy: ends at, planned at, and `arrives`, `lost`, `held` or `waits`.
+    /// Each copy's end time, planned arrival time and fate (`arrives`, `lost`, `held` or `waits`).
     pub copies: Vec<(u64, u64, &'static str)>,
 }
 
-/// A violation and why.
+/// A violation, with its explanation.
 #[derive(Serialize)]
 pub struct ViolationLine {
     /// The check's plain name.
     pub check: String,
-    /// When, virtual µs.
+    /// When it happened, in virtual µs.
     pub t: u64,
-    /// At which event.
+    /// The id of the event at which it was found.
     pub event: u32,
     /// What is wrong.
     pub statement: String,
-    /// Nodes concerned, by their places.
+    /// The indexes of the nodes involved.
     pub nodes: Vec<u16>,
-    /// Cells concerned: node and index.
+    /// The log cells involved, each as a node and a log index.
     pub cells: Vec<(u16, u64)>,
-    /// Messages that did it: from, to.
+    /// The messages that caused it, each as a sender and a receiver.
     pub arrows: Vec<(u16, u16)>,
-    /// Why it came about.
+    /// A sentence that explains the cause.
     pub cause: String,
-    /// When that began, virtual µs.
+    /// When the cause occurred, in virtual µs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause_t: Option<u64>,
 }
@@ -206,20 +206,20 @@ pub struct ViolationLine {
 /// The last line.
 #[derive(Serialize)]
 pub struct End {
-    /// Virtual µs up to which it was played.
+    /// When the recording ends, in virtual µs.
     pub end: u64,
-    /// Digest of the whole run.
+    /// The digest of the whole run.
     pub digest: String,
-    /// Violations, the first of each check.
+    /// The first violation of each check.
     pub violations: Vec<ViolationLine>,
-    /// How each check and expectation stands.
+    /// The verdict on each check and expectation.
     pub verdicts: Vec<Verdict>,
-    /// Captions that were spoken.
+    /// The captions that were shown.
     pub captions: Vec<Beat>,
-    /// How many the text has.
+    /// How many captions the scenario has.
     pub captions_total: usize,
-    /// Faults on the timeline.
+    /// The faults to mark on the timeline.
     pub flags: Vec<FlagView>,
-    /// What became of each line of the text.
+    /// The status of each line of the scenario.
     pub lines: Vec<LineView>,
 }

@@ -1,59 +1,66 @@
-//! Writes a recording of a run, line by line: plays it from the start and says what each
-//! event changed on stage. Never changes the run but for its cursor.
+//! Records a run: plays it from the start, and writes each event with its changes to the picture.
+//! Only the run's cursor changes.
 
+use super::change::initial_stage;
 use super::diagram::{Json, diff};
+use super::keywords::{FAMILIES, FATES, SAFETIES, STATUSES, fault_names, keyword_of};
 use super::line::{Change, End, EventLine, FlightChange, Header, NodeChange, ViolationLine};
-use super::{FORMAT, VERSION, family_word, fate_word, safety_word, status_word};
+use super::{FORMAT, VERSION};
 use crate::diagram::Diagram;
 use crate::run::Run;
-use crate::view::{Flight, MessageView, NodeView, StageView, Status};
+use crate::view::{Flight, MessageView, NodeView, StageView};
 use crate::world::{NO_NODE, NONE, TraceEvent, TraceEventKind};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use serde::Serialize;
 
-/// One line, whichever.
+/// One line of a recording. Serialise it as JSON.
 #[derive(Serialize)]
 #[serde(untagged)]
 #[allow(clippy::large_enum_variant, reason = "only one line exists at a time")]
 pub enum Line<'a> {
-    /// The first.
+    /// The first line, which describes the protocol and the scenario.
     Header(Header<'a>),
     /// An event.
     Event(EventLine<'a>),
-    /// The last.
+    /// The last line, which has the verdicts.
     End(End),
 }
 
-/// A violation that a test found by means of its own.
+/// A violation that was found outside the simulator's checks, such as by a test's own assertion.
 #[derive(Clone, Debug)]
-pub struct Extra {
+pub struct ExternalViolation {
     /// The check's plain name.
     pub check: String,
     /// What is wrong.
     pub statement: String,
-    /// When, virtual µs.
+    /// When it happened, in virtual µs.
     pub time_us: u64,
 }
 
 /// How often a diagram with flows is written.
 const TICK_US: u64 = 50_000;
 
-/// Ends of the copies of a message in flight: (ends at, planned at, fate).
+/// The copies of a message in flight, each as its end time, planned arrival time and fate.
 type Copies = Vec<(u64, u64, &'static str)>;
 
-/// What has been written.
-struct Known {
+/// The picture as a reader of the lines so far has it.
+struct Written {
     stage: StageView,
     diagram: Diagram,
     fields: Vec<Vec<(String, String)>>,
     flights: BTreeMap<u32, Copies>,
 }
 
-/// Plays a run from its start to `until_us` and hands over its recording, line by line.
-pub fn record(run: &mut Run, until_us: u64, extra: Option<Extra>, out: &mut dyn FnMut(&Line)) {
-    record_sampled(run, until_us, 1, extra, out);
+/// Plays a run from its start to `until_us`, and passes each line of its recording to `out`.
+pub fn record(
+    run: &mut Run,
+    until_us: u64,
+    external: Option<ExternalViolation>,
+    out: &mut dyn FnMut(&Line),
+) {
+    record_sampled(run, until_us, 1, external, out);
 }
 
 /// Like [`record`], but much faster for a large run. It has every event, but it writes the stage
@@ -62,19 +69,19 @@ pub fn record_sampled(
     run: &mut Run,
     until_us: u64,
     sample_us: u64,
-    extra: Option<Extra>,
+    external: Option<ExternalViolation>,
     out: &mut dyn FnMut(&Line),
 ) {
     run.seek(0);
     let names = run.names().to_vec();
-    let text = run.text().to_string();
+    let scenario = run.text().to_string();
     let title = run.scenario().title().to_string();
     out(&Line::Header(Header {
         format: FORMAT,
         version: VERSION,
         made_by: env!("CARGO_PKG_VERSION"),
         protocol: run.declaration(),
-        scenario: &text,
+        scenario: &scenario,
         title: &title,
         seed: run.scenario().seed().to_string(),
         servers: run.scenario().nodes(),
@@ -82,26 +89,26 @@ pub fn record_sampled(
         median_flight: run.median_flight_us(),
         rack_note: run.stage().rack_note,
     }));
-    let mut known = Known {
-        stage: StageView { nodes: names.iter().map(|name| blank(name)).collect(), ..empty() },
+    let mut written = Written {
+        stage: initial_stage(&names),
         diagram: Diagram::default(),
         fields: alloc::vec![Vec::new(); names.len()],
         flights: BTreeMap::new(),
     };
-    let (mut from, mut known_events) = (0, 0);
+    let (mut from, mut covered_events) = (0, 0);
     loop {
         let to = run.events().len();
-        let is_due = known.is_due(run, from, until_us)
+        let is_due = written.is_due(run, from, until_us)
             && (sample_us <= 1 || ends_sample(run, from, until_us, sample_us));
         let mut change = Change::default();
         if is_due {
-            let diagram = known.diagram_change(run);
-            change = Change { diagram, ..known.change(run, &names, known_events) };
-            known_events = to;
+            let diagram = written.diagram_change(run);
+            change = Change { diagram, ..written.change(run, &names, covered_events) };
+            covered_events = to;
         }
-        for place in from..to {
-            let mut line = line_of(run, place, &names);
-            if place + 1 == to {
+        for index in from..to {
+            let mut line = event_line(run, index, &names);
+            if index + 1 == to {
                 line.now = core::mem::take(&mut change);
             }
             out(&Line::Event(line));
@@ -113,7 +120,7 @@ pub fn record_sampled(
         }
     }
     run.seek(until_us);
-    out(&Line::End(end_of(run, until_us, extra)));
+    out(&Line::End(end_line(run, until_us, external)));
 }
 
 /// Whether the step that made the events from `from` on is the last of its interval, or a fault.
@@ -127,45 +134,7 @@ fn ends_sample(run: &mut Run, from: usize, until_us: u64, sample_us: u64) -> boo
         || run.next_time().is_none_or(|next_us| next_us > last_us)
 }
 
-fn empty() -> StageView {
-    StageView {
-        time_us: 0,
-        nodes: Vec::new(),
-        rack: String::new(),
-        rack_note: String::new(),
-        committed: 0,
-        groups: Vec::new(),
-        cuts: Vec::new(),
-        clogs: Vec::new(),
-        laws: Vec::new(),
-        messages: Vec::new(),
-        ghosts: Vec::new(),
-        accused: None,
-        moved: Vec::new(),
-    }
-}
-
-/// A node of which nothing has been said.
-fn blank(name: &str) -> NodeView {
-    NodeView {
-        name: name.to_string(),
-        status: Status::Down,
-        ails: Vec::new(),
-        family: crate::declare::Family::Follows,
-        role: String::new(),
-        epoch: 0,
-        epoch_label: String::new(),
-        timer: None,
-        votes: None,
-        cells: Vec::new(),
-        first: 1,
-        state: String::new(),
-        waiting_since_us: None,
-        answer: String::new(),
-    }
-}
-
-impl Known {
+impl Written {
     /// Whether the stage is written after the step that made the events from `from` on. Under heavy
     /// traffic that happens only once in each tick, after a fault or a line, and at the end.
     fn is_due(&self, run: &mut Run, from: usize, until_us: u64) -> bool {
@@ -180,38 +149,38 @@ impl Known {
             || run.next_time().is_none_or(|next_us| next_us > until_us)
     }
 
-    /// What is on stage now and was not, or was otherwise; from now on it is known.
+    /// What has changed on the stage since it was last written, which was before event `from`.
     fn change<'a>(&mut self, run: &Run, names: &'a [String], from: usize) -> Change<'a> {
         let now = run.stage_for(&self.diagram);
         let mut change = Change::default();
-        let touched = |place: usize| {
+        let had_event = |index: usize| {
             let events = &run.events()[from..];
-            events.iter().any(|event| event.node.index() == place)
+            events.iter().any(|event| event.node.index() == index)
         };
-        for (place, (was, is)) in self.stage.nodes.iter().zip(&now.nodes).enumerate() {
-            let mut node = node_change(was, is, &names[place]);
-            if touched(place) {
-                let said = run.inspect(&names[place]).unwrap_or_default();
-                // Clocks run without being told.
-                let said: Vec<_> =
-                    said.into_iter().filter(|(name, _)| !name.ends_with("clock")).collect();
-                if said != self.fields[place] {
-                    node.fields = Some(said.clone());
-                    self.fields[place] = said;
+        for (index, (was, is)) in self.stage.nodes.iter().zip(&now.nodes).enumerate() {
+            let mut node = node_change(was, is, &names[index]);
+            if had_event(index) {
+                let fields = run.inspect(&names[index]).unwrap_or_default();
+                // Clocks advance between events, so a recorded reading would be stale.
+                let fields: Vec<_> =
+                    fields.into_iter().filter(|(name, _)| !name.ends_with("clock")).collect();
+                if fields != self.fields[index] {
+                    node.fields = Some(fields.clone());
+                    self.fields[index] = fields;
                 }
             }
-            if node != (NodeChange { node: &names[place], ..NodeChange::default() }) {
+            if node != (NodeChange { node: &names[index], ..NodeChange::default() }) {
                 change.nodes.push(node);
             }
         }
-        let set = |differs: bool| differs.then_some(());
-        change.committed = set(self.stage.committed != now.committed).map(|()| now.committed);
-        change.groups = set(self.stage.groups != now.groups).map(|()| now.groups.clone());
-        change.cuts = set(self.stage.cuts != now.cuts).map(|()| now.cuts.clone());
-        change.clogs = set(self.stage.clogs != now.clogs).map(|()| now.clogs.clone());
-        change.laws = set(self.stage.laws != now.laws)
-            .map(|()| now.laws.iter().map(|law| (law.from, law.to, law.words.clone())).collect());
-        change.flights = self.flown(run.all_events(), &now);
+        change.committed = (self.stage.committed != now.committed).then_some(now.committed);
+        change.groups = (self.stage.groups != now.groups).then(|| now.groups.clone());
+        change.cuts = (self.stage.cuts != now.cuts).then(|| now.cuts.clone());
+        change.clogs = (self.stage.clogs != now.clogs).then(|| now.clogs.clone());
+        change.laws = (self.stage.laws != now.laws).then(|| {
+            now.laws.iter().map(|link| (link.from, link.to, link.words.clone())).collect()
+        });
+        change.flights = self.flight_changes(run.all_events(), &now);
         self.stage = now;
         change
     }
@@ -222,15 +191,16 @@ impl Known {
         (self.diagram != before).then(|| diff(&before, &self.diagram))
     }
 
-    /// Messages whose copies in flight are others than was said, those that have landed aside.
-    fn flown(&mut self, trace: &[TraceEvent], stage: &StageView) -> Vec<FlightChange> {
+    /// The messages whose copies in flight have changed. A copy that simply reached its end time is
+    /// no change, because a reader removes it by itself.
+    fn flight_changes(&mut self, trace: &[TraceEvent], stage: &StageView) -> Vec<FlightChange> {
         let mut now: BTreeMap<u32, Copies> = BTreeMap::new();
         let sent = |message: &&MessageView| trace[message.id as usize].what == TraceEventKind::Send;
         for message in stage.messages.iter().filter(sent) {
-            let copy = (message.until_us, message.planned_us, fate_word(message.flight));
+            let copy = (message.until_us, message.planned_us, keyword_of(&FATES, message.flight));
             now.entry(message.id).or_default().push(copy);
         }
-        let stays = [Flight::Held, Flight::Waits].map(fate_word);
+        let stays = [Flight::Held, Flight::Waits].map(|fate| keyword_of(&FATES, fate));
         for copies in self.flights.values_mut() {
             copies.retain(|&(until_us, _, fate)| until_us > stage.time_us || stays.contains(&fate));
         }
@@ -252,13 +222,13 @@ impl Known {
 fn node_change<'a>(was: &NodeView, is: &NodeView, name: &'a str) -> NodeChange<'a> {
     let mut change = NodeChange { node: name, ..NodeChange::default() };
     if was.status != is.status {
-        change.status = Some(status_word(is.status));
+        change.status = Some(keyword_of(&STATUSES, is.status));
     }
     if was.ails != is.ails {
-        change.ails = Some(is.ails.iter().map(|ail| (ail.fault, ail.words.clone())).collect());
+        change.ails = Some(is.ails.iter().map(|it| (it.fault, it.words.clone())).collect());
     }
     if was.family != is.family {
-        change.family = Some(family_word(is.family));
+        change.family = Some(keyword_of(&FAMILIES, is.family));
     }
     if was.role != is.role {
         change.role = Some(is.role.clone());
@@ -274,18 +244,20 @@ fn node_change<'a>(was: &NodeView, is: &NodeView, name: &'a str) -> NodeChange<'
         let numbers = |votes: crate::view::Votes| alloc::vec![votes.have, votes.need, votes.of];
         change.votes = Some(is.votes.map_or(Vec::new(), numbers));
     }
-    // Cells are compared by log index: the view of a long log moves on with its end.
-    let gone = is.first.checked_sub(was.first).map(|gone| gone as usize);
-    let still = gone.and_then(|gone| was.cells.get(gone..)).unwrap_or(&[]);
+    // Cells are compared by log index, because the view of a long log follows its end.
+    let discarded = is.first.checked_sub(was.first).map(|discarded| discarded as usize);
+    let remaining = discarded.and_then(|discarded| was.cells.get(discarded..)).unwrap_or(&[]);
     if was.first != is.first {
         change.first = Some(is.first);
     }
-    if still != is.cells {
-        let same = still.iter().zip(&is.cells).take_while(|(was, is)| was == is).count();
+    if remaining != is.cells {
+        let same = remaining.iter().zip(&is.cells).take_while(|(was, is)| was == is).count();
         let cells = is.cells[same..].iter();
         change.keep = Some(same);
         change.cells = Some(
-            cells.map(|c| (c.epoch, safety_word(c.safety), c.label.clone())).collect::<Vec<_>>(),
+            cells
+                .map(|c| (c.epoch, keyword_of(&SAFETIES, c.safety), c.label.clone()))
+                .collect::<Vec<_>>(),
         );
     }
     if was.state != is.state {
@@ -300,13 +272,13 @@ fn node_change<'a>(was: &NodeView, is: &NodeView, name: &'a str) -> NodeChange<'
     change
 }
 
-fn line_of<'a>(run: &Run, place: usize, names: &'a [String]) -> EventLine<'a> {
-    let event = &run.all_events()[place];
+fn event_line<'a>(run: &Run, index: usize, names: &'a [String]) -> EventLine<'a> {
+    let event = &run.all_events()[index];
     let declaration = run.declaration();
     let sub = usize::from(event.sub);
     let operations = run.world().members.history();
     let mut line = EventLine {
-        id: place as u32,
+        id: index as u32,
         t: event.time_us,
         kind: event.what.word(),
         node: names.get(event.node.index()).map(String::as_str),
@@ -318,7 +290,7 @@ fn line_of<'a>(run: &Run, place: usize, names: &'a [String]) -> EventLine<'a> {
         count: None,
         status: None,
         operation: None,
-        text: run.world().members.text_of(place as u32).map(String::from),
+        text: run.world().members.text_of(index as u32).map(String::from),
         planned: None,
         detail: None,
         now: Change::default(),
@@ -335,16 +307,14 @@ fn line_of<'a>(run: &Run, place: usize, names: &'a [String]) -> EventLine<'a> {
             line.detail = Some(u32::from(event.sub));
         }
         TraceEventKind::Mark => {
-            line.name = declaration.events.get(sub).map(|known| known.name);
+            line.name = declaration.events.get(sub).map(|kind| kind.name);
             (line.epoch, line.number) = (Some(event.a), Some(event.b));
         }
         TraceEventKind::Face => {
             line.name = declaration.states.get(sub).map(|state| state.name);
             line.epoch = Some(event.a);
-            line.status = [Status::Up, Status::Paused, Status::Down]
-                .into_iter()
-                .find(|&status| status as u32 == event.b)
-                .map(status_word);
+            let status = STATUSES.iter().find(|(status, _)| *status as u32 == event.b);
+            line.status = status.map(|(_, keyword)| *keyword);
         }
         TraceEventKind::Request | TraceEventKind::Answer | TraceEventKind::GiveUp => {
             line.operation = Some(event.a);
@@ -362,7 +332,7 @@ fn line_of<'a>(run: &Run, place: usize, names: &'a [String]) -> EventLine<'a> {
         | TraceEventKind::Step
         | TraceEventKind::Slew
         | TraceEventKind::Cut => {
-            line.name = super::fault_names(event.what).get(sub).copied();
+            line.name = fault_names(event.what).get(sub).copied();
             line.detail = Some(event.a);
             line.number = Some(event.b).filter(|b| *b > 0);
             line.count = Some(event.c).filter(|c| *c > 0);
@@ -372,10 +342,10 @@ fn line_of<'a>(run: &Run, place: usize, names: &'a [String]) -> EventLine<'a> {
     line
 }
 
-fn end_of(run: &Run, until_us: u64, extra: Option<Extra>) -> End {
+fn end_line(run: &Run, until_us: u64, external: Option<ExternalViolation>) -> End {
     let checks = run.declaration().checks;
     let members = &run.world().members;
-    let known = |violation: &crate::check::Violation| {
+    let checked = |violation: &crate::check::Violation| {
         let cause = members.explain(violation, run.events(), run.names());
         ViolationLine {
             check: checks[usize::from(violation.check)].plain.to_string(),
@@ -389,11 +359,11 @@ fn end_of(run: &Run, until_us: u64, extra: Option<Extra>) -> End {
             cause_t: cause.time_us,
         }
     };
-    let found = |extra: Extra| ViolationLine {
-        check: extra.check,
-        t: extra.time_us,
+    let reported = |external: ExternalViolation| ViolationLine {
+        check: external.check,
+        t: external.time_us,
         event: run.events().len().saturating_sub(1) as u32,
-        statement: extra.statement,
+        statement: external.statement,
         nodes: Vec::new(),
         cells: Vec::new(),
         arrows: Vec::new(),
@@ -404,7 +374,7 @@ fn end_of(run: &Run, until_us: u64, extra: Option<Extra>) -> End {
     End {
         end: until_us,
         digest: run.digest(),
-        violations: run.violations().iter().map(known).chain(extra.map(found)).collect(),
+        violations: run.violations().iter().map(checked).chain(external.map(reported)).collect(),
         verdicts: run.verdicts(),
         captions,
         captions_total,

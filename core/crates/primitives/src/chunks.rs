@@ -4,8 +4,8 @@
 //! end.
 //!
 //! The engine has this type for more than a hundred item types, so the code for each is kept small.
-//! The functions marked `#[inline(never)]` that only handle pointers compile to the same instructions
-//! for every item type, and the compiler merges their copies.
+//! The functions marked `#[inline(never)]` that only handle pointers compile to the same
+//! instructions for every item type, and the compiler merges their copies.
 
 use crate::order::border;
 use alloc::rc::Rc;

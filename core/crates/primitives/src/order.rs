@@ -6,12 +6,12 @@ use core::cmp::Ordering;
 /// A stable sort that adds almost no code to a program.
 ///
 /// The standard sorts are compiled again for every item type and every closure, at 3 to 5 kB of
-/// WebAssembly each. These methods give the same results as `sort`, `sort_by` and `sort_by_key`, but
-/// all callers share one copy of the algorithm. The price is an allocation for each call and an
+/// WebAssembly each. These methods give the same results as `sort`, `sort_by` and `sort_by_key`,
+/// but all callers share one copy of the algorithm. The price is an allocation for each call and an
 /// indirect call for each comparison.
 ///
-/// Use them for pictures, reports and other short or rarely sorted lists. Keep the standard sorts for
-/// large inputs and for code that runs at every step of a simulation.
+/// Use them for pictures, reports and other short or rarely sorted lists. Keep the standard sorts
+/// for large inputs and for code that runs at every step of a simulation.
 ///
 /// ```
 /// use happens_before_primitives::order::CompactSort;
@@ -47,8 +47,8 @@ impl<T> CompactSort<T> for [T] {
     }
 }
 
-/// The swaps that sort a list: for each index in turn, the index to swap it with. `compare` takes the
-/// indexes of two items in the unsorted list.
+/// The swaps that sort a list: for each index in turn, the index to swap it with. `compare` takes
+/// the indexes of two items in the unsorted list.
 #[inline(never)]
 fn sorting_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     if len < 2 {

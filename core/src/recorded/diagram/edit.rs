@@ -1,7 +1,7 @@
 //! Reads a change to a diagram, and applies it.
 //!
-//! Reading checks the change against the schema. Applying it cannot fail: a step that points outside
-//! its list does nothing.
+//! Reading checks the change against the schema. Applying it cannot fail: a step that points
+//! outside its list does nothing.
 
 use super::ITEMS_MAX;
 use super::part::{Part, Schema, Typed};

@@ -1,7 +1,8 @@
 //! The protocol's diagram in a recording, stored as the changes from one event to the next.
 //!
 //! The tables here list every type that a diagram is made of. To record a new one, add its line.
-//! [`diff`] and [`edit`] see all of them through the one trait in [`part`], so they are compiled once.
+//! [`diff`] and [`edit`] see all of them through the one trait in [`part`], so they are compiled
+//! once.
 #![cfg_attr(not(feature = "serde"), allow(dead_code))]
 
 mod diff;

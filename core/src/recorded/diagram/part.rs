@@ -1,5 +1,5 @@
-//! One interface to every type in a diagram: a [`Schema`] describes the type, and [`Part`] reads and
-//! changes a value of it. These accessors are the only code that is compiled for each type.
+//! One interface to every type in a diagram: a [`Schema`] describes the type, and [`Part`] reads
+//! and changes a value of it. These accessors are the only code that is compiled for each type.
 
 use alloc::boxed::Box;
 use alloc::string::String;
@@ -276,8 +276,8 @@ pub const fn field_schema<S, F: Typed>(_select: fn(&S) -> &F) -> &'static Schema
     F::SCHEMA
 }
 
-/// Takes lines of `Enum: Variant Variant ...;` for enums without data. A variant that is not listed is
-/// written as the default one.
+/// Takes lines of `Enum: Variant Variant ...;` for enums without data. A variant that is not listed
+/// is written as the default one.
 macro_rules! keywords {
     ($($type:ident: $($variant:ident)*;)*) => {$(
         impl Typed for $type {
@@ -300,8 +300,8 @@ macro_rules! keywords {
 }
 pub(super) use keywords;
 
-/// Takes lines of `Enum = { blank value }: Variant Variant ...;` for enums in which each variant holds
-/// the type of the same name. A variant that is not listed is written as an empty object.
+/// Takes lines of `Enum = { blank value }: Variant Variant ...;` for enums in which each variant
+/// holds the type of the same name. A variant that is not listed is written as an empty object.
 macro_rules! variants {
     ($($type:ident = $blank:block: $($variant:ident)*;)*) => {$(
         impl Typed for $type {
