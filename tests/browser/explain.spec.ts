@@ -54,7 +54,7 @@ test("an event says its rule, its handler's source, what it changed and what led
   await expect(rules).toContainText("term 1");
   const source = rules.getByRole("region", { name: "Source of Server::on_request_vote" });
   await expect(source).toContainText("fn on_request_vote");
-  await expect(source.locator(".meant")).toContainText("cx.emit(Event::Vote");
+  await expect(source.locator(".meant")).toContainText("cx.event(Event::Vote");
   const changed = why.getByRole("region", { name: "State changes" });
   await expect(changed.getByRole("row", { name: /^term 0 1 changed$/ })).toBeVisible();
   await expect(why.getByRole("region", { name: "What the node was handling" })).toContainText(

@@ -90,7 +90,7 @@ test("a vote is given where the paper's figure says it, and shown there", () => 
   expect(handler?.of.name).toBe("Server::on_request_vote");
   const [mark] = marksOf(raft, "vote");
   const line = (mark?.lines[0] ?? 0) - (mark?.of.line ?? 0);
-  expect(mark?.of.text.split("\n")[line]).toContain("cx.emit(Event::Vote");
+  expect(mark?.of.text.split("\n")[line]).toContain("cx.event(Event::Vote");
   expect(handlersOf(raft, told({ kind: "redirect", client: true }))[0]?.of.name).toBe(
     "Client::on_said",
   );

@@ -120,7 +120,7 @@ impl Actor<Node> for Server {
         if self.next == self.reserved {
             self.reserved += self.config.batch;
             cx.write(Reserved(self.reserved));
-            cx.emit(Event::Reserve, None, 0, self.reserved);
+            cx.event(Event::Reserve).index(self.reserved).emit();
         }
         // With three servers, n1 has the IDs 1, 4, 7, ... and n2 has 2, 5, 8, ...
         let id = self.next * u64::from(cx.servers()) + u64::from(cx.id().0) + 1;

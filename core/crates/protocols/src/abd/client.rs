@@ -155,7 +155,7 @@ impl Client {
             // The reader writes what it is about to return to a majority: else a later reader
             // might miss it.
             _ => {
-                cx.emit(Event::WriteBack, None, tag.number, u64::from(tag.writer));
+                cx.event(Event::WriteBack).epoch(tag.number).index(u64::from(tag.writer)).emit();
                 self.update(tag, content, WriteId::NONE, cx);
             }
         }
@@ -174,7 +174,7 @@ impl Client {
         if let Some(open) = &self.open {
             cx.placed(tag.number, u64::from(tag.writer), open.id);
         }
-        cx.emit(Event::Choose, None, tag.number, u64::from(tag.writer));
+        cx.event(Event::Choose).epoch(tag.number).index(u64::from(tag.writer)).emit();
         self.update(tag, Some(value), after, cx);
     }
 
@@ -195,7 +195,7 @@ impl Client {
             _ => Answer::Done,
         };
         cx.placed(open.tag.number, u64::from(open.tag.writer), open.id);
-        cx.emit(Event::Complete, None, open.tag.number, u64::from(open.tag.writer));
+        cx.event(Event::Complete).epoch(open.tag.number).index(u64::from(open.tag.writer)).emit();
         cx.reply(open.id, answer, WriteId::NONE);
         self.last = Some((open.id, open.command.key().clone(), open.tag));
         cx.cancel_timer(Timer::Retry);
@@ -213,7 +213,7 @@ impl Client {
             self.next(cx);
             return;
         }
-        cx.emit(Event::AskAgain, None, open.tag.number, u64::from(open.tag.writer));
+        cx.event(Event::AskAgain).epoch(open.tag.number).index(u64::from(open.tag.writer)).emit();
         self.ask(cx);
     }
 

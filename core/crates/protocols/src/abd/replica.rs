@@ -112,13 +112,13 @@ impl Replica {
         let known = self.registers.get(key);
         let has = known.map_or(Tag::NONE, |register| register.tag);
         if tag <= has && (self.config.rules.is_on(Rule::KeepNewer) || tag == has) {
-            cx.emit(Event::Keep, None, has.number, u64::from(has.writer));
+            cx.event(Event::Keep).epoch(has.number).index(u64::from(has.writer)).emit();
             return WriteId(known.and_then(|register| register.write).unwrap_or(0));
         }
         let write = cx.write(Record::Stored(key.clone(), tag, content.clone()));
         let register = Register { tag, content: content.clone(), write: Some(write.0) };
         self.registers.insert(key.clone(), register);
-        cx.emit(Event::Store, None, tag.number, u64::from(tag.writer));
+        cx.event(Event::Store).epoch(tag.number).index(u64::from(tag.writer)).emit();
         write
     }
 

@@ -162,7 +162,7 @@ impl Server {
     /// Of this primary, if it is known yet.
     fn become_backup(&mut self, primary: Option<NodeId>, cx: &mut Context) {
         if self.leads() {
-            cx.emit(Event::StepDown, None, self.epoch, 0);
+            cx.event(Event::StepDown).epoch(self.epoch).emit();
             cx.cancel_timer(Timer::Heartbeat);
         }
         if !matches!(self.role, Role::Backup) {
@@ -210,7 +210,7 @@ impl Server {
         if index > self.log.last_index() {
             return;
         }
-        cx.emit(Event::Truncate, None, self.epoch, index);
+        cx.event(Event::Truncate).epoch(self.epoch).index(index).emit();
         self.log.truncate_from(index);
         cx.write(Record::Truncate(index));
         self.commit = self.commit.min(index.max(1) - 1);

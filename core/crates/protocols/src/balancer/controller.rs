@@ -139,7 +139,7 @@ impl Controller {
         }
         if wanted != replicas {
             let event = if wanted > replicas { Event::ScaleOut } else { Event::ScaleIn };
-            cx.emit(event, None, 0, wanted.into());
+            cx.event(event).index(wanted.into()).emit();
             self.plan.replicas = wanted;
         }
     }

@@ -185,7 +185,7 @@ impl Balancer {
     fn count_probe(&mut self, server: usize, has_passed: bool, cx: &mut Context<Node>) {
         if self.backends[server].count_probe(has_passed, &self.config, cx.now_us()) {
             let event = if has_passed { Event::Readmit } else { Event::Eject };
-            cx.emit(event, Some(NodeId(server as u16)), 0, 0);
+            cx.event(event).peer(NodeId(server as u16)).emit();
             self.review_panic(cx);
         }
     }
@@ -195,7 +195,7 @@ impl Balancer {
         let are_few = 2 * self.healthy() < self.members().count();
         let is_panicking = are_few && self.config.rules.is_on(Rule::PanicThreshold);
         if is_panicking && !self.is_panicking {
-            cx.emit(Event::Panic, None, 0, 0);
+            cx.event(Event::Panic).emit();
         }
         self.is_panicking = is_panicking;
     }

@@ -132,7 +132,7 @@ impl Controller {
             && self.available() >= self.plan.replicas.into();
         if is_settled && self.plan.deployed != self.config.version {
             self.plan.deployed = self.config.version;
-            cx.emit(Event::Deployed, None, 0, self.config.version.into());
+            cx.event(Event::Deployed).index(self.config.version.into()).emit();
         }
     }
 
@@ -173,7 +173,7 @@ impl Controller {
     }
 
     fn drain(&mut self, server: usize, cx: &mut Context<Node>) {
-        cx.emit(Event::Drain, Some(NodeId(server as u16)), 0, 0);
+        cx.event(Event::Drain).peer(NodeId(server as u16)).emit();
         if self.config.rules.is_on(Rule::DrainFirst) {
             self.enter(server, Stage::Draining, cx);
         } else {
@@ -275,7 +275,7 @@ impl Controller {
                 return;
             }
             old.into_iter().for_each(|server| self.enter(server, Stage::Standby, cx));
-            cx.emit(Event::Switch, None, 0, self.config.version.into());
+            cx.event(Event::Switch).index(self.config.version.into()).emit();
         }
         ready.into_iter().for_each(|server| self.plan.slots[server].stage = Stage::Serving);
     }

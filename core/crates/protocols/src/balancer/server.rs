@@ -115,7 +115,7 @@ impl Actor<Node> for Server {
         self.count_usage(cx.now_us());
         if timer == Timer::StartUp {
             (self.phase, self.ready_us) = (Phase::Ready, Some(cx.now_us()));
-            return cx.emit(Event::Ready, None, 0, self.version.into());
+            return cx.event(Event::Ready).index(self.version.into()).emit();
         }
         while let Some(worker) = self.alarms.take_due(cx) {
             if let Some(Job::Request(balancer, id)) = self.pool.finish(worker) {
@@ -207,7 +207,7 @@ impl Server {
         }
         if self.phase == Phase::Stopping && self.pool.held() == 0 {
             self.phase = Phase::Off;
-            cx.emit(Event::Stop, None, 0, 0);
+            cx.event(Event::Stop).emit();
         }
     }
 
@@ -244,7 +244,7 @@ impl Server {
 
     fn start(&mut self, version: u32, cx: &mut Context<Node>) {
         (self.phase, self.version) = (Phase::Starting, version);
-        cx.emit(Event::Start, None, 0, version.into());
+        cx.event(Event::Start).index(version.into()).emit();
         if !self.has(Defect::NeverReady) {
             cx.set_timer(Timer::StartUp, self.config.start_up_us);
         }

@@ -116,7 +116,7 @@ impl Topology for Config {
                 Phase::HalfOpen => Event::HalfOpen,
                 Phase::Closed => Event::Close,
             };
-            cx.emit(event, Some(service.plan.node(target)), 0, 0);
+            cx.event(event).peer(service.plan.node(target)).emit();
         }
     }
 }

@@ -233,7 +233,7 @@ impl Server {
         let once = self.config.rules.is_on(Rule::Once);
         if once && peer.knows(number) {
             // The acknowledgement was lost, or is on its way.
-            cx.emit(Event::Duplicate, Some(from), 0, number);
+            cx.event(Event::Duplicate).peer(from).index(number).emit();
             cx.send(from, Message::Received(peer.got), WriteId::NONE);
             return;
         }
@@ -270,18 +270,18 @@ impl Server {
         let waited = self.group.waits();
         self.act(record);
         match record {
-            Record::Posted(..) => cx.emit(Event::Post, None, 0, items as u64 + 1),
+            Record::Posted(..) => cx.event(Event::Post).index(items as u64 + 1).emit(),
             Record::Got(from, number, _) => {
                 let got = self.peers[from.index()].got;
                 cx.send(*from, Message::Received(got), WriteId::NONE);
                 if self.group.waits() > waited {
-                    cx.emit(Event::Wait, Some(*from), 0, *number);
+                    cx.event(Event::Wait).peer(*from).index(*number).emit();
                 }
             }
         }
         for (place, one) in (delivered as u64 + 1..).zip(self.group.delivered.iter_from(delivered))
         {
-            cx.emit(Event::Deliver, Some(one.origin), place, one.number);
+            cx.event(Event::Deliver).peer(one.origin).epoch(place).index(one.number).emit();
             if let Some(id) = one.request {
                 cx.send(id.client, Message::Answer(id, ClientReply::Result(Done)), WriteId::NONE);
             }
@@ -312,7 +312,7 @@ impl Server {
             peer.sent = self.group.own.len() as u64;
             for number in from..=upto {
                 let Some(item) = self.group.own.get(number as usize - 1) else { break };
-                cx.emit(Event::Resend, Some(node), 0, number);
+                cx.event(Event::Resend).peer(node).index(number).emit();
                 cx.send(node, Message::Item(number, item.clone()), WriteId::NONE);
             }
         }

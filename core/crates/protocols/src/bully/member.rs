@@ -43,7 +43,7 @@ impl Member {
     /// Asks every higher node, even one that seems dead, because it may have restarted.
     fn start_election(&mut self, cx: &mut Context<Node>) {
         let me = cx.id();
-        cx.emit(Event::Election, None, 0, 0);
+        cx.event(Event::Election).emit();
         self.enter(State::Candidate, None, cx);
         for higher in cx.peers().filter(|&peer| peer > me) {
             cx.send(higher, Message::Election, WriteId::NONE);
@@ -55,7 +55,7 @@ impl Member {
 
     fn win(&mut self, cx: &mut Context<Node>) {
         cx.ensure(self.state == State::Candidate, "only a candidate can win");
-        cx.emit(Event::Leader, None, 0, 0);
+        cx.event(Event::Leader).emit();
         self.enter(State::Leader, Some(cx.id()), cx);
         for lower in (0..cx.id().0).map(NodeId) {
             cx.send(lower, Message::Coordinator, WriteId::NONE);
@@ -74,7 +74,7 @@ impl Member {
 
     fn on_answer(&mut self, from: NodeId, cx: &mut Context<Node>) {
         if self.state == State::Candidate {
-            cx.emit(Event::Yield, Some(from), 0, 0);
+            cx.event(Event::Yield).peer(from).emit();
             self.enter(State::Waiting, None, cx);
         }
     }
@@ -89,10 +89,10 @@ impl Member {
 
     fn follow(&mut self, leader: NodeId, cx: &mut Context<Node>) {
         if self.state == State::Leader {
-            cx.emit(Event::StepDown, Some(leader), 0, 0);
+            cx.event(Event::StepDown).peer(leader).emit();
         }
         if self.leader != Some(leader) {
-            cx.emit(Event::Follow, Some(leader), 0, 0);
+            cx.event(Event::Follow).peer(leader).emit();
         }
         self.enter(State::Follower, Some(leader), cx);
     }
@@ -130,7 +130,7 @@ impl Actor<Node> for Member {
             Timer::Silence => {}
             Timer::Answer => self.win(cx),
             Timer::Coordinator => {
-                cx.emit(Event::NoWinner, None, 0, 0);
+                cx.event(Event::NoWinner).emit();
                 self.start_election(cx);
             }
             Timer::Heartbeat => {

@@ -58,14 +58,14 @@ impl Actor<Node> for General {
             return;
         }
         match self.hearsay.get(path) {
-            Some(Heard::Missing) => return cx.emit(Event::Late, Some(from), 0, round),
+            Some(Heard::Missing) => return cx.event(Event::Late).peer(from).index(round).emit(),
             Some(_) => return,
             None => {}
         }
         let verifies = self.config.is_signed && self.config.rules.is_on(Rule::VerifySignatures);
         let heard = match message.order {
             Some(order) if verifies && !message.is_properly_signed() => {
-                cx.emit(Event::Forgery, Some(from), 0, round);
+                cx.event(Event::Forgery).peer(from).index(round).emit();
                 Heard::Forged(order)
             }
             Some(order) => Heard::Order(order),
@@ -86,7 +86,7 @@ impl Actor<Node> for General {
             return;
         };
         if self.is_loyal() {
-            cx.emit(Event::Betray, None, 0, 0);
+            cx.event(Event::Betray).emit();
         }
         cx.write(tactic.clone());
         self.tactics.push(tactic);
@@ -117,7 +117,7 @@ impl General {
     /// Step 1: the commander sends its order to every lieutenant.
     fn command(&mut self, cx: &mut Context<Node>) {
         self.has_commanded = true;
-        cx.emit(Event::Command, None, 0, 0);
+        cx.event(Event::Command).emit();
         self.pass_on(&[], Some(self.config.order), &[], cx);
     }
 
@@ -140,7 +140,7 @@ impl General {
         };
         self.hearsay.insert(path, heard);
         if path.len() < self.hearsay.rounds {
-            cx.emit(Event::Relay, path.last().copied(), 0, path.len() as u64);
+            cx.event(Event::Relay).peer(path.last().copied()).index(path.len() as u64).emit();
             self.pass_on(path, order, signatures, cx);
         }
         self.decide(cx);
@@ -157,7 +157,7 @@ impl General {
         for to in self.hearsay.others(path) {
             let orders = self.orders_for(to, path, order);
             if orders.first() != Some(&order) || orders.last() != Some(&order) {
-                cx.emit(Event::Lie, Some(to), 0, path.len() as u64 + 1);
+                cx.event(Event::Lie).peer(to).index(path.len() as u64 + 1).emit();
             }
             for order in orders {
                 let path = [path, &[self.me]].concat();
@@ -177,7 +177,7 @@ impl General {
         cx.cancel_timer(Timer::Round);
         if self.is_loyal() {
             let event = if decision == Order::Attack { Event::Attack } else { Event::Retreat };
-            cx.emit(event, None, 0, 0);
+            cx.event(event).emit();
         }
     }
 
@@ -185,7 +185,7 @@ impl General {
     fn end_round(&mut self, cx: &mut Context<Node>) {
         self.rounds_ended += 1;
         for path in self.hearsay.awaited(self.rounds_ended as usize) {
-            cx.emit(Event::Missing, path.last().copied(), 0, self.rounds_ended);
+            cx.event(Event::Missing).peer(path.last().copied()).index(self.rounds_ended).emit();
             self.hear(&path, Heard::Missing, &[], cx);
         }
         if self.decision.is_none() {

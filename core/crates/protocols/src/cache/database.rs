@@ -32,7 +32,7 @@ impl Database {
 
     fn write(&mut self, from: NodeId, key: &Text, value: Value, cx: &mut Context<Node>) {
         cx.write(Record::Write(key.clone(), value.clone()));
-        cx.emit(Event::Update, Some(from), 0, 0);
+        cx.event(Event::Update).peer(from).emit();
         self.rows.insert(key.clone(), value);
     }
 
@@ -105,7 +105,7 @@ impl Actor<Node> for Database {
             return self.start_work(cx);
         }
         if !was_refusing {
-            cx.emit(Event::Overload, None, 0, 0);
+            cx.event(Event::Overload).emit();
         }
         self.refused += 1;
         if let Message::Query { id, .. } | Message::Update { id, .. } = *message {

@@ -67,7 +67,7 @@ impl Server {
             return Message::Wait { id };
         }
         self.misses += 1;
-        cx.emit(Event::Miss, Some(from), 0, 0);
+        cx.event(Event::Miss).peer(from).emit();
         if !self.config.rules.is_on(Rule::Leases) {
             return Message::Miss { id, key, lease: None };
         }
@@ -102,7 +102,7 @@ impl Server {
     fn insert(&mut self, key: &Text, value: Value, expires_us: u64, cx: &mut Context<Node>) {
         self.leases.remove(key);
         if self.store.insert(key.clone(), value, expires_us).is_some() {
-            cx.emit(Event::Evict, None, 0, 0);
+            cx.event(Event::Evict).emit();
         }
         cx.ensure(self.store.len() <= self.config.bounds.capacity, "a cache keeps to its capacity");
     }
@@ -139,7 +139,7 @@ impl Actor<Node> for Server {
             server.warm_up(cx.id());
         }
         if !server.buffer.dirty.is_empty() {
-            cx.emit(Event::Recover, None, 0, 0);
+            cx.event(Event::Recover).emit();
         }
         Ok(server)
     }
@@ -152,12 +152,12 @@ impl Actor<Node> for Server {
             }
             Message::Set { ref key, ref value, lease } => {
                 let is_stored = self.set(key, value, lease, cx);
-                cx.emit(if is_stored { Event::Fill } else { Event::RejectFill }, Some(from), 0, 0);
+                cx.event(if is_stored { Event::Fill } else { Event::RejectFill }).peer(from).emit();
                 cx.send(from, Message::Stored { key: key.clone(), is_stored }, WriteId::NONE);
             }
             Message::Delete { id, ref key } => {
                 self.delete(key);
-                cx.emit(Event::Invalidate, Some(from), 0, 0);
+                cx.event(Event::Invalidate).peer(from).emit();
                 if let Some(id) = id {
                     cx.send(from, Message::Deleted { id, key: key.clone() }, WriteId::NONE);
                 }

@@ -229,7 +229,10 @@ impl Client {
             if needed > fetch.write.as_ref().map(|write| write.version) {
                 (fetch.version, fetch.is_done) = (needed, false);
                 let shard = self.config.topology.shard_for(self.site, &fetch.key);
-                cx.emit(Event::SecondRound, Some(shard), 0, needed.map_or(0, |it| it.time));
+                cx.event(Event::SecondRound)
+                    .peer(shard)
+                    .index(needed.map_or(0, |it| it.time))
+                    .emit();
             }
         }
         self.fetches.iter().any(|fetch| !fetch.is_done)

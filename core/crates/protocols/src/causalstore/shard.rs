@@ -167,7 +167,7 @@ impl Shard {
         let (write, queued) = (Rc::new(Write { put: put.clone(), version }), self.outbox.len());
         cx.write(Record::Write(write.clone()));
         self.apply(&write);
-        cx.emit(Event::Write, Some(client), 0, time);
+        cx.event(Event::Write).peer(client).index(time).emit();
         self.acknowledge(&write, cx);
         for entry in &mut self.outbox[queued..] {
             entry.resend_at_us = cx.now_us() + self.config.resend_us;
@@ -187,7 +187,10 @@ impl Shard {
 
     fn on_get(&self, id: RequestId, key: &Text, version: Option<Version>, cx: &mut Context<Node>) {
         let write = version.and_then(|it| self.find(it)).or(self.latest.get(key)).cloned();
-        cx.emit(Event::Read, Some(id.client), 0, write.as_ref().map_or(0, |it| it.version.time));
+        cx.event(Event::Read)
+            .peer(id.client)
+            .index(write.as_ref().map_or(0, |it| it.version.time))
+            .emit();
         let (key, is_latest) = (key.clone(), version.is_none());
         send(id.client, Message::Value { id, key, is_latest, write }, cx);
     }
@@ -217,7 +220,7 @@ impl Shard {
         });
         if known.is_none() {
             if !missing.is_empty() {
-                cx.emit(Event::Hide, Some(version.origin), 0, version.time);
+                cx.event(Event::Hide).peer(version.origin).index(version.time).emit();
             }
             self.hidden.push(Hidden { write: write.clone(), missing });
             self.show_ready(cx);
@@ -230,7 +233,7 @@ impl Shard {
         if self.find(version).is_some() {
             send(from, Message::DepMet(version), cx);
         } else if !self.blocked.contains(&(from, version)) {
-            cx.emit(Event::Block, Some(from), 0, version.time);
+            cx.event(Event::Block).peer(from).index(version.time).emit();
             self.blocked.push((from, version));
         }
     }
@@ -255,7 +258,7 @@ impl Shard {
             self.apply(&write);
             let wins = self.latest.get(&write.put.key).is_some_and(|it| it.version == version);
             let event = if wins { Event::Show } else { Event::Lose };
-            cx.emit(event, Some(version.origin), 0, version.time);
+            cx.event(event).peer(version.origin).index(version.time).emit();
             send(version.origin, Message::Confirm(version), cx);
             for (shard, _) in self.blocked.extract_if(.., |(_, awaited)| *awaited == version) {
                 send(shard, Message::DepMet(version), cx);
@@ -292,7 +295,7 @@ impl Shard {
             let oldest = self.outbox.iter_mut().filter(|it| it.to == to).take(RESENT_MAX);
             for entry in oldest.filter(|it| it.resend_at_us <= now_us) {
                 entry.resend_at_us = now_us + self.config.resend_us;
-                cx.emit(Event::Resend, Some(to), 0, entry.write.version.time);
+                cx.event(Event::Resend).peer(to).index(entry.write.version.time).emit();
                 send(to, Message::Replicate(entry.write.clone()), cx);
             }
         }

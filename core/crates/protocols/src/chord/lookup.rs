@@ -39,7 +39,7 @@ impl Peer {
 
     fn forward(&mut self, to: NodeId, lookup: Lookup, is_last_hop: bool, cx: &mut Context<Node>) {
         if let Purpose::Call(..) = lookup.purpose {
-            cx.emit(Event::Forward, Some(to), 0, lookup.id.into());
+            cx.event(Event::Forward).peer(to).index(lookup.id.into()).emit();
         }
         let (serial, mut next) = (self.next_serial(), Lookup { is_last_hop, ..lookup.clone() });
         next.path.push(self.me);
@@ -54,7 +54,7 @@ impl Peer {
                 continue;
             };
             if let Purpose::Call(..) = lookup.purpose {
-                cx.emit(Event::Detour, Some(to), 0, lookup.id.into());
+                cx.event(Event::Detour).peer(to).index(lookup.id.into()).emit();
             }
             self.fingers.iter_mut().for_each(|finger| _ = finger.take_if(|node| *node == to));
             // An acknowledgement that is merely late leaves two copies of the lookup. The limits
@@ -70,7 +70,7 @@ impl Peer {
     fn answer(&mut self, lookup: Lookup, cx: &mut Context<Node>) {
         match lookup.purpose {
             Purpose::Call(id, call) => {
-                cx.emit(Event::Found, None, 0, lookup.path.len() as u64);
+                cx.event(Event::Found).index(lookup.path.len() as u64).emit();
                 let answer = match call {
                     Call::Lookup(_) => Answer::Owner(self.id(self.me)),
                     Call::Get(key) => Answer::Value(self.store.get(&key).cloned()),

@@ -109,7 +109,7 @@ impl Peer {
                 send(from, Message::Reply(*id, ClientReply::Elsewhere(None)), cx);
             }
             Message::Welcome { serial, successors } if self.joining == Some(*serial) => {
-                cx.emit(Event::Joined, Some(from), 0, 0);
+                cx.event(Event::Joined).peer(from).emit();
                 self.become_member(
                     Pointers { predecessor: from, successors: successors.clone() },
                     cx,

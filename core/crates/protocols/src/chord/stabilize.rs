@@ -33,13 +33,13 @@ impl Peer {
             None => (pointers.successors[0], 0),
             Some(query) if query.tries < self.config.tries => (query.to, query.tries),
             Some(query) if query.to != pointers.successors[0] => {
-                cx.emit(Event::DeadCandidate, Some(query.to), 0, 0);
+                cx.event(Event::DeadCandidate).peer(query.to).emit();
                 return self.finish_round(cx);
             }
             // With no other successor left, all that it can do is to keep trying.
             Some(_) if pointers.successors.len() == 1 => return self.finish_round(cx),
             Some(query) => {
-                cx.emit(Event::DeadSuccessor, Some(query.to), 0, 0);
+                cx.event(Event::DeadSuccessor).peer(query.to).emit();
                 pointers.successors.remove(0);
                 (pointers.successors[0], 0)
             }
@@ -64,13 +64,13 @@ impl Peer {
         pointers.successors = [&[query.to], successors].concat();
         pointers.successors.truncate(self.list_length);
         if is_candidate {
-            cx.emit(Event::NewSuccessor, Some(query.to), 0, 0);
+            cx.event(Event::NewSuccessor).peer(query.to).emit();
         } else if is_closer && self.config.rules.is_on(Rule::QueryCandidate) {
             self.stabilizing = Some(self.query(predecessor, 0, Timer::Stabilize, cx));
             return;
         } else if is_closer {
             pointers.successors[0] = predecessor;
-            cx.emit(Event::NewSuccessor, Some(predecessor), 0, 0);
+            cx.event(Event::NewSuccessor).peer(predecessor).emit();
         }
         self.finish_round(cx);
     }
@@ -108,7 +108,7 @@ impl Peer {
         let Some(pointers) = &mut self.pointers else { return };
         pointers.predecessor = predecessor;
         self.rectifying = None;
-        cx.emit(Event::NewPredecessor, Some(predecessor), 0, 0);
+        cx.event(Event::NewPredecessor).peer(predecessor).emit();
         self.hand_over(predecessor, cx);
     }
 
@@ -125,7 +125,7 @@ impl Peer {
         let foreign = self.store.iter().filter(|(key, _)| !self.owns(key)).take(HAND_OVER_MAX);
         let pairs: Vec<_> = foreign.map(|(key, value)| (key.clone(), value.clone())).collect();
         if !pairs.is_empty() {
-            cx.emit(Event::HandOver, Some(predecessor), 0, pairs.len() as u64);
+            cx.event(Event::HandOver).peer(predecessor).index(pairs.len() as u64).emit();
             send(predecessor, Message::HandOver(pairs), cx);
         }
     }

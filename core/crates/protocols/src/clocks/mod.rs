@@ -110,7 +110,7 @@ impl Node {
     /// What it sends waits for its disk, so that nobody knows of an event that it may forget.
     fn send(&mut self, to: NodeId, cx: &mut Context<Self>) {
         self.own_event(cx);
-        cx.emit(Event::Send, Some(to), 0, self.number());
+        cx.event(Event::Send).peer(to).index(self.number()).emit();
         let message = Message { stamp: self.stamp.clone(), event: self.events };
         let after = if self.config.storage { cx.written() } else { WriteId::NONE };
         cx.send(to, message, after);
@@ -176,7 +176,7 @@ impl Process for Node {
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Self>) {
         if self.is_too_far_ahead(&message.stamp, cx.wall_us()) {
-            cx.emit(Event::Refuse, Some(from), 0, message.event);
+            cx.event(Event::Refuse).peer(from).index(message.event).emit();
             return;
         }
         let order = self.stamp.compare(&message.stamp, self.config.rules);
@@ -184,11 +184,11 @@ impl Process for Node {
         self.stamp.receive(&message.stamp, self.id, cx.wall_us(), self.config.rules);
         self.counted(cx);
         self.concluded = Some(Conclusion { own, from, sent, order });
-        cx.emit(Event::Receive, Some(from), 0, self.number());
+        cx.event(Event::Receive).peer(from).index(self.number()).emit();
         match order {
-            Some(Ordering::Less) => cx.emit(Event::Follows, Some(from), 0, self.number()),
-            Some(Ordering::Greater) => cx.emit(Event::Old, Some(from), 0, self.number()),
-            _ => cx.emit(Event::Concurrent, Some(from), 0, self.number()),
+            Some(Ordering::Less) => cx.event(Event::Follows).peer(from).index(self.number()).emit(),
+            Some(Ordering::Greater) => cx.event(Event::Old).peer(from).index(self.number()).emit(),
+            _ => cx.event(Event::Concurrent).peer(from).index(self.number()).emit(),
         }
     }
 
@@ -197,7 +197,7 @@ impl Process for Node {
         let others = u64::from(self.of - 1);
         if others == 0 || cx.random(0, 9) == 0 {
             self.own_event(cx);
-            return cx.emit(Event::Local, None, 0, self.number());
+            return cx.event(Event::Local).index(self.number()).emit();
         }
         let place = cx.random(0, others - 1) as u16;
         self.send(NodeId(if place >= self.id.0 { place + 1 } else { place }), cx);
@@ -210,7 +210,7 @@ impl Process for Node {
             }
             _ => {
                 self.own_event(cx);
-                cx.emit(Event::Local, None, 0, self.number());
+                cx.event(Event::Local).index(self.number()).emit();
             }
         }
     }

@@ -79,7 +79,7 @@ impl Coordinator {
                 Phase::Committed => Stage::Committing,
                 Phase::Ended | Phase::Aborted => continue,
             };
-            cx.emit(Event::Recover, None, 0, txn.id.into());
+            cx.event(Event::Recover).index(txn.id.into()).emit();
             self.enter(txn, stage, cx);
         }
     }
@@ -127,7 +127,7 @@ impl Coordinator {
         }
         let holders = changes.iter().map(|(account, _)| self.config.holder(*account));
         let participants = holders.fold(Group::default(), Group::with);
-        cx.emit(Event::Begin, None, 0, id.into());
+        cx.event(Event::Begin).index(id.into()).emit();
         for (account, change) in changes {
             let prepare = Message::Prepare(Work { txn: id, change, participants });
             cx.send(self.config.holder(account), prepare, WriteId::NONE);
@@ -158,7 +158,7 @@ impl Coordinator {
 
     /// Logs the decision. Nobody may hear of it until it is durable.
     fn commit(&mut self, txn: Transaction, cx: &mut Context<Node>) {
-        cx.emit(Event::DecideCommit, None, 0, txn.id.into());
+        cx.event(Event::DecideCommit).index(txn.id.into()).emit();
         self.log(txn, Phase::Committed, cx);
         if !self.config.rules.is_on(Rule::SyncBeforeDecision) {
             self.announce_commit(txn, cx);
@@ -167,14 +167,14 @@ impl Coordinator {
 
     /// Phase 2. The client does not have to wait for the acknowledgements.
     fn announce_commit(&mut self, txn: Transaction, cx: &mut Context<Node>) {
-        cx.emit(Event::Announce, None, 0, txn.id.into());
+        cx.event(Event::Announce).index(txn.id.into()).emit();
         self.enter(txn, Stage::Committing, cx);
         reply(txn.request, Answer::Committed, cx);
     }
 
     /// Abort is sent at once and is not acknowledged. A participant that misses it will ask.
     fn abort(&mut self, txn: Transaction, cx: &mut Context<Node>) {
-        cx.emit(Event::DecideAbort, None, 0, txn.id.into());
+        cx.event(Event::DecideAbort).index(txn.id.into()).emit();
         txn.participants.send(&Message::Abort(txn.id), WriteId::NONE, cx);
         self.log(txn, Phase::Aborted, cx);
     }
@@ -182,7 +182,7 @@ impl Coordinator {
     /// Once every participant has the commit on disk, none of them will ask about it again.
     fn on_ack(&mut self, from: NodeId, id: TxnId, cx: &mut Context<Node>) {
         if let Some(txn) = self.last_answer(from, id, Stage::Committing) {
-            cx.emit(Event::Forget, None, 0, id.into());
+            cx.event(Event::Forget).index(id.into()).emit();
             self.append(Entry::Reached(txn, Phase::Ended), cx);
             self.forget(id);
         }
@@ -201,7 +201,7 @@ impl Coordinator {
                 Message::Undecided(id, Doubt::Uncertain)
             }
             _ => {
-                cx.emit(Event::PresumeAbort, Some(from), 0, id.into());
+                cx.event(Event::PresumeAbort).peer(from).index(id.into()).emit();
                 Message::Abort(id)
             }
         };

@@ -63,7 +63,7 @@ impl Actor<Node> for Participant {
             _ => {}
         })?;
         if let Some(lock) = participant.lock {
-            cx.emit(Event::Recover, None, 0, lock.work.txn.into());
+            cx.event(Event::Recover).index(lock.work.txn.into()).emit();
             participant.inquire(lock, cx);
         }
         Ok(participant)
@@ -138,11 +138,11 @@ impl Participant {
             return self.wait(Waiter::Prepare(from, work), cx);
         }
         if self.lock.is_some() || self.balance + work.change < 0 {
-            cx.emit(Event::VoteNo, None, 0, txn.into());
+            cx.event(Event::VoteNo).index(txn.into()).emit();
             cx.send(from, Message::No(txn), WriteId::NONE);
             return self.decide(txn, Decision::Abort, cx);
         }
-        cx.emit(Event::Prepare, None, 0, txn.into());
+        cx.event(Event::Prepare).index(txn.into()).emit();
         let write = cx.write(Record::Prepared(work));
         let after =
             if self.config.rules.is_on(Rule::SyncBeforeVote) { write } else { WriteId::NONE };
@@ -152,7 +152,7 @@ impl Participant {
 
     fn wait(&mut self, waiter: Waiter, cx: &mut Context<Node>) {
         if !self.waiting.contains(&waiter) && self.waiting.len() < WAITING_MAX {
-            cx.emit(Event::Wait, None, 0, self.lock.map_or(0, |lock| lock.work.txn.into()));
+            cx.event(Event::Wait).index(self.lock.map_or(0, |lock| lock.work.txn.into())).emit();
             self.waiting.push(waiter);
         }
     }
@@ -183,8 +183,8 @@ impl Participant {
         let lock = self.lock_of(txn);
         let change = lock.filter(|_| decision == Decision::Commit).map_or(0, |it| it.work.change);
         match decision {
-            Decision::Commit => cx.emit(Event::Commit, None, 0, txn.into()),
-            Decision::Abort => cx.emit(Event::Abort, None, 0, txn.into()),
+            Decision::Commit => cx.event(Event::Commit).index(txn.into()).emit(),
+            Decision::Abort => cx.event(Event::Abort).index(txn.into()).emit(),
         }
         cx.write(Record::Decided(txn, decision, change));
         self.apply(txn, decision, change);

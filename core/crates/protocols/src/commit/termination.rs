@@ -36,13 +36,13 @@ impl Participant {
             }
             Round::Waiting => self.inquire(lock, cx),
             Round::Inquiring { may_take_over: false } => {
-                cx.emit(Event::Blocked, None, 0, txn.into());
+                cx.event(Event::Blocked).index(txn.into()).emit();
                 self.inquire(lock, cx);
             }
             // The states are collected afresh, because a PreCommit from the crashed coordinator
             // may have arrived somewhere after the first answers were sent.
             Round::Inquiring { may_take_over: true } => {
-                cx.emit(Event::TakeOver, None, 0, txn.into());
+                cx.event(Event::TakeOver).index(txn.into()).emit();
                 let peers = peers(lock, cx);
                 peers.send(&Message::Inquire(txn), WriteId::NONE, cx);
                 self.start(Lock { round: Round::Collecting(peers), ..lock }, cx);
@@ -53,7 +53,7 @@ impl Participant {
     }
 
     pub(super) fn inquire(&mut self, lock: Lock, cx: &mut Context<Node>) {
-        cx.emit(Event::Inquire, None, 0, lock.work.txn.into());
+        cx.event(Event::Inquire).index(lock.work.txn.into()).emit();
         let everyone =
             (0..self.config.coordinators()).map(NodeId).fold(peers(lock, cx), Group::with);
         everyone.send(&Message::Inquire(lock.work.txn), WriteId::NONE, cx);
@@ -114,7 +114,7 @@ impl Participant {
         let Some(lock) = self.lock_of(txn) else { return };
         cx.send(from, Message::PreCommitAck(txn), WriteId::NONE);
         if lock.doubt == Doubt::Uncertain {
-            cx.emit(Event::PreCommit, None, 0, txn.into());
+            cx.event(Event::PreCommit).index(txn.into()).emit();
             self.start(Lock { doubt: Doubt::PreCommitted, round: Round::Waiting, ..lock }, cx);
         }
     }

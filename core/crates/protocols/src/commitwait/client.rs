@@ -108,7 +108,7 @@ impl Client {
             // but as long ago as is wanted.
             at = now(cx.wall_us(), self.config.uncertainty_us).latest;
             at = at.saturating_sub(self.config.staleness_us);
-            cx.emit(Event::Choose, None, 0, since_start_us(at));
+            cx.event(Event::Choose).index(since_start_us(at)).emit();
         }
         let since_us = cx.now_us();
         self.open = Some(Open { id, wish, at, found: Vec::new(), tries: 0, since_us });

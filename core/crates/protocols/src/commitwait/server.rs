@@ -230,7 +230,7 @@ impl Server {
                 let record = Record { request, stamp, key, value };
                 let write = cx.write(record.clone());
                 self.keep(&record, write);
-                cx.emit(Event::Stamp, Some(request.client), 0, since_start_us(stamp));
+                cx.event(Event::Stamp).peer(request.client).index(since_start_us(stamp)).emit();
                 self.commits.push(Commit { request, stamp, write, since_us });
             }
         }
@@ -241,7 +241,7 @@ impl Server {
             return;
         }
         if !self.is_safe(at, cx) {
-            cx.emit(Event::Hold, Some(request.client), 0, since_start_us(at));
+            cx.event(Event::Hold).peer(request.client).index(since_start_us(at)).emit();
         }
         let keys = keys.to_vec();
         self.readers.push(Reader { request, keys, at, since_us: cx.now_us() });
@@ -276,7 +276,11 @@ impl Server {
             let waited_us = cx.now_us().saturating_sub(commit.since_us);
             self.waited_us = Some(waited_us);
             let client = commit.request.client;
-            cx.emit(Event::Commit, Some(client), waited_us, since_start_us(commit.stamp));
+            cx.event(Event::Commit)
+                .peer(client)
+                .epoch(waited_us)
+                .index(since_start_us(commit.stamp))
+                .emit();
             let after = self.synced(commit.write);
             cx.send(client, Message::Done(commit.request, commit.stamp), after);
         }
@@ -319,7 +323,11 @@ impl Server {
         }
         let waited_us = cx.now_us().saturating_sub(reader.since_us);
         let client = reader.request.client;
-        cx.emit(Event::Serve, Some(client), waited_us, since_start_us(reader.at));
+        cx.event(Event::Serve)
+            .peer(client)
+            .epoch(waited_us)
+            .index(since_start_us(reader.at))
+            .emit();
         cx.send(client, Message::Values(reader.request, found), self.synced(after));
     }
 }

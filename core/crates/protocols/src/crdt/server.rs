@@ -119,7 +119,7 @@ impl Server {
     fn update(&mut self, id: RequestId, call: &Call, cx: &mut Context) -> Reply {
         let (me, object) = (cx.id(), self.store.object(&call.key));
         if call.action.overdraws(object.counter.value()) {
-            cx.emit(Event::Refuse, Some(id.client), 0, 0);
+            cx.event(Event::Refuse).peer(id.client).emit();
             self.write(Record::Request(id, Reply::Refused, None), cx);
             return Reply::Refused;
         }
@@ -127,7 +127,7 @@ impl Server {
         let update = operation.map(|operation| {
             let past = self.store.seen.clone();
             let dot = Dot { replica: me, count: past.get(&me) + 1 };
-            cx.emit(Event::Update, Some(id.client), 0, dot.count);
+            cx.event(Event::Update).peer(id.client).index(dot.count).emit();
             Rc::new(Update { dot, past, call: call.clone(), operation })
         });
         self.write(Record::Request(id, Reply::Done, update.clone()), cx);
@@ -143,19 +143,19 @@ impl Server {
     fn on_state(&mut self, from: NodeId, theirs: &Rc<Store>, cx: &mut Context) {
         let merged = self.store.merged(theirs, self.config.rules);
         if merged == *self.store {
-            cx.emit(Event::Redundant, Some(from), 0, 0);
+            cx.event(Event::Redundant).peer(from).emit();
             return;
         }
         self.store = Rc::new(merged);
         cx.write(Record::Merged(theirs.clone()));
-        cx.emit(Event::Merge, Some(from), 0, 0);
+        cx.event(Event::Merge).peer(from).emit();
     }
 
     /// Causal delivery: each operation is applied once, after all those that it depends on.
     fn on_operations(&mut self, from: NodeId, updates: &[Rc<Update>], cx: &mut Context) {
         for update in updates {
             if self.store.has(&update.dot) {
-                cx.emit(Event::Redundant, Some(from), 0, 0);
+                cx.event(Event::Redundant).peer(from).emit();
                 if !self.config.rules.is_on(Rule::ApplyOnce) {
                     self.write(Record::Applied(update.clone()), cx);
                 }
@@ -167,12 +167,12 @@ impl Server {
             let update = self.held_back.remove(place);
             let previous = update.past.get(&update.dot.replica);
             cx.ensure(previous + 1 == update.dot.count, "a replica's updates have no gaps");
-            cx.emit(Event::Apply, Some(update.dot.replica), 0, update.dot.count);
+            cx.event(Event::Apply).peer(update.dot.replica).index(update.dot.count).emit();
             self.write(Record::Applied(update), cx);
         }
         self.held_back.truncate(HELD_BACK_MAX);
         for update in updates.iter().filter(|update| self.holds_back(update)) {
-            cx.emit(Event::HoldBack, Some(update.dot.replica), 0, update.dot.count);
+            cx.event(Event::HoldBack).peer(update.dot.replica).index(update.dot.count).emit();
         }
     }
 
@@ -187,9 +187,9 @@ impl Server {
 
     fn on_compare(&mut self, from: NodeId, theirs: &Vector, cx: &mut Context) {
         if theirs.descends(&self.store.seen) {
-            cx.emit(Event::InSync, Some(from), 0, 0);
+            cx.event(Event::InSync).peer(from).emit();
         } else {
-            cx.emit(Event::CatchUp, Some(from), 0, 0);
+            cx.event(Event::CatchUp).peer(from).emit();
             self.send_missing(from, theirs, cx);
         }
     }

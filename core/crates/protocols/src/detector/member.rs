@@ -141,7 +141,7 @@ impl Member {
                 }
                 other.asked_us = None;
                 if core::mem::take(&mut other.view.silent) {
-                    cx.emit(Event::Hear, Some(from), 0, other.view.incarnation);
+                    cx.event(Event::Hear).peer(from).index(other.view.incarnation).emit();
                     self.revive(from);
                 }
             }
@@ -194,13 +194,13 @@ impl Member {
             let other = &mut self.others[place];
             if silent && !other.view.silent {
                 other.view.silent = true;
-                cx.emit(Event::Silent, Some(peer), 0, other.view.incarnation);
+                cx.event(Event::Silent).peer(peer).index(other.view.incarnation).emit();
             }
             let decides = self.config.verdict != Verdict::Majority;
             if silent && decides && other.view.standing == Standing::Alive {
                 other.view.standing = Standing::Suspect;
                 other.suspect_us = now_us;
-                cx.emit(Event::Suspect, Some(peer), 0, other.view.incarnation);
+                cx.event(Event::Suspect).peer(peer).index(other.view.incarnation).emit();
             }
         }
         match self.config.verdict {
@@ -244,17 +244,17 @@ impl Member {
                 if dead != self.outvoted {
                     self.outvoted = dead;
                     let what = if dead { Event::StepDown } else { Event::Return };
-                    cx.emit(what, None, 0, votes);
+                    cx.event(what).index(votes).emit();
                 }
                 continue;
             }
             let standing = &mut self.others[place].view.standing;
             if dead && *standing != Standing::Dead {
                 *standing = Standing::Dead;
-                cx.emit(Event::Dead, Some(member), 0, votes);
+                cx.event(Event::Dead).peer(member).index(votes).emit();
             } else if !dead && *standing == Standing::Dead {
                 *standing = Standing::Alive;
-                cx.emit(Event::Return, Some(member), 0, votes);
+                cx.event(Event::Return).peer(member).index(votes).emit();
             }
         }
     }
@@ -302,7 +302,7 @@ impl Member {
         match view.standing {
             Standing::Alive => {
                 if was.standing != Standing::Alive {
-                    cx.emit(Event::Alive, Some(member), 0, view.incarnation);
+                    cx.event(Event::Alive).peer(member).index(view.incarnation).emit();
                 }
                 if per_incarnation {
                     other.suspect_us = 0;
@@ -310,9 +310,9 @@ impl Member {
             }
             Standing::Suspect => {
                 other.suspect_us = now_us;
-                cx.emit(Event::Suspect, Some(member), 0, view.incarnation);
+                cx.event(Event::Suspect).peer(member).index(view.incarnation).emit();
             }
-            Standing::Dead => cx.emit(Event::Dead, Some(member), 0, view.incarnation),
+            Standing::Dead => cx.event(Event::Dead).peer(member).index(view.incarnation).emit(),
         }
     }
 
@@ -322,7 +322,7 @@ impl Member {
             return;
         }
         self.raise(incarnation + 1, cx);
-        cx.emit(Event::Refute, None, 0, self.incarnation);
+        cx.event(Event::Refute).index(self.incarnation).emit();
     }
 
     /// A suspicion that nobody has refuted in time is confirmed.
@@ -336,7 +336,7 @@ impl Member {
             if runs && (suspect || !per_incarnation && other.view.standing == Standing::Alive) {
                 other.view.standing = Standing::Dead;
                 other.suspect_us = 0;
-                cx.emit(Event::Dead, Some(peer), 0, other.view.incarnation);
+                cx.event(Event::Dead).peer(peer).index(other.view.incarnation).emit();
             }
         }
     }

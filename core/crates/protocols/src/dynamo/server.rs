@@ -263,7 +263,7 @@ impl Server {
             return WriteId(kept.write);
         }
         if merged.count() > 1 {
-            cx.emit(Event::Siblings, None, 0, merged.count());
+            cx.event(Event::Siblings).index(merged.count()).emit();
         }
         self.keep(key, merged, cx)
     }
@@ -284,7 +284,7 @@ impl Server {
             return WriteId(known.write);
         }
         let write = cx.write(Record::Hint(home, key.clone()));
-        cx.emit(Event::Hint, Some(home), 0, 0);
+        cx.event(Event::Hint).peer(home).emit();
         self.add_hint(home, key, write.0);
         write
     }

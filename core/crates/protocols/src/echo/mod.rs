@@ -48,7 +48,7 @@ impl Actor<Node> for EchoCount {
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
         let Message::Ask(id, text) = message else { return };
         *self += 1;
-        cx.emit(Event::Echo, Some(from), 0, *self);
+        cx.event(Event::Echo).peer(from).index(*self).emit();
         cx.applied(*self, Some(*id));
         cx.send(from, Message::Back(*id, text.clone()), WriteId::NONE);
     }

@@ -147,9 +147,9 @@ impl Process for General {
             return; // he came twice
         }
         self.next += 2;
-        cx.emit(Event::Hear, Some(from), 0, message.0);
+        cx.event(Event::Hear).peer(from).index(message.0).emit();
         if message.0 < self.config.last {
-            cx.emit(Event::Send, Some(from), 0, message.0 + 1);
+            cx.event(Event::Send).peer(from).index(message.0 + 1).emit();
             cx.send(from, Messenger(message.0 + 1), WriteId::NONE);
         }
     }
@@ -157,16 +157,16 @@ impl Process for General {
     fn on_timer(&mut self, timer: Timer, cx: &mut Context<Self>) {
         match timer {
             Timer::Plan => {
-                cx.emit(Event::Send, Some(NodeId(1)), 0, 0);
+                cx.event(Event::Send).peer(NodeId(1)).emit();
                 cx.send(NodeId(1), Messenger(0), WriteId::NONE);
             }
             Timer::Dawn if self.is_sure() => {
                 self.decision = Decision::Attack;
-                cx.emit(Event::Attack, None, 0, self.next);
+                cx.event(Event::Attack).index(self.next).emit();
             }
             Timer::Dawn => {
                 self.decision = Decision::Stay;
-                cx.emit(Event::Stay, None, 0, self.next);
+                cx.event(Event::Stay).index(self.next).emit();
             }
         }
     }

@@ -186,7 +186,7 @@ impl Server {
                 Heard::Taken
             }
             Call::Delete(key) => {
-                cx.emit(Event::Delete, None, self.count, 0);
+                cx.event(Event::Delete).epoch(self.count).emit();
                 self.forget(&key.clone(), cx);
                 Heard::Taken
             }
@@ -200,7 +200,7 @@ impl Server {
 
     fn originate(&mut self, key: &Text, value: Option<Text>, kind: Event, cx: &mut Context<Node>) {
         let stamp = Stamp { count: self.count + 1, node: cx.id() };
-        cx.emit(kind, None, stamp.count, stamp.count);
+        cx.event(kind).epoch(stamp.count).index(stamp.count).emit();
         let (key, at_us) = (key.clone(), cx.wall_us());
         self.store(&Update { key, stamp, value, at_us }, cx);
     }
@@ -225,7 +225,7 @@ impl Server {
         while let Some(key) =
             self.items.iter().find(|item| is_over(item)).map(|item| item.update.key.clone())
         {
-            cx.emit(Event::Drop, None, self.count, 0);
+            cx.event(Event::Drop).epoch(self.count).emit();
             self.forget(&key, cx);
         }
     }
@@ -264,7 +264,11 @@ impl Server {
             let other = held != Some(update.stamp);
             known.push((update.stamp, newer));
             if newer || other && !self.config.rules.is_on(Rule::NewerWins) {
-                cx.emit(kind, Some(from), update.stamp.count, update.stamp.count);
+                cx.event(kind)
+                    .peer(from)
+                    .epoch(update.stamp.count)
+                    .index(update.stamp.count)
+                    .emit();
                 let mut update = update.clone();
                 if !self.config.rules.has(NULLABLE_VALUES) {
                     update.value.get_or_insert_with(|| "".into());
@@ -301,7 +305,7 @@ impl Server {
         };
         if tired {
             item.hot = false;
-            cx.emit(Event::Tire, None, stamp.count, stamp.count);
+            cx.event(Event::Tire).epoch(stamp.count).index(stamp.count).emit();
         }
     }
 

@@ -156,7 +156,7 @@ impl Broker {
             return;
         }
         if self.leads() {
-            cx.emit(Event::StepDown, None, partition.epoch, 0);
+            cx.event(Event::StepDown).epoch(partition.epoch).emit();
         }
         match partition.leader {
             Some(leader) if leader == cx.id() => self.become_leader(cx),
@@ -211,7 +211,7 @@ impl Broker {
         if end >= self.log.last_index() {
             return;
         }
-        cx.emit(Event::Truncate, None, self.partition.epoch, end + 1);
+        cx.event(Event::Truncate).epoch(self.partition.epoch).index(end + 1).emit();
         self.log.truncate_from(end + 1);
         self.last_write = cx.write(Record::Truncate(end + 1));
         if end < self.mark {

@@ -155,7 +155,7 @@ impl Controller {
     }
 
     fn on_gone(&mut self, broker: NodeId, cx: &mut Context) {
-        cx.emit(Event::Gone, Some(broker), self.partition.epoch, 0);
+        cx.event(Event::Gone).peer(broker).epoch(self.partition.epoch).emit();
         if self.partition.leader == Some(broker) {
             self.elect(Some(broker), cx);
         } else if self.partition.isr.has(broker) && self.partition.isr.count() > 1 {
@@ -186,7 +186,7 @@ impl Controller {
                 Partition { leader: Some(node), isr, ..self.partition }
             }
             (None, Some(node)) => {
-                cx.emit(Event::Unclean, Some(node), epoch + 1, 0);
+                cx.event(Event::Unclean).peer(node).epoch(epoch + 1).emit();
                 let isr = Brokers::default().with(node);
                 Partition { leader: Some(node), isr, ..self.partition }
             }

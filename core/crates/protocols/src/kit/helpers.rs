@@ -6,9 +6,37 @@ use super::{
 };
 use core::fmt::Display;
 
-/// Adds [`emit`](Emit::emit) to a node's context.
+/// Lets a node record the protocol's own events, such as a vote or a commit, in the trace.
+/// Scenarios wait for them in `when` lines, and captions, pictures and explanations read them.
+///
+/// ```
+/// use happens_before_protocols::kit::*;
+///
+/// events! {
+///     enum Event {
+///         Timeout = event("timeout", &[Field::Node], "A follower times out.", ""),
+///         Vote = event("vote", &[Field::Node, Field::To, Field::Term], "A node votes.", ""),
+///     }
+/// }
+///
+/// fn on_timeout<P: Process>(cx: &mut Context<P>) {
+///     cx.event(Event::Timeout).emit();
+/// }
+///
+/// fn on_vote_request<P: Process>(candidate: NodeId, term: u64, cx: &mut Context<P>) {
+///     cx.event(Event::Vote).peer(candidate).epoch(term).emit();
+/// }
+/// ```
 pub trait Emit {
-    /// Records an event in the trace. Captions can show its `peer`, `epoch` and `index`.
+    /// Begins an event of this kind. Add the details that it has, and end with
+    /// [`emit`](EventBuilder::emit).
+    #[inline]
+    fn event<E: Declared<Row = EventKind>>(&mut self, kind: E) -> EventBuilder<'_, Self, E> {
+        EventBuilder { cx: self, kind, peer: None, epoch: 0, index: 0 }
+    }
+
+    /// Records an event with all its details in one call.
+    #[deprecated(note = "write `cx.event(kind).peer(node).epoch(term).index(index).emit()`")]
     fn emit<E: Declared<Row = EventKind>>(
         &mut self,
         event: E,
@@ -28,6 +56,45 @@ impl<P: Process> Emit for Context<'_, P> {
         index: u64,
     ) {
         self.mark(event.position(), peer, epoch, index);
+    }
+}
+
+/// An event that [`Emit::event`] has begun. Unless they are set, it has no peer, and its epoch and
+/// index are 0.
+#[must_use = "the event is recorded only by `.emit()`"]
+pub struct EventBuilder<'a, C: ?Sized, E> {
+    cx: &'a mut C,
+    kind: E,
+    peer: Option<NodeId>,
+    epoch: u64,
+    index: u64,
+}
+
+impl<C: Emit + ?Sized, E: Declared<Row = EventKind>> EventBuilder<'_, C, E> {
+    /// The other node that the event concerns. Captions show it as `{from}` or `{to}`.
+    #[inline]
+    pub fn peer(self, peer: impl Into<Option<NodeId>>) -> Self {
+        EventBuilder { peer: peer.into(), ..self }
+    }
+
+    /// The term, ballot or view, which captions show as `{term}`. An event that has none can carry
+    /// any other number here, which they show as `{value}`.
+    #[inline]
+    pub fn epoch(self, epoch: u64) -> Self {
+        EventBuilder { epoch, ..self }
+    }
+
+    /// A log index or another number. Captions show it as `{index}`.
+    #[inline]
+    pub fn index(self, index: u64) -> Self {
+        EventBuilder { index, ..self }
+    }
+
+    /// Records the event.
+    #[inline]
+    pub fn emit(self) {
+        #[allow(deprecated, reason = "it is the one method that every implementation provides")]
+        self.cx.emit(self.kind, self.peer, self.epoch, self.index);
     }
 }
 

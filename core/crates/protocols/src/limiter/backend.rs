@@ -55,7 +55,7 @@ impl Actor<Node> for Backend {
             return self.start_work(cx);
         }
         if !was_shedding {
-            cx.emit(Event::Shed, Some(self.config.layout.client(request.client)), 0, 0);
+            cx.event(Event::Shed).peer(self.config.layout.client(request.client)).emit();
         }
         self.shed += 1;
         cx.send(from, Message::Result { request, outcome: Outcome::Shed }, WriteId::NONE);

@@ -96,7 +96,7 @@ impl Gateway {
 
     fn set_isolated(&mut self, is_isolated: bool, cx: &mut Context<Node>) {
         if core::mem::replace(&mut self.is_isolated, is_isolated) != is_isolated {
-            cx.emit(if is_isolated { Event::Isolated } else { Event::Reconnected }, None, 0, 0);
+            cx.event(if is_isolated { Event::Isolated } else { Event::Reconnected }).emit();
         }
     }
 
@@ -113,7 +113,7 @@ impl Gateway {
             return self.forward(request, waited_us, cx);
         };
         if !was_throttled {
-            cx.emit(Event::Throttle, Some(self.config.layout.client(request.client)), 0, 0);
+            cx.event(Event::Throttle).peer(self.config.layout.client(request.client)).emit();
         }
         self.refuse(request, Outcome::Limited { retry_after_us }, cx);
     }

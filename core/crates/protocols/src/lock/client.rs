@@ -290,7 +290,7 @@ impl Client {
         let Some(open) = &mut self.open else { return };
         let (lock, renewals) = (lock.clone(), Vec::new());
         open.held.push(Held { lock, token, lease, renewal: 0, renewals });
-        cx.emit(Event::Hold, None, 0, token.0);
+        cx.event(Event::Hold).index(token.0).emit();
         if self.config.keep_alive && self.config.leases {
             cx.set_timer(Timer::KeepAlive, self.config.lease_us / 3);
         }
@@ -389,7 +389,7 @@ impl Client {
                 open.phase = Phase::Working;
                 let token = open.token();
                 cx.cancel_timer(Timer::Retry);
-                cx.emit(Event::Work, None, 0, token);
+                cx.event(Event::Work).index(token).emit();
                 cx.set_timer(Timer::Work, self.config.work_us);
             }
             files::Told::Written { id, files } if *id == open.id => {
@@ -400,11 +400,11 @@ impl Client {
             files::Told::Refused { id, attempt, token, .. }
                 if (*id, *attempt) == (open.id, open.attempt) =>
             {
-                cx.emit(Event::Rejected, None, 0, token.0);
+                cx.event(Event::Rejected).index(token.0).emit();
                 self.start_over(cx);
             }
             files::Told::Conflict { id, attempt } if (*id, *attempt) == (open.id, open.attempt) => {
-                cx.emit(Event::Rejected, None, 0, 0);
+                cx.event(Event::Rejected).emit();
                 self.start_over(cx);
             }
             files::Told::Content { id, file } if *id == open.id => {
@@ -425,11 +425,11 @@ impl Client {
         let token = open.token();
         let over = |held: &Held| held.lease.is_some_and(|lease| !lease.holds_at(now_us));
         if self.config.look && open.held.iter().any(over) {
-            cx.emit(Event::Late, None, 0, token);
+            cx.event(Event::Late).index(token).emit();
             self.start_over(cx);
             return;
         }
-        cx.emit(Event::Check, None, 0, token);
+        cx.event(Event::Check).index(token).emit();
         self.enter(Phase::Writing, cx);
     }
 

@@ -275,12 +275,12 @@ impl Server {
         let Some((holder, _)) = holding.owner.filter(|(holder, _)| *holder != from) else { return };
         if self.config.deadlocks && self.would_deadlock(from, name) {
             self.lock(name).waiting.retain(|waiter| waiter.client != from);
-            cx.emit(Event::Deadlock, Some(from), 0, u64::from(holder.0));
+            cx.event(Event::Deadlock).peer(from).index(u64::from(holder.0)).emit();
             tell(from, Told::Deadlock { lock: name.clone(), turn }, cx);
             return;
         }
         if is_new {
-            cx.emit(Event::Queue, Some(from), 0, holding.token.0);
+            cx.event(Event::Queue).peer(from).index(holding.token.0).emit();
         }
         tell(from, Told::Wait { lock: name.clone(), turn }, cx);
     }
@@ -350,7 +350,7 @@ impl Server {
         if let Some((holder, _)) = holding.owner
             && self.has_ended(name, holding.token, cx)
         {
-            cx.emit(Event::Expire, Some(holder), 0, holding.token.0);
+            cx.event(Event::Expire).peer(holder).index(holding.token.0).emit();
             return self.free(name, holding, None, cx);
         }
         if !self.lock(name).asked.is_empty() {
@@ -466,7 +466,7 @@ impl Server {
     ) {
         let until_us = self.lease_clock_us(cx).saturating_add(self.config.lease_us);
         self.lock(name).lease = Some((token, until_us));
-        cx.emit(Event::Renew, Some(client), 0, token.0);
+        cx.event(Event::Renew).peer(client).index(token.0).emit();
         tell(client, Told::Renewed { lock: name.clone(), turn, round }, cx);
     }
 
@@ -490,11 +490,11 @@ impl Server {
                 let lock = self.lock(&name);
                 lock.lease = Some((token, until_us));
                 lock.waiting.retain(|waiter| waiter.client != client || waiter.turn > turn);
-                cx.emit(Event::Grant, Some(client), 0, token.0);
+                cx.event(Event::Grant).peer(client).index(token.0).emit();
                 tell(client, Told::Granted { lock: name, turn, token, round }, cx);
             }
             Pending::Free { holder, token, tell: Some((client, turn)) } if done => {
-                cx.emit(Event::Release, holder, 0, token.0);
+                cx.event(Event::Release).peer(holder).index(token.0).emit();
                 tell(client, Told::Released { lock: name, turn }, cx);
             }
             Pending::Renew { client, turn, token, round, again } => {
@@ -573,7 +573,7 @@ fn hand_on(effects: Vec<crate::process::EffectOf<raft::Node>>, cx: &mut Context)
             Effect::CancelTimer(timer) => cx.cancel_timer(Timer::Raft(timer)),
             Effect::Mark(mark) => {
                 if let Some(event) = raft::Event::at(mark.event).and_then(Event::of_raft) {
-                    cx.emit(event, mark.peer, mark.epoch, mark.index);
+                    cx.event(event).peer(mark.peer).epoch(mark.epoch).index(mark.index).emit();
                 }
             }
             Effect::Exit(why) => cx.exit(why),

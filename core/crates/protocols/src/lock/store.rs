@@ -49,11 +49,13 @@ impl Actor<Node> for Storage {
         if outcome.applied.is_some() {
             let Ask::Write { writes, .. } = ask else { return };
             let token = writes.first().map_or(0, |write| write.token.0);
-            cx.emit(Event::Write, Some(from), 0, token);
+            cx.event(Event::Write).peer(from).index(token).emit();
         }
         match &outcome.told {
-            Some(Told::Refused { token, .. }) => cx.emit(Event::Fence, Some(from), 0, token.0),
-            Some(Told::Conflict { .. }) => cx.emit(Event::Conflict, Some(from), 0, 0),
+            Some(Told::Refused { token, .. }) => {
+                cx.event(Event::Fence).peer(from).index(token.0).emit()
+            }
+            Some(Told::Conflict { .. }) => cx.event(Event::Conflict).peer(from).emit(),
             _ => {}
         }
         // Also what changes nothing waits: it may tell of what is still on its way to the disk.

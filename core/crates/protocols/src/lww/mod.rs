@@ -215,7 +215,7 @@ impl Replica {
                 Outcome::Dropped => Event::Drop,
                 _ => Event::Write,
             };
-            cx.emit(what, Some(id.client), 0, count);
+            cx.event(what).peer(id.client).index(count).emit();
             self.taken.insert(id.client, id.number);
             self.registers.insert(key.clone(), register.clone());
             let taken = Some(Taken { request: id, time, count, seen: seen.clone() });
@@ -238,9 +238,9 @@ impl Replica {
             return;
         }
         match outcome {
-            Outcome::Taken => cx.emit(Event::Take, Some(from), 0, 0),
-            Outcome::Dropped => cx.emit(Event::Drop, Some(from), 0, 0),
-            Outcome::Beside => cx.emit(Event::Beside, Some(from), 0, 0),
+            Outcome::Taken => cx.event(Event::Take).peer(from).emit(),
+            Outcome::Dropped => cx.event(Event::Drop).peer(from).emit(),
+            Outcome::Beside => cx.event(Event::Beside).peer(from).emit(),
             Outcome::Known => {}
         }
         self.registers.insert(key.clone(), register.clone());

@@ -223,7 +223,7 @@ impl Server {
         self.clock += 1; // IR1
         let stamp = Stamp { time: self.clock, node: self.id };
         self.want = Want::Waiting(stamp);
-        cx.emit(Event::Request, None, 0, stamp.time);
+        cx.event(Event::Request).index(stamp.time).emit();
         match self.config.algorithm {
             Algorithm::Lamport => self.enqueue(stamp),
             Algorithm::RicartAgrawala => {
@@ -257,7 +257,7 @@ impl Server {
             Body::Request(_) => {
                 self.enqueue(Stamp { time, node: from });
                 self.clock += 1;
-                cx.emit(Event::Reply, Some(from), 0, self.clock);
+                cx.event(Event::Reply).peer(from).index(self.clock).emit();
                 self.say(from, Body::Reply(self.clock), cx);
             }
             Body::Reply(_) => {}
@@ -272,10 +272,10 @@ impl Server {
                 self.advance(*time);
                 let theirs = Stamp { time: *time, node: from };
                 if self.defers(theirs) {
-                    cx.emit(Event::Defer, Some(from), 0, *time);
+                    cx.event(Event::Defer).peer(from).index(*time).emit();
                     self.deferred.push(from);
                 } else {
-                    cx.emit(Event::Reply, Some(from), 0, *time);
+                    cx.event(Event::Reply).peer(from).index(*time).emit();
                     self.say(from, Body::Reply(0), cx);
                 }
             }
@@ -329,7 +329,7 @@ impl Server {
         }
         self.want = Want::Inside(mine);
         self.entered += 1;
-        cx.emit(Event::Enter, None, 0, mine.time);
+        cx.event(Event::Enter).index(mine.time).emit();
         cx.set_timer(Timer::Leave, self.config.stay_us);
     }
 
@@ -359,7 +359,7 @@ impl Server {
         let Want::Inside(stamp) = self.want else { return };
         self.want = Want::Nothing;
         cx.cancel_timer(Timer::Leave);
-        cx.emit(Event::Leave, None, 0, stamp.time);
+        cx.event(Event::Leave).index(stamp.time).emit();
         match self.config.algorithm {
             Algorithm::Lamport => {
                 self.queue.retain(|known| known.node != self.id);
@@ -368,7 +368,7 @@ impl Server {
             }
             Algorithm::RicartAgrawala => {
                 for node in core::mem::take(&mut self.deferred) {
-                    cx.emit(Event::Reply, Some(node), 0, 0);
+                    cx.event(Event::Reply).peer(node).emit();
                     self.say(node, Body::Reply(0), cx);
                 }
             }

@@ -61,7 +61,7 @@ impl Miner {
         } else {
             let payments = self.ledger.mempool.iter().take(self.payments_max(cx.id()));
             let block = Rc::new(new_block(self.ledger.tip, payments.copied().collect(), cx));
-            cx.emit(Event::Mine, None, 0, block.id.height.into());
+            cx.event(Event::Mine).index(block.id.height.into()).emit();
             self.on_blocks(cx.id(), &[block], cx);
         }
         self.keep_mining(cx);
@@ -94,7 +94,7 @@ impl Miner {
             // Nobody knows yet where the chains fork, so each request goes twice as far back.
             let gap = last.id.height.saturating_sub(self.ledger.tip.height);
             let count = 2 * gap.max(blocks.len() as u32);
-            cx.emit(Event::Fetch, Some(from), 0, last.id.height.into());
+            cx.event(Event::Fetch).peer(from).index(last.id.height.into()).emit();
             cx.send(from, Message::Fetch { tip: last.id, count }, WriteId::NONE);
             return;
         }
@@ -104,7 +104,7 @@ impl Miner {
                 continue;
             }
             if !self.accepts(block, cx.id()) {
-                cx.emit(Event::Reject, Some(from), 0, block.id.height.into());
+                cx.event(Event::Reject).peer(from).index(block.id.height.into()).emit();
                 self.rejected = Some(block.id);
                 break;
             }
@@ -115,7 +115,7 @@ impl Miner {
         }
         match newest {
             Some(block) if self.is_better(block.id, self.ledger.tip) => self.adopt(from, block, cx),
-            Some(block) => cx.emit(Event::Fork, Some(from), 0, block.id.height.into()),
+            Some(block) => cx.event(Event::Fork).peer(from).index(block.id.height.into()).emit(),
             None => {}
         }
     }
@@ -123,8 +123,10 @@ impl Miner {
     fn adopt(&mut self, from: NodeId, tip: &Rc<Block>, cx: &mut Context<Node>) {
         let height = tip.id.height.into();
         match self.ledger.switch_to(tip.id) {
-            0 => cx.emit(Event::Extend, Some(from), 0, height),
-            abandoned => cx.emit(Event::Reorganise, Some(from), abandoned.into(), height),
+            0 => cx.event(Event::Extend).peer(from).index(height).emit(),
+            abandoned => {
+                cx.event(Event::Reorganise).peer(from).epoch(abandoned.into()).index(height).emit()
+            }
         }
         broadcast(&Message::Block(tip.clone()), from, cx);
         self.answer_clients(cx);
@@ -177,7 +179,7 @@ impl Miner {
             } else {
                 (Event::Refuse, Outcome::Refused)
             };
-            cx.emit(event, Some(id.client), coin.into(), 0);
+            cx.event(event).peer(id.client).epoch(coin.into()).emit();
             cx.send(id.client, Message::Reply(id, coin, outcome), cx.written());
             false
         });

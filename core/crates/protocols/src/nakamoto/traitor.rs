@@ -48,7 +48,7 @@ impl Miner {
         };
         let target = self.ledger.mempool.iter().rfind(|payment| payment.payee.0 >= cx.servers());
         if let (None, Some(&target)) = (&self.attack, target) {
-            cx.emit(Event::Attack, None, target.coin.into(), 0);
+            cx.event(Event::Attack).epoch(target.coin.into()).emit();
             self.attack = Some(Attack { target, base: self.ledger.tip, work, blocks: Vec::new() });
             self.keep_mining(cx);
         }
@@ -58,7 +58,7 @@ impl Miner {
         let Some(attack) = &mut self.attack else { return };
         let rival = attack.blocks.is_empty().then_some(Payment { payee: cx.id(), ..attack.target });
         let block = new_block(attack.tip(), rival.into_iter().collect(), cx);
-        cx.emit(Event::Withhold, None, 0, block.id.height.into());
+        cx.event(Event::Withhold).index(block.id.height.into()).emit();
         attack.blocks.push(Rc::new(Block { work: attack.work, ..block }));
         self.review_attack(cx);
     }
@@ -72,13 +72,13 @@ impl Miner {
         let is_ahead = secret.height > public.height || secret_work > tree.work(public);
         let depth = self.ledger.payee(attack.target.coin).map_or(0, |(_, depth)| depth);
         if is_ahead && depth >= self.config.required() && !attack.blocks.is_empty() {
-            cx.emit(Event::Publish, None, 0, secret.height.into());
+            cx.event(Event::Publish).index(secret.height.into()).emit();
             broadcast(&Message::Branch(attack.blocks.clone()), cx.id(), cx);
             self.on_blocks(cx.id(), &attack.blocks, cx);
         } else if public.height >= secret.height + DEFICIT_MAX
             || attack.blocks.len() >= SECRET_BLOCKS_MAX
         {
-            cx.emit(Event::Abandon, None, attack.target.coin.into(), 0);
+            cx.event(Event::Abandon).epoch(attack.target.coin.into()).emit();
         } else {
             self.attack = Some(attack);
             return;
@@ -93,7 +93,7 @@ impl Miner {
         let again = spent.map(|payment| Payment { payee: cx.id(), ..*payment });
         let reward = if again.is_some() { REWARD } else { 2 * REWARD };
         let block = Block { reward, ..new_block(self.ledger.tip, again.into_iter().collect(), cx) };
-        cx.emit(Event::Forge, None, 0, block.id.height.into());
+        cx.event(Event::Forge).index(block.id.height.into()).emit();
         broadcast(&Message::Block(Rc::new(block)), cx.id(), cx);
     }
 }

@@ -141,11 +141,11 @@ impl Host {
             return;
         };
         let Some(sent) = &mut association.sent else {
-            return cx.emit(Event::Bogus, Some(from), 0, number);
+            return cx.event(Event::Bogus).peer(from).index(number).emit();
         };
         let is_answer = sent.open && (sent.number, sent.origin) == (number, origin);
         if !is_answer && rules.is_on(Rule::OriginCheck) {
-            return cx.emit(Event::Bogus, Some(from), 0, number);
+            return cx.event(Event::Bogus).peer(from).index(number).emit();
         }
         sent.open = false;
         let t4 = cx.wall_us() as i64;
@@ -159,7 +159,7 @@ impl Host {
         let delay_us = exchange.delay();
         if delay_us < 0 {
             // A clock was set in between, here or there.
-            return cx.emit(Event::Bogus, Some(from), 0, number);
+            return cx.event(Event::Bogus).peer(from).index(number).emit();
         }
         let offset_us = if rules.is_on(Rule::BothSourceStamps) {
             exchange.offset()
@@ -171,9 +171,9 @@ impl Host {
         association.filter.add(Sample { number, ahead_us, delay_us });
         let is_best = association.filter.best().is_some_and(|best| best.number == number);
         self.taken = Some(Taken { source: from, number, exchange, offset_us });
-        cx.emit(Event::Sample, Some(from), delay_us as u64, number);
+        cx.event(Event::Sample).peer(from).epoch(delay_us as u64).index(number).emit();
         if !is_best && rules.is_on(Rule::ClockFilter) {
-            cx.emit(Event::PassOver, Some(from), delay_us as u64, number);
+            cx.event(Event::PassOver).peer(from).epoch(delay_us as u64).index(number).emit();
         }
         self.correct(cx);
     }
@@ -213,10 +213,10 @@ impl Host {
         self.target_us = self.target();
         let sources = self.associations.len() as u64;
         let Some(target_us) = self.target_us else {
-            return cx.emit(Event::Undecided, None, 0, sources);
+            return cx.event(Event::Undecided).index(sources).emit();
         };
         if before.is_none() {
-            cx.emit(Event::Agree, None, 0, sources);
+            cx.event(Event::Agree).index(sources).emit();
         }
         let by_us = target_us - (cx.wall_us() as i64 - cx.now_us() as i64);
         if by_us == 0 {

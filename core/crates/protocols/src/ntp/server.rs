@@ -204,7 +204,7 @@ impl Server {
                 let due_us = monotonic_us + length_us;
                 let place = self.tasks.partition_point(|task| task.due_us <= due_us);
                 self.tasks.insert(place, Task { id, due_us, wall_us, monotonic_us });
-                cx.emit(Event::Begin, Some(id.client), length_us, id.number);
+                cx.event(Event::Begin).peer(id.client).epoch(length_us).index(id.number).emit();
                 self.rest(cx);
             }
         }
@@ -220,7 +220,11 @@ impl Server {
             let by_monotonic = self.config.rules.is_on(Rule::MonotonicDuration);
             let took_us = if by_monotonic { measured.monotonic_us } else { measured.wall_us };
             self.measured = Some(measured);
-            cx.emit(Event::Finish, Some(task.id.client), took_us.unsigned_abs(), task.id.number);
+            cx.event(Event::Finish)
+                .peer(task.id.client)
+                .epoch(took_us.unsigned_abs())
+                .index(task.id.number)
+                .emit();
             let told = Message::Told(task.id, Answer::Took(took_us));
             cx.send(task.id.client, told, WriteId::NONE);
         }

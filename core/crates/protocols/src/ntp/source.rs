@@ -42,7 +42,7 @@ impl Source {
         if takes_us == 0 {
             return answer(&waiting, cx);
         }
-        cx.emit(Event::Work, Some(from), takes_us, number);
+        cx.event(Event::Work).peer(from).epoch(takes_us).index(number).emit();
         let place = self.waiting.partition_point(|other| other.due_us <= due_us);
         self.waiting.insert(place, waiting);
         self.rest(cx);

@@ -39,7 +39,7 @@ impl Actor<Node> for Broker {
         match *message {
             Message::Publish(ref notice) => {
                 let number = notice.change.number;
-                cx.emit(Event::Enqueue, None, 0, number.into());
+                cx.event(Event::Enqueue).index(number.into()).emit();
                 let written = cx.write(Record::Enqueue(notice.clone()));
                 cx.send(from, Message::Confirm { number }, written);
                 self.queue.push_back((written, notice.clone()));

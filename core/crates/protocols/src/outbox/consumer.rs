@@ -69,7 +69,7 @@ impl Actor<Node> for Consumer {
             Message::Fetched { cursor, next, ref change } => self.project(cursor, next, change, cx),
             Message::Query { number, ref key, version } => {
                 if self.items.version(key) < version {
-                    cx.emit(Event::Wait, Some(from), 0, number.into());
+                    cx.event(Event::Wait).peer(from).index(number.into()).emit();
                 }
                 self.waiting.retain(|query| query.client != from || query.number > number);
                 if self.waiting.iter().all(|query| query.client != from) {
@@ -154,7 +154,7 @@ impl Consumer {
         let number = notice.change.number;
         self.owed_ack = Some((broker, Message::Ack { tag, number }));
         if self.processed.contains(notice.id) {
-            cx.emit(Event::Skip, None, 0, number.into());
+            cx.event(Event::Skip).index(number.into()).emit();
             return self.ask_for_more(cx);
         }
         let note = self.config.is_idempotent.then_some(notice.id.into());
@@ -171,7 +171,7 @@ impl Consumer {
         atomicity: Rule,
         cx: &mut Context<Node>,
     ) {
-        cx.emit(Event::Apply, None, 0, change.number.into());
+        cx.event(Event::Apply).index(change.number.into()).emit();
         let is_atomic = self.config.rules.is_on(atomicity);
         self.unwritten_note = note.filter(|_| !is_atomic);
         let (item, note) = (self.items.after(change), note.filter(|_| is_atomic));

@@ -77,7 +77,7 @@ impl Actor<Node> for Database {
     fn on_timer(&mut self, timer: Timer, cx: &mut Context<Node>) {
         let Timer::Rollback = timer else { return };
         if !self.open.is_empty() {
-            cx.emit(Event::Rollback, None, 0, self.open.remove(0).entry.change.number.into());
+            cx.event(Event::Rollback).index(self.open.remove(0).entry.change.number.into()).emit();
             self.schedule_rollback(cx);
         }
     }
@@ -153,7 +153,7 @@ impl Database {
             (Step::Load | Step::Publish, _) | (Step::Insert, Some(_)) => {}
             (Step::Save | Step::Insert, _) if lock.is_some() => return None,
             (Step::Save | Step::Insert, _) if self.conflicts(change, loaded, version) => {
-                cx.emit(Event::Conflict, None, 0, number.into());
+                cx.event(Event::Conflict).index(number.into()).emit();
                 return Some(Outcome::Conflict);
             }
             (Step::Save | Step::Announce, _) => {
@@ -162,7 +162,7 @@ impl Database {
             }
             (Step::Insert, None) => {
                 let entry = self.new_entry(change, loaded);
-                cx.emit(Event::Insert, None, entry.id, number.into());
+                cx.event(Event::Insert).epoch(entry.id).index(number.into()).emit();
                 let deadline_us = cx.now_us() + self.config.transaction_us;
                 self.open.push(Transaction { entry, deadline_us });
                 self.schedule_rollback(cx);
@@ -194,7 +194,7 @@ impl Database {
     fn commit(&mut self, entry: Entry, has_row: bool, has_event: bool, cx: &mut Context<Node>) {
         let is_unlocked = self.open.iter().all(|it| it.entry.change.key != entry.change.key);
         cx.ensure(is_unlocked || !has_row, "no other transaction locks a row that is written");
-        cx.emit(Event::Commit, None, 0, entry.change.number.into());
+        cx.event(Event::Commit).index(entry.change.number.into()).emit();
         self.store(Record::Commit { entry, has_row, has_event }, cx);
         if let Some((reader, cursor)) = self.tailing.take() {
             self.on_poll(reader, cursor, cx);

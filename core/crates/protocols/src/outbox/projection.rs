@@ -29,19 +29,19 @@ impl Consumer {
         let sends_email = !is_replay || !self.config.rules.is_on(Rule::QuietReplay);
         self.take_effect(change, sends_email, Some(next), Rule::PositionWithView, cx);
         if sends_email {
-            cx.emit(Event::Email, None, 0, change.number.into());
+            cx.event(Event::Email).index(change.number.into()).emit();
         }
     }
 
     pub(super) fn administer(&mut self, command: Admin, cx: &mut Context<Node>) {
         match command {
             Admin::Snapshot => {
-                cx.emit(Event::Snapshot, None, 0, 0);
+                cx.event(Event::Snapshot).emit();
                 self.store(Record::Snapshot, cx);
             }
             Admin::Restore if self.snapshot.is_none() => {}
             Admin::Rebuild | Admin::Restore => {
-                cx.emit(Event::Rewind, None, 0, 0);
+                cx.event(Event::Rewind).emit();
                 self.unwritten_note = None;
                 self.store(Record::Rewind { to_snapshot: command == Admin::Restore }, cx);
                 self.answer_reads(cx);

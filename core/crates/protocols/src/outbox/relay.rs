@@ -46,7 +46,7 @@ impl Actor<Node> for Relay {
             Message::Fetched { cursor, next, ref change }
                 if cursor == self.cursor && self.progress.is_none() =>
             {
-                cx.emit(Event::Fetch, None, 0, change.number.into());
+                cx.event(Event::Fetch).index(change.number.into()).emit();
                 cx.cancel_timer(Timer::Poll);
                 (self.next, self.progress) = (next, Some(Progress::new(change.clone())));
                 self.run_line(cx);
@@ -110,7 +110,7 @@ impl Relay {
         let awaiting = self.progress.as_mut().filter(|it| it.awaits(code, step, number));
         let Some(progress) = awaiting else { return };
         let event = if step == Step::Publish { Event::Published } else { Event::Marked };
-        cx.emit(event, None, 0, number.into());
+        cx.event(event).index(number.into()).emit();
         if !progress.advance(code, 0, self.config.gap_us, cx) {
             (self.cursor, self.progress) = (self.next, None);
             self.poll(cx);

@@ -81,7 +81,7 @@ impl Actor<Node> for Service {
             Message::Result { step, number, outcome } => self.on_result(step, number, outcome, cx),
             Message::Confirm { number } => {
                 if let Some(slot) = self.slot_awaiting(Step::Publish, number) {
-                    cx.emit(Event::Published, None, 0, number.into());
+                    cx.event(Event::Published).index(number.into()).emit();
                     self.next_line(slot, cx);
                 }
             }
@@ -152,7 +152,7 @@ impl Service {
             Outcome::Done(version) => {
                 job.version = version;
                 if matches!(step, Step::Save | Step::Commit) {
-                    cx.emit(Event::Saved, None, 0, number.into());
+                    cx.event(Event::Saved).index(number.into()).emit();
                 }
                 self.next_line(slot, cx);
             }

@@ -124,7 +124,7 @@ impl Server {
             Message::Nack(ballot, promised) => self.on_nack(*ballot, *promised, cx),
             Message::Chosen(ballot, value) => {
                 if self.chosen.is_none() {
-                    cx.emit(Event::Learn, Some(from), ballot.0, 1);
+                    cx.event(Event::Learn).peer(from).epoch(ballot.0).index(1).emit();
                 }
                 self.learn(*ballot, value, cx);
             }
@@ -194,7 +194,7 @@ impl Server {
         }
         // "A value is chosen when a single proposal with that value has been accepted by a
         // majority of the acceptors" (§2.5).
-        cx.emit(Event::Chosen, None, ballot.0, 1);
+        cx.event(Event::Chosen).epoch(ballot.0).index(1).emit();
         self.learn(ballot, value, cx);
         for peer in cx.peers() {
             cx.send(peer, Message::Chosen(ballot, value.clone()), WriteId::NONE);

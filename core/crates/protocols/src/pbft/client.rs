@@ -56,7 +56,7 @@ impl Actor<Node> for Client {
             return self.finish(cx);
         }
         self.tries += 1;
-        cx.emit(Event::Retry, None, 0, request.id.number);
+        cx.event(Event::Retry).index(request.id.number).emit();
         for replica in cx.peers() {
             cx.send(replica, Message::Request(request.clone()), WriteId::NONE);
         }

@@ -194,7 +194,7 @@ impl Broker {
 
     fn bind(&mut self, queue: u8, pattern: &Text, cx: &mut Context<Node>) -> Answer {
         if !self.bindings.contains(&(queue, pattern.clone())) {
-            cx.emit(Event::Bind, None, u64::from(queue + 1), 0);
+            cx.event(Event::Bind).epoch(u64::from(queue + 1)).emit();
             self.store(Record::Bind(queue, pattern.clone()), cx);
         }
         Answer::Ok
@@ -218,17 +218,17 @@ impl Broker {
         let mut to_drop = Vec::new();
         for queue in each_queue(queues).filter(|queue| self.is_full(*queue)) {
             let Some(oldest) = self.next_ready(queue).filter(|_| self.config.drops_oldest) else {
-                cx.emit(Event::Reject, None, 0, envelope.number.into());
+                cx.event(Event::Reject).index(envelope.number.into()).emit();
                 return Answer::QueueFull;
             };
             to_drop.push((oldest.envelope.number, queue));
         }
         for (number, queue) in to_drop {
-            cx.emit(Event::Overflow, None, u64::from(queue + 1), number.into());
+            cx.event(Event::Overflow).epoch(u64::from(queue + 1)).index(number.into()).emit();
             self.store(Record::Update(Update::Remove, number, queue), cx);
         }
         let event = if queues == 0 { Event::Unroutable } else { Event::Enqueue };
-        cx.emit(event, None, 0, envelope.number.into());
+        cx.event(event).index(envelope.number.into()).emit();
         self.store(Record::Enqueue(envelope.clone(), queues), cx);
         Answer::Ok
     }
@@ -257,7 +257,10 @@ impl Broker {
                 if entry.deliveries >= self.config.delivery_limit
                     && self.config.rules.is_on(Rule::DeadLetters)
                 {
-                    cx.emit(Event::DeadLetter, None, u64::from(queue + 1), number.into());
+                    cx.event(Event::DeadLetter)
+                        .epoch(u64::from(queue + 1))
+                        .index(number.into())
+                        .emit();
                     self.store(Record::Update(Update::DeadLetter, number, queue), cx);
                     continue;
                 }
@@ -290,7 +293,7 @@ impl Broker {
     ) {
         let number = envelope.number;
         let event = if deliveries == 0 { Event::Deliver } else { Event::Redeliver };
-        cx.emit(event, Some(consumer), u64::from(queue + 1), number.into());
+        cx.event(event).peer(consumer).epoch(u64::from(queue + 1)).index(number.into()).emit();
         let update = if self.config.is_at_most_once { Update::Remove } else { Update::Deliver };
         // The delivery waits for this record, so its position is a tag that no restart can repeat.
         let written = self.store(Record::Update(update, number, queue), cx);
@@ -312,7 +315,11 @@ impl Broker {
     fn end_lease(&mut self, tag: u64, ending: Event, cx: &mut Context<Node>) {
         let Some(place) = self.leases.iter().position(|lease| lease.tag == tag) else { return };
         let lease = self.leases.remove(place);
-        cx.emit(ending, Some(lease.consumer), u64::from(lease.queue + 1), lease.number.into());
+        cx.event(ending)
+            .peer(lease.consumer)
+            .epoch(u64::from(lease.queue + 1))
+            .index(lease.number.into())
+            .emit();
         if self.config.is_at_most_once {
             return;
         }

@@ -103,7 +103,7 @@ impl Consumer {
     fn start_work(&self, cx: &mut Context<Node>) {
         let Some(Delivery { tag, queue, envelope }) = self.held.front() else { return };
         let (tag, number) = (*tag, envelope.number);
-        cx.emit(Event::Work, None, u64::from(queue + 1), number.into());
+        cx.event(Event::Work).epoch(u64::from(queue + 1)).index(number.into()).emit();
         if !self.config.rules.is_on(Rule::AckAfterWork) {
             cx.send(self.broker, Message::Ack { tag, number }, WriteId::NONE);
         }
@@ -125,7 +125,7 @@ impl Consumer {
             self.processed += 1;
             (Event::Done, Message::Ack { tag, number })
         };
-        cx.emit(event, None, u64::from(queue + 1), number.into());
+        cx.event(event).epoch(u64::from(queue + 1)).index(number.into()).emit();
         if self.config.rules.is_on(Rule::AckAfterWork) {
             cx.send(self.broker, reply, WriteId::NONE);
         }

@@ -142,7 +142,7 @@ impl Producer {
     fn publish(&mut self, key: Text, request: Option<RequestId>, cx: &mut Context<Node>) {
         self.used += 1;
         let number = message_number(cx.client_place(), self.config.producers.0, self.used);
-        cx.emit(Event::Publish, None, 0, number.into());
+        cx.event(Event::Publish).index(number.into()).emit();
         self.send(Message::Publish(Envelope { number, key }), request, 1, cx);
         self.reserve_numbers(cx);
     }
@@ -170,7 +170,7 @@ impl Producer {
     fn retry(&mut self, cx: &mut Context<Node>) {
         let Some(oldest) = self.unanswered.pop_front() else { return };
         if oldest.attempts < self.config.retry.tries {
-            cx.emit(Event::Retry, None, 0, oldest.message.number());
+            cx.event(Event::Retry).index(oldest.message.number()).emit();
             return self.send(oldest.message, oldest.request, oldest.attempts + 1, cx);
         }
         if let Some(id) = oldest.request {
@@ -184,7 +184,7 @@ impl Producer {
         let Some(place) = self.unanswered.iter().position(is_it) else { return };
         if answer == Answer::Ok {
             self.confirmed += 1;
-            cx.emit(Event::Confirm, None, 0, number.into());
+            cx.event(Event::Confirm).index(number.into()).emit();
         } else {
             self.rejected += 1;
         }

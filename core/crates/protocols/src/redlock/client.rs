@@ -167,14 +167,14 @@ impl Client {
             return;
         }
         open.validity = Some(validity);
-        cx.emit(Event::Hold, None, 0, 0);
+        cx.event(Event::Hold).emit();
         self.ask_store(Phase::Fetching, cx);
     }
 
     /// Step 5: "it will try to unlock all the instances (even the instances it believed it was
     /// not able to lock)", and tries again "after a random delay".
     fn fail(&mut self, cx: &mut Context) {
-        cx.emit(Event::Fail, None, 0, 0);
+        cx.event(Event::Fail).emit();
         self.start_over(cx);
     }
 
@@ -222,7 +222,7 @@ impl Client {
                 open.read = files.clone();
                 open.phase = Phase::Working;
                 cx.cancel_timer(Timer::Retry);
-                cx.emit(Event::Work, None, 0, 0);
+                cx.event(Event::Work).emit();
                 cx.set_timer(Timer::Work, self.config.work_us);
             }
             files::Told::Written { id, files } if *id == open.id => {
@@ -254,11 +254,11 @@ impl Client {
         let now_us = cx.now_us();
         let validity = self.open.as_ref().and_then(|open| open.validity);
         if validity.is_none_or(|validity| !validity.holds_at(now_us)) {
-            cx.emit(Event::Late, None, 0, 0);
+            cx.event(Event::Late).emit();
             self.start_over(cx);
             return;
         }
-        cx.emit(Event::Check, None, 0, 0);
+        cx.event(Event::Check).emit();
         self.ask_store(Phase::Writing, cx);
     }
 

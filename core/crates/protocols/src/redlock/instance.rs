@@ -76,12 +76,12 @@ impl Instance {
                 cx.send(from, Message::No(mine), WriteId::NONE);
                 return;
             }
-            cx.emit(Event::Expire, Some(held.client), 0, 0);
+            cx.event(Event::Expire).peer(held.client).emit();
         }
         let until_us = now_us.saturating_add(self.config.ttl_us);
         self.locks.insert(name.clone(), (mine, until_us));
         let write = cx.write(Record::Set(name.clone(), mine, until_us));
-        cx.emit(Event::Set, Some(from), 0, 0);
+        cx.event(Event::Set).peer(from).emit();
         cx.send(from, Message::Yes(mine), write);
     }
 
@@ -92,7 +92,7 @@ impl Instance {
         if held == mine || !self.config.rules.is_on(Rule::OwnValue) {
             self.locks.remove(name);
             cx.write(Record::Deleted(name.clone()));
-            cx.emit(Event::Delete, Some(from), 0, 0);
+            cx.event(Event::Delete).peer(from).emit();
         }
     }
 }

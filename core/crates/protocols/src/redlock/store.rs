@@ -43,10 +43,10 @@ impl Actor<Node> for Storage {
         let (Ask::Fetch { id, .. } | Ask::Write { id, .. } | Ask::Read { id, .. }) = ask;
         Storage::place(*id, &outcome, cx);
         if outcome.applied.is_some() {
-            cx.emit(Event::Write, Some(from), 0, 0);
+            cx.event(Event::Write).peer(from).emit();
         }
         if let Some(Told::Conflict { .. }) = outcome.told {
-            cx.emit(Event::Conflict, Some(from), 0, 0);
+            cx.event(Event::Conflict).peer(from).emit();
         }
         let after = cx.written();
         if let Some(told) = outcome.told {

@@ -92,7 +92,7 @@ impl Actor<Node> for Client {
             cx.give_up(id);
             return self.finish(Outcome::TimedOut, cx);
         }
-        cx.emit(Event::Retry, Some(self.target()), 0, 0);
+        cx.event(Event::Retry).peer(self.target()).emit();
         self.send(cx);
     }
 

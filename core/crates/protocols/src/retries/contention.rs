@@ -135,7 +135,7 @@ impl Actor<Node> for Writers {
             self.done += 1;
             if self.done == self.writers.len() {
                 self.took_us = Some(cx.now_us() - self.started_us);
-                cx.emit(Event::AllWritten, None, 0, self.writes);
+                cx.event(Event::AllWritten).index(self.writes).emit();
             }
         }
     }

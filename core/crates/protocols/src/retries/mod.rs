@@ -90,7 +90,7 @@ impl Topology for Config {
 
     fn emit<P: Process>(_: &Service, step: &Step, cx: &mut Context<P>) {
         if let Step::BudgetSpent = step {
-            cx.emit(Event::Throttle, None, 0, 0);
+            cx.event(Event::Throttle).emit();
         }
     }
 }

@@ -41,7 +41,7 @@ impl Member {
     }
 
     fn start_election(&mut self, cx: &mut Context<Node>) {
-        cx.emit(Event::Election, None, self.id, 0);
+        cx.event(Event::Election).epoch(self.id).emit();
         self.enter(State::Candidate, None, cx);
         self.candidacy_us = cx.now_us();
         self.send_own_id(false, cx);
@@ -73,7 +73,7 @@ impl Member {
         let is_stale = token.origin == cx.id() && token.sent_us != self.candidacy_us;
         let is_own = order == Ordering::Equal || !rules.is_on(Rule::WinOnOwnId);
         if self.state == State::Candidate && is_own && !is_stale {
-            cx.emit(Event::Leader, None, self.id, 0);
+            cx.event(Event::Leader).epoch(self.id).emit();
             self.enter(State::Leader, Some(cx.id()), cx);
             self.announce(cx);
         } else if order == Ordering::Greater {
@@ -81,7 +81,7 @@ impl Member {
             self.enter(State::Beaten, None, cx);
             self.forward(token, cx);
         } else if order == Ordering::Less && rules.is_on(Rule::DiscardSmaller) {
-            cx.emit(Event::Discard, None, token.id, 0);
+            cx.event(Event::Discard).epoch(token.id).emit();
             self.challenge(cx);
         } else if order == Ordering::Less {
             self.challenge(cx);
@@ -90,7 +90,7 @@ impl Member {
     }
 
     fn forward(&mut self, token: Token, cx: &mut Context<Node>) {
-        cx.emit(Event::Forward, None, token.id, 0);
+        cx.event(Event::Forward).epoch(token.id).emit();
         self.pass(token, cx.id(), cx);
     }
 
@@ -105,7 +105,7 @@ impl Member {
         match self.compare(&token, cx.id()) {
             Ordering::Greater => {
                 if self.leader != Some(token.origin) {
-                    cx.emit(Event::Follow, Some(token.origin), 0, 0);
+                    cx.event(Event::Follow).peer(token.origin).emit();
                 }
                 self.enter(State::Follower, Some(token.origin), cx);
                 self.pass(token, cx.id(), cx);
@@ -121,7 +121,7 @@ impl Member {
         let token = Token { hops: token.hops + 1, ..token };
         let to = NodeId((after.0 + 1) % cx.servers());
         if token.hops > cx.servers().into() && self.config.rules.is_on(Rule::LapLimit) {
-            cx.emit(Event::Expire, None, token.id, 0);
+            cx.event(Event::Expire).epoch(token.id).emit();
         } else if to == cx.id() {
             self.receive(token, cx);
         } else {
@@ -153,7 +153,7 @@ impl Member {
     fn skip_successor(&mut self, cx: &mut Context<Node>) {
         if cx.ensure(!self.unacknowledged.is_empty(), "the ack timer runs only for a sent token") {
             let Unacknowledged { token, to, .. } = self.unacknowledged.remove(0);
-            cx.emit(Event::Skip, Some(to), 0, 0);
+            cx.event(Event::Skip).peer(to).emit();
             self.set_ack_timer(cx);
             self.pass(token, to, cx);
         }

@@ -55,7 +55,7 @@ impl Actor<Node> for Client {
     /// No reply came in time. The client cannot tell why.
     fn on_timer(&mut self, _timer: Timer, cx: &mut Context<Node>) {
         let Some((id, _, attempt)) = self.open else { return };
-        cx.emit(Event::Timeout, Some(self.server), 0, id.number);
+        cx.event(Event::Timeout).peer(self.server).index(id.number).emit();
         if self.config.retries && attempt < self.config.tries {
             self.ask(cx);
             return;
@@ -83,7 +83,7 @@ impl Client {
         *attempt += 1;
         let (id, call, attempt) = (*id, *call, *attempt);
         if attempt > 1 {
-            cx.emit(Event::Retry, Some(self.server), 0, u64::from(attempt));
+            cx.event(Event::Retry).peer(self.server).index(u64::from(attempt)).emit();
         }
         let key = self.config.keys.then(|| self.key(id, attempt));
         cx.send(self.server, Message::Request { id, attempt, key, call }, WriteId::NONE);

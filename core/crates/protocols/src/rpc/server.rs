@@ -65,11 +65,11 @@ impl Actor<Node> for Server {
         let total = match self.known(key) {
             Known::New => self.execute(from, id, key, call, cx),
             Known::Done(total) => {
-                cx.emit(Event::Repeat, Some(from), 0, id.number);
+                cx.event(Event::Repeat).peer(from).index(id.number).emit();
                 total
             }
             Known::Stale => {
-                cx.emit(Event::Stale, Some(from), 0, id.number);
+                cx.event(Event::Stale).peer(from).index(id.number).emit();
                 return;
             }
         };
@@ -128,7 +128,7 @@ impl Server {
         call: Call,
         cx: &mut Context<Node>,
     ) -> Total {
-        cx.emit(Event::Execute, Some(from), 0, id.number);
+        cx.event(Event::Execute).peer(from).index(id.number).emit();
         let Call::Add(amount) = call else { return self.total };
         self.total = Total(self.total.0.saturating_add(amount));
         let total = self.total;

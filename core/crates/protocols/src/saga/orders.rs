@@ -39,7 +39,7 @@ impl Actor<Node> for Orders {
             }
         })?;
         for saga in orders.open().collect::<Vec<_>>() {
-            cx.emit(Event::Resume, None, 0, saga.order.number.into());
+            cx.event(Event::Resume).index(saga.order.number.into()).emit();
             orders.act(saga, cx);
         }
         orders.timeouts.arm(Timer::Timeout, cx);
@@ -50,7 +50,9 @@ impl Actor<Node> for Orders {
         match *message {
             Message::Request(id, purchase) => self.on_purchase(id, purchase, cx),
             Message::Result(order, step, status) => self.on_result(order, step, status, cx),
-            Message::Error(order) => cx.emit(Event::Error, Some(from), 0, order.number.into()),
+            Message::Error(order) => {
+                cx.event(Event::Error).peer(from).index(order.number.into()).emit()
+            }
             Message::Event(order, news) => self.on_last_event(from, order, news, cx),
             Message::Ack(order, _) => self.on_ack(order, cx),
             _ => {}
@@ -92,7 +94,7 @@ impl Orders {
                 let order = Order { number: self.placed + 1, price };
                 let first = Phase::Doing(self.config.steps()[0]);
                 let phase = if self.config.is_choreography { Phase::Placed } else { first };
-                cx.emit(Event::Begin, None, 0, order.number.into());
+                cx.event(Event::Begin).index(order.number.into()).emit();
                 self.advance(Progress { request: id, order, phase }, phase, cx);
             }
         }
@@ -122,13 +124,16 @@ impl Orders {
         };
         match saga.phase {
             Phase::Doing(step) if step.is_compensable() => {
-                cx.emit(Event::Timeout, Some(step.service()), 0, saga.order.number.into());
+                cx.event(Event::Timeout)
+                    .peer(step.service())
+                    .index(saga.order.number.into())
+                    .emit();
                 let is_unknown = self.config.rules.is_on(Rule::TimeoutIsUnknown);
                 let phase = if is_unknown { Phase::Undoing(step) } else { self.back_from(step) };
                 self.advance(saga, phase, cx);
             }
             _ => {
-                cx.emit(Event::Resend, None, 0, saga.order.number.into());
+                cx.event(Event::Resend).index(saga.order.number.into()).emit();
                 self.act(saga, cx);
             }
         }
@@ -158,8 +163,8 @@ impl Orders {
     fn advance(&mut self, saga: Progress, phase: Phase, cx: &mut Context<Node>) {
         let (saga, number) = (Progress { phase, ..saga }, saga.order.number.into());
         match phase {
-            Phase::Ended(Answer::Completed) => cx.emit(Event::Complete, None, 0, number),
-            Phase::Ended(Answer::Cancelled) => cx.emit(Event::Cancel, None, 0, number),
+            Phase::Ended(Answer::Completed) => cx.event(Event::Complete).index(number).emit(),
+            Phase::Ended(Answer::Cancelled) => cx.event(Event::Cancel).index(number).emit(),
             _ => {}
         }
         cx.write(Record::Saga(saga));

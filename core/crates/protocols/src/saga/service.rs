@@ -54,7 +54,9 @@ impl Actor<Node> for Service {
             Message::Compensate(order, _) => self.on_compensate(from, order, cx),
             Message::Event(order, news) => self.on_event(from, order, news, cx),
             Message::Ack(order, news) => self.on_ack(order, news, cx),
-            Message::Error(order) => cx.emit(Event::Error, Some(from), 0, order.number.into()),
+            Message::Error(order) => {
+                cx.event(Event::Error).peer(from).index(order.number.into()).emit()
+            }
             _ => {}
         }
         self.timeouts.arm(Timer::Timeout, cx);
@@ -123,19 +125,19 @@ impl Service {
         let (number, amount) = (order.number.into(), self.step.amount(order.price));
         match self.status_of(order) {
             Some(status @ (Status::Barred | Status::Compensated)) => {
-                cx.emit(Event::LateStep, None, 0, number);
+                cx.event(Event::LateStep).index(number).emit();
                 status
             }
             Some(status) => {
-                cx.emit(Event::Repeat, None, 0, number);
+                cx.event(Event::Repeat).index(number).emit();
                 status
             }
             None if self.is_failing || self.step != Step::Ship && self.holding().1 < amount => {
-                cx.emit(Event::Reject, None, 0, number);
+                cx.event(Event::Reject).index(number).emit();
                 self.commit(order, Status::Rejected, 0, cx)
             }
             None => {
-                cx.emit(Event::Execute, None, 0, number);
+                cx.event(Event::Execute).index(number).emit();
                 self.commit(order, Status::Done, amount, cx)
             }
         }
@@ -150,7 +152,7 @@ impl Service {
         let (number, rules) = (order.number.into(), self.config.rules);
         Some(match self.status_of(order) {
             None => {
-                cx.emit(Event::EmptyCompensation, None, 0, number);
+                cx.event(Event::EmptyCompensation).index(number).emit();
                 if rules.is_on(Rule::CompensationBarsStep) {
                     self.commit(order, Status::Barred, 0, cx);
                 }
@@ -160,11 +162,11 @@ impl Service {
                 if status == Status::Done
                     || status == Status::Compensated && !rules.is_on(Rule::CompensateOnce) =>
             {
-                cx.emit(Event::Compensate, None, 0, number);
+                cx.event(Event::Compensate).index(number).emit();
                 self.commit(order, Status::Compensated, -self.step.amount(order.price), cx)
             }
             Some(status) => {
-                cx.emit(Event::Repeat, None, 0, number);
+                cx.event(Event::Repeat).index(number).emit();
                 status
             }
         })
@@ -200,7 +202,7 @@ impl Service {
     fn resend(&mut self, cx: &mut Context<Node>) {
         let number = self.timeouts.expire();
         if let Some(&order) = self.outbox.iter().find(|it| Some(it.number) == number) {
-            cx.emit(Event::Resend, None, 0, order.number.into());
+            cx.event(Event::Resend).index(order.number.into()).emit();
             self.publish(order, cx);
         }
     }

@@ -62,7 +62,7 @@ impl Server {
         }
         // The copy competes with requests for a worker, but does not wait for one.
         self.offer(Job::Copy(entries.len() as u64), cx);
-        cx.emit(Event::Copy, Some(replica), map.epoch, entries.len() as u64);
+        cx.event(Event::Copy).peer(replica).epoch(map.epoch).index(entries.len() as u64).emit();
         cx.send(replica, Message::CatchUp { map, since, entries }, cx.written());
     }
 
@@ -72,7 +72,10 @@ impl Server {
         let mut silent = Servers::default();
         for transfer in transfers.iter_mut().filter(|it| it.due_us <= now_us) {
             if transfer.sent.is_some() {
-                cx.emit(Event::CopyTimeout, Some(transfer.replica), self.routing.map.epoch, 0);
+                cx.event(Event::CopyTimeout)
+                    .peer(transfer.replica)
+                    .epoch(self.routing.map.epoch)
+                    .emit();
                 silent = silent.with(transfer.replica);
             }
             self.send_next(transfer, cx);

@@ -46,7 +46,7 @@ impl Manager {
                 let mut groups = groups.clone();
                 if groups.finish_copy(from, replica, since) {
                     let epoch = self.map.epoch + 1;
-                    cx.emit(Event::CaughtUp, Some(replica), epoch, 0);
+                    cx.event(Event::CaughtUp).peer(replica).epoch(epoch).emit();
                     self.publish(self.map.plan.clone(), groups, cx);
                 }
             }
@@ -54,7 +54,11 @@ impl Manager {
             Message::Change { epoch, .. } if epoch != self.map.epoch => self.announce(from, cx),
             Message::Change { joins, .. } if self.map.plan.to.obstacle(from, joins).is_none() => {
                 let map = self.map.towards(self.map.plan.to.changed(from, joins, &self.config));
-                cx.emit(Event::Rebalance, Some(from), map.epoch, self.moving_keys(&map));
+                cx.event(Event::Rebalance)
+                    .peer(from)
+                    .epoch(map.epoch)
+                    .index(self.moving_keys(&map))
+                    .emit();
                 let mut groups = groups.clone();
                 groups.place(&map.plan.to, &self.config);
                 self.publish(map.plan, groups, cx);
@@ -71,7 +75,7 @@ impl Manager {
             self.detector.reporters.push(reporter);
         }
         if self.detector.probes.iter().all(|probe| probe.server != server) {
-            cx.emit(Event::Suspect, Some(server), self.map.epoch, 0);
+            cx.event(Event::Suspect).peer(server).epoch(self.map.epoch).emit();
             self.probe(server, cx);
         }
     }
@@ -87,7 +91,7 @@ impl Manager {
         probes.retain(|probe| probe.server != server || epoch < self.map.epoch);
         probes.iter_mut().filter(|it| it.server == server).for_each(|probe| probe.misses = 0);
         if groups.failed.contains(server) {
-            cx.emit(Event::Rejoin, Some(server), self.map.epoch + 1, 0);
+            cx.event(Event::Rejoin).peer(server).epoch(self.map.epoch + 1).emit();
             let mut groups = groups.clone();
             groups.failed = groups.failed.without(server);
             self.publish(self.map.plan.clone(), groups, cx);
@@ -108,7 +112,7 @@ impl Manager {
                 && !failed.contains(probe.server)
                 && groups.includes(probe.server)
             {
-                cx.emit(Event::Failover, Some(probe.server), self.map.epoch + 1, 0);
+                cx.event(Event::Failover).peer(probe.server).epoch(self.map.epoch + 1).emit();
                 failed = failed.with(probe.server);
             }
         }
@@ -130,7 +134,7 @@ impl Manager {
         let Some(old) = self.map.groups.clone() else { return };
         groups.settle(&old, self.map.epoch + 1, &self.config);
         if groups.is_balanced() && !old.is_balanced() {
-            cx.emit(Event::Balanced, None, self.map.epoch + 1, 0);
+            cx.event(Event::Balanced).epoch(self.map.epoch + 1).emit();
         }
         self.map = self.map.with_groups(plan, groups);
         self.detector.syncing = Some(cx.write(Record::Progress(self.map.clone(), self.phase)));

@@ -74,7 +74,7 @@ impl Manager {
         self.enter(Phase::Import, cx);
         if self.map.step().is_none() {
             cx.cancel_timer(Timer::Resend);
-            cx.emit(Event::Balanced, None, self.map.epoch, 0);
+            cx.event(Event::Balanced).epoch(self.map.epoch).emit();
             // A server that misses this only redirects clients by way of a former owner.
             (0..cx.servers()).for_each(|server| self.announce(NodeId(server), cx));
         }
@@ -131,7 +131,11 @@ impl Actor<Node> for Manager {
             Message::Change { epoch, .. } if epoch != self.map.epoch => self.announce(from, cx),
             Message::Change { joins, .. } if self.map.plan.to.obstacle(from, joins).is_none() => {
                 let map = self.map.towards(self.map.plan.to.changed(from, joins, &self.config));
-                cx.emit(Event::Rebalance, Some(from), map.epoch, self.moving_keys(&map));
+                cx.event(Event::Rebalance)
+                    .peer(from)
+                    .epoch(map.epoch)
+                    .index(self.moving_keys(&map))
+                    .emit();
                 self.begin_step(map, cx);
             }
             Message::Done { epoch, part } if self.waiting.contains(&from) => {

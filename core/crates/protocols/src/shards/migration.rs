@@ -40,9 +40,11 @@ impl Server {
             self.batch = Batch::None;
             let source = routing.map.step().map(|step| step.source);
             match routing.part {
-                Part::Importing => cx.emit(Event::Importing, source, epoch, 0),
-                Part::Migrating => cx.emit(Event::Migrating, None, epoch, 0),
-                Part::Stable if old.part != Part::Stable => cx.emit(Event::NewMap, None, epoch, 0),
+                Part::Importing => cx.event(Event::Importing).peer(source).epoch(epoch).emit(),
+                Part::Migrating => cx.event(Event::Migrating).epoch(epoch).emit(),
+                Part::Stable if old.part != Part::Stable => {
+                    cx.event(Event::NewMap).epoch(epoch).emit()
+                }
                 Part::Stable => {}
             }
             self.request_change(cx);
@@ -88,7 +90,7 @@ impl Server {
 
     fn finish_migration(&mut self, cx: &mut Context<Node>) {
         self.batch = Batch::None;
-        cx.emit(Event::Drained, None, self.routing.map.epoch, 0);
+        cx.event(Event::Drained).epoch(self.routing.map.epoch).emit();
         self.report_done(cx);
     }
 
@@ -106,7 +108,7 @@ impl Server {
 
     fn copy(&mut self, target: NodeId, entries: Entries, cx: &mut Context<Node>) {
         let epoch = self.routing.map.epoch;
-        cx.emit(Event::Copy, Some(target), epoch, entries.len() as u64);
+        cx.event(Event::Copy).peer(target).epoch(epoch).index(entries.len() as u64).emit();
         cx.send(target, Message::Copy { epoch, entries: entries.clone() }, cx.written());
         cx.set_timer(Timer::Batch, self.config.resend_us);
         self.batch = Batch::Sent(target, entries);
@@ -116,7 +118,7 @@ impl Server {
         match self.batch.clone() {
             Batch::Paused => self.prepare_batch(cx),
             Batch::Sent(target, entries) => {
-                cx.emit(Event::CopyTimeout, Some(target), self.routing.map.epoch, 0);
+                cx.event(Event::CopyTimeout).peer(target).epoch(self.routing.map.epoch).emit();
                 if self.config.rules.is_on(Rule::RetryCopy) {
                     self.copy(target, entries, cx);
                 } else {
@@ -157,7 +159,7 @@ impl Server {
         let is_same = sent.len() == acknowledged.len()
             && sent.iter().zip(acknowledged).all(|(a, b)| a.0 == b.0 && a.1.version == b.1.version);
         if epoch == self.routing.map.epoch && is_same {
-            cx.emit(Event::Delete, Some(target), epoch, sent.len() as u64);
+            cx.event(Event::Delete).peer(target).epoch(epoch).index(sent.len() as u64).emit();
             self.log(Record::Delete(sent.iter().map(|(key, _)| key.clone()).collect()), cx);
             if self.store.keys().any(|key| self.routing.map.destination(key.point).is_some()) {
                 self.pause(self.config.batch_pause_us, cx);

@@ -185,7 +185,7 @@ impl Server {
         if let Some((old, _)) =
             arcs.find(|(old, new)| new.primary == self.id && old.primary != self.id)
         {
-            cx.emit(Event::TakeOver, Some(old.primary), map.epoch, 0);
+            cx.event(Event::TakeOver).peer(old.primary).epoch(map.epoch).emit();
         }
         self.log(Record::Routing(Routing { map: map.clone(), part: Part::Stable }), cx);
         self.primary.uncommitted.retain(|(key, ..)| map.owner(key.point) == self.id);

@@ -129,7 +129,7 @@ impl Server {
             _ => return self.serve(client, ticket, key, value, cx),
         };
         if !ticket.is_load {
-            cx.emit(event, peer, epoch, 0);
+            cx.event(event).peer(peer).epoch(epoch).emit();
         }
         cx.send(client, reply, cx.written());
     }

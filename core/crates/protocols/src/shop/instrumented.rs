@@ -163,10 +163,10 @@ impl Instrumented {
         match step {
             Step::Transition { target, phase } if phase != Phase::HalfOpen => {
                 let event = if phase == Phase::Open { Event::Open } else { Event::Close };
-                cx.emit(event, Some(self.service.plan.node(target)), 0, 0);
+                cx.event(event).peer(self.service.plan.node(target)).emit();
             }
             Step::Arrived { .. } if cx.role() == Role::Client && requests.is_multiple_of(100) => {
-                cx.emit(Event::Hundred, None, 0, requests);
+                cx.event(Event::Hundred).index(requests).emit();
             }
             _ => {}
         }

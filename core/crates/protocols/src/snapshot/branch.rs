@@ -265,7 +265,11 @@ impl Branch {
         self.balance -= amount;
         let number = self.say(to, Body::Transfer(amount), cx);
         self.recovery.totals[to.index()].sent += amount;
-        cx.emit(Event::Transfer, Some(to), amount, self.recovery.trace_index(number));
+        cx.event(Event::Transfer)
+            .peer(to)
+            .epoch(amount)
+            .index(self.recovery.trace_index(number))
+            .emit();
     }
 
     /// Why a transfer would move no money, if that is so.
@@ -281,7 +285,11 @@ impl Branch {
         if let Some(totals) = self.recovery.totals.get_mut(from.index()) {
             totals.received += amount;
         }
-        cx.emit(Event::Receive, Some(from), amount, self.recovery.trace_index(number));
+        cx.event(Event::Receive)
+            .peer(from)
+            .epoch(amount)
+            .index(self.recovery.trace_index(number))
+            .emit();
         // A channel's state is what came along it after the process was recorded and before the
         // marker came (§3.2).
         let records = self.config.rules.is_on(Rule::RecordChannels);
@@ -311,7 +319,7 @@ impl Branch {
     }
 
     pub(super) fn begin_numbered(&mut self, snapshot: u64, cx: &mut Context) {
-        cx.emit(Event::Snapshot, None, 0, snapshot);
+        cx.event(Event::Snapshot).index(snapshot).emit();
         self.collecting.push(Collected { snapshot, parts: 0, total: 0 });
         if self.config.rules.is_on(Rule::Markers) {
             self.record(snapshot, None, cx);
@@ -327,7 +335,7 @@ impl Branch {
     /// Records the state of the process. Marker-sending rule (§3.2): along each of its channels
     /// it sends one marker, after it has recorded and before it sends anything else there.
     fn record(&mut self, snapshot: u64, marker_from: Option<NodeId>, cx: &mut Context) {
-        cx.emit(Event::Record, marker_from, self.balance, snapshot);
+        cx.event(Event::Record).peer(marker_from).epoch(self.balance).index(snapshot).emit();
         self.last = snapshot;
         let markers = self.config.rules.is_on(Rule::Markers);
         // The channel along which the first marker came is empty: all that was sent there before
@@ -390,7 +398,10 @@ impl Branch {
     fn complete(&mut self, cx: &mut Context) {
         while let Some(place) = self.open.iter().position(Recording::is_complete) {
             let done = self.open.remove(place);
-            cx.emit(Event::Complete, None, done.balance + done.on_the_way(), done.snapshot);
+            cx.event(Event::Complete)
+                .epoch(done.balance + done.on_the_way())
+                .index(done.snapshot)
+                .emit();
             let report = Report {
                 snapshot: done.snapshot,
                 balance: done.balance,
@@ -415,7 +426,7 @@ impl Branch {
         collected.total += report.balance + report.on_the_way;
         if collected.parts == self.servers {
             let collected = self.collecting.remove(place);
-            cx.emit(Event::Total, None, collected.total, collected.snapshot);
+            cx.event(Event::Total).epoch(collected.total).index(collected.snapshot).emit();
             self.collected = Some(collected);
             self.finish_checkpoint(collected.snapshot, cx);
         }

@@ -146,7 +146,7 @@ impl Branch {
         self.number_after(open.fold(self.recovery.highest, u64::max));
         let number = self.next_number();
         self.recovery.to_save.insert(number);
-        cx.emit(Event::Checkpoint, None, self.balance, number);
+        cx.event(Event::Checkpoint).epoch(self.balance).index(number).emit();
         if self.config.rules.is_on(Rule::Coordinate) {
             return self.begin_numbered(number, cx);
         }
@@ -170,7 +170,7 @@ impl Branch {
     }
 
     fn save(&mut self, checkpoint: Checkpoint, cx: &mut Context) {
-        cx.emit(Event::Save, None, checkpoint.balance, checkpoint.number);
+        cx.event(Event::Save).epoch(checkpoint.balance).index(checkpoint.number).emit();
         self.persist(Content::Checkpoint(checkpoint), cx);
     }
 
@@ -186,7 +186,7 @@ impl Branch {
     pub(super) fn on_durable(&mut self, upto: WriteId, cx: &mut Context) {
         self.recovery.synced = upto;
         for (_, number) in self.recovery.finishing.extract_if(.., |(write, _)| *write <= upto) {
-            cx.emit(Event::Finished, None, 0, number);
+            cx.event(Event::Finished).index(number).emit();
         }
     }
 
@@ -195,7 +195,7 @@ impl Branch {
     pub(super) fn stop(&mut self, round: u64, has_restarted: bool, cx: &mut Context) {
         self.abandon_snapshots_and_channels();
         self.persist(Content::Stopped(round), cx);
-        cx.emit(Event::Rollback, None, 0, round);
+        cx.event(Event::Rollback).index(round).emit();
         let recovery = &mut self.recovery;
         recovery.early.clear();
         recovery.to_save.clear();
@@ -242,7 +242,7 @@ impl Branch {
         let offered = offers.iter().flat_map(|offer| &offer.checkpoints);
         self.number_after(offered.map(|it| it.number).max().unwrap_or(0));
         self.balance = own.balance;
-        cx.emit(Event::Restore, None, own.balance, own.number);
+        cx.event(Event::Restore).epoch(own.balance).index(own.number).emit();
 
         // Uncoordinated checkpoints record no channels, but the totals show what was in flight.
         let mut in_flight = own.in_flight.clone();
@@ -255,9 +255,9 @@ impl Branch {
         }
         for (from, amount) in in_flight {
             self.balance += amount;
-            cx.emit(Event::Replay, Some(from), amount, own.number);
+            cx.event(Event::Replay).peer(from).epoch(amount).index(own.number).emit();
         }
-        cx.emit(Event::Recovered, None, self.balance, round);
+        cx.event(Event::Recovered).epoch(self.balance).index(round).emit();
         for (from, message) in core::mem::take(&mut self.recovery.early) {
             self.on_message(from, &message, cx);
         }

@@ -246,7 +246,7 @@ impl Client {
             visits,
             sent: 0,
         });
-        cx.emit(Event::Begin, None, id, 0);
+        cx.event(Event::Begin).epoch(id).emit();
         self.hang_up(cx);
         if self.is_in_block { self.answer(Answer::Begun(id), cx) } else { self.proceed(cx) }
     }
@@ -356,7 +356,7 @@ impl Client {
         transaction.outcome = Some(outcome);
         if outcome != Outcome::Committed {
             self.aborts += 1;
-            cx.emit(Event::Abort, None, id, 0);
+            cx.event(Event::Abort).epoch(id).emit();
         }
         let Some(open) = &self.open else { return };
         let answer = match (&open.request, outcome) {
@@ -374,7 +374,7 @@ impl Client {
 
     fn retry(&mut self, cx: &mut Context<Node>) {
         let (Some(open), Some(aborted)) = (&mut self.open, &self.transaction) else { return };
-        cx.emit(Event::Retry, None, aborted.txn.id, 0);
+        cx.event(Event::Retry).epoch(aborted.txn.id).emit();
         (open.retries, open.done, open.rows) = (open.retries + 1, 0, Vec::new());
         self.begin(cx);
     }

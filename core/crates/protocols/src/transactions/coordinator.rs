@@ -220,7 +220,7 @@ impl Coordinator {
         if control == Control::SerializableSnapshot {
             self.certifier.forget_up_to(oldest_snapshot);
             if !self.certifier.admit(snapshot, number, core::mem::take(footprint), *is_read_only) {
-                cx.emit(Event::Reject, Some(client), id, 0);
+                cx.event(Event::Reject).peer(client).epoch(id).emit();
                 return self.abort(place, Cause::Serialization);
             }
         }
@@ -241,7 +241,7 @@ impl Coordinator {
         };
         while let Some((place, commit)) = self.running.iter().enumerate().find_map(durable) {
             let Running { id, client, shards, .. } = self.running.remove(place);
-            cx.emit(Event::Commit, Some(client), id, 0);
+            cx.event(Event::Commit).peer(client).epoch(id).emit();
             self.note_outcome(id, Outcome::Committed);
             self.outbox.push((client, Message::Ended { id, outcome: Outcome::Committed }));
             announce(&mut self.outbox, id, Some(commit), &shards);
@@ -276,7 +276,7 @@ impl Coordinator {
         let is_expired = |it: &Running| it.can_abort() && it.begun_us + limit_us <= now_us;
         while let Some(place) = self.running.iter().position(is_expired) {
             let Running { id, client, .. } = self.running[place];
-            cx.emit(Event::Expire, Some(client), id, 0);
+            cx.event(Event::Expire).peer(client).epoch(id).emit();
             self.abort(place, Cause::TimeLimit);
         }
         let is_late = |since_us: u64| since_us + self.config.server_timeout_us <= now_us;

@@ -123,7 +123,7 @@ impl Shard {
     pub fn recover(&mut self, cx: &mut Context<Node>) {
         cx.write(Record::Booted);
         let ids: Vec<TxnId> = self.participants.iter().map(|it| it.txn.id).collect();
-        ids.iter().for_each(|&id| cx.emit(Event::Recover, None, id, 0));
+        ids.iter().for_each(|&id| cx.event(Event::Recover).epoch(id).emit());
         self.ask_about(ids);
     }
 
@@ -173,7 +173,7 @@ impl Shard {
         self.participants.push(Participant { wait, step, heard_us, ..participant });
         self.settle(cx);
         if self.participants.last().is_some_and(|it| it.txn.id == txn.id && it.wait.is_some()) {
-            cx.emit(Event::Block, Some(txn.client), txn.id, 0);
+            cx.event(Event::Block).peer(txn.client).epoch(txn.id).emit();
             self.set_deadlock_timer(cx);
         }
     }
@@ -223,7 +223,7 @@ impl Shard {
             _ if boots != self.ticket.boots => Err(Cause::ShardRestart),
             None => Err(ended.map_or(Cause::Rollback, |(_, cause)| *cause)),
             Some(place) if !self.validate(place, is_read_only) => {
-                cx.emit(Event::Reject, Some(self.participants[place].txn.client), id, 0);
+                cx.event(Event::Reject).peer(self.participants[place].txn.client).epoch(id).emit();
                 self.resolve(place, None, Cause::Validation);
                 Err(Cause::Validation)
             }
@@ -235,7 +235,7 @@ impl Shard {
                 );
                 (own.is_prepared, own.heard_us) = (true, cx.now_us());
                 cx.write(Record::Prepared { txn: own.txn, footprint: own.footprint.clone() });
-                cx.emit(Event::Prepare, None, id, 0);
+                cx.event(Event::Prepare).epoch(id).emit();
                 Ok(self.conflict_sets(place))
             }
         };
@@ -250,7 +250,7 @@ impl Shard {
             self.log_resolution(place, commit, cx);
             if self.resolve(place, commit, Cause::Rollback) && self.config.control.reads_snapshot()
             {
-                cx.emit(Event::Collect, None, id, 0);
+                cx.event(Event::Collect).epoch(id).emit();
             }
             self.settle(cx);
         }
@@ -270,7 +270,7 @@ impl Shard {
         cx: &mut Context<Node>,
     ) {
         let Txn { id, client, .. } = self.participants[place].txn;
-        cx.emit(event, Some(client), id, winner);
+        cx.event(event).peer(client).epoch(id).index(winner).emit();
         self.log_resolution(place, None, cx);
         self.resolve(place, None, cause);
         self.outbox.push((client, Message::Aborted { id, cause }));

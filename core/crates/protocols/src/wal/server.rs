@@ -49,7 +49,10 @@ impl Actor<Node> for Server {
             flips_next: false,
         };
         if server.last_lsn > 0 {
-            cx.emit(Event::Recover, None, server.redo.len() as u64, server.memory.lsn);
+            cx.event(Event::Recover)
+                .epoch(server.redo.len() as u64)
+                .index(server.memory.lsn)
+                .emit();
             if server.is_recovering() && !config.rules.is_on(Rule::KeepDuringRecovery) {
                 cx.compact(cx.written(), cx.written());
             }
@@ -86,14 +89,14 @@ impl Actor<Node> for Server {
         let synced: Vec<_> = self.unsynced.drain(..count).collect();
         if let Some((_, last)) = synced.last() {
             self.syncs += 1;
-            cx.emit(Event::Sync, None, count as u64, last.lsn);
+            cx.event(Event::Sync).epoch(count as u64).index(last.lsn).emit();
         }
         if self.config.rules.is_on(Rule::SyncFirst) {
             synced.iter().for_each(|(_, entry)| self.commit(entry, cx));
         }
         let is_flushed = self.flushing.take_if(|table| *table <= upto).is_some();
         if is_flushed && self.config.rules.is_on(Rule::FlushFirst) {
-            cx.emit(Event::Trim, None, 0, self.checkpoint_lsn);
+            cx.event(Event::Trim).index(self.checkpoint_lsn).emit();
         }
         self.serve_waiting(cx);
         self.checkpoint_if_due(cx);
@@ -131,7 +134,7 @@ fn read_disk(
     for stored in disk {
         let content = match stored {
             Stored::Torn => {
-                cx.emit(Event::Torn, None, 0, 0);
+                cx.event(Event::Torn).emit();
                 break;
             }
             Stored::Record(record) if is_trusted(record) => record.content(),
@@ -195,7 +198,7 @@ impl Server {
             record = record.flipped();
         }
         let write = cx.write(record);
-        cx.emit(Event::Append, Some(id.client), id.number, entry.lsn);
+        cx.event(Event::Append).peer(id.client).epoch(id.number).index(entry.lsn).emit();
         if !self.config.rules.is_on(Rule::SyncFirst) {
             self.commit(&entry, cx);
         }
@@ -205,7 +208,7 @@ impl Server {
     fn commit(&mut self, entry: &Entry, cx: &mut Context) {
         cx.ensure(entry.lsn == self.memory.lsn + 1, "writes are applied in the order of the log");
         let answer = self.memory.apply(entry);
-        cx.emit(Event::Apply, Some(entry.id.client), entry.id.number, entry.lsn);
+        cx.event(Event::Apply).peer(entry.id.client).epoch(entry.id.number).index(entry.lsn).emit();
         cx.send(entry.id.client, Message::Reply(entry.id, answer), WriteId::NONE);
     }
 
@@ -242,12 +245,12 @@ impl Server {
         let covered = self.unsynced.first().map_or(cx.written(), |(write, _)| WriteId(write.0 - 1));
         let table = cx.write(Record::table(&self.memory));
         (self.flushing, self.checkpoint_lsn) = (Some(table), self.memory.lsn);
-        cx.emit(Event::Checkpoint, None, 0, self.checkpoint_lsn);
+        cx.event(Event::Checkpoint).index(self.checkpoint_lsn).emit();
         if self.config.rules.is_on(Rule::FlushFirst) {
             cx.compact(covered, table);
         } else {
             cx.compact(covered, covered);
-            cx.emit(Event::Trim, None, 0, self.checkpoint_lsn);
+            cx.event(Event::Trim).index(self.checkpoint_lsn).emit();
         }
     }
 
@@ -256,7 +259,7 @@ impl Server {
         if self.is_recovering() {
             let entry = self.redo.remove(0);
             self.memory.apply(&entry);
-            cx.emit(Event::Replay, None, 0, entry.lsn);
+            cx.event(Event::Replay).index(entry.lsn).emit();
             self.continue_recovery(cx);
         }
     }
@@ -265,7 +268,7 @@ impl Server {
         if self.is_recovering() {
             return cx.set_timer(Timer::Replay, self.config.replay_us);
         }
-        cx.emit(Event::Recovered, None, 0, self.memory.lsn);
+        cx.event(Event::Recovered).index(self.memory.lsn).emit();
         self.checkpoint(cx);
         self.serve_waiting(cx);
     }

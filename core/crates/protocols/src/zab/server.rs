@@ -232,7 +232,10 @@ impl Server {
             let checkpoint = Record::Checkpoint(Rc::new(self.log.compacted(&self.database)));
             let write = self.write(checkpoint, cx);
             cx.compact(earlier, write);
-            cx.emit(Event::Snapshot, None, self.log.current_epoch, self.database.index);
+            cx.event(Event::Snapshot)
+                .epoch(self.log.current_epoch)
+                .index(self.database.index)
+                .emit();
         }
     }
 
@@ -268,7 +271,10 @@ impl Server {
         let reply = match command {
             _ if !self.is_serving() => ClientReply::Elsewhere(None),
             Command::Get(_) if !self.config.syncs_reads => {
-                cx.emit(Event::LocalRead, None, self.log.current_epoch, self.database.index);
+                cx.event(Event::LocalRead)
+                    .epoch(self.log.current_epoch)
+                    .index(self.database.index)
+                    .emit();
                 cx.read_at(self.database.index, id);
                 ClientReply::Result(self.database.values.apply(command))
             }

@@ -177,7 +177,7 @@ impl Client {
                 self.check_queue(path, own, &children, cx);
             }
             (Request::Exists(sequence), Response::Exists(true), Some(Stage::Waiting(_))) => {
-                cx.emit(Event::Wait, None, 0, sequence);
+                cx.event(Event::Wait).index(sequence).emit();
                 self.session.add_watch(Watch { path, target: Target::Child(sequence) });
             }
             (_, Response::Exists(false), Some(Stage::Waiting(_))) => self.read_queue(&path, cx),
@@ -194,7 +194,7 @@ impl Client {
         match watch.target {
             Target::Children(_) => self.read_workers(cx),
             Target::Child(sequence) => {
-                cx.emit(Event::Wake, None, 0, sequence);
+                cx.event(Event::Wake).index(sequence).emit();
                 self.read_queue(&watch.path, cx);
             }
         }
@@ -244,7 +244,7 @@ impl Client {
     fn hold(&mut self, path: Text, own: Znode, cx: &mut Context) {
         self.session.watches.retain(|watch| watch.path != path);
         self.claim = Some((path, Stage::Holding(own)));
-        cx.emit(Event::Acquire, None, own.czxid.epoch, own.czxid.counter);
+        cx.event(Event::Acquire).epoch(own.czxid.epoch).index(own.czxid.counter).emit();
         cx.set_timer(Timer::Work, self.config.set.work_us);
         if self.current() == Some(Op::Elect) {
             self.finish(true, cx);
@@ -286,7 +286,7 @@ impl Client {
         let Some((path, znode)) = self.held() else { return };
         let path = path.clone();
         cx.cancel_timer(Timer::Work);
-        cx.emit(Event::Release, None, 0, znode.sequence);
+        cx.event(Event::Release).index(znode.sequence).emit();
         self.session.request(&path, Request::Delete(znode.sequence), cx);
         self.claim = Some((path, Stage::Releasing { ends_operation }));
     }
@@ -306,7 +306,7 @@ impl Client {
         if !has_watch || self.config.set.rules.is_on(Rule::WatchWithRead) {
             let workers: Vec<NodeId> = children.iter().map(|znode| znode.session.owner).collect();
             let has_callee = self.callee.is_some_and(|callee| workers.contains(&callee));
-            cx.emit(Event::Discover, None, 0, workers.len() as u64);
+            cx.event(Event::Discover).index(workers.len() as u64).emit();
             self.workers = Some((workers, pzxid));
             if !has_callee && self.current() == Some(Op::Call) {
                 self.call_next(cx);

@@ -124,7 +124,7 @@ fn pass_on(effects: Vec<EffectOf<zab::Node>>, cx: &mut Context) {
             Effect::SetTimer(timer, at_us) => cx.set_timer(Timer::Zab(timer), at_us - cx.now_us()),
             Effect::CancelTimer(timer) => cx.cancel_timer(Timer::Zab(timer)),
             Effect::Mark(mark) if mark.event == zab::Event::Leader.index() => {
-                cx.emit(Event::Leader, None, mark.epoch, 0);
+                cx.event(Event::Leader).epoch(mark.epoch).emit();
             }
             Effect::Broken(assumption) => _ = cx.ensure(false, assumption),
             _ => {}
@@ -263,7 +263,7 @@ impl Server {
         {
             let session = late.0;
             late.1 = u64::MAX;
-            cx.emit(Event::Expire, Some(session.owner), 0, 0);
+            cx.event(Event::Expire).peer(session.owner).emit();
             self.submit(TreeChange::Close { session, deletes_znodes }, cx);
         }
     }
@@ -284,7 +284,7 @@ impl Attached {
             self.connection.send(Packet::Connected, cx);
         }
         while let Some(place) = self.watches.iter().position(|watch| watch.is_due(tree)) {
-            cx.emit(Event::Notify, Some(self.session.owner), 0, 0);
+            cx.event(Event::Notify).peer(self.session.owner).emit();
             self.connection.send(Packet::Notification(self.watches.remove(place)), cx);
         }
         if let Some(response) = self.response(tree) {

@@ -89,7 +89,7 @@ impl Worker {
     /// A worker serves whoever calls. It cannot know whether it is still listed.
     fn on_call(&mut self, from: NodeId, id: RequestId, cx: &mut Context<Node>) {
         self.served += 1;
-        cx.emit(Event::Serve, Some(from), 0, 0);
+        cx.event(Event::Serve).peer(from).emit();
         cx.send(from, Message::Served(id), WriteId::NONE);
     }
 }
@@ -146,7 +146,7 @@ impl Actor<Node> for Store {
             cx.write(Record::Write(path.clone(), *token));
         }
         let event = if is_accepted { Event::Write } else { Event::Fence };
-        cx.emit(event, Some(from), token.epoch, token.counter);
+        cx.event(event).peer(from).epoch(token.epoch).index(token.counter).emit();
         cx.send(from, Message::Written { token: *token, is_accepted }, cx.written());
     }
 

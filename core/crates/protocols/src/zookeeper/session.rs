@@ -120,7 +120,7 @@ impl Session {
     fn disconnect(&mut self, cx: &mut Context<Node>) {
         if self.is_connected() {
             self.state = SessionState::Disconnected;
-            cx.emit(Event::Disconnect, Some(self.connection.peer), 0, 0);
+            cx.event(Event::Disconnect).peer(self.connection.peer).emit();
         }
     }
 
@@ -159,7 +159,7 @@ impl Session {
         if !self.config.set.rules.is_on(Rule::CreateOnce) {
             self.xid += 1;
         }
-        cx.emit(Event::Reconnect, Some(next), 0, 0);
+        cx.event(Event::Reconnect).peer(next).emit();
         self.connect(next, cx);
         None
     }
@@ -191,7 +191,7 @@ impl Session {
 
     fn on_connected(&mut self, cx: &mut Context<Node>) {
         self.state = SessionState::Connected;
-        cx.emit(Event::Connect, Some(self.connection.peer), 0, 0);
+        cx.event(Event::Connect).peer(self.connection.peer).emit();
         cx.set_timer(Timer::Ping, self.ping_interval_us());
         self.send_request(cx);
     }
@@ -205,7 +205,7 @@ impl Session {
     /// the old one yet, its znodes stay until it does.
     fn expire(&mut self, server: NodeId, cx: &mut Context<Node>) -> Notice {
         self.state = SessionState::Expired;
-        cx.emit(Event::Expired, None, 0, 0);
+        cx.event(Event::Expired).emit();
         self.id.number = cx.now_us().max(self.id.number + 1);
         self.watches.clear();
         self.requests.clear();
@@ -226,7 +226,7 @@ impl Session {
         let (path, request) = self.requests.remove(0);
         (self.seen, self.xid) = (zxid, self.xid + 1);
         if let Response::Created(znode) = &response {
-            cx.emit(Event::Created, None, 0, znode.sequence);
+            cx.event(Event::Created).index(znode.sequence).emit();
         }
         self.send_request(cx);
         Some(Notice::Response(path, request, response))

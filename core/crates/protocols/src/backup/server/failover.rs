@@ -30,7 +30,7 @@ impl Server {
     /// It hears no primary: what do the others have?
     pub(super) fn ask_around(&mut self, cx: &mut Context) {
         self.primary = None;
-        cx.emit(Event::Election, None, self.epoch, self.log.last_index());
+        cx.event(Event::Election).epoch(self.epoch).index(self.log.last_index()).emit();
         let mut answers = alloc::vec![None; usize::from(cx.servers())];
         answers[cx.id().index()] = Some(self.status());
         self.role = Role::Asking(answers);
@@ -127,7 +127,7 @@ impl Server {
         self.primary = Some(cx.id());
         cx.cancel_timer(Timer::Patience);
         cx.cancel_timer(Timer::Answers);
-        cx.emit(Event::Leader, None, self.epoch, last_index);
+        cx.event(Event::Leader).epoch(self.epoch).index(last_index).emit();
         self.send_heartbeats(cx);
         self.advance_commit(cx);
     }

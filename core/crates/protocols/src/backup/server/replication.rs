@@ -49,7 +49,11 @@ impl Server {
             let progress = &mut all[peer.index()];
             if progress.counted && now_us - progress.heard_us > patience_us {
                 progress.counted = false;
-                cx.emit(Event::Exclude, Some(peer), self.epoch, progress.matched);
+                cx.event(Event::Exclude)
+                    .peer(peer)
+                    .epoch(self.epoch)
+                    .index(progress.matched)
+                    .emit();
             }
         }
         self.advance_commit(cx);
@@ -112,7 +116,7 @@ impl Server {
         let entry = Entry { epoch: self.epoch, command: Some((id, command.clone())) };
         let write = cx.write(Record::Entry(entry.clone()));
         self.log.push(entry, write);
-        cx.emit(Event::Append, None, self.epoch, self.log.last_index());
+        cx.event(Event::Append).epoch(self.epoch).index(self.log.last_index()).emit();
         for peer in cx.peers() {
             let Role::Primary(progress) = &self.role else { return };
             if !progress[peer.index()].probing {
@@ -162,7 +166,11 @@ impl Server {
                     // what was, it may take over again.
                     progress.counted = true;
                     progress.joined = progress.joined.max(joined);
-                    cx.emit(Event::Admit, Some(from), self.epoch, progress.matched);
+                    cx.event(Event::Admit)
+                        .peer(from)
+                        .epoch(self.epoch)
+                        .index(progress.matched)
+                        .emit();
                 }
                 let behind = progress.next <= last_index;
                 if behind {
@@ -212,7 +220,7 @@ impl Server {
         let index = index.min(own);
         if index > self.commit {
             self.commit = index;
-            cx.emit(Event::Commit, None, self.epoch, index);
+            cx.event(Event::Commit).epoch(self.epoch).index(index).emit();
             self.apply_committed(cx);
         }
     }
@@ -230,7 +238,7 @@ impl Server {
     pub(super) fn on_append(&mut self, from: NodeId, append: &Append, cx: &mut Context) {
         let heartbeat = append.entries.is_empty();
         if append.epoch < self.epoch && self.is_on(Rule::Fence) {
-            cx.emit(Event::Fence, Some(from), self.epoch, append.epoch);
+            cx.event(Event::Fence).peer(from).epoch(self.epoch).index(append.epoch).emit();
             let appended = Appended { epoch: self.epoch, outcome: Outcome::Fenced, heartbeat };
             cx.send(from, Message::Appended(appended), self.after(WriteId::NONE));
             return;
@@ -243,7 +251,11 @@ impl Server {
         self.in_sync |= append.in_sync;
         let outcome = match self.conflict_before(append) {
             Some(refused) => {
-                cx.emit(Event::Refuse, Some(from), self.epoch, append.prev_index);
+                cx.event(Event::Refuse)
+                    .peer(from)
+                    .epoch(self.epoch)
+                    .index(append.prev_index)
+                    .emit();
                 refused
             }
             None => {

@@ -117,7 +117,7 @@ impl Coordinator {
                 return;
             }
             if replica.is_new_leader() {
-                cx.emit(Event::Leader, None, replica.raft.term(), 0);
+                cx.event(Event::Leader).epoch(replica.raft.term()).emit();
                 replica.read(cx);
             }
             if replica.committed.is_empty() {

@@ -82,11 +82,11 @@ impl Server {
         let blindly = !rules.is_on(Rule::OnlyWhatWasSeen);
         object.add(version, blindly, rules.is_on(Rule::TotalOrder));
         if object.count() > 1 {
-            cx.emit(Event::Siblings, None, 0, object.count());
+            cx.event(Event::Siblings).index(object.count()).emit();
         }
         self.keep(key, object, cx);
         self.written.insert(id.client, (id.number, dot));
-        cx.emit(Event::Put, Some(id.client), 0, dot.count);
+        cx.event(Event::Put).peer(id.client).index(dot.count).emit();
         self.have_stored(id, key, dot, cx);
     }
 
@@ -205,7 +205,7 @@ impl Server {
             pending.is_answered = true;
             let Kind::Put(dot, object) = &pending.kind else { return };
             let answer = Message::Written(pending.id, *dot, object.clone());
-            cx.emit(Event::Written, Some(pending.id.client), 0, u64::from(pending.count));
+            cx.event(Event::Written).peer(pending.id.client).index(u64::from(pending.count)).emit();
             cx.send(pending.id.client, answer.into(), WriteId::NONE);
         }
         self.forget_complete(cx);
@@ -232,7 +232,7 @@ impl Server {
                 let (stamp_us, writer) = merged.versions().next().map_or((0, 0), tag);
                 cx.placed(stamp_us, writer, id);
             }
-            cx.emit(Event::Read, Some(id.client), 0, merged.count());
+            cx.event(Event::Read).peer(id.client).index(merged.count()).emit();
             cx.send(id.client, Message::Found(id, merged).into(), WriteId::NONE);
         }
         self.forget_complete(cx);
@@ -257,7 +257,7 @@ impl Server {
         }
         let merged = merged(answers, self.config.last_write_wins);
         for (from, _) in answers.iter().filter(|(_, object)| *object != merged) {
-            cx.emit(Event::Repair, Some(*from), 0, merged.count());
+            cx.event(Event::Repair).peer(*from).index(merged.count()).emit();
             if *from == cx.id() {
                 self.take(&pending.key, &merged, cx);
             } else {

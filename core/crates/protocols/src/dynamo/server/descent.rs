@@ -37,9 +37,13 @@ impl Server {
         let differing = nodes.iter().filter(|it| self.trees.hash_at(level, it.0) != Some(it.1));
         let places: Vec<Place> = differing.map(|(place, _)| *place).collect();
         if places.is_empty() {
-            cx.emit(Event::HashesMatch, Some(from), level.into(), round);
+            cx.event(Event::HashesMatch).peer(from).epoch(level.into()).index(round).emit();
         } else if level < depth {
-            cx.emit(Event::Descend, Some(from), level.into(), places.len() as u64);
+            cx.event(Event::Descend)
+                .peer(from)
+                .epoch(level.into())
+                .index(places.len() as u64)
+                .emit();
             let children =
                 |it: &Place| [0, 1].map(|side| Place { index: 2 * it.index + side, ..*it });
             self.send_hashes(
@@ -51,7 +55,11 @@ impl Server {
             );
         } else {
             let objects = self.objects_in(&places);
-            cx.emit(Event::SendLeaves, Some(from), level.into(), objects.len() as u64);
+            cx.event(Event::SendLeaves)
+                .peer(from)
+                .epoch(level.into())
+                .index(objects.len() as u64)
+                .emit();
             self.send_for_repair(
                 from,
                 wire::Message::Leaves(Leaves { round, places, objects }),

@@ -30,7 +30,7 @@ impl Server {
         for place in 0..self.hints.len() {
             let (home, key) = (self.hints[place].home, self.hints[place].key.clone());
             let (op, object) = (Op(cx.random(1, u64::MAX >> 1)), self.object(&key));
-            cx.emit(Event::HandOff, Some(home), 0, object.count());
+            cx.event(Event::HandOff).peer(home).index(object.count()).emit();
             self.hints[place].sent = Some((op, object.clone()));
             cx.send(home, Message::Store(op, key.clone(), object, None).into(), self.settled(&key));
             if !self.config.rules.is_on(Rule::KeepHints) {
@@ -55,7 +55,7 @@ impl Server {
         if self.hints[place].sent.as_ref().is_some_and(|(_, object)| *object == now) {
             self.hints.remove(place);
             cx.write(Record::Delivered(from, key));
-            cx.emit(Event::Delivered, Some(from), 0, now.count());
+            cx.event(Event::Delivered).peer(from).index(now.count()).emit();
         }
     }
 
@@ -92,7 +92,7 @@ impl Server {
         let peer = NodeId((cx.id().0 + 1 + steps) % cx.servers());
         // No answer to an earlier one, from before a restart, is taken for an answer to this.
         let round = cx.random(1, u64::MAX >> 1);
-        cx.emit(Event::Compare, Some(peer), 0, round);
+        cx.event(Event::Compare).peer(peer).index(round).emit();
         if self.uses_trees {
             self.send_roots(peer, round, cx);
         } else {
@@ -131,7 +131,7 @@ impl Server {
         for (key, object) in objects {
             self.take(key, object, cx);
         }
-        cx.emit(Event::Compared, Some(from), 0, round);
+        cx.event(Event::Compared).peer(from).index(round).emit();
     }
 }
 

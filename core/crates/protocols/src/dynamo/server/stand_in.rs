@@ -22,7 +22,10 @@ impl Server {
         while let Some(place) = self.pending.iter().position(over) {
             let pending = self.pending.remove(place);
             if !pending.is_answered {
-                cx.emit(Event::TooFew, Some(pending.id.client), 0, u64::from(pending.count));
+                cx.event(Event::TooFew)
+                    .peer(pending.id.client)
+                    .index(u64::from(pending.count))
+                    .emit();
             }
             self.repair_stale(&pending, cx);
         }

@@ -62,7 +62,7 @@ impl Broker {
             reads: Vec::new(),
         });
         cx.cancel_timer(super::Timer::Fetch);
-        cx.emit(Event::Leader, None, self.partition.epoch, self.log.last_index());
+        cx.event(Event::Leader).epoch(self.partition.epoch).index(self.log.last_index()).emit();
         self.advance_mark(cx);
     }
 
@@ -107,7 +107,7 @@ impl Broker {
         let entry = Entry { epoch: self.partition.epoch, command: Some((id, command.clone())) };
         let write = cx.write(Record::Entry(entry.clone()));
         self.log.push(entry, write);
-        cx.emit(Event::Append, None, self.partition.epoch, self.log.last_index());
+        cx.event(Event::Append).epoch(self.partition.epoch).index(self.log.last_index()).emit();
         if alone {
             let reply = Message::Reply(id, ClientReply::Result(Answer::Done));
             cx.send(id.client, reply, self.after(write));
@@ -237,7 +237,10 @@ impl Broker {
                 leading.followers[removed.index()].has_fetched = false;
             }
             (leading.wanted, leading.asked) = (None, Brokers::default());
-            cx.emit(Event::Isr, None, self.partition.epoch, u64::from(self.partition.isr.count()));
+            cx.event(Event::Isr)
+                .epoch(self.partition.epoch)
+                .index(u64::from(self.partition.isr.count()))
+                .emit();
             self.advance_mark(cx);
             self.answer_parked(false, cx);
         }
@@ -278,7 +281,7 @@ impl Broker {
             return;
         }
         self.mark = lowest;
-        cx.emit(Event::Commit, None, self.partition.epoch, lowest);
+        cx.event(Event::Commit).epoch(self.partition.epoch).index(lowest).emit();
         self.apply(cx);
         let Role::Leader(leading) = &mut self.role else { return };
         if self.mark >= leading.start {

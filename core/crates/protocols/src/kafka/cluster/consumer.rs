@@ -264,7 +264,7 @@ impl Consumer {
         self.cursors = offsets.iter().map(at).collect();
         self.subscription.generation = generation;
         self.subscription.owned = offsets.iter().map(|(log, _)| *log).collect();
-        cx.emit(Event::Assign, None, generation, 0);
+        cx.event(Event::Assign).epoch(generation).emit();
         self.cursors.iter().for_each(|cursor| self.poll(cursor, cx));
     }
 
@@ -351,7 +351,7 @@ impl Consumer {
             return;
         };
         self.backlog.remove(0);
-        cx.emit(Event::Process, None, self.subscription.generation, cursor.position);
+        cx.event(Event::Process).epoch(self.subscription.generation).index(cursor.position).emit();
         cursor.position += 1;
         (self.last_processed, self.processed) = (log, self.processed + 1);
         if !self.backlog.is_empty() {

@@ -141,7 +141,7 @@ impl Coordinator {
         let delay_us =
             if self.members.is_empty() { self.config.replication.heartbeat_us } else { 0 };
         self.enter(Phase::Joining { since_us: cx.now_us(), earliest_us: cx.now_us() + delay_us });
-        cx.emit(Event::Rebalance, None, self.generation, 0);
+        cx.event(Event::Rebalance).epoch(self.generation).emit();
     }
 
     fn enter(&mut self, phase: Phase) {
@@ -161,7 +161,7 @@ impl Coordinator {
                 |it: &Member| now_us - it.heard_us > timeout_us || (is_overdue && !it.is_waiting);
             while let Some(member) = self.members.iter().find(|member| has_timed_out(member)) {
                 let consumer = member.subscription.consumer;
-                cx.emit(Event::Evict, Some(consumer), self.generation, 0);
+                cx.event(Event::Evict).peer(consumer).epoch(self.generation).emit();
                 self.on_leave(consumer, cx);
             }
         }
@@ -171,7 +171,7 @@ impl Coordinator {
         {
             self.generation += 1;
             self.enter(Phase::Syncing);
-            cx.emit(Event::Generation, None, self.generation, 0);
+            cx.event(Event::Generation).epoch(self.generation).emit();
             (0..self.members.len()).for_each(|place| self.send_joined(place, cx));
             if self.members.is_empty() {
                 self.save_generation(&[]);
@@ -261,7 +261,7 @@ impl Coordinator {
     fn on_commit(&mut self, from: NodeId, commit: Offset, cx: &mut Context) {
         let Offset { log, offset, generation } = commit;
         if self.config.is_on(Rule::CheckGeneration) && self.admit(from, generation, cx).is_none() {
-            return cx.emit(Event::Fence, Some(from), generation, offset);
+            return cx.event(Event::Fence).peer(from).epoch(generation).index(offset).emit();
         }
         // Kafka's connections keep a consumer's commits in order. Here they can overtake each other.
         let covers =
@@ -269,7 +269,7 @@ impl Coordinator {
         if !self.offsets.iter().any(covers) {
             self.set_offset(commit);
             self.unsaved.push(GroupRecord::Offset { generation, consumer: from, log, offset });
-            cx.emit(Event::CommitOffset, Some(from), generation, offset);
+            cx.event(Event::CommitOffset).peer(from).epoch(generation).index(offset).emit();
         }
         self.when_saved.push((from, Api::Committed { generation, log, offset }));
     }

@@ -56,11 +56,17 @@ impl Leader {
             // With too few in-sync replicas there is no answer, and the producer keeps retrying.
             Verdict::Append => return !broker.lacks_replicas(),
             Verdict::Duplicate(index) => {
-                cx.emit(Event::Deduplicate, Some(stamp.producer), 0, stamp.sequence.into());
+                cx.event(Event::Deduplicate)
+                    .peer(stamp.producer)
+                    .index(stamp.sequence.into())
+                    .emit();
                 self.acknowledge(stamp, index, broker, cx);
             }
             Verdict::Reject => {
-                cx.emit(Event::OutOfOrder, Some(stamp.producer), 0, stamp.sequence.into());
+                cx.event(Event::OutOfOrder)
+                    .peer(stamp.producer)
+                    .index(stamp.sequence.into())
+                    .emit();
                 let rejection = Api::OutOfOrder { log: self.log, stamp };
                 cx.send(stamp.producer, Message::Api(rejection), WriteId::NONE);
             }

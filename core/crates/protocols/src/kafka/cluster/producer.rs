@@ -215,7 +215,7 @@ impl Producer {
         let queue = &mut self.queues[place];
         queue.timeouts += 1;
         if queue.timeouts < policy.tries {
-            cx.emit(Event::Resend, self.routes.leader(log), 0, 0);
+            cx.event(Event::Resend).peer(self.routes.leader(log)).emit();
             cx.set_timer(Timer::Resend(log), policy.retry_us);
             return self.resend(log, cx);
         }

@@ -157,7 +157,7 @@ impl Server {
             });
             let is_new = !records.clone().any(|stored| matches!(stored, Stored::Record(_)));
             if is_new && cx.id() == CONTROLLER && self.config.is_partitioned() {
-                cx.emit(Event::Create, None, 0, 0);
+                cx.event(Event::Create).emit();
             }
             let (mut booted, mut effects) = (Err(BootError("")), Vec::new());
             let config = &self.config.replication;

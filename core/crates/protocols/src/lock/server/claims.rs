@@ -71,7 +71,7 @@ impl Server {
                     _ => true,
                 };
                 if won {
-                    cx.emit(Event::Claim, Some(client), 0, 0);
+                    cx.event(Event::Claim).peer(client).emit();
                 }
                 Told::Claimed(turn, won)
             }

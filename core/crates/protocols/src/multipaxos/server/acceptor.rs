@@ -24,7 +24,7 @@ impl Server {
             return;
         }
         if self.is_bound(from, cx) {
-            cx.emit(Event::LeaseHeld, Some(from), ballot.0, 0);
+            cx.event(Event::LeaseHeld).peer(from).epoch(ballot.0).emit();
             return;
         }
         if ballot > self.promised {
@@ -36,7 +36,7 @@ impl Server {
                 self.reset_patience(cx);
             }
         }
-        cx.emit(Event::Promise, Some(from), ballot.0, 0);
+        cx.event(Event::Promise).peer(from).epoch(ballot.0).emit();
         let votes = self.log.votes_from(first).collect();
         let writes = self.log.iter_from(first).map(|slot| slot.write).max();
         let after = self.promise_write.max(writes.unwrap_or(WriteId::NONE));
@@ -128,7 +128,7 @@ impl Server {
 
     /// "It should probably inform the proposer" (§2.5).
     fn refuse(&mut self, from: NodeId, ballot: Ballot, cx: &mut Context) {
-        cx.emit(Event::Refuse, Some(from), ballot.0, 0);
+        cx.event(Event::Refuse).peer(from).epoch(ballot.0).emit();
         self.send(from, Message::Nack(ballot, self.promised), self.promise_write, cx);
     }
 }

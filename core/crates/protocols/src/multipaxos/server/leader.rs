@@ -27,7 +27,7 @@ impl Server {
         self.role = Role::Preparing(Preparing { ballot, first, said });
         self.heard = self.heard.max(ballot);
         self.reset_patience(cx);
-        cx.emit(Event::Prepare, None, ballot.0, first);
+        cx.event(Event::Prepare).epoch(ballot.0).index(first).emit();
         // Its own acceptor first: that promise on disk keeps the number from being used again.
         self.handle(cx.id(), &Message::Prepare(ballot, first), cx);
         let after = self.promise_write;
@@ -74,14 +74,14 @@ impl Server {
             leases_us: alloc::vec![0; usize::from(cx.servers())],
         });
         cx.cancel_timer(Timer::Election);
-        cx.emit(Event::Leader, None, ballot.0, last);
+        cx.event(Event::Leader).epoch(ballot.0).index(last).emit();
         let values: Vec<Value> = (first..=last)
             .map(|slot| {
                 let known = self.log.get(slot).is_some_and(|slot| slot.accepted.is_some());
                 let reported = self.reported_value(slot, &reports);
                 let value = reported.filter(|_| known || rules.is_on(Rule::NoOpInGaps));
                 let event = if value.is_some() { Event::TakeOver } else { Event::NoOp };
-                cx.emit(event, None, ballot.0, slot);
+                cx.event(event).epoch(ballot.0).index(slot).emit();
                 value.unwrap_or(Value::NoOp)
             })
             .collect();
@@ -149,10 +149,10 @@ impl Server {
             }
         }
         for (slot, value) in chosen {
-            cx.emit(Event::Chosen, None, own.0, slot);
+            cx.event(Event::Chosen).epoch(own.0).index(slot).emit();
             self.log.choose(slot, own, &value);
             if slot > self.log.prefix() {
-                cx.emit(Event::Gap, None, own.0, slot);
+                cx.event(Event::Gap).epoch(own.0).index(slot).emit();
             }
             self.execute_from(slot, cx);
         }
@@ -243,7 +243,7 @@ impl Server {
     }
 
     pub(super) fn step_down(&mut self, cx: &mut Context) {
-        cx.emit(Event::StepDown, None, self.promised.0, 0);
+        cx.event(Event::StepDown).epoch(self.promised.0).emit();
         cx.cancel_timer(Timer::Heartbeat);
         self.role = Role::Follower(None);
         self.reset_patience(cx);

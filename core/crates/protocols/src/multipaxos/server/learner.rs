@@ -45,7 +45,7 @@ impl Server {
     fn ask_for(&mut self, from: NodeId, cx: &mut Context) {
         let first = self.log.prefix() + 1;
         self.ask_again_us = cx.now_us() + self.config.heartbeat_us;
-        cx.emit(Event::Missing, Some(from), 0, first);
+        cx.event(Event::Missing).peer(from).index(first).emit();
         self.send(from, Message::Missing(first), WriteId::NONE, cx);
     }
 
@@ -158,7 +158,7 @@ impl Server {
             return;
         }
         if self.machine.only_reads(command) && self.holds_lease(cx) {
-            cx.emit(Event::LeaseRead, None, ballot.0, self.applied);
+            cx.event(Event::LeaseRead).epoch(ballot.0).index(self.applied).emit();
             cx.read_at(self.applied, id);
             let answer = self.machine.clone().apply(command);
             cx.send(id.client, Message::Reply(id, ClientReply::Result(answer)), WriteId::NONE);
@@ -170,7 +170,7 @@ impl Server {
         if let Role::Leader(leading) = &mut self.role {
             leading.next += 1;
         }
-        cx.emit(Event::Propose, None, ballot.0, next);
+        cx.event(Event::Propose).epoch(ballot.0).index(next).emit();
         let values: Vec<Value> = alloc::vec![Value::Command(id, command.clone())];
         self.propose(next, &values, cx);
     }

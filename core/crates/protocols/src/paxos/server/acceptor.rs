@@ -23,7 +23,7 @@ impl Server {
                 self.promise_write = cx.write(Record::Promised(ballot));
             }
         }
-        cx.emit(Event::Promise, Some(from), ballot.0, 0);
+        cx.event(Event::Promise).peer(from).epoch(ballot.0).emit();
         let promise = Message::Promise(ballot, self.accepted.clone());
         self.send(from, promise, self.promise_write.max(self.accept_write), cx);
     }
@@ -54,7 +54,7 @@ impl Server {
         if rules.is_on(Rule::AcceptIsAPromise) && ballot > self.promised {
             self.promised = ballot;
         }
-        cx.emit(Event::Accept, Some(from), ballot.0, 1);
+        cx.event(Event::Accept).peer(from).epoch(ballot.0).index(1).emit();
         self.send(from, Message::Accepted(ballot, value.clone()), self.accept_write, cx);
     }
 
@@ -62,7 +62,7 @@ impl Server {
     /// prepare request with a higher number, then it should probably inform the proposer"
     /// (§2.5).
     fn refuse(&mut self, from: NodeId, ballot: Ballot, cx: &mut Context) {
-        cx.emit(Event::Refuse, Some(from), ballot.0, 0);
+        cx.event(Event::Refuse).peer(from).epoch(ballot.0).emit();
         // It promises nothing: it need not wait for the disk.
         self.send(from, Message::Nack(ballot, self.promised), WriteId::NONE, cx);
     }

@@ -22,7 +22,7 @@ impl Server {
         let said = alloc::vec![None; usize::from(cx.servers())];
         self.attempt = Attempt::Preparing(ballot, said, 0);
         cx.set_timer(Timer::Round, self.config.round_us);
-        cx.emit(Event::Prepare, None, ballot.0, 0);
+        cx.event(Event::Prepare).epoch(ballot.0).emit();
         for node in (0..cx.servers()).map(NodeId) {
             self.send(node, Message::Prepare(ballot), self.tried_write, cx);
         }
@@ -78,7 +78,7 @@ impl Server {
             value.text = altered_value(&value.text);
         }
         let event = if bound { Event::TakeOver } else { Event::Propose };
-        cx.emit(event, None, own.0, 1);
+        cx.event(event).epoch(own.0).index(1).emit();
         self.attempt = Attempt::Proposing(own, value.clone());
         for node in (0..cx.servers()).map(NodeId) {
             self.send(node, Message::Accept(own, value.clone()), self.tried_write, cx);
@@ -113,7 +113,7 @@ impl Server {
         if ballot != own {
             return;
         }
-        cx.emit(Event::Abandon, None, own.0, 0);
+        cx.event(Event::Abandon).epoch(own.0).emit();
         self.attempt = Attempt::None;
         let (low_us, high_us) = self.config.back_off_us;
         let delay_us = cx.random(low_us, high_us);

@@ -14,7 +14,7 @@ impl Replica {
     /// signs.
     pub(super) fn take_checkpoint(&mut self, cx: &mut Context<Node>) {
         let snapshot = Rc::new(self.state.clone());
-        cx.emit(Event::Checkpoint, None, self.log.view, snapshot.sequence);
+        cx.event(Event::Checkpoint).epoch(self.log.view).index(snapshot.sequence).emit();
         self.store(Record::Checkpoint(snapshot.clone()), cx);
         self.vote_for_checkpoint(&snapshot, cx);
     }
@@ -53,7 +53,7 @@ impl Replica {
         self.log.checkpoints.retain(|snapshot| snapshot.sequence >= proof.sequence);
         self.checkpoint_votes.retain(|vote| vote.sequence > proof.sequence);
         self.log.stable = proof.clone();
-        cx.emit(Event::Stable, None, self.log.view, proof.sequence);
+        cx.event(Event::Stable).epoch(self.log.view).index(proof.sequence).emit();
         let before = cx.written();
         let compacted = cx.write(Record::Compacted(Rc::new(self.log.clone())));
         cx.compact(before, compacted);
@@ -78,7 +78,7 @@ impl Replica {
             return self.reject(from, sequence, cx);
         }
         if is_needed {
-            cx.emit(Event::Install, Some(from), self.log.view, sequence);
+            cx.event(Event::Install).peer(from).epoch(self.log.view).index(sequence).emit();
             self.state = Snapshot::clone(snapshot);
             self.store(Record::Checkpoint(snapshot.clone()), cx);
             self.stop_waiting(None, cx);

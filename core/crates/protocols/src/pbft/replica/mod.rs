@@ -135,7 +135,7 @@ impl Actor<Node> for Replica {
     fn on_command(&mut self, command: u8, _: &[u64], cx: &mut Context<Node>) {
         let Some(command) = Admin::at(command) else { return };
         if self.log.manner.is_none() {
-            cx.emit(Event::Betray, None, self.log.view, 0);
+            cx.event(Event::Betray).epoch(self.log.view).emit();
         }
         self.store(Record::Traitor(command.manner()), cx);
     }
@@ -222,7 +222,7 @@ impl Replica {
     }
 
     fn reject(&self, from: NodeId, sequence: u64, cx: &mut Context<Node>) {
-        cx.emit(Event::Reject, Some(from), self.log.view, sequence);
+        cx.event(Event::Reject).peer(from).epoch(self.log.view).index(sequence).emit();
     }
 
     /// After a restart, signs again what the log shows that it has voted for.

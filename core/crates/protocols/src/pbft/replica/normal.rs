@@ -64,7 +64,7 @@ impl Replica {
                 return;
             }
             let pre_prepare = PrePrepare::new(self.log.view, sequence, Some(request), cx);
-            cx.emit(Event::PrePrepare, None, self.log.view, sequence);
+            cx.event(Event::PrePrepare).epoch(self.log.view).index(sequence).emit();
             self.store(Record::Accepted(pre_prepare.clone()), cx);
             self.multicast(&Message::PrePrepare(pre_prepare), cx);
             self.cast_vote(Kind::Prepare, sequence, cx);
@@ -93,7 +93,7 @@ impl Replica {
                 self.early.push(pre_prepare.clone());
             }
         } else if self.log.pre_prepare(sequence).is_none() {
-            cx.emit(Event::Prepare, None, view, sequence);
+            cx.event(Event::Prepare).epoch(view).index(sequence).emit();
             self.store(Record::Accepted(pre_prepare.clone()), cx);
             self.cast_vote(Kind::Prepare, sequence, cx);
             if let Some(request) = &pre_prepare.request {
@@ -166,14 +166,14 @@ impl Replica {
             let prepares: Vec<_> = matching(&tally.prepares, accepted.digest).collect();
             if prepares.len() + 1 >= quorum {
                 let prepared = Prepared { pre_prepare: accepted.clone(), prepares };
-                cx.emit(Event::Prepared, None, view, sequence);
+                cx.event(Event::Prepared).epoch(view).index(sequence).emit();
                 self.store(Record::Prepared(Rc::new(prepared)), cx);
                 self.cast_vote(Kind::Commit, sequence, cx);
             }
         } else if matching(&tally.commits, accepted.digest).count() >= quorum
             || !self.config.rules.is_on(Rule::CommitPhase)
         {
-            cx.emit(Event::Commit, None, view, sequence);
+            cx.event(Event::Commit).epoch(view).index(sequence).emit();
             if let Some(tally) = self.tally_mut(sequence) {
                 tally.is_committed = true;
             }
@@ -206,7 +206,7 @@ impl Replica {
             Some(last) => *last = (id, answer),
             None => self.state.replies.push((id, answer)),
         }
-        cx.emit(Event::Execute, None, self.log.view, self.state.sequence);
+        cx.event(Event::Execute).epoch(self.log.view).index(self.state.sequence).emit();
         self.reply(id, cx);
         self.stop_waiting(Some(id.client), cx);
     }

@@ -46,7 +46,7 @@ impl Replica {
     /// Asks for missing messages, and repeats those that nobody would know to ask for.
     pub(super) fn send_status(&mut self, cx: &mut Context<Node>) {
         (self.is_resend_timer_set, self.is_behind) = (false, false);
-        cx.emit(Event::Resend, None, self.log.view, self.state.sequence);
+        cx.event(Event::Resend).epoch(self.log.view).index(self.state.sequence).emit();
         let status = Status {
             view: self.log.view,
             is_active: self.log.is_active,

@@ -123,6 +123,6 @@ impl Replica {
 }
 
 fn lie(to: NodeId, message: Message, cx: &mut Context<Node>) {
-    cx.emit(Event::Lie, Some(to), message.epoch(), message.number());
+    cx.event(Event::Lie).peer(to).epoch(message.epoch()).index(message.number()).emit();
     traitor::send(to, message, cx);
 }

@@ -65,7 +65,7 @@ impl Replica {
 
     /// §4.4: from now on the replica takes no part in earlier views.
     fn start_view_change(&mut self, view: u64, cx: &mut Context<Node>) {
-        cx.emit(Event::ViewChange, None, view, 0);
+        cx.event(Event::ViewChange).epoch(view).emit();
         self.store(Record::ViewChange(view), cx);
         self.tallies.clear();
         self.early.clear();
@@ -136,7 +136,10 @@ impl Replica {
             PrePrepare::new(view, sequence, old.and_then(|old| old.request.clone()), cx)
         };
         let pre_prepares: Vec<_> = carried_over(&changes).into_iter().map(propose).collect();
-        cx.emit(Event::NewView, None, view, pre_prepares.last().map_or(0, |it| it.sequence));
+        cx.event(Event::NewView)
+            .epoch(view)
+            .index(pre_prepares.last().map_or(0, |it| it.sequence))
+            .emit();
         let new_view = NewView::new(view, changes, pre_prepares, cx);
         self.enter_view(&new_view, cx);
         self.multicast(&Message::NewView(new_view), cx);
@@ -155,7 +158,7 @@ impl Replica {
         if !new_view.is_valid(&self.config) {
             return self.reject(from, 0, cx);
         }
-        cx.emit(Event::EnterView, None, new_view.view, 0);
+        cx.event(Event::EnterView).epoch(new_view.view).emit();
         self.enter_view(new_view, cx);
     }
 

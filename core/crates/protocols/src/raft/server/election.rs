@@ -27,7 +27,7 @@ impl<M: Replicated> Server<M> {
 
     /// All ends that only a leader does.
     fn step_down(&mut self, cx: &mut Context<M>) {
-        cx.emit(Event::StepDown, None, self.current_term, 0);
+        cx.event(Event::StepDown).epoch(self.current_term).emit();
         cx.cancel_timer(Timer::Heartbeat);
         if self.config.check_quorum {
             cx.cancel_timer(Timer::Quorum);
@@ -71,7 +71,7 @@ impl<M: Replicated> Server<M> {
         let Message::RequestVote(request) = message else { return false };
         let ignores = request.term > self.current_term && self.keeps_its_vote(request, cx);
         if ignores {
-            cx.emit(Event::Ignore, Some(from), self.current_term, 0);
+            cx.event(Event::Ignore).peer(from).epoch(self.current_term).emit();
         }
         ignores
     }
@@ -119,7 +119,7 @@ impl<M: Replicated> Server<M> {
         let mut said = alloc::vec![None; usize::from(cx.servers())];
         said[cx.id().index()] = Some(true);
         self.role = Role::PreCandidate { said: PerNode(said) };
-        cx.emit(Event::PreVote, None, self.current_term, 0);
+        cx.event(Event::PreVote).epoch(self.current_term).emit();
         let request = RequestVote { term: self.current_term + 1, ..self.request_vote(false) };
         let after = self.after(self.state_write);
         for peer in self.peers(cx) {
@@ -174,7 +174,7 @@ impl<M: Replicated> Server<M> {
         if due_us > now_us {
             cx.set_timer(Timer::Quorum, due_us - now_us);
         } else {
-            cx.emit(Event::NoQuorum, None, self.current_term, 0);
+            cx.event(Event::NoQuorum).epoch(self.current_term).emit();
             self.become_follower(None, cx);
         }
     }
@@ -190,7 +190,7 @@ impl<M: Replicated> Server<M> {
         self.leader = None;
         let said = PerNode(alloc::vec![None; usize::from(cx.servers())]);
         self.role = Role::Candidate { said, votes: 0 };
-        cx.emit(Event::Election, None, self.current_term, 0);
+        cx.event(Event::Election).epoch(self.current_term).emit();
         let request = self.request_vote(transfer);
         let after = self.after(self.state_write);
         for peer in self.peers(cx) {
@@ -232,7 +232,7 @@ impl<M: Replicated> Server<M> {
                 self.vote_for(from, cx);
             }
             self.reset_election_timer(cx);
-            cx.emit(Event::Vote, Some(from), self.current_term, 0);
+            cx.event(Event::Vote).peer(from).epoch(self.current_term).emit();
         }
         let after = self.after(self.state_write);
         cx.send(from, Message::Vote(Vote { term: self.current_term, granted }), after);

@@ -206,7 +206,7 @@ impl<M: Replicated> Server<M> {
     /// Catches up who is new, then appends the configuration.
     fn begin_change(&mut self, to: Configuration, cx: &mut Context<M>) {
         if self.is_busy() {
-            cx.emit(Event::Busy, None, self.current_term, self.configuration_index());
+            cx.event(Event::Busy).epoch(self.current_term).index(self.configuration_index()).emit();
             return;
         }
         let now = self.configuration();
@@ -216,7 +216,7 @@ impl<M: Replicated> Server<M> {
         let (round_end, round_us) = (self.log.last_index(), cx.now_us());
         self.change = Some(Box::new(Change { to, joining, round_end, round_us, rounds: 1 }));
         for server in fresh {
-            cx.emit(Event::CatchUp, Some(server), self.current_term, round_end);
+            cx.event(Event::CatchUp).peer(server).epoch(self.current_term).index(round_end).emit();
             self.begin_with(server, cx);
         }
         self.advance_change(cx);
@@ -261,7 +261,10 @@ impl<M: Replicated> Server<M> {
         } else if committed && !self.configuration().votes(cx.id()) {
             // "A leader that is removed from the configuration steps down once the C_new entry
             // is committed" (§4.2.2).
-            cx.emit(Event::Leave, None, self.current_term, self.configuration_index());
+            cx.event(Event::Leave)
+                .epoch(self.current_term)
+                .index(self.configuration_index())
+                .emit();
             self.become_follower(None, cx);
         } else if self.change.is_some()
             && !hands_over
@@ -327,7 +330,7 @@ impl<M: Replicated> Server<M> {
         let patience_us = u64::from(ROUNDS_MAX) * self.config.election_us.1;
         let late = cx.now_us() - change.round_us > patience_us;
         if late || change.rounds > ROUNDS_MAX {
-            cx.emit(Event::GiveUpChange, None, self.current_term, change.round_end);
+            cx.event(Event::GiveUpChange).epoch(self.current_term).index(change.round_end).emit();
             self.change = None;
         }
     }
@@ -340,7 +343,7 @@ impl<M: Replicated> Server<M> {
         let before = self.configuration().clone();
         let event = if to.joint.is_some() { Event::Joint } else { Event::Change };
         self.append_entry(Content::Configuration(Box::new(to.clone())), cx);
-        cx.emit(event, None, self.current_term, self.log.last_index());
+        cx.event(event).epoch(self.current_term).index(self.log.last_index()).emit();
         self.send_new_entries(cx);
         // Learners are added without a round before.
         for &server in to.learners.iter().filter(|&&server| !before.has(server)) {

@@ -189,7 +189,7 @@ impl<M: Replicated> Server<M> {
     fn answer_read(&mut self, id: RequestId, command: &M::Command, cx: &mut Context<M>) {
         let answer = self.machine.apply(command);
         cx.read_at(self.last_applied, id);
-        cx.emit(Event::Read, None, self.current_term, self.last_applied);
+        cx.event(Event::Read).epoch(self.current_term).index(self.last_applied).emit();
         cx.send(id.client, Message::Reply(id, ClientReply::Result(answer)), WriteId::NONE);
     }
 

@@ -30,7 +30,7 @@ impl<M: Replicated> Server<M> {
         self.role = Role::Leader(PerNode(alloc::vec![unknown; usize::from(cx.servers())]));
         self.leader = Some(cx.id());
         cx.cancel_timer(Timer::Election);
-        cx.emit(Event::Leader, None, self.current_term, self.log.last_index());
+        cx.event(Event::Leader).epoch(self.current_term).index(self.log.last_index()).emit();
         if self.config.check_quorum {
             cx.set_timer(Timer::Quorum, self.config.election_us.1);
         }
@@ -174,7 +174,7 @@ impl<M: Replicated> Server<M> {
             Some(newest) => *newest = id.number.max(*newest),
             None => _ = self.newest.insert(id.client.0, id.number),
         }
-        cx.emit(Event::Append, None, self.current_term, self.log.last_index());
+        cx.event(Event::Append).epoch(self.current_term).index(self.log.last_index()).emit();
         self.send_new_entries(cx);
         if !self.config.rules.is_on(Rule::SyncBeforeAck) {
             self.count_own_disk(cx); // else the disk says when it counts
@@ -245,7 +245,11 @@ impl<M: Replicated> Server<M> {
         //    prevLogTerm" (§5.3).
         let outcome = match self.conflict_before(append) {
             Some(refused) => {
-                cx.emit(Event::Refuse, Some(from), self.current_term, append.prev_index);
+                cx.event(Event::Refuse)
+                    .peer(from)
+                    .epoch(self.current_term)
+                    .index(append.prev_index)
+                    .emit();
                 refused
             }
             None => {
@@ -326,7 +330,7 @@ impl<M: Replicated> Server<M> {
     fn truncate_from(&mut self, index: u64, cx: &mut Context<M>) {
         let index = index.max(self.log.base() + 1);
         if index <= self.log.last_index() {
-            cx.emit(Event::Truncate, None, self.current_term, index);
+            cx.event(Event::Truncate).epoch(self.current_term).index(index).emit();
             self.cut(index);
             cx.write(Record::Truncate(index));
         }
@@ -443,7 +447,7 @@ impl<M: Replicated> Server<M> {
         self.ahead = Ahead::counted(all.iter().filter(|it| it.matched > index).count());
         if index > self.commit_index {
             self.commit_index = index;
-            cx.emit(Event::Commit, None, self.current_term, index);
+            cx.event(Event::Commit).epoch(self.current_term).index(index).emit();
             self.apply_committed(cx);
             self.advance_change(cx);
         }

@@ -60,7 +60,7 @@ impl<M: Replicated> Server<M> {
             configuration: self.configuration_for_snapshot(index, cx),
             items: items_of(&self.machine, with_sessions.then_some(&self.sessions)),
         });
-        cx.emit(Event::Snapshot, None, self.current_term, index);
+        cx.event(Event::Snapshot).epoch(self.current_term).index(index).emit();
         self.save_snapshot(&snapshot, self.log.slice(index + 1, usize::MAX), cx);
         self.snapshot = Some(snapshot);
         self.compaction = cx.written();
@@ -140,7 +140,11 @@ impl<M: Replicated> Server<M> {
         let Role::Leader(all) = &mut self.role else { return };
         let progress = &mut all[peer.index()];
         if progress.snapshot.is_none() {
-            cx.emit(Event::SendSnapshot, Some(peer), self.current_term, latest.last_index);
+            cx.event(Event::SendSnapshot)
+                .peer(peer)
+                .epoch(self.current_term)
+                .index(latest.last_index)
+                .emit();
         }
         let sending = progress.snapshot.get_or_insert(Sending { snapshot: latest, offset: 0 });
         let (snapshot, offset) = (sending.snapshot.clone(), sending.offset);
@@ -252,7 +256,7 @@ impl<M: Replicated> Server<M> {
     /// Rules 5 to 8.
     fn install(&mut self, snapshot: &Rc<Snapshot<M>>, cx: &mut Context<M>) {
         let (index, term) = (snapshot.last_index, snapshot.last_term);
-        cx.emit(Event::Install, self.leader, self.current_term, index);
+        cx.event(Event::Install).peer(self.leader).epoch(self.current_term).index(index).emit();
         // 6. "If existing log entry has same index and term as snapshot's last included entry,
         //    retain log entries following it and reply": here the machine is set as well, which
         //    says the same, because only a snapshot beyond the commit index gets here.

@@ -30,7 +30,7 @@ impl<M: Replicated> Server<M> {
             return;
         }
         self.transfer = Some(Transfer { target, told: false });
-        cx.emit(Event::Transfer, Some(target), self.current_term, 0);
+        cx.event(Event::Transfer).peer(target).epoch(self.current_term).emit();
         cx.set_timer(Timer::Transfer, self.config.election_us.1);
         self.hand_over(cx);
     }
@@ -50,7 +50,7 @@ impl<M: Replicated> Server<M> {
         if self.config.rules.is_on(Rule::TransferEndsLease) {
             self.reads.end_lease();
         }
-        cx.emit(Event::TimeoutNow, Some(target), self.current_term, 0);
+        cx.event(Event::TimeoutNow).peer(target).epoch(self.current_term).emit();
         let after = self.after(self.state_write);
         cx.send(target, Message::TimeoutNow(self.current_term), after);
     }
@@ -68,7 +68,7 @@ impl<M: Replicated> Server<M> {
     /// leader aborts the transfer and resumes accepting client requests."
     pub(super) fn abort_transfer(&mut self, cx: &mut Context<M>) {
         if let Some(transfer) = self.transfer.take() {
-            cx.emit(Event::Abort, Some(transfer.target), self.current_term, 0);
+            cx.event(Event::Abort).peer(transfer.target).epoch(self.current_term).emit();
             // A change of the configuration may have waited for it.
             self.advance_change(cx);
         }

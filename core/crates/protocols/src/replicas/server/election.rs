@@ -33,7 +33,7 @@ impl Server {
         self.store_term(self.term + 1, Some(cx.id()), cx);
         self.duty = Duty::Candidate(Vec::new());
         self.reset_election_timer(cx);
-        cx.emit(Event::Election, None, self.term, 0);
+        cx.event(Event::Election).epoch(self.term).emit();
         for peer in cx.peers() {
             send(peer, Message::VoteRequest { term: self.term, last: self.last() }, cx);
         }
@@ -59,7 +59,7 @@ impl Server {
         let progress = Progress { matched: 0, sent: self.log.last_index() };
         self.duty = Duty::Primary(alloc::vec![progress; usize::from(cx.servers())]);
         cx.cancel_timer(Timer::Election);
-        cx.emit(Event::Elected, None, self.term, 0);
+        cx.event(Event::Elected).epoch(self.term).emit();
         // Committing a no-op settles the fate of all writes of earlier terms.
         if self.term > 1 {
             self.push(Entry { epoch: self.term, command: None }, cx);

@@ -62,7 +62,7 @@ impl Server {
             self.push(entry.clone(), cx);
         }
         if self.last() != before {
-            cx.emit(Event::Copy, Some(from), term, index);
+            cx.event(Event::Copy).peer(from).epoch(term).index(index).emit();
         }
         self.commit_upto(append.commit.min(index), cx);
         send(from, Message::Appended { term, is_match: true, index }, cx);
@@ -70,7 +70,7 @@ impl Server {
 
     /// Discards the log from `index` on, and rebuilds the data from the committed snapshot.
     fn roll_back(&mut self, index: u64, cx: &mut Context<Node>) {
-        cx.emit(Event::Rollback, None, self.term, index);
+        cx.event(Event::Rollback).epoch(self.term).index(index).emit();
         cx.write(Record::Rollback(index));
         self.log.truncate_from(index);
         self.local = self.committed.clone();
@@ -115,7 +115,7 @@ impl Server {
     fn commit_upto(&mut self, index: u64, cx: &mut Context<Node>) {
         if index > self.commit() {
             self.committed.advance(&self.log, index);
-            cx.emit(Event::Commit, None, self.term, index);
+            cx.event(Event::Commit).epoch(self.term).index(index).emit();
         }
     }
 }

@@ -27,7 +27,7 @@ impl Server {
         }
         self.waiting.retain(|it| it.id.client != client);
         if self.serve(request, cx) == Some(Obstacle::Behind) {
-            cx.emit(Event::Wait, Some(client), self.term, request.token.index());
+            cx.event(Event::Wait).peer(client).epoch(self.term).index(request.token.index()).emit();
         }
     }
 
@@ -47,7 +47,11 @@ impl Server {
         match served {
             Ok(()) => {}
             Err(Obstacle::RolledBack(position)) => {
-                cx.emit(Event::Refuse, Some(id.client), position.term, position.index);
+                cx.event(Event::Refuse)
+                    .peer(id.client)
+                    .epoch(position.term)
+                    .index(position.index)
+                    .emit();
                 send(id.client, Message::Refusal { id }, cx);
             }
             Err(Obstacle::Behind | Obstacle::Uncommitted) => self.waiting.push(request.clone()),
@@ -89,7 +93,7 @@ impl Server {
         let write = self.write_at(position.index);
         let answer = Answer::Value(write.map(|(_, value)| value.clone()));
         let (id, version) = (request.id, write.map(|(writer, _)| Version { position, writer }));
-        cx.emit(Event::Read, Some(id.client), self.term, snapshot.index);
+        cx.event(Event::Read).peer(id.client).epoch(self.term).index(snapshot.index).emit();
         cx.placed(position.term, position.index, id);
         send(id.client, Message::Reply { id, answer, version }, cx);
         Ok(())
@@ -137,7 +141,7 @@ impl Server {
         let command = Some((request.id, request.command.clone()));
         self.push(Entry { epoch: self.term, command }, cx);
         let index = self.log.last_index();
-        cx.emit(Event::Write, Some(request.id.client), self.term, index);
+        cx.event(Event::Write).peer(request.id.client).epoch(self.term).index(index).emit();
         cx.placed(self.term, index, request.id);
         self.replicate(cx);
         Ok(index)

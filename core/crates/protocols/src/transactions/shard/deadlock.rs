@@ -172,13 +172,13 @@ impl Shard {
         if next.id == sender.id {
             self.suspect(path, cx);
         } else if next.is_older_than(sender) || !self.config.rules.is_on(Rule::YoungestIsVictim) {
-            cx.emit(Event::Probe, None, sender.id, 0);
+            cx.event(Event::Probe).epoch(sender.id).emit();
             self.outbox.push((next.client, Message::Probe { round, path }));
         }
     }
 
     fn suspect(&mut self, cycle: Vec<Edge>, cx: &mut Context<Node>) {
-        cx.emit(Event::Suspect, None, cycle[0].waiter.id, 0);
+        cx.event(Event::Suspect).epoch(cycle[0].waiter.id).emit();
         let mut confirmed = Vec::new();
         if !self.config.rules.is_on(Rule::ConfirmCycles) {
             confirmed.extend(cycle.iter().map(|edge| edge.ticket.shard));
@@ -190,7 +190,7 @@ impl Shard {
     pub fn on_confirm(&mut self, cycle: &[Edge], confirmed: &[NodeId], cx: &mut Context<Node>) {
         let (Some(&victim), edges) = (cycle.first(), self.visible_edges()) else { return };
         if cycle.iter().any(|edge| edge.ticket.shard == cx.id() && !edges.contains(edge)) {
-            cx.emit(Event::Dismiss, None, victim.waiter.id, 0);
+            cx.event(Event::Dismiss).epoch(victim.waiter.id).emit();
             if self.config.strategy == Strategy::Central {
                 self.report();
             }

@@ -57,18 +57,18 @@ impl Server {
     /// server whose disk hangs stays out of the election, and cannot win it again and again.
     pub(super) fn look_for_leader(&mut self, cx: &mut Context) {
         if self.is_elected() {
-            cx.emit(Event::StepDown, None, self.log.current_epoch, 0);
+            cx.event(Event::StepDown).epoch(self.log.current_epoch).emit();
             cx.cancel_timer(Timer::Heartbeat);
         }
         self.waiting.clear();
         if self.epoch_write.is_some() || self.is_elected() && self.is_disk_slow {
             self.role = Role::Blocked;
             self.schedule_return(cx);
-            return cx.emit(Event::Blocked, None, self.log.accepted_epoch, 0);
+            return cx.event(Event::Blocked).epoch(self.log.accepted_epoch).emit();
         }
         self.role = Role::Looking(Looking::new(cx.servers()));
         self.round += 1;
-        cx.emit(Event::Election, None, self.log.current_epoch, 0);
+        cx.event(Event::Election).epoch(self.log.current_epoch).emit();
         self.cast(self.own_vote(cx), cx);
         self.count_votes(cx);
     }
@@ -109,7 +109,7 @@ impl Server {
         cx.cancel_timer(Timer::Finalize);
         self.vote = vote;
         if vote.leader != cx.id() {
-            cx.emit(Event::Vote, Some(vote.leader), self.log.current_epoch, 0);
+            cx.event(Event::Vote).peer(vote.leader).epoch(self.log.current_epoch).emit();
         }
         self.send_notifications(cx);
     }

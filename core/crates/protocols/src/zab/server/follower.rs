@@ -32,7 +32,7 @@ impl Server {
             transfer: None,
             is_synced: false,
         });
-        cx.emit(Event::Follow, Some(self.vote.leader), self.log.current_epoch, 0);
+        cx.event(Event::Follow).peer(self.vote.leader).epoch(self.log.current_epoch).emit();
         self.send_to_leader(Packet::FollowerInfo(self.log.accepted_epoch), WriteId::NONE, cx);
         self.reset_timeout(cx);
     }
@@ -99,7 +99,7 @@ impl Server {
         let is_promise = epoch > self.log.accepted_epoch;
         if is_promise {
             self.write(Record::AcceptedEpoch(epoch), cx);
-            cx.emit(Event::AcceptEpoch, Some(self.vote.leader), epoch, 0);
+            cx.event(Event::AcceptEpoch).peer(self.vote.leader).epoch(epoch).emit();
         }
         let reports_log = self.config.rules.is_on(Rule::ReportLog);
         let last = if reports_log { self.log.last_zxid() } else { self.database.zxid };
@@ -121,7 +121,7 @@ impl Server {
     /// then reply with ACKLD.
     fn on_new_leader(&mut self, cx: &mut Context) {
         let write = self.adopt_history(cx);
-        cx.emit(Event::Synced, Some(self.vote.leader), self.log.current_epoch, 0);
+        cx.event(Event::Synced).peer(self.vote.leader).epoch(self.log.current_epoch).emit();
         self.acknowledge(Packet::AckLeader, write, cx);
     }
 
@@ -146,7 +146,7 @@ impl Server {
         let Role::Following(following) = &mut self.role else { return };
         following.phase = Phase::Broadcast;
         self.on_commit(committed, cx);
-        cx.emit(Event::Serve, Some(self.vote.leader), self.log.current_epoch, 0);
+        cx.event(Event::Serve).peer(self.vote.leader).epoch(self.log.current_epoch).emit();
     }
 
     /// FollowerProcessPROPOSE: the follower appends the transaction and acknowledges it. The

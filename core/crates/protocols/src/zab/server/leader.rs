@@ -82,7 +82,7 @@ impl Server {
             unsynced: Vec::new(),
             own_ack: None,
         });
-        cx.emit(Event::Elected, None, self.log.current_epoch, 0);
+        cx.event(Event::Elected).epoch(self.log.current_epoch).emit();
         self.reset_timeout(cx);
         self.choose_epoch(cx);
     }
@@ -159,7 +159,7 @@ impl Server {
         let epoch =
             leading.learners.iter().map(accepted).fold(self.log.accepted_epoch, u64::max) + 1;
         let write = self.write(Record::AcceptedEpoch(epoch), cx);
-        cx.emit(Event::NewEpoch, None, epoch, 0);
+        cx.event(Event::NewEpoch).epoch(epoch).emit();
         let Role::Leading(leading) = &mut self.role else { return };
         (leading.epoch, leading.next) = (epoch, Zxid { epoch, counter: 1 });
         for learner in &mut leading.learners {
@@ -215,7 +215,7 @@ impl Server {
                 Transfer::Snap(..) => Event::Snap,
             };
             let count = transfer.txns().len() as u64;
-            cx.emit(event, Some(learner.connection.peer), leading.epoch, count);
+            cx.event(event).peer(learner.connection.peer).epoch(leading.epoch).index(count).emit();
             let mut packets = [Packet::Transfer(transfer), Packet::NewLeader];
             if !self.config.rules.is_on(Rule::HistoryBeforeNewLeader) {
                 packets.reverse();
@@ -260,7 +260,7 @@ impl Server {
                 learner.heard_us = cx.now_us();
             }
         }
-        cx.emit(Event::Leader, None, leading.epoch, 0);
+        cx.event(Event::Leader).epoch(leading.epoch).emit();
         cx.cancel_timer(Timer::Election);
         cx.set_timer(Timer::Heartbeat, self.config.heartbeat_us);
         self.deliver_up_to(last, cx);
@@ -277,14 +277,14 @@ impl Server {
         let zxid = leading.next;
         leading.next.counter += 1;
         if leading.next.counter == 1 << self.config.counter_bits {
-            cx.emit(Event::Rollover, None, leading.epoch, 0);
+            cx.event(Event::Rollover).epoch(leading.epoch).emit();
             if self.config.rules.is_on(Rule::NewEpochOnRollover) {
                 return self.look_for_leader(cx);
             }
             leading.next = Zxid { epoch: zxid.epoch + 1, counter: 0 };
         }
         let txn = Rc::new(Txn { zxid, change });
-        cx.emit(Event::Propose, None, zxid.epoch, zxid.counter);
+        cx.event(Event::Propose).epoch(zxid.epoch).index(zxid.counter).emit();
         leading.broadcast(&Packet::Proposal(txn.clone()), cx);
         self.write_own(Record::Txn(txn), cx);
     }
@@ -324,7 +324,7 @@ impl Server {
             && let Some(zxid) = self.log.get(self.database.index + 1).map(|txn| txn.zxid)
             && is_quorum(leading.acks().filter(|acked| *acked >= zxid).count(), cx)
         {
-            cx.emit(Event::Commit, None, zxid.epoch, zxid.counter);
+            cx.event(Event::Commit).epoch(zxid.epoch).index(zxid.counter).emit();
             leading.broadcast(&Packet::Commit(zxid), cx);
             self.deliver_up_to(zxid, cx);
         }
