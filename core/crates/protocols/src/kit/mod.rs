@@ -20,7 +20,7 @@
 //! |---|---|---|
 //! | Kinds of node | [`nodes!`] | Implement [`Actor`] for each; [`Client`] is ready-made |
 //! | Messages | [`messages!`], or [`message_kinds!`] if variants and kinds differ | `Kind::of(&message)` |
-//! | Events | [`events!`] | `cx.emit(Event::Vote, peer, term, index)` |
+//! | Events | [`events!`] | `cx.event(Event::Vote).peer(node).epoch(term).emit()` |
 //! | Node states | [`states!`] | `State::Leader.in_epoch(term)` |
 //! | Checks | [`checks!`] | `Invariant::OneLeader.violated_at(node, statement)` |
 //! | Bugs | [`rules!`] | `config.rules.is_on(Rule::VoteOnDisk)` |
@@ -243,7 +243,7 @@ pub use config::{
     FirstServers, Param, Sample, Scale, Setting, Settings, choice, client_timeout, client_tries,
     count, duration, duration_range, ms, secs, switch,
 };
-pub use helpers::{Emit, Fields, exponential, replay, server_name};
+pub use helpers::{Emit, EventBuilder, Fields, exponential, replay, server_name};
 pub use rules::{Rules, bug};
 pub use services::Services;
 pub use table::{Declared, Synchrony, command, invariant, operation, state};
