@@ -132,3 +132,10 @@ pub(crate) fn verdict_on(formal: &str, text: &str) -> String {
     let verdict = verdicts.iter().find(|it| it.formal == formal).expect("a listed check");
     alloc::format!("{}: {}", verdict.status().word(), verdict.reason())
 }
+
+/// The explanation of each violation in a scenario, in order.
+pub(crate) fn explanations(scenario: &str) -> Vec<String> {
+    let run = play(scenario);
+    let explain = |it| run.world().members.explain(it, run.events(), run.names()).sentence;
+    run.violations().iter().map(explain).collect()
+}

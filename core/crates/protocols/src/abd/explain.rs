@@ -1,27 +1,27 @@
 //! Explains a violation from the trace: a skipped write-back, a reused tag, or the rule at stake.
 
 use super::declare::{Event, Invariant};
-use crate::common::lead_up::{LeadUp, rule, since, time};
+use crate::common::evidence::{Evidence, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;
 
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let past = LeadUp::of(violation, trace, names);
+    let evidence = Evidence::new(violation, trace, names);
     match Invariant::at(violation.check) {
-        Some(Invariant::Durability) => skipped_write_back(past).unwrap_or_else(|| {
-            rule(
+        Some(Invariant::Durability) => skipped_write_back(evidence).unwrap_or_else(|| {
+            rule_only(
                 "An operation may only finish once more than half of the replicas have its value \
                  on disk. Otherwise a later read can ask a majority that lacks the value.",
             )
         }),
-        Some(Invariant::Linearizable) => skipped_write_back(past).unwrap_or_else(|| {
-            rule(
+        Some(Invariant::Linearizable) => skipped_write_back(evidence).unwrap_or_else(|| {
+            rule_only(
                 "The register is linearizable only if every operation learns the highest tag that \
                  a majority has stored, and every write gets a new, higher tag.",
             )
         }),
-        Some(Invariant::OneValue) => reused_tag(past, violation.epoch).unwrap_or_default(),
-        Some(Invariant::Monotonic) => rule(
+        Some(Invariant::OneValue) => reused_tag(evidence, violation.epoch).unwrap_or_default(),
+        Some(Invariant::Monotonic) => rule_only(
             "Clients count on a replica to keep the value that it has acknowledged until one with \
              a higher tag arrives. Otherwise a completed write may no longer be on a majority.",
         ),
@@ -30,9 +30,9 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
 }
 
 /// The first read that returned a value without a second phase.
-fn skipped_write_back(past: LeadUp) -> Option<Cause> {
+fn skipped_write_back(evidence: Evidence) -> Option<Cause> {
     let mut updating: Vec<NodeId> = Vec::new();
-    let read = past.events.iter().find(|event| match Event::of(event) {
+    let read = evidence.events.iter().find(|event| match Event::of(event) {
         Some(Event::Choose | Event::WriteBack) => {
             updating.push(event.node);
             false
@@ -50,26 +50,26 @@ fn skipped_write_back(past: LeadUp) -> Option<Cause> {
         format!(
             "{} returned a value at {} without writing it back to a majority. When reads skip \
              that step, a later read can ask a majority that lacks the value.",
-            past.name(read.node),
+            evidence.name(read.node),
             time(read)
         ),
     ))
 }
 
-fn reused_tag(past: LeadUp, number: u64) -> Option<Cause> {
+fn reused_tag(evidence: Evidence, number: u64) -> Option<Cause> {
     let chooses = |event: &TraceEvent| {
         Event::of(event) == Some(Event::Choose) && u64::from(event.a) == number
     };
-    let (second, before) = past.split(chooses)?;
+    let (second, before) = evidence.split(chooses)?;
     let first = before.last(|event| chooses(event) && event.b == second.b)?;
     Some(since(
         first,
         format!(
             "{} chose tag {number} at {}, and {} chose it again at {}. Only tags order the \
              writes, so readers cannot agree on which value is newer.",
-            past.name(first.node),
+            evidence.name(first.node),
             time(first),
-            past.name(second.node),
+            evidence.name(second.node),
             time(second)
         ),
     ))
@@ -77,7 +77,7 @@ fn reused_tag(past: LeadUp, number: u64) -> Option<Cause> {
 
 #[cfg(test)]
 mod tests {
-    use crate::common::lead_up::explanations;
+    use crate::testing::explanations;
 
     #[test]
     fn a_stale_read_is_traced_to_the_read_that_did_not_write_back() {

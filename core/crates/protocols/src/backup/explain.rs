@@ -1,12 +1,12 @@
 //! Explains a violation from the trace: the failover that preceded it, and the rule that it broke.
 
 use super::declare::{Event, Invariant};
-use crate::common::lead_up::{LeadUp, rule, since, time};
+use crate::common::evidence::{Evidence, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;
 
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let past = LeadUp::of(violation, trace, names);
+    let evidence = Evidence::new(violation, trace, names);
     let lesson = match Invariant::at(violation.check) {
         Some(Invariant::OnePrimary) => {
             "Taking over needs no quorum, so nothing ensures that the other primary has stopped."
@@ -24,7 +24,7 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
              acknowledged writes, each of them once."
         }
         Some(Invariant::Durability) => {
-            return rule(
+            return rule_only(
                 "The primary must wait until the entry is on its own disk and on as many backups \
                  as its mode requires. Otherwise a crash can lose an acknowledged write.",
             );
@@ -32,20 +32,26 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
         _ => return Cause::default(),
     };
     let is_takeover = |event: &TraceEvent| Event::of(event) == Some(Event::Leader);
-    let failover = past.split(is_takeover).filter(|(_, before)| before.last(is_takeover).is_some());
-    let Some((takeover, before)) = failover else { return rule(lesson) };
+    let failover =
+        evidence.split(is_takeover).filter(|(_, before)| before.last(is_takeover).is_some());
+    let Some((takeover, before)) = failover else { return rule_only(lesson) };
 
-    let acknowledged = past.events.iter().find(|event| {
+    let acknowledged = evidence.events.iter().find(|event| {
         Event::of(event) == Some(Event::Commit)
             && violation.index > 0
             && u64::from(event.b) >= violation.index
     });
     let acknowledgement = acknowledged.map_or(String::new(), |it| {
-        format!("{} acknowledged entry {} at {}. ", past.name(it.node), violation.index, time(it))
+        format!(
+            "{} acknowledged entry {} at {}. ",
+            evidence.name(it.node),
+            violation.index,
+            time(it)
+        )
     });
     let fault = before.events.iter().rev().find_map(|event| Some((event, fault_name(event)?)));
     let after = fault.map_or(String::new(), |(it, name)| format!(", after {name} at {}", time(it)));
-    let primary = past.name(takeover.node);
+    let primary = evidence.name(takeover.node);
     since(
         acknowledged.or(fault.map(|(event, _)| event)).unwrap_or(takeover),
         format!("{acknowledgement}{primary} took over at {}{after}. {lesson}", time(takeover)),
@@ -64,7 +70,7 @@ fn fault_name(event: &TraceEvent) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
-    use crate::common::lead_up::explanations;
+    use crate::testing::explanations;
 
     #[test]
     fn a_lost_write_is_traced_to_the_failover() {

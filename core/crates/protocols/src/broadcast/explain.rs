@@ -48,6 +48,6 @@ mod tests {
     fn names_the_event_behind_a_violation() {
         let run = crate::testing::play(include_str!("scenarios/answer-first.hb"));
         let (_, cause) = run.violation().expect("a violation");
-        assert!(cause.sentence.starts_with("At 197.3 ms, n2 broadcast message #1."), "{cause:?}");
+        assert!(cause.sentence.starts_with("At 0.197 s, n2 broadcast message #1."), "{cause:?}");
     }
 }

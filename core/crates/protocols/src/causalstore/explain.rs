@@ -1,7 +1,7 @@
 //! Says why a check was violated.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::evidence::{Evidence, cause, rule_only};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
@@ -11,8 +11,7 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
         |event: &TraceEvent| Event::of(event) == Some(Event::Read) && Some(event.peer) == node;
     let read = |did| evidence.last(reads).map(|event| evidence.fact(event, did));
     match Invariant::at(violation.check) {
-        Some(Invariant::Visibility) => cause(
-            None,
+        Some(Invariant::Visibility) => rule_only(
             "A write from another site must stay hidden until this site has all that its client \
              had written or read.",
         ),
@@ -20,13 +19,11 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
             read("sent the last value"),
             "The client must fetch any newer version that the other value depends on.",
         ),
-        Some(Invariant::Convergence) => cause(
-            None,
+        Some(Invariant::Convergence) => rule_only(
             "Concurrent writes reach the sites in different orders, so the winner must not depend \
              on that order.",
         ),
-        Some(Invariant::Local) => cause(
-            None,
+        Some(Invariant::Local) => rule_only(
             "Causal consistency needs no reply from another site. A shard that waits for one is \
              unavailable in a partition.",
         ),

@@ -16,7 +16,7 @@ mod tests;
 mod topology;
 
 use crate::common::deferred::not_yet_reported;
-use crate::common::evidence::{Evidence, cause};
+use crate::common::evidence::{Evidence, cause, rule_only};
 use crate::kit::*;
 use alloc::format;
 use declare::{Admin, Config, Invariant, Op, State};
@@ -191,7 +191,7 @@ impl Protocol for Chord {
                 cause(dropped, "Stabilisation repairs only a single ring that is in order.")
             }
             Some(Invariant::FewHops) => {
-                cause(None, "Each hop should halve the distance to the last node before the key.")
+                rule_only("Each hop should halve the distance to the last node before the key.")
             }
             _ => Cause::default(),
         }

@@ -41,6 +41,6 @@ mod tests {
     fn names_the_event_behind_a_violation() {
         let run = crate::testing::play(include_str!("scenarios/no-max.hb"));
         let (_, cause) = run.violation().expect("a violation");
-        assert!(cause.sentence.starts_with("At 80 ms, n1 sent the message."), "{cause:?}");
+        assert!(cause.sentence.starts_with("At 0.080 s, n1 sent the message."), "{cause:?}");
     }
 }

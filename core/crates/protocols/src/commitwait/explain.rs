@@ -1,7 +1,7 @@
 //! Explains why timestamps or reads contradict real time.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::evidence::{Evidence, cause, rule_only};
 use crate::kit::*;
 use alloc::format;
 
@@ -34,8 +34,7 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
         Some(Invariant::Durability) => {
             cause(commit(), "A reply must wait until the write is really on disk.")
         }
-        Some(Invariant::Once) => cause(
-            None,
+        Some(Invariant::Once) => rule_only(
             "The request reached the server twice. A server must recognize a retry and repeat its \
              first reply.",
         ),
@@ -50,7 +49,7 @@ mod tests {
         let run = crate::testing::play(include_str!("scenarios/no-commit-wait.hb"));
         let (_, cause) = run.violation().expect("a violation");
         assert!(
-            cause.sentence.starts_with("At 1.5 ms, n1 committed timestamp 8500 µs."),
+            cause.sentence.starts_with("At 0.0015 s, n1 committed timestamp 8500 µs."),
             "{cause:?}"
         );
     }

@@ -2,7 +2,6 @@
 
 use crate::declare::CheckKind;
 use crate::testing::{play, violated};
-use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::catalogue::{CATALOGUE, FILES};
 use happens_before::explore::{System, Trial, is_promised};
@@ -30,11 +29,4 @@ pub(crate) fn assert_every_check_fails_in_a_scenario(folder: &str) {
     for check in folder.declaration.checks.iter().filter(|it| it.kind() != CheckKind::Assertions) {
         assert!(seen.contains(&check.formal), "{}", check.plain);
     }
-}
-
-/// The explanation of each violation in a run.
-pub(crate) fn explanations(text: &str) -> Vec<String> {
-    let run = play(text);
-    let explain = |it| run.world().members.explain(it, run.events(), run.names()).sentence;
-    run.violations().iter().map(explain).collect()
 }

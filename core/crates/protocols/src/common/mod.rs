@@ -9,7 +9,6 @@ pub(crate) mod evidence;
 #[cfg(test)]
 pub(crate) mod explore_testing;
 pub mod files;
-pub(crate) mod lead_up;
 pub(crate) mod local_read;
 #[cfg(test)]
 pub(crate) mod lock_testing;

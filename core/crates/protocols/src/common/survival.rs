@@ -1,7 +1,7 @@
 //! The final judgement of a write that no server has any more, in memory or on disk. If the servers
 //! stay down, no step reveals such a loss.
 
-use super::evidence::cause;
+use crate::common::evidence::rule_only;
 use crate::kit::*;
 
 /// Fails with the loss, unless a message that has not been handled yet could bring the write back.
@@ -35,5 +35,5 @@ pub(crate) fn first_lost(length: usize, survives: impl Fn(usize) -> bool) -> Opt
 /// The statement of every such loss ends in "any more."
 pub(crate) fn explain_loss(violation: &Violation) -> Option<Cause> {
     let rule = "A write survives only as long as some server keeps it in memory or on disk.";
-    violation.statement.ends_with(" any more.").then(|| cause(None, rule))
+    violation.statement.ends_with(" any more.").then(|| rule_only(rule))
 }

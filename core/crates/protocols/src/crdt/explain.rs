@@ -1,11 +1,11 @@
 //! Explains a violation by the rule behind it.
 
 use super::declare::Invariant;
-use crate::common::lead_up::rule;
+use crate::common::evidence::rule_only;
 use crate::kit::*;
 
 pub fn explain(violation: &Violation) -> Cause {
-    rule(match Invariant::at(violation.check) {
+    rule_only(match Invariant::at(violation.check) {
         Some(
             Invariant::Specification
             | Invariant::SameValue

@@ -2,6 +2,7 @@
 
 use super::declare::{Event, Invariant};
 use super::message::Kind;
+use crate::common::evidence::{events_before, time};
 use crate::kit::TraceEventKind::{Crash, Exit, Kill, Pause, Receive, Suspend, Wipe};
 use crate::kit::*;
 use alloc::format;
@@ -23,7 +24,7 @@ pub(super) fn explain(
     let words = violation.statement.split(|letter: char| !letter.is_alphanumeric());
     let mut named = words.filter_map(|word| names.iter().position(|name| name == word));
     let subject = NodeId(named.find(|&place| place != observer.index())? as u16);
-    let case = Case { before: trace.get(..violation.event as usize)?, observer, subject };
+    let case = Case { before: events_before(violation, trace), observer, subject };
     let (sentence, time_us) = match Invariant::at(violation.check)? {
         Invariant::Completeness => case.missed_crash(),
         Invariant::Accuracy => case.false_suspicion(),
@@ -34,10 +35,6 @@ pub(super) fn explain(
         _ => None,
     }?;
     Some(Cause { sentence, time_us: Some(time_us), arrows: Vec::new() })
-}
-
-fn time(event: &TraceEvent) -> String {
-    duration_text(event.time_us)
 }
 
 impl Case<'_> {
@@ -156,13 +153,13 @@ mod tests {
         let late = "protocol detector\nlatency 30ms\ndelay n3->n1 heartbeat #12 by 950ms\n\
                     at 1s crash n3\nend 2s";
         for (scenario, expected) in [
-            (late, "n3 went down at 1 s, but one of its messages reached n1"),
-            (include_str!("scenarios/not-dead.hb"), "n3 last heard from n1 at 4"),
-            (include_str!("scenarios/refuted.hb"), "n3 was then paused at 500 ms"),
-            (include_str!("scenarios/no-refutation.hb"), "n1 began to suspect n3 at 692"),
-            (include_str!("scenarios/suspicion-of-anyone.hb"), "learned of incarnation 2 at 931"),
+            (late, "n3 went down at 1.000 s, but one of its messages reached n1"),
+            (include_str!("scenarios/not-dead.hb"), "n3 last heard from n1 at 0.4"),
+            (include_str!("scenarios/refuted.hb"), "n3 was then paused at 0.500 s"),
+            (include_str!("scenarios/no-refutation.hb"), "n1 began to suspect n3 at 0.692"),
+            (include_str!("scenarios/suspicion-of-anyone.hb"), "learned of incarnation 2 at 0.931"),
             (include_str!("scenarios/suspect-revives.hb"), "a suspicion that n2 had sent at 1.26"),
-            (include_str!("scenarios/half-decides.hb"), "n2 found n3 silent at 683"),
+            (include_str!("scenarios/half-decides.hb"), "n2 found n3 silent at 0.683"),
         ] {
             let run = play(scenario);
             let violation = run.violations().last().expect(expected);

@@ -2,47 +2,47 @@
 
 use super::declare::{Event, Invariant};
 use super::wire::Kind;
-use crate::common::lead_up::{LeadUp, rule, since, time};
+use crate::common::evidence::{Evidence, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;
 
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let past = LeadUp::of(violation, trace, names);
+    let evidence = Evidence::new(violation, trace, names);
     match Invariant::at(violation.check) {
         Some(check @ (Invariant::Linearizable | Invariant::Regular)) => {
             let client = violation.nodes.first();
-            client.and_then(|client| wrong_read(past, *client, check)).unwrap_or_default()
+            client.and_then(|client| wrong_read(evidence, *client, check)).unwrap_or_default()
         }
-        Some(Invariant::Survives) => rule(
+        Some(Invariant::Survives) => rule_only(
             "An acknowledged write must stay on some disk until a client that has seen it writes \
              a newer value. This one was overwritten unseen, or lost with a server's data.",
         ),
-        Some(Invariant::Durability) => rule(
+        Some(Invariant::Durability) => rule_only(
             "Reads rely on W different servers having every acknowledged write on disk. With \
              fewer, a read quorum can miss the write even if R + W > N.",
         ),
-        Some(Invariant::Handoff) => rule(
+        Some(Invariant::Handoff) => rule_only(
             "The hint was the only record that a replica is missing this write. It must be kept \
              until that replica has the write on disk.",
         ),
-        Some(Invariant::Dots) => rule(
+        Some(Invariant::Dots) => rule_only(
             "A dot, the coordinator's name and counter, identifies a write. A replica that has \
              seen the first write will mistake the second for it, and drop it.",
         ),
-        Some(Invariant::Monotonic) => rule(
+        Some(Invariant::Monotonic) => rule_only(
             "Messages can arrive out of order, so a replica must merge incoming versions with \
              its own instead of replacing them.",
         ),
-        Some(Invariant::Convergence) => rule(
+        Some(Invariant::Convergence) => rule_only(
             "Every pair of replicas has compared its data. They converge only if they exchange all \
              versions that differ, and resolve a conflict in the same way, even when timestamps \
              are equal.",
         ),
-        Some(Invariant::EqualHashes) => rule(
+        Some(Invariant::EqualHashes) => rule_only(
             "Replicas skip everything below equal hashes, so a hash must cover the current \
              versions of all keys, including deleted ones.",
         ),
-        Some(Invariant::OnlyDifferences) => rule(
+        Some(Invariant::OnlyDifferences) => rule_only(
             "A Merkle tree saves traffic only if equal data has equal hashes, so a hash must not \
              cover anything that is local to one server.",
         ),
@@ -51,13 +51,13 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
 }
 
 /// Explains the client's latest read.
-fn wrong_read(past: LeadUp, client: NodeId, check: Invariant) -> Option<Cause> {
+fn wrong_read(evidence: Evidence, client: NodeId, check: Invariant) -> Option<Cause> {
     let (read, before) =
-        past.split(|event| Event::of(event) == Some(Event::Read) && event.peer == client)?;
+        evidence.split(|event| Event::of(event) == Some(Event::Read) && event.peer == client)?;
     let (sent, before) = before.split(|event| {
         (event.what, event.node, event.sub) == (TraceEventKind::Send, client, Kind::Get.index())
     })?;
-    let began = format!("{} began its read at {}", past.name(client), time(sent));
+    let began = format!("{} began its read at {}", evidence.name(client), time(sent));
     if check == Invariant::Linearizable {
         if read.b > 1 {
             let sentence = format!(
@@ -72,8 +72,8 @@ fn wrong_read(past: LeadUp, client: NodeId, check: Invariant) -> Option<Cause> {
                 "{}'s write had not reached W replicas when {} read at {}, nor when {began}. \
                  R + W > N covers only completed writes, so one read can see such a write and a \
                  later read can miss it. ABD prevents this: a reader writes the value back first.",
-                past.name(write.peer),
-                past.name(earlier_read.peer),
+                evidence.name(write.peer),
+                evidence.name(earlier_read.peer),
                 time(earlier_read)
             );
             return Some(since(write, sentence));
@@ -83,8 +83,8 @@ fn wrong_read(past: LeadUp, client: NodeId, check: Invariant) -> Option<Cause> {
         let sentence = format!(
             "{} stored a write in place of {} at {}, and {began}. With a sloppy quorum, a read \
              and a write may have no server in common, even if R + W > N.",
-            past.name(hint.node),
-            past.name(hint.peer),
+            evidence.name(hint.node),
+            evidence.name(hint.peer),
             time(hint)
         );
         return Some(since(hint, sentence));
@@ -97,10 +97,10 @@ fn wrong_read(past: LeadUp, client: NodeId, check: Invariant) -> Option<Cause> {
 }
 
 /// The latest write that is unfinished although a read has finished since it began, and that read.
-fn read_during_unfinished_write(past: LeadUp<'_>) -> Option<(&TraceEvent, &TraceEvent)> {
-    let (read, before) = past.split(|event| Event::of(event) == Some(Event::Read))?;
+fn read_during_unfinished_write(evidence: Evidence<'_>) -> Option<(&TraceEvent, &TraceEvent)> {
+    let (read, before) = evidence.split(|event| Event::of(event) == Some(Event::Read))?;
     let mut finished: Vec<NodeId> = Vec::new();
-    for (place, event) in past.events.iter().enumerate().rev() {
+    for (place, event) in evidence.events.iter().enumerate().rev() {
         match Event::of(event) {
             Some(Event::Written) if !finished.contains(&event.peer) => finished.push(event.peer),
             Some(Event::Put) if place < before.events.len() && !finished.contains(&event.peer) => {
@@ -114,7 +114,7 @@ fn read_during_unfinished_write(past: LeadUp<'_>) -> Option<(&TraceEvent, &Trace
 
 #[cfg(test)]
 mod tests {
-    use crate::common::lead_up::explanations;
+    use crate::testing::explanations;
 
     #[test]
     fn each_cause_of_a_wrong_read_is_told_apart() {

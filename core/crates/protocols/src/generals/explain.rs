@@ -2,6 +2,7 @@
 
 use super::declare::Event;
 use super::message_name;
+use crate::common::evidence::{events_before, time};
 use crate::kit::*;
 use alloc::format;
 
@@ -10,14 +11,14 @@ pub(super) fn explain(
     trace: &[TraceEvent],
     names: &[String],
 ) -> Option<Cause> {
-    let before = trace.get(..violation.event as usize)?;
+    let before = events_before(violation, trace);
     let last = |kind| before.iter().rfind(|it| Event::of(it) == Some(kind));
     let (attack, stay) = (last(Event::Attack)?, last(Event::Stay)?);
     let is_awaited = |sent: &TraceEvent| sent.peer == stay.node && sent.b == stay.b;
     let loss = before.iter().find(|it| {
         it.what == TraceEventKind::Lost && before.get(it.cause as usize).is_some_and(is_awaited)
     });
-    let fate = loss.map(|it| format!(", which was lost at {}", duration_text(it.time_us)));
+    let fate = loss.map(|it| format!(", which was lost at {}", time(it)));
     let sentence = format!(
         "{} attacked because it expected no more messages. {} stayed because it was still waiting \
          for {}{}.",
@@ -38,6 +39,9 @@ mod tests {
         let run = play(include_str!("scenarios/last-messenger.hb"));
         let (_, cause) = run.violation().expect("n2 attacks alone");
         assert!(cause.sentence.starts_with("n2 attacked because"), "{cause:?}");
-        assert!(cause.sentence.contains("waiting for ack 3, which was lost at 216"), "{cause:?}");
+        assert!(
+            cause.sentence.contains("waiting for ack 3, which was lost at 0.216 s"),
+            "{cause:?}"
+        );
     }
 }

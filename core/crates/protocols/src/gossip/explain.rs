@@ -1,11 +1,12 @@
 //! Explains from the trace where a stale value or a reused stamp came from.
 
 use super::declare::{Event, Invariant};
+use crate::common::evidence::{events_before, time};
 use crate::kit::*;
 use alloc::format;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], _: &[String]) -> Option<Cause> {
-    let before = trace.get(..violation.event as usize)?;
+    let before = events_before(violation, trace);
     let node = *violation.nodes.first()?;
     let (sentence, time_us) = match Invariant::at(violation.check)? {
         Invariant::UniqueStamps => reused_stamp(before),
@@ -29,8 +30,8 @@ fn reused_stamp(before: &[TraceEvent]) -> Option<(String, u64)> {
         "{} issued stamp {} at {}, forgot it in a restart, and issued it again at {}.",
         server_name(first.node),
         first.b,
-        duration_text(first.time_us),
-        duration_text(second.time_us)
+        time(first),
+        time(second)
     );
     Some((sentence, first.time_us))
 }
@@ -47,7 +48,7 @@ fn stale_update(node: NodeId, before: &[TraceEvent], although: &str) -> Option<(
     let sentence = format!(
         "{} still had the old update and sent it at {}. {} stored it, although {although}.",
         server_name(send.node),
-        duration_text(send.time_us),
+        time(send),
         server_name(node)
     );
     Some((sentence, send.time_us))
@@ -58,7 +59,7 @@ fn resurrection(node: NodeId, before: &[TraceEvent]) -> Option<(String, u64)> {
     let discard = before.iter().rfind(|it| Event::of(it) == Some(Event::Drop) && it.node == node);
     Some(match discard {
         Some(discard) => {
-            let time = duration_text(discard.time_us);
+            let time = time(discard);
             (format!("{sentence} It had discarded a tombstone at {time}."), discard.time_us)
         }
         None => {
@@ -75,10 +76,10 @@ mod tests {
     #[test]
     fn each_violation_is_traced_to_its_cause() {
         for (scenario, expected) in [
-            (include_str!("scenarios/forget-stamps.hb"), "n1 issued stamp 1 at 70 ms"),
-            (include_str!("scenarios/old-over-new.hb"), "sent it at 300 ms. n1 stored it"),
+            (include_str!("scenarios/forget-stamps.hb"), "n1 issued stamp 1 at 0.070 s"),
+            (include_str!("scenarios/old-over-new.hb"), "sent it at 0.300 s. n1 stored it"),
             (include_str!("scenarios/no-tombstone.hb"), "n3 still had the old update"),
-            (include_str!("scenarios/tombstone-too-soon.hb"), "discarded a tombstone at 1.8 s"),
+            (include_str!("scenarios/tombstone-too-soon.hb"), "discarded a tombstone at 1.800 s"),
         ] {
             let run = play(scenario);
             let (_, cause) = run.violation().expect(expected);

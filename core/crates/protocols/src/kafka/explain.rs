@@ -2,69 +2,69 @@
 
 use super::declare::{Event, Invariant};
 use super::message::Kind;
-use crate::common::lead_up::{LeadUp, rule, since, time};
+use crate::common::evidence::{Evidence, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;
 
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let past = LeadUp::of(violation, trace, names);
+    let evidence = Evidence::new(violation, trace, names);
     let Some(&node) = violation.nodes.first() else { return Cause::default() };
     // Events do not say which log they belong to, so with several logs only the rule is stated.
-    let is_partitioned = past.last(|event| Event::of(event) == Some(Event::Create)).is_some();
+    let is_partitioned = evidence.last(|event| Event::of(event) == Some(Event::Create)).is_some();
     match Invariant::at(violation.check) {
-        Some(Invariant::Survives) if is_partitioned => rule(
+        Some(Invariant::Survives) if is_partitioned => rule_only(
             "A broker was elected without an acknowledged record. Followers copy the leader's log, \
              so the record is lost.",
         ),
-        Some(Invariant::Linearizable) if is_partitioned => rule(
+        Some(Invariant::Linearizable) if is_partitioned => rule_only(
             "A read can miss a write if its leader has been replaced, has lost records, or leads a \
              partition that the key has only just moved to.",
         ),
-        Some(Invariant::Survives) => lost_record(past, node, violation).unwrap_or_else(|| {
-            rule("Two leaders acknowledged different records at one offset, so one is lost.")
+        Some(Invariant::Survives) => lost_record(evidence, node, violation).unwrap_or_else(|| {
+            rule_only("Two leaders acknowledged different records at one offset, so one is lost.")
         }),
-        Some(Invariant::Linearizable) => stale_leader(past, node).unwrap_or_else(|| {
-            rule(
+        Some(Invariant::Linearizable) => stale_leader(evidence, node).unwrap_or_else(|| {
+            rule_only(
                 "A leader answers reads from its own log, up to its own high-water mark. That is \
                  only correct if this part holds every acknowledged record exactly once.",
             )
         }),
-        Some(Invariant::Consistency) => rule(
+        Some(Invariant::Consistency) => rule_only(
             "A leader was elected without a committed record, and a new record took its offset. \
              Clients can read different records there before and after the failover.",
         ),
-        Some(Invariant::LogMatching) => rule(
+        Some(Invariant::LogMatching) => rule_only(
             "A follower kept a record that its leader does not have, and fetched newer records on \
              top of it. It should first have truncated its log to where the two diverge.",
         ),
-        Some(Invariant::Monotonic) => rule(
+        Some(Invariant::Monotonic) => rule_only(
             "The broker truncated committed records because its new leader does not have them.",
         ),
-        Some(Invariant::Durability) => rule(
+        Some(Invariant::Durability) => rule_only(
             "Any in-sync replica may become the leader, so each must have a record on disk before \
              that record is committed.",
         ),
-        Some(Invariant::KeyOrder) => rule(
+        Some(Invariant::KeyOrder) => rule_only(
             "A key's records keep their order only if they all go to one partition, and its leader \
              appends them by sequence number.",
         ),
-        Some(Invariant::NoDuplicates) => rule(
+        Some(Invariant::NoDuplicates) => rule_only(
             "A producer retries a batch that is not acknowledged. Only its sequence number tells \
              the leader that it is not a new one.",
         ),
-        Some(Invariant::OneOwner) => rule(
+        Some(Invariant::OneOwner) => rule_only(
             "The coordinator's log lost an assignment, so the next coordinator used the same \
              generation again.",
         ),
-        Some(Invariant::NoSkips) => rule(
+        Some(Invariant::NoSkips) => rule_only(
             "A partition's next owner starts at the committed offset, so an offset may be committed \
              only after the records are processed.",
         ),
-        Some(Invariant::OffsetsAdvance) => rule(
+        Some(Invariant::OffsetsAdvance) => rule_only(
             "A consumer may not know that it has lost a partition, so the coordinator must reject \
              commits from earlier generations.",
         ),
-        Some(Invariant::RebalanceEnds) => rule(
+        Some(Invariant::RebalanceEnds) => rule_only(
             "A rebalance waits for every member, and nobody consumes meanwhile. A member that does \
              not rejoin must be evicted.",
         ),
@@ -73,9 +73,9 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
 }
 
 /// Why `leader` lacks a record that was appended in an earlier epoch.
-fn lost_record(past: LeadUp, leader: NodeId, violation: &Violation) -> Option<Cause> {
-    let (index, name) = (violation.index, past.name(leader));
-    let (append, before) = past.split(|event| {
+fn lost_record(evidence: Evidence, leader: NodeId, violation: &Violation) -> Option<Cause> {
+    let (index, name) = (violation.index, evidence.name(leader));
+    let (append, before) = evidence.split(|event| {
         Event::of(event) == Some(Event::Append)
             && u64::from(event.b) == index
             && u64::from(event.a) < violation.epoch
@@ -94,7 +94,7 @@ fn lost_record(past: LeadUp, leader: NodeId, violation: &Violation) -> Option<Ca
         (TraceEventKind::Wipe, _) => Some(format!("{name}'s disk was wiped")),
         _ => None,
     };
-    let mut later = past.events[before.events.len()..].iter().rev();
+    let mut later = evidence.events[before.events.len()..].iter().rev();
     let loss = later.find_map(|event| Some(format!("{} at {}", reason(event)?, time(event))));
     let loss = loss.unwrap_or_else(|| format!("{name} was elected without having fetched it"));
     Some(since(
@@ -102,23 +102,23 @@ fn lost_record(past: LeadUp, leader: NodeId, violation: &Violation) -> Option<Ca
         format!(
             "{} appended record {index} at {}. {loss}. Followers copy the leader's log, so the \
              record is lost.",
-            past.name(append.node),
+            evidence.name(append.node),
             time(append)
         ),
     ))
 }
 
 /// Explains a client's latest reply if it came from a leader that had already been replaced.
-fn stale_leader(past: LeadUp, client: NodeId) -> Option<Cause> {
-    let reply = past.last(|event| {
+fn stale_leader(evidence: Evidence, client: NodeId) -> Option<Cause> {
+    let reply = evidence.last(|event| {
         (event.what, event.node, event.sub)
             == (TraceEventKind::Receive, client, Kind::Reply.index())
     })?;
-    let earlier = past.events.get(..reply.cause as usize)?;
+    let earlier = evidence.events.get(..reply.cause as usize)?;
     let elections = || earlier.iter().filter(|event| Event::of(event) == Some(Event::Leader));
     let old = elections().rfind(|event| event.node == reply.peer)?;
     let new = elections().find(|event| event.a > old.a)?;
-    let (old_name, new_name) = (past.name(old.node), past.name(new.node));
+    let (old_name, new_name) = (evidence.name(old.node), evidence.name(new.node));
     Some(since(
         new,
         format!(
@@ -132,7 +132,7 @@ fn stale_leader(past: LeadUp, client: NodeId) -> Option<Cause> {
 
 #[cfg(test)]
 mod tests {
-    use crate::common::lead_up::explanations;
+    use crate::testing::explanations;
 
     #[test]
     fn each_way_of_losing_a_record_is_named() {

@@ -1,7 +1,7 @@
 //! The answers to "Why?": the events that led to a violation.
 
 use super::declare::{Event, Invariant};
-use crate::common::files::explain::{Before, cause, time};
+use crate::common::evidence::{Evidence, since, time};
 use crate::kit::*;
 use alloc::format;
 
@@ -14,7 +14,7 @@ pub(super) fn explain(
     trace: &[TraceEvent],
     names: &[String],
 ) -> Option<Cause> {
-    let before = Before::new(violation, trace, names);
+    let before = Evidence::new(violation, trace, names);
     let node = *violation.nodes.last()?;
     match Invariant::at(violation.check)? {
         Invariant::OneHolder => two_holders(before, violation),
@@ -30,7 +30,7 @@ pub(super) fn explain(
     }
 }
 
-fn two_holders(before: Before, violation: &Violation) -> Option<Cause> {
+fn two_holders(before: Evidence, violation: &Violation) -> Option<Cause> {
     before.two_holders(violation, is(Event::Hold), grant, |event, holder| {
         let verb = match Event::of(event).filter(|_| event.peer == holder)? {
             Event::Expire => "expired",
@@ -43,11 +43,11 @@ fn two_holders(before: Before, violation: &Violation) -> Option<Cause> {
 }
 
 /// When the service granted the lock that a client has just received.
-fn grant(before: Before, hold: &TraceEvent) -> Option<String> {
+fn grant(before: Evidence, hold: &TraceEvent) -> Option<String> {
     let (client, received) = (before.name(hold.node), time(hold));
     // A leader that only repeats its predecessor's grant emits no event for it.
     Some(match before.last(|it| is(Event::Grant)(it) && (it.peer, it.b) == (hold.node, hold.b)) {
-        Some((_, grant)) => format!(
+        Some(grant) => format!(
             "{} granted the lock at {}, and {client} received it at {received}.",
             before.name(grant.node),
             time(grant)
@@ -56,12 +56,12 @@ fn grant(before: Before, hold: &TraceEvent) -> Option<String> {
     })
 }
 
-fn repeated_token(before: Before, client: NodeId) -> Option<Cause> {
-    let (position, again) = before.last(|it| is(Event::Grant)(it) && it.peer == client)?;
+fn repeated_token(before: Evidence, client: NodeId) -> Option<Cause> {
+    let (position, again) = before.locate(|it| is(Event::Grant)(it) && it.peer == client)?;
     // One leader never repeats a token within its term.
     let (elected, _) =
-        before.until(position).last(|it| is(Event::Leader)(it) && it.node == again.node)?;
-    let (_, first) = before.until(elected).last(|it| is(Event::Grant)(it) && it.b >= again.b)?;
+        before.until(position).locate(|it| is(Event::Leader)(it) && it.node == again.node)?;
+    let first = before.until(elected).last(|it| is(Event::Grant)(it) && it.b >= again.b)?;
     let sentence = format!(
         "{} issued token {} at {}. {} became leader at {} and did not continue from that token: it \
          issued token {} at {}.",
@@ -73,23 +73,22 @@ fn repeated_token(before: Before, client: NodeId) -> Option<Cause> {
         again.b,
         time(again),
     );
-    Some(cause(sentence, first))
+    Some(since(first, sentence))
 }
 
-fn forgotten_token(before: Before, storage: NodeId) -> Option<Cause> {
-    let (_, boot) = before.last(|it| it.what == TraceEventKind::Boot && it.node == storage)?;
+fn forgotten_token(before: Evidence, storage: NodeId) -> Option<Cause> {
+    let boot = before.last(|it| it.what == TraceEventKind::Boot && it.node == storage)?;
     let sentence = format!(
         "Storage restarted at {} without recovering its highest token, so it will accept writes \
          from earlier lock holders again.",
         time(boot)
     );
-    Some(cause(sentence, boot))
+    Some(since(boot, sentence))
 }
 
-fn rejected_holder(before: Before) -> Option<Cause> {
-    let (_, fence) = before.last(is(Event::Fence))?;
-    let (_, hold) =
-        before.last(|it| is(Event::Hold)(it) && (it.node, it.b) == (fence.peer, fence.b))?;
+fn rejected_holder(before: Evidence) -> Option<Cause> {
+    let fence = before.last(is(Event::Fence))?;
+    let hold = before.last(|it| is(Event::Hold)(it) && (it.node, it.b) == (fence.peer, fence.b))?;
     let sentence = format!(
         "{} got the lock with token {} at {}, and no later holder has reached storage. Storage \
          should reject only tokens that are lower than the highest it has seen.",
@@ -97,13 +96,13 @@ fn rejected_holder(before: Before) -> Option<Cause> {
         hold.b,
         time(hold)
     );
-    Some(cause(sentence, hold))
+    Some(since(hold, sentence))
 }
 
-fn phantom_deadlock(before: Before) -> Option<Cause> {
-    let (_, refusal) = before.last(is(Event::Deadlock))?;
+fn phantom_deadlock(before: Evidence) -> Option<Cause> {
+    let refusal = before.last(is(Event::Deadlock))?;
     let holder = NodeId(u16::try_from(refusal.b).ok()?);
-    let (_, wait) = before.last(|it| is(Event::Queue)(it) && it.peer == holder)?;
+    let wait = before.last(|it| is(Event::Queue)(it) && it.peer == holder)?;
     let sentence = format!(
         "{victim} asked for a lock that {holder} holds. {holder} had to wait at {}, and {}'s \
          wait-for graph still leads from {holder} to {victim}, but a wait on that path has ended.",
@@ -112,16 +111,16 @@ fn phantom_deadlock(before: Before) -> Option<Cause> {
         victim = before.name(refusal.peer),
         holder = before.name(holder),
     );
-    Some(cause(sentence, wait))
+    Some(since(wait, sentence))
 }
 
 /// Explains a reply by the write or the claim that the client's operation made.
-fn impossible_reply(before: Before, client: NodeId) -> Option<Cause> {
+fn impossible_reply(before: Evidence, client: NodeId) -> Option<Cause> {
     let (position, effect) =
-        before.last(|it| it.peer == client && (is(Event::Write)(it) || is(Event::Claim)(it)))?;
+        before.locate(|it| it.peer == client && (is(Event::Write)(it) || is(Event::Claim)(it)))?;
     let (start, request) = before
         .until(position)
-        .last(|it| it.what == TraceEventKind::Request && it.node == client)?;
+        .locate(|it| it.what == TraceEventKind::Request && it.node == client)?;
     if is(Event::Write)(effect) {
         return before.until(position + 1).stale_write(is(Event::Work), is(Event::Write));
     }
@@ -134,5 +133,5 @@ fn impossible_reply(before: Before, client: NodeId) -> Option<Cause> {
         time(effect),
         before.others(client, claims)?,
     );
-    Some(cause(sentence, request))
+    Some(since(request, sentence))
 }

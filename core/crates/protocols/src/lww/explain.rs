@@ -39,6 +39,9 @@ mod tests {
     fn names_the_event_behind_a_violation() {
         let run = crate::testing::play(include_str!("scenarios/clock-ate-my-write.hb"));
         let (_, cause) = run.violation().expect("a violation");
-        assert!(cause.sentence.starts_with("At 500 µs, n1's clock jumped by +3 ms."), "{cause:?}");
+        assert!(
+            cause.sentence.starts_with("At 0.0005 s, n1's clock jumped by +3 ms."),
+            "{cause:?}"
+        );
     }
 }

@@ -1,13 +1,14 @@
 //! Why a violation of Multi-Paxos came about, in one sentence with times, read off the trace.
 
 use super::declare::{Event, Invariant};
+use crate::common::evidence::{events_before, time};
 use crate::common::local_read;
 use crate::kit::*;
 use alloc::format;
 
 /// The cause of a violation: when the slot was chosen first, and who led since.
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let before = &trace[..(violation.event as usize).min(trace.len())];
+    let before = events_before(violation, trace);
     if let Some(cause) = stale_read(violation, before, names) {
         return cause;
     }
@@ -24,7 +25,7 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
             who(chosen),
             violation.index,
             chosen.a,
-            at(chosen.time_us)
+            time(chosen)
         )
     });
     if let Some(leader) = leader {
@@ -32,7 +33,7 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
             "{} became the leader of ballot {} at {}.",
             who(leader),
             leader.a,
-            at(leader.time_us)
+            time(leader)
         );
     }
     let time_us = chosen.or(leader).map(|event| event.time_us);
@@ -51,16 +52,11 @@ fn stale_read(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> 
     })?;
     let sentence = format!(
         "At {}, {} answered the read under its lease, but {} had won ballot {} at {}.",
-        at(read.time_us),
+        time(read),
         names[read.node.index()],
         names[successor.node.index()],
         successor.a,
-        at(successor.time_us)
+        time(successor)
     );
     Some(Cause { sentence, time_us: Some(successor.time_us), arrows: Vec::new() })
-}
-
-/// Virtual time as captions say it.
-fn at(time_us: u64) -> String {
-    format!("{}.{:03} s", time_us / 1_000_000, time_us / 1_000 % 1_000)
 }

@@ -32,7 +32,7 @@ mod tests {
         let run = crate::testing::play(include_str!("scenarios/tie.hb"));
         let (_, cause) = run.violation().expect("a violation");
         assert!(
-            cause.sentence.starts_with("At 100 ms, n1 sent a request with timestamp 1."),
+            cause.sentence.starts_with("At 0.100 s, n1 sent a request with timestamp 1."),
             "{cause:?}"
         );
     }

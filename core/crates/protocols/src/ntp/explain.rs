@@ -45,6 +45,6 @@ mod tests {
     fn names_the_event_behind_a_violation() {
         let run = crate::testing::play(include_str!("scenarios/task-by-wall-clock.hb"));
         let (_, cause) = run.violation().expect("a violation");
-        assert!(cause.sentence.starts_with("At 140 ms, n2's clock jumped by -1 s."), "{cause:?}");
+        assert!(cause.sentence.starts_with("At 0.140 s, n2's clock jumped by -1 s."), "{cause:?}");
     }
 }

@@ -1,12 +1,13 @@
 //! Why a violation of Paxos came about, in one sentence with times, read off the trace.
 
 use super::declare::Event;
+use crate::common::evidence::{events_before, time};
 use crate::kit::*;
 use alloc::format;
 
 /// The cause of a violation.
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let before = &trace[..(violation.event as usize).min(trace.len())];
+    let before = events_before(violation, trace);
     let proposed =
         |event: &&TraceEvent| matches!(Event::of(event), Some(Event::Propose | Event::TakeOver));
     let proposals: Vec<&TraceEvent> = before.iter().filter(proposed).collect();
@@ -21,7 +22,7 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
             "{} proposed {free} in ballot {} at {}",
             names[proposal.node.index()],
             proposal.a,
-            at(proposal.time_us)
+            time(proposal)
         )
     };
     Cause {
@@ -29,9 +30,4 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
         time_us: Some(first.time_us),
         arrows: Vec::new(),
     }
-}
-
-/// Virtual time as captions say it.
-fn at(time_us: u64) -> String {
-    format!("{}.{:03} s", time_us / 1_000_000, time_us / 1_000 % 1_000)
 }

@@ -1,7 +1,7 @@
 //! The answers to "Why?": the event that led to a violation, and the rule behind it.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::evidence::{Evidence, cause, rule_only};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
@@ -47,7 +47,7 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
             "Every queue with a matching binding must get exactly one copy.",
         ),
         Some(Invariant::Prefetch) => {
-            cause(None, "The broker must wait for an acknowledgement before it delivers more.")
+            rule_only("The broker must wait for an acknowledgement before it delivers more.")
         }
         Some(Invariant::NotInvented | Invariant::Assertions) | None => Cause::default(),
     }

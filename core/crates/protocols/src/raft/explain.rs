@@ -2,6 +2,7 @@
 
 use super::declare::{Event, Invariant};
 use crate::check::Violation;
+use crate::common::evidence::{events_before, time};
 use crate::common::local_read;
 use crate::world::{Cause, TraceEvent, TraceEventKind};
 use alloc::format;
@@ -9,18 +10,13 @@ use alloc::string::String;
 
 /// The cause of a violation.
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let before = &trace[..(violation.event as usize).min(trace.len())];
+    let before = events_before(violation, trace);
     let cause = match Invariant::at(violation.check) {
         Some(Invariant::ElectionSafety) => double_vote(violation, before, names),
         Some(Invariant::Linearizable) => stale_read(violation, before, names),
         _ => None,
     };
     cause.or_else(|| history_of_entry(violation, before, names)).unwrap_or_default()
-}
-
-/// Virtual time as captions say it.
-fn at(time_us: u64) -> String {
-    format!("{}.{:03} s", time_us / 1_000_000, time_us / 1_000 % 1_000)
 }
 
 /// A voter that gave its vote to two leaders of one term.
@@ -43,9 +39,9 @@ fn double_vote(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
             sentence: format!(
                 "{voter} voted for {} at {}{between} and voted for {} at {}.",
                 names[first.peer.index()],
-                at(first.time_us),
+                time(first),
                 names[second.peer.index()],
-                at(second.time_us)
+                time(second)
             ),
             time_us: Some(first.time_us),
             arrows: alloc::vec![(second.node.0, first.peer.0), (second.node.0, second.peer.0)],
@@ -70,9 +66,9 @@ fn stale_read(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> 
     Some(Cause {
         sentence: format!(
             "At {}, {} answered the read {state}, but {other} had {newer} at {}.",
-            at(read.time_us),
+            time(read),
             names[read.node.index()],
-            at(missed.time_us)
+            time(missed)
         ),
         time_us: Some(missed.time_us),
         arrows: alloc::vec::Vec::new(),
@@ -106,12 +102,11 @@ fn history_of_entry(
             "{who} committed index {} in term {} at {}",
             violation.index,
             committed.a,
-            at(committed.time_us)
+            time(committed)
         );
         if let Some(elected) = elected.filter(|elected| elected.time_us > committed.time_us) {
             let leader = &names[elected.node.index()];
-            sentence +=
-                &format!(", and {leader} won term {} at {}", elected.a, at(elected.time_us));
+            sentence += &format!(", and {leader} won term {} at {}", elected.a, time(elected));
         }
         if Invariant::at(violation.check) == Some(Invariant::Durability) {
             sentence += ", before a quorum had it on disk, so a crash or an election can lose it";
@@ -131,7 +126,7 @@ fn history_of_entry(
         _ => "link failure",
     };
     Some(Cause {
-        sentence: format!("The last fault before this was a {what} at {}.", at(fault.time_us)),
+        sentence: format!("The last fault before this was a {what} at {}.", time(fault)),
         time_us: Some(fault.time_us),
         arrows: alloc::vec::Vec::new(),
     })

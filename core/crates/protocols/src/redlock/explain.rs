@@ -1,7 +1,7 @@
 //! The answers to "Why?": the events that led to a violation.
 
 use super::declare::{Event, Invariant, Kind};
-use crate::common::files::explain::{Before, time};
+use crate::common::evidence::{Evidence, time};
 use crate::kit::*;
 use alloc::format;
 
@@ -14,13 +14,13 @@ pub(super) fn explain(
     trace: &[TraceEvent],
     names: &[String],
 ) -> Option<Cause> {
-    let before = Before::new(violation, trace, names);
+    let before = Evidence::new(violation, trace, names);
     match Invariant::at(violation.check)? {
         Invariant::OneHolder => two_holders(before, violation),
         Invariant::NoLostUpdate => before.stale_write(is(Event::Work), is(Event::Write)),
         Invariant::Linearizable => {
             let client = *violation.nodes.first()?;
-            let (written, _) = before.last(|it| is(Event::Write)(it) && it.peer == client)?;
+            let (written, _) = before.locate(|it| is(Event::Write)(it) && it.peer == client)?;
             before.until(written + 1).stale_write(is(Event::Work), is(Event::Write))
         }
         Invariant::Assertions => None,
@@ -28,13 +28,13 @@ pub(super) fn explain(
 }
 
 /// When a client asked for the lock that it has just taken, and which instances agreed.
-fn replies(before: Before, hold: &TraceEvent) -> Option<String> {
+fn replies(before: Evidence, hold: &TraceEvent) -> Option<String> {
     let is_own = |event: &TraceEvent, what, kind: Kind| {
         (event.node, event.what, event.sub) == (hold.node, what, kind.index())
     };
-    let (asked, request) = before.last(|it| is_own(it, TraceEventKind::Send, Kind::Set))?;
-    let since = before.events[asked..].iter();
-    let agreed = since.filter(|it| is_own(it, TraceEventKind::Receive, Kind::Yes));
+    let (asked, request) = before.locate(|it| is_own(it, TraceEventKind::Send, Kind::Set))?;
+    let later = before.events[asked..].iter();
+    let agreed = later.filter(|it| is_own(it, TraceEventKind::Receive, Kind::Yes));
     Some(format!(
         "{} asked at {} and took the lock at {}, with OK from {}.",
         before.name(hold.node),
@@ -44,7 +44,7 @@ fn replies(before: Before, hold: &TraceEvent) -> Option<String> {
     ))
 }
 
-fn two_holders(before: Before, violation: &Violation) -> Option<Cause> {
+fn two_holders(before: Evidence, violation: &Violation) -> Option<Cause> {
     before.two_holders(violation, is(Event::Hold), replies, |event, holder| {
         let (instance, at) = (before.name(event.node), time(event));
         let client = before.name(event.peer);

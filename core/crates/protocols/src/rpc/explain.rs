@@ -1,6 +1,7 @@
 //! Explains from the trace why an operation was repeated, lost or skipped.
 
 use super::declare::{Event, Invariant};
+use crate::common::evidence::{events_before, time};
 use crate::kit::TraceEventKind::{Crash, Exit, Kill, Restart, Wipe};
 use crate::kit::*;
 use alloc::format;
@@ -10,7 +11,7 @@ pub(super) fn explain(
     trace: &[TraceEvent],
     names: &[String],
 ) -> Option<Cause> {
-    let before = trace.get(..violation.event as usize)?;
+    let before = events_before(violation, trace);
     let (sentence, time_us) = match Invariant::at(violation.check)? {
         Invariant::AtMostOnce => repeated(before, names),
         Invariant::AtLeastOnce => lost(*violation.nodes.first()?, before),
@@ -42,9 +43,9 @@ fn repeated(before: &[TraceEvent], names: &[String]) -> Option<(String, u64)> {
     let sentence = format!(
         "{reason} {server} executed the operation at {}, {}did not recognise the duplicate, and \
          executed it again at {}.",
-        duration_text(first.time_us),
+        time(first),
         if restarted { "restarted, " } else { "" },
-        duration_text(second.time_us)
+        time(second)
     );
     Some((sentence, first.time_us))
 }
@@ -53,7 +54,7 @@ fn repeated(before: &[TraceEvent], names: &[String]) -> Option<(String, u64)> {
 fn lost(server: NodeId, before: &[TraceEvent]) -> Option<(String, u64)> {
     let is_end = |it: &&TraceEvent| matches!(it.what, Crash | Kill | Wipe | Exit);
     let end = before.iter().filter(is_end).rfind(|it| it.node == server)?;
-    let (server, time) = (server_name(server), duration_text(end.time_us));
+    let (server, time) = (server_name(server), time(end));
     let sentence = match end.what {
         Wipe => format!("{server}'s disk was wiped at {time}, after it had sent the reply."),
         _ => format!(
@@ -75,7 +76,7 @@ fn skipped(reply: &TraceEvent, before: &[TraceEvent], names: &[String]) -> Optio
     let sentence = format!(
         "Another client had already used the same key. At {}, {} mistook {}'s request for a retry \
          and repeated the stored reply.",
-        duration_text(repeat.time_us),
+        time(repeat),
         server_name(repeat.node),
         names.get(reply.node.index())?
     );
@@ -90,12 +91,15 @@ mod tests {
     fn each_violation_is_traced_to_its_cause() {
         let call = "protocol rpc\nnodes 1\nclient c1\nat 100ms c1 add 1\nend 1s\n";
         for (scenario, expected) in [
-            (include_str!("scenarios/key-per-try.hb"), "retried. n1 executed the operation at 130"),
-            (include_str!("scenarios/table-in-memory.hb"), "130 ms, restarted, did not recognise"),
-            (include_str!("scenarios/answer-before-sync.hb"), "when it went down at 165 ms"),
-            (include_str!("scenarios/key-without-client.hb"), "280 ms, n1 mistook c2's request"),
+            (
+                include_str!("scenarios/key-per-try.hb"),
+                "retried. n1 executed the operation at 0.130",
+            ),
+            (include_str!("scenarios/table-in-memory.hb"), "0.130 s, restarted, did not recognise"),
+            (include_str!("scenarios/answer-before-sync.hb"), "when it went down at 0.165 s"),
+            (include_str!("scenarios/key-without-client.hb"), "0.280 s, n1 mistook c2's request"),
             (&[call, "duplicate 100%"].concat(), "The network duplicated c1's request"),
-            (&[call, "at 500ms wipe n1\nat 600ms restart n1"].concat(), "was wiped at 500 ms"),
+            (&[call, "at 500ms wipe n1\nat 600ms restart n1"].concat(), "was wiped at 0.500 s"),
         ] {
             let run = play(scenario);
             let (_, cause) = run.violation().expect(expected);

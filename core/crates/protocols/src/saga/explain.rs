@@ -28,8 +28,7 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
     let last = |kind, did| evidence.last(|it| is(kind, it)).map(|event| evidence.fact(event, did));
     let is_undone_there =
         |it: &&TraceEvent| is(Event::Compensate, it) && violation.nodes.contains(&it.node);
-    let before = trace.iter().take_while(|it| it.time_us <= violation.time_us);
-    let is_repeated = before.filter(is_undone_there).nth(1).is_some();
+    let is_repeated = evidence.events.iter().filter(is_undone_there).nth(1).is_some();
     if violation.check == Invariant::Assertions.index() {
         return Cause::default();
     }

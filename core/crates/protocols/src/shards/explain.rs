@@ -1,7 +1,7 @@
 //! The answers to "Why?": the event that led to a violation, and the rule that applies.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::evidence::{Evidence, cause, rule_only};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
@@ -53,6 +53,6 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
             fact(Event::Delete, "deleted a batch"),
             "A source may delete keys only once the target has stored them.",
         ),
-        _ => cause(None, "Every operation on a key must reach the one node that has it."),
+        _ => rule_only("Every operation on a key must reach the one node that has it."),
     }
 }

@@ -1,7 +1,7 @@
 //! Explains why a snapshot shows a state that the bank could not have had.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::evidence::{Evidence, cause, rule_only};
 use crate::kit::*;
 use alloc::format;
 
@@ -24,13 +24,11 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
             "A channel's state is what was sent before the sender recorded and arrived after the \
              receiver did.",
         ),
-        Some(Invariant::Conserved) => cause(
-            None,
+        Some(Invariant::Conserved) => rule_only(
             "Each transfer must be counted exactly once: at its sender, in its channel or at its \
              receiver.",
         ),
-        Some(Invariant::NoDomino) => cause(
-            None,
+        Some(Invariant::NoDomino) => rule_only(
             "Each newer checkpoint includes a transfer whose send is undone, so one rollback \
              forces the next: the domino effect.",
         ),
@@ -44,6 +42,6 @@ mod tests {
     fn names_the_event_behind_a_violation() {
         let run = crate::testing::play(include_str!("scenarios/late-marker.hb"));
         let (_, cause) = run.violation().expect("a violation");
-        assert!(cause.sentence.starts_with("At 100 ms, n1 recorded $100."), "{cause:?}");
+        assert!(cause.sentence.starts_with("At 0.100 s, n1 recorded $100."), "{cause:?}");
     }
 }

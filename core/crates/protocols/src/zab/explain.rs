@@ -1,25 +1,24 @@
 //! Explains a violation by the step of the run that led to it.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::evidence::{Evidence, cause, rule_only};
 use crate::common::local_read;
 use crate::kit::*;
 use alloc::format;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let evidence = Evidence::new(violation, trace, names);
-    let before = &trace[..(violation.event as usize).min(trace.len())];
     let is_read = |event: &TraceEvent| Event::of(event) == Some(Event::LocalRead);
     let rule = match Invariant::at(violation.check) {
         Some(Invariant::Linearizable) => {
-            if let Some(read) = local_read::behind_reply(violation, before, is_read) {
+            if let Some(read) = local_read::behind_reply(violation, evidence.events, is_read) {
                 let fact = evidence.fact(read, "answered the read from its own copy");
                 return cause(Some(fact), "A local read can miss writes that are committed.");
             }
             "Every server must deliver the same history."
         }
         Some(Invariant::Durability) => {
-            return cause(None, "A follower may acknowledge only what is on its disk.");
+            return rule_only("A follower may acknowledge only what is on its disk.");
         }
         Some(Invariant::OneLeader) => "A majority must remember each epoch that it accepts.",
         Some(Invariant::Integrity) => {

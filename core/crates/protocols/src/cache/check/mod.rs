@@ -6,7 +6,7 @@ use super::application::Finished;
 use super::declare::{Config, Event, Invariant, Writes};
 use super::message::{Message, Record, Value};
 use super::{Caching, Node};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::evidence::{Evidence, cause, rule_only};
 use crate::common::traffic::picture::rounded;
 use crate::common::traffic::tally::Tally;
 use crate::kit::*;
@@ -334,14 +334,13 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
             "Nothing that is older than a write may enter the cache after it.",
         ),
         Some(Invariant::Expiry) => {
-            cause(None, "If an invalidation is lost, only a fixed expiry removes the stale value.")
+            rule_only("If an invalidation is lost, only a fixed expiry removes the stale value.")
         }
         Some(Invariant::Durability) => cause(
             violation.nodes.first().and_then(|&node| evidence.restart(node)),
             "A write must be on a disk before it is acknowledged.",
         ),
-        Some(Invariant::OneFill) => cause(
-            None,
+        Some(Invariant::OneFill) => rule_only(
             "One client should fill a key while the others wait, unless a write cancels its lease.",
         ),
         _ => Cause::default(),

@@ -1,48 +1,14 @@
 //! The answers to "Why?" that the lock protocols share. A trace does not name files or locks, so
 //! these sentences report what each client did and when.
 
+use crate::common::evidence::{Evidence, since, time};
 use crate::kit::*;
 use alloc::format;
 
-/// The events that led up to a violation.
-#[derive(Clone, Copy)]
-pub(crate) struct Before<'a> {
-    pub events: &'a [TraceEvent],
-    names: &'a [String],
-}
-
-/// A time as the playground's clock shows it.
-pub(crate) fn time(event: &TraceEvent) -> String {
-    format!("{}.{:03} s", event.time_us / 1_000_000, event.time_us / 1_000 % 1_000)
-}
-
-/// An explanation whose story begins at `first`.
-pub(crate) fn cause(sentence: String, first: &TraceEvent) -> Cause {
-    Cause { sentence, time_us: Some(first.time_us), arrows: Vec::new() }
-}
-
-impl<'a> Before<'a> {
-    pub fn new(violation: &Violation, trace: &'a [TraceEvent], names: &'a [String]) -> Self {
-        Before { events: trace.get(..violation.event as usize).unwrap_or(trace), names }
-    }
-
-    pub fn name(&self, node: NodeId) -> &'a str {
-        self.names.get(node.index()).map_or("?", String::as_str)
-    }
-
-    /// The latest matching event, and its position in the trace.
-    pub fn last(&self, matches: impl Fn(&TraceEvent) -> bool) -> Option<(usize, &'a TraceEvent)> {
-        self.events.iter().enumerate().rfind(|(_, event)| matches(event))
-    }
-
-    /// Only the events before a position.
-    pub fn until(&self, position: usize) -> Self {
-        Before { events: &self.events[..position], ..*self }
-    }
-
+impl Evidence<'_> {
     /// The position at which the latest message that a node received was sent.
     fn last_sent_to(&self, node: NodeId) -> Option<usize> {
-        let (_, received) =
+        let received =
             self.last(|event| event.what == TraceEventKind::Receive && event.node == node)?;
         Some(received.cause as usize).filter(|&sent| sent < self.events.len())
     }
@@ -96,11 +62,11 @@ impl<'a> Before<'a> {
         is_read: impl Fn(&TraceEvent) -> bool,
         is_write: impl Fn(&TraceEvent) -> bool,
     ) -> Option<Cause> {
-        let (written, write) = self.last(&is_write)?;
+        let (written, write) = self.locate(&is_write)?;
         let (storage, client) = (write.node, write.peer);
         // A write can be delayed beyond its client's next read, so follow the messages back.
         let sent = self.until(written).last_sent_to(storage)?;
-        let (arrived, _) = self.until(sent).last(|it| it.node == client && is_read(it))?;
+        let (arrived, _) = self.until(sent).locate(|it| it.node == client && is_read(it))?;
         let served = self.until(arrived).last_sent_to(client)?;
         let (read, between) = (&self.events[served], &self.events[served..written]);
         let others = self.others(client, between.iter().filter(|it| is_write(it)))?;
@@ -112,7 +78,7 @@ impl<'a> Before<'a> {
             time(write),
             self.faults(between, |it| it.node == client || it.node == storage),
         );
-        Some(cause(sentence, read))
+        Some(since(read, sentence))
     }
 
     /// Why two clients hold a lock. `origin` describes how a client came to hold it, given the
@@ -121,22 +87,22 @@ impl<'a> Before<'a> {
         &self,
         violation: &Violation,
         is_hold: impl Fn(&TraceEvent) -> bool,
-        origin: impl Fn(Before, &TraceEvent) -> Option<String>,
+        origin: impl Fn(Evidence, &TraceEvent) -> Option<String>,
         ending: impl Fn(&TraceEvent, NodeId) -> Option<String>,
     ) -> Option<Cause> {
-        let hold_of = |client: &NodeId| self.last(|it| it.node == *client && is_hold(it));
+        let hold_of = |client: &NodeId| self.locate(|it| it.node == *client && is_hold(it));
         let mut holds: Vec<_> = violation.nodes.iter().filter_map(hold_of).collect();
         holds.sort_unstable_by_key(|(position, _)| *position);
         let [(start, first), (end, second)] = holds[..] else { return None };
-        let since = &self.events[start..];
-        let ended = since.iter().find_map(|event| ending(event, first.node));
+        let later = &self.events[start..];
+        let ended = later.iter().find_map(|event| ending(event, first.node));
         let holder = self.name(first.node);
         let drift = self.last(|it| it.what == TraceEventKind::Drift && it.node == first.node);
-        let is_slow = drift.is_some_and(|(_, drift)| (drift.a as i32) < 0);
+        let is_slow = drift.is_some_and(|drift| (drift.a as i32) < 0);
         let sentences = [
             // A pause leaves the clock running, so it does not make a lease seem longer.
             origin(self.until(start), first)
-                .map(|it| it + &self.faults(since, |it| it.what != TraceEventKind::Pause)),
+                .map(|it| it + &self.faults(later, |it| it.what != TraceEventKind::Pause)),
             ended,
             origin(self.until(end), second),
             Some(format!(
@@ -144,6 +110,6 @@ impl<'a> Before<'a> {
                 if is_slow { ", which runs slow" } else { "" }
             )),
         ];
-        Some(cause(sentences.into_iter().flatten().collect::<Vec<_>>().join(" "), first))
+        Some(since(first, sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")))
     }
 }

@@ -3,7 +3,7 @@
 //! Shared by the rooms of locks: the machine that clients believe in, the store's rules, and
 //! what must hold of it. Sends nothing: the room does.
 
-pub(crate) mod explain;
+mod explain;
 mod machine;
 pub(crate) mod picture;
 mod store;

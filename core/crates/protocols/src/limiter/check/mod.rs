@@ -6,7 +6,7 @@ use super::declare::{Config, Event, Invariant, Layout, Sharing};
 use super::gateway::Gateway;
 use super::message::{Message, Outcome};
 use super::{Limiter, Node};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::evidence::{Evidence, cause, rule_only};
 use crate::common::traffic::picture::rounded;
 use crate::common::traffic::rate_limit::Quota;
 use crate::common::traffic::tally::Tally;
@@ -273,8 +273,7 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
         return cause(Some(fact), "A limiter needs a clock that measures elapsed time.");
     }
     if violation.check == Invariant::NoFalseRefusal.index() {
-        return cause(
-            None,
+        return rule_only(
             "Only the requests that pass, at any gateway, should count against a limit.",
         );
     }

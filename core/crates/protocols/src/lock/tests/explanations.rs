@@ -1,7 +1,7 @@
 //! What "Why?" says about the violations of the lock service.
 
 use super::catalogue;
-use crate::common::lock_testing::explanations;
+use crate::testing::explanations;
 
 #[test]
 fn an_explanation_names_the_cause() {

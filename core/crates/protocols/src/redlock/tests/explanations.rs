@@ -1,7 +1,7 @@
 //! What "Why?" says about Redlock's violations.
 
 use super::text;
-use crate::common::lock_testing::explanations;
+use crate::testing::explanations;
 use alloc::format;
 
 #[test]
