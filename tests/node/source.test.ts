@@ -92,6 +92,6 @@ test("a vote is given where the paper's figure says it, and shown there", () => 
   const line = (mark?.lines[0] ?? 0) - (mark?.of.line ?? 0);
   expect(mark?.of.text.split("\n")[line]).toContain("cx.event(Event::Vote");
   expect(handlersOf(raft, told({ kind: "redirect", client: true }))[0]?.of.name).toBe(
-    "Client::on_said",
+    "Client::on_reply",
   );
 });

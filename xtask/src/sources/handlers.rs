@@ -61,7 +61,8 @@ impl Module {
         once(found)
     }
 
-    /// Like `handlers`, but the kit's client gets whatever `ClientProtocol::reply` names.
+    /// Like `handlers`, but the kit's client gets whatever `ClientProtocol::reply` or
+    /// `stock_client!` names.
     fn receivers(&self, entry: usize, variant: &str) -> Vec<Place> {
         if !self.functions[entry].shared {
             return self.handlers(entry, variant);
@@ -72,7 +73,8 @@ impl Module {
         }
         let is_reply = |it: &&Function| it.of_trait == "ClientProtocol" && it.name == "reply";
         let mut branches = self.functions.iter().filter(is_reply).flat_map(|it| &it.branches);
-        if branches.any(|branch| branch.names.iter().any(|name| name == variant)) {
+        let is_named = branches.any(|branch| branch.names.iter().any(|name| name == variant));
+        if is_named || self.client_reply.as_deref() == Some(variant) {
             self.delegates(entry)
         } else {
             Vec::new()

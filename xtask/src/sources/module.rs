@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
+use syn::punctuated::Punctuated;
 use syn::spanned::Spanned;
 use syn::visit::{self, Visit};
 
@@ -76,6 +77,8 @@ pub struct Module {
     pub kinds: Vec<(Vec<String>, String)>,
     /// The timer of the kit's client, such as "Timer::Retry".
     pub retry_timer: Option<String>,
+    /// The reply that `stock_client!` names, such as "Message::Reply".
+    pub client_reply: Option<String>,
     /// Other modules whose `Message` one of its enums wraps, as the lock service wraps Raft's.
     pub wrapped: Vec<String>,
 }
@@ -221,7 +224,7 @@ impl Reader<'_> {
                 syn::Item::Fn(function) => {
                     self.function("", "", &function.sig, function.span(), &function.block);
                 }
-                syn::Item::Impl(of) => self.implementation(of),
+                syn::Item::Impl(of) => self.implementation(of)?,
                 _ => {}
             }
         }
@@ -268,7 +271,7 @@ impl Reader<'_> {
         }
     }
 
-    fn implementation(&mut self, of: &syn::ItemImpl) {
+    fn implementation(&mut self, of: &syn::ItemImpl) -> syn::Result<()> {
         let name = type_name(&of.self_ty);
         let of_trait = of.trait_.as_ref().map_or(String::new(), |(_, path, _)| last_name(path));
         for item in &of.items {
@@ -290,9 +293,16 @@ impl Reader<'_> {
                         self.module.retry_timer = Some(path_name(&timer.path));
                     }
                 }
+                syn::ImplItem::Macro(call) if last_name(&call.mac.path) == "stock_client" => {
+                    let parser = Punctuated::<syn::Path, syn::Token![,]>::parse_terminated;
+                    let arguments = call.mac.parse_body_with(parser)?;
+                    self.module.client_reply = arguments.get(1).map(path_name);
+                    self.module.retry_timer = arguments.get(2).map(path_name);
+                }
                 _ => {}
             }
         }
+        Ok(())
     }
 
     fn function(

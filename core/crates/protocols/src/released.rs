@@ -1,4 +1,32 @@
-//! Constants of release 0.1.0 that the kit's enums have replaced. Their values are frozen.
+//! The names that earlier releases used, so that programs written against them still compile. The
+//! constants are those that the kit's enums have replaced, and their values are frozen.
+
+use crate::kit::client::{Client, ClientReply, RetryPolicy, Served};
+use crate::kit::{Context, NodeId, RequestId};
+
+#[doc(hidden)]
+impl<P: Served> Client<P> {
+    #[deprecated(note = "renamed to `sticky`")]
+    pub fn faithful(target: NodeId, policy: RetryPolicy) -> Client<P> {
+        Client::sticky(target, policy)
+    }
+
+    #[deprecated(note = "renamed to `is_sticky`")]
+    pub fn is_faithful(&self) -> bool {
+        self.is_sticky()
+    }
+
+    #[deprecated(note = "renamed to `on_reply`")]
+    pub fn on_said(
+        &mut self,
+        from: NodeId,
+        id: RequestId,
+        reply: &ClientReply<P::Response>,
+        cx: &mut Context<P>,
+    ) {
+        self.on_reply(from, id, reply, cx);
+    }
+}
 
 /// Defines each name as the next bit, on the protocol's `Rules`.
 macro_rules! rule_masks {

@@ -55,20 +55,10 @@ nodes! {
 }
 
 impl ClientProtocol for Node {
-    const RETRY_TIMER: Timer = Timer::Retry;
-    const CLIENT_STATUS: NodeStatus = State::Client.status();
+    stock_client!(Message::Ask, Message::Answer, Timer::Retry, State::Client);
 
     fn client(config: &Config, cx: &Context<Node>) -> Client<Node> {
-        Client::faithful(first_server(cx, &config.first_servers, 0), config.patience)
-    }
-
-    fn request(id: RequestId, request: &UnitRequest) -> Message {
-        Message::Ask(id, request.clone())
-    }
-
-    fn reply(message: &Message) -> Option<(RequestId, ClientReply<Done>)> {
-        let Message::Answer(id, reply) = message else { return None };
-        Some((*id, reply.clone()))
+        Client::sticky(first_server(cx, &config.first_servers, 0), config.patience)
     }
 }
 

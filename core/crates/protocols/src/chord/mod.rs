@@ -58,20 +58,10 @@ nodes! {
 }
 
 impl ClientProtocol for Node {
-    const RETRY_TIMER: Timer = Timer::Retry;
-    const CLIENT_STATUS: NodeStatus = State::Client.status();
+    stock_client!(Message::Request, Message::Reply, Timer::Retry, State::Client);
 
     fn client(config: &Config, cx: &Context<Node>) -> Client<Node> {
         Client::new(first_server(cx, &config.first_servers, 0), config.retries)
-    }
-
-    fn request(id: RequestId, call: &Call) -> Message {
-        Message::Request(id, call.clone())
-    }
-
-    fn reply(message: &Message) -> Option<(RequestId, ClientReply<Answer>)> {
-        let Message::Reply(id, reply) = message else { return None };
-        Some((*id, reply.clone()))
     }
 }
 

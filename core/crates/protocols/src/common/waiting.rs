@@ -77,7 +77,7 @@ fn again<P: Protocol<Process: Served>>(
 ) -> String {
     let due = scene.due_in(id.client, <P::Process as Served>::RETRY);
     let whom =
-        if client.is_faithful() { scene.name(client.target()) } else { "the next server".into() };
+        if client.is_sticky() { scene.name(client.target()) } else { "the next server".into() };
     format!("{} will retry with {whom} {due}", scene.name(id.client))
 }
 

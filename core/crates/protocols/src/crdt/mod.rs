@@ -51,21 +51,11 @@ nodes! {
 }
 
 impl ClientProtocol for Node {
-    const RETRY_TIMER: Timer = Timer::Retry;
-    const CLIENT_STATUS: NodeStatus = State::Client.status();
+    stock_client!(Message::Request, Message::Reply, Timer::Retry, State::Client);
 
     /// A client stays with its replica, because no other one could recognise its retries.
     fn client(config: &Config, cx: &Context<Node>) -> Client<Node> {
-        Client::faithful(first_server(cx, &config.first_servers, 0), config.retry)
-    }
-
-    fn request(id: RequestId, call: &Call) -> Message {
-        Message::Request(id, call.clone())
-    }
-
-    fn reply(message: &Message) -> Option<(RequestId, ClientReply<Reply>)> {
-        let Message::Reply(id, reply) = message else { return None };
-        Some((*id, ClientReply::Result(reply.clone())))
+        Client::sticky(first_server(cx, &config.first_servers, 0), config.retry)
     }
 }
 

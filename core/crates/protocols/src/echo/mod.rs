@@ -63,20 +63,10 @@ impl Actor<Node> for EchoCount {
 }
 
 impl ClientProtocol for Node {
-    const RETRY_TIMER: Retry = Retry;
-    const CLIENT_STATUS: NodeStatus = State::Client.status();
+    stock_client!(Message::Ask, Message::Back, Retry, State::Client);
 
     fn client(config: &Config, _: &Context<Node>) -> Client<Node> {
         Client::new(NodeId(0), config.retry).matching_ids(config.rules.is_on(Rule::MatchIds))
-    }
-
-    fn request(id: RequestId, text: &Shout) -> Message {
-        Message::Ask(id, text.clone())
-    }
-
-    fn reply(message: &Message) -> Option<(RequestId, ClientReply<Shout>)> {
-        let Message::Back(id, text) = message else { return None };
-        Some((*id, ClientReply::Result(text.clone())))
     }
 }
 

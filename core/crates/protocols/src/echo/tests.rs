@@ -48,7 +48,7 @@ impl Bench {
     }
 
     fn said(&mut self, from: u16, number: u64, said: ClientReply<Shout>) -> Vec<String> {
-        self.does(|client, cx| client.on_said(NodeId(from - 1), id(number), &said, cx))
+        self.does(|client, cx| client.on_reply(NodeId(from - 1), id(number), &said, cx))
     }
 
     fn times_out(&mut self) -> Vec<String> {

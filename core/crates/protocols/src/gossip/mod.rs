@@ -54,20 +54,10 @@ nodes! {
 }
 
 impl ClientProtocol for Node {
-    const RETRY_TIMER: Timer = Timer::Retry;
-    const CLIENT_STATUS: NodeStatus = State::Client.status();
+    stock_client!(Message::Request, Message::Reply, Timer::Retry, State::Client);
 
     fn client(configs: &Configs, cx: &Context<Node>) -> Client<Node> {
         Client::new(first_server(cx, &configs.first_servers, 0), configs.config.retry)
-    }
-
-    fn request(id: RequestId, call: &Call) -> Message {
-        Message::Request(id, call.clone())
-    }
-
-    fn reply(message: &Message) -> Option<(RequestId, ClientReply<Heard>)> {
-        let Message::Reply(id, heard) = message else { return None };
-        Some((*id, ClientReply::Result(heard.clone())))
     }
 }
 

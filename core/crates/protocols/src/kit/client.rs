@@ -1,24 +1,127 @@
-//! A ready-made client. It has one operation open at a time and numbers its operations, so that a
-//! server can recognise a retry (Raft dissertation §6.3). After a timeout it tries the next server,
-//! and it follows redirects.
+//! A ready-made client, so that a protocol needs to implement only its servers.
+//!
+//! The [`Client`] has one operation open at a time, and queues the rest. Every try of an operation
+//! carries the same [`RequestId`], so that a server can recognise a retry (Raft dissertation §6.3).
+//! After a timeout the client tries the next server, and it follows redirects. When it runs out of
+//! tries it gives up, and the operation's outcome is unknown.
+//!
+//! To use it, list it in [`nodes!`](crate::nodes) and implement [`ClientProtocol`]:
+//!
+//! ```
+//! use happens_before_protocols::kit::*;
+//!
+//! messages! {
+//!     #[derive(Clone, Debug, Hash)]
+//!     pub enum Message {
+//!         Request(RequestId, UnitRequest) = message("request", Symbol::Request, "request"),
+//!         Reply(RequestId, ClientReply<Done>) = message("reply", Symbol::Reply, "reply"),
+//!     }
+//! }
+//! # impl Wire for Message {
+//! #     fn kind(&self) -> u8 { Kind::of(self).index() }
+//! # }
+//! # states! { enum State { Client = state("client", Family::Client) } }
+//! # #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+//! # pub enum Timer { Retry }
+//!
+//! config! {
+//!     #[derive(Debug)]
+//!     pub struct Config {
+//!         first_servers: FirstServers,
+//!         retry: RetryPolicy = client_timeout(ms(150)); client_tries(20),
+//!     }
+//! }
+//!
+//! nodes! {
+//!     #[derive(Clone, Debug)]
+//!     pub enum Node {
+//!         // The protocol's server goes here too.
+//!         Client(Client<Node>),
+//!     }
+//!     impl Process for Node {
+//!         type Message = Message;
+//!         type Record = ();
+//!         type Request = UnitRequest;
+//!         type Response = Done;
+//!         type Timer = Timer;
+//!         type Config = Config;
+//!     }
+//! }
+//!
+//! impl ClientProtocol for Node {
+//!     stock_client!(Message::Request, Message::Reply, Timer::Retry, State::Client);
+//!
+//!     fn client(config: &Config, cx: &Context<Node>) -> Client<Node> {
+//!         Client::new(first_server(cx, &config.first_servers, 0), config.retry)
+//!     }
+//! }
+//! ```
 
 use super::{
     Actor, BootError, Context, Disk, Inspection, NodeId, NodeStatus, Process, Rc, RequestId, Role,
-    ToString, Vec, WriteId,
+    ToString, Vec, WriteId, server_name,
 };
 
-/// What a protocol provides to use [`Client`] as one of its actors.
+/// What a protocol provides to use [`Client`] as one of its actors. If its requests and replies
+/// have the usual shape, [`stock_client!`](crate::stock_client) writes everything but `client`.
 pub trait ClientProtocol: Process {
-    /// The client's timer.
+    /// The timer that the client sets while it waits for a reply.
     const RETRY_TIMER: Self::Timer;
-    /// How a client is drawn.
+    /// The state in which a client is drawn.
     const CLIENT_STATUS: NodeStatus;
-    /// The client of this node.
+    /// Makes the client when its node boots: chooses its first server and its retry policy.
     fn client(config: &Self::Config, cx: &Context<Self>) -> Client<Self>;
     /// The message that requests an operation.
     fn request(id: RequestId, request: &Self::Request) -> Self::Message;
-    /// The reply in a message, if it is one.
+    /// The reply in a message, if it is one. The client ignores all other messages.
     fn reply(message: &Self::Message) -> Option<(RequestId, ClientReply<Self::Response>)>;
+}
+
+/// Writes all items of an `impl` of [`ClientProtocol`] except `client`. Its arguments are:
+///
+/// 1. The variant for requests, of the form `Request(RequestId, Self::Request)`.
+/// 2. The variant for replies: `Reply(RequestId, Self::Response)`, or
+///    `Reply(RequestId, ClientReply<Self::Response>)` if servers can redirect a client.
+/// 3. The client's timer.
+/// 4. The client's variant of the [`states!`](crate::states) enum.
+///
+/// The module [`client`](crate::kit::client) has an example.
+#[macro_export]
+macro_rules! stock_client {
+    ($request:path, $reply:path, $timer:path, $state:path $(,)?) => {
+        const RETRY_TIMER: Self::Timer = $timer;
+        const CLIENT_STATUS: $crate::kit::NodeStatus = $state.status();
+
+        fn request(id: $crate::kit::RequestId, request: &Self::Request) -> Self::Message {
+            $request(id, Clone::clone(request))
+        }
+
+        #[inline]
+        fn reply(
+            message: &Self::Message,
+        ) -> Option<($crate::kit::RequestId, $crate::kit::ClientReply<Self::Response>)> {
+            let $reply(id, reply) = message else { return None };
+            Some((*id, $crate::kit::client::IntoReply::into_reply(Clone::clone(reply))))
+        }
+    };
+}
+
+/// Lets `stock_client!` accept both a bare response and a [`ClientReply`].
+#[doc(hidden)]
+pub trait IntoReply<A> {
+    fn into_reply(self) -> ClientReply<A>;
+}
+
+impl<A> IntoReply<A> for A {
+    fn into_reply(self) -> ClientReply<A> {
+        ClientReply::Result(self)
+    }
+}
+
+impl<A> IntoReply<A> for ClientReply<A> {
+    fn into_reply(self) -> ClientReply<A> {
+        self
+    }
 }
 
 impl<P: ClientProtocol> Served for P {
@@ -41,7 +144,7 @@ impl<P: ClientProtocol> Actor<P> for Client<P> {
 
     fn on_message(&mut self, from: NodeId, message: &P::Message, cx: &mut Context<P>) {
         if let Some((id, reply)) = P::reply(message) {
-            self.on_said(from, id, &reply, cx);
+            self.on_reply(from, id, &reply, cx);
         }
     }
 
@@ -70,76 +173,90 @@ impl<P: ClientProtocol> Actor<P> for Client<P> {
     }
 }
 
-/// The older name of [`ClientReply`].
-pub use ClientReply as Said;
-/// The older name of [`RetryPolicy`].
-pub use RetryPolicy as Patience;
+#[doc(hidden)]
+pub use {ClientReply as Said, RetryPolicy as Patience};
 
-/// The part of [`ClientProtocol`] that a process needs if it drives a [`Client`] itself.
+/// The part of [`ClientProtocol`] that a [`Client`] itself needs. Implement it instead if an actor
+/// of your own contains the client, and calls its `on_request`, `on_reply` and `on_retry`.
 pub trait Served: Process {
-    /// The message that asks for an operation.
+    /// The message that requests an operation.
     fn ask(id: RequestId, request: &Self::Request) -> Self::Message;
-    /// The timer that the client uses.
+    /// The timer that the client sets while it waits for a reply.
     const RETRY: Self::Timer;
 }
 
-/// What a server says to a client.
+/// A server's reply to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ClientReply<A> {
     /// The operation's result.
     Result(A),
-    /// Not here; perhaps there.
+    /// A redirect: this server cannot handle the request. It names the server that probably can,
+    /// such as the leader, if it knows one.
     Elsewhere(Option<NodeId>),
 }
 
-/// The server that a client speaks to first: the one that the text names for it, else each of those
-/// from place `from` on in turn.
-pub fn first_server<P: Process>(cx: &Context<P>, named: &[Option<NodeId>], from: u16) -> NodeId {
-    let place = cx.client_place();
-    let named = named.get(usize::from(place)).copied().flatten();
-    named.unwrap_or(NodeId(from + place % cx.servers().saturating_sub(from).max(1)))
+/// The server that this client contacts first. That is the one that the scenario names for it, as
+/// in `client c1 at n2`; pass the configuration's [`FirstServers`](super::FirstServers) as `named`.
+/// Otherwise clients are spread round-robin over the servers, except the first `skipped` of them.
+pub fn first_server<P: Process>(cx: &Context<P>, named: &[Option<NodeId>], skipped: u16) -> NodeId {
+    let client = cx.client_place();
+    let named = named.get(usize::from(client)).copied().flatten();
+    named.unwrap_or(NodeId(skipped + client % cx.servers().saturating_sub(skipped).max(1)))
 }
 
-/// How long a client waits.
+/// When a client retries, and when it gives up. In [`config!`](crate::config), fill it with
+/// [`client_timeout`](super::client_timeout) and [`client_tries`](super::client_tries).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RetryPolicy {
-    /// For one try, µs.
+    /// How long the client waits for a reply before it tries again, in µs.
     pub retry_us: u64,
-    /// Before it asks again when nobody could say whom to ask, µs.
+    /// How long it waits after a redirect that it cannot follow, in µs.
     pub pause_us: u64,
-    /// Tries before it gives the operation up.
+    /// How often it sends a request, the first time included, before it gives up.
     pub tries: u32,
 }
 
-/// A client's state: all of it is lost in a crash.
+/// A client that retries and follows redirects; see the [module](self). It stores nothing on disk,
+/// so a crash loses all its operations.
 #[derive(Clone, Debug, Hash)]
 pub struct Client<P: Process> {
-    /// The server it speaks to.
+    /// The server that gets the next request.
     target: NodeId,
-    /// The server it asked last of its own accord, not because of a hint. Hints alone would
-    /// lead it back, again and again, to an old leader on the wrong side of a cut.
-    turn: NodeId,
-    patience: RetryPolicy,
-    /// It never turns to another server: what it asked there is not known elsewhere.
-    faithful: bool,
-    /// It ignores a reply that carries the ID of another request.
+    /// The latest server in the round-robin order. Redirects do not move it, or they could lead
+    /// the client back, again and again, to an old leader on the wrong side of a partition.
+    round_robin: NodeId,
+    policy: RetryPolicy,
+    /// Whether it stays with its server after a timeout.
+    is_sticky: bool,
+    /// Whether it ignores a reply that carries the ID of another request.
     matches_ids: bool,
+    /// The operation that waits for a reply.
     open: Option<(RequestId, P::Request)>,
+    /// How often the open operation has been sent.
     tries: u32,
+    /// The operations that wait for the open one, oldest first.
     queue: Vec<(RequestId, P::Request)>,
 }
 
 impl<P: Served> Client<P> {
-    /// Speaks to `target` first.
-    pub fn new(target: NodeId, patience: RetryPolicy) -> Client<P> {
-        let (open, queue) = (None, Vec::new());
-        let (faithful, matches_ids) = (false, true);
-        Client { target, turn: target, patience, faithful, matches_ids, open, tries: 0, queue }
+    /// A client that contacts `target` first, and the next server after each timeout.
+    pub fn new(target: NodeId, policy: RetryPolicy) -> Client<P> {
+        Client {
+            target,
+            round_robin: target,
+            policy,
+            is_sticky: false,
+            matches_ids: true,
+            open: None,
+            tries: 0,
+            queue: Vec::new(),
+        }
     }
 
-    /// Speaks to this server and to no other.
-    pub fn faithful(target: NodeId, patience: RetryPolicy) -> Client<P> {
-        Client { faithful: true, ..Client::new(target, patience) }
+    /// A client that retries at the same server after a timeout. Use it if no other server could
+    /// recognise the retry.
+    pub fn sticky(target: NodeId, policy: RetryPolicy) -> Client<P> {
+        Client { is_sticky: true, ..Client::new(target, policy) }
     }
 
     /// With `false`, the client has a bug: it takes any reply for that of its open request.
@@ -148,34 +265,33 @@ impl<P: Served> Client<P> {
         Client { matches_ids, ..self }
     }
 
-    /// The server it speaks to.
+    /// The server that it is waiting for, or will contact next.
     pub fn target(&self) -> NodeId {
         self.target
     }
 
-    /// What is shown of it.
+    /// What a user sees on inspecting the client: its [`target`](Client::target).
     pub fn inspect(&self) -> Inspection<P::Timer> {
-        let target = alloc::format!("n{}", self.target.0 + 1);
-        let fields = alloc::vec![("speaks to".to_string(), target)];
+        let fields = alloc::vec![("speaks to".to_string(), server_name(self.target))];
         Inspection { fields, ..Inspection::default() }
     }
 
-    /// It never turns to another server.
-    pub fn is_faithful(&self) -> bool {
-        self.faithful
+    /// Whether it was made by [`sticky`](Client::sticky).
+    pub fn is_sticky(&self) -> bool {
+        self.is_sticky
     }
 
-    /// The operation that it has asked for and that has no answer; others wait behind it.
+    /// The open operation, which has been sent and has no result yet.
     pub fn waits_for(&self) -> Option<RequestId> {
         self.open.as_ref().map(|(id, _)| *id)
     }
 
-    /// About how many bytes it owns on the heap.
+    /// Roughly how many heap bytes it owns, for [`Actor::heap_size`].
     pub fn weight(&self) -> usize {
         size_of_val(&*self.queue)
     }
 
-    /// The workload asks; one operation after the other.
+    /// Takes an operation from the workload. It is sent at once, unless another one is open.
     pub fn on_request(&mut self, id: RequestId, request: &P::Request, cx: &mut Context<P>) {
         if self.open.is_some() {
             self.queue.push((id, request.clone()));
@@ -183,75 +299,74 @@ impl<P: Served> Client<P> {
         }
         self.open = Some((id, request.clone()));
         self.tries = 0;
-        self.ask(cx);
+        self.send_open(cx);
     }
 
-    /// A server speaks.
-    pub fn on_said(
+    /// Handles a server's reply: completes the open operation, or follows a redirect.
+    pub fn on_reply(
         &mut self,
         from: NodeId,
         id: RequestId,
-        said: &ClientReply<P::Response>,
+        reply: &ClientReply<P::Response>,
         cx: &mut Context<P>,
     ) {
         let Some(id) = self.waits_for().filter(|open| *open == id || !self.matches_ids) else {
-            return; // the answer to an earlier try
+            return; // A late reply to an operation that has ended.
         };
-        match said {
+        match reply {
             ClientReply::Result(response) => {
                 cx.reply(id, response.clone(), WriteId::NONE);
-                self.next(cx);
+                self.open_next(cx);
             }
-            // A hint counts once, however often the network delivers it, and takes a try.
+            // A redirect counts once, however often the network delivers it, and uses up a try.
             ClientReply::Elsewhere(_) if from != self.target => {}
             ClientReply::Elsewhere(Some(hint))
-                if *hint != from && self.tries < self.patience.tries =>
+                if *hint != from && self.tries < self.policy.tries =>
             {
                 self.target = *hint;
-                self.ask(cx);
+                self.send_open(cx);
             }
-            // Nobody knows yet: after a pause it asks the next server.
-            ClientReply::Elsewhere(_) => cx.set_timer(P::RETRY, self.patience.pause_us),
+            // There is no hint to follow, or no try left, so time out after only a short pause.
+            ClientReply::Elsewhere(_) => cx.set_timer(P::RETRY, self.policy.pause_us),
         }
     }
 
-    /// No answer in time.
+    /// Handles the client's timer: sends the open operation again, or gives it up.
     pub fn on_retry(&mut self, cx: &mut Context<P>) {
-        let Some((id, _)) = &self.open else { return };
-        let id = *id;
-        if !self.faithful {
-            self.turn(cx);
+        let Some(id) = self.waits_for() else { return };
+        if !self.is_sticky {
+            self.switch_server(cx);
         }
-        if self.tries >= self.patience.tries {
+        if self.tries >= self.policy.tries {
             cx.give_up(id);
-            self.next(cx);
+            self.open_next(cx);
             return;
         }
-        self.ask(cx);
+        self.send_open(cx);
     }
 
-    /// The next server in turn, but not the one that it has just asked.
-    fn turn(&mut self, cx: &mut Context<P>) {
+    /// Moves to the next server in round-robin order, skipping the one that has just failed.
+    fn switch_server(&mut self, cx: &mut Context<P>) {
         let after = |node: NodeId| NodeId((node.0 + 1) % cx.servers().max(1));
-        self.turn = after(self.turn);
-        if self.turn == self.target {
-            self.turn = after(self.turn);
+        self.round_robin = after(self.round_robin);
+        if self.round_robin == self.target {
+            self.round_robin = after(self.round_robin);
         }
-        self.target = self.turn;
+        self.target = self.round_robin;
     }
 
-    fn ask(&mut self, cx: &mut Context<P>) {
+    fn send_open(&mut self, cx: &mut Context<P>) {
         if let Some((id, request)) = &self.open {
             self.tries += 1;
             cx.send(self.target, P::ask(*id, request), WriteId::NONE);
-            cx.set_timer(P::RETRY, self.patience.retry_us);
+            cx.set_timer(P::RETRY, self.policy.retry_us);
         }
     }
 
-    fn next(&mut self, cx: &mut Context<P>) {
+    fn open_next(&mut self, cx: &mut Context<P>) {
         cx.cancel_timer(P::RETRY);
         self.open = if self.queue.is_empty() { None } else { Some(self.queue.remove(0)) };
         self.tries = 0;
-        self.ask(cx);
+        self.send_open(cx);
     }
 }

@@ -1,4 +1,4 @@
-//! Small things that most protocols need.
+//! Helpers for actors: recording events, describing a node, and recovering from a disk.
 
 use super::{
     BootError, Context, Declared, Disk, EventKind, Inspection, NodeId, Process, Stored, String,
@@ -98,11 +98,20 @@ impl<C: Emit + ?Sized, E: Declared<Row = EventKind>> EventBuilder<'_, C, E> {
     }
 }
 
-/// Builds an [`Inspection`] piece by piece.
+/// Builds the [`Inspection`] that [`Actor::inspect`](super::Actor::inspect) returns. Users see its
+/// fields when they inspect the node, and scenarios test them: `expect n1 term = 3`.
+///
+/// ```
+/// use happens_before_protocols::kit::*;
+///
+/// let shown: Inspection<()> = Inspection::showing("x=1").field("term", 3).field("leader", "n2");
+/// assert_eq!(shown.state, "x=1");
+/// assert_eq!(shown.fields[0], ("term".to_string(), "3".to_string()));
+/// ```
 pub trait Fields: Sized {
     /// Starts with the few characters that are shown beside the node.
     fn showing(state: impl Display) -> Self;
-    /// Adds a field.
+    /// Adds a named field after the existing ones.
     #[must_use]
     fn field(self, name: &str, value: impl Display) -> Self;
 }
@@ -118,23 +127,37 @@ impl<T> Fields for Inspection<T> {
     }
 }
 
-/// Draws from the exponential distribution with this mean, the same on every platform.
+/// Draws from the exponential distribution with this mean, such as the time to the next arrival of
+/// a Poisson process. The result has the unit of `mean`, and is the same on every platform.
 pub fn exponential<P: Process>(cx: &mut Context<P>, mean: u64) -> u64 {
     const STEPS: u64 = 1 << 52;
     let uniform = cx.random(1, STEPS) as f64 / STEPS as f64;
     libm::round(-libm::log(uniform) * mean as f64) as u64
 }
 
-/// A server's name in scenarios: `n1` for the first.
+/// A server's name in scenarios and captions: `n1` for `NodeId(0)`. For clients and services, use
+/// [`WorldView::name`](super::WorldView::name).
 pub fn server_name(server: NodeId) -> String {
     alloc::format!("n{}", server.0 + 1)
 }
 
-/// Passes each record on a disk that was never compacted to `apply`, and returns the last one's
-/// position. A torn last record is ignored: it was never synced, so nothing depends on it.
+/// Recovers a node's state in [`Actor::boot`](super::Actor::boot). It passes each record to `apply`,
+/// oldest first, with the record's [`WriteId`], and returns the last of those IDs. The IDs are
+/// right only for a disk that was never compacted.
+///
+/// A torn last record is ignored: it was never synced, so nothing depends on it.
+///
+/// ```
+/// use happens_before_protocols::kit::*;
+///
+/// let mut disk = [Stored::Record(&1), Stored::Record(&2), Stored::Torn].into_iter();
+/// let mut term = 0;
+/// let last = replay(&mut disk, |record, _| term = *record);
+/// assert_eq!((term, last), (2, Ok(WriteId(2))));
+/// ```
 ///
 /// # Errors
-/// A record is corrupt.
+/// A record is corrupt. Return the error from `boot`, and the node refuses to start.
 pub fn replay<R>(disk: Disk<R>, mut apply: impl FnMut(&R, WriteId)) -> Result<WriteId, BootError> {
     let mut last = WriteId::NONE;
     for stored in disk {

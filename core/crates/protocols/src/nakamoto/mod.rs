@@ -46,7 +46,7 @@ impl ClientProtocol for Node {
 
     /// A client trusts only its own node.
     fn client(config: &Config, cx: &Context<Node>) -> Client<Node> {
-        Client::faithful(first_server(cx, &config.first_servers, 0), config.retries)
+        Client::sticky(first_server(cx, &config.first_servers, 0), config.retries)
     }
 
     fn request(id: RequestId, deposit: &Deposit) -> Message {

@@ -77,12 +77,12 @@ impl Actor<Node> for Client<Node> {
     const ROLE: Role = Role::Client;
 
     fn boot(config: &Rc<Config>, _: Disk<()>, cx: &mut Context<Node>) -> Result<Self, BootError> {
-        Ok(Client::faithful(first_server(cx, &config.first_servers, 0), config.patience))
+        Ok(Client::sticky(first_server(cx, &config.first_servers, 0), config.patience))
     }
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
         if let Message::Told(id, answer) = message {
-            self.on_said(from, *id, &ClientReply::Result(*answer), cx);
+            self.on_reply(from, *id, &ClientReply::Result(*answer), cx);
         }
     }
 

@@ -65,20 +65,10 @@ nodes! {
 }
 
 impl ClientProtocol for Node {
-    const RETRY_TIMER: Timer = Timer::Retry;
-    const CLIENT_STATUS: NodeStatus = State::Client.status();
+    stock_client!(Message::Request, Message::Reply, Timer::Retry, State::Client);
 
     fn client(config: &Config, cx: &Context<Node>) -> Client<Node> {
         Client::new(first_server(cx, &config.first_servers, 0), config.patience)
-    }
-
-    fn request(id: RequestId, propose: &Propose) -> Message {
-        Message::Request(id, propose.clone())
-    }
-
-    fn reply(message: &Message) -> Option<(RequestId, ClientReply<Chosen>)> {
-        let Message::Reply(id, reply) = message else { return None };
-        Some((*id, reply.clone()))
     }
 }
 

@@ -79,21 +79,10 @@ nodes! {
 }
 
 impl<M: Replicated> ClientProtocol for Node<M> {
-    const RETRY_TIMER: Timer = Timer::Retry;
-    const CLIENT_STATUS: NodeStatus = State::Client.status();
+    stock_client!(Message::Request, Message::Reply, Timer::Retry, State::Client);
 
     fn client(config: &Config, cx: &Context<Self>) -> Client<Self> {
         Client::new(first_server(cx, &config.first_servers, 0), config.patience)
-    }
-
-    fn request(id: RequestId, request: &M::Command) -> Message<M> {
-        Message::Request(id, request.clone())
-    }
-
-    #[inline]
-    fn reply(message: &Message<M>) -> Option<(RequestId, ClientReply<M::Answer>)> {
-        let Message::Reply(id, reply) = message else { return None };
-        Some((*id, reply.clone()))
     }
 }
 

@@ -56,20 +56,10 @@ nodes! {
 }
 
 impl ClientProtocol for Node {
-    const RETRY_TIMER: Timer = Timer::Retry;
-    const CLIENT_STATUS: NodeStatus = State::Client.status();
+    stock_client!(Message::Request, Message::Reply, Timer::Retry, State::Client);
 
     fn client(config: &Config, _: &Context<Node>) -> Client<Node> {
-        Client::faithful(ORDERS, config.retries)
-    }
-
-    fn request(id: RequestId, purchase: &Purchase) -> Message {
-        Message::Request(id, *purchase)
-    }
-
-    fn reply(message: &Message) -> Option<(RequestId, ClientReply<Answer>)> {
-        let Message::Reply(id, answer) = message else { return None };
-        Some((*id, ClientReply::Result(*answer)))
+        Client::sticky(ORDERS, config.retries)
     }
 }
 

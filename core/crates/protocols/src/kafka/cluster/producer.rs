@@ -71,7 +71,7 @@ impl Actor<Node> for Producer {
                     }
                     ClientReply::Elsewhere(hint) => ClientReply::Elsewhere(*hint),
                 };
-                self.client.on_said(from, *id, &reply, cx);
+                self.client.on_reply(from, *id, &reply, cx);
             }
             Message::Api(Api::Leaders(routes)) => {
                 for log in self.routes.update(from, routes) {
