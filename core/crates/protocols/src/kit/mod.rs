@@ -237,6 +237,7 @@ mod services;
 mod table;
 pub mod unit;
 
+pub use crate::stock_client;
 pub use actor::{Actor, Disk};
 pub use client::{Client, ClientProtocol, ClientReply, RetryPolicy, first_server};
 pub use config::{
