@@ -139,3 +139,11 @@ pub(crate) fn explanations(scenario: &str) -> Vec<String> {
     let explain = |it| run.world().members.explain(it, run.events(), run.names()).sentence;
     run.violations().iter().map(explain).collect()
 }
+
+/// Asserts that a measured value differs from the expected one by at most this percentage of it.
+#[track_caller]
+pub(crate) fn assert_within_percent(what: &str, measured: f64, expected: f64, percent: f64) {
+    std::println!("{what}: {measured:.4}, expected {expected}");
+    let error_percent = (measured / expected - 1.0).abs() * 100.0;
+    assert!(error_percent <= percent, "{what}: {measured} is not within {percent}% of {expected}");
+}

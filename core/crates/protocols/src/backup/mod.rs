@@ -23,6 +23,7 @@ pub use server::{Progress, Role, Server};
 
 use crate::common::epoch_log::Entry;
 use crate::common::survival::explain_loss;
+use crate::common::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use declare::State;
@@ -116,7 +117,7 @@ impl Protocol for PrimaryBackup {
     }
 
     fn final_judgement(view: &WorldView<PrimaryBackup>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
+        judge_survival(view, check, declare::Invariant::Survives, || view.checker().find_loss())
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

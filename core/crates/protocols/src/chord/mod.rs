@@ -15,7 +15,7 @@ mod stabilize;
 mod tests;
 mod topology;
 
-use crate::common::deferred::not_yet_reported;
+use crate::common::deferred::judge_so_far;
 use crate::common::evidence::{Evidence, cause, rule_only};
 use crate::kit::*;
 use alloc::format;
@@ -188,7 +188,7 @@ impl Protocol for Chord {
     }
 
     fn judgement(view: &WorldView<Chord>, check: u8) -> Judgement {
-        Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
+        judge_so_far(view, check)
     }
 
     fn final_judgement(view: &WorldView<Chord>, check: u8) -> Result<Judgement, Violation> {

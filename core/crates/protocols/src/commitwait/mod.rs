@@ -28,7 +28,7 @@ pub use message::{Answer, Anything, Found, Message, Record, Transaction, Version
 pub use rules::{Rule, Rules};
 pub use server::{Commit, Server};
 
-use crate::common::deferred::not_yet_reported;
+use crate::common::deferred::judge_so_far;
 use crate::kit::*;
 
 /// The protocol.
@@ -110,7 +110,7 @@ impl Protocol for CommitWait {
     }
 
     fn judgement(view: &WorldView<CommitWait>, check: u8) -> Judgement {
-        Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
+        judge_so_far(view, check)
     }
 
     fn final_judgement(view: &WorldView<CommitWait>, check: u8) -> Result<Judgement, Violation> {

@@ -37,7 +37,9 @@ pub(crate) fn ensure_none(
     violations.into_iter().find(|violation| violation.check == check).map_or(Ok(()), Err)
 }
 
-/// The judgement of a check until its violation is reported.
-pub(crate) fn not_yet_reported(_: Violation) -> Judgement {
-    Judgement::TooEarly("the latest fault has not been judged yet".into())
+/// A `Protocol::judgement` for a protocol whose `final_judgement` does the work. A violation that
+/// still waits for a step is too early to report.
+pub(crate) fn judge_so_far<P: Protocol>(view: &WorldView<P>, check: u8) -> Judgement {
+    P::final_judgement(view, check)
+        .unwrap_or_else(|_| Judgement::TooEarly("the latest fault has not been judged yet".into()))
 }

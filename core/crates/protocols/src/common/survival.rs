@@ -4,6 +4,22 @@
 use crate::common::evidence::rule_only;
 use crate::kit::*;
 
+/// A `Protocol::final_judgement` in which the check `survival` also fails if `find_loss` finds a
+/// write that no server has. All else is left to `Protocol::judgement`.
+pub(crate) fn judge_survival<P: Protocol>(
+    view: &WorldView<P>,
+    check: u8,
+    survival: impl Declared<Row = CheckInfo>,
+    find_loss: impl FnOnce() -> Option<Violation>,
+) -> Result<Judgement, Violation> {
+    if check == survival.position()
+        && let Some(loss) = find_loss()
+    {
+        return confirm_loss(view, loss);
+    }
+    Ok(P::judgement(view, check))
+}
+
 /// Fails with the loss, unless a message that has not been handled yet could bring the write back.
 pub(crate) fn confirm_loss<P: Protocol>(
     view: &WorldView<P>,

@@ -1,10 +1,13 @@
-//! What should hold of a replicated partition, checked after every handler for the broker that
-//! it touched. Which of it is promised depends on what is set: see `declare`. Logs are compared
-//! by chained hashes. Never looks at messages: only at what brokers hold and have on disk.
+//! The invariants of a replicated partition, checked after every handler for the broker that ran
+//! it. Which of them are promised depends on the settings: see `declare`.
+//!
+//! The checks never look at messages, only at what brokers have in memory and on disk. Logs are
+//! compared by chained hashes.
 
 use super::declare::Invariant;
 use super::{Broker, Node, Record, Role};
-use crate::common::epoch_log::{Change, Entry, OnDisk, chain};
+use crate::common::epoch_log::{Change, Entry};
+use crate::common::hashed_logs::{EpochHistory, HashedLog, at_entry, both};
 use crate::common::survival::first_lost;
 use crate::kit::*;
 use alloc::format;
@@ -16,22 +19,17 @@ struct Known {
     mark: u64,
     acknowledged: u64,
     leading: bool,
-    /// Chained hash of the log in memory up to each index.
-    log: Chunked<u64>,
-    disk: OnDisk,
+    log: HashedLog,
 }
 
 /// The checks' state.
 #[derive(Clone, Debug)]
 pub struct Invariants {
     brokers: Vec<Known>,
-    /// Who led in each epoch, in the order of time.
-    leaders: Chunked<(u64, NodeId)>,
-    /// By index: for each epoch in which it had an entry the log up to that, and who had it first.
-    entries: Chunked<Vec<(u64, u64, NodeId)>>,
-    /// Below the high-water mark, as the first leader said so: the log up to each index.
+    history: EpochHistory,
+    /// For each committed index, the hash in the first log whose high-water mark reached it.
     committed: Chunked<u64>,
-    /// What producers were told of: the log up to each index, and the epoch of who told them.
+    /// For each acknowledged index, the hash and the epoch of the first leader to acknowledge it.
     acknowledged: Chunked<(u64, u64)>,
     pub(super) examined: Examined,
 }
@@ -44,17 +42,11 @@ pub(super) fn change(record: &Record) -> Change<'_> {
     }
 }
 
-fn at_cell(check: Invariant, node: NodeId, index: u64, epoch: u64, statement: String) -> Violation {
-    let cells = alloc::vec![(node, index)];
-    Violation { cells, epoch, index, ..check.violated_at(node, statement) }
-}
-
 impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         Invariants {
             brokers: alloc::vec![Known::default(); usize::from(servers)],
-            leaders: Chunked::default(),
-            entries: Chunked::default(),
+            history: EpochHistory::default(),
             committed: Chunked::default(),
             acknowledged: Chunked::default(),
             examined: Examined::default(),
@@ -100,23 +92,17 @@ impl Checker<Node> for Invariants {
 
     fn share_with(&mut self, earlier: &Invariants) {
         for (known, before) in self.brokers.iter_mut().zip(&earlier.brokers) {
-            known.log.share(&before.log);
-            known.disk.share(&before.disk);
+            known.log.share_with(&before.log);
         }
     }
 
     fn heap_size(&self, later: Option<&Invariants>) -> usize {
-        let brokers = self.brokers.iter().enumerate().map(|(place, known)| {
-            let later = later.and_then(|later| later.brokers.get(place));
-            known.log.weight(later.map(|later| &later.log), |_| 0)
-                + known.disk.weight(later.map(|later| &later.disk))
+        let brokers = self.brokers.iter().enumerate().map(|(index, known)| {
+            known.log.heap_size(later.and_then(|later| Some(&later.brokers.get(index)?.log)))
         });
         size_of_val(&*self.brokers)
             + brokers.sum::<usize>()
-            + self.leaders.weight(later.map(|later| &later.leaders), |_| 0)
-            + self.entries.weight(later.map(|later| &later.entries), |epochs| {
-                size_of_val(&**epochs) + 2 * size_of::<usize>()
-            })
+            + self.history.heap_size(later.map(|later| &later.history))
             + self.committed.weight(later.map(|later| &later.committed), |_| 0)
             + self.acknowledged.weight(later.map(|later| &later.acknowledged), |_| 0)
     }
@@ -127,8 +113,8 @@ impl Checker<Node> for Invariants {
 }
 
 impl Broker {
-    /// The last record that a producer may have been told of: with `acks all` what lies below
-    /// the high-water mark, else what the leader has.
+    /// The last record that a producer may have been told of: with `acks all` the one at the
+    /// high-water mark, and otherwise the leader's last.
     pub(super) fn acknowledged(&self) -> u64 {
         match (&self.role, self.config.acks_all) {
             (Role::Leader(_), true) => self.mark,
@@ -147,7 +133,7 @@ impl Invariants {
         change: impl Fn(&R) -> Change<'_>,
     ) {
         if let Some(known) = self.brokers.get_mut(node.index()) {
-            known.disk.follow(records, change);
+            known.log.follow_disk(records, change);
         }
     }
 
@@ -155,14 +141,13 @@ impl Invariants {
         let known = &mut self.brokers[node.index()];
         known.mark = broker.mark;
         for entry in broker.log.iter_from(1) {
-            let hash = chain(known.log.last(), entry);
-            known.log.push(hash);
+            known.log.append(entry);
         }
     }
 
     pub(super) fn stopped(&mut self, node: NodeId) {
         if let Some(known) = self.brokers.get_mut(node.index()) {
-            *known = Known { disk: core::mem::take(&mut known.disk), ..Known::default() };
+            *known = Known { log: known.log.take_disk(), ..Known::default() };
         }
     }
 
@@ -178,10 +163,7 @@ impl Invariants {
         for record in written {
             match record {
                 Record::Entry(entry) => self.check_log_matching(node, entry, found),
-                Record::Truncate(index) => {
-                    let log = &mut self.brokers[node.index()].log;
-                    log.truncate((*index as usize).max(1) - 1);
-                }
+                Record::Truncate(index) => self.brokers[node.index()].log.truncate_from(*index),
                 _ => {}
             }
         }
@@ -212,11 +194,10 @@ impl Invariants {
 
     /// The first acknowledged record that no broker has any more, in memory or on disk.
     pub(super) fn find_loss(&self, log: Option<String>) -> Option<Violation> {
-        let index = first_lost(self.acknowledged.len(), |place| {
-            let hash = self.acknowledged.get(place).map(|(hash, _)| *hash);
-            self.brokers.iter().any(|known| {
-                known.log.get(place).copied() == hash
-                    || known.disk.get(place as u64 + 1).map(|(stored, _)| stored) == hash
+        let index = first_lost(self.acknowledged.len(), |position| {
+            let (index, hash) = (position as u64 + 1, self.acknowledged.get(position));
+            hash.is_some_and(|&(hash, _)| {
+                self.brokers.iter().any(|it| it.log.has_copy(index, hash))
             })
         })?;
         let subject = log.map_or("No".into(), |log| format!("In {log}, no"));
@@ -228,45 +209,42 @@ impl Invariants {
     /// An epoch has one leader, and it has everything that was acknowledged.
     fn check_leader(&mut self, node: NodeId, epoch: u64, found: &mut Vec<Violation>) {
         self.examined.note(Invariant::Epochs.index());
-        let first = self.leaders.iter().rev().find(|(known, _)| *known == epoch);
-        if let Some(&(_, first)) = first {
+        if let Some(first) = self.history.note_leader(epoch, node) {
             let statement = format!(
                 "{} became the leader for epoch {epoch}, which {} had already led.",
                 server_name(node),
                 server_name(first)
             );
-            let mut nodes = alloc::vec![first, node];
-            nodes.dedup();
             let violation = Invariant::Epochs.violated_at(node, statement);
-            found.push(Violation { nodes, epoch, ..violation });
+            found.push(Violation { nodes: both(first, node), epoch, ..violation });
         }
-        self.leaders.push((epoch, node));
         self.check_has_all(node, epoch, found);
     }
 
-    /// Whether a leader has what was acknowledged in earlier epochs. One that hears late of its
-    /// own epoch may be without what a later leader has acknowledged.
+    /// Checks that a leader has what was acknowledged in earlier epochs. One that learns late of
+    /// its own epoch may lack what a later leader has acknowledged.
     fn check_has_all(&self, node: NodeId, epoch: u64, found: &mut Vec<Violation>) {
         let log = &self.brokers[node.index()].log;
-        let told = |place: usize| self.acknowledged.get(place);
+        let told = |position: usize| self.acknowledged.get(position);
         let later = (0..self.acknowledged.len()).rev().map_while(told);
         let later = later.take_while(|(_, by)| *by >= epoch).count();
         let last = self.acknowledged.len() - later;
-        let has = |place: usize| log.get(place) == told(place).map(|(hash, _)| hash);
+        let has =
+            |position: usize| log.hash_at(position as u64 + 1) == told(position).map(|it| it.0);
         if last == 0 || has(last - 1) {
             return;
         }
-        let lacks = (0..last).find(|&place| !has(place)).unwrap_or(last - 1);
+        let lacks = (0..last).find(|&position| !has(position)).unwrap_or(last - 1);
         let index = lacks as u64 + 1;
         let statement = format!(
             "{} leads epoch {epoch}, but lacks the acknowledged record {index}.",
             server_name(node)
         );
-        found.push(at_cell(Invariant::Survives, node, index, epoch, statement));
+        found.push(at_entry(Invariant::Survives.violated_at(node, statement), index, epoch));
     }
 
-    /// A producer may be told of a record: no other was acknowledged at its place, and no leader
-    /// of a later epoch is without it.
+    /// When a record is acknowledged, no different record has been acknowledged at its index, and
+    /// no leader of a later epoch lacks it.
     fn check_acknowledged(
         &mut self,
         node: NodeId,
@@ -274,18 +252,22 @@ impl Invariants {
         epoch: u64,
         found: &mut Vec<Violation>,
     ) {
-        let place = index as usize - 1;
-        let Some(&hash) = self.brokers[node.index()].log.get(place) else { return };
-        match self.acknowledged.get(place) {
+        let position = index as usize - 1;
+        let Some(hash) = self.brokers[node.index()].log.hash_at(index) else { return };
+        match self.acknowledged.get(position) {
             Some((known, _)) if *known == hash => {}
             Some(_) => {
                 let statement = format!(
                     "{} acknowledged a second, different record {index}.",
                     server_name(node)
                 );
-                found.push(at_cell(Invariant::Survives, node, index, epoch, statement));
+                found.push(at_entry(
+                    Invariant::Survives.violated_at(node, statement),
+                    index,
+                    epoch,
+                ));
             }
-            None if place == self.acknowledged.len() => {
+            None if position == self.acknowledged.len() => {
                 self.acknowledged.push((hash, epoch));
                 self.examined.note(Invariant::Survives.index());
                 for other in (0..self.brokers.len() as u16).map(NodeId) {
@@ -299,8 +281,9 @@ impl Invariants {
         }
     }
 
-    /// A broker's high-water mark passes a record: it is the one that all others have there, and
-    /// if a leader says so, all whom it needs have it.
+    /// When a broker's high-water mark passes a record, no different record has been committed at
+    /// its index. If the broker leads and `flush` is on, every replica that it waits for has the
+    /// record on disk.
     fn check_committed(
         &mut self,
         node: NodeId,
@@ -309,17 +292,21 @@ impl Invariants {
         kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        let place = index as usize - 1;
+        let position = index as usize - 1;
         let epoch = broker.partition.epoch;
-        let Some(&hash) = self.brokers[node.index()].log.get(place) else { return };
-        match self.committed.get(place) {
+        let Some(hash) = self.brokers[node.index()].log.hash_at(index) else { return };
+        match self.committed.get(position) {
             Some(known) if *known == hash => self.examined.note(Invariant::Consistency.index()),
             Some(_) => {
                 let statement =
                     format!("{} committed a second, different record {index}.", server_name(node));
-                found.push(at_cell(Invariant::Consistency, node, index, epoch, statement));
+                found.push(at_entry(
+                    Invariant::Consistency.violated_at(node, statement),
+                    index,
+                    epoch,
+                ));
             }
-            None if place == self.committed.len() => self.committed.push(hash),
+            None if position == self.committed.len() => self.committed.push(hash),
             None => {}
         }
         if !broker.leads() || !broker.config.flush {
@@ -327,9 +314,8 @@ impl Invariants {
         }
         self.examined.note(Invariant::Durability.index());
         let stored = |who: NodeId| {
-            let stored = self.brokers.get(who.index()).and_then(|known| known.disk.get(index));
-            let disk = &kernel.node(who).disk;
-            stored.is_some_and(|(known, write)| known == hash && disk.holds(write))
+            let known = self.brokers.get(who.index());
+            known.is_some_and(|known| known.log.is_durable(index, hash, who, kernel))
         };
         if let Some(without) = broker.demanded().iter().find(|who| !stored(*who)) {
             let statement = format!(
@@ -337,37 +323,24 @@ impl Invariants {
                 server_name(node),
                 server_name(without)
             );
-            found.push(at_cell(Invariant::Durability, node, index, epoch, statement));
+            found.push(at_entry(Invariant::Durability.violated_at(node, statement), index, epoch));
         }
     }
 
     /// Two logs that have an entry with the same index and epoch are the same up to there.
     fn check_log_matching(&mut self, node: NodeId, entry: &Entry, found: &mut Vec<Violation>) {
-        let known = &mut self.brokers[node.index()];
-        let hash = chain(known.log.last(), entry);
-        known.log.push(hash);
-        let (place, epoch) = (known.log.len() - 1, entry.epoch);
-        while self.entries.len() <= place {
-            self.entries.push(Vec::new());
-        }
-        let Some(epochs) = self.entries.get_mut(place) else { return };
-        let Some(&(_, first, who)) = epochs.iter().find(|known| known.0 == epoch) else {
-            epochs.push((epoch, hash, node));
-            return;
-        };
+        let ((index, hash), epoch) = (self.brokers[node.index()].log.append(entry), entry.epoch);
+        let Some((first, who)) = self.history.note_entry(index, epoch, hash, node) else { return };
         self.examined.note(Invariant::LogMatching.index());
         if first == hash {
             return;
         }
-        let index = place as u64 + 1;
         let statement = format!(
             "{} and {} share record {index} (epoch {epoch}), but differ before it.",
             server_name(who),
             server_name(node)
         );
-        let mut nodes = alloc::vec![who, node];
-        nodes.dedup();
-        let violation = at_cell(Invariant::LogMatching, node, index, epoch, statement);
-        found.push(Violation { nodes, ..violation });
+        let violation = at_entry(Invariant::LogMatching.violated_at(node, statement), index, epoch);
+        found.push(Violation { nodes: both(who, node), ..violation });
     }
 }

@@ -26,6 +26,7 @@ pub use message::{Brokers, EpochEnd, EpochRequest, Fetch, Fetched, Message, Part
 pub use rules::{Rule, Rules};
 
 use crate::common::survival::explain_loss;
+use crate::common::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 use declare::State;
@@ -168,7 +169,9 @@ impl Protocol for Kafka {
     }
 
     fn final_judgement(view: &WorldView<Kafka>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
+        judge_survival(view, check, declare::Invariant::Survives, || {
+            view.checker().find_loss(view.config())
+        })
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

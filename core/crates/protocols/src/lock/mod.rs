@@ -24,7 +24,7 @@ pub use message::{Ask, Holding, Message, Record, Told, Turn};
 pub use rules::{Rule, Rules};
 pub use server::{Server, Waiter};
 
-use crate::common::deferred::not_yet_reported;
+use crate::common::deferred::judge_so_far;
 use crate::common::files::{Answer, Command, Files, Storage};
 use crate::kit::*;
 use crate::raft;
@@ -292,7 +292,7 @@ impl Protocol for LockService {
     }
 
     fn judgement(view: &WorldView<LockService>, check: u8) -> Judgement {
-        Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
+        judge_so_far(view, check)
     }
 
     fn final_judgement(view: &WorldView<LockService>, check: u8) -> Result<Judgement, Violation> {

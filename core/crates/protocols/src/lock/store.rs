@@ -1,10 +1,9 @@
-//! The store as a node of this room: hands questions to it and sends what it answers when what
-//! it has written is on disk.
+//! The store as a node of the lock service. It replies once its writes are on disk.
 
 use super::declare::{Event, State};
 use super::rules::Rule;
 use super::{Config, Message, Node, Record, Timer};
-use crate::common::files::{Ask, Guard, Storage, Told};
+use crate::common::files::{self, Ask, Guard, Storage, Told};
 use crate::fencing::Token;
 use crate::kit::*;
 
@@ -21,6 +20,11 @@ fn guard(config: &Config) -> Guard {
     }
 }
 
+fn file_record(record: &Record) -> Option<&files::Record> {
+    let Record::File(record) = record else { return None };
+    Some(record)
+}
+
 impl Actor<Node> for Storage {
     const ROLE: Role = Role::Service;
 
@@ -29,23 +33,12 @@ impl Actor<Node> for Storage {
         disk: Disk<Record>,
         cx: &mut Context<Node>,
     ) -> Result<Self, BootError> {
-        let mut records = Vec::new();
-        replay(disk, |record, _| {
-            if let Record::File(record) = record {
-                records.push(record.clone());
-            }
-        })?;
-        Ok(Storage::boot(guard(config), records.iter(), cx))
+        Storage::recover(guard(config), disk, file_record, cx)
     }
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
         let Message::ToStore(ask) = message else { return };
-        let outcome = self.on_ask(ask);
-        for record in &outcome.records {
-            cx.write(Record::File(record.clone()));
-        }
-        let (Ask::Fetch { id, .. } | Ask::Write { id, .. } | Ask::Read { id, .. }) = ask;
-        Storage::place(*id, &outcome, cx);
+        let outcome = self.serve(ask, Record::File, cx);
         if outcome.applied.is_some() {
             let Ask::Write { writes, .. } = ask else { return };
             let token = writes.first().map_or(0, |write| write.token.0);
@@ -58,10 +51,8 @@ impl Actor<Node> for Storage {
             Some(Told::Conflict { .. }) => cx.event(Event::Conflict).peer(from).emit(),
             _ => {}
         }
-        // Also what changes nothing waits: it may tell of what is still on its way to the disk.
-        let after: WriteId = cx.written();
         if let Some(told) = outcome.told {
-            cx.send(from, Message::Stored(told), after);
+            cx.send(from, Message::Stored(told), cx.written());
         }
     }
 
@@ -71,7 +62,7 @@ impl Actor<Node> for Storage {
     }
 
     fn inspect(&self) -> Inspection<Timer> {
-        Inspection { fields: self.fields(), ..Inspection::showing(self.short()) }
+        self.inspection()
     }
 
     fn cells(&self, most: usize) -> Cells {

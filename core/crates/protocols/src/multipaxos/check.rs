@@ -6,7 +6,6 @@
 use super::declare::Invariant;
 use super::message::{Ballot, Message, Record, Value, Vote};
 use super::{MultiPaxos, Node, Role, Server};
-use crate::common::survival::confirm_loss;
 use crate::draw::StableHasher;
 use crate::kit::*;
 use crate::renaming::Beside;
@@ -206,20 +205,7 @@ impl Invariants {
     }
 
     /// A chosen value must still be on some server, even if none restarts.
-    pub(super) fn final_judgement(
-        &self,
-        view: &WorldView<MultiPaxos>,
-        check: u8,
-    ) -> Result<Judgement, Violation> {
-        if check == Invariant::Durability.index()
-            && let Some(loss) = self.find_loss(view)
-        {
-            return confirm_loss(view, loss);
-        }
-        Ok(self.judgement(check))
-    }
-
-    fn find_loss(&self, view: &WorldView<MultiPaxos>) -> Option<Violation> {
+    pub(super) fn find_loss(&self, view: &WorldView<MultiPaxos>) -> Option<Violation> {
         let copy = |vote: &Vote| (vote.slot, hash(&vote.value));
         let kept = self.servers.iter().flat_map(|known| known.kept.iter());
         let mut copies: BTreeSet<_> = kept

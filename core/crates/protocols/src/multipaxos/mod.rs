@@ -22,6 +22,7 @@ pub use message::{Accept, Ballot, Message, Record, Value, Vote};
 pub use rules::{Rule, Rules};
 pub use server::{Leading, Preparing, Proposal, Role, Server};
 
+use crate::common::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use crate::quorum::fewest_that_meet;
@@ -154,7 +155,9 @@ impl Protocol for MultiPaxos {
     }
 
     fn final_judgement(view: &WorldView<MultiPaxos>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
+        judge_survival(view, check, declare::Invariant::Durability, || {
+            view.checker().find_loss(view)
+        })
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

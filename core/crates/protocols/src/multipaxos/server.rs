@@ -12,6 +12,7 @@ mod learner;
 use super::log::Log;
 use super::message::{Ballot, Message, Record, Value, Vote};
 use super::{Config, Node, Rule, Timer};
+use crate::common::loopback::Loopback;
 use crate::kit::*;
 use crate::machine::{Answer, KeyValue};
 use litemap::LiteMap;
@@ -87,8 +88,7 @@ pub struct Server {
     sessions: LiteMap<NodeId, (u64, Answer)>,
     /// When it may ask again for what it lacks, by the own clock, µs.
     ask_again_us: u64,
-    /// Answers to itself that wait for the disk.
-    own: Vec<(WriteId, Message)>,
+    loopback: Loopback<Message>,
     pub(super) durable: WriteId,
 }
 
@@ -116,7 +116,7 @@ impl Server {
             machine: KeyValue::default(),
             sessions: LiteMap::new(),
             ask_again_us: 0,
-            own: Vec::new(),
+            loopback: Loopback::new(),
             durable: cx.written(),
         };
         let mut known = 0;
@@ -157,7 +157,7 @@ impl Server {
     /// Everything that arrives.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         self.handle(from, message, cx);
-        self.hear_itself(cx);
+        self.drain_loopback(cx);
     }
 
     fn handle(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
@@ -187,13 +187,13 @@ impl Server {
             (Timer::Heartbeat, Role::Leader(_)) => self.send_heartbeats(cx),
             _ => {}
         }
-        self.hear_itself(cx);
+        self.drain_loopback(cx);
     }
 
     /// Records are synced: what it says to itself counts now.
     pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context) {
         self.durable = upto;
-        self.hear_itself(cx);
+        self.drain_loopback(cx);
     }
 
     /// It has promised this ballot, or accepted in it: it is no leader of a lower one.
@@ -225,18 +225,12 @@ impl Server {
     /// the response" (§2.5).
     fn send(&mut self, to: NodeId, message: Message, after: WriteId, cx: &mut Context) {
         let sync = self.config.rules.is_on(Rule::SyncBeforeAnswer);
-        let after = if sync { after } else { WriteId::NONE };
-        if to == cx.id() {
-            self.own.push((after, message));
-        } else {
-            cx.send(to, message, after);
-        }
+        self.loopback.send(to, message, if sync { after } else { WriteId::NONE }, cx);
     }
 
-    /// What it says to itself needs no network, but the disk like any other answer.
-    fn hear_itself(&mut self, cx: &mut Context) {
-        while let Some(place) = self.own.iter().position(|(after, _)| *after <= self.durable) {
-            let (_, message) = self.own.remove(place);
+    /// Handles the messages to itself that no longer wait for the disk.
+    fn drain_loopback(&mut self, cx: &mut Context) {
+        while let Some(message) = self.loopback.receive(self.durable) {
             self.handle(cx.id(), &message, cx);
         }
     }

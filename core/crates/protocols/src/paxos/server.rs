@@ -11,6 +11,7 @@ use super::declare::Event;
 use super::machine::{Chosen, Propose};
 use super::message::{Ballot, Message, Proposal, Record, Value};
 use super::{Config, Node, Rule, Timer};
+use crate::common::loopback::Loopback;
 use crate::kit::*;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
@@ -63,8 +64,7 @@ pub struct Server {
     // Learner.
     pub(super) votes: Vec<Vote>,
     pub(super) chosen: Option<Proposal>,
-    /// Answers to itself that wait for the disk.
-    own: Vec<(WriteId, Message)>,
+    loopback: Loopback<Message>,
     pub(super) durable: WriteId,
     /// It alters the values that it proposes, until its process ends.
     pub(super) is_traitor: bool,
@@ -90,7 +90,7 @@ impl Server {
             waiting: Vec::new(),
             votes: Vec::new(),
             chosen: None,
-            own: Vec::new(),
+            loopback: Loopback::new(),
             durable: cx.written(),
             is_traitor: false,
         };
@@ -112,7 +112,7 @@ impl Server {
     /// Everything that arrives.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         self.handle(from, message, cx);
-        self.hear_itself(cx);
+        self.drain_loopback(cx);
     }
 
     fn handle(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
@@ -137,14 +137,14 @@ impl Server {
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         if timer == Timer::Round && !self.waiting.is_empty() {
             self.prepare(cx);
-            self.hear_itself(cx);
+            self.drain_loopback(cx);
         }
     }
 
     /// Records are synced: what it says to itself counts now.
     pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context) {
         self.durable = upto;
-        self.hear_itself(cx);
+        self.drain_loopback(cx);
     }
 
     /// A client proposes a value.
@@ -235,18 +235,12 @@ impl Server {
     /// the response" (§2.5).
     fn send(&mut self, to: NodeId, message: Message, after: WriteId, cx: &mut Context) {
         let sync = self.config.rules.is_on(Rule::SyncBeforeAnswer);
-        let after = if sync { after } else { WriteId::NONE };
-        if to == cx.id() {
-            self.own.push((after, message));
-        } else {
-            cx.send(to, message, after);
-        }
+        self.loopback.send(to, message, if sync { after } else { WriteId::NONE }, cx);
     }
 
-    /// What it says to itself needs no network, but the disk like any other answer.
-    fn hear_itself(&mut self, cx: &mut Context) {
-        while let Some(place) = self.own.iter().position(|(after, _)| *after <= self.durable) {
-            let (_, message) = self.own.remove(place);
+    /// Handles the messages to itself that no longer wait for the disk.
+    fn drain_loopback(&mut self, cx: &mut Context) {
+        while let Some(message) = self.loopback.receive(self.durable) {
             self.handle(cx.id(), &message, cx);
         }
     }

@@ -9,12 +9,11 @@ use super::committed::{Committed, Replay};
 use super::configuration::{Configuration, majority};
 use super::declare::{Event, Invariant};
 use super::snapshot::Snapshot;
-use super::{Compacted, Entries, Entry, Node, Raft, Record, Role};
+use super::{Compacted, Entries, Entry, Node, Record, Role};
 use crate::check::{Checker, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
-use crate::common::survival::{confirm_loss, first_lost};
+use crate::common::survival::first_lost;
 use crate::draw::{StableHasher, mix};
-use crate::kit::WorldView;
 use crate::machine::{KeyValue, Replicated};
 use crate::process::{Effect, EffectOf, NodeId};
 use crate::renaming::Beside;
@@ -572,20 +571,7 @@ impl<M: Replicated> Invariants<M> {
 
 impl Invariants {
     /// A committed entry must still be on some server, even if no leader is elected again.
-    pub(super) fn final_judgement(
-        &self,
-        view: &WorldView<Raft>,
-        check: u8,
-    ) -> Result<Judgement, Violation> {
-        if check == Invariant::LeaderCompleteness.index()
-            && let Some(loss) = self.find_loss()
-        {
-            return confirm_loss(view, loss);
-        }
-        Ok(self.judgement(check))
-    }
-
-    fn find_loss(&self) -> Option<Violation> {
+    pub(super) fn find_loss(&self) -> Option<Violation> {
         let index = first_lost(self.committed.entries.len(), |place| {
             let hash = self.committed.hash_at(place);
             self.servers.iter().any(|known| {

@@ -33,6 +33,7 @@ pub use snapshot::{Item, Sessions, Snapshot};
 
 pub(crate) use declare::{Event, Kind, State};
 
+use crate::common::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Command, KeyValue, Replicated};
 use configuration::Servers;
@@ -294,7 +295,9 @@ impl Protocol for Raft {
     }
 
     fn final_judgement(view: &WorldView<Raft>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
+        judge_survival(view, check, declare::Invariant::LeaderCompleteness, || {
+            view.checker().find_loss()
+        })
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

@@ -22,7 +22,7 @@ pub use instance::Instance;
 pub use message::{Message, Mine, Record};
 pub use rules::{Rule, Rules};
 
-use crate::common::deferred::not_yet_reported;
+use crate::common::deferred::judge_so_far;
 use crate::common::files::{Answer, Command, Files, Storage};
 use crate::kit::*;
 use declare::State;
@@ -145,7 +145,7 @@ impl Protocol for Redlock {
     }
 
     fn judgement(view: &WorldView<Redlock>, check: u8) -> Judgement {
-        Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
+        judge_so_far(view, check)
     }
 
     fn final_judgement(view: &WorldView<Redlock>, check: u8) -> Result<Judgement, Violation> {

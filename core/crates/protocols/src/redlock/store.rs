@@ -2,7 +2,7 @@
 
 use super::declare::{Event, State};
 use super::{Config, Message, Node, Record, Timer};
-use crate::common::files::{Ask, Guard, Storage, Told};
+use crate::common::files::{self, Guard, Storage, Told};
 use crate::kit::*;
 
 /// The store takes no notice of tokens: there are none.
@@ -17,6 +17,11 @@ fn guard(config: &Config) -> Guard {
     }
 }
 
+fn file_record(record: &Record) -> Option<&files::Record> {
+    let Record::File(record) = record else { return None };
+    Some(record)
+}
+
 impl Actor<Node> for Storage {
     const ROLE: Role = Role::Service;
 
@@ -25,32 +30,20 @@ impl Actor<Node> for Storage {
         disk: Disk<Record>,
         cx: &mut Context<Node>,
     ) -> Result<Self, BootError> {
-        let mut records = Vec::new();
-        replay(disk, |record, _| {
-            if let Record::File(record) = record {
-                records.push(record.clone());
-            }
-        })?;
-        Ok(Storage::boot(guard(config), records.iter(), cx))
+        Storage::recover(guard(config), disk, file_record, cx)
     }
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
         let Message::ToStore(ask) = message else { return };
-        let outcome = self.on_ask(ask);
-        for record in &outcome.records {
-            cx.write(Record::File(record.clone()));
-        }
-        let (Ask::Fetch { id, .. } | Ask::Write { id, .. } | Ask::Read { id, .. }) = ask;
-        Storage::place(*id, &outcome, cx);
+        let outcome = self.serve(ask, Record::File, cx);
         if outcome.applied.is_some() {
             cx.event(Event::Write).peer(from).emit();
         }
         if let Some(Told::Conflict { .. }) = outcome.told {
             cx.event(Event::Conflict).peer(from).emit();
         }
-        let after = cx.written();
         if let Some(told) = outcome.told {
-            cx.send(from, Message::Stored(told), after);
+            cx.send(from, Message::Stored(told), cx.written());
         }
     }
 
@@ -59,6 +52,6 @@ impl Actor<Node> for Storage {
     }
 
     fn inspect(&self) -> Inspection<Timer> {
-        Inspection { fields: self.fields(), ..Inspection::showing(self.short()) }
+        self.inspection()
     }
 }

@@ -23,7 +23,7 @@ pub use declare::{Config, Config as Configs};
 pub use message::{Call, Counter, Key, Message, Record, Total};
 pub use rules::{Rule, Rules};
 
-use crate::common::deferred::not_yet_reported;
+use crate::common::deferred::judge_so_far;
 use crate::kit::*;
 use declare::Op;
 
@@ -72,7 +72,7 @@ impl Protocol for Rpc {
     }
 
     fn judgement(view: &WorldView<Rpc>, check: u8) -> Judgement {
-        Self::final_judgement(view, check).unwrap_or_else(not_yet_reported)
+        judge_so_far(view, check)
     }
 
     fn final_judgement(view: &WorldView<Rpc>, check: u8) -> Result<Judgement, Violation> {

@@ -10,7 +10,6 @@ use super::map::{Map, Part, Route, Routing};
 use super::message::{Message, Record};
 use super::server::Server;
 use super::{Node, Shards};
-use crate::common::survival::confirm_loss;
 use crate::kit::*;
 use alloc::collections::BTreeMap;
 use alloc::{format, vec};
@@ -70,20 +69,7 @@ impl Audit {
     }
 
     /// A write that a client has seen, or a later one, must still be on some server.
-    pub(super) fn final_judgement(
-        &self,
-        view: &WorldView<Shards>,
-        check: u8,
-    ) -> Result<Judgement, Violation> {
-        if check == Invariant::NotLost.index()
-            && let Some(loss) = self.find_loss(view)
-        {
-            return confirm_loss(view, loss);
-        }
-        Ok(self.judgement(view.config(), check))
-    }
-
-    fn find_loss(&self, view: &WorldView<Shards>) -> Option<Violation> {
+    pub(super) fn find_loss(&self, view: &WorldView<Shards>) -> Option<Violation> {
         let disks: Vec<_> =
             view.servers().zip(&self.kept).map(|(id, it)| versions_on_disk(id, it)).collect();
         let survives = |key: &Key, seen: u64| {

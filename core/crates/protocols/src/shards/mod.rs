@@ -25,6 +25,7 @@ mod server;
 mod tests;
 
 use crate::common::survival::explain_loss;
+use crate::common::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use alloc::format;
@@ -149,7 +150,7 @@ impl Protocol for Shards {
     }
 
     fn final_judgement(view: &WorldView<Shards>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
+        judge_survival(view, check, declare::Invariant::NotLost, || view.checker().find_loss(view))
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

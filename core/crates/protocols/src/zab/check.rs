@@ -6,7 +6,7 @@ use super::declare::Invariant;
 use super::log::{Log, Record};
 use super::server::{Phase, Server};
 use super::{Message, Node, Zab, Zxid};
-use crate::common::survival::{confirm_loss, first_lost};
+use crate::common::survival::first_lost;
 use crate::kit::*;
 use crate::machine::Command;
 use alloc::format;
@@ -59,20 +59,7 @@ impl Invariants {
     }
 
     /// A committed transaction must still be on some server, even if none restarts.
-    pub(super) fn final_judgement(
-        &self,
-        view: &WorldView<Zab>,
-        check: u8,
-    ) -> Result<Judgement, Violation> {
-        if check == Invariant::Durability.index()
-            && let Some(loss) = self.find_loss(view)
-        {
-            return confirm_loss(view, loss);
-        }
-        Ok(self.judgement(check))
-    }
-
-    fn find_loss(&self, view: &WorldView<Zab>) -> Option<Violation> {
+    pub(super) fn find_loss(&self, view: &WorldView<Zab>) -> Option<Violation> {
         let mut logs = Vec::new();
         for (id, server) in view.servers().zip(&self.servers) {
             let mut written = server.disk.clone();

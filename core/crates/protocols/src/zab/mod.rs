@@ -23,6 +23,7 @@ pub(crate) use message::{Message, Packet};
 pub(crate) use server::Server;
 
 use crate::common::survival::explain_loss;
+use crate::common::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use alloc::format;
@@ -111,7 +112,9 @@ impl Protocol for Zab {
     }
 
     fn final_judgement(view: &WorldView<Zab>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
+        judge_survival(view, check, declare::Invariant::Durability, || {
+            view.checker().find_loss(view)
+        })
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

@@ -3,7 +3,7 @@
 
 use super::super::{LoadBalancing, Node};
 use crate::kit::*;
-use crate::testing::{process, world};
+use crate::testing::{assert_within_percent, process, world};
 use crate::world::World;
 use alloc::format;
 
@@ -31,22 +31,16 @@ fn mean(world: &World) -> f64 {
     read(world, Measure::OverallMeanLatency) / 1e3
 }
 
-#[track_caller]
-fn assert_near(measured: f64, known: f64, percent: f64) {
-    std::println!("measured {measured:.4}, known {known}");
-    assert!((measured / known - 1.0).abs() * 100.0 <= percent, "{measured} is not near {known}");
-}
-
 #[test]
 fn a_random_pick_at_half_load_takes_two_service_times() {
     let world = simulate("nodes 4\nset policy random\nset service-time 10ms\nset rate 200", 8_000);
-    assert_near(mean(&world) / 10.0, 2.0, 12.0);
+    assert_within_percent("mean latency", mean(&world) / 10.0, 2.0, 12.0);
 }
 
 #[test]
 fn two_choices_at_half_load_take_little_more_than_one() {
     let lines = "nodes 20\nset policy two-choices\nset service-time 10ms\nset rate 1000";
-    assert_near(mean(&simulate(lines, 4_000)) / 10.0, 1.2657, 8.0);
+    assert_within_percent("mean latency", mean(&simulate(lines, 4_000)) / 10.0, 1.2657, 8.0);
 }
 
 #[test]
@@ -56,7 +50,12 @@ fn littles_law_holds_for_open_and_closed_loops() {
         let world = simulate(&lines, 2_000);
         let Node::Client(client) = process::<LoadBalancing>(&world, NodeId(3)) else { panic!() };
         let per_ms = 2_000.0 / (world.kernel.now_us as f64 / 1e3);
-        assert_near(client.mean_open().parse().expect("a number"), per_ms * mean(&world), 3.0);
+        assert_within_percent(
+            "open requests",
+            client.mean_open().parse().expect("a number"),
+            per_ms * mean(&world),
+            3.0,
+        );
     }
 }
 
@@ -64,10 +63,10 @@ fn littles_law_holds_for_open_and_closed_loops() {
 #[ignore = "long: a million requests"]
 fn a_random_pick_is_an_mm1_queue() {
     let lines = |rate| format!("nodes 2\nset policy random\nset service-time 2ms\nset rate {rate}");
-    assert_near(mean(&simulate(&lines(500), 100_000)) / 2.0, 2.0, 3.5);
+    assert_within_percent("mean latency", mean(&simulate(&lines(500), 100_000)) / 2.0, 2.0, 3.5);
     let world = simulate(&lines(900), 900_000);
-    assert_near(mean(&world) / 2.0, 10.0, 6.5);
-    assert_near(read(&world, Measure::OverallP99) / 2e3, 46.05, 12.0);
+    assert_within_percent("mean latency", mean(&world) / 2.0, 10.0, 6.5);
+    assert_within_percent("p99", read(&world, Measure::OverallP99) / 2e3, 46.05, 12.0);
 }
 
 #[test]
@@ -76,13 +75,23 @@ fn two_choices_among_a_hundred_servers_are_close_to_the_supermarket_model() {
     let lines = |rate| {
         format!("nodes 100\nset policy two-choices\nset service-time 100ms\nset rate {rate}")
     };
-    assert_near(mean(&simulate(&lines(500), 100_000)) / 100.0, 1.2657, 2.0);
-    assert_near(mean(&simulate(&lines(900), 300_000)) / 100.0, 2.6141, 5.0);
+    assert_within_percent(
+        "mean latency",
+        mean(&simulate(&lines(500), 100_000)) / 100.0,
+        1.2657,
+        2.0,
+    );
+    assert_within_percent(
+        "mean latency",
+        mean(&simulate(&lines(900), 300_000)) / 100.0,
+        2.6141,
+        5.0,
+    );
 }
 
 #[test]
 #[ignore = "long: 500,000 requests"]
 fn ten_workers_behind_one_queue_are_an_mmc_queue() {
     let world = simulate("nodes 1\nset workers 10\nset service-time 10ms\nset rate 900", 500_000);
-    assert_near(mean(&world) / 10.0, 1.6687, 5.0);
+    assert_within_percent("mean latency", mean(&world) / 10.0, 1.6687, 5.0);
 }

@@ -2,9 +2,9 @@
 
 use super::declare::{Invariant, Rule};
 use super::{CircuitBreaker, Node};
-use crate::common::traffic::service::testing::{assert_near, run_until};
+use crate::common::traffic::service::testing::run_until;
 use crate::kit::*;
-use crate::testing::{field, play, process, random_runs_find};
+use crate::testing::{assert_within_percent, field, play, process, random_runs_find};
 use alloc::format;
 
 /// The share of checkouts that a bulkhead of 10 places refuses at an offered load of 8.
@@ -18,13 +18,13 @@ fn refused_share(seconds: u64) -> f64 {
 
 #[test]
 fn a_bulkhead_refuses_roughly_what_erlang_b_predicts() {
-    assert_near("refused", refused_share(50), 0.1217, 0.25);
+    assert_within_percent("refused", refused_share(50), 0.1217, 25.0);
 }
 
 #[test]
 #[ignore = "long: 240,000 requests"]
 fn a_bulkhead_refuses_what_erlang_b_predicts() {
-    assert_near("refused", refused_share(3_000), 0.1217, 0.035);
+    assert_within_percent("refused", refused_share(3_000), 0.1217, 3.5);
 }
 
 #[test]

@@ -1,10 +1,11 @@
 //! A store of files beside a lock service: what clients do with a lock once they have it (DDIA,
 //! chapter 8: "a client first needs to read the file, make some changes, and write it back").
-//! Shared by the rooms of locks: the machine that clients believe in, the store's rules, and
-//! what must hold of it. Sends nothing: the room does.
+//! The lock service and Redlock share its state machine, its rules and its checks. It sends no
+//! messages itself; the protocol does.
 
 mod explain;
 mod machine;
+mod node;
 pub(crate) mod picture;
 mod store;
 mod watch;

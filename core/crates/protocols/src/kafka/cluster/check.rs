@@ -7,7 +7,6 @@ use super::log::{GroupRecord, record_text};
 use super::server::Server;
 use super::{Config, LogId, Node, Record, Stamp, leader_of};
 use crate::common::epoch_log::{Change, Entry};
-use crate::common::survival::confirm_loss;
 use crate::kafka::declare::{Event, Invariant};
 use crate::kafka::{self, Kafka, check::change};
 use crate::kit::*;
@@ -192,20 +191,7 @@ impl Invariants {
     }
 
     /// An acknowledged record must still be on some broker, even if none leads again.
-    pub(in crate::kafka) fn final_judgement(
-        &self,
-        view: &WorldView<Kafka>,
-        check: u8,
-    ) -> Result<Judgement, Violation> {
-        if check == Invariant::Survives.index()
-            && let Some(loss) = self.find_loss(view.config())
-        {
-            return confirm_loss(view, loss);
-        }
-        Ok(self.judgement(view, check))
-    }
-
-    fn find_loss(&self, config: &Config) -> Option<Violation> {
+    pub(in crate::kafka) fn find_loss(&self, config: &Config) -> Option<Violation> {
         self.ledgers.iter().find_map(|ledger| {
             ledger.replication.find_loss(config.is_partitioned().then(|| ledger.log.to_string()))
         })

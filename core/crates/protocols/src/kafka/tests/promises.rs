@@ -1,64 +1,12 @@
-//! The table of promises, tried: under random faults nothing that is promised there is broken,
-//! and what is not promised can be.
+//! Tests the table of promises: random faults break nothing that is promised, and can break what
+//! is not.
 
-use crate::scenario::parse;
-use alloc::string::String;
-use alloc::vec::Vec;
-use happens_before::explore::{System, Trial, promised_under};
-use happens_before::protocols::DECLARATIONS;
-use happens_before::run::Run;
+use crate::common::promise_testing::{RUNS, Tried, seeds, try_promises};
+use core::ops::Range;
+use happens_before::explore::{System, Trial};
 
-/// What a number of seeds gave: each formal name of a check that was violated, with the first
-/// seed and how often; and operations answered.
-struct Tried {
-    broken: Vec<(&'static str, u64, u64)>,
-    answered: u64,
-}
-
-impl Tried {
-    fn names(&self) -> Vec<&'static str> {
-        self.broken.iter().map(|(name, ..)| *name).collect()
-    }
-}
-
-/// Plays seeds; a broken promise stops.
-fn trial(lines: &str, system: System, seeds: core::ops::Range<u64>, nodes: (u64, u64)) -> Tried {
-    let trial = Trial { protocol: "kafka", lines, bugs: &[], system, nodes };
-    let mut tried = Tried { broken: Vec::new(), answered: 0 };
-    let (timing, failures) = match system {
-        System::Calm => ("synchronous", "crash-recovery"),
-        System::Wild => ("asynchronous", "crash-recovery"),
-    };
-    for seed in seeds {
-        let text = trial.text(seed);
-        let scenario = parse(&text, DECLARATIONS).expect("a text");
-        let mut run = Run::new(&text).expect("a text");
-        run.finish();
-        let checks = run.declaration().checks;
-        for violation in run.violations() {
-            let check = usize::from(violation.check);
-            let promised = promised_under(&scenario, run.declaration(), check, timing, failures);
-            let shown: String = text.lines().collect::<Vec<_>>().join("\n");
-            assert!(!promised, "seed {seed}: {} {violation:?}\n{shown}", checks[check].formal);
-            let name = checks[check].formal;
-            match tried.broken.iter_mut().find(|(known, ..)| *known == name) {
-                Some((.., times)) => *times += 1,
-                None => tried.broken.push((name, seed, 1)),
-            }
-        }
-        let answers = run.operations();
-        tried.answered +=
-            answers.iter().filter(|operation| !operation.answer.is_empty()).count() as u64;
-    }
-    tried
-}
-
-/// Runs of each kind; `HAPPENS_BEFORE_TRIALS` asks for more.
-const RUNS: u64 = 150;
-
-fn seeds() -> core::ops::Range<u64> {
-    let wanted = option_env!("HAPPENS_BEFORE_TRIALS").and_then(|number| number.parse().ok());
-    0..wanted.unwrap_or(RUNS)
+fn trial(lines: &str, system: System, seeds: Range<u64>, nodes: (u64, u64)) -> Tried {
+    try_promises(&Trial { protocol: "kafka", lines, bugs: &[], system, nodes }, seeds)
 }
 
 #[test]

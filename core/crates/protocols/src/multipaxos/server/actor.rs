@@ -99,7 +99,7 @@ impl Actor<Node> for Server {
             }
         };
         let sessions = self.sessions.len() * size_of::<(NodeId, (u64, Answer))>();
-        let own = size_of_val(&*self.own);
+        let own = self.loopback.heap_size();
         self.log.weight(later.map(|later| &later.log))
             + role
             + sessions

@@ -82,7 +82,7 @@ impl Actor<Node> for Server {
             + said
             + size_of_val(&*self.votes)
             + size_of_val(&*self.waiting)
-            + size_of_val(&*self.own)
+            + self.loopback.heap_size()
     }
 }
 

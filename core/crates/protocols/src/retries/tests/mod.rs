@@ -2,9 +2,9 @@
 
 use super::declare::{Invariant, Rule};
 use super::{Node, Retries};
-use crate::common::traffic::service::testing::{assert_near, run_until};
+use crate::common::traffic::service::testing::run_until;
 use crate::kit::*;
-use crate::testing::{field, play, process, random_runs_find, violated};
+use crate::testing::{assert_within_percent, field, play, process, random_runs_find, violated};
 use alloc::format;
 
 /// Brooker's simulator gives these mean writes and milliseconds for 100 writers.
@@ -16,7 +16,7 @@ const BROOKER: [(&str, f64, f64); 5] = [
     ("set backoff 5ms\nset jitter decorrelated", 1_003.0, 4_600.0),
 ];
 
-fn assert_brookers_results(runs: u64, of_writes: f64, of_time: f64) {
+fn assert_brookers_results(runs: u64, writes_percent: f64, time_percent: f64) {
     for (policy, expected_writes, expected_ms) in BROOKER {
         let (mut writes, mut took_us) = (0, 0);
         for seed in 1..=runs {
@@ -31,20 +31,20 @@ fn assert_brookers_results(runs: u64, of_writes: f64, of_time: f64) {
             took_us += writers.took_us.expect("all writers finish");
         }
         let what = format!("{policy:?} with seeds 1 to {runs}");
-        assert_near(&what, writes as f64 / runs as f64, expected_writes, of_writes);
-        assert_near(&what, took_us as f64 / 1e3 / runs as f64, expected_ms, of_time);
+        assert_within_percent(&what, writes as f64 / runs as f64, expected_writes, writes_percent);
+        assert_within_percent(&what, took_us as f64 / 1e3 / runs as f64, expected_ms, time_percent);
     }
 }
 
 #[test]
 fn contention_is_roughly_as_in_brookers_simulator() {
-    assert_brookers_results(2, 0.08, 0.3);
+    assert_brookers_results(2, 8.0, 30.0);
 }
 
 #[test]
 #[ignore = "long: 100 runs of each policy"]
 fn contention_is_as_in_brookers_simulator() {
-    assert_brookers_results(100, 0.03, 0.1);
+    assert_brookers_results(100, 3.0, 10.0);
 }
 
 /// Bronson's example at a tenth of its size: a capacity of 30/s, and an outage of 10 s.
@@ -135,14 +135,14 @@ fn slow_share(seconds: u64, lines: &str) -> f64 {
 
 #[test]
 fn a_fan_out_is_usually_slow_unless_it_hedges() {
-    assert_near("slow requests", slow_share(1, "set attempts 1"), 0.634, 0.23);
+    assert_within_percent("slow requests", slow_share(1, "set attempts 1"), 0.634, 23.0);
     assert!(slow_share(1, "set attempts 2\nset hedge-after 5ms") < 0.06);
 }
 
 #[test]
 #[ignore = "long: a million calls"]
 fn a_fan_out_to_100_servers_is_slow_63_percent_of_the_time() {
-    assert_near("slow requests", slow_share(100, "set attempts 1"), 0.634, 0.023);
+    assert_within_percent("slow requests", slow_share(100, "set attempts 1"), 0.634, 2.3);
 }
 
 #[test]

@@ -12,10 +12,3 @@ pub fn run_until<P: Protocol<Process: Clone>>(text: &str, end_us: u64) -> World 
     }
     world
 }
-
-/// Asserts that a measured value is within a share of the expected one.
-#[track_caller]
-pub fn assert_near(what: &str, measured: f64, expected: f64, tolerance: f64) {
-    std::println!("{what}: {measured:.4}, expected {expected}");
-    assert!((measured / expected - 1.0).abs() <= tolerance, "{what}: {measured}, not {expected}");
-}
