@@ -4,7 +4,7 @@
 use super::declare::Invariant;
 use super::message::{Content, Message, Record, Tag};
 use super::{Abd, Client, Node, said};
-use crate::common::survival::{confirm_loss, only_in_transit};
+use crate::common::checks::survival::{confirm_loss, only_in_transit};
 use crate::kit::*;
 use crate::renaming::Beside;
 use alloc::format;

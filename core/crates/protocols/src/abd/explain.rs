@@ -1,7 +1,7 @@
 //! Explains a violation from the trace: a skipped write-back, a reused tag, or the rule at stake.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, rule_only, since, time};
+use crate::common::explain::evidence::{Evidence, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;
 

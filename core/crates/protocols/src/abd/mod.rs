@@ -24,7 +24,7 @@ pub use message::{Content, Message, Phase, Record, Round, Tag};
 pub use replica::{Register, Replica};
 pub use rules::{Rule, Rules};
 
-use crate::common::survival::explain_loss;
+use crate::common::checks::survival::explain_loss;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 

@@ -4,7 +4,9 @@
 use super::declare::Event;
 use super::message::{Kind, Message, Phase, Tag};
 use super::{Abd, Node, Open};
-use crate::common::quorum_table::{self, FIRST_PHASE, SECOND_PHASE, register_chip, value_chip};
+use crate::common::pictures::quorum_table::{
+    self, FIRST_PHASE, SECOND_PHASE, register_chip, value_chip,
+};
 use crate::kit::*;
 use crate::machine::Command;
 use crate::world::Operation;
@@ -122,7 +124,7 @@ pub(super) fn diagram(view: &WorldView<Abd>, past: &Past) -> Diagram {
 
 #[cfg(test)]
 mod tests {
-    use crate::common::picture_testing::{diagram_at, rows};
+    use crate::common::testing::pictures::{diagram_at, rows};
     use alloc::vec::Vec;
 
     #[test]

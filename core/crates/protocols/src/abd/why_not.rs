@@ -2,7 +2,7 @@
 
 use super::message::{Message, Phase};
 use super::{Abd, Node};
-use crate::common::waiting::Asked;
+use crate::common::explain::waiting::Asked;
 use crate::kit::*;
 use crate::world::Exchange;
 use alloc::format;

@@ -6,9 +6,9 @@
 
 use super::declare::Invariant;
 use super::{Mode, Node, Record, Server};
-use crate::common::epoch_log::{Change, Entry};
-use crate::common::hashed_logs::{EpochHistory, HashedLog, at_entry, both};
-use crate::common::survival::first_lost;
+use crate::common::checks::hashed_logs::{EpochHistory, HashedLog, at_entry, both};
+use crate::common::checks::survival::first_lost;
+use crate::common::parts::epoch_log::{Change, Entry};
 use crate::kit::*;
 use crate::renaming::Beside;
 use alloc::format;

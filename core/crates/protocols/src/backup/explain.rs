@@ -1,7 +1,7 @@
 //! Explains a violation from the trace: the failover that preceded it, and the rule that it broke.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, rule_only, since, time};
+use crate::common::explain::evidence::{Evidence, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;
 

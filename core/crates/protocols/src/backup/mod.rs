@@ -21,9 +21,9 @@ pub use message::{Append, Appended, Message, Outcome, Record, Status};
 pub use rules::{Rule, Rules};
 pub use server::{Progress, Role, Server};
 
-use crate::common::epoch_log::Entry;
-use crate::common::survival::explain_loss;
-use crate::common::survival::judge_survival;
+use crate::common::checks::survival::explain_loss;
+use crate::common::checks::survival::judge_survival;
+use crate::common::parts::epoch_log::Entry;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use declare::State;

@@ -3,8 +3,8 @@
 
 use super::declare::Invariant;
 use super::{Config, Message, Mode, Node, Outcome, PrimaryBackup, Role, Server};
-use crate::common::epoch_log::Entry;
-use crate::common::log_table::{self, EpochLog, LogRow, LogTable};
+use crate::common::parts::epoch_log::Entry;
+use crate::common::pictures::log_table::{self, EpochLog, LogRow, LogTable};
 use crate::kit::*;
 use alloc::format;
 
@@ -128,7 +128,7 @@ pub(super) fn diagram(view: &WorldView<PrimaryBackup>, past: &Past) -> Diagram {
 
 #[cfg(test)]
 mod tests {
-    use crate::common::picture_testing::{diagram_at, rows, table};
+    use crate::common::testing::pictures::{diagram_at, rows, table};
 
     #[test]
     fn two_primaries_have_different_first_entries() {

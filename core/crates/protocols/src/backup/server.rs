@@ -13,7 +13,7 @@ mod replication;
 use super::declare::Event;
 use super::message::{Append, Message, Record, Status};
 use super::{Config, Node, Rule, Timer};
-use crate::common::epoch_log::{Log, Replica};
+use crate::common::parts::epoch_log::{Log, Replica};
 use crate::kit::*;
 
 type Context<'a> = crate::kit::Context<'a, Node>;

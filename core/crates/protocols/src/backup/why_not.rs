@@ -3,7 +3,7 @@
 use super::message::{Appended, Kind, Message, Outcome};
 use super::server::{Progress, Role};
 use super::{Mode, Node, PrimaryBackup, Server, Timer};
-use crate::common::waiting::{self, Asking};
+use crate::common::explain::waiting::{self, Asking};
 use crate::process::{NodeId, RequestId, Wire};
 use crate::world::{Question, Reason, WorldView};
 use alloc::format;

@@ -1,7 +1,7 @@
 //! The answers to "Why?": the event that led to a violation, and the rule that applies.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{Evidence, cause};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

@@ -7,7 +7,7 @@ use super::declare::{Event, Invariant};
 use super::group::Delivered;
 use super::message::{Item, Record};
 use super::{Broadcast, Node, Order, Server};
-use crate::common::deferred::ensure_none;
+use crate::common::checks::deferred::ensure_none;
 use crate::draw::StableHasher;
 use crate::kit::*;
 use alloc::format;

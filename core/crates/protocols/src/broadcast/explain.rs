@@ -1,7 +1,7 @@
 //! Explains why a message was delivered out of order, twice or never.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{Evidence, cause};
 use crate::kit::*;
 use alloc::format;
 

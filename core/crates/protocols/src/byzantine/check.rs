@@ -4,7 +4,7 @@ use super::declare::{Event, Invariant};
 use super::message::Order;
 use super::traitor::Tactic;
 use super::{COMMANDER, Node};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{Evidence, cause};
 use crate::kit::*;
 use alloc::format;
 

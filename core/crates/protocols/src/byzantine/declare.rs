@@ -1,7 +1,7 @@
 //! What the protocol declares: parameters, states, events, commands, bugs, checks and promises.
 
 use super::message::{Kind, Order};
-use crate::common::traitor::Manner;
+use crate::common::parts::traitor::Manner;
 use crate::kit::Field::{From, Index, Node, To};
 use crate::kit::Synchrony::{Asynchronous, Synchronous};
 use crate::kit::*;

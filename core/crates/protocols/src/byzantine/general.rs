@@ -7,8 +7,8 @@ use super::hearsay::{Heard, Hearsay};
 use super::message::{Message, Order};
 use super::traitor::Tactic;
 use super::{COMMANDER, Node, Timer};
-use crate::common::signature::Signature;
-use crate::common::traitor;
+use crate::common::parts::signature::Signature;
+use crate::common::parts::traitor;
 use crate::kit::*;
 
 /// The commander or a lieutenant.

@@ -1,6 +1,6 @@
 //! Orders, and the one message that carries them.
 
-use crate::common::signature::{Signature, digest_of};
+use crate::common::parts::signature::{Signature, digest_of};
 use crate::kit::*;
 
 choices! {

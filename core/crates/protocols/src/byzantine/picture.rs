@@ -6,7 +6,7 @@ use super::hearsay::Heard;
 use super::message::{Message, Order};
 use super::traitor::Tactic;
 use super::{ByzantineGenerals, COMMANDER, Node};
-use crate::common::traitor;
+use crate::common::parts::traitor;
 use crate::kit::*;
 use alloc::format;
 

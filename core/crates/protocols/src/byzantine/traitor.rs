@@ -5,7 +5,7 @@ use super::declare::Admin;
 use super::general::General;
 use super::hearsay::Heard;
 use super::message::Order;
-use crate::common::traitor::{Manner, is_deceived};
+use crate::common::parts::traitor::{Manner, is_deceived};
 use crate::kit::*;
 use alloc::vec;
 

@@ -1,7 +1,7 @@
 //! What the protocol declares: parameters, bugs, states, events and checks.
 
 use super::message::Kind;
-use crate::common::placement::{Ring, hash};
+use crate::common::parts::placement::{Ring, hash};
 use crate::common::traffic::cache::{Bounds, capacity, eviction, ttl};
 use crate::common::traffic::load::{Keys, Load, arrivals, keys, popularity, rate};
 use crate::common::traffic::pool::{Work, queue, service_time, service_times, workers};

@@ -8,7 +8,7 @@ use super::message::{Record, Version, Write};
 use super::shard::Shard;
 use super::topology::site_name;
 use super::{CausalStore, Node};
-use crate::common::client_history::{Checks, ClientHistory, Rank, Seen, quoted};
+use crate::common::checks::client_history::{Checks, ClientHistory, Rank, Seen, quoted};
 use crate::draw::mix;
 use crate::kit::*;
 use alloc::format;

@@ -1,7 +1,7 @@
 //! Says why a check was violated.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{Evidence, cause, rule_only};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

@@ -5,7 +5,7 @@ use super::declare::{Config, Invariant};
 use super::message::{Lookup, Message, Purpose};
 use super::peer::Pointers;
 use super::topology::Topology;
-use crate::common::deferred::ensure_none;
+use crate::common::checks::deferred::ensure_none;
 use crate::kit::*;
 use alloc::{format, vec};
 

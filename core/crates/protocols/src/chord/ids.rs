@@ -1,6 +1,6 @@
 //! The identifier circle: where nodes and keys lie on it, and what lies between what.
 
-use crate::common::placement::hash;
+use crate::common::parts::placement::hash;
 use crate::kit::*;
 
 /// A position on the circle.

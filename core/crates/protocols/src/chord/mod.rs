@@ -15,8 +15,8 @@ mod stabilize;
 mod tests;
 mod topology;
 
-use crate::common::deferred::judge_so_far;
-use crate::common::evidence::{Evidence, cause, rule_only};
+use crate::common::checks::deferred::judge_so_far;
+use crate::common::explain::evidence::{Evidence, cause, rule_only};
 use crate::kit::*;
 use alloc::format;
 use declare::{Admin, Config, Invariant, Op, State};

@@ -1,7 +1,7 @@
 //! Explains why a timestamp contradicts happens-before.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{Evidence, cause};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {

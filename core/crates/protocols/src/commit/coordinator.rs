@@ -10,7 +10,7 @@ use super::message::{Doubt, Group, TxnId, Work};
 use super::replica::Replica;
 use super::rules::Rule;
 use super::{Config, Message, Node, Record};
-use crate::common::timeouts::Timeouts;
+use crate::common::parts::timeouts::Timeouts;
 use crate::kit::*;
 
 /// One log entry reserves so many transaction numbers. Recovery skips the rest of the block, so a

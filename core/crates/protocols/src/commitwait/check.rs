@@ -4,7 +4,7 @@
 use super::declare::Invariant;
 use super::message::{Answer, Found, Message, Record, micros_text};
 use super::{CommitWait, Config, Node, owner};
-use crate::common::deferred::{Deferred, ensure_none};
+use crate::common::checks::deferred::{Deferred, ensure_none};
 use crate::kit::*;
 use crate::world::WALL_START_US;
 use alloc::format;

@@ -28,7 +28,7 @@ pub use message::{Answer, Anything, Found, Message, Record, Transaction, Version
 pub use rules::{Rule, Rules};
 pub use server::{Commit, Server};
 
-use crate::common::deferred::judge_so_far;
+use crate::common::checks::deferred::judge_so_far;
 use crate::kit::*;
 
 /// The protocol.

@@ -1,31 +1,18 @@
-//! Building blocks that several protocols share.
+//! Code that several protocols share.
+//!
+//! Most of it is sorted by job: `parts` run on the nodes, `checks` judge a run, `pictures` draw it,
+//! `explain` says why something happened, and `random` writes the lines of random scenarios.
+//! `election`, `files` and `traffic` each hold everything that one family of protocols shares.
 
-pub mod channel;
-pub(crate) mod client_history;
-pub(crate) mod deferred;
+pub(crate) mod checks;
 pub(crate) mod election;
-pub mod epoch_log;
-pub(crate) mod evidence;
-#[cfg(test)]
-pub(crate) mod explore_testing;
+pub(crate) mod explain;
 pub mod files;
-pub(crate) mod hashed_logs;
-pub(crate) mod local_read;
-#[cfg(test)]
-pub(crate) mod lock_testing;
-pub(crate) mod log_table;
-pub(crate) mod loopback;
-pub(crate) mod numbered;
-#[cfg(test)]
-pub(crate) mod picture_testing;
-pub(crate) mod placement;
-#[cfg(test)]
-pub(crate) mod promise_testing;
-pub(crate) mod quorum_table;
+pub(crate) mod parts;
+pub(crate) mod pictures;
 pub(crate) mod random;
-pub(crate) mod signature;
-pub(crate) mod survival;
-pub(crate) mod timeouts;
+#[cfg(test)]
+pub(crate) mod testing;
 pub(crate) mod traffic;
-pub(crate) mod traitor;
-pub(crate) mod waiting;
+
+pub use parts::{channel, epoch_log};

@@ -1,7 +1,7 @@
 //! Explains a violation by the rule behind it.
 
 use super::declare::Invariant;
-use crate::common::evidence::rule_only;
+use crate::common::explain::evidence::rule_only;
 use crate::kit::*;
 
 pub fn explain(violation: &Violation) -> Cause {

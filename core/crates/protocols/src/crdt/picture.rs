@@ -7,7 +7,7 @@ use super::message::Message;
 use super::server::Server;
 use super::store::{Dot, Object, Vector};
 use super::{Crdt, Node};
-use crate::common::quorum_table::latest_key;
+use crate::common::pictures::quorum_table::latest_key;
 use crate::kit::*;
 use alloc::format;
 

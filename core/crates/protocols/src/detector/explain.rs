@@ -2,7 +2,7 @@
 
 use super::declare::{Event, Invariant};
 use super::message::Kind;
-use crate::common::evidence::{events_before, time};
+use crate::common::explain::evidence::{events_before, time};
 use crate::kit::TraceEventKind::{Crash, Exit, Kill, Pause, Receive, Suspend, Wipe};
 use crate::kit::*;
 use alloc::format;

@@ -7,7 +7,7 @@ use super::declare::Event;
 use super::message::Message;
 use super::wire::{self, Kind};
 use super::{Client, Dynamo, Node, Object, Quorum, Server, Version};
-use crate::common::quorum_table::{self, FIRST_PHASE};
+use crate::common::pictures::quorum_table::{self, FIRST_PHASE};
 use crate::kit::*;
 use crate::machine::Command;
 use crate::world::Operation;
@@ -243,7 +243,7 @@ pub(super) fn diagram(view: &WorldView<Dynamo>, past: &Past) -> Diagram {
 
 #[cfg(test)]
 mod tests {
-    use crate::common::picture_testing::{diagram_at, rows, table};
+    use crate::common::testing::pictures::{diagram_at, rows, table};
 
     #[test]
     fn two_read_quorums_return_the_new_value_and_then_the_old_one() {

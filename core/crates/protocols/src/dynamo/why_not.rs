@@ -4,7 +4,7 @@ use super::message::Message;
 use super::server::{Kind as PendingKind, Pending, Server};
 use super::wire::{self, Kind};
 use super::{Dynamo, Node, Quorum};
-use crate::common::waiting::Asked;
+use crate::common::explain::waiting::Asked;
 use crate::kit::*;
 use crate::world::Exchange;
 use alloc::format;

@@ -2,7 +2,7 @@
 
 use super::declare::Event;
 use super::message_name;
-use crate::common::evidence::{events_before, time};
+use crate::common::explain::evidence::{events_before, time};
 use crate::kit::*;
 use alloc::format;
 

@@ -1,7 +1,7 @@
 //! Explains from the trace where a stale value or a reused stamp came from.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{events_before, time};
+use crate::common::explain::evidence::{events_before, time};
 use crate::kit::*;
 use alloc::format;
 

@@ -9,7 +9,7 @@ mod leader;
 use super::declare::Event;
 use super::message::{Message, Partition, Record};
 use super::{CONTROLLER, Config, Node, Rule, Timer};
-use crate::common::epoch_log::{Log, Replica};
+use crate::common::parts::epoch_log::{Log, Replica};
 use crate::kit::*;
 use crate::machine::Command;
 pub use leader::Leading;

@@ -6,9 +6,9 @@
 
 use super::declare::Invariant;
 use super::{Broker, Node, Record, Role};
-use crate::common::epoch_log::{Change, Entry};
-use crate::common::hashed_logs::{EpochHistory, HashedLog, at_entry, both};
-use crate::common::survival::first_lost;
+use crate::common::checks::hashed_logs::{EpochHistory, HashedLog, at_entry, both};
+use crate::common::checks::survival::first_lost;
+use crate::common::parts::epoch_log::{Change, Entry};
 use crate::kit::*;
 use alloc::format;
 

@@ -2,7 +2,7 @@
 
 use super::declare::{Event, Invariant};
 use super::message::Kind;
-use crate::common::evidence::{Evidence, rule_only, since, time};
+use crate::common::explain::evidence::{Evidence, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;
 

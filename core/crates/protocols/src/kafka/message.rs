@@ -1,6 +1,6 @@
 //! What brokers, the controller and clients send each other and what they write to disk.
 
-pub use crate::common::epoch_log::Entry;
+pub use crate::common::parts::epoch_log::Entry;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 

@@ -25,8 +25,8 @@ pub use controller::Controller;
 pub use message::{Brokers, EpochEnd, EpochRequest, Fetch, Fetched, Message, Partition, Record};
 pub use rules::{Rule, Rules};
 
-use crate::common::survival::explain_loss;
-use crate::common::survival::judge_survival;
+use crate::common::checks::survival::explain_loss;
+use crate::common::checks::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 use declare::State;

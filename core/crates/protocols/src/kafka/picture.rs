@@ -3,8 +3,8 @@
 
 use super::cluster::{LogId, Stamp, picture::numbered};
 use super::{Broker, CONTROLLER, Kafka, Message, Node, Role};
-use crate::common::epoch_log::Entry;
-use crate::common::log_table::{self, EpochLog, LogRow, LogTable};
+use crate::common::parts::epoch_log::Entry;
+use crate::common::pictures::log_table::{self, EpochLog, LogRow, LogTable};
 use crate::kit::*;
 use crate::machine::Command;
 use alloc::format;
@@ -108,7 +108,7 @@ pub(super) fn diagram(view: &WorldView<Kafka>, past: &Past) -> Diagram {
 
 #[cfg(test)]
 mod tests {
-    use crate::common::picture_testing::{diagram_at, rows, table};
+    use crate::common::testing::pictures::{diagram_at, rows, table};
 
     #[test]
     fn a_followers_high_water_mark_lags_behind_its_records() {

@@ -4,7 +4,7 @@
 use super::cluster::{self, LogId};
 use super::message::{Kind, Message};
 use super::{Broker, CONTROLLER, Controller, Kafka, Node};
-use crate::common::waiting::{self, Asking};
+use crate::common::explain::waiting::{self, Asking};
 use crate::kit::Client;
 use crate::process::{NodeId, RequestId};
 use crate::world::{Exchange, Reason, WorldView};

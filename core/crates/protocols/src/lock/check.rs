@@ -7,7 +7,7 @@ use super::message::Message;
 use super::{Config, Held, Node, Record, Turn};
 use crate::check::{Checker, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
-use crate::common::deferred::Deferred;
+use crate::common::checks::deferred::Deferred;
 use crate::common::files::{self, Found, Synced, Watch};
 use crate::fencing::Token;
 use crate::machine::Text;

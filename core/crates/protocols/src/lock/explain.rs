@@ -1,7 +1,7 @@
 //! The answers to "Why?": the events that led to a violation.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, since, time};
+use crate::common::explain::evidence::{Evidence, since, time};
 use crate::kit::*;
 use alloc::format;
 

@@ -24,7 +24,7 @@ pub use message::{Ask, Holding, Message, Record, Told, Turn};
 pub use rules::{Rule, Rules};
 pub use server::{Server, Waiter};
 
-use crate::common::deferred::judge_so_far;
+use crate::common::checks::deferred::judge_so_far;
 use crate::common::files::{Answer, Command, Files, Storage};
 use crate::kit::*;
 use crate::raft;

@@ -5,7 +5,7 @@ use super::client::Phase;
 use super::declare::{Kind, State};
 use super::message::{Message, Turn};
 use super::{Client, LockService, Node, Server, Timer};
-use crate::common::waiting;
+use crate::common::explain::waiting;
 use crate::machine::Text;
 use crate::process::{NodeId, Process, RequestId};
 use crate::quorum::majority;

@@ -1,7 +1,7 @@
 //! Explains why a write was lost or replicas disagree.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{Evidence, cause};
 use crate::kit::*;
 use alloc::format;
 

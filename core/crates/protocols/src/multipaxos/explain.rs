@@ -1,8 +1,8 @@
 //! Why a violation of Multi-Paxos came about, in one sentence with times, read off the trace.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{events_before, time};
-use crate::common::local_read;
+use crate::common::explain::evidence::{events_before, time};
+use crate::common::explain::local_read;
 use crate::kit::*;
 use alloc::format;
 

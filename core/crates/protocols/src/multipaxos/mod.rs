@@ -22,7 +22,7 @@ pub use message::{Accept, Ballot, Message, Record, Value, Vote};
 pub use rules::{Rule, Rules};
 pub use server::{Leading, Preparing, Proposal, Role, Server};
 
-use crate::common::survival::judge_survival;
+use crate::common::checks::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use crate::quorum::fewest_that_meet;

@@ -2,7 +2,7 @@
 //! lease reads, the leases over time. Colour is the ballot.
 
 use super::{Message, MultiPaxos, Node, Role, Server};
-use crate::common::log_table::{self, LogRow, LogTable, ShownLog};
+use crate::common::pictures::log_table::{self, LogRow, LogTable, ShownLog};
 use crate::kit::*;
 use alloc::format;
 
@@ -196,7 +196,7 @@ pub(super) fn diagram(view: &WorldView<MultiPaxos>, past: &Past) -> Diagram {
 
 #[cfg(test)]
 mod tests {
-    use crate::common::picture_testing::{diagram_at, rows, table};
+    use crate::common::testing::pictures::{diagram_at, rows, table};
     use happens_before_sim::diagram::Panel;
 
     #[test]

@@ -12,7 +12,7 @@ mod learner;
 use super::log::Log;
 use super::message::{Ballot, Message, Record, Value, Vote};
 use super::{Config, Node, Rule, Timer};
-use crate::common::loopback::Loopback;
+use crate::common::parts::loopback::Loopback;
 use crate::kit::*;
 use crate::machine::{Answer, KeyValue};
 use litemap::LiteMap;

@@ -3,7 +3,7 @@
 use super::message::{Kind, Message};
 use super::server::{Preparing, Proposal, Role};
 use super::{MultiPaxos, Node, Server, Timer};
-use crate::common::waiting::{self, Asking};
+use crate::common::explain::waiting::{self, Asking};
 use crate::process::{NodeId, RequestId};
 use crate::world::{Question, Reason, WorldView};
 use alloc::format;

@@ -1,7 +1,7 @@
 //! Explains why a process entered the critical section out of turn.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{Evidence, cause};
 use crate::kit::*;
 use alloc::format;
 

@@ -5,7 +5,7 @@
 use super::declare::{Admin, Event, State};
 use super::message::{Body, Message, Stamp, Started};
 use super::{Algorithm, Config, Node, Rule, Timer};
-use crate::common::channel::Channels;
+use crate::common::parts::channel::Channels;
 use crate::kit::*;
 use alloc::format;
 

@@ -14,7 +14,7 @@ mod published;
 mod tests;
 mod traitor;
 
-use crate::common::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{Evidence, cause};
 use crate::kit::*;
 use alloc::format;
 use declare::{Admin, Config, Event, Invariant, Op, State};

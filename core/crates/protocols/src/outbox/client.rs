@@ -5,7 +5,7 @@ use super::data::{Action, Answer, Change, Request};
 use super::declare::{Config, State};
 use super::message::{Message, Record};
 use super::{Node, Timer};
-use crate::common::numbered::message_number;
+use crate::common::parts::numbered::message_number;
 use crate::kit::*;
 use alloc::format;
 

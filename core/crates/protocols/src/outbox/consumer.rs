@@ -5,7 +5,7 @@ use super::data::{Answer, Change, Items};
 use super::declare::{Admin, Config, Event, Mode, Rule, State};
 use super::message::{Message, Notice, Record};
 use super::{Node, Timer};
-use crate::common::numbered::NumberSet;
+use crate::common::parts::numbered::NumberSet;
 use crate::kit::*;
 
 /// A read that waits for a version.

@@ -5,7 +5,7 @@ use super::data::{Change, Items};
 use super::declare::{Config, Event, Mode, Rule, Search, State};
 use super::message::{Entry, Message, Outcome, Record, Step};
 use super::{Node, Timer};
-use crate::common::numbered::NumberSet;
+use crate::common::parts::numbered::NumberSet;
 use crate::kit::*;
 use alloc::collections::VecDeque;
 

@@ -5,7 +5,7 @@ use super::data::{Answer, Change};
 use super::declare::{Config, Event, Mode, State};
 use super::message::{Message, Notice, Outcome, Record, Step};
 use super::{Node, Timer};
-use crate::common::numbered::NumberSet;
+use crate::common::parts::numbered::NumberSet;
 use crate::kit::*;
 
 /// So many requests are handled at once.

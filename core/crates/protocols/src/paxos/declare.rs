@@ -2,7 +2,7 @@
 
 use super::message::Kind;
 use super::{Rule, Rules};
-use crate::common::traitor::Manner;
+use crate::common::parts::traitor::Manner;
 use crate::kit::Field::{Node, Term, To};
 use crate::kit::*;
 

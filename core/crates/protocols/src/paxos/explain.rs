@@ -1,7 +1,7 @@
 //! Why a violation of Paxos came about, in one sentence with times, read off the trace.
 
 use super::declare::Event;
-use crate::common::evidence::{events_before, time};
+use crate::common::explain::evidence::{events_before, time};
 use crate::kit::*;
 use alloc::format;
 

@@ -208,7 +208,7 @@ pub(super) fn diagram(view: &WorldView<Paxos>, past: &Past) -> Diagram {
 
 #[cfg(test)]
 mod tests {
-    use crate::common::picture_testing::{diagram_at, rows};
+    use crate::common::testing::pictures::{diagram_at, rows};
 
     #[test]
     fn a_proposer_hears_of_two_values_and_the_highest_ballot_wins() {

@@ -11,7 +11,7 @@ use super::declare::Event;
 use super::machine::{Chosen, Propose};
 use super::message::{Ballot, Message, Proposal, Record, Value};
 use super::{Config, Node, Rule, Timer};
-use crate::common::loopback::Loopback;
+use crate::common::parts::loopback::Loopback;
 use crate::kit::*;
 
 type Context<'a> = crate::kit::Context<'a, Node>;

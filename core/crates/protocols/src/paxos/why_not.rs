@@ -4,7 +4,7 @@
 use super::message::{Ballot, Kind, Message};
 use super::server::Attempt;
 use super::{Node, Paxos, Server, Timer};
-use crate::common::waiting::{self, Asked, Asking};
+use crate::common::explain::waiting::{self, Asked, Asking};
 use crate::process::{NodeId, RequestId};
 use crate::world::{Exchange, Question, Reason, WorldView};
 use alloc::format;

@@ -3,7 +3,7 @@
 use super::declare::Rule;
 use super::message::{Kind, NULL, PrePrepare, statement};
 use super::{Config, Node};
-use crate::common::signature::{Signature, digest_of};
+use crate::common::parts::signature::{Signature, digest_of};
 use crate::kit::*;
 
 /// How many different replicas have signed this statement.

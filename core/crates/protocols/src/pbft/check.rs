@@ -5,8 +5,8 @@ use super::certificate::{NewView, latest_stable};
 use super::declare::{Event, Invariant};
 use super::log::{Record, Snapshot};
 use super::message::{Message, PrePrepare};
-use crate::common::evidence::{Evidence, cause};
-use crate::common::signature::digest_of;
+use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::parts::signature::digest_of;
 use crate::kit::*;
 use alloc::format;
 

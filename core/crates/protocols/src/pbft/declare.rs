@@ -1,7 +1,7 @@
 //! What PBFT declares: parameters, quorums, bugs, states, events, commands, checks and promises.
 
 use super::message::Kind;
-use crate::common::traitor::Manner;
+use crate::common::parts::traitor::Manner;
 use crate::kit::Field::{From, Index, Node, Term, To};
 use crate::kit::Synchrony::Asynchronous;
 use crate::kit::*;

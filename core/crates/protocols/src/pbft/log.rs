@@ -3,7 +3,7 @@
 
 use super::certificate::{NewView, Prepared, Proof};
 use super::message::PrePrepare;
-use crate::common::traitor::Manner;
+use crate::common::parts::traitor::Manner;
 use crate::kit::*;
 use crate::machine::{Answer, KeyValue};
 

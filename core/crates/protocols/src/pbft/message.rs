@@ -3,7 +3,7 @@
 use super::certificate::{NewView, Proof, ViewChange};
 use super::log::Snapshot;
 use super::{Config, Node};
-use crate::common::signature::{Signature, digest_of};
+use crate::common::parts::signature::{Signature, digest_of};
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 

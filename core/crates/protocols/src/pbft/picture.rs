@@ -5,7 +5,7 @@ use super::declare::State;
 use super::message::{Kind, Message, NULL, PrePrepare, Vote};
 use super::replica::Replica;
 use super::{Node, Pbft};
-use crate::common::traitor;
+use crate::common::parts::traitor;
 use crate::kit::*;
 use alloc::format;
 

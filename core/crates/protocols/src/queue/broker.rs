@@ -5,7 +5,7 @@ use super::declare::{Config, Event, Rule, State};
 use super::message::{Answer, Delivery, Envelope, Message, Record, Update};
 use super::routing::{ANY_WORDS, Bindings, each_queue, route};
 use super::{Node, Timer};
-use crate::common::numbered::NumberSet;
+use crate::common::parts::numbered::NumberSet;
 use crate::kit::*;
 use alloc::collections::VecDeque;
 use alloc::format;

@@ -4,7 +4,7 @@
 use super::declare::{Config, Event, State};
 use super::message::{Answer, Envelope, Message, Record, Request};
 use super::{Node, Timer, broker_id};
-use crate::common::numbered::message_number;
+use crate::common::parts::numbered::message_number;
 use crate::kit::*;
 use alloc::collections::VecDeque;
 

@@ -12,7 +12,7 @@ use super::snapshot::Snapshot;
 use super::{Compacted, Entries, Entry, Node, Record, Role};
 use crate::check::{Checker, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
-use crate::common::survival::first_lost;
+use crate::common::checks::survival::first_lost;
 use crate::draw::{StableHasher, mix};
 use crate::machine::{KeyValue, Replicated};
 use crate::process::{Effect, EffectOf, NodeId};

@@ -1,7 +1,7 @@
 //! What Raft declares: parameters, states, messages, events, commands, checks and promises.
 
 use super::{ReadMode, Rule, Rules};
-use crate::common::traitor::Manner;
+use crate::common::parts::traitor::Manner;
 use crate::kit::Field::{From, Index, Node, Term, To};
 use crate::kit::Synchrony::{Asynchronous, Synchronous};
 use crate::kit::*;

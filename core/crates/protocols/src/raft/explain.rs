@@ -2,8 +2,8 @@
 
 use super::declare::{Event, Invariant};
 use crate::check::Violation;
-use crate::common::evidence::{events_before, time};
-use crate::common::local_read;
+use crate::common::explain::evidence::{events_before, time};
+use crate::common::explain::local_read;
 use crate::world::{Cause, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;

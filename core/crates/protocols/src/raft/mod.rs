@@ -33,7 +33,7 @@ pub use snapshot::{Item, Sessions, Snapshot};
 
 pub(crate) use declare::{Event, Kind, State};
 
-use crate::common::survival::judge_survival;
+use crate::common::checks::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Command, KeyValue, Replicated};
 use configuration::Servers;

@@ -6,7 +6,7 @@ use super::declare::Invariant;
 use super::message::Record;
 use crate::check::{Checker, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
-use crate::common::deferred::Deferred;
+use crate::common::checks::deferred::Deferred;
 use crate::common::files::{self, Found, Synced, Watch};
 use crate::fencing::Lease;
 use crate::machine::Text;

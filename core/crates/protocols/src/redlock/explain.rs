@@ -1,7 +1,7 @@
 //! The answers to "Why?": the events that led to a violation.
 
 use super::declare::{Event, Invariant, Kind};
-use crate::common::evidence::{Evidence, time};
+use crate::common::explain::evidence::{Evidence, time};
 use crate::kit::*;
 use alloc::format;
 

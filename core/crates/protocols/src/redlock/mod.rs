@@ -22,7 +22,7 @@ pub use instance::Instance;
 pub use message::{Message, Mine, Record};
 pub use rules::{Rule, Rules};
 
-use crate::common::deferred::judge_so_far;
+use crate::common::checks::deferred::judge_so_far;
 use crate::common::files::{Answer, Command, Files, Storage};
 use crate::kit::*;
 use declare::State;

@@ -4,7 +4,7 @@
 use super::client::Phase;
 use super::message::{Message, Mine};
 use super::{Node, Redlock, Timer};
-use crate::common::waiting::Asked;
+use crate::common::explain::waiting::Asked;
 use crate::process::NodeId;
 use crate::world::{Exchange, Question, Reason, WorldView};
 use alloc::format;

@@ -3,8 +3,8 @@
 use super::declare::{Event, Invariant};
 use super::picture::server;
 use super::{Replicas, Timer};
-use crate::common::evidence::{Evidence, cause};
-use crate::common::waiting::{timers, too_few};
+use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::waiting::{timers, too_few};
 use crate::kit::*;
 use alloc::format;
 

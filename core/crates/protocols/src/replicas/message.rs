@@ -1,6 +1,6 @@
 //! What travels between nodes, and what is stored.
 
-use crate::common::epoch_log::Entry;
+use crate::common::parts::epoch_log::Entry;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 

@@ -12,7 +12,7 @@ mod server;
 #[cfg(test)]
 mod tests;
 
-use crate::common::survival::explain_loss;
+use crate::common::checks::survival::explain_loss;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use alloc::format;

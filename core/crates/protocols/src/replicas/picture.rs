@@ -6,8 +6,8 @@ use super::declare::{ReadConcern, WriteConcern};
 use super::message::Message;
 use super::server::Server;
 use super::{Node, Replicas};
-use crate::common::epoch_log::Entry;
-use crate::common::log_table::{self, EpochLog, LogRow, LogTable};
+use crate::common::parts::epoch_log::Entry;
+use crate::common::pictures::log_table::{self, EpochLog, LogRow, LogTable};
 use crate::kit::*;
 use alloc::format;
 

@@ -8,7 +8,7 @@ mod requests;
 use super::declare::{Config, State};
 use super::message::{Message, Position, Record, Request};
 use super::{Node, Timer};
-use crate::common::epoch_log::{Entry, Log};
+use crate::common::parts::epoch_log::{Entry, Log};
 use crate::kit::*;
 use crate::machine::Command;
 use litemap::LiteMap;

@@ -1,7 +1,7 @@
 //! MongoDB's table of read and write concerns, and the ladder of consistency models.
 
 use super::declare::Rule;
-use crate::common::picture_testing::{diagram_at, rows};
+use crate::common::testing::pictures::{diagram_at, rows};
 use crate::testing::{play, random_runs_find, violated};
 use alloc::format;
 use alloc::string::String;

@@ -8,7 +8,7 @@ mod member;
 mod tests;
 
 use crate::common::election::picture::{look, role, with_counts};
-use crate::common::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{Evidence, cause};
 use crate::kit::*;
 use alloc::format;
 use declare::{Config, Event, Invariant, Kind, Message, Timer};

@@ -3,7 +3,7 @@
 
 use super::declare::{Event, Invariant};
 use super::{Call, Node, Record, Total};
-use crate::common::deferred::Deferred;
+use crate::common::checks::deferred::Deferred;
 use crate::kit::*;
 use alloc::collections::BTreeSet;
 use alloc::{format, vec};

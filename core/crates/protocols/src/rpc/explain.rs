@@ -1,7 +1,7 @@
 //! Explains from the trace why an operation was repeated, lost or skipped.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{events_before, time};
+use crate::common::explain::evidence::{events_before, time};
 use crate::kit::TraceEventKind::{Crash, Exit, Kill, Restart, Wipe};
 use crate::kit::*;
 use alloc::format;

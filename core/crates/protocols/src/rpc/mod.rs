@@ -23,7 +23,7 @@ pub use declare::{Config, Config as Configs};
 pub use message::{Call, Counter, Key, Message, Record, Total};
 pub use rules::{Rule, Rules};
 
-use crate::common::deferred::judge_so_far;
+use crate::common::checks::deferred::judge_so_far;
 use crate::kit::*;
 use declare::Op;
 

@@ -6,7 +6,7 @@ use super::message::{News, Order, Phase, Progress};
 use super::rules::Rule;
 use super::steps::{Status, Step};
 use super::{Answer, Config, Message, Node, ORDERS, Purchase, Record, Timer};
-use crate::common::timeouts::Timeouts;
+use crate::common::parts::timeouts::Timeouts;
 use crate::kit::*;
 
 /// The server n1. Its state is a copy of its log.

@@ -6,7 +6,7 @@ use super::message::{News, Order};
 use super::rules::Rule;
 use super::steps::{Status, Step};
 use super::{Config, Message, Node, ORDERS, Record, Timer};
-use crate::common::timeouts::Timeouts;
+use crate::common::parts::timeouts::Timeouts;
 use crate::kit::*;
 
 /// The inventory, payment or shipping service. Apart from `is_failing`, it is a copy of its log.

@@ -1,7 +1,7 @@
 //! Which node owns which keys, under each kind of placement, and what a join or a departure changes.
 
 use super::declare::{Config, Rule};
-use crate::common::placement::{self, Ranges, Ring, SLOTS};
+use crate::common::parts::placement::{self, Ranges, Ring, SLOTS};
 use crate::kit::*;
 use alloc::{format, vec};
 

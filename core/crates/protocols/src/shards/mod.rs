@@ -24,8 +24,8 @@ mod server;
 #[cfg(test)]
 mod tests;
 
-use crate::common::survival::explain_loss;
-use crate::common::survival::judge_survival;
+use crate::common::checks::survival::explain_loss;
+use crate::common::checks::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use alloc::format;

@@ -4,7 +4,7 @@ use super::layout::{Key, Placement, Shape};
 use super::map::Map;
 use super::picture::{View, colour, thousands};
 use super::replica_picture::{keys_by_running_replicas, replicas_by_arc};
-use crate::common::placement::SLOTS;
+use crate::common::parts::placement::SLOTS;
 use crate::kit::*;
 use alloc::format;
 

@@ -6,7 +6,7 @@ use super::declare::{Admin, Event, Op, State};
 use super::message::{Body, Message, Opened, Report};
 use super::recovery::Recovery;
 use super::{Config, Node, Packet, Rule, Timer};
-use crate::common::channel::Channels;
+use crate::common::parts::channel::Channels;
 use crate::kit::*;
 
 type Context<'a> = crate::kit::Context<'a, Node>;

@@ -1,7 +1,7 @@
 //! Explains why a snapshot shows a state that the bank could not have had.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{Evidence, cause, rule_only};
 use crate::kit::*;
 use alloc::format;
 

@@ -153,7 +153,7 @@ impl Protocol for WriteAheadLog {
             }
             _ => return Cause::default(),
         };
-        crate::common::evidence::rule_only(rule)
+        crate::common::explain::evidence::rule_only(rule)
     }
 
     fn diagram(view: &WorldView<WriteAheadLog>, past: &Past) -> Diagram {

@@ -6,7 +6,7 @@ use super::declare::Invariant;
 use super::log::{Log, Record};
 use super::server::{Phase, Server};
 use super::{Message, Node, Zab, Zxid};
-use crate::common::survival::first_lost;
+use crate::common::checks::survival::first_lost;
 use crate::kit::*;
 use crate::machine::Command;
 use alloc::format;

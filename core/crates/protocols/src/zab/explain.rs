@@ -1,8 +1,8 @@
 //! Explains a violation by the step of the run that led to it.
 
 use super::declare::{Event, Invariant};
-use crate::common::evidence::{Evidence, cause, rule_only};
-use crate::common::local_read;
+use crate::common::explain::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::local_read;
 use crate::kit::*;
 use alloc::format;
 

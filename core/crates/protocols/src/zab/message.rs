@@ -3,7 +3,7 @@
 use super::Node;
 use super::database::{Change, Txn, Zxid};
 use super::log::Transfer;
-use crate::common::channel::Channels;
+use crate::common::parts::channel::Channels;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 

@@ -22,8 +22,8 @@ pub(crate) use log::Record;
 pub(crate) use message::{Message, Packet};
 pub(crate) use server::Server;
 
-use crate::common::survival::explain_loss;
-use crate::common::survival::judge_survival;
+use crate::common::checks::survival::explain_loss;
+use crate::common::checks::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use alloc::format;

@@ -3,7 +3,7 @@
 
 use super::log::Transfer;
 use super::{Message, Node, Packet, Server, Zab};
-use crate::common::log_table::{self, LogRow, LogTable, ShownLog};
+use crate::common::pictures::log_table::{self, LogRow, LogTable, ShownLog};
 use crate::kit::*;
 use alloc::format;
 

@@ -1,7 +1,7 @@
 //! The registry's messages and records, its watches, and the connections that sessions use.
 
 use super::Node;
-use crate::common::channel::Channels;
+use crate::common::parts::channel::Channels;
 use crate::kit::*;
 use crate::zab::tree::{SessionId, Tree, Znode};
 use crate::zab::{self, Zxid};

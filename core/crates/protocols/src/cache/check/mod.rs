@@ -6,7 +6,7 @@ use super::application::Finished;
 use super::declare::{Config, Event, Invariant, Writes};
 use super::message::{Message, Record, Value};
 use super::{Caching, Node};
-use crate::common::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{Evidence, cause, rule_only};
 use crate::common::traffic::picture::rounded;
 use crate::common::traffic::tally::Tally;
 use crate::kit::*;

@@ -1,7 +1,7 @@
 //! The paper's examples, the classic histories, and convergence after faults.
 
 use super::declare::Rule;
-use crate::common::picture_testing::{diagram_at, rows};
+use crate::common::testing::pictures::{diagram_at, rows};
 use crate::test_seeds::test_seeds;
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;

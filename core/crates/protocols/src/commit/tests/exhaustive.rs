@@ -3,7 +3,7 @@
 use super::specification::{IMAGES, Mapping, TwoPhase};
 use crate::commit::AtomicCommit;
 use crate::commit::check::Audit;
-use crate::common::explore_testing::{bounds, explore, with_split_syncs};
+use crate::common::testing::explore::{bounds, explore, with_split_syncs};
 use alloc::format;
 use alloc::string::String;
 use happens_before::explore::exhaust::Bounds;

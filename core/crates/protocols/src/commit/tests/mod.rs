@@ -5,7 +5,7 @@ mod specification;
 
 use super::ledger::{Entry, Ledger, Phase, Transaction};
 use super::message::Group;
-use crate::common::picture_testing::{diagram_at, rows};
+use crate::common::testing::pictures::{diagram_at, rows};
 use crate::kit::*;
 use crate::testing::{field, play, violated};
 use alloc::format;

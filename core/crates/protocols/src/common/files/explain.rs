@@ -1,7 +1,7 @@
 //! The answers to "Why?" that the lock protocols share. A trace does not name files or locks, so
 //! these sentences report what each client did and when.
 
-use crate::common::evidence::{Evidence, since, time};
+use crate::common::explain::evidence::{Evidence, since, time};
 use crate::kit::*;
 use alloc::format;
 

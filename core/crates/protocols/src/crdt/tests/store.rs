@@ -3,7 +3,7 @@
 use super::super::rules::Rule;
 use super::passes;
 use crate::check::tallies::{self, Add, Outcome};
-use crate::common::picture_testing::{diagram_at, rows};
+use crate::common::testing::pictures::{diagram_at, rows};
 use crate::test_seeds::test_seeds;
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;

@@ -1,7 +1,7 @@
 //! Anti-entropy by Merkle trees.
 
 use super::{play, violated};
-use crate::common::picture_testing::rows;
+use crate::common::testing::pictures::rows;
 use crate::testing::field;
 use alloc::format;
 use happens_before::run::Run;

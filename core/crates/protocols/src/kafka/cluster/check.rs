@@ -6,7 +6,7 @@ use super::coordinator::Phase;
 use super::log::{GroupRecord, record_text};
 use super::server::Server;
 use super::{Config, LogId, Node, Record, Stamp, leader_of};
-use crate::common::epoch_log::{Change, Entry};
+use crate::common::parts::epoch_log::{Change, Entry};
 use crate::kafka::declare::{Event, Invariant};
 use crate::kafka::{self, Kafka, check::change};
 use crate::kit::*;

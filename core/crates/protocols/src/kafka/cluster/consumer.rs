@@ -5,7 +5,7 @@ use super::log::Assignment;
 use super::message::{Api, Route, Subscription};
 use super::routes::Routes;
 use super::{Config, Context, LogId, Message, Node, Record, Timer, words};
-use crate::common::epoch_log::Entry;
+use crate::common::parts::epoch_log::Entry;
 use crate::kafka::Rule;
 use crate::kafka::declare::{Admin, Event, State};
 use crate::kit::*;

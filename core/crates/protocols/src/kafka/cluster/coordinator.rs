@@ -7,7 +7,7 @@
 use super::log::{Assignment, GroupRecord};
 use super::message::{Api, Subscription};
 use super::{Config, Context, LogId, Message};
-use crate::common::epoch_log::Log;
+use crate::common::parts::epoch_log::Log;
 use crate::kafka::Rule;
 use crate::kafka::declare::Event;
 use crate::kit::*;

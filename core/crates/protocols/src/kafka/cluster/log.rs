@@ -5,7 +5,7 @@
 //! number as their header.
 
 use super::words;
-use crate::common::epoch_log::Entry;
+use crate::common::parts::epoch_log::Entry;
 use crate::kit::*;
 use crate::machine::Command;
 use core::fmt::{self, Display};

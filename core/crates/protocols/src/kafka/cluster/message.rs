@@ -2,7 +2,7 @@
 
 use super::log::Assignment;
 use super::{LogId, Stamp};
-use crate::common::epoch_log::Entry;
+use crate::common::parts::epoch_log::Entry;
 use crate::kafka::{self, message::Kind};
 use crate::kit::*;
 use crate::machine::Command;

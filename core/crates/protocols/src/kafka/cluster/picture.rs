@@ -6,7 +6,7 @@ use super::consumer::{Consumer, Phase};
 use super::log::record_text;
 use super::message::Api;
 use super::{LogId, Message, Node, Stamp, coordinator, leader_of};
-use crate::common::epoch_log::Entry;
+use crate::common::parts::epoch_log::Entry;
 use crate::kafka::{self, CONTROLLER, Kafka};
 use crate::kit::*;
 use crate::machine::Command;

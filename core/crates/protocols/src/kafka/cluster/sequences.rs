@@ -2,7 +2,7 @@
 //! (KIP-98). It is derived from the log, so a new leader rebuilds it from its own replica.
 
 use super::{BATCHES_REMEMBERED, Config, Stamp};
-use crate::common::epoch_log::Log;
+use crate::common::parts::epoch_log::Log;
 use crate::kafka::Rule;
 use crate::kit::*;
 

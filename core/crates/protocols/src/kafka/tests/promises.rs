@@ -1,7 +1,7 @@
 //! Tests the table of promises: random faults break nothing that is promised, and can break what
 //! is not.
 
-use crate::common::promise_testing::{RUNS, Tried, seeds, try_promises};
+use crate::common::testing::promises::{RUNS, Tried, seeds, try_promises};
 use core::ops::Range;
 use happens_before::explore::{System, Trial};
 

@@ -6,7 +6,7 @@ use super::declare::{Config, Event, Invariant, Layout, Sharing};
 use super::gateway::Gateway;
 use super::message::{Message, Outcome};
 use super::{Limiter, Node};
-use crate::common::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{Evidence, cause, rule_only};
 use crate::common::traffic::picture::rounded;
 use crate::common::traffic::rate_limit::Quota;
 use crate::common::traffic::tally::Tally;

@@ -1,7 +1,7 @@
 //! What is promised, under faults.
 
 use super::{catalogue, play};
-use crate::common::lock_testing::{assert_every_check_fails_in_a_scenario, tries};
+use crate::common::testing::locks::{assert_every_check_fails_in_a_scenario, tries};
 use happens_before::explore::System;
 
 #[test]

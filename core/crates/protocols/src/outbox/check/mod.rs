@@ -10,7 +10,7 @@ use super::data::{Answer, Item, Items};
 use super::declare::{Config, Invariant};
 use super::message::Record;
 use crate::check::tallies::{Add, Outcome, total_queue};
-use crate::common::numbered::is_in_transit;
+use crate::common::parts::numbered::is_in_transit;
 use crate::kit::*;
 use alloc::collections::VecDeque;
 use alloc::format;

@@ -1,7 +1,7 @@
 //! What a crash at every point can do in each design, and what a replay must reproduce.
 
 use super::declare::{Event, Rule};
-use crate::common::picture_testing::{diagram_at, rows, table};
+use crate::common::testing::pictures::{diagram_at, rows, table};
 use crate::kit::*;
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;

@@ -2,7 +2,7 @@
 //! up for another (§2.4).
 
 use super::{Attempt, Context, Server};
-use crate::common::traitor::altered_value;
+use crate::common::parts::traitor::altered_value;
 use crate::kit::*;
 use crate::paxos::declare::Event;
 use crate::paxos::message::{Ballot, Message, Proposal, Record, Value};

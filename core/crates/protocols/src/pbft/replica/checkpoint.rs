@@ -1,7 +1,7 @@
 //! Checkpoints, garbage collection and state transfer (§4.3, and the end of §4.4).
 
 use super::Replica;
-use crate::common::signature::digest_of;
+use crate::common::parts::signature::digest_of;
 use crate::kit::*;
 use crate::pbft::Node;
 use crate::pbft::certificate::Proof;

@@ -1,7 +1,7 @@
 //! The normal case (§4.2): pre-prepare, prepare, commit and execution.
 
 use super::Replica;
-use crate::common::signature::Signature;
+use crate::common::parts::signature::Signature;
 use crate::kit::*;
 use crate::pbft::Node;
 use crate::pbft::certificate::Prepared;

@@ -2,7 +2,7 @@
 //! or carries a signature that no longer matches.
 
 use super::Replica;
-use crate::common::traitor::{self, Manner, altered_answer, altered_command, is_deceived};
+use crate::common::parts::traitor::{self, Manner, altered_answer, altered_command, is_deceived};
 use crate::kit::*;
 use crate::machine::Command;
 use crate::pbft::Node;

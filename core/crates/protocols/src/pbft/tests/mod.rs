@@ -2,7 +2,7 @@
 
 use super::Pbft;
 use super::message::{Kind, Vote};
-use crate::common::picture_testing::{diagram_at, rows};
+use crate::common::testing::pictures::{diagram_at, rows};
 use crate::kit::*;
 use crate::scenario::ast::Action;
 use crate::scenario::{expand, parse};

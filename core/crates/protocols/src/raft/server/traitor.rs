@@ -2,7 +2,7 @@
 //! protocol that believes every message.
 
 use super::{Context, Server};
-use crate::common::traitor::{altered_answer, altered_command};
+use crate::common::parts::traitor::{altered_answer, altered_command};
 use crate::kit::client::ClientReply;
 use crate::machine::Replicated;
 use crate::process::{RequestId, WriteId};

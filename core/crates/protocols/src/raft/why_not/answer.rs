@@ -2,7 +2,7 @@
 //! before it commits and answers it.
 
 use super::{Sight, leader, of_each, running, server};
-use crate::common::waiting::{self, Asking};
+use crate::common::explain::waiting::{self, Asking};
 use crate::process::{NodeId, RequestId};
 use crate::raft::message::{Message, Outcome};
 use crate::raft::server::Role;

@@ -2,7 +2,7 @@
 
 mod explanations;
 
-use crate::common::lock_testing::{assert_every_check_fails_in_a_scenario, tries};
+use crate::common::testing::locks::{assert_every_check_fails_in_a_scenario, tries};
 use alloc::vec::Vec;
 use happens_before::catalogue::CATALOGUE;
 use happens_before::explore::System;

@@ -2,7 +2,7 @@
 //! its own. So a new primary has every committed write, but may lack any other.
 
 use super::{Duty, Progress, Server, send};
-use crate::common::epoch_log::Entry;
+use crate::common::parts::epoch_log::Entry;
 use crate::kit::*;
 use crate::replicas::declare::Event;
 use crate::replicas::message::{Message, Position, Record};

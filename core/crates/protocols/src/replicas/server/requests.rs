@@ -1,7 +1,7 @@
 //! Clients' reads and writes: session tokens, read concerns and write concerns.
 
 use super::{Duty, Server, send};
-use crate::common::epoch_log::Entry;
+use crate::common::parts::epoch_log::Entry;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 use crate::replicas::Node;

@@ -1,7 +1,7 @@
 //! Judges where the manager's plans put keys and replicas, and counts them for the picture.
 
 use super::Audit;
-use crate::common::placement;
+use crate::common::parts::placement;
 use crate::kit::*;
 use crate::shards::declare::{Config, Invariant};
 use crate::shards::layout::Shape;

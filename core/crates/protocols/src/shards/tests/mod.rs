@@ -4,7 +4,7 @@ mod replicas;
 
 use super::declare::{Event, Rule};
 use super::layout::Placement;
-use crate::common::picture_testing::{diagram_at, rows};
+use crate::common::testing::pictures::{diagram_at, rows};
 use crate::kit::*;
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;

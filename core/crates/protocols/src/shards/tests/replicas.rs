@@ -1,7 +1,7 @@
 //! Replication, failover and catching up. n1 is the primary of user3.
 
 use super::{keys, number};
-use crate::common::picture_testing::{diagram_at, rows};
+use crate::common::testing::pictures::{diagram_at, rows};
 use crate::kit::*;
 use crate::test_seeds::test_seeds;
 use crate::testing::{field, play, violated};

@@ -1,7 +1,7 @@
 //! Deletes and write predicates under every concurrency control.
 
 use super::{answers, scenario, statements};
-use crate::common::picture_testing::{diagram_at, rows};
+use crate::common::testing::pictures::{diagram_at, rows};
 use crate::test_seeds::test_seeds;
 use crate::testing::field;
 use crate::transactions::declare::Control;

@@ -1,4 +1,4 @@
-use crate::common::picture_testing::{diagram_at, rows};
+use crate::common::testing::pictures::{diagram_at, rows};
 use crate::kit::*;
 use alloc::format;
 use happens_before::catalogue::find;

@@ -4,7 +4,7 @@ mod groups;
 mod producers;
 mod random;
 
-use crate::common::picture_testing::{diagram_at, rows, table};
+use crate::common::testing::pictures::{diagram_at, rows, table};
 use crate::kafka::tests::holds;
 use crate::testing::play;
 use alloc::format;

@@ -3,7 +3,7 @@
 //! A log is represented by chained hashes: the hash at an index covers all entries up to it, so
 //! two logs have the same prefix exactly if they have the same hash there. Indexes start at 1.
 
-use crate::common::epoch_log::{Change, Entry, OnDisk, chain};
+use crate::common::parts::epoch_log::{Change, Entry, OnDisk, chain};
 use crate::kit::*;
 use alloc::vec;
 

@@ -1,6 +1,6 @@
-//! A log whose entries carry the epoch of the leader that made them, what such a log does to
-//! the machine, and how a check follows it on a disk. Shared by the rooms in which a leader
-//! replicates without a quorum; knows none of them, and nothing of leaders.
+//! A log whose entries carry the epoch of the leader that made them, the state machine that it
+//! drives, and a checker's view of it on disk. It serves the protocols in which a leader replicates
+//! without a quorum, and knows nothing of leaders itself.
 
 use crate::draw::{StableHasher, mix};
 use crate::kit::*;

@@ -1,7 +1,7 @@
 //! The table of replicated logs that several pictures share. It has a column for each of the last
 //! indexes, and shows the disk of a server that is down.
 
-use super::epoch_log::{Entry, Log};
+use crate::common::parts::epoch_log::{Entry, Log};
 use crate::kit::*;
 use alloc::format;
 use core::ops::RangeInclusive;

@@ -1,7 +1,7 @@
 //! The final judgement of a write that no server has any more, in memory or on disk. If the servers
 //! stay down, no step reveals such a loss.
 
-use crate::common::evidence::rule_only;
+use crate::common::explain::evidence::rule_only;
 use crate::kit::*;
 
 /// A `Protocol::final_judgement` in which the check `survival` also fails if `find_loss` finds a

@@ -1,0 +1,5 @@
+//! Parts of the answers to "Why?" and "Why not?".
+
+pub(crate) mod evidence;
+pub(crate) mod local_read;
+pub(crate) mod waiting;
