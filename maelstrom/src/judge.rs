@@ -26,7 +26,7 @@ use std::rc::Rc;
 const LOG_LINES: usize = 3;
 
 #[derive(Clone, Default)]
-pub struct Judge {
+pub struct Invariants {
     config: Option<Rc<Config>>,
     pub history: History,
     summary: Summary,
@@ -48,9 +48,9 @@ pub struct Judge {
     judgements: BTreeMap<u8, Judgement>,
 }
 
-impl Checker<Member> for Judge {
-    fn new(_servers: u16) -> Judge {
-        Judge::default()
+impl Checker<Member> for Invariants {
+    fn new(_servers: u16) -> Invariants {
+        Invariants::default()
     }
 
     fn booted(&mut self, _: NodeId, member: &Member, _: &Chunked<Rc<str>>) {
@@ -109,7 +109,7 @@ impl Checker<Member> for Judge {
         }
     }
 
-    fn heap_size(&self, later: Option<&Judge>) -> usize {
+    fn heap_size(&self, later: Option<&Invariants>) -> usize {
         self.history.weight(later.map(|later| &later.history), |_| 0) + 100 * self.logs.len()
     }
 
@@ -141,7 +141,7 @@ impl Checker<Member> for Judge {
     }
 }
 
-impl Judge {
+impl Invariants {
     pub fn summary(&self) -> Summary {
         self.summary.clone()
     }

@@ -67,13 +67,13 @@ pub static DECLARATIONS: &[&Declaration] = &{
 /// The protocol's description, in Markdown.
 pub const README: &str = include_str!("../README.md");
 
-fn judge_of(world: &World) -> Option<&judge::Judge> {
+fn judge_of(world: &World) -> Option<&judge::Invariants> {
     Some(world.members.as_any().downcast_ref::<Processes<Maelstrom>>()?.checker())
 }
 
 /// A test's figures so far. None for a world of another protocol.
 pub fn summary(world: &World) -> Option<Summary> {
-    judge_of(world).map(judge::Judge::summary)
+    judge_of(world).map(judge::Invariants::summary)
 }
 
 /// The clients' history so far, as a Jepsen history with one JSON object per line.

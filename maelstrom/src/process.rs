@@ -3,7 +3,7 @@
 use crate::client::Client;
 use crate::declare::{Backend, Config, DECLARATION, usual_timeout_us};
 use crate::generator::FIRST_REQUEST_US;
-use crate::judge::Judge;
+use crate::judge::Invariants;
 use crate::message::{Message, short};
 use crate::node::Node;
 use crate::request::{Ending, Request};
@@ -177,7 +177,7 @@ impl Machine for Unmodelled {
 impl Protocol for Maelstrom {
     type Process = Member;
     type Machine = Unmodelled;
-    type Check = Judge;
+    type Check = Invariants;
     const DECLARATION: &'static Declaration = &DECLARATION;
 
     fn config(setup: &Setup) -> Config {
@@ -226,7 +226,7 @@ impl Protocol for Maelstrom {
         Request::parse(call, fresh).map(Rc::new)
     }
 
-    fn coordinate(id: NodeId, member: &mut Member, judge: &mut Judge, kernel: &mut Kernel) {
+    fn coordinate(id: NodeId, member: &mut Member, judge: &mut Invariants, kernel: &mut Kernel) {
         let generator = judge.generator(kernel);
         match member {
             Member::Node(node) if !node.is_starting() => {

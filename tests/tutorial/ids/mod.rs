@@ -190,11 +190,11 @@ checks! {
 
 /// The IDs that clients have received.
 #[derive(Clone, Default)]
-pub struct Received(BTreeSet<u64>);
+pub struct Invariants(BTreeSet<u64>);
 
-impl Checker<Node> for Received {
+impl Checker<Node> for Invariants {
     fn new(_servers: u16) -> Self {
-        Received::default()
+        Invariants::default()
     }
 
     fn handled(
@@ -222,7 +222,7 @@ pub struct Ids;
 impl Protocol for Ids {
     type Process = Node;
     type Machine = Sequence;
-    type Check = Received;
+    type Check = Invariants;
 
     const DECLARATION: &'static Declaration = &Declaration {
         title: "Unique IDs",

@@ -28,6 +28,18 @@ impl<P: Served> Client<P> {
     }
 }
 
+#[cfg(protocol = "commitwait")]
+pub(crate) mod commitwait {
+    #[deprecated(note = "renamed to `Invariants`")]
+    pub type Checks = crate::commitwait::Invariants;
+}
+
+#[cfg(protocol = "generals")]
+pub(crate) mod generals {
+    #[deprecated(note = "renamed to `Invariants`")]
+    pub type Together = crate::generals::Invariants;
+}
+
 /// Defines each name as the next bit, on the protocol's `Rules`.
 macro_rules! rule_masks {
     ($protocol:ident: $($name:ident)*) => {

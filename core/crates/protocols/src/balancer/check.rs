@@ -30,7 +30,7 @@ struct Machine {
 
 /// The checks' state.
 #[derive(Clone, Debug)]
-pub struct Audit {
+pub struct Invariants {
     machines: Vec<Machine>,
     /// The controller's plan before the step that is being judged.
     plan: Option<Plan>,
@@ -50,10 +50,10 @@ fn name(server: usize) -> String {
     server_name(NodeId(server as u16))
 }
 
-impl Checker<Node> for Audit {
-    fn new(servers: u16) -> Audit {
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
         let machines = alloc::vec![Machine::default(); servers.into()];
-        Audit { machines, plan: None, scaled_out_us: None, examined: Examined::default() }
+        Invariants { machines, plan: None, scaled_out_us: None, examined: Examined::default() }
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, _: &Chunked<super::Record>) {
@@ -92,7 +92,7 @@ impl Checker<Node> for Audit {
     }
 }
 
-impl Audit {
+impl Invariants {
     fn note(&mut self, check: Invariant) {
         self.examined.note(check.index());
     }

@@ -68,7 +68,7 @@ nodes! {
 impl Protocol for LoadBalancing {
     type Process = Node;
     type Machine = NoMachine;
-    type Check = check::Audit;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

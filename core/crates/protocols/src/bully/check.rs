@@ -8,14 +8,14 @@ use alloc::{format, vec};
 
 /// Watches all elections.
 #[derive(Clone)]
-pub struct Watch {
+pub struct Invariants {
     pub(super) referee: Referee,
     /// For each node, whether it has begun an election that has neither ended nor timed out.
     is_electing: Vec<bool>,
     elections: u64,
 }
 
-impl Watch {
+impl Invariants {
     pub(super) fn judgement(&self, check: u8, kernel: &Kernel) -> Judgement {
         match Invariant::at(check) {
             Some(Invariant::OneElection) => Judgement::of(self.elections, "election", "elections"),
@@ -24,10 +24,10 @@ impl Watch {
     }
 }
 
-impl Checker<Node> for Watch {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Self {
         let is_electing = vec![false; servers.into()];
-        Watch { referee: Referee::new(servers), is_electing, elections: 0 }
+        Invariants { referee: Referee::new(servers), is_electing, elections: 0 }
     }
 
     fn booted(&mut self, node: NodeId, _: &Node, _: &Chunked<()>) {

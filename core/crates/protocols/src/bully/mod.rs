@@ -42,7 +42,7 @@ fn role_of(view: &WorldView<Bully>, node: NodeId) -> Option<Chip> {
 impl Protocol for Bully {
     type Process = Node;
     type Machine = NoMachine;
-    type Check = check::Watch;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

@@ -28,13 +28,13 @@ impl Known {
 
 /// Who is loyal, and what each loyal lieutenant has decided.
 #[derive(Clone, Debug, Hash)]
-pub struct Consistency {
+pub struct Invariants {
     pub(super) generals: Vec<Known>,
     /// The commander's own setting. The lieutenants' settings mean nothing.
     order: Option<Order>,
 }
 
-impl Consistency {
+impl Invariants {
     /// Both conditions are about all loyal lieutenants, so they hold only when all have decided.
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         let loyal = || (0..).map(NodeId).zip(&self.generals).skip(1).filter(|it| it.1.is_loyal());
@@ -58,9 +58,9 @@ impl Consistency {
     }
 }
 
-impl Checker<Node> for Consistency {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Self {
-        Consistency { generals: alloc::vec![Known::default(); servers.into()], order: None }
+        Invariants { generals: alloc::vec![Known::default(); servers.into()], order: None }
     }
 
     fn booted(&mut self, node: NodeId, Node::General(general): &Node, _: &Chunked<Tactic>) {

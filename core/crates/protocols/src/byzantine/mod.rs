@@ -50,7 +50,7 @@ nodes! {
 impl Protocol for ByzantineGenerals {
     type Process = Node;
     type Machine = NoMachine;
-    type Check = check::Consistency;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

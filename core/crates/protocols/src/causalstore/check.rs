@@ -42,7 +42,7 @@ struct Replica {
 
 /// The checker.
 #[derive(Clone, Debug, Default)]
-pub struct Causality {
+pub struct Invariants {
     /// By node. Those of shards stay empty.
     sessions: Vec<Session>,
     /// By shard and key.
@@ -63,7 +63,7 @@ fn rank(write: &Write) -> Rank {
     (write.version.time, write.version.origin.0.into())
 }
 
-impl Causality {
+impl Invariants {
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         let (singular, plural) = match Invariant::at(check) {
             Some(Invariant::Causal) => return self.history.causal_judgement(),
@@ -254,10 +254,10 @@ impl Causality {
     }
 }
 
-impl Checker<Node> for Causality {
-    fn new(servers: u16) -> Causality {
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
         let replicas = alloc::vec![LiteMap::new(); usize::from(servers)];
-        Causality { replicas, ..Causality::default() }
+        Invariants { replicas, ..Invariants::default() }
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, records: &Chunked<Record>) {

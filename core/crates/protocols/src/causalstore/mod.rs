@@ -52,7 +52,7 @@ nodes! {
 impl Protocol for CausalStore {
     type Process = Node;
     type Machine = Store;
-    type Check = check::Causality;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

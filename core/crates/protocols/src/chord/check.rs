@@ -11,7 +11,7 @@ use alloc::{format, vec};
 
 /// The checks.
 #[derive(Clone, Default)]
-pub struct Audit {
+pub struct Invariants {
     config: Option<Rc<Config>>,
     /// The length that each server allows its successor list.
     list_lengths: Vec<usize>,
@@ -35,7 +35,7 @@ pub struct Audit {
     examined: Examined,
 }
 
-impl Audit {
+impl Invariants {
     /// Fails if a crash has broken the ring, and no server has taken a step since.
     pub(super) fn judgement(&self, config: &Config, check: u8) -> Result<Judgement, Violation> {
         if self.is_dirty {
@@ -158,10 +158,14 @@ impl Audit {
     }
 }
 
-impl Checker<Node> for Audit {
-    fn new(servers: u16) -> Audit {
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
         let servers = usize::from(servers);
-        Audit { pointers: vec![None; servers], list_lengths: vec![0; servers], ..Audit::default() }
+        Invariants {
+            pointers: vec![None; servers],
+            list_lengths: vec![0; servers],
+            ..Invariants::default()
+        }
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, _: &Chunked<()>) {

@@ -68,7 +68,7 @@ impl ClientProtocol for Node {
 impl Protocol for Chord {
     type Process = Node;
     type Machine = HashTable;
-    type Check = check::Audit;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

@@ -36,7 +36,7 @@ struct Lane {
 
 /// The checks.
 #[derive(Clone, Debug)]
-pub struct Checks {
+pub struct Invariants {
     lanes: Vec<Lane>,
     /// How far wall clocks have been behind and ahead of true time at events, µs.
     skew_us: Option<(i64, i64)>,
@@ -45,7 +45,7 @@ pub struct Checks {
     skipped: Examined,
 }
 
-impl Checks {
+impl Invariants {
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         if self.skipped.count(check) > 0 {
             let why =
@@ -202,10 +202,15 @@ fn violation(check: Invariant, node: NodeId, from: NodeId, statement: String) ->
     Violation { nodes, ..check.violated_at(node, statement) }
 }
 
-impl Checker<Node> for Checks {
-    fn new(servers: u16) -> Checks {
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
         let lanes = alloc::vec![Lane::default(); usize::from(servers)];
-        Checks { lanes, skew_us: None, examined: Examined::default(), skipped: Examined::default() }
+        Invariants {
+            lanes,
+            skew_us: None,
+            examined: Examined::default(),
+            skipped: Examined::default(),
+        }
     }
 
     fn booted(&mut self, node: NodeId, _: &Node, records: &Chunked<Record>) {

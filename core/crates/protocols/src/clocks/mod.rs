@@ -283,7 +283,7 @@ impl Machine for NoMachine {
 impl Protocol for Clocks {
     type Process = Node;
     type Machine = NoMachine;
-    type Check = check::Checks;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

@@ -56,7 +56,7 @@ impl Traced {
 
 /// The checks' state.
 #[derive(Clone, Debug, Hash)]
-pub struct Audit {
+pub struct Invariants {
     /// In the order in which they began.
     pub(super) transactions: Chunked<Traced>,
     /// For each server, how many of its records have been read.
@@ -70,9 +70,9 @@ pub struct Audit {
     examined: Examined,
 }
 
-impl Checker<Node> for Audit {
-    fn new(servers: u16) -> Audit {
-        Audit {
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
+        Invariants {
             transactions: Chunked::default(),
             records_read: alloc::vec![0; servers.into()],
             doubts: alloc::vec![None; servers.into()],
@@ -162,7 +162,7 @@ impl Checker<Node> for Audit {
     }
 }
 
-impl Audit {
+impl Invariants {
     fn find(&mut self, id: TxnId) -> Option<&mut Traced> {
         let newer = self.transactions.iter().rev().position(|it| it.txn.id == id)?;
         self.transactions.get_mut(self.transactions.len() - 1 - newer)

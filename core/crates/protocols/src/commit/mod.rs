@@ -61,7 +61,7 @@ nodes! {
 impl Protocol for AtomicCommit {
     type Process = Node;
     type Machine = Bank;
-    type Check = check::Audit;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

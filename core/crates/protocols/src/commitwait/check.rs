@@ -51,7 +51,7 @@ struct Asked {
 
 /// The checks.
 #[derive(Clone, Debug)]
-pub struct Checks {
+pub struct Invariants {
     servers: usize,
     keys: LiteMap<Text, Truth>,
     /// By client, then number.
@@ -88,7 +88,7 @@ fn clock_error(node: NodeId, config: &Config, kernel: &Kernel, now_us: u64) -> O
     })
 }
 
-impl Checks {
+impl Invariants {
     /// Fails for a lost write or a wrong clock that no step has revealed yet.
     pub(super) fn judgement(
         &self,
@@ -298,9 +298,9 @@ impl Checks {
     }
 }
 
-impl Checker<Node> for Checks {
-    fn new(servers: u16) -> Checks {
-        Checks {
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
+        Invariants {
             servers: usize::from(servers),
             keys: LiteMap::new(),
             asked: LiteMap::new(),
@@ -370,7 +370,7 @@ impl Checker<Node> for Checks {
         }
     }
 
-    fn heap_size(&self, _later: Option<&Checks>) -> usize {
+    fn heap_size(&self, _later: Option<&Invariants>) -> usize {
         let versions = self.keys.iter().map(|(_, truth)| size_of_val(&*truth.versions));
         versions.sum::<usize>()
             + self.keys.len() * size_of::<(Text, Truth)>()

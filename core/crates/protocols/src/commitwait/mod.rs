@@ -22,7 +22,9 @@ mod tests;
 mod why_not;
 
 pub use self::client::Client;
-pub use check::Checks;
+#[doc(hidden)]
+pub use crate::released::commitwait::*;
+pub use check::Invariants;
 pub use declare::Config;
 pub use message::{Answer, Anything, Found, Message, Record, Transaction, Version, Wish};
 pub use rules::{Rule, Rules};
@@ -79,7 +81,7 @@ impl Node {
 impl Protocol for CommitWait {
     type Process = Node;
     type Machine = Anything;
-    type Check = Checks;
+    type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
     const RANDOM_RUNS: Option<&'static crate::world::RandomRuns> = Some(&random::RANDOM_RUNS);
 

@@ -31,7 +31,7 @@ struct Life {
 
 /// Who lives, and who has said what of whom.
 #[derive(Clone, Debug)]
-pub struct Watch {
+pub struct Invariants {
     lives: Vec<Life>,
     examined: Examined,
 }
@@ -53,7 +53,7 @@ fn false_death(node: NodeId, target: NodeId) -> Violation {
     Invariant::Confirmed.violated_at(node, statement)
 }
 
-impl Watch {
+impl Invariants {
     pub(super) fn judgement(&self, view: &WorldView<Detector>, check: u8) -> Judgement {
         // A running member, and another of which it has the wrong idea.
         let mistaken = |is_wrong: &dyn Fn(&Member, NodeId) -> bool| {
@@ -227,15 +227,15 @@ impl Watch {
     }
 }
 
-impl Checker<Member> for Watch {
-    fn new(servers: u16) -> Watch {
+impl Checker<Member> for Invariants {
+    fn new(servers: u16) -> Invariants {
         let nodes = usize::from(servers);
         let life = Life {
             silent: alloc::vec![false; nodes],
             dead: alloc::vec![None; nodes],
             ..Life::default()
         };
-        Watch { lives: alloc::vec![life; nodes], examined: Examined::default() }
+        Invariants { lives: alloc::vec![life; nodes], examined: Examined::default() }
     }
 
     fn booted(&mut self, node: NodeId, _process: &Member, _records: &Chunked<Record>) {

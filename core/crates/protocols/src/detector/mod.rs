@@ -124,7 +124,7 @@ impl Process for Member {
 impl Protocol for Detector {
     type Process = Member;
     type Machine = Nothing;
-    type Check = check::Watch;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

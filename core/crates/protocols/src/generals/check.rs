@@ -7,12 +7,12 @@ use alloc::{format, vec};
 
 /// Remembers every decision, including those that a general has forgotten in a crash.
 #[derive(Clone, Debug, Default)]
-pub struct Together {
+pub struct Invariants {
     has_attacked: [bool; 2],
     has_stayed: [bool; 2],
 }
 
-impl Together {
+impl Invariants {
     pub(super) fn judgement(&self) -> Judgement {
         let has_decided = |general: usize| self.has_attacked[general] || self.has_stayed[general];
         match [0, 1].map(has_decided) {
@@ -24,9 +24,9 @@ impl Together {
     }
 }
 
-impl Checker<General> for Together {
-    fn new(_servers: u16) -> Together {
-        Together::default()
+impl Checker<General> for Invariants {
+    fn new(_servers: u16) -> Invariants {
+        Invariants::default()
     }
 
     fn handled(

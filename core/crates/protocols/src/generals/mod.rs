@@ -13,7 +13,9 @@ mod picture;
 mod tests;
 mod why_not;
 
-pub use check::Together;
+#[doc(hidden)]
+pub use crate::released::generals::*;
+pub use check::Invariants;
 pub use declare::Config;
 
 use crate::kit::*;
@@ -198,7 +200,7 @@ impl Process for General {
 impl Protocol for TwoGenerals {
     type Process = General;
     type Machine = Nothing;
-    type Check = Together;
+    type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

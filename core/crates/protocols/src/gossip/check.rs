@@ -22,7 +22,7 @@ struct Last {
 
 /// What has been told, and what each node last had.
 #[derive(Clone, Debug)]
-pub struct Told {
+pub struct Invariants {
     /// Every key and value that a client has asked for. A deletion has no value.
     requested: BTreeSet<(Text, Option<Text>)>,
     /// By stamp: what was told, and how many nodes have had it.
@@ -36,7 +36,7 @@ pub struct Told {
     examined: Examined,
 }
 
-impl Told {
+impl Invariants {
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         let (singular, plural) = match Invariant::at(check) {
             Some(Invariant::Monotonic) => ("replaced value", "replaced values"),
@@ -122,10 +122,10 @@ impl Told {
     }
 }
 
-impl Checker<Node> for Told {
-    fn new(servers: u16) -> Told {
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
         let nodes = usize::from(servers);
-        Told {
+        Invariants {
             requested: BTreeSet::new(),
             told: LiteMap::new(),
             nodes: alloc::vec![Rc::default(); nodes],

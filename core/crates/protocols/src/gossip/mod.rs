@@ -64,7 +64,7 @@ impl ClientProtocol for Node {
 impl Protocol for Gossip {
     type Process = Node;
     type Machine = Town;
-    type Check = check::Told;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Configs {

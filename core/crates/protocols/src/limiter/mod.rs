@@ -57,7 +57,7 @@ nodes! {
 impl Protocol for Limiter {
     type Process = Node;
     type Machine = Api;
-    type Check = check::Audit;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

@@ -36,7 +36,7 @@ struct Asked {
 
 /// The checks.
 #[derive(Clone, Debug)]
-pub struct Checks {
+pub struct Invariants {
     replicas: usize,
     keys: LiteMap<Text, Truth>,
     /// By client, then number; those that have not been answered.
@@ -48,7 +48,7 @@ fn key_of(request: RequestId) -> (NodeId, u64) {
     (request.client, request.number)
 }
 
-impl Checks {
+impl Invariants {
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         let (singular, plural) = match Invariant::at(check) {
             Some(Invariant::Causal) => {
@@ -202,10 +202,10 @@ fn same_values(a: &Register, b: &Register) -> bool {
     names(a) == names(b)
 }
 
-impl Checker<Node> for Checks {
-    fn new(servers: u16) -> Checks {
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
         let (keys, asked, examined) = Default::default();
-        Checks { replicas: usize::from(servers), keys, asked, examined }
+        Invariants { replicas: usize::from(servers), keys, asked, examined }
     }
 
     fn booted(&mut self, node: NodeId, _process: &Node, records: &Chunked<Record>) {

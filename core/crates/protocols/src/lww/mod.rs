@@ -272,7 +272,7 @@ impl Replica {
 impl Protocol for LastWriteWins {
     type Process = Node;
     type Machine = Anything;
-    type Check = check::Checks;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

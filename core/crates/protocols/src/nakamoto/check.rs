@@ -11,7 +11,7 @@ use alloc::{format, vec};
 
 /// Watches every block and every confirmation.
 #[derive(Clone)]
-pub struct Audit {
+pub struct Invariants {
     pub(super) blocks: Published,
     finality: Finality,
     /// For each miner, the most work of any chain that it has accepted.
@@ -21,7 +21,7 @@ pub struct Audit {
     accepted_payments: u64,
 }
 
-impl Audit {
+impl Invariants {
     pub(super) fn is_invalid(&self, id: BlockId) -> bool {
         self.blocks.flaw(id).is_some()
     }
@@ -65,9 +65,9 @@ impl Audit {
     }
 }
 
-impl Checker<Node> for Audit {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Self {
-        Audit {
+        Invariants {
             blocks: Published::default(),
             finality: Finality::new(servers),
             most_work: vec![0; servers.into()],

@@ -62,7 +62,7 @@ impl ClientProtocol for Node {
 impl Protocol for Nakamoto {
     type Process = Node;
     type Machine = Coins;
-    type Check = check::Audit;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

@@ -84,7 +84,7 @@ fn remember<T>(list: &mut Vec<T>, most: usize, item: T) {
 
 /// The checks.
 #[derive(Clone, Debug)]
-pub struct Checks {
+pub struct Invariants {
     /// By host and source.
     pairs: LiteMap<(NodeId, NodeId), Pair>,
     /// Tasks that are being done, by node, client and number: the clocks at their beginning.
@@ -100,7 +100,7 @@ pub struct Checks {
 /// Readings are whole microseconds: a sum of some of them is off by this much, µs.
 const ROUNDING_US: i64 = 3;
 
-impl Checks {
+impl Invariants {
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         match Invariant::at(check) {
             Some(Invariant::Offset | Invariant::Agreement) if self.has_unknown_sample => {
@@ -290,9 +290,9 @@ impl Checks {
     }
 }
 
-impl Checker<Node> for Checks {
-    fn new(servers: u16) -> Checks {
-        Checks {
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
+        Invariants {
             pairs: LiteMap::new(),
             tasks: LiteMap::new(),
             servers,

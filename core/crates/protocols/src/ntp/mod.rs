@@ -106,7 +106,7 @@ impl Actor<Node> for Client<Node> {
 impl Protocol for NetworkTime {
     type Process = Node;
     type Machine = Midnight;
-    type Check = check::Checks;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

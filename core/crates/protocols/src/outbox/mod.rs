@@ -68,7 +68,7 @@ nodes! {
 impl Protocol for Outbox {
     type Process = Node;
     type Machine = data::Acceptance;
-    type Check = check::Audit;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

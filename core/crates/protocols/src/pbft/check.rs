@@ -30,7 +30,7 @@ struct Firsts {
 
 /// What the loyal replicas must agree on, and who is not loyal.
 #[derive(Clone, Debug, Default)]
-pub struct Agreement {
+pub struct Invariants {
     /// By sequence number, from 0.
     sequences: Chunked<Firsts>,
     executed: u64,
@@ -43,7 +43,7 @@ pub struct Agreement {
 
 type Objection = Option<(Invariant, u64, String)>;
 
-impl Agreement {
+impl Invariants {
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         let (singular, plural) = match Invariant::at(check) {
             Some(Invariant::OnePrepared) => {
@@ -144,9 +144,9 @@ fn both(first: NodeId, second: NodeId) -> String {
     format!("{} and {}", server_name(first), server_name(second))
 }
 
-impl Checker<Node> for Agreement {
+impl Checker<Node> for Invariants {
     fn new(_: u16) -> Self {
-        Agreement::default()
+        Invariants::default()
     }
 
     fn handled(

@@ -52,7 +52,7 @@ nodes! {
 impl Protocol for Pbft {
     type Process = Node;
     type Machine = KeyValue;
-    type Check = check::Agreement;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

@@ -61,7 +61,7 @@ struct Worker {
 
 /// The checker.
 #[derive(Clone, Default)]
-pub struct Ledger {
+pub struct Invariants {
     /// The broker's configuration, once it has booted.
     config: Option<Rc<Config>>,
     /// By message number.
@@ -83,7 +83,7 @@ fn violation(check: Invariant, node: NodeId, number: u32, statement: String) -> 
     Violation { index: number.into(), ..check.violated_at(node, statement) }
 }
 
-impl Ledger {
+impl Invariants {
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         let is_at_most_once = self.config.as_ref().is_some_and(|it| it.is_at_most_once);
         let (singular, plural) = match (Invariant::at(check), self.missing.first()) {
@@ -322,9 +322,12 @@ impl Ledger {
     }
 }
 
-impl Checker<Node> for Ledger {
-    fn new(servers: u16) -> Ledger {
-        Ledger { workers: alloc::vec![Worker::default(); servers.into()], ..Ledger::default() }
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
+        Invariants {
+            workers: alloc::vec![Worker::default(); servers.into()],
+            ..Invariants::default()
+        }
     }
 
     fn booted(&mut self, id: NodeId, node: &Node, _: &Chunked<Record>) {

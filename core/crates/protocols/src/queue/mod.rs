@@ -65,7 +65,7 @@ fn broker_id(consumers: u16) -> NodeId {
 impl Protocol for MessageQueue {
     type Process = Node;
     type Machine = message::Acceptance;
-    type Check = check::Ledger;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

@@ -106,7 +106,7 @@ struct Session {
 
 /// The checker.
 #[derive(Clone, Debug, Default)]
-pub struct Sessions {
+pub struct Invariants {
     tree: LogTree,
     /// The end of the committed log, and the primary that committed it.
     commit: (Position, u16),
@@ -152,7 +152,7 @@ fn end_on_disk(records: &Chunked<Record>) -> Position {
     Position { term: terms.last().copied().unwrap_or(0), index: terms.len() as u64 }
 }
 
-impl Sessions {
+impl Invariants {
     fn start_session(&mut self, client: NodeId) {
         if self.sessions.len() <= client.index() {
             self.sessions.resize(client.index() + 1, Session::default());
@@ -354,9 +354,12 @@ impl Sessions {
     }
 }
 
-impl Checker<Node> for Sessions {
-    fn new(servers: u16) -> Sessions {
-        Sessions { ends: alloc::vec![Position::default(); servers.into()], ..Sessions::default() }
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
+        Invariants {
+            ends: alloc::vec![Position::default(); servers.into()],
+            ..Invariants::default()
+        }
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, _: &Chunked<Record>) {

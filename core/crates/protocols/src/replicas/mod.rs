@@ -53,7 +53,7 @@ nodes! {
 impl Protocol for Replicas {
     type Process = Node;
     type Machine = KeyValue;
-    type Check = check::Sessions;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

@@ -98,7 +98,7 @@ impl Topology for Config {
 impl Protocol for Retries {
     type Process = Node;
     type Machine = NoMachine;
-    type Check = check::Audit;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

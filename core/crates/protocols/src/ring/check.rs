@@ -8,13 +8,13 @@ use alloc::format;
 
 /// Watches all elections.
 #[derive(Clone)]
-pub struct Watch {
+pub struct Invariants {
     pub(super) referee: Referee,
     /// How often a node has passed on another node's ID.
     forwarded: u64,
 }
 
-impl Watch {
+impl Invariants {
     pub(super) fn judgement(&self, check: u8, kernel: &Kernel) -> Judgement {
         match Invariant::at(check) {
             Some(Invariant::OneLap | Invariant::SmallerStops) => {
@@ -25,9 +25,9 @@ impl Watch {
     }
 }
 
-impl Checker<Node> for Watch {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Self {
-        Watch { referee: Referee::new(servers), forwarded: 0 }
+        Invariants { referee: Referee::new(servers), forwarded: 0 }
     }
 
     fn booted(&mut self, node: NodeId, _: &Node, _: &Chunked<()>) {

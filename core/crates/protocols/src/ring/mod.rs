@@ -52,7 +52,7 @@ fn in_flight(view: &WorldView<RingElection>) -> Table {
 impl Protocol for RingElection {
     type Process = Node;
     type Machine = NoMachine;
-    type Check = check::Watch;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

@@ -61,7 +61,7 @@ impl Log {
 
 /// How often each operation has taken effect, and which have been answered.
 #[derive(Clone, Debug)]
-pub struct Effects {
+pub struct Invariants {
     servers: Vec<Log>,
     examined: Examined,
     /// A client got a reply to an addition that no server has executed.
@@ -79,7 +79,7 @@ fn lost_effect(id: RequestId, server: NodeId, servers: usize) -> Violation {
     Invariant::AtLeastOnce.violated_at(server, statement)
 }
 
-impl Effects {
+impl Invariants {
     /// Fails if a server has lost an answered operation, and has not restarted.
     pub(super) fn judgement(&self, check: u8) -> Result<Judgement, Violation> {
         self.servers.iter().try_for_each(|log| log.lost.ensure_none(check))?;
@@ -143,10 +143,10 @@ impl Effects {
     }
 }
 
-impl Checker<Node> for Effects {
-    fn new(servers: u16) -> Effects {
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
         let servers = vec![Log::default(); servers.into()];
-        Effects { servers, examined: Examined::default(), has_foreign_reply: false }
+        Invariants { servers, examined: Examined::default(), has_foreign_reply: false }
     }
 
     fn handled(

@@ -57,7 +57,7 @@ nodes! {
 impl Protocol for Rpc {
     type Process = Node;
     type Machine = Counter;
-    type Check = check::Effects;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

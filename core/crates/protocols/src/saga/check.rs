@@ -32,7 +32,7 @@ impl Traced {
 
 /// The checks' state.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Audit {
+pub struct Invariants {
     /// By order number, so the first is unused.
     pub(super) orders: Chunked<Traced>,
     /// For each server, how many of its records have been read.
@@ -45,9 +45,9 @@ pub struct Audit {
     examined: Examined,
 }
 
-impl Checker<Node> for Audit {
-    fn new(servers: u16) -> Audit {
-        Audit { records_read: alloc::vec![0; servers.into()], ..Audit::default() }
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
+        Invariants { records_read: alloc::vec![0; servers.into()], ..Invariants::default() }
     }
 
     fn released(
@@ -86,7 +86,7 @@ impl Checker<Node> for Audit {
     }
 }
 
-impl Audit {
+impl Invariants {
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         let (singular, plural) = match (Invariant::at(check), self.unfinished) {
             (Some(Invariant::Atomicity), 1) => {

@@ -66,7 +66,7 @@ impl ClientProtocol for Node {
 impl Protocol for Saga {
     type Process = Node;
     type Machine = Shop;
-    type Check = check::Audit;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

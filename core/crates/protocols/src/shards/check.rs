@@ -18,7 +18,7 @@ use replicas::Replicas;
 
 /// The checks.
 #[derive(Clone)]
-pub struct Audit {
+pub struct Invariants {
     /// It is `None` while a server is down.
     routings: Vec<Option<Routing>>,
     /// The servers whose stores have not been examined since they started.
@@ -47,7 +47,7 @@ pub struct Audit {
     examined: Examined,
 }
 
-impl Audit {
+impl Invariants {
     pub(super) fn judgement(&self, config: &Config, check: u8) -> Judgement {
         let (singular, plural) = match Invariant::at(check) {
             Some(Invariant::ReplicasApart | Invariant::InSync) if config.replicas() == 1 => {
@@ -156,7 +156,7 @@ impl Audit {
         match message {
             Message::Reply { key, .. } if server.routing.map.groups.is_some() => {
                 count(Invariant::OneOwner);
-                Audit::judge_primary(server, key)
+                Invariants::judge_primary(server, key)
             }
             Message::Reply { key, version, .. } => {
                 count(Invariant::OneOwner);
@@ -250,10 +250,10 @@ fn versions_on_disk(node: NodeId, records: &Chunked<Record>) -> BTreeMap<&Key, u
     versions
 }
 
-impl Checker<Node> for Audit {
-    fn new(servers: u16) -> Audit {
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
         let servers = usize::from(servers);
-        Audit {
+        Invariants {
             routings: vec![None; servers],
             is_fresh: vec![false; servers],
             stored: vec![0; servers],

@@ -70,7 +70,7 @@ nodes! {
 impl Protocol for Shards {
     type Process = Node;
     type Machine = KeyValue;
-    type Check = check::Audit;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

@@ -38,7 +38,7 @@ struct Root {
 }
 
 #[derive(Clone, Default)]
-pub struct Audit {
+pub struct Invariants {
     /// For each client, all its requests in the order of their numbers.
     roots: BTreeMap<NodeId, Chunked<Root>>,
     examined: Examined,
@@ -48,9 +48,9 @@ pub struct Audit {
     skipped: BTreeMap<NodeId, u64>,
 }
 
-impl Checker<Node> for Audit {
+impl Checker<Node> for Invariants {
     fn new(_servers: u16) -> Self {
-        Audit::default()
+        Invariants::default()
     }
 
     fn handled(
@@ -129,7 +129,7 @@ pub(super) fn final_judgement(view: &WorldView<Shop>, check: u8) -> Result<Judge
 
 type Report<'a> = &'a mut dyn FnMut(Invariant, String);
 
-impl Audit {
+impl Invariants {
     fn root(&self, (client, number): Origin) -> Option<Root> {
         let roots = self.roots.get(&client)?;
         let root = roots.get(roots.partition_point(|it| it.number < number))?;

@@ -34,7 +34,7 @@ struct Live {
 
 /// The checker.
 #[derive(Clone, Debug, Default)]
-pub struct Observer {
+pub struct Invariants {
     servers: u16,
     pub(super) ledger: Ledger,
     pub(super) isolation: Isolation,
@@ -53,9 +53,9 @@ pub struct Observer {
     has_initial_rows: bool,
 }
 
-impl Checker<Node> for Observer {
-    fn new(servers: u16) -> Observer {
-        Observer { servers, ..Observer::default() }
+impl Checker<Node> for Invariants {
+    fn new(servers: u16) -> Invariants {
+        Invariants { servers, ..Invariants::default() }
     }
 
     fn booted(&mut self, node: NodeId, process: &Node, records: &Chunked<Record>) {
@@ -107,7 +107,7 @@ impl Checker<Node> for Observer {
 /// Receives a violated check and its statement.
 type Report<'a> = &'a mut dyn FnMut(Invariant, String);
 
-impl Observer {
+impl Invariants {
     pub(super) fn judgement(&self, config: &Config, check: u8) -> Judgement {
         let examined = |singular, plural| self.examined.judgement(check, singular, plural);
         let Some(invariant) = Invariant::at(check) else { return Judgement::Unreported };

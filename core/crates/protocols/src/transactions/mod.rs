@@ -85,7 +85,7 @@ impl Node {
 impl Protocol for Transactions {
     type Process = Node;
     type Machine = request::Database;
-    type Check = check::Observer;
+    type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
     fn config(setup: &Setup) -> Config {

@@ -18,7 +18,7 @@ struct Server {
 }
 
 #[derive(Clone)]
-pub struct Audit {
+pub struct Invariants {
     servers: Vec<Server>,
     examined: Examined,
     /// A dependency has held every worker of a server whose bulkhead was not meant to prevent that.
@@ -50,10 +50,10 @@ impl Review<'_> {
     }
 }
 
-impl Checker<Node> for Audit {
+impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Self {
         let servers = alloc::vec![Server::default(); servers.into()];
-        Audit { servers, examined: Examined::default(), was_exhausted: false }
+        Invariants { servers, examined: Examined::default(), was_exhausted: false }
     }
 
     fn ended(&mut self, node: NodeId, _: &Chunked<()>) {
@@ -95,7 +95,7 @@ impl Config {
     }
 }
 
-impl Audit {
+impl Invariants {
     /// A server that waits without a timeout may take no more steps, so this looks at all of them.
     fn overdue_call(&self, kernel: &Kernel, now_us: u64) -> Option<Violation> {
         (0..).map(NodeId).zip(&self.servers).find_map(|(id, server)| {

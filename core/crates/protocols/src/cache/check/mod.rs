@@ -57,7 +57,7 @@ impl Lifetimes {
 }
 
 #[derive(Clone, Default)]
-pub struct Audit {
+pub struct Invariants {
     caches: u16,
     keys: BTreeMap<Text, Versions>,
     /// For each client, the ID of the latest finished write that has been noted.
@@ -85,7 +85,7 @@ pub struct Audit {
     pub(super) queries: Tally,
 }
 
-impl Audit {
+impl Invariants {
     /// Whether a newer write has finished, so that a hit on this value would violate a check.
     pub(super) fn is_outdated(&self, key: &str, value: &Value) -> bool {
         self.keys.get(key).is_some_and(|it| it.acknowledged_after(value.version).is_some())
@@ -180,10 +180,10 @@ impl Audit {
     }
 }
 
-impl Checker<Node> for Audit {
+impl Checker<Node> for Invariants {
     fn new(caches: u16) -> Self {
         let lifetimes = alloc::vec![Lifetimes::default(); caches.into()];
-        Audit { caches, lifetimes, ..Audit::default() }
+        Invariants { caches, lifetimes, ..Invariants::default() }
     }
 
     fn handled(

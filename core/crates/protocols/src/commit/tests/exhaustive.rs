@@ -2,7 +2,7 @@
 
 use super::specification::{IMAGES, Mapping, TwoPhase};
 use crate::commit::AtomicCommit;
-use crate::commit::check::Audit;
+use crate::commit::check::Invariants;
 use crate::common::testing::explore::{bounds, explore, with_split_syncs};
 use alloc::format;
 use alloc::string::String;
@@ -53,7 +53,7 @@ fn bugs_lead_out_of_the_specification() {
 }
 
 fn violation(lines: &str, bounds: Bounds) -> Option<String> {
-    explore::<AtomicCommit, Audit>(&format!("protocol commit {lines}"), bounds)
+    explore::<AtomicCommit, Invariants>(&format!("protocol commit {lines}"), bounds)
 }
 
 #[test]

@@ -34,7 +34,7 @@ impl Account {
 }
 
 #[derive(Clone, Default)]
-pub struct Audit {
+pub struct Invariants {
     pub(super) accounts: Vec<Account>,
     /// The quota of each gateway and of the counter, by node. They differ while it is changed.
     quotas: Vec<Option<Quota>>,
@@ -57,7 +57,7 @@ pub struct Audit {
     pub(super) shed: Tally,
 }
 
-impl Audit {
+impl Invariants {
     /// Notes the configuration of a gateway or the counter.
     fn follow(&mut self, node: NodeId, config: &Config, kernel: &Kernel) {
         let now_us = kernel.now_us;
@@ -199,9 +199,9 @@ fn place(layout: Layout, client: NodeId) -> u16 {
     client.0 - layout.client(0).0
 }
 
-impl Checker<Node> for Audit {
+impl Checker<Node> for Invariants {
     fn new(gateways: u16) -> Self {
-        Audit { waits_us: alloc::vec![None; gateways.into()], ..Audit::default() }
+        Invariants { waits_us: alloc::vec![None; gateways.into()], ..Invariants::default() }
     }
 
     fn ended(&mut self, node: NodeId, _: &Chunked<()>) {

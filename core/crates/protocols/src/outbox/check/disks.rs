@@ -3,7 +3,7 @@
 use super::super::data::Item;
 use super::super::declare::{Config, Invariant, Mode, Search};
 use super::super::message::{Entry, Record};
-use super::{Audit, Fate, Key, violation};
+use super::{Fate, Invariants, Key, violation};
 use crate::kit::*;
 use alloc::format;
 
@@ -20,7 +20,7 @@ fn change_in(record: &Record) -> Option<u32> {
     }
 }
 
-impl Audit {
+impl Invariants {
     pub(super) fn read_record(
         &mut self,
         config: &Config,

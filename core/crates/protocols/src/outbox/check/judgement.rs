@@ -1,11 +1,11 @@
 //! What the checks have judged so far, and what only the end of a run shows.
 
 use super::super::declare::Invariant;
-use super::Audit;
+use super::Invariants;
 use crate::kit::*;
 use alloc::format;
 
-impl Audit {
+impl Invariants {
     pub(in super::super) fn judgement(&self, check: u8) -> Judgement {
         let too_early = |count: u64, singular: &str, plural: &str| {
             Judgement::TooEarly(format!("{count} {}", if count == 1 { singular } else { plural }))

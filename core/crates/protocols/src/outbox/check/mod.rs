@@ -21,7 +21,7 @@ const EXAMINED_PER_STEP: usize = 4;
 /// What became of a change.
 #[derive(Clone, Copy, Default)]
 struct Fate {
-    /// The position of its key in `Audit::keys`.
+    /// The position of its key in `Invariants::keys`.
     key: usize,
     is_open: bool,
     /// Its key's version after the commit, or 0 before it.
@@ -56,7 +56,7 @@ struct Key {
 
 /// The checker.
 #[derive(Clone, Default)]
-pub struct Audit {
+pub struct Invariants {
     /// The database's configuration, once it has booted.
     config: Option<Rc<Config>>,
     /// By change number.
@@ -92,7 +92,7 @@ fn violation(check: Invariant, node: NodeId, number: u32, statement: String) -> 
     Violation { index: number.into(), ..check.violated_at(node, statement) }
 }
 
-impl Audit {
+impl Invariants {
     fn fate(&self, number: u32) -> Fate {
         self.fates.get(number as usize).copied().unwrap_or_default()
     }
@@ -196,9 +196,9 @@ impl Audit {
     }
 }
 
-impl Checker<Node> for Audit {
-    fn new(_: u16) -> Audit {
-        Audit::default()
+impl Checker<Node> for Invariants {
+    fn new(_: u16) -> Invariants {
+        Invariants::default()
     }
 
     fn booted(&mut self, _: NodeId, node: &Node, _: &Chunked<Record>) {

@@ -16,7 +16,7 @@ use caller::Caller;
 use storm::Storms;
 
 #[derive(Clone, Default)]
-pub struct Audit {
+pub struct Invariants {
     callers: BTreeMap<NodeId, Caller>,
     amplification: Amplification,
     storms: Storms,
@@ -51,9 +51,9 @@ impl Review<'_> {
     }
 }
 
-impl Checker<Node> for Audit {
+impl Checker<Node> for Invariants {
     fn new(_: u16) -> Self {
-        Audit::default()
+        Invariants::default()
     }
 
     fn ended(&mut self, node: NodeId, _: &Chunked<()>) {

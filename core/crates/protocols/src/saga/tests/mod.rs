@@ -1,6 +1,6 @@
 //! The outcomes that the model checker finds, and recovery from a crash at any instant.
 
-use super::check::Audit;
+use super::check::Invariants;
 use super::message::Phase;
 use super::steps::Status;
 use super::{Node, Record, Saga};
@@ -22,11 +22,11 @@ std::thread_local! {
 
 /// The real checks, which also collect the effects of every order in each state after its end.
 #[derive(Clone, Hash)]
-struct Collector(Audit);
+struct Collector(Invariants);
 
 impl Checker<Node> for Collector {
     fn new(servers: u16) -> Collector {
-        Collector(Audit::new(servers))
+        Collector(Invariants::new(servers))
     }
 
     fn released(
@@ -90,7 +90,7 @@ fn choreography_has_no_others_after_a_crash() {
 fn the_model_checker_finds_every_bug() {
     for bug in super::rules::Rule::TABLE.iter().map(|bug| bug.name) {
         let scenario = format!("protocol saga with bug {bug}\nnodes 4");
-        assert!(explore::<Saga, Audit>(&scenario, with_split_syncs(2, 1)).is_some(), "{bug}");
+        assert!(explore::<Saga, Invariants>(&scenario, with_split_syncs(2, 1)).is_some(), "{bug}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! Judges where the manager's plans put keys and replicas, and counts them for the picture.
 
-use super::Audit;
+use super::Invariants;
 use crate::common::parts::placement;
 use crate::kit::*;
 use crate::shards::declare::{Config, Invariant};
@@ -18,7 +18,7 @@ pub struct Census {
     pub moved_by_modulo: u64,
 }
 
-impl Audit {
+impl Invariants {
     /// Counts the keys that a new plan moves. Only a node that joins or leaves may gain or lose any.
     pub(super) fn judge_plan(&mut self, map: &Map) -> Option<Violation> {
         let (from, to) = (&map.plan.from, &map.plan.to);
