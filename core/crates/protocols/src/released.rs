@@ -30,12 +30,14 @@ impl<P: Served> Client<P> {
 
 #[cfg(protocol = "commitwait")]
 pub(crate) mod commitwait {
+    /// The former name of the checker.
     #[deprecated(note = "renamed to `Invariants`")]
     pub type Checks = crate::commitwait::Invariants;
 }
 
 #[cfg(protocol = "generals")]
 pub(crate) mod generals {
+    /// The former name of the checker.
     #[deprecated(note = "renamed to `Invariants`")]
     pub type Together = crate::generals::Invariants;
 }

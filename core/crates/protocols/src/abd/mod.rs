@@ -105,7 +105,7 @@ impl Protocol for Abd {
         picture::label(message)
     }
 
-    fn why_not(scene: &WorldView<Abd>, question: Question) -> Vec<Reason> {
-        why_not::why_not(scene, question)
+    fn why_not(view: &WorldView<Abd>, question: Question) -> Vec<Reason> {
+        why_not::why_not(view, question)
     }
 }

@@ -7,16 +7,16 @@ use crate::kit::*;
 use crate::world::Exchange;
 use alloc::format;
 
-pub(super) fn why_not(scene: &WorldView<Abd>, question: Question) -> Vec<Reason> {
+pub(super) fn why_not(view: &WorldView<Abd>, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
-    let client = match scene.process(id.client) {
-        Some(Node::Client(client)) if scene.attends(id) => client,
-        _ => return scene.unanswered(id),
+    let client = match view.process(id.client) {
+        Some(Node::Client(client)) if view.attends(id) => client,
+        _ => return view.unanswered(id),
     };
     let (Some(open), Some(votes)) = (&client.open, client.votes()) else {
-        return scene.unanswered(id);
+        return view.unanswered(id);
     };
-    let name = scene.name(id.client);
+    let name = view.name(id.client);
     let what = match open.phase {
         Phase::Query => format!("{name} is querying the replicas"),
         Phase::Update => {
@@ -24,7 +24,7 @@ pub(super) fn why_not(scene: &WorldView<Abd>, question: Question) -> Vec<Reason>
         }
     };
     let silent: Vec<NodeId> =
-        scene.servers().filter(|server| open.from.get(server.index()) == Some(&false)).collect();
+        view.servers().filter(|server| open.from.get(server.index()) == Some(&false)).collect();
     let (number, phase) = (open.id.number, open.phase);
     let exchange = Exchange {
         asks: id.client,
@@ -44,5 +44,5 @@ pub(super) fn why_not(scene: &WorldView<Abd>, question: Question) -> Vec<Reason>
     };
     let (have, need) = (usize::from(votes.have), usize::from(votes.need));
     let source = "Attiya, Bar-Noy and Dolev 1995";
-    Asked { what: &what, have, need, silent: &silent, source }.why(scene, &exchange, 0)
+    Asked { what: &what, have, need, silent: &silent, source }.why(view, &exchange, 0)
 }

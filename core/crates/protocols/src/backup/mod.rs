@@ -141,8 +141,8 @@ impl Protocol for PrimaryBackup {
         picture::label(message)
     }
 
-    fn why_not(scene: &WorldView<PrimaryBackup>, question: Question) -> Vec<Reason> {
-        why_not::why_not(scene, question)
+    fn why_not(view: &WorldView<PrimaryBackup>, question: Question) -> Vec<Reason> {
+        why_not::why_not(view, question)
     }
 }
 

@@ -96,7 +96,7 @@ impl Server {
         })?;
         // A log can't be ahead of its epoch, unless the rule that stores it is off.
         server.epoch = server.epoch.max(server.log.last_epoch());
-        server.reset_patience(cx);
+        server.reset_failover_timer(cx);
         Ok(server)
     }
 
@@ -168,7 +168,7 @@ impl Server {
         if !matches!(self.role, Role::Backup) {
             cx.cancel_timer(Timer::Answers);
             self.role = Role::Backup;
-            self.reset_patience(cx);
+            self.reset_failover_timer(cx);
         }
         self.primary = primary;
     }
@@ -205,7 +205,7 @@ impl Server {
     }
 
     /// Removes entries. If some of them were applied (their acknowledgement was worth nothing)
-    /// the machine is made anew from what is left.
+    /// the machine is rebuilt from what is left.
     fn truncate_from(&mut self, index: u64, cx: &mut Context) {
         if index > self.log.last_index() {
             return;

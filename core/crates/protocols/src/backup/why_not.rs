@@ -9,50 +9,50 @@ use crate::world::{Question, Reason, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-type Sight<'a> = WorldView<'a, PrimaryBackup>;
+type View<'a> = WorldView<'a, PrimaryBackup>;
 
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
+pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     match question {
-        Question::Leader => no_primary(scene),
-        Question::Answer(id) => no_answer(scene, id),
+        Question::Leader => no_primary(view),
+        Question::Answer(id) => no_answer(view, id),
     }
 }
 
 /// Servers that can act.
-fn running<'a>(scene: &'a Sight) -> impl Iterator<Item = (NodeId, &'a Server)> {
-    scene.servers().filter(|&id| scene.runs(id)).filter_map(|id| match scene.process(id) {
+fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
+    view.servers().filter(|&id| view.runs(id)).filter_map(|id| match view.process(id) {
         Some(Node::Server(server)) => Some((id, server)),
         _ => None,
     })
 }
 
 /// The primary of the highest epoch.
-fn primary<'a>(scene: &'a Sight) -> Option<(NodeId, &'a Server)> {
-    running(scene).filter(|(_, server)| server.leads()).max_by_key(|(_, server)| server.epoch)
+fn primary<'a>(view: &'a View) -> Option<(NodeId, &'a Server)> {
+    running(view).filter(|(_, server)| server.leads()).max_by_key(|(_, server)| server.epoch)
 }
 
-fn no_primary(scene: &Sight) -> Vec<Reason> {
-    if primary(scene).is_some() {
+fn no_primary(view: &View) -> Vec<Reason> {
+    if primary(view).is_some() {
         return Vec::new();
     }
-    if running(scene).next().is_none() {
+    if running(view).next().is_none() {
         return alloc::vec![Reason::new("No server is running.".into(), "")];
     }
     let mut because = Vec::new();
-    for (id, server) in running(scene) {
+    for (id, server) in running(view) {
         if let Role::Asking(answers) = &server.role {
-            let name = scene.name(id);
-            let due = scene.due_in(id, Timer::Answers);
+            let name = view.name(id);
+            let due = view.due_in(id, Timer::Answers);
             let sentence =
                 format!("{name} is polling the others, and will choose a primary {due}.");
             because.push(Reason::new(sentence, ""));
             let silent = |other: &NodeId| answers.get(other.index()).is_some_and(Option::is_none);
-            because.extend(scene.servers().filter(silent).map(|other| {
-                let hindrance = scene.hindrance(id, other).unwrap_or_else(|| {
-                    let other_name = scene.name(other);
-                    if let Some(coming) = scene.coming(other, id, &[Kind::Status.index()]) {
+            because.extend(view.servers().filter(silent).map(|other| {
+                let hindrance = view.hindrance(id, other).unwrap_or_else(|| {
+                    let other_name = view.name(other);
+                    if let Some(coming) = view.coming(other, id, &[Kind::Status.index()]) {
                         format!("{other_name}'s answer is {coming}")
-                    } else if let Some(coming) = scene.coming(id, other, &[Kind::Poll.index()]) {
+                    } else if let Some(coming) = view.coming(id, other, &[Kind::Poll.index()]) {
                         format!("The question to {other_name} is {coming}")
                     } else {
                         format!("{other_name} has not answered")
@@ -63,14 +63,14 @@ fn no_primary(scene: &Sight) -> Vec<Reason> {
         }
     }
     if because.is_empty() {
-        let ids = running(scene).map(|(id, _)| id);
+        let ids = running(view).map(|(id, _)| id);
         let what = "No backup has timed out yet";
-        because = waiting::timers(scene, ids, Timer::Patience, what, "");
+        because = waiting::timers(view, ids, Timer::Patience, what, "");
     }
     // Who was down knows nothing of what happened meanwhile.
-    if running(scene).all(|(_, server)| !server.in_sync) {
-        let down = scene.servers().filter(|&id| !scene.runs(id));
-        let down = scene.list(down);
+    if running(view).all(|(_, server)| !server.in_sync) {
+        let down = view.servers().filter(|&id| !view.runs(id));
+        let down = view.list(down);
         let sentence = if down.is_empty() {
             "No running server is in sync, so every server must answer the poll first.".into()
         } else {
@@ -84,25 +84,25 @@ fn no_primary(scene: &Sight) -> Vec<Reason> {
     because
 }
 
-fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
-    let client = match scene.process(id.client) {
-        Some(Node::Client(client)) if scene.attends(id) => client,
-        _ => return scene.unanswered(id),
+fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
+    let client = match view.process(id.client) {
+        Some(Node::Client(client)) if view.attends(id) => client,
+        _ => return view.unanswered(id),
     };
-    let Some((leads, of)) = primary(scene) else {
+    let Some((leads, of)) = primary(view) else {
         let mut because = alloc::vec![Reason::new("There is no primary.".into(), "")];
-        because.extend(no_primary(scene).into_iter().take(1));
+        because.extend(no_primary(view).into_iter().take(1));
         return because;
     };
     if of.replica.answered(id).is_some() {
-        return waiting::answer_is_lost(scene, client, id, leads, Kind::Reply.index());
+        return waiting::answer_is_lost(view, client, id, leads, Kind::Reply.index());
     }
     let holds = |index: &u64| {
         let command = of.log.get(*index).and_then(|entry| entry.command.as_ref());
         command.is_some_and(|(known, _)| *known == id)
     };
     if let Some(index) = (of.commit + 1..=of.log.last_index()).find(holds) {
-        return unacknowledged(scene, leads, of, index);
+        return unacknowledged(view, leads, of, index);
     }
     let asking = Asking {
         id,
@@ -111,13 +111,13 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
         reply: Kind::Reply.index(),
         elsewhere: Some(Kind::Redirect.index()),
     };
-    asking.why(scene, client)
+    asking.why(view, client)
 }
 
 /// An entry of the primary's log that may not be acknowledged yet.
-fn unacknowledged(scene: &Sight, leads: NodeId, of: &Server, index: u64) -> Vec<Reason> {
+fn unacknowledged(view: &View, leads: NodeId, of: &Server, index: u64) -> Vec<Reason> {
     let Role::Primary(all) = &of.role else { return Vec::new() };
-    let name = scene.name(leads);
+    let name = view.name(leads);
     let waits_for = match of.config.mode {
         Mode::Sync => "for every backup that it has not excluded".into(),
         Mode::SemiSync if of.config.acks == 1 => "for one backup".into(),
@@ -126,7 +126,7 @@ fn unacknowledged(scene: &Sight, leads: NodeId, of: &Server, index: u64) -> Vec<
     };
     let sentence = format!("{name} has logged entry {index}, and is waiting {waits_for}.");
     let mut because = alloc::vec![Reason::new(sentence, "")];
-    if of.log.durable_index(scene.durable(leads)) < index {
+    if of.log.durable_index(view.durable(leads)) < index {
         because.push(Reason::new(format!("{name} has not yet synced it to its own disk."), ""));
     }
     let lacks = |other: &NodeId| {
@@ -144,13 +144,13 @@ fn unacknowledged(scene: &Sight, leads: NodeId, of: &Server, index: u64) -> Vec<
         Message::Appended(Appended { outcome: Outcome::Stored(last), .. }) => *last >= index,
         _ => false,
     };
-    because.extend(scene.servers().filter(lacks).map(|other| {
-        let backup = scene.name(other);
-        let sentence = if let Some(coming) = scene.coming_if(other, leads, &acknowledges) {
+    because.extend(view.servers().filter(lacks).map(|other| {
+        let backup = view.name(other);
+        let sentence = if let Some(coming) = view.coming_if(other, leads, &acknowledges) {
             format!("{backup}'s acknowledgement is {coming}.")
-        } else if let Some(hindrance) = scene.hindrance(leads, other) {
+        } else if let Some(hindrance) = view.hindrance(leads, other) {
             format!("{hindrance}, but {name} is still waiting for {backup}.")
-        } else if let Some(coming) = scene.coming_if(leads, other, &carries) {
+        } else if let Some(coming) = view.coming_if(leads, other, &carries) {
             format!("It is {coming} to {backup}.")
         } else {
             format!("{backup} has not acknowledged it.")

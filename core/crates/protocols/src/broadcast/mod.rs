@@ -115,11 +115,11 @@ impl Protocol for Broadcast {
         picture::label(message)
     }
 
-    fn why_not(scene: &WorldView<Broadcast>, question: Question) -> Vec<Reason> {
-        why_not::why_not(scene, question)
+    fn why_not(view: &WorldView<Broadcast>, question: Question) -> Vec<Reason> {
+        why_not::why_not(view, question)
     }
 
-    fn waits(scene: &WorldView<Broadcast>) -> Vec<WhyNot> {
-        why_not::waits(scene)
+    fn waits(view: &WorldView<Broadcast>) -> Vec<WhyNot> {
+        why_not::waits(view)
     }
 }

@@ -12,46 +12,43 @@ use alloc::vec::Vec;
 /// So many processes are asked about.
 const QUESTIONS_MAX: usize = 5;
 
-type Sight<'a> = WorldView<'a, Broadcast>;
+type View<'a> = WorldView<'a, Broadcast>;
 
-fn server<'a>(scene: &'a Sight, id: NodeId) -> Option<&'a Server> {
-    match scene.process(id) {
+fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
+    match view.process(id) {
         Some(Node::Server(server)) => Some(server),
         _ => None,
     }
 }
 
 /// A client waits until its process has delivered its own message.
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
+pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
-    let mut because = scene.unanswered(id);
-    if let Some(Node::Client(client)) = scene.process(id.client)
-        && scene.attends(id)
-        && let Some(server) = server(scene, client.target())
+    let mut because = view.unanswered(id);
+    if let Some(Node::Client(client)) = view.process(id.client)
+        && view.attends(id)
+        && let Some(server) = server(view, client.target())
         && server.group.waits_for(id)
     {
-        let name = scene.name(client.target());
+        let name = view.name(client.target());
         let sentence = format!("{name} has broadcast the message, but has not delivered it yet.");
         because.insert(0, Reason::new(sentence, ""));
         because.extend(
-            undelivered(scene, client.target(), server)
-                .map(|one| one.because)
-                .into_iter()
-                .flatten(),
+            undelivered(view, client.target(), server).map(|one| one.because).into_iter().flatten(),
         );
     }
     because
 }
 
 /// Of each process that holds a message back: why not the first of them.
-pub(super) fn waits(scene: &Sight) -> Vec<WhyNot> {
-    let of = |id: NodeId| undelivered(scene, id, server(scene, id)?);
-    scene.servers().filter(|&id| scene.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
+pub(super) fn waits(view: &View) -> Vec<WhyNot> {
+    let of = |id: NodeId| undelivered(view, id, server(view, id)?);
+    view.servers().filter(|&id| view.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
 }
 
-fn undelivered(scene: &Sight, me: NodeId, of: &Server) -> Option<WhyNot> {
+fn undelivered(view: &View, me: NodeId, of: &Server) -> Option<WhyNot> {
     let HeldBack { origin, text, lacks } = of.group.held_back()?;
-    let (name, whose) = (scene.name(me), scene.name(origin));
+    let (name, whose) = (view.name(me), view.name(origin));
     let question = format!("Why has {name} not delivered “{text}” from {whose}?");
     let source = match of.config().order {
         Order::Total => "Lamport 1978",
@@ -60,7 +57,7 @@ fn undelivered(scene: &Sight, me: NodeId, of: &Server) -> Option<WhyNot> {
     };
     let mut because = Vec::new();
     for (other, number) in lacks {
-        let other_name = scene.name(other);
+        let other_name = view.name(other);
         let lacking = match of.config().order {
             Order::Total => format!("{name} needs a later timestamp from {other_name}"),
             _ => format!("Message #{number} from {other_name} must be delivered first"),
@@ -70,10 +67,10 @@ fn undelivered(scene: &Sight, me: NodeId, of: &Server) -> Option<WhyNot> {
             (Message::Item(known, _), _) => *known == number,
             _ => false,
         };
-        let place = scene.whereabouts(other, me, &is);
+        let place = view.whereabouts(other, me, &is);
         let where_it_is = if let Some(place) = place {
             place.words().into()
-        } else if let Some(hindrance) = scene.hindrance(me, other) {
+        } else if let Some(hindrance) = view.hindrance(me, other) {
             match of.config().order {
                 Order::Causal => format!("{hindrance}, so {name} will ask the others to relay it"),
                 _ => hindrance,
@@ -81,7 +78,7 @@ fn undelivered(scene: &Sight, me: NodeId, of: &Server) -> Option<WhyNot> {
         } else {
             format!(
                 "{other_name} will resend what {name} is missing {}",
-                scene.due_in(other, Timer::Resend)
+                view.due_in(other, Timer::Resend)
             )
         };
         because.push(Reason::new(format!("{lacking}: {where_it_is}."), source));

@@ -1,7 +1,7 @@
 //! What the protocol declares: parameters, states, events, commands, bugs, checks and promises.
 
 use super::message::{Kind, Order};
-use crate::common::parts::traitor::Manner;
+use crate::common::parts::traitor::Behaviour;
 use crate::kit::Field::{From, Index, Node, To};
 use crate::kit::Synchrony::{Asynchronous, Synchronous};
 use crate::kit::*;
@@ -100,11 +100,11 @@ commands! {
         RelaysRetreat = command("traitor-relays-retreat", &[CommandArgument::Nodes], "",
             "One relayed message says “retreat”. Name its receiver, and then the path by which the \
              order reached the traitor, starting with n1."),
-        Silent = Manner::Silent.command("The general sends nothing."),
-        Lies = Manner::Lies.command("The general always sends the opposite order."),
-        Equivocates = Manner::Equivocates.command(
+        Silent = Behaviour::Silent.command("The general sends nothing."),
+        Lies = Behaviour::Lies.command("The general always sends the opposite order."),
+        Equivocates = Behaviour::Equivocates.command(
             "The general says “retreat” to n2, n4 and so on, and “attack” to the others."),
-        Replays = Manner::Replays.command(
+        Replays = Behaviour::Replays.command(
             "The general repeats the commander's order in every round, and sends it twice."),
         SaysBoth = command("traitor-says-both", &[], "Traitor: send both orders",
             "The general sends every possible message, and the first to arrive counts. Exhaustive \

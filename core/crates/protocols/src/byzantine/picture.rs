@@ -63,7 +63,7 @@ fn look(view: &View, id: NodeId) -> Option<Look> {
     if is_traitor(view, id) {
         let note = match general.and_then(|general| general.tactics.last()) {
             _ if id == COMMANDER => "commander",
-            Some(Tactic::Manner(manner)) => manner.word(),
+            Some(Tactic::Behaviour(behaviour)) => behaviour.word(),
             _ => "",
         };
         return Some(traitor::look(id, "", note));

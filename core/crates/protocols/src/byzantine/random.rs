@@ -3,7 +3,8 @@
 use crate::kit::*;
 use alloc::format;
 
-const MANNERS: [&str; 6] = ["silent", "lies", "equivocates", "replays", "says-both", "says-both"];
+const BEHAVIOURS: [&str; 6] =
+    ["silent", "lies", "equivocates", "replays", "says-both", "says-both"];
 
 pub(super) fn adjust(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
     let given = draft.get("set traitors").and_then(|count| count.parse().ok());
@@ -23,7 +24,7 @@ pub(super) fn adjust(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
         let faulty = if turn == 0 && rng.percent(40) { 1 } else { rng.between(1, generals) };
         match rng.between(0, 9) {
             0 => draft.put(format!("at {}us crash n{faulty}", rng.between(1, 5 * latency_us))),
-            1..=4 => draft.put(format!("at 0ms traitor n{faulty} {}", rng.pick(&MANNERS))),
+            1..=4 => draft.put(format!("at 0ms traitor n{faulty} {}", rng.pick(&BEHAVIOURS))),
             _ => {
                 for to in (2..=generals).filter(|&to| to != faulty) {
                     let order = rng.pick(&["attack", "attack", "retreat", "nothing"]);

@@ -5,7 +5,7 @@ use super::declare::Admin;
 use super::general::General;
 use super::hearsay::Heard;
 use super::message::Order;
-use crate::common::parts::traitor::{Manner, is_deceived};
+use crate::common::parts::traitor::{Behaviour, is_deceived};
 use crate::kit::*;
 use alloc::vec;
 
@@ -13,7 +13,7 @@ use alloc::vec;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Tactic {
     /// It behaves like this towards everyone.
-    Manner(Manner),
+    Behaviour(Behaviour),
     /// It sends every possible message.
     Both,
     /// It tells one lieutenant what the user has chosen.
@@ -42,10 +42,10 @@ impl General {
             return Err("has no more messages to send");
         }
         let order = match command {
-            Admin::Silent => return Ok(Tactic::Manner(Manner::Silent)),
-            Admin::Lies => return Ok(Tactic::Manner(Manner::Lies)),
-            Admin::Equivocates => return Ok(Tactic::Manner(Manner::Equivocates)),
-            Admin::Replays => return Ok(Tactic::Manner(Manner::Replays)),
+            Admin::Silent => return Ok(Tactic::Behaviour(Behaviour::Silent)),
+            Admin::Lies => return Ok(Tactic::Behaviour(Behaviour::Lies)),
+            Admin::Equivocates => return Ok(Tactic::Behaviour(Behaviour::Equivocates)),
+            Admin::Replays => return Ok(Tactic::Behaviour(Behaviour::Replays)),
             Admin::SaysBoth => return Ok(Tactic::Both),
             Admin::SaysAttack | Admin::RelaysAttack => Some(Order::Attack),
             Admin::SaysRetreat | Admin::RelaysRetreat => Some(Order::Retreat),
@@ -81,12 +81,14 @@ impl General {
         let (attack, retreat) = (Some(Order::Attack), Some(Order::Retreat));
         match self.tactics.iter().rfind(applies) {
             None => vec![truth],
-            Some(Tactic::Manner(Manner::Silent) | Tactic::Tell { order: None, .. }) => vec![],
+            Some(Tactic::Behaviour(Behaviour::Silent) | Tactic::Tell { order: None, .. }) => vec![],
             Some(Tactic::Tell { order, .. }) => vec![*order],
-            Some(Tactic::Manner(Manner::Lies)) => vec![truth.map(Order::opposite)],
-            Some(Tactic::Manner(Manner::Equivocates)) if is_deceived(receiver) => vec![retreat],
-            Some(Tactic::Manner(Manner::Equivocates)) => vec![attack],
-            Some(Tactic::Manner(Manner::Replays)) => {
+            Some(Tactic::Behaviour(Behaviour::Lies)) => vec![truth.map(Order::opposite)],
+            Some(Tactic::Behaviour(Behaviour::Equivocates)) if is_deceived(receiver) => {
+                vec![retreat]
+            }
+            Some(Tactic::Behaviour(Behaviour::Equivocates)) => vec![attack],
+            Some(Tactic::Behaviour(Behaviour::Replays)) => {
                 vec![self.hearsay.get(&[COMMANDER]).and_then(Heard::order).or(truth); 2]
             }
             // Silence needs no message of its own: it has the same effect as an oral "retreat", or

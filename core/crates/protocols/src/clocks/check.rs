@@ -31,7 +31,7 @@ struct Lane {
     /// Such an event that a restart has undone, until the next event is compared with it.
     forgotten: Option<(u64, Stamp)>,
     /// It has forgotten such an event, so a number in one of its messages is ambiguous.
-    anew: bool,
+    has_forgotten: bool,
 }
 
 /// The checks.
@@ -63,8 +63,8 @@ impl Invariants {
         self.lanes.get(node.index())?.events.get(event.checked_sub(1)? as usize)
     }
 
-    pub(super) fn is_anew(&self, node: NodeId) -> bool {
-        self.lanes.get(node.index()).is_none_or(|lane| lane.anew)
+    pub(super) fn has_forgotten(&self, node: NodeId) -> bool {
+        self.lanes.get(node.index()).is_none_or(|lane| lane.has_forgotten)
     }
 
     /// Another event of a process: its causes must have smaller stamps.
@@ -72,7 +72,7 @@ impl Invariants {
         let concluded = process.concluded.filter(|known| known.own + 1 == process.events);
         let own = self.lanes[node.index()].last.map(|event| (node, event));
         let sent = concluded.map(|known| (known.from, known.sent));
-        let is_ambiguous = sent.is_some_and(|(from, _)| self.is_anew(from));
+        let is_ambiguous = sent.is_some_and(|(from, _)| self.has_forgotten(from));
         let (mut past, mut chain) = (VectorClock::new(), 0);
         let mut pairs = 0;
         for (from, event) in [own, sent.filter(|_| !is_ambiguous)].into_iter().flatten() {
@@ -103,7 +103,7 @@ impl Invariants {
         // Only vectors claim to tell; an order of numbers is read into them at one's own risk.
         if let Some(known) = concluded.filter(|_| process.config.clock == ClockKind::Vector) {
             // The causal past of any event may depend on a message that was skipped.
-            if self.lanes.iter().any(|lane| lane.anew) {
+            if self.lanes.iter().any(|lane| lane.has_forgotten) {
                 self.skipped.note(Invariant::Strong.index());
             } else {
                 self.examined.note(Invariant::Strong.index());
@@ -221,7 +221,7 @@ impl Checker<Node> for Invariants {
         if kept < lane.binding {
             let undone = lane.events.get(lane.binding as usize - 1);
             lane.forgotten = undone.map(|known| (lane.binding, known.stamp.clone()));
-            (lane.binding, lane.anew) = (kept, true);
+            (lane.binding, lane.has_forgotten) = (kept, true);
         }
     }
 

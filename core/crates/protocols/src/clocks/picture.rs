@@ -99,7 +99,7 @@ struct Focus<'a> {
 
 /// Whether the checker knows every causal past. A restart without a disk makes it lose track.
 fn knows_pasts(view: &WorldView<Clocks>) -> bool {
-    !view.servers().any(|id| view.checker().is_anew(id))
+    !view.servers().any(|id| view.checker().has_forgotten(id))
 }
 
 fn position(points: &[Point], number: u64) -> Option<usize> {

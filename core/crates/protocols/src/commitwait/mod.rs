@@ -132,7 +132,7 @@ impl Protocol for CommitWait {
         picture::observe(view, id, events, history);
     }
 
-    fn why_not(scene: &WorldView<CommitWait>, question: Question) -> Vec<Reason> {
-        why_not::why_not(scene, question)
+    fn why_not(view: &WorldView<CommitWait>, question: Question) -> Vec<Reason> {
+        why_not::why_not(view, question)
     }
 }

@@ -266,7 +266,7 @@ impl Server {
     }
 
     /// Time has passed, or something has come: answers what has waited for long enough, and
-    /// sets the timer for the rest. A clock may have been moved meanwhile, so it is asked anew.
+    /// sets the timer for the rest. A clock may have been moved meanwhile, so it is read again.
     pub fn settle(&mut self, cx: &mut Context) {
         let commits = core::mem::take(&mut self.commits).into_iter();
         let (passed, ahead): (Vec<Commit>, Vec<Commit>) =

@@ -7,15 +7,15 @@ use alloc::vec::Vec;
 
 const SOURCE: &str = "Spanner paper, 2012, §4.2.1";
 
-pub(super) fn why_not(scene: &WorldView<CommitWait>, question: Question) -> Vec<Reason> {
+pub(super) fn why_not(view: &WorldView<CommitWait>, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
-    if !scene.attends(id) {
-        return scene.unanswered(id);
+    if !view.attends(id) {
+        return view.unanswered(id);
     }
     let mut because = Vec::new();
-    for server in scene.servers().filter(|&server| scene.runs(server)) {
-        let Some(Node::Server(of)) = scene.process(server) else { continue };
-        let (name, due) = (scene.name(server), scene.due_in(server, Timer::Passed));
+    for server in view.servers().filter(|&server| view.runs(server)) {
+        let Some(Node::Server(of)) = view.process(server) else { continue };
+        let (name, due) = (view.name(server), view.due_in(server, Timer::Passed));
         if of.commits.iter().any(|commit| commit.request == id) {
             let sentence = format!(
                 "{name} is in its commit wait until the write's timestamp has certainly passed. \
@@ -31,5 +31,5 @@ pub(super) fn why_not(scene: &WorldView<CommitWait>, question: Question) -> Vec<
             because.push(Reason::new(sentence, "Spanner paper, 2012, §4.1.3"));
         }
     }
-    if because.is_empty() { scene.unanswered(id) } else { because }
+    if because.is_empty() { view.unanswered(id) } else { because }
 }

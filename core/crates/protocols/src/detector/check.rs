@@ -118,14 +118,14 @@ impl Invariants {
         let (n, t) = (node.0 + 1, target.0 + 1);
         let now_us = kernel.now_us;
         let is_running = kernel.node(target).standing() == Status::Up;
-        let patience_us = config.timeout_us + 3 * config.period_us;
+        let detection_us = config.timeout_us + 3 * config.period_us;
         match what {
             Event::Silent => {
                 if let Some(silent) = self.lives[node.index()].silent.get_mut(target.index()) {
                     *silent = true;
                 }
-                let both = self.lasts(target, true, now_us, patience_us)
-                    && self.lasts(node, true, now_us, patience_us);
+                let both = self.lasts(target, true, now_us, detection_us)
+                    && self.lasts(node, true, now_us, detection_us);
                 (is_running && both).then(|| false_suspicion(node, target))
             }
             Event::Suspect => {
@@ -157,7 +157,7 @@ impl Invariants {
                     );
                     return Some(Invariant::SuspectedFirst.violated_at(node, text));
                 }
-                let long_us = patience_us + config.suspicion_us;
+                let long_us = detection_us + config.suspicion_us;
                 (is_running && self.lasts(target, true, now_us, long_us))
                     .then(|| false_death(node, target))
             }

@@ -327,11 +327,11 @@ impl Member {
 
     /// A suspicion that nobody has refuted in time is confirmed.
     fn confirm(&mut self, cx: &mut Cx<'_>) {
-        let (now_us, patience_us) = (cx.now_us(), self.config.suspicion_us);
+        let (now_us, suspicion_us) = (cx.now_us(), self.config.suspicion_us);
         let per_incarnation = self.config.rules.is_on(Rule::SuspectIncarnation);
         for peer in cx.peers() {
             let other = &mut self.others[peer.index()];
-            let runs = other.suspect_us > 0 && now_us - other.suspect_us.min(now_us) > patience_us;
+            let runs = other.suspect_us > 0 && now_us - other.suspect_us.min(now_us) > suspicion_us;
             let suspect = other.view.standing == Standing::Suspect;
             if runs && (suspect || !per_incarnation && other.view.standing == Standing::Alive) {
                 other.view.standing = Standing::Dead;

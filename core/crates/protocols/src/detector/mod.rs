@@ -151,7 +151,7 @@ impl Protocol for Detector {
         explain::explain(violation, trace, names).unwrap_or_default()
     }
 
-    fn waits(scene: &WorldView<Detector>) -> Vec<WhyNot> {
-        why_not::waits(scene)
+    fn waits(view: &WorldView<Detector>) -> Vec<WhyNot> {
+        why_not::waits(view)
     }
 }

@@ -10,38 +10,38 @@ use alloc::format;
 const QUESTIONS_MAX: usize = 5;
 
 /// Of each member that does not run while others take it for alive.
-pub(super) fn waits(scene: &WorldView<Detector>) -> Vec<WhyNot> {
+pub(super) fn waits(view: &WorldView<Detector>) -> Vec<WhyNot> {
     let of = |down: NodeId| {
         let trusts = |id: NodeId| {
-            let member: &Member = scene.process(id).filter(|_| scene.runs(id))?;
-            let view = member.others.get(down.index())?.view;
-            (view.standing == Standing::Alive).then_some((id, member, view.silent))
+            let member: &Member = view.process(id).filter(|_| view.runs(id))?;
+            let belief = member.others.get(down.index())?.view;
+            (belief.standing == Standing::Alive).then_some((id, member, belief.silent))
         };
-        let trust: Vec<(NodeId, &Member, bool)> = scene.servers().filter_map(trusts).collect();
+        let trust: Vec<(NodeId, &Member, bool)> = view.servers().filter_map(trusts).collect();
         let those = |find_silent: bool| trust.iter().filter(move |one| one.2 == find_silent);
         match (those(false).next(), those(true).next()) {
             (Some(&(id, member, _)), _) => {
                 let who: Vec<NodeId> = those(false).map(|(id, ..)| *id).collect();
-                Some(unnoticed(scene, down, &who, (id, member)))
+                Some(unnoticed(view, down, &who, (id, member)))
             }
-            (None, Some(&(id, member, _))) => Some(outvoted(scene, down, (id, member))),
+            (None, Some(&(id, member, _))) => Some(outvoted(view, down, (id, member))),
             (None, None) => None,
         }
     };
-    scene.servers().filter(|&id| !scene.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
+    view.servers().filter(|&id| !view.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
 }
 
 /// Nobody of these finds it silent: how long a silence is too long.
 fn unnoticed(
-    scene: &WorldView<Detector>,
+    view: &WorldView<Detector>,
     down: NodeId,
     who: &[NodeId],
     (first, member): (NodeId, &Member),
 ) -> WhyNot {
-    let (name, watcher) = (scene.name(down), scene.name(first));
+    let (name, watcher) = (view.name(down), view.name(first));
     let verb = if who.len() == 1 { "does" } else { "do" };
-    let who = scene.list(who.iter().copied());
-    let now_us = scene.clocks_us(first).0;
+    let who = view.list(who.iter().copied());
+    let now_us = view.clocks_us(first).0;
     let silence_ms = member.silence_us(down, now_us).unwrap_or(0) / 1_000;
     let timeout_ms = member.config().timeout_us / 1_000;
     let sentence = match (member.config().kind, member.awaits_us(down, now_us)) {
@@ -59,7 +59,7 @@ fn unnoticed(
             waited_us / 1_000
         ),
         (Kind::Ping, None) => {
-            let due = scene.due_in(first, Timer::Period);
+            let due = view.due_in(first, Timer::Period);
             format!("{name} replied to {watcher}'s last ping, and the next ping is due {due}.")
         }
     };
@@ -69,11 +69,11 @@ fn unnoticed(
 
 /// All that run find it silent, and are too few to decide.
 fn outvoted(
-    scene: &WorldView<Detector>,
+    view: &WorldView<Detector>,
     down: NodeId,
     (first, member): (NodeId, &Member),
 ) -> WhyNot {
-    let (name, watcher) = (scene.name(down), scene.name(first));
+    let (name, watcher) = (view.name(down), view.name(first));
     let (votes, all) = (member.votes(down.index()), member.others.len());
     let sentence = format!(
         "As far as {watcher} knows, only {votes} of {all} members have found {name} silent. A verdict \

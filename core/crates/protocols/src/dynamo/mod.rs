@@ -214,7 +214,7 @@ impl Protocol for Dynamo {
         picture::label(message)
     }
 
-    fn why_not(scene: &WorldView<Dynamo>, question: Question) -> Vec<Reason> {
-        why_not::why_not(scene, question)
+    fn why_not(view: &WorldView<Dynamo>, question: Question) -> Vec<Reason> {
+        why_not::why_not(view, question)
     }
 }

@@ -199,7 +199,7 @@ impl Server {
     /// A timer runs out.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
-            Timer::Patience => self.on_patience(cx),
+            Timer::Patience => self.on_replica_timeout(cx),
             Timer::Handoff => self.hand_off(cx),
             Timer::Compare => self.compare(cx),
             Timer::Retry => {}

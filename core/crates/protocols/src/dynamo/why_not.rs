@@ -9,41 +9,41 @@ use crate::kit::*;
 use crate::world::Exchange;
 use alloc::format;
 
-pub(super) fn why_not(scene: &WorldView<Dynamo>, question: Question) -> Vec<Reason> {
+pub(super) fn why_not(view: &WorldView<Dynamo>, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
-    if !scene.attends(id) || scene.servers().any(|server| answers(scene, server, id)) {
-        return scene.unanswered(id);
+    if !view.attends(id) || view.servers().any(|server| answers(view, server, id)) {
+        return view.unanswered(id);
     }
     // The one that it asked last, if several coordinate it.
-    let target = match scene.process(id.client) {
+    let target = match view.process(id.client) {
         Some(Node::Client(client)) => client.target,
-        _ => return scene.unanswered(id),
+        _ => return view.unanswered(id),
     };
-    let coordinates = |node: NodeId| match scene.process(node) {
-        Some(Node::Server(server)) if scene.runs(node) => {
+    let coordinates = |node: NodeId| match view.process(node) {
+        Some(Node::Server(server)) if view.runs(node) => {
             Some((node, server, server.coordinates(id)?))
         }
         _ => None,
     };
-    let found = coordinates(target).or_else(|| scene.servers().find_map(coordinates));
+    let found = coordinates(target).or_else(|| view.servers().find_map(coordinates));
     match found {
-        Some((me, server, pending)) => coordinated(scene, me, server, pending),
-        None => scene.unanswered(id),
+        Some((me, server, pending)) => coordinated(view, me, server, pending),
+        None => view.unanswered(id),
     }
 }
 
 /// Whether the answer will arrive.
-fn answers(scene: &WorldView<Dynamo>, server: NodeId, id: RequestId) -> bool {
-    scene.coming(server, id.client, &[Kind::Written.index(), Kind::Found.index()]).is_some()
+fn answers(view: &WorldView<Dynamo>, server: NodeId, id: RequestId) -> bool {
+    view.coming(server, id.client, &[Kind::Written.index(), Kind::Found.index()]).is_some()
 }
 
 fn coordinated(
-    scene: &WorldView<Dynamo>,
+    view: &WorldView<Dynamo>,
     me: NodeId,
     of: &Server,
     pending: &Pending,
 ) -> Vec<Reason> {
-    let (name, servers) = (scene.name(me), scene.servers().count() as u16);
+    let (name, servers) = (view.name(me), view.servers().count() as u16);
     let writes = matches!(pending.kind, PendingKind::Put(..));
     let need = if writes { of.config.w(servers) } else { of.config.r(servers) };
     let n = usize::from(of.config.n(servers));
@@ -53,8 +53,8 @@ fn coordinated(
     let silent: Vec<NodeId> = asked.iter().copied().filter(is_silent).collect();
     let is_sloppy = of.config.quorum == Quorum::Sloppy;
     // Who can still answer in the place of the silent ones, itself among them.
-    let spare = scene.servers().filter(|other| {
-        is_sloppy && !asked.contains(other) && scene.hindrance(me, *other).is_none()
+    let spare = view.servers().filter(|other| {
+        is_sloppy && !asked.contains(other) && view.hindrance(me, *other).is_none()
     });
     let op = pending.op;
     let exchange = Exchange {
@@ -78,7 +78,7 @@ fn coordinated(
     let (have, need) = (usize::from(pending.count), usize::from(need));
     let question =
         Asked { what: &what, have, need, silent: &silent, source: "Dynamo paper, §4.5" };
-    let mut because = question.why(scene, &exchange, own + spare.count());
+    let mut because = question.why(view, &exchange, own + spare.count());
     if own > 0 {
         because.push(Reason::new(
             format!("{name} cannot count itself until its disk has synced."),
@@ -88,7 +88,7 @@ fn coordinated(
     if is_sloppy && !pending.asked.is_empty() {
         let (homes, others): (Vec<NodeId>, Vec<NodeId>) = pending.asked.iter().copied().unzip();
         let verb = if others.len() == 1 { "stands" } else { "stand" };
-        let sentence = format!("{} {verb} in for {}.", scene.list(others), scene.list(homes));
+        let sentence = format!("{} {verb} in for {}.", view.list(others), view.list(homes));
         because.push(Reason::new(sentence, "Dynamo paper, §4.6"));
     }
     because

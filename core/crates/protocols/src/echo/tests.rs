@@ -1,4 +1,4 @@
-//! The stock client by hand, speaking Echo: retry, hint, patience. And Echo in the world.
+//! Tests the stock client step by step (retries, redirects and giving up), and Echo in the simulator.
 
 use super::*;
 use happens_before::host::Host;
@@ -15,8 +15,8 @@ struct Bench {
 
 impl Bench {
     fn new(tries: u32) -> Bench {
-        let patience = RetryPolicy { retry_us: 100, pause_us: 25, tries };
-        Bench { client: Client::new(NodeId(0), patience), timer_us: None }
+        let policy = RetryPolicy { retry_us: 100, pause_us: 25, tries };
+        Bench { client: Client::new(NodeId(0), policy), timer_us: None }
     }
 
     /// What it does, in words: "ask n1 1", "reply 1", "give up 1".

@@ -236,7 +236,7 @@ impl Protocol for TwoGenerals {
         explain::explain(violation, trace, names).unwrap_or_default()
     }
 
-    fn waits(scene: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
-        why_not::waits(scene)
+    fn waits(view: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
+        why_not::waits(view)
     }
 }

@@ -5,10 +5,10 @@ use crate::kit::*;
 use alloc::format;
 
 /// Of each general that still expects somebody.
-pub(super) fn waits(scene: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
+pub(super) fn waits(view: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
     let of = |me: NodeId| {
-        let general: &General = scene.process(me).filter(|general| !general.is_sure())?;
-        let (name, other) = (scene.name(me), NodeId(1 - me.0.min(1)));
+        let general: &General = view.process(me).filter(|general| !general.is_sure())?;
+        let (name, other) = (view.name(me), NodeId(1 - me.0.min(1)));
         let question = format!("Why is {name} not ready to attack?");
         let (expected, last) = (general.next, general.expects()?);
         let awaited = message_name(expected);
@@ -17,9 +17,9 @@ pub(super) fn waits(scene: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
         } else {
             format!("{name} needs every message up to ack {last}, and still lacks {awaited}.")
         };
-        let place = scene.whereabouts(other, me, &|messenger: &Messenger| messenger.0 == expected);
-        let sent = scene.has_sent(other, me, expected);
-        let (whose, place) = (scene.name(other), place.map(|place| place.words()));
+        let place = view.whereabouts(other, me, &|messenger: &Messenger| messenger.0 == expected);
+        let sent = view.has_sent(other, me, expected);
+        let (whose, place) = (view.name(other), place.map(|place| place.words()));
         let why = match place {
             Some(words) => format!("{whose} has sent {awaited}: {words}."),
             None if sent => format!("{whose} sent {awaited}, but it was lost."),
@@ -28,5 +28,5 @@ pub(super) fn waits(scene: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
         let because = alloc::vec![Reason::new(sentence, ""), Reason::new(why, "")];
         Some(WhyNot { question, because })
     };
-    scene.servers().filter_map(of).collect()
+    view.servers().filter_map(of).collect()
 }

@@ -103,7 +103,7 @@ impl Protocol for Gossip {
         explain::explain(violation, trace, names).unwrap_or_default()
     }
 
-    fn waits(scene: &WorldView<Gossip>) -> Vec<WhyNot> {
-        why_not::waits(scene)
+    fn waits(view: &WorldView<Gossip>) -> Vec<WhyNot> {
+        why_not::waits(view)
     }
 }

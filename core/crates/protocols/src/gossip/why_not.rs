@@ -5,21 +5,21 @@ use super::{Exchange, Gossip, Node, Server, Timer};
 use crate::kit::*;
 use alloc::format;
 
-fn server<'a>(scene: &'a WorldView<Gossip>, id: NodeId) -> Option<&'a Server> {
-    match scene.process(id) {
+fn server<'a>(view: &'a WorldView<Gossip>, id: NodeId) -> Option<&'a Server> {
+    match view.process(id) {
         Some(Node::Server(server)) => Some(server),
         _ => None,
     }
 }
 
 /// One question, if somebody lacks the newest update.
-pub(super) fn waits(scene: &WorldView<Gossip>) -> Vec<WhyNot> {
-    let all = || scene.servers().filter_map(|id| Some((id, server(scene, id)?)));
+pub(super) fn waits(view: &WorldView<Gossip>) -> Vec<WhyNot> {
+    let all = || view.servers().filter_map(|id| Some((id, server(view, id)?)));
     let updates = all().flat_map(|(_, server)| server.items.iter().map(|item| &item.update));
     let Some(newest) = updates.max_by_key(|update| update.stamp) else { return Vec::new() };
     let stamp = newest.stamp;
     let knows = |server: &Server| server.find(&newest.key).is_some_and(|i| i.update.stamp >= stamp);
-    let count = scene.servers().count();
+    let count = view.servers().count();
     let heard = all().filter(|(_, server)| knows(server)).count();
     if heard == count {
         return Vec::new();
@@ -27,8 +27,8 @@ pub(super) fn waits(scene: &WorldView<Gossip>) -> Vec<WhyNot> {
     let said = newest.value.as_deref().unwrap_or("deleted");
     let question = format!("Why has “{} = {said}” not reached every node?", newest.key);
     let sentence = format!("The update has reached {heard} of {count} nodes.");
-    let mut because = alloc::vec![Reason::new(sentence, ""), spreads(scene, &newest.key, stamp)];
-    let down = scene.servers().filter(|&id| !scene.runs(id)).count();
+    let mut because = alloc::vec![Reason::new(sentence, ""), spreads(view, &newest.key, stamp)];
+    let down = view.servers().filter(|&id| !view.runs(id)).count();
     if down > 0 {
         let verb = if down == 1 { "is" } else { "are" };
         because.push(Reason::new(format!("{down} of {count} nodes {verb} down or paused."), ""));
@@ -37,23 +37,23 @@ pub(super) fn waits(scene: &WorldView<Gossip>) -> Vec<WhyNot> {
 }
 
 /// How many still tell it, and when the next of them does; where all ask, who asks next.
-fn spreads(scene: &WorldView<Gossip>, key: &str, stamp: Stamp) -> Reason {
-    let of = |id: NodeId| server(scene, id).filter(|_| scene.runs(id));
+fn spreads(view: &WorldView<Gossip>, key: &str, stamp: Stamp) -> Reason {
+    let of = |id: NodeId| server(view, id).filter(|_| view.runs(id));
     let tells = |server: &Server| {
         server.find(key).is_some_and(|item| item.hot && item.update.stamp == stamp)
     };
     let lacks = |server: &Server| server.find(key).is_none_or(|item| item.update.stamp < stamp);
     let those = |holds: &dyn Fn(&Server) -> bool| -> Vec<NodeId> {
-        scene.servers().filter(|&id| of(id).is_some_and(holds)).collect()
+        view.servers().filter(|&id| of(id).is_some_and(holds)).collect()
     };
-    let config = scene.servers().find_map(of).map(Server::config);
+    let config = view.servers().find_map(of).map(Server::config);
     let asked = config.is_some_and(|config| config.exchange == Exchange::Pull);
     let compares = config.is_some_and(|config| config.anti_entropy > 0);
     let tell = those(&tells);
     let turns = if asked { those(&lacks) } else { tell.clone() };
-    let next = turns.iter().filter_map(|&id| Some((scene.due_us(id, Timer::Round)?, id)));
+    let next = turns.iter().filter_map(|&id| Some((view.due_us(id, Timer::Round)?, id)));
     let next = next.min_by_key(|(due_us, id)| (*due_us, id.0));
-    let next = next.map(|(due_us, id)| (scene.name(id), scene.span(due_us)));
+    let next = next.map(|(due_us, id)| (view.name(id), view.span(due_us)));
     let many = tell.len();
     let spreaders = if many == 1 { "1 node is".into() } else { format!("{many} nodes are") };
     let sentence = match next {

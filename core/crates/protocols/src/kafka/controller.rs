@@ -85,7 +85,7 @@ impl Controller {
         let mut controller =
             Controller { config: config.clone(), partition, sessions, write, preferred };
         cx.set_timer(Timer::Tick, config.heartbeat_us);
-        // In an epoch of its own: while it was down the leader may have been started anew.
+        // In an epoch of its own: while it was down the leader may have restarted.
         match controller.partition.leader {
             None => controller.elect(None, cx),
             Some(_) => {

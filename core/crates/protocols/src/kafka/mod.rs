@@ -198,14 +198,14 @@ impl Protocol for Kafka {
         cluster::picture::label(message)
     }
 
-    fn why_not(scene: &WorldView<Kafka>, question: Question) -> Vec<Reason> {
+    fn why_not(view: &WorldView<Kafka>, question: Question) -> Vec<Reason> {
         match question {
-            Question::Leader => why_not::no_leader(scene, cluster::LogId::FIRST),
-            Question::Answer(id) => cluster::why_not::no_answer(scene, id),
+            Question::Leader => why_not::no_leader(view, cluster::LogId::FIRST),
+            Question::Answer(id) => cluster::why_not::no_answer(view, id),
         }
     }
 
-    fn waits(scene: &WorldView<Kafka>) -> Vec<WhyNot> {
-        cluster::why_not::rebalance(scene).into_iter().collect()
+    fn waits(view: &WorldView<Kafka>) -> Vec<WhyNot> {
+        cluster::why_not::rebalance(view).into_iter().collect()
     }
 }

@@ -11,46 +11,46 @@ use crate::world::{Exchange, Reason, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-type Sight<'a> = WorldView<'a, Kafka>;
+type View<'a> = WorldView<'a, Kafka>;
 
 /// Where the rules of the in-sync replicas stand.
 const REPLICATION: &str = "Kafka documentation, Replication";
 
 /// A log's leader in the latest epoch that can act.
-pub(super) fn leader<'a>(scene: &'a Sight, log: LogId) -> Option<(NodeId, &'a Broker)> {
-    let running = scene.servers().filter(|&id| scene.runs(id));
-    let brokers = running.filter_map(|id| Some((id, scene.process(id)?.broker(log)?)));
+pub(super) fn leader<'a>(view: &'a View, log: LogId) -> Option<(NodeId, &'a Broker)> {
+    let running = view.servers().filter(|&id| view.runs(id));
+    let brokers = running.filter_map(|id| Some((id, view.process(id)?.broker(log)?)));
     brokers.filter(|(_, broker)| broker.leads()).max_by_key(|(_, broker)| broker.partition.epoch)
 }
 
-fn controller<'a>(scene: &'a Sight, log: LogId) -> Option<&'a Controller> {
-    match scene.process(CONTROLLER)?.replica_of(log) {
-        Some(Node::Controller(controller)) if scene.runs(CONTROLLER) => Some(controller),
+fn controller<'a>(view: &'a View, log: LogId) -> Option<&'a Controller> {
+    match view.process(CONTROLLER)?.replica_of(log) {
+        Some(Node::Controller(controller)) if view.runs(CONTROLLER) => Some(controller),
         _ => None,
     }
 }
 
-pub(super) fn no_leader(scene: &Sight, log: LogId) -> Vec<Reason> {
-    let name = scene.name(CONTROLLER);
-    if leader(scene, log).is_some() {
+pub(super) fn no_leader(view: &View, log: LogId) -> Vec<Reason> {
+    let name = view.name(CONTROLLER);
+    if leader(view, log).is_some() {
         return Vec::new();
     }
-    let Some(controller) = controller(scene, log) else {
-        let hindrance = scene.hindrance(CONTROLLER, CONTROLLER).unwrap_or_default();
+    let Some(controller) = controller(view, log) else {
+        let hindrance = view.hindrance(CONTROLLER, CONTROLLER).unwrap_or_default();
         let mut because = alloc::vec![Reason::hindered(&hindrance)];
         because.push(Reason::new(format!("Only the controller, {name}, can elect a leader."), ""));
         return because;
     };
     let partition = controller.partition;
     let Some(chosen) = partition.leader else {
-        let isr = scene.list(partition.isr.iter());
+        let isr = view.list(partition.isr.iter());
         let sentence = format!(
             "The leader must be an in-sync replica, but {name} gets no heartbeats from {isr}."
         );
         return alloc::vec![Reason::new(sentence, REPLICATION)];
     };
-    let chosen_name = scene.name(chosen);
-    match scene.hindrance(CONTROLLER, chosen) {
+    let chosen_name = view.name(chosen);
+    match view.hindrance(CONTROLLER, chosen) {
         Some(hindrance) => {
             let sentence = format!(
                 "The controller, {name}, will not replace {chosen_name} until its session has \
@@ -68,26 +68,26 @@ pub(super) fn no_leader(scene: &Sight, log: LogId) -> Vec<Reason> {
 
 /// Why a key-value operation on this log has no answer.
 pub(super) fn no_answer(
-    scene: &Sight,
+    view: &View,
     log: LogId,
     client: &Client<cluster::Node>,
     id: RequestId,
 ) -> Vec<Reason> {
-    let Some((leads, of)) = leader(scene, log) else {
+    let Some((leads, of)) = leader(view, log) else {
         let mut because = alloc::vec![Reason::new("The partition has no leader.".into(), "")];
-        because.extend(no_leader(scene, log));
+        because.extend(no_leader(view, log));
         return because;
     };
-    let name = scene.name(leads);
+    let name = view.name(leads);
     if of.replica.answered(id).is_some() && !of.lacks_replicas() {
-        return waiting::answer_is_lost(scene, client, id, leads, Kind::Reply.index());
+        return waiting::answer_is_lost(view, client, id, leads, Kind::Reply.index());
     }
     let has = |index: &u64| {
         let command = of.log.get(*index).and_then(|entry| entry.command.as_ref());
         command.is_some_and(|(known, _)| *known == id)
     };
     if let Some(index) = (of.mark + 1..=of.log.last_index()).find(has) {
-        return uncommitted(scene, log, leads, of, index);
+        return uncommitted(view, log, leads, of, index);
     }
     if of.reads_for(id) {
         let sentence = format!(
@@ -114,19 +114,19 @@ pub(super) fn no_answer(
         reply: Kind::Reply.index(),
         elsewhere: Some(Kind::Redirect.index()),
     };
-    because.extend(asking.why(scene, client));
+    because.extend(asking.why(view, client));
     because
 }
 
 /// A record above the high-water mark.
 pub(super) fn uncommitted(
-    scene: &Sight,
+    view: &View,
     log: LogId,
     leads: NodeId,
     of: &Broker,
     index: u64,
 ) -> Vec<Reason> {
-    let name = scene.name(leads);
+    let name = view.name(leads);
     let demanded: Vec<NodeId> = of.demanded().iter().collect();
     let lacks = |node: &NodeId| of.end_of(*node, leads) < index;
     let missing: Vec<NodeId> = demanded.iter().copied().filter(lacks).collect();
@@ -148,6 +148,6 @@ pub(super) fn uncommitted(
         answer: &|message: &cluster::Message| matches!(message.about(log), Some(Message::Fetch(fetch)) if fetch.end >= index),
         word: "fetch request",
     };
-    because.extend(scene.silences(&others, &exchange));
+    because.extend(view.silences(&others, &exchange));
     because
 }

@@ -456,7 +456,7 @@ impl Client {
         }
     }
 
-    /// What it has done so far counts for nothing: it gives its locks back and begins anew.
+    /// What it has done so far counts for nothing: it gives its locks back and begins again.
     fn start_over(&mut self, cx: &mut Context) {
         cx.cancel_timer(Timer::Work);
         let Some(open) = &mut self.open else { return };

@@ -7,7 +7,7 @@ use crate::machine::Text;
 use crate::process::{NodeId, Wire};
 use crate::raft;
 
-/// A client's try at a lock: a lock is asked for anew with a new one, and again with the same.
+/// A client's try at a lock: a new request gets a new one, and a retry repeats the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Turn {
     /// Number of the client's operation.

@@ -320,7 +320,7 @@ impl Protocol for LockService {
         explain::explain(violation, trace, names).unwrap_or_default()
     }
 
-    fn why_not(scene: &WorldView<LockService>, question: Question) -> Vec<Reason> {
-        why_not::why_not(scene, question)
+    fn why_not(view: &WorldView<LockService>, question: Question) -> Vec<Reason> {
+        why_not::why_not(view, question)
     }
 }

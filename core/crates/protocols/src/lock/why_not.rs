@@ -15,50 +15,50 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-type Sight<'a> = WorldView<'a, LockService>;
+type View<'a> = WorldView<'a, LockService>;
 
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
+pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     match question {
-        Question::Leader => no_leader(scene),
-        Question::Answer(id) => no_answer(scene, id),
+        Question::Leader => no_leader(view),
+        Question::Answer(id) => no_answer(view, id),
     }
 }
 
-fn running<'a>(scene: &'a Sight) -> impl Iterator<Item = (NodeId, &'a Server)> {
-    scene.servers().filter(|&id| scene.runs(id)).filter_map(|id| match scene.process(id) {
+fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
+    view.servers().filter(|&id| view.runs(id)).filter_map(|id| match view.process(id) {
         Some(Node::Server(server)) => Some((id, &**server)),
         _ => None,
     })
 }
 
 /// The leader of the highest term that reaches a majority.
-fn leader<'a>(scene: &'a Sight) -> Option<(NodeId, &'a Server)> {
-    let need = usize::from(majority(scene.servers().count() as u16));
-    let reached = |id: NodeId| scene.servers().filter(|&other| scene.reaches(id, other)).count();
-    let leads = running(scene).filter(|(id, server)| server.term() > 0 && reached(*id) >= need);
+fn leader<'a>(view: &'a View) -> Option<(NodeId, &'a Server)> {
+    let need = usize::from(majority(view.servers().count() as u16));
+    let reached = |id: NodeId| view.servers().filter(|&other| view.reaches(id, other)).count();
+    let leads = running(view).filter(|(id, server)| server.term() > 0 && reached(*id) >= need);
     leads.max_by_key(|(_, server)| server.term())
 }
 
-fn no_leader(scene: &Sight) -> Vec<Reason> {
-    if leader(scene).is_some() {
+fn no_leader(view: &View) -> Vec<Reason> {
+    if leader(view).is_some() {
         return Vec::new();
     }
-    let need = usize::from(majority(scene.servers().count() as u16));
-    let reached = |id: NodeId| scene.servers().filter(|&other| scene.reaches(id, other)).count();
+    let need = usize::from(majority(view.servers().count() as u16));
+    let reached = |id: NodeId| view.servers().filter(|&other| view.reaches(id, other)).count();
     let able: Vec<NodeId> =
-        running(scene).map(|(id, _)| id).filter(|&id| reached(id) >= need).collect();
+        running(view).map(|(id, _)| id).filter(|&id| reached(id) >= need).collect();
     if able.is_empty() {
         let what = format!("A leader needs the votes of {need} servers");
-        return waiting::too_few(scene, &what, "Raft §5.2");
+        return waiting::too_few(view, &what, "Raft §5.2");
     }
     let seeks = |id: &NodeId| {
-        scene.process(*id).is_some_and(|process| process.status().state == State::Candidate.index())
+        view.process(*id).is_some_and(|process| process.status().state == State::Candidate.index())
     };
     let candidates: Vec<NodeId> = able.iter().copied().filter(seeks).collect();
     if candidates.is_empty() {
         let timer = Timer::Raft(raft::Timer::Election);
         return waiting::timers(
-            scene,
+            view,
             able.into_iter(),
             timer,
             "No election has started",
@@ -66,26 +66,26 @@ fn no_leader(scene: &Sight) -> Vec<Reason> {
         );
     }
     let is = if candidates.len() == 1 { "is" } else { "are" };
-    let sentence = format!("{} {is} still collecting votes.", scene.list(candidates));
+    let sentence = format!("{} {is} still collecting votes.", view.list(candidates));
     alloc::vec![Reason::new(sentence, "Raft §5.2")]
 }
 
-fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
-    let client = match scene.process(id.client) {
-        Some(Node::Client(client)) if scene.attends(id) => client,
-        _ => return scene.unanswered(id),
+fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
+    let client = match view.process(id.client) {
+        Some(Node::Client(client)) if view.attends(id) => client,
+        _ => return view.unanswered(id),
     };
-    let (me, name) = (id.client, scene.name(id.client));
+    let (me, name) = (id.client, view.name(id.client));
     if client.operation() != Some(id) {
         let sentence = format!("{name} is still releasing the locks of its previous operation.");
         let mut because = alloc::vec![Reason::new(sentence, "")];
-        because.extend(service(scene, me, client));
+        because.extend(service(view, me, client));
         return because;
     }
-    let Some(phase) = client.phase() else { return scene.unanswered(id) };
-    let due = |timer| scene.due_in(me, timer);
+    let Some(phase) = client.phase() else { return view.unanswered(id) };
+    let due = |timer| view.due_in(me, timer);
     let (sentence, more) = match phase {
-        Phase::Acquiring => return acquiring(scene, me, client),
+        Phase::Acquiring => return acquiring(view, me, client),
         Phase::Resting => {
             (format!("{name} will start its edit again {}.", due(Timer::Retry)), Vec::new())
         }
@@ -94,18 +94,18 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
             Vec::new(),
         ),
         Phase::Fetching | Phase::Reading => {
-            (format!("{name} is waiting for storage to answer its read."), store(scene, me))
+            (format!("{name} is waiting for storage to answer its read."), store(view, me))
         }
         Phase::Writing => {
-            (format!("{name} is waiting for storage to confirm its write."), store(scene, me))
+            (format!("{name} is waiting for storage to confirm its write."), store(view, me))
         }
         Phase::Done | Phase::Again => (
             format!("{name} is releasing its locks before it starts over."),
-            service(scene, me, client),
+            service(view, me, client),
         ),
         Phase::Claiming | Phase::Looking | Phase::Putting => (
             format!("{name} is waiting for the lock service to register a name."),
-            service(scene, me, client),
+            service(view, me, client),
         ),
     };
     let mut because = alloc::vec![Reason::new(sentence, "")];
@@ -114,32 +114,32 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
 }
 
 /// What has become of its question to the store.
-fn store(scene: &Sight, me: NodeId) -> Vec<Reason> {
+fn store(view: &View, me: NodeId) -> Vec<Reason> {
     let exchange = Exchange {
         asks: me,
         question: &|message| matches!(message, Message::ToStore(_)),
         answer: &|message| matches!(message, Message::Stored(_)),
         word: "reply",
     };
-    scene.silences(&scene.services().collect::<Vec<_>>(), &exchange)
+    view.silences(&view.services().collect::<Vec<_>>(), &exchange)
 }
 
 /// What has become of its question to the lock service, or why nobody there can do it.
-fn service(scene: &Sight, me: NodeId, client: &Client) -> Vec<Reason> {
+fn service(view: &View, me: NodeId, client: &Client) -> Vec<Reason> {
     let exchange = Exchange {
         asks: me,
         question: &|message| matches!(message, Message::Ask(_)),
         answer: &|message| matches!(message, Message::Told(_)),
         word: "reply",
     };
-    let mut because = scene.silences(&[client.target()], &exchange);
-    match leader(scene) {
+    let mut because = view.silences(&[client.target()], &exchange);
+    match leader(view) {
         None => {
             because.push(Reason::new("The lock service has no leader.".into(), "Raft §5.2"));
-            because.extend(no_leader(scene).into_iter().take(1));
+            because.extend(no_leader(view).into_iter().take(1));
         }
         Some((leads, _)) if leads != client.target() => {
-            let (target, leads) = (scene.name(client.target()), scene.name(leads));
+            let (target, leads) = (view.name(client.target()), view.name(leads));
             because.push(Reason::new(
                 format!("The client is asking {target}, but the leader is {leads}."),
                 "",
@@ -151,13 +151,13 @@ fn service(scene: &Sight, me: NodeId, client: &Client) -> Vec<Reason> {
 }
 
 /// Who holds the lock, and who stands before it.
-fn acquiring(scene: &Sight, me: NodeId, client: &Client) -> Vec<Reason> {
+fn acquiring(view: &View, me: NodeId, client: &Client) -> Vec<Reason> {
     let Some((lock, turn)) = client.asks_for() else { return Vec::new() };
-    let name = scene.name(me);
-    let Some((leads, server)) = leader(scene) else { return service(scene, me, client) };
-    let keeper = scene.name(leads);
+    let name = view.name(me);
+    let Some((leads, server)) = leader(view) else { return service(view, me, client) };
+    let keeper = view.name(leads);
     let holder = server.holding(lock).owner;
-    let granted = scene.coming(leads, me, &[Kind::Grant.index_after_raft()]);
+    let granted = view.coming(leads, me, &[Kind::Grant.index_after_raft()]);
     let sentence = match holder {
         Some(owner) if owner == (me, turn) => match granted {
             Some(coming) => {
@@ -168,14 +168,14 @@ fn acquiring(scene: &Sight, me: NodeId, client: &Client) -> Vec<Reason> {
             None => format!("{name} was granted the lock on “{lock}”, but does not know it yet."),
         },
         Some((holder, _)) => {
-            let holder = scene.name(holder);
-            format!("{holder} holds the lock on “{lock}”{}.", lease(scene, leads, server, lock))
+            let holder = view.name(holder);
+            format!("{holder} holds the lock on “{lock}”{}.", lease(view, leads, server, lock))
         }
         None => format!("According to {keeper}'s committed log, the lock on “{lock}” is free."),
     };
     let mut because = alloc::vec![Reason::new(sentence, "")];
     if let Some((holder, turn)) = holder.filter(|(holder, _)| *holder != me) {
-        because.extend(gone(scene, holder, turn));
+        because.extend(gone(view, holder, turn));
     }
     let waiting = server.waiting(lock);
     match waiting.iter().position(|&client| client == me) {
@@ -187,30 +187,30 @@ fn acquiring(scene: &Sight, me: NodeId, client: &Client) -> Vec<Reason> {
         }
         Some(0) => because.push(Reason::new(format!("{name} is next in the queue."), "")),
         Some(place) => {
-            let before = scene.list(waiting[..place].iter().copied());
+            let before = view.list(waiting[..place].iter().copied());
             because.push(Reason::new(format!("{name} is behind {before} in the queue."), ""));
         }
         None if holder.is_some_and(|(holder, _)| holder == me) => {}
-        None => because.extend(service(scene, me, client)),
+        None => because.extend(service(view, me, client)),
     }
     because
 }
 
 /// " for another 300 ms, unless it renews its lease".
-fn lease(scene: &Sight, leads: NodeId, server: &Server, lock: &Text) -> String {
+fn lease(view: &View, leads: NodeId, server: &Server, lock: &Text) -> String {
     let Some((until_us, monotonic)) = server.lease_until(lock) else { return String::new() };
-    let (monotonic_us, wall_us) = scene.clocks_us(leads);
+    let (monotonic_us, wall_us) = view.clocks_us(leads);
     let now_us = if monotonic { monotonic_us } else { wall_us };
     let left_ms = until_us.saturating_sub(now_us) / 1_000;
     format!(" for another {left_ms} ms, unless it renews its lease")
 }
 
 /// Whether a holder cannot give its lock back by itself any more.
-fn gone(scene: &Sight, holder: NodeId, turn: Turn) -> Option<Reason> {
-    let name = scene.name(holder);
-    let sentence = match scene.process(holder) {
+fn gone(view: &View, holder: NodeId, turn: Turn) -> Option<Reason> {
+    let name = view.name(holder);
+    let sentence = match view.process(holder) {
         None => format!("{name} is down, so it cannot release the lock."),
-        Some(_) if !scene.runs(holder) => format!("{name} is paused."),
+        Some(_) if !view.runs(holder) => format!("{name} is paused."),
         Some(Node::Client(client)) => {
             let operation = client.operation().map(|id| id.number);
             if operation == Some(turn.operation) {

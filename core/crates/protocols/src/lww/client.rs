@@ -12,7 +12,7 @@ use happens_before_primitives::clocks::Hlc;
 #[derive(Clone, Debug, Hash)]
 pub struct Client {
     pub(super) home: NodeId,
-    patience: RetryPolicy,
+    retry: RetryPolicy,
     open: Option<(RequestId, Command)>,
     tries: u32,
     queue: Vec<(RequestId, Command)>,
@@ -29,7 +29,7 @@ impl Actor<Node> for Client {
         _: Disk<Record>,
         cx: &mut Context<Node>,
     ) -> Result<Self, BootError> {
-        Ok(Client::new(first_server(cx, &config.first_servers, 0), config.patience))
+        Ok(Client::new(first_server(cx, &config.first_servers, 0), config.retry))
     }
 
     fn on_message(&mut self, _: NodeId, message: &Message, cx: &mut Context<Node>) {
@@ -53,10 +53,10 @@ impl Actor<Node> for Client {
 
 impl Client {
     /// Speaks to this replica.
-    pub fn new(home: NodeId, patience: RetryPolicy) -> Client {
+    pub fn new(home: NodeId, retry: RetryPolicy) -> Client {
         Client {
             home,
-            patience,
+            retry,
             open: None,
             tries: 0,
             queue: Vec::new(),
@@ -92,7 +92,7 @@ impl Client {
         };
         self.tries += 1;
         cx.send(self.home, message, WriteId::NONE);
-        cx.set_timer(Timer::Retry, self.patience.retry_us);
+        cx.set_timer(Timer::Retry, self.retry.retry_us);
     }
 
     /// The replica answers.
@@ -121,7 +121,7 @@ impl Client {
     /// No answer in time.
     pub fn on_retry(&mut self, cx: &mut Context<Node>) {
         let Some((open, _)) = &self.open else { return };
-        if self.tries >= self.patience.tries {
+        if self.tries >= self.retry.tries {
             cx.give_up(*open);
             return self.next(cx);
         }

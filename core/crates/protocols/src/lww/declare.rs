@@ -15,7 +15,7 @@ config! {
         pub(super) anti_entropy_us: u64 = duration(
             "anti-entropy", 0, 0..=secs(60), Scale::Heartbeat,
             "How often a replica sends all its keys to a random peer; 0 turns this off."),
-        pub(super) patience: RetryPolicy = client_timeout(ms(150)); client_tries(20),
+        pub(super) retry: RetryPolicy = client_timeout(ms(150)); client_tries(20),
         pub(super) first_servers: FirstServers,
         pub(super) rules: Rules,
     }

@@ -181,8 +181,8 @@ impl Protocol for MultiPaxos {
         picture::label(message)
     }
 
-    fn why_not(scene: &WorldView<MultiPaxos>, question: Question) -> Vec<Reason> {
-        why_not::why_not(scene, question)
+    fn why_not(view: &WorldView<MultiPaxos>, question: Question) -> Vec<Reason> {
+        why_not::why_not(view, question)
     }
 }
 

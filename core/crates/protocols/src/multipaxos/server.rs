@@ -138,7 +138,7 @@ impl Server {
         if config.by_lease && config.rules.is_on(Rule::LeaseOverRestart) {
             server.lease = (cx.now_us() + config.lease_us, Ballot::NONE);
         }
-        server.reset_patience(cx);
+        server.reset_election_timer(cx);
         Ok(server)
     }
 
@@ -211,9 +211,9 @@ impl Server {
         }
     }
 
-    /// A random while without a leader makes it want to be one: with equal patience two
-    /// proposers would outbid each other (§2.4).
-    pub(super) fn reset_patience(&mut self, cx: &mut Context) {
+    /// The timeout is random, because two proposers with equal timeouts would keep outbidding
+    /// each other (§2.4).
+    pub(super) fn reset_election_timer(&mut self, cx: &mut Context) {
         let (low_us, high_us) = self.config.election_us;
         let delay_us = cx.random(low_us, high_us);
         cx.set_timer(Timer::Election, delay_us);

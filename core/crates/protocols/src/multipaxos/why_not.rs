@@ -9,69 +9,69 @@ use crate::world::{Question, Reason, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-type Sight<'a> = WorldView<'a, MultiPaxos>;
+type View<'a> = WorldView<'a, MultiPaxos>;
 
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
+pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     match question {
-        Question::Leader => no_leader(scene),
-        Question::Answer(id) => no_answer(scene, id),
+        Question::Leader => no_leader(view),
+        Question::Answer(id) => no_answer(view, id),
     }
 }
 
-fn server<'a>(scene: &'a Sight, id: NodeId) -> Option<&'a Server> {
-    match scene.process(id) {
+fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
+    match view.process(id) {
         Some(Node::Server(server)) => Some(server),
         _ => None,
     }
 }
 
 /// Servers that can act, and how many each can speak to, itself among them.
-fn running<'a>(scene: &'a Sight) -> impl Iterator<Item = (NodeId, &'a Server, usize)> {
-    let reached = |id: NodeId| scene.servers().filter(|&other| scene.reaches(id, other)).count();
-    let runs = scene.servers().filter(|&id| scene.runs(id));
-    runs.filter_map(move |id| Some((id, server(scene, id)?, reached(id))))
+fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server, usize)> {
+    let reached = |id: NodeId| view.servers().filter(|&other| view.reaches(id, other)).count();
+    let runs = view.servers().filter(|&id| view.runs(id));
+    runs.filter_map(move |id| Some((id, server(view, id)?, reached(id))))
 }
 
 /// Sizes of the quorums of both phases.
-fn quorums(scene: &Sight, server: &Server) -> (usize, usize) {
-    let (phase_1, phase_2) = server.config.quorums(scene.servers().count() as u16);
+fn quorums(view: &View, server: &Server) -> (usize, usize) {
+    let (phase_1, phase_2) = server.config.quorums(view.servers().count() as u16);
     (usize::from(phase_1), usize::from(phase_2))
 }
 
 /// The leader that can have something chosen, of the highest ballot.
-fn leader<'a>(scene: &'a Sight) -> Option<(NodeId, &'a Server)> {
-    let leads = running(scene).filter(|(_, server, reached)| {
-        matches!(server.role, Role::Leader(_)) && *reached >= quorums(scene, server).1
+fn leader<'a>(view: &'a View) -> Option<(NodeId, &'a Server)> {
+    let leads = running(view).filter(|(_, server, reached)| {
+        matches!(server.role, Role::Leader(_)) && *reached >= quorums(view, server).1
     });
     leads.max_by_key(|(_, server, _)| server.promised).map(|(id, server, _)| (id, server))
 }
 
-fn no_leader(scene: &Sight) -> Vec<Reason> {
-    if leader(scene).is_some() {
+fn no_leader(view: &View) -> Vec<Reason> {
+    if leader(view).is_some() {
         return Vec::new();
     }
-    let able: Vec<(NodeId, &Server)> = running(scene)
+    let able: Vec<(NodeId, &Server)> = running(view)
         .filter(|(_, server, reached)| {
-            let (phase_1, phase_2) = quorums(scene, server);
+            let (phase_1, phase_2) = quorums(view, server);
             *reached >= phase_1.max(phase_2)
         })
         .map(|(id, server, _)| (id, server))
         .collect();
     if able.is_empty() {
-        let need = running(scene).next().map_or(0, |(_, server, _)| quorums(scene, server).0);
+        let need = running(view).next().map_or(0, |(_, server, _)| quorums(view, server).0);
         let what = format!("A leader needs promises from {need} servers");
-        return waiting::too_few(scene, &what, "Paxos Made Simple §2.2");
+        return waiting::too_few(view, &what, "Paxos Made Simple §2.2");
     }
     let mut because = Vec::new();
     for &(id, server) in &able {
         if let Role::Preparing(preparing) = &server.role {
-            because.extend(prepares(scene, id, server, preparing));
+            because.extend(prepares(view, id, server, preparing));
         }
     }
     if because.is_empty() {
         let ids = able.iter().map(|(id, _)| *id);
         because = waiting::timers(
-            scene,
+            view,
             ids,
             Timer::Election,
             "No server has started phase 1",
@@ -82,33 +82,33 @@ fn no_leader(scene: &Sight) -> Vec<Reason> {
 }
 
 /// How phase 1 of a ballot stands.
-fn prepares(scene: &Sight, id: NodeId, of: &Server, preparing: &Preparing) -> Vec<Reason> {
-    let (name, ballot) = (scene.name(id), preparing.ballot);
-    let (have, need) = (preparing.said.iter().flatten().count(), quorums(scene, of).0);
+fn prepares(view: &View, id: NodeId, of: &Server, preparing: &Preparing) -> Vec<Reason> {
+    let (name, ballot) = (view.name(id), preparing.ballot);
+    let (have, need) = (preparing.said.iter().flatten().count(), quorums(view, of).0);
     let sentence = format!(
         "{name} asks for promises for ballot {}, and has {have} of the {need} that it needs.",
         ballot.0
     );
     let mut because = alloc::vec![Reason::new(sentence, "Paxos Made Simple §2.2")];
     let silent = |other: &NodeId| preparing.said.get(other.index()).is_some_and(Option::is_none);
-    for other in scene.servers().filter(silent) {
-        let acceptor = scene.name(other);
-        let promised = server(scene, other).map(|server| server.promised);
+    for other in view.servers().filter(silent) {
+        let acceptor = view.name(other);
+        let promised = server(view, other).map(|server| server.promised);
         let (sentence, source) = if other == id {
             (format!("{name}'s own promise is not on its disk yet."), "Paxos Made Simple §2.5")
         } else if let Some(coming) =
-            scene.coming(other, id, &[Kind::Promise.index(), Kind::Nack.index()])
+            view.coming(other, id, &[Kind::Promise.index(), Kind::Nack.index()])
         {
             (format!("{acceptor}'s answer is {coming}."), "")
-        } else if let Some(hindrance) = scene.hindrance(id, other) {
+        } else if let Some(hindrance) = view.hindrance(id, other) {
             because.push(Reason::hindered(&hindrance));
             continue;
-        } else if of.promise_write > scene.durable(id) {
+        } else if of.promise_write > view.durable(id) {
             (
                 format!("{acceptor} will be asked when {name}'s own promise is on its disk."),
                 "Paxos Made Simple §2.5",
             )
-        } else if let Some(coming) = scene.coming(id, other, &[Kind::Prepare.index()]) {
+        } else if let Some(coming) = view.coming(id, other, &[Kind::Prepare.index()]) {
             (format!("The request to {acceptor} is {coming}."), "")
         } else if let Some(higher) = promised.filter(|&promised| promised > ballot) {
             (
@@ -116,8 +116,7 @@ fn prepares(scene: &Sight, id: NodeId, of: &Server, preparing: &Preparing) -> Ve
                 "Paxos Made Simple §2.2",
             )
         } else if promised == Some(ballot) {
-            let waits =
-                server(scene, other).is_some_and(|s| s.promise_write > scene.durable(other));
+            let waits = server(view, other).is_some_and(|s| s.promise_write > view.durable(other));
             if waits {
                 (
                     format!("{acceptor} will reply once its promise is on disk."),
@@ -134,25 +133,25 @@ fn prepares(scene: &Sight, id: NodeId, of: &Server, preparing: &Preparing) -> Ve
     because
 }
 
-fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
-    let client = match scene.process(id.client) {
-        Some(Node::Client(client)) if scene.attends(id) => client,
-        _ => return scene.unanswered(id),
+fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
+    let client = match view.process(id.client) {
+        Some(Node::Client(client)) if view.attends(id) => client,
+        _ => return view.unanswered(id),
     };
-    let Some((leads, of)) = leader(scene) else {
+    let Some((leads, of)) = leader(view) else {
         let sentence = "There is no leader that can get it chosen.".into();
         let mut because = alloc::vec![Reason::new(sentence, "Paxos Made Simple §3")];
-        because.extend(no_leader(scene).into_iter().take(1));
+        because.extend(no_leader(view).into_iter().take(1));
         return because;
     };
     if of.has_executed(id) {
-        return waiting::answer_is_lost(scene, client, id, leads, Kind::Reply.index());
+        return waiting::answer_is_lost(view, client, id, leads, Kind::Reply.index());
     }
     if let Role::Leader(leading) = &of.role
         && let Some((slot, proposal)) =
             leading.open.iter().find(|(_, proposal)| proposal.value.request() == Some(id))
     {
-        return proposed(scene, leads, of, *slot, proposal);
+        return proposed(view, leads, of, *slot, proposal);
     }
     let prefix = of.log.prefix();
     let chosen =
@@ -161,7 +160,7 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
         let sentence = format!(
             "It is chosen in slot {slot}, but commands are executed in order and {}'s log has a \
              gap after slot {prefix}.",
-            scene.name(leads)
+            view.name(leads)
         );
         return alloc::vec![Reason::new(sentence, "Paxos Made Simple §3")];
     }
@@ -172,18 +171,18 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
         reply: Kind::Reply.index(),
         elsewhere: Some(Kind::Redirect.index()),
     };
-    asking.why(scene, client)
+    asking.why(view, client)
 }
 
 /// How phase 2 of a proposal stands.
 fn proposed(
-    scene: &Sight,
+    view: &View,
     leads: NodeId,
     of: &Server,
     slot: u64,
     proposal: &Proposal,
 ) -> Vec<Reason> {
-    let (name, need) = (scene.name(leads), quorums(scene, of).1);
+    let (name, need) = (view.name(leads), quorums(view, of).1);
     let have = proposal.accepted.iter().filter(|accepted| **accepted).count();
     let sentence = format!(
         "{name} has proposed it for slot {slot}, and has {have} of the {need} acceptances that it \
@@ -200,26 +199,26 @@ fn proposed(
         Message::Nack(..) => true,
         _ => false,
     };
-    for other in scene.servers().filter(lacks) {
-        let acceptor = scene.name(other);
-        let has = server(scene, other).and_then(|server| {
+    for other in view.servers().filter(lacks) {
+        let acceptor = view.name(other);
+        let has = server(view, other).and_then(|server| {
             let kept = server.log.get(slot)?;
             let (_, value) = kept.accepted.as_ref()?;
             (*value == proposal.value).then_some(kept.write)
         });
-        let (sentence, source) = if let Some(coming) = scene.coming_if(other, leads, &answers) {
+        let (sentence, source) = if let Some(coming) = view.coming_if(other, leads, &answers) {
             (format!("{acceptor}'s answer is {coming}."), "")
-        } else if let Some(hindrance) = scene.hindrance(leads, other) {
+        } else if let Some(hindrance) = view.hindrance(leads, other) {
             because.push(Reason::hindered(&hindrance));
             continue;
-        } else if has.is_some_and(|write| write > scene.durable(other)) {
+        } else if has.is_some_and(|write| write > view.durable(other)) {
             (
                 format!("{acceptor} has accepted it, but has not synced it to disk yet."),
                 "Paxos Made Simple §2.5",
             )
         } else if has.is_some() {
             (format!("{acceptor} has accepted it, but {name} has not received the reply."), "")
-        } else if let Some(coming) = scene.coming_if(leads, other, &carries) {
+        } else if let Some(coming) = view.coming_if(leads, other, &carries) {
             (format!("It is {coming} to {acceptor}."), "")
         } else {
             (format!("{acceptor} has not accepted it, and it is not on its way."), "")

@@ -119,11 +119,11 @@ impl Protocol for Mutex {
         picture::label(message)
     }
 
-    fn why_not(scene: &WorldView<Mutex>, question: Question) -> Vec<Reason> {
-        why_not::why_not(scene, question)
+    fn why_not(view: &WorldView<Mutex>, question: Question) -> Vec<Reason> {
+        why_not::why_not(view, question)
     }
 
-    fn waits(scene: &WorldView<Mutex>) -> Vec<WhyNot> {
-        why_not::waits(scene)
+    fn waits(view: &WorldView<Mutex>) -> Vec<WhyNot> {
+        why_not::waits(view)
     }
 }

@@ -18,7 +18,7 @@ pub struct Miner {
     /// The latest block that it has rejected.
     pub(super) rejected: Option<BlockId>,
     /// The command that made it a traitor, if it is one.
-    pub(super) manner: Option<Admin>,
+    pub(super) behaviour: Option<Admin>,
     /// Only a traitor has one.
     pub(super) attack: Option<Attack>,
 }
@@ -44,7 +44,7 @@ impl Miner {
             return;
         }
         let miners = u64::from(cx.servers());
-        let mean_us = match self.manner {
+        let mean_us = match self.behaviour {
             None => interval_us * miners / power,
             Some(_) => interval_us * miners * (100 - share) / (share * (miners - 1)),
         };
@@ -56,7 +56,7 @@ impl Miner {
     fn find_block(&mut self, cx: &mut Context<Node>) {
         if self.attack.is_some() {
             self.withhold_block(cx);
-        } else if self.manner == Some(Admin::InvalidBlocks) {
+        } else if self.behaviour == Some(Admin::InvalidBlocks) {
             self.forge_block(cx);
         } else {
             let payments = self.ledger.mempool.iter().take(self.payments_max(cx.id()));
@@ -198,7 +198,7 @@ impl Actor<Node> for Miner {
             ledger: Ledger::default(),
             waiting: Vec::new(),
             rejected: None,
-            manner: None,
+            behaviour: None,
             attack: None,
         };
         for stored in disk {
@@ -208,7 +208,7 @@ impl Actor<Node> for Miner {
                         miner.ledger.switch_to(block.id);
                     }
                 }
-                Stored::Record(Record::Traitor(manner)) => miner.manner = Some(*manner),
+                Stored::Record(Record::Traitor(behaviour)) => miner.behaviour = Some(*behaviour),
                 Stored::Torn | Stored::Corrupt => {}
             }
         }
@@ -237,13 +237,13 @@ impl Actor<Node> for Miner {
     fn on_command(&mut self, command: u8, _: &[u64], cx: &mut Context<Node>) {
         match Admin::at(command) {
             Some(Admin::Mine) => self.find_block(cx),
-            Some(manner) if self.manner != Some(manner) => self.betray(manner, cx),
+            Some(behaviour) if self.behaviour != Some(behaviour) => self.betray(behaviour, cx),
             _ => {}
         }
     }
 
     fn status(&self) -> NodeStatus {
-        if self.manner.is_some() { State::Traitor.status() } else { State::Miner.status() }
+        if self.behaviour.is_some() { State::Traitor.status() } else { State::Miner.status() }
     }
 
     fn inspect(&self) -> Inspection<Timer> {

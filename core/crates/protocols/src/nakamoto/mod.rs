@@ -92,7 +92,7 @@ impl Protocol for Nakamoto {
 
     fn ignores_command(node: &Node, command: u8, _: &[u64]) -> Option<&'static str> {
         let Node::Miner(miner) = node else { return None };
-        (miner.manner.map(Admin::index) == Some(command)).then_some("is already such a traitor")
+        (miner.behaviour.map(Admin::index) == Some(command)).then_some("is already such a traitor")
     }
 
     fn judgement(view: &WorldView<Nakamoto>, check: u8) -> Judgement {

@@ -46,9 +46,9 @@ pub(super) fn diagram(view: &View) -> Diagram {
 
 /// A node has the colour of its chain's last block, so a fork shows as two colours.
 fn look(view: &View, node: NodeId) -> Option<Look> {
-    let Miner { ledger, manner, attack, .. } = miner(view, node)?;
+    let Miner { ledger, behaviour, attack, .. } = miner(view, node)?;
     let tip = format!("block {}", ledger.tip.height);
-    let doing = match (manner, attack) {
+    let doing = match (behaviour, attack) {
         (None, _) => {
             let colour = ledger.tree.ancestry(ledger.tip).next().map_or(0, |block| colour(block));
             return Some(Look::new(node, Chip::held(tip).colour(colour)));

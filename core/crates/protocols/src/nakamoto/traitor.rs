@@ -32,16 +32,16 @@ impl Attack {
 }
 
 impl Miner {
-    pub(super) fn betray(&mut self, manner: Admin, cx: &mut Context<Node>) {
-        cx.write(Record::Traitor(manner));
-        (self.manner, self.attack) = (Some(manner), None);
+    pub(super) fn betray(&mut self, behaviour: Admin, cx: &mut Context<Node>) {
+        cx.write(Record::Traitor(behaviour));
+        (self.behaviour, self.attack) = (Some(behaviour), None);
         self.start_attack(cx);
         self.keep_mining(cx);
     }
 
     /// A secret miner that is not busy attacks the newest payment to a client.
     pub(super) fn start_attack(&mut self, cx: &mut Context<Node>) {
-        let work = match self.manner {
+        let work = match self.behaviour {
             Some(Admin::SecretChain) => FULL_WORK,
             Some(Admin::EasyBlocks) => 1,
             _ => return,

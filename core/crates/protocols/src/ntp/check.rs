@@ -303,7 +303,7 @@ impl Checker<Node> for Invariants {
     }
 
     fn booted(&mut self, node: NodeId, _process: &Node, _records: &Chunked<()>) {
-        // A process that starts anew has no samples and does no tasks.
+        // A process that restarts has no samples and does no tasks.
         self.tasks.retain(|(known, ..), _| *known != node);
         for (_, pair) in self.pairs.iter_mut().filter(|((host, _), _)| *host == node) {
             pair.taken.clear();

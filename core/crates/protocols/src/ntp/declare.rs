@@ -39,7 +39,7 @@ config! {
             "How long a source takes to reply to a poll."),
         pub(super) task_us: u64 = duration("task", ms(50), 0..=secs(3_600), Scale::MaxLatencies(2),
             "How long a task takes if the request gives no length."),
-        pub(super) patience: RetryPolicy =
+        pub(super) retry: RetryPolicy =
             client_timeout(secs(1)).at_most(secs(3_600)); client_tries(3),
         pub(super) first_servers: FirstServers,
     }

@@ -62,7 +62,7 @@ pub struct Correction {
     pub step: bool,
 }
 
-/// See the file's head. In memory only: a node that starts anew asks anew.
+/// A host's state. It is kept in memory only, so a node that restarts takes new samples.
 #[derive(Clone, Debug)]
 pub struct Host {
     config: Rc<Config>,

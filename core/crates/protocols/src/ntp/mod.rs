@@ -77,7 +77,7 @@ impl Actor<Node> for Client<Node> {
     const ROLE: Role = Role::Client;
 
     fn boot(config: &Rc<Config>, _: Disk<()>, cx: &mut Context<Node>) -> Result<Self, BootError> {
-        Ok(Client::sticky(first_server(cx, &config.first_servers, 0), config.patience))
+        Ok(Client::sticky(first_server(cx, &config.first_servers, 0), config.retry))
     }
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
@@ -153,7 +153,7 @@ impl Protocol for NetworkTime {
         picture::observe(view, id, events, history);
     }
 
-    fn waits(scene: &WorldView<NetworkTime>) -> Vec<WhyNot> {
-        why_not::waits(scene)
+    fn waits(view: &WorldView<NetworkTime>) -> Vec<WhyNot> {
+        why_not::waits(view)
     }
 }

@@ -12,14 +12,14 @@ use alloc::vec::Vec;
 const QUESTIONS_MAX: usize = 5;
 
 /// Of each host that no majority of its sources tells the time.
-pub(super) fn waits(scene: &WorldView<NetworkTime>) -> Vec<WhyNot> {
+pub(super) fn waits(view: &WorldView<NetworkTime>) -> Vec<WhyNot> {
     let of = |me: NodeId| {
-        let Some(Node::Server(server)) = scene.process(me) else { return None };
+        let Some(Node::Server(server)) = view.process(me) else { return None };
         let Duty::Host(host) = &server.duty else { return None };
         if host.target_us.is_some() {
             return None;
         }
-        let name = scene.name(me);
+        let name = view.name(me);
         let question = format!("Why is {name}'s clock not synchronized?");
         let silent: Vec<NodeId> = host
             .associations
@@ -46,10 +46,10 @@ pub(super) fn waits(scene: &WorldView<NetworkTime>) -> Vec<WhyNot> {
             answer: &|message| matches!(message, Message::Stamps { .. }),
             word: "answer",
         };
-        because.extend(scene.silences(&silent, &exchange));
-        let due = scene.due_in(me, Timer::Poll);
+        because.extend(view.silences(&silent, &exchange));
+        let due = view.due_in(me, Timer::Poll);
         because.push(Reason::new(format!("{name} polls all of them again {due}."), ""));
         Some(WhyNot { question, because })
     };
-    scene.servers().filter(|&id| scene.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
+    view.servers().filter(|&id| view.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
 }

@@ -2,7 +2,7 @@
 
 use super::message::Kind;
 use super::{Rule, Rules};
-use crate::common::parts::traitor::Manner;
+use crate::common::parts::traitor::Behaviour;
 use crate::kit::Field::{Node, Term, To};
 use crate::kit::*;
 
@@ -67,7 +67,7 @@ events! {
 
 commands! {
     pub enum Admin {
-        Lies = Manner::Lies.command(
+        Lies = Behaviour::Lies.command(
             "Until it restarts, the server alters the value of every proposal that it makes. Paxos \
              does not tolerate this."),
     }

@@ -116,7 +116,7 @@ impl Protocol for Paxos {
         explain::explain(violation, trace, names)
     }
 
-    fn why_not(scene: &WorldView<Paxos>, question: Question) -> Vec<Reason> {
-        why_not::why_not(scene, question)
+    fn why_not(view: &WorldView<Paxos>, question: Question) -> Vec<Reason> {
+        why_not::why_not(view, question)
     }
 }

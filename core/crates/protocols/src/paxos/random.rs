@@ -15,12 +15,12 @@ pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
     ..RandomRuns::DEFAULT
 };
 
-/// Back-offs from none at all to a few rounds; patience that mostly suffices for a round.
+/// Back-offs from none at all to a few rounds; a timeout that mostly suffices for a round.
 fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     let mut rng = Rng::new(seed, Purpose::Generate, 20);
     let round_us = 4 * pace.latency.high + 4 * pace.disk.high;
     let (low, high) = *rng.pick(&[(0, 0), (0, 50), (0, 100), (0, 300), (50, 150), (100, 600)]);
     kinds.push(set("back-off", Range { low: round_us * low / 100, high: round_us * high / 100 }));
-    let patience_us = (round_us * rng.between(60, 300) / 100).max(1_000);
-    kinds.push(set("round-timeout", exactly(patience_us)));
+    let timeout_us = (round_us * rng.between(60, 300) / 100).max(1_000);
+    kinds.push(set("round-timeout", exactly(timeout_us)));
 }

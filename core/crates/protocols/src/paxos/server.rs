@@ -133,7 +133,7 @@ impl Server {
         }
     }
 
-    /// A proposer's patience or back-off is over.
+    /// A proposer's round has timed out, or its back-off is over.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         if timer == Timer::Round && !self.waiting.is_empty() {
             self.prepare(cx);

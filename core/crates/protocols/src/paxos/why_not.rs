@@ -10,41 +10,41 @@ use crate::world::{Exchange, Question, Reason, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-type Sight<'a> = WorldView<'a, Paxos>;
+type View<'a> = WorldView<'a, Paxos>;
 
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
+pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     match question {
         // Every server may propose: nobody is missed while none does.
         Question::Leader => Vec::new(),
-        Question::Answer(id) => no_answer(scene, id),
+        Question::Answer(id) => no_answer(view, id),
     }
 }
 
 /// Servers that can act.
-fn running<'a>(scene: &'a Sight) -> impl Iterator<Item = (NodeId, &'a Server)> {
-    scene.servers().filter(|&id| scene.runs(id)).filter_map(|id| match scene.process(id) {
+fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
+    view.servers().filter(|&id| view.runs(id)).filter_map(|id| match view.process(id) {
         Some(Node::Server(server)) => Some((id, server)),
         _ => None,
     })
 }
 
-fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
-    let client = match scene.process(id.client) {
-        Some(Node::Client(client)) if scene.attends(id) => client,
-        _ => return scene.unanswered(id),
+fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
+    let client = match view.process(id.client) {
+        Some(Node::Client(client)) if view.attends(id) => client,
+        _ => return view.unanswered(id),
     };
-    let proposers: Vec<(NodeId, &Server)> = running(scene)
+    let proposers: Vec<(NodeId, &Server)> = running(view)
         .filter(|(_, server)| server.waiting.iter().any(|value| value.request == id))
         .collect();
     // The one that it asked last, or else one that it asked before.
     let asked = proposers.iter().find(|(server, _)| *server == client.target());
     if let Some(&(proposer, server)) = asked.or(proposers.first()) {
-        return proposes(scene, proposer, server, id);
+        return proposes(view, proposer, server, id);
     }
     let target = client.target();
-    let knows = |server: &NodeId| matches!(scene.process(*server), Some(Node::Server(s)) if s.chosen.is_some());
-    if knows(&target) && scene.whereabouts(id.client, target, &|m| asks(m, id)).is_none() {
-        return waiting::answer_is_lost(scene, client, id, target, Kind::Reply.index());
+    let knows = |server: &NodeId| matches!(view.process(*server), Some(Node::Server(s)) if s.chosen.is_some());
+    if knows(&target) && view.whereabouts(id.client, target, &|m| asks(m, id)).is_none() {
+        return waiting::answer_is_lost(view, client, id, target, Kind::Reply.index());
     }
     Asking {
         id,
@@ -53,7 +53,7 @@ fn no_answer(scene: &Sight, id: RequestId) -> Vec<Reason> {
         reply: Kind::Reply.index(),
         elsewhere: None,
     }
-    .why(scene, client)
+    .why(view, client)
 }
 
 fn asks(message: &Message, id: RequestId) -> bool {
@@ -61,11 +61,11 @@ fn asks(message: &Message, id: RequestId) -> bool {
 }
 
 /// How far a proposer is with a client's value.
-fn proposes(scene: &Sight, me: NodeId, of: &Server, id: RequestId) -> Vec<Reason> {
-    let name = scene.name(me);
+fn proposes(view: &View, me: NodeId, of: &Server, id: RequestId) -> Vec<Reason> {
+    let name = view.name(me);
     let (ballot, mut because) = match &of.attempt {
         Attempt::None => {
-            let (tried, due) = (of.tried, scene.due_in(me, Timer::Round));
+            let (tried, due) = (of.tried, view.due_in(me, Timer::Round));
             let sentence = format!(
                 "{name} abandoned ballot {} after hearing of ballot {}, and will try a higher one \
                  {due}.",
@@ -75,11 +75,11 @@ fn proposes(scene: &Sight, me: NodeId, of: &Server, id: RequestId) -> Vec<Reason
         }
         Attempt::Preparing(ballot, said, count) => {
             let what = format!("{name} asks for promises for ballot {}", ballot.0);
-            let silent: Vec<NodeId> = scene
+            let silent: Vec<NodeId> = view
                 .servers()
                 .filter(|server| said.get(server.index()).is_some_and(Option::is_none))
                 .collect();
-            (*ballot, phase(scene, (me, of), *ballot, &what, *count, &silent))
+            (*ballot, phase(view, (me, of), *ballot, &what, *count, &silent))
         }
         Attempt::Proposing(ballot, value) => {
             let what = format!(
@@ -90,9 +90,9 @@ fn proposes(scene: &Sight, me: NodeId, of: &Server, id: RequestId) -> Vec<Reason
             let accepted = |server: &NodeId| {
                 vote.is_some_and(|vote| vote.from.get(server.index()) == Some(&true))
             };
-            let silent: Vec<NodeId> = scene.servers().filter(|server| !accepted(server)).collect();
+            let silent: Vec<NodeId> = view.servers().filter(|server| !accepted(server)).collect();
             let count = vote.map_or(0, |vote| vote.count);
-            let mut because = phase(scene, (me, of), *ballot, &what, count, &silent);
+            let mut because = phase(view, (me, of), *ballot, &what, count, &silent);
             if value.request != id {
                 let sentence = format!(
                     "An acceptor had already accepted “{}”, so {name} must propose that value.",
@@ -103,13 +103,13 @@ fn proposes(scene: &Sight, me: NodeId, of: &Server, id: RequestId) -> Vec<Reason
             (*ballot, because)
         }
     };
-    because.extend(outbid(scene, ballot));
+    because.extend(outbid(view, ballot));
     because
 }
 
 /// How a phase of a ballot stands.
 fn phase(
-    scene: &Sight,
+    view: &View,
     (me, of): (NodeId, &Server),
     ballot: Ballot,
     what: &str,
@@ -133,7 +133,7 @@ fn phase(
         },
         word: "answer",
     };
-    let need = usize::from(of.config.quorum(scene.servers().count() as u16));
+    let need = usize::from(of.config.quorum(view.servers().count() as u16));
     // Its own answer is certain, and only late.
     let own = usize::from(others.len() < silent.len());
     let asked = Asked {
@@ -143,22 +143,22 @@ fn phase(
         silent: &others,
         source: "Paxos Made Simple §2.2",
     };
-    let mut because = asked.why(scene, &exchange, own);
+    let mut because = asked.why(view, &exchange, own);
     if own > 0 {
         let sentence =
-            format!("{}'s own answer will count once its disk has synced.", scene.name(me));
+            format!("{}'s own answer will count once its disk has synced.", view.name(me));
         because.push(Reason::new(sentence, "Paxos Made Simple §2.5"));
     }
     because
 }
 
 /// Acceptors that have promised a higher ballot take no part in this one.
-fn outbid(scene: &Sight, ballot: Ballot) -> Option<Reason> {
-    let higher = running(scene).filter(|(_, server)| server.promised > ballot);
+fn outbid(view: &View, ballot: Ballot) -> Option<Reason> {
+    let higher = running(view).filter(|(_, server)| server.promised > ballot);
     let (others, promised): (Vec<NodeId>, Vec<Ballot>) =
         higher.map(|(id, server)| (id, server.promised)).unzip();
     let highest = promised.iter().max()?;
-    let who = scene.list(others);
+    let who = view.list(others);
     let sentence =
         format!("Meanwhile, {who} promised a higher ballot. The highest is {}.", highest.0);
     Some(Reason::new(sentence, "Paxos Made Simple §2.2"))

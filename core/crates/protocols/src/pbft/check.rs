@@ -158,7 +158,7 @@ impl Checker<Node> for Invariants {
         found: &mut Vec<Violation>,
     ) {
         let Node::Replica(replica) = process else { return };
-        if replica.log.manner.is_some() && !self.traitors.contains(&node) {
+        if replica.log.behaviour.is_some() && !self.traitors.contains(&node) {
             self.traitors.push(node);
         }
         let (is_loyal, view) = (!self.traitors.contains(&node), replica.log.view);

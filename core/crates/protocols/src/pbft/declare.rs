@@ -1,7 +1,7 @@
 //! What PBFT declares: parameters, quorums, bugs, states, events, commands, checks and promises.
 
 use super::message::Kind;
-use crate::common::parts::traitor::Manner;
+use crate::common::parts::traitor::Behaviour;
 use crate::kit::Field::{From, Index, Node, Term, To};
 use crate::kit::Synchrony::Asynchronous;
 use crate::kit::*;
@@ -161,25 +161,25 @@ events! {
 
 commands! {
     pub enum Admin {
-        Silent = Manner::Silent.command("The replica sends nothing."),
-        Lies = Manner::Lies.command(
+        Silent = Behaviour::Silent.command("The replica sends nothing."),
+        Lies = Behaviour::Lies.command(
             "The replica alters requests, replies and checkpoints, and hides prepared requests in \
              a view change."),
-        Equivocates = Manner::Equivocates.command(
+        Equivocates = Behaviour::Equivocates.command(
             "The replica votes for whatever each peer votes for. As primary, it proposes a \
              different request to n2, n4 and so on."),
-        Replays = Manner::Replays.command(
+        Replays = Behaviour::Replays.command(
             "The replica follows the protocol, but also resends old messages, its own and others'."),
     }
 }
 
 impl Admin {
-    pub(super) fn manner(self) -> Manner {
+    pub(super) fn behaviour(self) -> Behaviour {
         match self {
-            Admin::Silent => Manner::Silent,
-            Admin::Lies => Manner::Lies,
-            Admin::Equivocates => Manner::Equivocates,
-            Admin::Replays => Manner::Replays,
+            Admin::Silent => Behaviour::Silent,
+            Admin::Lies => Behaviour::Lies,
+            Admin::Equivocates => Behaviour::Equivocates,
+            Admin::Replays => Behaviour::Replays,
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use super::certificate::{NewView, Prepared, Proof};
 use super::message::PrePrepare;
-use crate::common::parts::traitor::Manner;
+use crate::common::parts::traitor::Behaviour;
 use crate::kit::*;
 use crate::machine::{Answer, KeyValue};
 
@@ -48,7 +48,7 @@ impl Slot {
 #[derive(Clone, Debug, Hash)]
 pub enum Record {
     /// The replica is a traitor from now on.
-    Traitor(Manner),
+    Traitor(Behaviour),
     /// It has sent or accepted a pre-prepare.
     Accepted(PrePrepare),
     /// It has prepared a request.
@@ -66,7 +66,7 @@ pub enum Record {
 /// A replica's durable state.
 #[derive(Clone, Debug, Hash)]
 pub struct Log {
-    pub(super) manner: Option<Manner>,
+    pub(super) behaviour: Option<Behaviour>,
     /// The view that it is in, or that it is changing to. It never decreases.
     pub(super) view: u64,
     /// It has entered `view`.
@@ -84,7 +84,7 @@ pub struct Log {
 impl Log {
     pub(super) fn new() -> Log {
         Log {
-            manner: None,
+            behaviour: None,
             view: 1,
             is_active: true,
             new_view: None,
@@ -136,7 +136,7 @@ impl Log {
 
     pub(super) fn apply(&mut self, record: &Record) {
         match record {
-            Record::Traitor(manner) => self.manner = Some(*manner),
+            Record::Traitor(behaviour) => self.behaviour = Some(*behaviour),
             Record::Accepted(pre_prepare) => self.accept(pre_prepare),
             Record::Prepared(prepared) => {
                 if let Some(slot) = self.slot_mut(prepared.pre_prepare.sequence) {

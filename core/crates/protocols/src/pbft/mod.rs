@@ -96,7 +96,7 @@ impl Protocol for Pbft {
 
     fn ignores_command(node: &Node, command: u8, _: &[u64]) -> Option<&'static str> {
         let Node::Replica(replica) = node else { return None };
-        (replica.log.manner == Some(Admin::at(command)?.manner()))
+        (replica.log.behaviour == Some(Admin::at(command)?.behaviour()))
             .then_some("is already that kind of traitor")
     }
 

@@ -88,8 +88,8 @@ fn look(view: &View, id: NodeId) -> Option<Look> {
     };
     let (number, role) = (replica.log.view, replica.role());
     let value = format!("v{number}");
-    if let Some(manner) = replica.log.manner {
-        let note = if role == State::Primary { "primary" } else { manner.word() };
+    if let Some(behaviour) = replica.log.behaviour {
+        let note = if role == State::Primary { "primary" } else { behaviour.word() };
         return Some(traitor::look(id, &value, note));
     }
     let look = |fill| Look::new(id, Chip::new(fill, &value).colour(number));

@@ -107,7 +107,7 @@ impl<M: Replicated> Known<M> {
     /// Brings `disk` to these records: more of them than it covers, or the first of those.
     fn follow(&mut self, records: &Chunked<Record<M>>, committed: &Committed<M>) {
         if records.len() < self.settled {
-            // What a lost record had removed is back: read all anew.
+            // What a lost record had removed is back: read everything again.
             (self.disk, self.records, self.settled) = (Chunked::default(), 0, 0);
         } else if records.len() < self.records {
             let kept = self.disk.partition_point(|(_, write)| *write <= records.len() as u64);

@@ -1,7 +1,7 @@
 //! What Raft declares: parameters, states, messages, events, commands, checks and promises.
 
 use super::{ReadMode, Rule, Rules};
-use crate::common::parts::traitor::Manner;
+use crate::common::parts::traitor::Behaviour;
 use crate::kit::Field::{From, Index, Node, Term, To};
 use crate::kit::Synchrony::{Asynchronous, Synchronous};
 use crate::kit::*;
@@ -190,7 +190,7 @@ commands! {
             "The leader sends that server the log, but gives it no vote (dissertation §4.2.1)."),
         Members = command("members", &[CommandArgument::Nodes], "",
             "The leader switches to these voters by joint consensus (dissertation §4.3)."),
-        Lies = Manner::Lies.command(
+        Lies = Behaviour::Lies.command(
             "Until it restarts, the server alters the values that clients write if it leads, and \
              otherwise makes up answers. Raft does not tolerate this."),
     }

@@ -304,7 +304,7 @@ impl Protocol for Raft {
         explain::explain(violation, trace, names)
     }
 
-    fn why_not(scene: &WorldView<Raft>, question: Question) -> Vec<Reason> {
-        why_not::why_not(scene, question)
+    fn why_not(view: &WorldView<Raft>, question: Question) -> Vec<Reason> {
+        why_not::why_not(view, question)
     }
 }

@@ -173,7 +173,7 @@ impl Protocol for Redlock {
         explain::explain(violation, trace, names).unwrap_or_default()
     }
 
-    fn why_not(scene: &WorldView<Redlock>, question: Question) -> Vec<Reason> {
-        why_not::why_not(scene, question)
+    fn why_not(view: &WorldView<Redlock>, question: Question) -> Vec<Reason> {
+        why_not::why_not(view, question)
     }
 }

@@ -12,22 +12,22 @@ use alloc::vec::Vec;
 
 const SOURCE: &str = "Distributed Locks with Redis";
 
-pub(super) fn why_not(scene: &WorldView<Redlock>, question: Question) -> Vec<Reason> {
+pub(super) fn why_not(view: &WorldView<Redlock>, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
-    let client = match scene.process(id.client) {
-        Some(Node::Client(client)) if scene.attends(id) => client,
-        _ => return scene.unanswered(id),
+    let client = match view.process(id.client) {
+        Some(Node::Client(client)) if view.attends(id) => client,
+        _ => return view.unanswered(id),
     };
-    let (me, name) = (id.client, scene.name(id.client));
-    let Some(phase) = client.phase() else { return scene.unanswered(id) };
+    let (me, name) = (id.client, view.name(id.client));
+    let Some(phase) = client.phase() else { return view.unanswered(id) };
     let sentence = match phase {
-        Phase::Locking => return locking(scene, me, client),
+        Phase::Locking => return locking(view, me, client),
         Phase::Resting => {
-            let due = scene.due_in(me, Timer::Retry);
+            let due = view.due_in(me, Timer::Retry);
             format!("{name} has to start over, and will ask for the lock again {due}.")
         }
         Phase::Working => {
-            let due = scene.due_in(me, Timer::Work);
+            let due = view.due_in(me, Timer::Work);
             format!("{name} is still editing, and will be ready to write {due}.")
         }
         Phase::Fetching | Phase::Reading => {
@@ -43,17 +43,17 @@ pub(super) fn why_not(scene: &WorldView<Redlock>, question: Question) -> Vec<Rea
             answer: &|message| matches!(message, Message::Stored(_)),
             word: "reply",
         };
-        because.extend(scene.silences(&scene.services().collect::<Vec<_>>(), &exchange));
+        because.extend(view.silences(&view.services().collect::<Vec<_>>(), &exchange));
     }
     because
 }
 
 /// Which instances have not given it the lock.
-fn locking(scene: &WorldView<Redlock>, me: NodeId, client: &super::Client) -> Vec<Reason> {
+fn locking(view: &WorldView<Redlock>, me: NodeId, client: &super::Client) -> Vec<Reason> {
     let Some((lock, mine, said, need)) = client.asks_for() else { return Vec::new() };
     let with = |wanted: Option<bool>| {
         let is = |server: &NodeId| said.get(server.index()) == Some(&wanted);
-        scene.servers().filter(is).collect::<Vec<NodeId>>()
+        view.servers().filter(is).collect::<Vec<NodeId>>()
     };
     let of_this = |known: &Mine| *known == mine;
     let exchange = Exchange {
@@ -62,23 +62,23 @@ fn locking(scene: &WorldView<Redlock>, me: NodeId, client: &super::Client) -> Ve
         answer: &|message| matches!(message, Message::Yes(known) | Message::No(known) if of_this(known)),
         word: "reply",
     };
-    let what = format!("{} asks the instances for the lock on “{lock}”", scene.name(me));
+    let what = format!("{} asks the instances for the lock on “{lock}”", view.name(me));
     let (have, silent) = (with(Some(true)).len(), with(None));
     let asked = Asked { what: &what, have, need, silent: &silent, source: SOURCE };
     let refusals = with(Some(false));
-    let mut because = asked.why(scene, &exchange, refusals.len());
+    let mut because = asked.why(view, &exchange, refusals.len());
     for refuses in refusals {
-        let name = scene.name(refuses);
-        let held = match scene.process(refuses) {
+        let name = view.name(refuses);
+        let held = match view.process(refuses) {
             Some(Node::Instance(instance)) => instance.held(&lock),
             _ => None,
         };
-        let clocks = scene.clocks_us(refuses);
+        let clocks = view.clocks_us(refuses);
         let sentence = match held {
             Some((holder, until_us, monotonic)) if holder != me => {
                 let now_us = if monotonic { clocks.0 } else { clocks.1 };
                 let left_ms = until_us.saturating_sub(now_us) / 1_000;
-                let holder = scene.name(holder);
+                let holder = view.name(holder);
                 format!(
                     "{name} refused because it has {holder}'s key, which expires in {left_ms} ms."
                 )

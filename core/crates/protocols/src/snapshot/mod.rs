@@ -179,7 +179,7 @@ impl Protocol for Snapshot {
         packet.message().map_or(Some(Chip::outlined("Rollback")), picture::label)
     }
 
-    fn waits(scene: &WorldView<Snapshot>) -> Vec<WhyNot> {
-        why_not::waits(scene)
+    fn waits(view: &WorldView<Snapshot>) -> Vec<WhyNot> {
+        why_not::waits(view)
     }
 }

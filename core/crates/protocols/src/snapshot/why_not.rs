@@ -11,24 +11,24 @@ use alloc::vec::Vec;
 const QUESTIONS_MAX: usize = 5;
 
 /// Of each branch that records: why its part of the oldest snapshot is not complete.
-pub(super) fn waits(scene: &WorldView<Snapshot>) -> Vec<WhyNot> {
+pub(super) fn waits(view: &WorldView<Snapshot>) -> Vec<WhyNot> {
     let of = |me: NodeId| {
-        let Some(Node::Branch(branch)) = scene.process(me) else { return None };
+        let Some(Node::Branch(branch)) = view.process(me) else { return None };
         if branch.recovery.is_stopped() {
-            let silent = scene.servers().filter(|it| branch.recovery.offers[it.index()].is_none());
-            let (name, silent) = (scene.name(me), scene.list(silent));
+            let silent = view.servers().filter(|it| branch.recovery.offers[it.index()].is_none());
+            let (name, silent) = (view.name(me), view.list(silent));
             let question = format!("Why has {name} not completed its rollback?");
             let sentence = format!("{name} still needs the list of checkpoints from {silent}.");
             return Some(WhyNot { question, because: alloc::vec![Reason::new(sentence, "")] });
         }
         let recording = branch.open.first()?;
-        let (name, snapshot) = (scene.name(me), recording.snapshot);
+        let (name, snapshot) = (view.name(me), recording.snapshot);
         let question = format!("Why is {name}'s part of snapshot {snapshot} not complete?");
         let open = |node: &NodeId| recording.channels.get(node.index()).is_some_and(|c| c.open);
-        let silent: Vec<NodeId> = scene.servers().filter(open).collect();
+        let silent: Vec<NodeId> = view.servers().filter(open).collect();
         let sentence = format!(
             "{name} has recorded its own state, and still needs a marker from {}.",
-            scene.list(silent.iter().copied())
+            view.list(silent.iter().copied())
         );
         let mut because = alloc::vec![Reason::new(sentence, "Chandy and Lamport 1985, §3.2")];
         // Who has not recorded itself sends no marker before it has had one.
@@ -38,10 +38,10 @@ pub(super) fn waits(scene: &WorldView<Snapshot>) -> Vec<WhyNot> {
             answer: &|message| is_marker(message, snapshot),
             word: "marker",
         };
-        because.extend(scene.silences(&silent, &exchange));
+        because.extend(view.silences(&silent, &exchange));
         Some(WhyNot { question, because })
     };
-    scene.servers().filter_map(of).take(QUESTIONS_MAX).collect()
+    view.servers().filter_map(of).take(QUESTIONS_MAX).collect()
 }
 
 fn is_marker(packet: &Packet, snapshot: u64) -> bool {

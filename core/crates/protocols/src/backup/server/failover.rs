@@ -1,4 +1,4 @@
-//! How a primary is replaced: patience runs out, the server asks the others what they have,
+//! How a primary is replaced: a timeout expires, the server asks the others what they have,
 //! and after a while the highest log among those who answered takes over. Nobody promises
 //! anything by answering: it is a question, not a vote.
 
@@ -9,9 +9,9 @@ use crate::backup::{Rule, Timer};
 use crate::kit::*;
 
 impl Server {
-    /// A silent primary is taken for dead after a time drawn anew each time. This is the
+    /// A silent primary is taken for dead after a timeout that is drawn each time. This is the
     /// failure detector: it cannot tell a dead primary from a slow or a distant one.
-    pub(super) fn reset_patience(&mut self, cx: &mut Context) {
+    pub(super) fn reset_failover_timer(&mut self, cx: &mut Context) {
         let (low_us, high_us) = self.config.patience_us;
         let delay_us = cx.random(low_us, high_us);
         cx.set_timer(Timer::Patience, delay_us);

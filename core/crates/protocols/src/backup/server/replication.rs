@@ -19,12 +19,12 @@ impl Server {
     pub(super) fn send_heartbeats(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Heartbeat, self.config.heartbeat_us);
         self.exclude_the_silent(cx);
-        let (now_us, patience_us) = (cx.now_us(), 2 * self.config.heartbeat_us);
+        let (now_us, resend_us) = (cx.now_us(), 2 * self.config.heartbeat_us);
         for peer in cx.peers() {
             let Role::Primary(all) = &mut self.role else { return };
             let progress = &mut all[peer.index()];
             let waits = progress.next > progress.matched + 1;
-            if waits && !progress.probing && now_us - progress.sent_us >= patience_us {
+            if waits && !progress.probing && now_us - progress.sent_us >= resend_us {
                 // Entries or their acknowledgement are lost: once more.
                 progress.next = progress.matched + 1;
             }
@@ -40,14 +40,14 @@ impl Server {
     /// A backup that has not answered for as long as a backup waits for a primary is taken for
     /// dead: nothing waits for it any more. If it is not dead, that is the end of the promise.
     fn exclude_the_silent(&mut self, cx: &mut Context) {
-        let (now_us, patience_us) = (cx.now_us(), self.config.patience_us.1);
+        let (now_us, timeout_us) = (cx.now_us(), self.config.patience_us.1);
         if !self.config.exclude {
             return;
         }
         for peer in cx.peers() {
             let Role::Primary(all) = &mut self.role else { return };
             let progress = &mut all[peer.index()];
-            if progress.counted && now_us - progress.heard_us > patience_us {
+            if progress.counted && now_us - progress.heard_us > timeout_us {
                 progress.counted = false;
                 cx.event(Event::Exclude)
                     .peer(peer)
@@ -247,7 +247,7 @@ impl Server {
             return; // two primaries, and without epochs nothing says which of them is one
         }
         self.become_backup(Some(from), cx);
-        self.reset_patience(cx);
+        self.reset_failover_timer(cx);
         self.in_sync |= append.in_sync;
         let outcome = match self.conflict_before(append) {
             Some(refused) => {

@@ -21,9 +21,9 @@ fn relay(off_us: [i64; 3]) -> happens_before::run::Run {
 
 #[test]
 fn within_the_bound_every_order_is_right() {
-    let mut dice = Rng::new(1, Purpose::Generate, 900);
+    let mut rng = Rng::new(1, Purpose::Generate, 900);
     for _ in 0..200 {
-        let mut off = || *dice.pick(&[-4_000, -3_999, -1_000, 0, 1, 2_500, 4_000]);
+        let mut off = || *rng.pick(&[-4_000, -3_999, -1_000, 0, 1, 2_500, 4_000]);
         let off_us = [off(), off(), off()];
         let run = relay(off_us);
         assert!(violated(&run).is_empty(), "{off_us:?}: {:?}", run.violations());

@@ -10,56 +10,56 @@ use alloc::vec::Vec;
 
 /// No server speaks with as many as it needs: the largest group, and what keeps the others out.
 /// `what` says what is needed: "A leader needs promises of 3 servers".
-pub fn too_few<P: Protocol>(scene: &WorldView<P>, what: &str, source: &'static str) -> Vec<Reason> {
-    let group = |id: NodeId| scene.servers().filter(move |&other| scene.reaches(id, other));
-    let runs = scene.servers().filter(|&id| scene.runs(id));
+pub fn too_few<P: Protocol>(view: &WorldView<P>, what: &str, source: &'static str) -> Vec<Reason> {
+    let group = |id: NodeId| view.servers().filter(move |&other| view.reaches(id, other));
+    let runs = view.servers().filter(|&id| view.runs(id));
     // Of groups of one size that of the first server.
     let Some(id) = runs.max_by_key(|&id| (group(id).count(), core::cmp::Reverse(id))) else {
         return alloc::vec![Reason::new("No server is running.".into(), "")];
     };
-    let reached = scene.list(group(id));
+    let reached = view.list(group(id));
     let group = "the largest group of running servers that can reach each other";
     let sentence = format!("{what}, but {group} is {reached}.");
     let mut because = alloc::vec![Reason::new(sentence, source)];
-    let hindered = scene.servers().filter_map(|other| scene.hindrance(id, other));
+    let hindered = view.servers().filter_map(|other| view.hindrance(id, other));
     because.extend(hindered.map(|hindrance| Reason::hindered(&hindrance)));
     because
 }
 
 /// Nobody has begun to lead: whose timer runs out next.
 pub fn timers<P: Protocol>(
-    scene: &WorldView<P>,
+    view: &WorldView<P>,
     servers: impl Iterator<Item = NodeId>,
     timer: <P::Process as crate::process::Process>::Timer,
     what: &str,
     source: &'static str,
 ) -> Vec<Reason> {
-    let due = servers.filter_map(|id| Some((scene.due_us(id, timer)?, id)));
+    let due = servers.filter_map(|id| Some((view.due_us(id, timer)?, id)));
     let Some((_, id)) = due.min_by_key(|(due_us, id)| (*due_us, id.0)) else {
         return alloc::vec![Reason::new(
             format!("{what}, and no server has a timer running for it."),
             source
         )];
     };
-    let (name, due) = (scene.name(id), scene.due_in(id, timer));
+    let (name, due) = (view.name(id), view.due_in(id, timer));
     let sentence = format!("{what}: {name} will time out first, {due}.");
     alloc::vec![Reason::new(sentence, source)]
 }
 
 /// It is done, and the client has not heard of it.
 pub fn answer_is_lost<P: Protocol<Process: Served>>(
-    scene: &WorldView<P>,
+    view: &WorldView<P>,
     client: &Client<P::Process>,
     id: RequestId,
     done_by: NodeId,
     reply: u8,
 ) -> Vec<Reason> {
-    let (name, server) = (scene.name(id.client), scene.name(done_by));
-    let answers = |s| Some((scene.name(s), scene.coming_about(id, s, id.client, &[reply])?));
-    let sentence = match scene.servers().find_map(answers) {
+    let (name, server) = (view.name(id.client), view.name(done_by));
+    let answers = |s| Some((view.name(s), view.coming_about(id, s, id.client, &[reply])?));
+    let sentence = match view.servers().find_map(answers) {
         Some((from, coming)) => format!("The operation is done, and {from}'s answer is {coming}."),
         None => {
-            let asks = again(scene, client, id);
+            let asks = again(view, client, id);
             format!(
                 "{server} has completed the operation, but its answer did not reach {name}; \
                  {asks}."
@@ -71,14 +71,14 @@ pub fn answer_is_lost<P: Protocol<Process: Served>>(
 
 /// "c1 asks n2 again in 40 ms"
 fn again<P: Protocol<Process: Served>>(
-    scene: &WorldView<P>,
+    view: &WorldView<P>,
     client: &Client<P::Process>,
     id: RequestId,
 ) -> String {
-    let due = scene.due_in(id.client, <P::Process as Served>::RETRY);
+    let due = view.due_in(id.client, <P::Process as Served>::RETRY);
     let whom =
-        if client.is_sticky() { scene.name(client.target()) } else { "the next server".into() };
-    format!("{} will retry with {whom} {due}", scene.name(id.client))
+        if client.is_sticky() { view.name(client.target()) } else { "the next server".into() };
+    format!("{} will retry with {whom} {due}", view.name(id.client))
 }
 
 /// A client asks, and the server that could do it has not heard of it.
@@ -99,40 +99,37 @@ impl Asking {
     /// Whom it asks, and why that is of no use.
     pub fn why<P: Protocol<Process: Served>>(
         &self,
-        scene: &WorldView<P>,
+        view: &WorldView<P>,
         client: &Client<P::Process>,
     ) -> Vec<Reason> {
         let (me, asked) = (self.id.client, client.target());
-        let (name, target, leads) = (scene.name(me), scene.name(asked), scene.name(self.leads));
-        let about = |from, to, kinds: &[u8]| scene.coming_about(self.id, from, to, kinds);
-        let under_way = scene.servers().find_map(|s| Some((s, about(me, s, &[self.ask])?)));
-        let answering = |kind| scene.servers().find_map(|s| Some((s, about(s, me, &[kind])?)));
+        let (name, target, leads) = (view.name(me), view.name(asked), view.name(self.leads));
+        let about = |from, to, kinds: &[u8]| view.coming_about(self.id, from, to, kinds);
+        let under_way = view.servers().find_map(|s| Some((s, about(me, s, &[self.ask])?)));
+        let answering = |kind| view.servers().find_map(|s| Some((s, about(s, me, &[kind])?)));
         let elsewhere = if asked == self.leads {
             String::new()
         } else {
             format!(", but {leads} is the leader")
         };
         let sentence = if let Some((from, coming)) = answering(self.reply) {
-            format!("{}'s answer is {coming}.", scene.name(from))
-        } else if let Some(hindrance) = scene.hindrance(me, asked) {
-            format!(
-                "{name} is trying {target}, but {hindrance}; {}.",
-                again(scene, client, self.id)
-            )
+            format!("{}'s answer is {coming}.", view.name(from))
+        } else if let Some(hindrance) = view.hindrance(me, asked) {
+            format!("{name} is trying {target}, but {hindrance}; {}.", again(view, client, self.id))
         } else if let Some((to, coming)) = under_way {
-            let to_name = scene.name(to);
+            let to_name = view.name(to);
             let but = if to == self.leads { "" } else { &elsewhere };
             format!("{name}'s request is {coming} to {to_name}{but}.")
         } else if let Some((from, coming)) = self.elsewhere.and_then(answering) {
             format!(
                 "{} is redirecting {name} to another server, and the redirect is {coming}.",
-                scene.name(from)
+                view.name(from)
             )
         } else if asked == self.leads {
-            let asks = again(scene, client, self.id);
+            let asks = again(view, client, self.id);
             format!("{target} does not have {name}'s request, and none is on its way; {asks}.")
         } else {
-            format!("{name} is trying {target}{elsewhere}; {}.", again(scene, client, self.id))
+            format!("{name} is trying {target}{elsewhere}; {}.", again(view, client, self.id))
         };
         alloc::vec![Reason::new(sentence, "")]
     }
@@ -158,7 +155,7 @@ impl Asked<'_> {
     /// and said no, or can come from others in their place.
     pub fn why<P: Protocol>(
         &self,
-        scene: &WorldView<P>,
+        view: &WorldView<P>,
         exchange: &Exchange<P>,
         sure: usize,
     ) -> Vec<Reason> {
@@ -166,13 +163,13 @@ impl Asked<'_> {
         let sentence = format!("{what}, and has {have} of the {need} answers that it needs.");
         let mut because = alloc::vec![Reason::new(sentence, source)];
         let can_come =
-            |other: &&NodeId| !matches!(scene.silence(**other, exchange), Silence::Hindered(_));
+            |other: &&NodeId| !matches!(view.silence(**other, exchange), Silence::Hindered(_));
         if have + sure + silent.iter().filter(can_come).count() < need {
             let sentence =
                 "It cannot get that many while these nodes and links stay as they are.".into();
             because.push(Reason::new(sentence, source));
         }
-        because.extend(scene.silences(silent, exchange));
+        because.extend(view.silences(silent, exchange));
         because
     }
 }

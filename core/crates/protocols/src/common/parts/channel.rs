@@ -78,11 +78,11 @@ mod tests {
 
     /// All messages in a drawn order, some of them twice.
     fn arrivals(seed: u64, count: u64) -> Vec<u64> {
-        let mut dice = Rng::new(seed, Purpose::Generate, 401);
+        let mut rng = Rng::new(seed, Purpose::Generate, 401);
         let mut left: Vec<u64> = (1..=count).flat_map(|n| [n, n]).collect();
         let mut order = Vec::new();
         while !left.is_empty() {
-            order.push(left.swap_remove(dice.between(0, left.len() as u64 - 1) as usize));
+            order.push(left.swap_remove(rng.between(0, left.len() as u64 - 1) as usize));
         }
         order
     }

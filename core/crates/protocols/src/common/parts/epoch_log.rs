@@ -214,7 +214,7 @@ impl OnDisk {
     /// Brings it to these records: more of them than it covers, or the first of those.
     pub fn follow<R: Clone>(&mut self, records: &Chunked<R>, change: impl Fn(&R) -> Change<'_>) {
         if records.len() < self.settled {
-            // What a lost record had removed is back: read all anew.
+            // What a lost record had removed is back: read everything again.
             *self = OnDisk::default();
         } else if records.len() < self.records {
             let kept = self.log.partition_point(|(_, write)| *write <= records.len() as u64);

@@ -1,6 +1,6 @@
-//! What the traitors of all protocols share: their manners, their lies and their picture.
+//! What the traitors of all protocols share: their behaviours, their lies and their picture.
 //!
-//! A traitor runs the protocol's ordinary code and changes what it sends. It writes its manner to
+//! A traitor runs the protocol's ordinary code and changes what it sends. It writes its behaviour to
 //! disk and sends through [`send`], so a node that has told a lie is still a traitor after a
 //! restart. Traitors collude by following the same rules: they deceive the same peers, and they
 //! alter a value in the same way.
@@ -11,7 +11,7 @@ use alloc::format;
 
 /// How a traitor behaves. Each protocol says what that means for its messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Manner {
+pub enum Behaviour {
     /// It sends nothing.
     Silent,
     /// It tells everyone the same lie.
@@ -22,14 +22,16 @@ pub enum Manner {
     Replays,
 }
 
-impl Manner {
-    /// The command that gives a node this manner.
+impl Behaviour {
+    /// The command that gives a node this behaviour.
     pub const fn command(self, about: &'static str) -> AdminCommand {
         let (name, label) = match self {
-            Manner::Silent => ("traitor-silent", "Traitor: stay silent"),
-            Manner::Lies => ("traitor-lies", "Traitor: lie to everyone"),
-            Manner::Equivocates => ("traitor-equivocates", "Traitor: tell two different stories"),
-            Manner::Replays => ("traitor-replays", "Traitor: replay old messages"),
+            Behaviour::Silent => ("traitor-silent", "Traitor: stay silent"),
+            Behaviour::Lies => ("traitor-lies", "Traitor: lie to everyone"),
+            Behaviour::Equivocates => {
+                ("traitor-equivocates", "Traitor: tell two different stories")
+            }
+            Behaviour::Replays => ("traitor-replays", "Traitor: replay old messages"),
         };
         command(name, &[], label, about)
     }

@@ -267,7 +267,7 @@ impl Server {
         }
     }
 
-    /// Sets its patience to the next thing that is due.
+    /// Sets the timer for the earliest deadline.
     pub(super) fn wait(&mut self, cx: &mut Context) {
         let due = |pending: &Pending| pending.silent_us.min(pending.over_us);
         match self.pending.iter().map(due).min() {

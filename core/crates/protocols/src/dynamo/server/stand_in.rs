@@ -10,7 +10,7 @@ use crate::kit::*;
 
 impl Server {
     /// Somebody has been silent for too long.
-    pub(super) fn on_patience(&mut self, cx: &mut Context) {
+    pub(super) fn on_replica_timeout(&mut self, cx: &mut Context) {
         let now_us = cx.now_us();
         let is_late = |pending: &&Pending| pending.silent_us <= now_us;
         let late: Vec<_> = self.pending.iter().filter(is_late).map(|pending| pending.op).collect();

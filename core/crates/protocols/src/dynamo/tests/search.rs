@@ -103,7 +103,7 @@ fn faults_end(seed: u64, conflicts: &str) -> String {
 
 #[test]
 fn when_the_faults_are_over_all_replicas_become_the_same() {
-    // Within a bound: what is under way ends within four times a coordinator's patience, hints
+    // Within a bound: what is under way ends within four times a coordinator's timeout, hints
     // are handed over every 200 ms, and each server has compared with each other after four times
     // 100 ms. Two seconds are more than enough.
     let (seeds, mut kept) = (crate::test_seeds::test_seeds(120), 0);

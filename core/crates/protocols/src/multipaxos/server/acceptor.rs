@@ -33,7 +33,7 @@ impl Server {
                 self.promise_write = cx.write(Record::Promised(ballot));
             }
             if from != cx.id() {
-                self.reset_patience(cx);
+                self.reset_election_timer(cx);
             }
         }
         cx.event(Event::Promise).peer(from).epoch(ballot.0).emit();
@@ -122,7 +122,7 @@ impl Server {
             if !matches!(self.role, Role::Follower(Some(leader)) if leader == from) {
                 self.role = Role::Follower(Some(from));
             }
-            self.reset_patience(cx);
+            self.reset_election_timer(cx);
         }
     }
 

@@ -14,11 +14,11 @@ pub(super) const SLOTS_MAX: usize = 64;
 impl Server {
     // ---- Phase 1 (§2.2, §3) ----
 
-    /// Its patience is over: it begins a ballot of its own, above all that it knows of.
+    /// After an election timeout it begins a ballot of its own, above all that it knows of.
     pub(super) fn prepare(&mut self, cx: &mut Context) {
         if self.is_bound(cx.id(), cx) {
             // Its own acceptor would not promise, and nothing would keep the number.
-            self.reset_patience(cx);
+            self.reset_election_timer(cx);
             return;
         }
         let ballot = self.promised.max(self.heard).above(cx.id(), cx.servers());
@@ -26,7 +26,7 @@ impl Server {
         let said = alloc::vec![None; usize::from(cx.servers())];
         self.role = Role::Preparing(Preparing { ballot, first, said });
         self.heard = self.heard.max(ballot);
-        self.reset_patience(cx);
+        self.reset_election_timer(cx);
         cx.event(Event::Prepare).epoch(ballot.0).index(first).emit();
         // Its own acceptor first: that promise on disk keeps the number from being used again.
         self.handle(cx.id(), &Message::Prepare(ballot, first), cx);
@@ -162,7 +162,7 @@ impl Server {
     pub(super) fn send_heartbeats(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Heartbeat, self.config.heartbeat_us);
         let (now_us, chosen) = (cx.now_us(), self.log.prefix());
-        let patience_us = 2 * self.config.heartbeat_us;
+        let resend_us = 2 * self.config.heartbeat_us;
         let (lease_us, me) = (self.config.lease_us, cx.id());
         let own_lease_us = self.lease_by(now_us);
         let Role::Leader(leading) = &mut self.role else { return };
@@ -171,7 +171,7 @@ impl Server {
         leading.leases_us[me.index()] = own_lease_us;
         let mut again = Vec::new();
         for (slot, proposal) in leading.open.iter_mut() {
-            if now_us - proposal.sent_us >= patience_us && again.len() < SLOTS_MAX {
+            if now_us - proposal.sent_us >= resend_us && again.len() < SLOTS_MAX {
                 proposal.sent_us = now_us;
                 again.push((*slot, proposal.value.clone(), proposal.accepted.clone()));
             }
@@ -246,6 +246,6 @@ impl Server {
         cx.event(Event::StepDown).epoch(self.promised.0).emit();
         cx.cancel_timer(Timer::Heartbeat);
         self.role = Role::Follower(None);
-        self.reset_patience(cx);
+        self.reset_election_timer(cx);
     }
 }

@@ -88,10 +88,10 @@ fn a_step_ends_a_slew_that_is_under_way() {
 #[test]
 fn clocks_agree_within_half_of_what_the_ways_differ_by() {
     for seed in 0..60 {
-        let mut dice = Rng::new(seed, Purpose::Generate, 26);
-        let [there, back] = [dice.between(1, 60_000), dice.between(1, 60_000)];
-        let skew = 20 * (dice.between(0, 40_000) as i64 - 20_000);
-        let processing = dice.between(0, 30_000);
+        let mut rng = Rng::new(seed, Purpose::Generate, 26);
+        let [there, back] = [rng.between(1, 60_000), rng.between(1, 60_000)];
+        let skew = 20 * (rng.between(0, 40_000) as i64 - 20_000);
+        let processing = rng.between(0, 30_000);
         let run = play(&format!(
             "protocol ntp\nnodes 2\nseed {seed}\nlatency n2->n1 {there}us\nlatency n1->n2 {back}us\n\
              set poll 300ms\nset processing {processing}us\nset slew-rate 500000\n\
@@ -110,10 +110,10 @@ fn clocks_agree_within_half_of_what_the_ways_differ_by() {
 #[test]
 fn a_clock_that_is_only_led_never_goes_back() {
     for seed in 0..40 {
-        let mut dice = Rng::new(seed, Purpose::Generate, 27);
-        let skew = 100 * (dice.between(0, 20_000) as i64 - 10_000);
-        let rate = *dice.pick(&[500, 5_000, 83_333, 500_000]);
-        let ppm = dice.between(0, 200_000) as i64 - 100_000;
+        let mut rng = Rng::new(seed, Purpose::Generate, 27);
+        let skew = 100 * (rng.between(0, 20_000) as i64 - 10_000);
+        let rate = *rng.pick(&[500, 5_000, 83_333, 500_000]);
+        let ppm = rng.between(0, 200_000) as i64 - 100_000;
         let mut run = Run::new(&format!(
             "protocol ntp\nnodes 2\nseed {seed}\nlatency 2ms..60ms heavy\nloss 10%\n\
              set correction slew\nset poll 150ms\nset slew-rate {rate}\n\

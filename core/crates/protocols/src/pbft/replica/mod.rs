@@ -134,10 +134,10 @@ impl Actor<Node> for Replica {
 
     fn on_command(&mut self, command: u8, _: &[u64], cx: &mut Context<Node>) {
         let Some(command) = Admin::at(command) else { return };
-        if self.log.manner.is_none() {
+        if self.log.behaviour.is_none() {
             cx.event(Event::Betray).epoch(self.log.view).emit();
         }
-        self.store(Record::Traitor(command.manner()), cx);
+        self.store(Record::Traitor(command.behaviour()), cx);
     }
 
     fn status(&self) -> NodeStatus {
@@ -153,7 +153,7 @@ impl Actor<Node> for Replica {
             .field("stable", self.log.stable.sequence)
             .field("slots", self.log.slots.len())
             .field("waiting", self.waiting.len())
-            .field("traitor", self.log.manner.map_or("no", |manner| manner.word()));
+            .field("traitor", self.log.behaviour.map_or("no", |behaviour| behaviour.word()));
         inspection.fields.extend(self.state.machine.entries());
         inspection
     }

@@ -186,7 +186,7 @@ impl Replica {
             self.state.sequence += 1;
             let sequence = self.state.sequence;
             let request = self.log.pre_prepare(sequence).and_then(|it| it.request.clone());
-            if self.log.manner.is_none() {
+            if self.log.behaviour.is_none() {
                 cx.applied(sequence, request.as_ref().map(|request| request.id));
             }
             // §4.2, §4.4: a request is executed once, however many sequence numbers it gets.

@@ -2,7 +2,9 @@
 //! or carries a signature that no longer matches.
 
 use super::Replica;
-use crate::common::parts::traitor::{self, Manner, altered_answer, altered_command, is_deceived};
+use crate::common::parts::traitor::{
+    self, Behaviour, altered_answer, altered_command, is_deceived,
+};
 use crate::kit::*;
 use crate::machine::Command;
 use crate::pbft::Node;
@@ -15,17 +17,17 @@ use crate::pbft::message::{Kind, Message, PrePrepare, Request, Vote};
 const RECORDED_MAX: usize = 24;
 
 impl Replica {
-    /// Sends a message, or what this replica's manner makes of it.
+    /// Sends a message, or what this replica's behaviour makes of it.
     pub(super) fn send(&mut self, to: NodeId, message: &Message, cx: &mut Context<Node>) {
-        let sent = match (self.log.manner, message) {
+        let sent = match (self.log.behaviour, message) {
             (None, _) => return traitor::send(to, message.clone(), cx),
-            (Some(Manner::Silent), _) => return,
-            (Some(Manner::Replays), _) => return self.send_with_replay(to, message, cx),
+            (Some(Behaviour::Silent), _) => return,
+            (Some(Behaviour::Replays), _) => return self.send_with_replay(to, message, cx),
             // `echo` casts its votes.
-            (Some(Manner::Equivocates), Message::Prepare(_) | Message::Commit(_)) => return,
-            (Some(Manner::Equivocates), _) if !is_deceived(to) => message.clone(),
-            (Some(Manner::Equivocates), Message::PrePrepare(it)) => self.second_story(it, cx),
-            (Some(Manner::Equivocates | Manner::Lies), _) => self.falsified(message, cx),
+            (Some(Behaviour::Equivocates), Message::Prepare(_) | Message::Commit(_)) => return,
+            (Some(Behaviour::Equivocates), _) if !is_deceived(to) => message.clone(),
+            (Some(Behaviour::Equivocates), Message::PrePrepare(it)) => self.second_story(it, cx),
+            (Some(Behaviour::Equivocates | Behaviour::Lies), _) => self.falsified(message, cx),
         };
         if sent == *message { traitor::send(to, sent, cx) } else { lie(to, sent, cx) }
     }
@@ -74,7 +76,7 @@ impl Replica {
 
     /// A liar replies as soon as it sees a request, to get ahead of the loyal replicas.
     pub(super) fn reply_prematurely(&self, request: &Request, cx: &mut Context<Node>) {
-        if self.log.manner == Some(Manner::Lies) {
+        if self.log.behaviour == Some(Behaviour::Lies) {
             let answer = altered_answer(&self.state.machine.clone().apply(&request.command));
             lie(
                 request.id.client,
@@ -87,7 +89,7 @@ impl Replica {
     /// A traitor that equivocates answers each prepare with its own votes for the same request.
     /// That supports every story of a treacherous primary, without the traitors having to confer.
     pub(super) fn echo(&self, kind: Kind, vote: &Vote, cx: &mut Context<Node>) {
-        if self.log.manner != Some(Manner::Equivocates) || kind != Kind::Prepare {
+        if self.log.behaviour != Some(Behaviour::Equivocates) || kind != Kind::Prepare {
             return;
         }
         let Vote { view, sequence, digest, .. } = *vote;
@@ -102,7 +104,7 @@ impl Replica {
 
     pub(super) fn record_for_replay(&mut self, message: &Message, cx: &mut Context<Node>) {
         // Two traitors that replayed statuses would keep each other answering for ever.
-        if self.log.manner != Some(Manner::Replays) || matches!(message, Message::Status(_)) {
+        if self.log.behaviour != Some(Behaviour::Replays) || matches!(message, Message::Status(_)) {
             return;
         }
         if self.recorded.len() == RECORDED_MAX {

@@ -25,7 +25,7 @@ impl Replica {
             asking.count() >= self.config.quorum()
         };
         // A traitor stays in its view for as long as it can do harm there.
-        if !should_run || self.log.manner.is_some() {
+        if !should_run || self.log.behaviour.is_some() {
             self.stop_view_timer(cx);
         } else if !core::mem::replace(&mut self.is_view_timer_set, true) {
             let doublings = self.view_changes_started.saturating_sub(1).min(DOUBLINGS_MAX);

@@ -116,8 +116,8 @@ fn the_picture_shows_both_stories() {
 }
 
 #[test]
-fn chaos_draws_every_manner_but_never_too_many_traitors() {
-    let mut manners = Vec::new();
+fn chaos_draws_every_behaviour_but_never_too_many_traitors() {
+    let mut behaviours = Vec::new();
     for (replicas, lines, most) in [
         (3, "", 0),
         (4, "", 1),
@@ -131,17 +131,19 @@ fn chaos_draws_every_manner_but_never_too_many_traitors() {
             let text =
                 scenario(replicas, &format!("{lines}\nchaos seed={seed} intensity=1\nend 1s"));
             let parsed = parse(&text, &[Pbft::DECLARATION]).expect("a valid scenario");
-            let before = manners.len();
+            let before = behaviours.len();
             for (_, action) in expand(&parsed, Pbft::DECLARATION) {
                 if let Action::Tell(_, command) = action {
-                    manners.push(command.name);
+                    behaviours.push(command.name);
                 }
             }
-            manners.len() - before
+            behaviours.len() - before
         });
         assert_eq!(drawn.max(), Some(most), "{replicas} replicas, {lines}");
     }
-    assert!(Pbft::DECLARATION.orders.iter().all(|it| manners.iter().any(|name| name == it.name)));
+    assert!(
+        Pbft::DECLARATION.orders.iter().all(|it| behaviours.iter().any(|name| name == it.name))
+    );
 }
 
 #[test]

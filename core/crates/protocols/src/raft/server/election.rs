@@ -1,4 +1,4 @@
-//! Elections: a follower's patience, a candidate's campaign, a voter's answer (§5.2), and
+//! Elections: a follower's timeout, a candidate's campaign, a voter's answer (§5.2), and
 //! whom it may vote for (§5.4.1). Of the dissertation: asking first whether one could win
 //! (§9.6), leaving a leader in peace (§4.2.3), and a leader that nobody answers (§6.2).
 
@@ -40,7 +40,7 @@ impl<M: Replicated> Server<M> {
         self.refuse_reads(cx);
     }
 
-    /// "Election timeouts are chosen randomly from a fixed interval" (§5.2), anew each time.
+    /// "Election timeouts are chosen randomly from a fixed interval" (§5.2), afresh each time.
     pub(super) fn reset_election_timer(&mut self, cx: &mut Context<M>) {
         let (low_us, high_us) = self.config.election_us;
         let delay_us = cx.random(low_us, high_us);

@@ -327,8 +327,8 @@ impl<M: Replicated> Server<M> {
     /// server is too slow, or does not answer at all (§4.2.1). Asked with every heartbeat.
     pub(super) fn give_up_change(&mut self, cx: &mut Context<M>) {
         let Some(change) = &self.change else { return };
-        let patience_us = u64::from(ROUNDS_MAX) * self.config.election_us.1;
-        let late = cx.now_us() - change.round_us > patience_us;
+        let timeout_us = u64::from(ROUNDS_MAX) * self.config.election_us.1;
+        let late = cx.now_us() - change.round_us > timeout_us;
         if late || change.rounds > ROUNDS_MAX {
             cx.event(Event::GiveUpChange).epoch(self.current_term).index(change.round_end).emit();
             self.change = None;

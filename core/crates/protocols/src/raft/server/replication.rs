@@ -62,16 +62,16 @@ impl<M: Replicated> Server<M> {
         if self.config.reads == ReadMode::Lease {
             self.begin_round(cx);
         }
-        let (now_us, patience_us) = (cx.now_us(), 2 * self.config.heartbeat_us);
+        let (now_us, resend_us) = (cx.now_us(), 2 * self.config.heartbeat_us);
         for peer in self.peers(cx) {
             let Role::Leader(all) = &mut self.role else { return };
             let progress = &mut all[peer.index()];
-            if progress.snapshot.is_some() && now_us - progress.sent_us >= patience_us {
+            if progress.snapshot.is_some() && now_us - progress.sent_us >= resend_us {
                 self.send_snapshot(peer, cx);
                 continue;
             }
             let waits = progress.next > progress.matched + 1;
-            if waits && !progress.probing && now_us - progress.sent_us >= patience_us {
+            if waits && !progress.probing && now_us - progress.sent_us >= resend_us {
                 // Entries or their acknowledgement are lost: "the leader retries
                 // AppendEntries RPCs indefinitely" (§5.3).
                 progress.next = progress.matched + 1;

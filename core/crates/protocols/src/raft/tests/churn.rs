@@ -10,50 +10,50 @@ use happens_before::explore::{Extent, Tally, judge_run};
 
 /// The text of the random run of this seed.
 fn churning_text(seed: u64) -> String {
-    let mut dice = Rng::new(seed, Purpose::Generate, 92);
-    let nodes = *dice.pick(&[2, 3, 4, 4, 5, 5, 6, 7]);
-    let low_ms = *dice.pick(&[2, 5, 10]);
-    let heartbeat_ms = low_ms * dice.between(3, 10);
-    let election_ms = heartbeat_ms * dice.between(2, 5);
+    let mut rng = Rng::new(seed, Purpose::Generate, 92);
+    let nodes = *rng.pick(&[2, 3, 4, 4, 5, 5, 6, 7]);
+    let low_ms = *rng.pick(&[2, 5, 10]);
+    let heartbeat_ms = low_ms * rng.between(3, 10);
+    let election_ms = heartbeat_ms * rng.between(2, 5);
     let mut text = format!(
         "protocol raft\nnodes {nodes}\nseed {seed}\nlatency {low_ms}ms..{}ms\ndisk 1ms..{}ms\n\
          set heartbeat {heartbeat_ms}ms\nset election-timeout {election_ms}ms..{}ms\n\
          set client-timeout {}ms\nset client-tries {}\nset members {}\n",
-        low_ms * dice.between(1, 6),
-        dice.between(2, 20),
-        election_ms * dice.between(12, 25) / 10,
-        low_ms * dice.between(8, 60),
-        dice.between(3, 12),
-        dice.between(1, nodes),
+        low_ms * rng.between(1, 6),
+        rng.between(2, 20),
+        election_ms * rng.between(12, 25) / 10,
+        low_ms * rng.between(8, 60),
+        rng.between(3, 12),
+        rng.between(1, nodes),
     );
-    text += &format!("loss {}%\nduplicate {}%\n", dice.between(0, 8), dice.between(0, 8));
+    text += &format!("loss {}%\nduplicate {}%\n", rng.between(0, 8), rng.between(0, 8));
     for feature in ["pre-vote", "check-quorum", "no-op"] {
-        if dice.percent(50) {
+        if rng.percent(50) {
             text += &format!("set {feature} on\n");
         }
     }
-    if dice.percent(60) {
-        text += &format!("set snapshot-every {}\n", dice.between(1, 15));
-        text += &format!("set snapshot-chunk {}\n", dice.between(1, 3));
+    if rng.percent(60) {
+        text += &format!("set snapshot-every {}\n", rng.between(1, 15));
+        text += &format!("set snapshot-chunk {}\n", rng.between(1, 3));
     }
-    for client in 1..=dice.between(1, 3) {
-        let every_ms = low_ms * dice.between(4, 30);
+    for client in 1..=rng.between(1, 3) {
+        let every_ms = low_ms * rng.between(4, 30);
         text += &format!("client c{client} every {every_ms}ms put x or append y 1 or get x\n");
     }
-    let kinds = *dice.pick(&["crash", "crash partition", "partition link", "crash disk", "pause"]);
-    text += &format!("chaos intensity={} {kinds}\n", dice.between(1, 8));
-    let end_ms = election_ms * dice.between(20, 50);
-    for _ in 0..dice.between(5, 60) {
-        let at_ms = dice.between(0, end_ms);
-        let node = dice.between(1, nodes);
-        let whom = if dice.percent(90) { "leader".into() } else { format!("n{node}") };
-        let other = dice.between(1, nodes);
-        text += &match dice.between(0, 19) {
+    let kinds = *rng.pick(&["crash", "crash partition", "partition link", "crash disk", "pause"]);
+    text += &format!("chaos intensity={} {kinds}\n", rng.between(1, 8));
+    let end_ms = election_ms * rng.between(20, 50);
+    for _ in 0..rng.between(5, 60) {
+        let at_ms = rng.between(0, end_ms);
+        let node = rng.between(1, nodes);
+        let whom = if rng.percent(90) { "leader".into() } else { format!("n{node}") };
+        let other = rng.between(1, nodes);
+        text += &match rng.between(0, 19) {
             0..=5 => format!("at {at_ms}ms tell {whom} add n{other}\n"),
             6..=8 => format!("at {at_ms}ms tell {whom} remove n{other}\n"),
             9 | 10 => format!("at {at_ms}ms tell {whom} learner n{other}\n"),
             11..=13 => {
-                let named = (1..=nodes).filter(|k| *k == other || dice.percent(50));
+                let named = (1..=nodes).filter(|k| *k == other || rng.percent(50));
                 let members: String = named.map(|k| format!(" n{k}")).collect();
                 format!("at {at_ms}ms tell {whom} members{members}\n")
             }

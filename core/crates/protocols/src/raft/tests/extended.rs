@@ -7,7 +7,7 @@ use super::*;
 use happens_before::run::Run;
 
 impl Bench {
-    /// Another configuration of the same server, booted anew.
+    /// Another configuration of the same server, freshly booted.
     fn of(servers: u16, term: u64, log: &[u64], set: impl FnOnce(&mut Config)) -> Bench {
         let mut bench = Bench::new(servers, term, log);
         let mut config = (*bench.config).clone();
@@ -233,7 +233,7 @@ fn r22_a_read_waits_for_an_own_entry_and_for_a_round_begun_after_it() {
     bench.tell(CLIENT, get(2));
     assert!(!kinds(&bench.ask(N2, beat(2, 2, 1))).contains(&Kind::Reply));
     assert!(kinds(&bench.ask(N2, beat(2, 2, 2))).contains(&Kind::Reply));
-    assert!(bench.tell(CLIENT, get(1)).iter().all(|(to, _)| *to != CLIENT), "asked again: anew");
+    assert!(bench.tell(CLIENT, get(1)).iter().all(|(to, _)| *to != CLIENT), "a retry starts over");
 
     // Deposed: who waits is sent away.
     bench.tell(CLIENT, get(3));

@@ -11,62 +11,62 @@ use happens_before::explore::{Extent, judge_run};
 /// The text of the random run of this seed, perhaps with a mistake about reads, which are then
 /// answered in one of these ways.
 fn mixed_text(seed: u64, bug: Option<(&str, &str)>) -> String {
-    let mut dice = Rng::new(seed, Purpose::Generate, 91);
-    let nodes = *dice.pick(&[1, 2, 3, 3, 3, 3, 4, 5, 5, 5]);
-    let low_ms = *dice.pick(&[2, 5, 10]);
-    let wide = *dice.pick(&[1, 2, 4, 10]);
-    let heartbeat_ms = low_ms * dice.between(3, 10);
-    let election_ms = heartbeat_ms * dice.between(2, 5);
+    let mut rng = Rng::new(seed, Purpose::Generate, 91);
+    let nodes = *rng.pick(&[1, 2, 3, 3, 3, 3, 4, 5, 5, 5]);
+    let low_ms = *rng.pick(&[2, 5, 10]);
+    let wide = *rng.pick(&[1, 2, 4, 10]);
+    let heartbeat_ms = low_ms * rng.between(3, 10);
+    let election_ms = heartbeat_ms * rng.between(2, 5);
     let wrong = bug.map_or(String::new(), |(bug, _)| format!(" with bug {bug}"));
     let mut text = format!(
         "protocol raft{wrong}\nnodes {nodes}\nseed {seed}\nlatency {low_ms}ms..{}ms\n\
          set heartbeat {heartbeat_ms}ms\nset election-timeout {election_ms}ms..{}ms\n\
          set client-timeout {}ms\nset client-tries {}\n",
         low_ms * wide,
-        election_ms * dice.between(11, 25) / 10,
-        low_ms * wide * dice.between(4, 30),
-        dice.between(2, 12),
+        election_ms * rng.between(11, 25) / 10,
+        low_ms * wide * rng.between(4, 30),
+        rng.between(2, 12),
     );
-    text += &format!("loss {}%\nduplicate {}%\n", dice.between(0, 6), dice.between(0, 6));
-    let reads = *dice.pick(&["log", "index", "index", "lease", "lease", "lease"]);
+    text += &format!("loss {}%\nduplicate {}%\n", rng.between(0, 6), rng.between(0, 6));
+    let reads = *rng.pick(&["log", "index", "index", "lease", "lease", "lease"]);
     let reads = bug.map_or(reads, |(_, reads)| reads);
     let switch = |on: bool| if on { "on" } else { "off" };
-    text += &format!("set reads {reads}\nset pre-vote {}\n", switch(dice.percent(50)));
-    text += &format!("set check-quorum {}\n", switch(dice.percent(50)));
-    text += &format!("set batch {}\nset in-flight {}\n", dice.between(1, 5), dice.between(1, 8));
-    if dice.percent(40) {
-        text += &format!("set snapshot-every {}\n", dice.between(2, 30));
+    text += &format!("set reads {reads}\nset pre-vote {}\n", switch(rng.percent(50)));
+    text += &format!("set check-quorum {}\n", switch(rng.percent(50)));
+    text += &format!("set batch {}\nset in-flight {}\n", rng.between(1, 5), rng.between(1, 8));
+    if rng.percent(40) {
+        text += &format!("set snapshot-every {}\n", rng.between(2, 30));
     }
     // No clock is faster than another by more than the bound, whichever two of these they have.
     let (slow_ppm, fast_ppm): (u64, u64) =
-        *dice.pick(&[(0, 1_000), (100_000, 100_000), (300_000, 300_000), (490_000, 10_000)]);
+        *rng.pick(&[(0, 1_000), (100_000, 100_000), (300_000, 300_000), (490_000, 10_000)]);
     let bound_ppm = (1_000_000 + fast_ppm) * 1_000_000 / (1_000_000 - slow_ppm) - 1_000_000 + 1;
     for node in 1..=nodes {
-        text += &match dice.between(0, 2) {
+        text += &match rng.between(0, 2) {
             0 => format!("at 1ms drift n{node} -{slow_ppm}ppm\n"),
             1 => format!("at 1ms drift n{node} {fast_ppm}ppm\n"),
             _ => String::new(),
         };
     }
     text += &format!("set clock-drift-bound {bound_ppm}\n");
-    for client in 1..=dice.between(2, 4) {
-        let every_ms = low_ms * dice.between(2, 12);
+    for client in 1..=rng.between(2, 4) {
+        let every_ms = low_ms * rng.between(2, 12);
         // One that only reads stays with its leader for as long as that answers.
         let does = match client {
             1 => "get x",
-            2 => *dice.pick(&["put x", "append x 1", "put x or cas x 1 2"]),
-            _ => *dice.pick(&["get x", "put x or get x", "append x 1 or get x or get x"]),
+            2 => *rng.pick(&["put x", "append x 1", "put x or cas x 1 2"]),
+            _ => *rng.pick(&["get x", "put x or get x", "append x 1 or get x or get x"]),
         };
         text += &format!("client c{client} every {every_ms}ms {does}\n");
     }
-    let kinds = *dice.pick(&["crash", "crash partition", "partition link", "crash partition link"]);
-    let more = *dice.pick(&["", " disk"]);
-    text += &format!("chaos intensity={} {kinds}{more}\n", dice.between(1, 9));
-    let end_ms = election_ms * dice.between(20, 60);
+    let kinds = *rng.pick(&["crash", "crash partition", "partition link", "crash partition link"]);
+    let more = *rng.pick(&["", " disk"]);
+    text += &format!("chaos intensity={} {kinds}{more}\n", rng.between(1, 9));
+    let end_ms = election_ms * rng.between(20, 60);
     let mut at_ms = 2 * election_ms;
-    while dice.percent(90) && at_ms < end_ms {
-        strike(&mut dice, nodes, at_ms, (low_ms, election_ms), &mut text);
-        at_ms += election_ms * dice.between(2, 8);
+    while rng.percent(90) && at_ms < end_ms {
+        strike(&mut rng, nodes, at_ms, (low_ms, election_ms), &mut text);
+        at_ms += election_ms * rng.between(2, 8);
     }
     text + &format!("end {end_ms}ms\n")
 }
@@ -74,22 +74,22 @@ fn mixed_text(seed: u64, bug: Option<(&str, &str)>) -> String {
 /// What tempts a leader to read by a lease or a confirmation that is worth nothing: it is cut
 /// off, while it hands over, while a voter restarts, while answers are under way to it.
 fn strike(
-    dice: &mut Rng,
+    rng: &mut Rng,
     nodes: u64,
     at_ms: u64,
     (flight_ms, election_ms): (u64, u64),
     text: &mut String,
 ) {
-    let node = dice.between(1, nodes);
+    let node = rng.between(1, nodes);
     let other = node % nodes + 1;
     let third = other % nodes + 1;
-    let soon_ms = at_ms + dice.between(1, 4 * flight_ms);
-    let healed_ms = soon_ms + election_ms * dice.between(1, 4);
+    let soon_ms = at_ms + rng.between(1, 4 * flight_ms);
+    let healed_ms = soon_ms + election_ms * rng.between(1, 4);
     let alone = format!("at {soon_ms}ms partition leader | all\nat {healed_ms}ms heal\n");
-    *text += &match dice.between(0, 7) {
+    *text += &match rng.between(0, 7) {
         0 => format!("at {at_ms}ms tell leader transfer n{node}\n"),
         1 => format!("at {at_ms}ms timeout n{node}\n"),
-        2 => format!("at {at_ms}ms pause leader for {}ms\n", dice.between(1, 2 * election_ms)),
+        2 => format!("at {at_ms}ms pause leader for {}ms\n", rng.between(1, 2 * election_ms)),
         3 => alone,
         4 => format!("at {at_ms}ms tell leader transfer n{node}\n{alone}"),
         5 if nodes > 2 => format!(
@@ -104,7 +104,7 @@ fn strike(
             "at {at_ms}ms latency n{other}->n{node} {}ms\nat {at_ms}ms cut n{third}->n{node}\n\
              at {}ms cut n{node}->n{other}\nat {}ms cut n{node}->n{third}\nat {}ms heal\n\
              at {}ms latency n{other}->n{node} {flight_ms}ms\n",
-            election_ms * dice.between(1, 9) / 10 + 1,
+            election_ms * rng.between(1, 9) / 10 + 1,
             at_ms + election_ms,
             at_ms + election_ms,
             at_ms + 4 * election_ms,

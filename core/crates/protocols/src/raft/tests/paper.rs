@@ -56,7 +56,7 @@ fn r3_an_election_timeout_is_drawn_from_ten_ticks_to_nineteen() {
 
         let request = request_vote(2, (1, 1));
         assert_eq!(asked, [(N2, request.clone()), (N3, request)]);
-        assert!(bench.election_due_us() >= Some(due_us + 10 * TICK_US), "drawn anew");
+        assert!(bench.election_due_us() >= Some(due_us + 10 * TICK_US), "drawn again");
     }
     assert_eq!(hit, [true; 10], "all ten ticks");
 }

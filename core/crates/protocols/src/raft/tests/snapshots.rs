@@ -212,7 +212,7 @@ fn lost_chunks_are_sent_again_and_late_answers_do_not_multiply() {
     assert_eq!(chunks(&bench.ask(N3, received(5, 4, 2, false))), [(2, 1, true)]);
     assert!(bench.ask(N3, received(5, 4, 2, false)).is_empty(), "the same answer again");
     assert!(bench.ask(N3, received(4, 4, 9, false)).is_empty(), "of another term");
-    // It was restarted and has nothing any more: the next heartbeats begin anew.
+    // It was restarted and has nothing any more: the next heartbeats begin again.
     assert!(bench.ask(N3, received(5, 4, 0, false)).is_empty());
     bench.now_us += 2 * HEARTBEAT_US;
     assert_eq!(chunks(&bench.fire(Timer::Heartbeat)), [(0, 2, false)]);

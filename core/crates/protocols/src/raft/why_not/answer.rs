@@ -1,7 +1,7 @@
 //! Why an operation has no answer: who has it, on how many disks, and what the leader waits for
 //! before it commits and answers it.
 
-use super::{Sight, leader, of_each, running, server};
+use super::{View, leader, of_each, running, server};
 use crate::common::explain::waiting::{self, Asking};
 use crate::process::{NodeId, RequestId};
 use crate::raft::message::{Message, Outcome};
@@ -13,38 +13,38 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// Nothing if it has its answer.
-pub fn why_none(scene: &Sight, id: RequestId) -> Vec<Reason> {
-    let client = match scene.process(id.client) {
-        Some(Node::Client(client)) if scene.attends(id) => client,
-        _ => return scene.unanswered(id),
+pub fn why_none(view: &View, id: RequestId) -> Vec<Reason> {
+    let client = match view.process(id.client) {
+        Some(Node::Client(client)) if view.attends(id) => client,
+        _ => return view.unanswered(id),
     };
-    let Some((leads, of)) = leader(scene) else {
+    let Some((leads, of)) = leader(view) else {
         let sentence = "There is no leader that can commit it.".into();
         let mut because = alloc::vec![Reason::new(sentence, "Raft §5.3")];
-        because.extend(kept_by(scene, id, None));
-        because.extend(super::leader::why_none(scene).into_iter().take(1));
+        because.extend(kept_by(view, id, None));
+        because.extend(super::leader::why_none(view).into_iter().take(1));
         return because;
     };
     if let Some(index) = index_of(of, id) {
         if index > of.commit_index {
-            return Entry { scene, leads, of, index }.why_uncommitted();
+            return Entry { view, leads, of, index }.why_uncommitted();
         }
-        return waiting::answer_is_lost(scene, client, id, leads, Kind::Reply.index());
+        return waiting::answer_is_lost(view, client, id, leads, Kind::Reply.index());
     }
     if of.sessions.get(&id.client).is_some_and(|(last, _)| *last >= id.number) {
-        return waiting::answer_is_lost(scene, client, id, leads, Kind::Reply.index());
+        return waiting::answer_is_lost(view, client, id, leads, Kind::Reply.index());
     }
-    if let Some(because) = reading(scene, leads, of, id) {
+    if let Some(because) = reading(view, leads, of, id) {
         return because;
     }
     let mut because = Vec::new();
     if let Some(target) = of.transfer_target() {
-        let (leads, target) = (scene.name(leads), scene.name(target));
+        let (leads, target) = (view.name(leads), view.name(target));
         let sentence =
             format!("{leads} is transferring leadership to {target} and is not taking commands.");
         because.push(Reason::new(sentence, "Raft dissertation §3.10"));
     }
-    because.extend(kept_by(scene, id, Some((leads, of))));
+    because.extend(kept_by(view, id, Some((leads, of))));
     let asking = Asking {
         id,
         leads,
@@ -52,7 +52,7 @@ pub fn why_none(scene: &Sight, id: RequestId) -> Vec<Reason> {
         reply: Kind::Reply.index(),
         elsewhere: Some(Kind::Redirect.index()),
     };
-    because.extend(asking.why(scene, client));
+    because.extend(asking.why(view, client));
     because
 }
 
@@ -66,20 +66,20 @@ fn index_of(server: &Server, id: RequestId) -> Option<u64> {
 }
 
 /// Servers that have it in their logs, though the one that leads does not.
-fn kept_by(scene: &Sight, id: RequestId, leader: Option<(NodeId, &Server)>) -> Option<Reason> {
+fn kept_by(view: &View, id: RequestId, leader: Option<(NodeId, &Server)>) -> Option<Reason> {
     let has = |(_, server): &(NodeId, &Server)| index_of(server, id).is_some();
-    let holders: Vec<NodeId> = running(scene).filter(has).map(|(id, _)| id).collect();
+    let holders: Vec<NodeId> = running(view).filter(has).map(|(id, _)| id).collect();
     if holders.is_empty() {
         return None;
     }
-    let whose = scene.list(holders.iter().copied());
+    let whose = view.list(holders.iter().copied());
     let logs = if holders.len() == 1 { "the log" } else { "the logs" };
     Some(match leader {
         None => {
             Reason::new(format!("It is in {logs} of {whose}, but is not committed."), "Raft §5.3")
         }
         Some((leads, of)) => {
-            let (leads, term) = (scene.name(leads), of.current_term);
+            let (leads, term) = (view.name(leads), of.current_term);
             let sentence = format!(
                 "It is in {logs} of {whose}, but {leads} leads term {term} without it and will \
                  overwrite it."
@@ -90,9 +90,9 @@ fn kept_by(scene: &Sight, id: RequestId, leader: Option<(NodeId, &Server)>) -> O
 }
 
 /// A read that its leader has taken, without a place in the log.
-fn reading(scene: &Sight, leads: NodeId, of: &Server, id: RequestId) -> Option<Vec<Reason>> {
+fn reading(view: &View, leads: NodeId, of: &Server, id: RequestId) -> Option<Vec<Reason>> {
     let (index, confirmed) = of.reads.waits_for(id)?;
-    let name = scene.name(leads);
+    let name = view.name(leads);
     Some(alloc::vec![if confirmed {
         let sentence = format!(
             "{name} can answer the read once it has applied index {index}. So far it has applied \
@@ -110,7 +110,7 @@ fn reading(scene: &Sight, leads: NodeId, of: &Server, id: RequestId) -> Option<V
 
 /// An entry of the leader's log that is not committed.
 struct Entry<'a> {
-    scene: &'a Sight<'a>,
+    view: &'a View<'a>,
     leads: NodeId,
     of: &'a Server,
     index: u64,
@@ -128,8 +128,8 @@ impl Entry<'_> {
 
     /// Whether a server has it on its disk, as the disk says.
     fn is_stored(&self, id: NodeId) -> bool {
-        let Some(server) = server(self.scene, id) else { return false };
-        self.is_in_log(server) && server.log.durable_index(self.scene.durable(id)) >= self.index
+        let Some(server) = server(self.view, id) else { return false };
+        self.is_in_log(server) && server.log.durable_index(self.view.durable(id)) >= self.index
     }
 
     /// Whether the leader knows that a server has it on its disk.
@@ -141,12 +141,12 @@ impl Entry<'_> {
 
     /// Whether a server has lost what it had acknowledged.
     fn is_forgotten(&self, id: NodeId) -> bool {
-        server(self.scene, id).is_some_and(|server| self.of.is_forgotten_by(id, server))
+        server(self.view, id).is_some_and(|server| self.of.is_forgotten_by(id, server))
     }
 
     fn why_uncommitted(&self) -> Vec<Reason> {
-        let Entry { scene, leads, of, index } = self;
-        let (name, term) = (scene.name(*leads), self.term());
+        let Entry { view, leads, of, index } = self;
+        let (name, term) = (view.name(*leads), self.term());
         let configuration = of.configuration();
         let everyone = configuration.everyone();
         let voters = || everyone.iter().copied().filter(|&voter| configuration.votes(voter));
@@ -165,8 +165,8 @@ impl Entry<'_> {
         }
         let on = match stored.len() {
             0 => "is not on any disk yet".into(),
-            1 => format!("is only on {}'s disk", scene.list(stored.iter().copied())),
-            _ => format!("is on the disks of {}", scene.list(stored.iter().copied())),
+            1 => format!("is only on {}'s disk", view.list(stored.iter().copied())),
+            _ => format!("is on the disks of {}", view.list(stored.iter().copied())),
         };
         let sentence = match (of_each(of), stored.len()) {
             (Some(each), _) => format!("{place}, {on}. It needs {each}."),
@@ -184,8 +184,8 @@ impl Entry<'_> {
 
     /// The entry of its own term that a leader waits for.
     fn own_entry(&self) -> Reason {
-        let Entry { scene, leads, of, .. } = self;
-        let (name, term) = (scene.name(*leads), of.current_term);
+        let Entry { view, leads, of, .. } = self;
+        let (name, term) = (view.name(*leads), of.current_term);
         let own = of.log.range_of(term).map(|(first, _)| first);
         match own {
             None if !of.config.rules.is_on(Rule::CommitOwnTerm) => {
@@ -196,16 +196,16 @@ impl Entry<'_> {
                 Reason::new(sentence, "Raft §8")
             }
             Some(first) => {
-                let on: Vec<NodeId> = running(scene)
+                let on: Vec<NodeId> = running(view)
                     .filter(|(id, server)| {
                         server.log.term_at(first) == Some(term)
-                            && server.log.durable_index(scene.durable(*id)) >= first
+                            && server.log.durable_index(view.durable(*id)) >= first
                     })
                     .map(|(id, _)| id)
                     .collect();
                 let disks = match on.len() {
                     0 => "no disk yet".into(),
-                    _ => format!("the disks of {}", scene.list(on)),
+                    _ => format!("the disks of {}", view.list(on)),
                 };
                 let sentence =
                     format!("Its first entry from term {term}, at index {first}, is on {disks}.");
@@ -229,7 +229,7 @@ impl Entry<'_> {
             }
             _ => false,
         };
-        match self.scene.whereabouts(self.leads, id, &carries)? {
+        match self.view.whereabouts(self.leads, id, &carries)? {
             Place::Inbox | Place::Link | Place::Held => Some(Coming::Sent),
             Place::Sender | Place::Disk => Some(Coming::Unsent),
             Place::Lost | Place::Gone => None,
@@ -238,11 +238,11 @@ impl Entry<'_> {
 
     /// Why the leader does not count a voter; nothing if it does.
     fn lack(&self, id: NodeId) -> Option<Lack> {
-        let Entry { scene, leads, of, index } = self;
+        let Entry { view, leads, of, index } = self;
         if self.is_acknowledged(id) || id == *leads && self.is_stored(id) {
             return None;
         }
-        let hindrance = scene.hindrance(*leads, id);
+        let hindrance = view.hindrance(*leads, id);
         if self.is_stored(id) {
             let is = |message: &Message| match message {
                 Message::Appended(it) => {
@@ -251,13 +251,13 @@ impl Entry<'_> {
                 Message::Installed(it) => it.done && it.last_index >= *index,
                 _ => false,
             };
-            if let Some(coming) = scene.coming_if(id, *leads, &is) {
+            if let Some(coming) = view.coming_if(id, *leads, &is) {
                 return Some(Lack::Answers(coming));
             }
             return Some(match hindrance {
                 Some(hindrance) => Lack::StoredBut(hindrance),
                 // A busy voter has still to hear that its disk is done.
-                None if scene.whereabouts(id, *leads, &is) == Some(Place::Disk) => {
+                None if view.whereabouts(id, *leads, &is) == Some(Place::Disk) => {
                     Lack::Answers(Coming::Unsent)
                 }
                 None if self.is_probing(id) => Lack::Probing,
@@ -270,7 +270,7 @@ impl Entry<'_> {
         if self.is_forgotten(id) {
             return Some(Lack::Forgotten);
         }
-        if self.is_in_log(server(scene, id)?) {
+        if self.is_in_log(server(view, id)?) {
             return Some(Lack::Disk);
         }
         let Role::Leader(all) = &of.role else { return None };
@@ -285,7 +285,7 @@ impl Entry<'_> {
             if is_full { Lack::Window(progress.matched) } else { Lack::Gathers }
         } else if let Some(coming) = self.coming(id) {
             Lack::Comes(coming)
-        } else if scene.coming(id, *leads, &[Kind::Refused.index()]).is_some() {
+        } else if view.coming(id, *leads, &[Kind::Refused.index()]).is_some() {
             Lack::Refused
         } else {
             Lack::Lost
@@ -293,8 +293,8 @@ impl Entry<'_> {
     }
 
     fn of_lack(&self, lack: &Lack, voters: &[NodeId]) -> Reason {
-        let Entry { scene, leads, .. } = self;
-        let (names, leads_name) = (scene.list(voters.iter().copied()), scene.name(*leads));
+        let Entry { view, leads, .. } = self;
+        let (names, leads_name) = (view.list(voters.iter().copied()), view.name(*leads));
         let many = voters.len() > 1;
         let (sentence, source) = match lack {
             Lack::Answers(Coming::Unsent) if many => {
@@ -358,7 +358,7 @@ impl Entry<'_> {
                 (sentence, "Raft §5.3")
             }
             Lack::Lost => {
-                let again = scene.due_in(*leads, Timer::Heartbeat);
+                let again = view.due_in(*leads, Timer::Heartbeat);
                 let sentence = format!(
                     "The message to {names} was lost. {leads_name} checks for missing \
                      acknowledgements {again}."

@@ -1,7 +1,7 @@
 //! Why there is no leader: no majority is in reach, an election is under way or was lost, or all
 //! still wait for their election timers.
 
-use super::{Sight, has_majority, leader, of_each, running, server};
+use super::{View, has_majority, leader, of_each, running, server};
 use crate::process::{NodeId, Wire};
 use crate::raft::message::Message;
 use crate::raft::server::Role;
@@ -18,25 +18,25 @@ const VOTES: [u8; 2] = [Kind::VoteGranted.index(), Kind::VoteRefused.index()];
 const PRE_VOTES: [u8; 2] = [Kind::PreVoteGranted.index(), Kind::PreVoteRefused.index()];
 
 /// Nothing if somebody leads and can commit.
-pub fn why_none(scene: &Sight) -> Vec<Reason> {
-    if leader(scene).is_some() {
+pub fn why_none(view: &View) -> Vec<Reason> {
+    if leader(view).is_some() {
         return Vec::new();
     }
-    let able = running(scene).filter(|(id, server)| {
-        server.configuration().votes(*id) && has_majority(scene, *id, server)
+    let able = running(view).filter(|(id, server)| {
+        server.configuration().votes(*id) && has_majority(view, *id, server)
     });
     let able: Vec<(NodeId, &Server)> = able.collect();
-    let mut because = if able.is_empty() { no_majority(scene) } else { elections(scene, &able) };
-    because.extend(helpless(scene));
+    let mut because = if able.is_empty() { no_majority(view) } else { elections(view, &able) };
+    because.extend(helpless(view));
     because
 }
 
 /// Leaders that can commit nothing.
-fn helpless(scene: &Sight) -> Vec<Reason> {
-    let leads = |id: &NodeId| server(scene, *id).is_some_and(Server::leads);
-    let stands = scene.servers().filter(leads).filter_map(|id| {
-        let (name, term) = (scene.name(id), server(scene, id)?.current_term);
-        let why = if scene.runs(id) { "cannot reach a majority" } else { "is paused" };
+fn helpless(view: &View) -> Vec<Reason> {
+    let leads = |id: &NodeId| server(view, *id).is_some_and(Server::leads);
+    let stands = view.servers().filter(leads).filter_map(|id| {
+        let (name, term) = (view.name(id), server(view, id)?.current_term);
+        let why = if view.runs(id) { "cannot reach a majority" } else { "is paused" };
         let sentence = format!("{name} still leads term {term}, but {why}.");
         Some(Reason::new(sentence, ""))
     });
@@ -44,8 +44,8 @@ fn helpless(scene: &Sight) -> Vec<Reason> {
 }
 
 /// No server that runs reaches a majority: the largest group, and what keeps the others out.
-fn no_majority(scene: &Sight) -> Vec<Reason> {
-    let group = |id: NodeId| scene.servers().filter(move |&other| scene.reaches(id, other));
+fn no_majority(view: &View) -> Vec<Reason> {
+    let group = |id: NodeId| view.servers().filter(move |&other| view.reaches(id, other));
     let size = |(id, server): &(NodeId, &Server)| {
         group(*id).filter(|&other| server.configuration().votes(other)).count()
     };
@@ -53,7 +53,7 @@ fn no_majority(scene: &Sight) -> Vec<Reason> {
     // other. Of groups of one size that of the first server.
     let votes = |(id, server): &(NodeId, &Server)| server.configuration().votes(*id);
     let largest =
-        running(scene).max_by_key(|one| (votes(one), size(one), core::cmp::Reverse(one.0)));
+        running(view).max_by_key(|one| (votes(one), size(one), core::cmp::Reverse(one.0)));
     let Some((id, of)) = largest else {
         let sentence = "No server is running.".into();
         return alloc::vec![Reason::new(sentence, "")];
@@ -63,7 +63,7 @@ fn no_majority(scene: &Sight) -> Vec<Reason> {
         let voters = configuration.voting();
         format!("{} of {voters} servers", of.quorum(voters))
     });
-    let reached = scene.list(group(id).filter(|&other| configuration.votes(other)));
+    let reached = view.list(group(id).filter(|&other| configuration.votes(other)));
     let but = if reached.is_empty() {
         "but no voting member is running".into()
     } else {
@@ -74,26 +74,26 @@ fn no_majority(scene: &Sight) -> Vec<Reason> {
     let everyone = configuration.everyone();
     let lacking = everyone.iter().filter(|&&other| configuration.votes(other));
     because.extend(lacking.filter_map(|&other| {
-        let hindrance = scene.hindrance(id, other)?;
+        let hindrance = view.hindrance(id, other)?;
         Some(Reason::hindered(&hindrance))
     }));
     because
 }
 
 /// A majority is in reach: how the elections stand.
-fn elections(scene: &Sight, able: &[(NodeId, &Server)]) -> Vec<Reason> {
+fn elections(view: &View, able: &[(NodeId, &Server)]) -> Vec<Reason> {
     let term = able.iter().map(|(_, server)| server.current_term).max().unwrap_or(0);
     let mut because = Vec::new();
     let mut open = false;
     for &(id, server) in able.iter().filter(|(_, server)| server.current_term == term) {
         match &server.role {
             Role::Candidate { said, .. } => {
-                let asked = Asked { scene, id, server, said, pre: false };
+                let asked = Asked { view, id, server, said, pre: false };
                 open |= asked.can_win();
                 because.extend(asked.stands());
             }
             Role::PreCandidate { said } => {
-                let asked = Asked { scene, id, server, said, pre: true };
+                let asked = Asked { view, id, server, said, pre: true };
                 open |= asked.can_win();
                 because.extend(asked.stands());
             }
@@ -101,20 +101,20 @@ fn elections(scene: &Sight, able: &[(NodeId, &Server)]) -> Vec<Reason> {
         }
     }
     if !open {
-        let lost = if because.is_empty() { lost_election(scene, able, term) } else { Vec::new() };
+        let lost = if because.is_empty() { lost_election(view, able, term) } else { Vec::new() };
         because.extend(lost);
-        because.extend(waits(scene, able, term, because.is_empty()));
+        because.extend(waits(view, able, term, because.is_empty()));
     }
     because
 }
 
 /// A candidate of this term that is none any more: who voted for whom.
-fn lost_election(scene: &Sight, able: &[(NodeId, &Server)], term: u64) -> Vec<Reason> {
+fn lost_election(view: &View, able: &[(NodeId, &Server)], term: u64) -> Vec<Reason> {
     // A term that had a leader was won.
     if able.iter().any(|(_, server)| server.current_term == term && server.leader.is_some()) {
         return Vec::new();
     }
-    let of_term = || running(scene).filter(|(_, server)| server.current_term == term);
+    let of_term = || running(view).filter(|(_, server)| server.current_term == term);
     let candidates: Vec<NodeId> =
         of_term().filter(|(id, server)| server.voted_for == Some(*id)).map(|(id, _)| id).collect();
     let Some((&first, _)) = candidates.split_first() else { return Vec::new() };
@@ -122,29 +122,29 @@ fn lost_election(scene: &Sight, able: &[(NodeId, &Server)], term: u64) -> Vec<Re
         .iter()
         .map(|&candidate| {
             let votes = of_term().filter(|(_, server)| server.voted_for == Some(candidate));
-            format!("{} voted for {}", scene.list(votes.map(|(id, _)| id)), scene.name(candidate))
+            format!("{} voted for {}", view.list(votes.map(|(id, _)| id)), view.name(candidate))
         })
         .collect();
     let sentence = format!("Nobody won term {term}: {}.", shares.join("; "));
     let mut because = alloc::vec![Reason::new(sentence, "Raft §5.2")];
-    if let Some(first) = server(scene, first) {
+    if let Some(first) = server(view, first) {
         let none = of_term().filter(|(_, server)| server.voted_for.is_none());
-        because.extend(none.filter_map(|(id, voter)| shorter(scene, (id, voter), first)));
+        because.extend(none.filter_map(|(id, voter)| shorter(view, (id, voter), first)));
     }
     because
 }
 
 /// Nobody asks any more, or yet: whose timer runs out next.
-fn waits(scene: &Sight, able: &[(NodeId, &Server)], term: u64, first: bool) -> Vec<Reason> {
+fn waits(view: &View, able: &[(NodeId, &Server)], term: u64, first: bool) -> Vec<Reason> {
     let mut because = Vec::new();
     // Heartbeats wind up the timer of who still hears a leader.
     let hears = |id: NodeId, server: &Server| {
-        server.leader.is_some_and(|leader| scene.hindrance(id, leader).is_none())
+        server.leader.is_some_and(|leader| view.hindrance(id, leader).is_none())
     };
     let next = able
         .iter()
         .filter_map(|(id, server)| {
-            Some((hears(*id, server), scene.due_us(*id, Timer::Election)?, *id))
+            Some((hears(*id, server), view.due_us(*id, Timer::Election)?, *id))
         })
         .min_by_key(|(hears, due_us, id)| (*hears, *due_us, id.0));
     if first {
@@ -157,25 +157,25 @@ fn waits(scene: &Sight, able: &[(NodeId, &Server)], term: u64, first: bool) -> V
         because.push(Reason::new(sentence.into(), "Raft §5.2"));
     }
     if let Some((_, _, id)) = next {
-        let due = scene.due_in(id, Timer::Election);
-        let sentence = format!("{} will time out next, {due}.", scene.name(id));
+        let due = view.due_in(id, Timer::Election);
+        let sentence = format!("{} will time out next, {due}.", view.name(id));
         because.push(Reason::new(sentence, "Raft §5.2"));
     }
     let follows = able.iter().filter(|(_, server)| server.current_term == term);
     let cut_off: Vec<(NodeId, (NodeId, String))> = follows
         .filter_map(|(id, server)| Some((*id, server.leader?)))
-        .filter_map(|(id, leader)| Some((id, (leader, scene.hindrance(id, leader)?))))
+        .filter_map(|(id, leader)| Some((id, (leader, view.hindrance(id, leader)?))))
         .collect();
     because.extend(Reason::grouped(&cut_off, |(leader, hindrance), who| {
         let follow = if who.len() == 1 { "follows" } else { "follow" };
-        let (who, leader) = (scene.list(who), scene.name(*leader));
+        let (who, leader) = (view.list(who), view.name(*leader));
         Reason::new(format!("{who} still {follow} {leader}, but {hindrance}."), "")
     }));
     because
 }
 
 /// The voter's log is more up to date than the candidate's.
-fn shorter(scene: &Sight, voter: (NodeId, &Server), candidate: &Server) -> Option<Reason> {
+fn shorter(view: &View, voter: (NodeId, &Server), candidate: &Server) -> Option<Reason> {
     let (id, voter) = voter;
     let end = |server: &Server| (server.log.last_term(), server.log.last_index());
     let ((own_term, own_index), (term, index)) = (end(voter), end(candidate));
@@ -190,14 +190,14 @@ fn shorter(scene: &Sight, voter: (NodeId, &Server), candidate: &Server) -> Optio
     let sentence = format!(
         "{} refuses to vote: its log ends at index {own_index} in term {own_term}, and the \
          candidate's at index {index} in term {term}.",
-        scene.name(id)
+        view.name(id)
     );
     Some(Reason::new(sentence, "Raft §5.4.1"))
 }
 
 /// A server that asks for votes, or whether it would get them.
 struct Asked<'a> {
-    scene: &'a Sight<'a>,
+    view: &'a View<'a>,
     id: NodeId,
     server: &'a Server,
     said: &'a [Option<bool>],
@@ -220,13 +220,13 @@ impl Asked<'_> {
     /// How it stands, then those that have not said yes, those together that do not for one
     /// reason.
     fn stands(&self) -> Vec<Reason> {
-        let Asked { scene, id, server, .. } = self;
+        let Asked { view, id, server, .. } = self;
         let configuration = server.configuration();
         let everyone = configuration.everyone();
         let voters = || everyone.iter().copied().filter(|&voter| configuration.votes(voter));
         let have = voters().filter(|&voter| self.said(voter) == Some(true)).count();
         let need = server.quorum(configuration.voting());
-        let (name, term) = (scene.name(*id), server.current_term);
+        let (name, term) = (view.name(*id), server.current_term);
         let (have, each) = match of_each(server) {
             None => (format!("{have} of the {need} that it needs"), String::new()),
             Some(each) => (format!("{have}"), format!("; it needs {each}")),
@@ -252,9 +252,9 @@ impl Asked<'_> {
     }
 
     fn of_silence(&self, silence: &Silence, voters: Vec<NodeId>) -> Reason {
-        let Asked { scene, id, .. } = self;
-        let (me, many) = (scene.name(*id), voters.len() > 1);
-        let names = scene.list(voters);
+        let Asked { view, id, .. } = self;
+        let (me, many) = (view.name(*id), voters.len() > 1);
+        let names = view.list(voters);
         let (sentence, source) = match silence {
             Silence::OwnDisk => (format!("{me}'s vote for itself is not on its disk yet."), DISK),
             Silence::NotSent => {
@@ -293,10 +293,10 @@ impl Asked<'_> {
 
     /// Why a voter has said no: what it rests on lasts as long as the term.
     fn refusal(&self, id: NodeId) -> Reason {
-        let Asked { scene, server: candidate, .. } = self;
-        let name = scene.name(id);
+        let Asked { view, server: candidate, .. } = self;
+        let name = view.name(id);
         let refused = |why: String, source| Reason::new(format!("{name} refused: {why}."), source);
-        let Some(voter) = server(scene, id) else {
+        let Some(voter) = server(view, id) else {
             return Reason::new(format!("{name} refused, and is down now."), "");
         };
         let term = candidate.current_term + u64::from(self.pre);
@@ -307,10 +307,10 @@ impl Asked<'_> {
         if voter.current_term == term
             && let Some(other) = other
         {
-            let other = scene.name(other);
+            let other = view.name(other);
             return refused(format!("it has voted for {other} in term {term}"), "Raft §5.2");
         }
-        if let Some(behind) = shorter(scene, (id, voter), candidate) {
+        if let Some(behind) = shorter(view, (id, voter), candidate) {
             return behind;
         }
         if self.pre && voter.leads() {
@@ -324,8 +324,8 @@ impl Asked<'_> {
 
     /// Why a voter has not answered.
     fn silence(&self, id: NodeId) -> Option<Silence> {
-        let Asked { scene, server: candidate, .. } = self;
-        let sent = self.pre || candidate.state_write <= scene.durable(self.id);
+        let Asked { view, server: candidate, .. } = self;
+        let sent = self.pre || candidate.state_write <= view.durable(self.id);
         if id == self.id {
             return Some(Silence::OwnDisk);
         }
@@ -335,13 +335,13 @@ impl Asked<'_> {
         };
         let is_at = |place, from, to, kinds: &[u8]| {
             let is = |message: &Message| kinds.contains(&message.kind());
-            scene.whereabouts(from, to, &is) == Some(place)
+            view.whereabouts(from, to, &is) == Some(place)
         };
-        if let Some(coming) = scene.coming(id, self.id, &answers) {
+        if let Some(coming) = view.coming(id, self.id, &answers) {
             let busy = coming == Coming::Unsent;
             return Some(if busy { Silence::Answering } else { Silence::Answers });
         }
-        if let Some(hindrance) = scene.hindrance(self.id, id) {
+        if let Some(hindrance) = view.hindrance(self.id, id) {
             return Some(Silence::Hindered(hindrance));
         }
         // What waited for a disk leaves when a busy node comes to hear that it is done.
@@ -349,11 +349,11 @@ impl Asked<'_> {
         if !sent || waits(self.id, id, &[ask]) {
             return Some(Silence::NotSent);
         }
-        if let Some(coming) = scene.coming(self.id, id, &[ask]) {
+        if let Some(coming) = view.coming(self.id, id, &[ask]) {
             let busy = coming == Coming::Unsent;
             return Some(if busy { Silence::Asking } else { Silence::Asked });
         }
-        let voter = server(scene, id)?;
+        let voter = server(view, id)?;
         if waits(id, self.id, &answers) {
             return Some(Silence::Disk);
         }
@@ -363,7 +363,7 @@ impl Asked<'_> {
                 "requests to or answers from",
             )));
         }
-        if scene.has_marked((id, Event::Ignore.index()), (self.id, Event::Election.index())) {
+        if view.has_marked((id, Event::Ignore.index()), (self.id, Event::Election.index())) {
             return Some(Silence::Ignored);
         }
         if voter.current_term < candidate.current_term {

@@ -11,26 +11,26 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-type Sight<'a> = WorldView<'a, Raft>;
+type View<'a> = WorldView<'a, Raft>;
 
-pub(super) fn why_not(scene: &Sight, question: Question) -> Vec<Reason> {
+pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     match question {
-        Question::Leader => leader::why_none(scene),
-        Question::Answer(id) => answer::why_none(scene, id),
+        Question::Leader => leader::why_none(view),
+        Question::Answer(id) => answer::why_none(view, id),
     }
 }
 
 /// A server that is not down.
-fn server<'a>(scene: &'a Sight, id: NodeId) -> Option<&'a Server> {
-    match scene.process(id) {
+fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
+    match view.process(id) {
         Some(Node::Server(server)) => Some(server),
         _ => None,
     }
 }
 
 /// Servers that can act.
-fn running<'a>(scene: &'a Sight) -> impl Iterator<Item = (NodeId, &'a Server)> {
-    scene.servers().filter(|&id| scene.runs(id)).filter_map(|id| Some((id, server(scene, id)?)))
+fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
+    view.servers().filter(|&id| view.runs(id)).filter_map(|id| Some((id, server(view, id)?)))
 }
 
 /// What two joint configurations ask for; nothing where one majority decides (dissertation §4.3).
@@ -42,13 +42,13 @@ fn of_each(server: &Server) -> Option<String> {
 }
 
 /// Whether a server and those that it can speak to are a quorum of its configuration.
-fn has_majority(scene: &Sight, id: NodeId, server: &Server) -> bool {
-    server.has_quorum(|other| scene.reaches(id, other))
+fn has_majority(view: &View, id: NodeId, server: &Server) -> bool {
+    server.has_quorum(|other| view.reaches(id, other))
 }
 
 /// The leader that can commit, of the highest term.
-fn leader<'a>(scene: &'a Sight) -> Option<(NodeId, &'a Server)> {
+fn leader<'a>(view: &'a View) -> Option<(NodeId, &'a Server)> {
     let leads =
-        running(scene).filter(|(id, server)| server.leads() && has_majority(scene, *id, server));
+        running(view).filter(|(id, server)| server.leads() && has_majority(view, *id, server));
     leads.max_by_key(|(_, server)| server.current_term)
 }
