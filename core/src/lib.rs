@@ -100,9 +100,7 @@ pub mod explore;
 pub mod export;
 pub mod protocols;
 pub mod recorded;
-mod released_explore;
-mod released_recorded;
-mod released_run;
+mod released;
 pub mod run;
 #[cfg(test)]
 #[path = "../../tests/rust/test_seeds.rs"]

@@ -36,7 +36,7 @@ mod sweep;
 mod tally;
 
 #[doc(hidden)]
-pub use crate::released_explore::explore::*;
+pub use crate::released::explore::*;
 pub use catalogue::{chaos_scenario, chaos_text, random_bugs};
 pub use check_counts::CheckCounts;
 pub use compare::{Column, side_by_side};

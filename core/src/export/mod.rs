@@ -10,7 +10,7 @@ mod shiviz;
 mod still;
 
 #[doc(hidden)]
-pub use crate::released_recorded::export::*;
+pub use crate::released::export::*;
 pub use block::{BlockError, block, block_among, block_scenario, options};
 pub use describe::describe;
 pub use jepsen::jepsen;

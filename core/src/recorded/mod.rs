@@ -15,7 +15,7 @@ mod view;
 mod write;
 
 #[doc(hidden)]
-pub use crate::released_recorded::recorded::*;
+pub use crate::released::recorded::*;
 pub use read::{ReadError, Value};
 pub use recording::{Recorded, Violated};
 #[cfg(feature = "serde")]

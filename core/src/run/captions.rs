@@ -5,7 +5,7 @@ use super::caption_pins::{Checksums, Validity};
 use super::event_fields::{fill_placeholders, raised_of};
 use crate::declare::Declaration;
 use crate::process::NodeId;
-use crate::scenario::SPOKEN_MAX;
+use crate::scenario::CAPTIONS_MAX;
 use crate::scenario::ast::{Action, Caption, Kind, Scenario};
 use crate::world::{Raised, TraceEvent, TraceEventKind, World, find, raised_by};
 use alloc::string::{String, ToString};
@@ -170,7 +170,7 @@ impl Captions {
                 && of.is_none_or(|of| of == event.node)
                 && event.time_us <= caption.by_us
                 && (caption.again || caption.first.is_none())
-                && self.triggered.len() < SPOKEN_MAX;
+                && self.triggered.len() < CAPTIONS_MAX;
             if !due {
                 continue;
             }
@@ -272,7 +272,7 @@ impl Captions {
 
     /// Whether the first `events` events have used up the limit on captions.
     pub(super) fn is_full(&self, events: u32) -> bool {
-        self.triggered.get(SPOKEN_MAX - 1).is_some_and(|beat| beat.event < events)
+        self.triggered.get(CAPTIONS_MAX - 1).is_some_and(|beat| beat.event < events)
     }
 
     /// Whether a caption is still waiting for its event.

@@ -110,7 +110,7 @@ mod why_not;
 mod yielding;
 
 #[doc(hidden)]
-pub use crate::released_run::run::*;
+pub use crate::released::run::*;
 pub use act::Edit;
 pub use action_bar::ActionView;
 pub use active_faults::FaultNote;

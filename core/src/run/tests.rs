@@ -261,7 +261,7 @@ fn the_number_of_captions_is_limited() {
     let mut run = Run::new(text).expect("parses");
     run.finish();
     assert!(run.world().kernel.events > 5_000);
-    assert_eq!(run.beats().0.len(), crate::scenario::SPOKEN_MAX);
+    assert_eq!(run.beats().0.len(), crate::scenario::CAPTIONS_MAX);
 }
 
 #[test]

@@ -6,7 +6,9 @@ use super::Run;
 use crate::declare::Unit;
 use crate::faults::{self, FAULTS};
 use crate::scenario::ast::{Action, Chaos, ChaosKind, Kind, Name, OperationCall, Property, Value};
-use crate::scenario::{CHAOS, CHAOS_ACTIONS_MAX, RUN_WORDS, RunNote, SPOKEN_MAX, split_parameter};
+use crate::scenario::{
+    CAPTIONS_MAX, CHAOS, CHAOS_ACTIONS_MAX, RUN_WORDS, RunNote, split_parameter,
+};
 use crate::world::{Command, LineClass, find};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -123,7 +125,7 @@ impl Run {
             |kind: &Kind| matches!(kind, Kind::When { again: true, then: Action::Say(_), .. });
         let (line, _) = self.scenario.lines().find(|(_, kind)| repeats(kind))?;
         self.index.captions.is_full(self.world.kernel.events).then(|| {
-            (line, format!("the limit of {SPOKEN_MAX} captions is reached, so no more are shown"))
+            (line, format!("the limit of {CAPTIONS_MAX} captions is reached, so no more are shown"))
         })
     }
 

@@ -235,7 +235,7 @@ impl<T: Debug> Debug for HashedOnce<T> {
 }
 
 /// The hash by `StableHasher`.
-fn hash_of(content: &impl Hash) -> u64 {
+pub fn hash_of(content: &impl Hash) -> u64 {
     let mut hasher = StableHasher::default();
     content.hash(&mut hasher);
     hasher.finish()

@@ -2,7 +2,7 @@
 //! whether a protocol tolerates it. Their effects are implemented in [`world`](crate::world).
 
 #[doc(hidden)]
-pub use crate::released_world::faults::*;
+pub use crate::released::faults::*;
 
 use crate::declare::{Declaration, Given, Unit, UntoleratedFault};
 use crate::scenario::ast::{Action, ChaosKind, DiskFault, Fate, Kind, Law, Scenario, Value};

@@ -27,9 +27,6 @@ pub mod measure;
 pub mod process;
 #[doc(hidden)]
 pub mod released;
-mod released_kit;
-mod released_scenario;
-mod released_world;
 pub mod scenario;
 pub mod stamps;
 #[cfg(test)]

@@ -2,7 +2,7 @@
 //! renderer, the page and the tools read it. Nothing here affects the run.
 
 #[doc(hidden)]
-pub use crate::released_world::view::*;
+pub use crate::released::view::*;
 
 use crate::declare::{Family, Symbol};
 use crate::world::{TraceEvent, TraceEventKind};

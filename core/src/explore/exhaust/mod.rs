@@ -27,7 +27,7 @@ mod table;
 mod tests;
 
 #[doc(hidden)]
-pub use crate::released_explore::exhaust::*;
+pub use crate::released::exhaust::*;
 pub use crate::world::{CommandOf, ConfigOf, Ends, Explored};
 pub use counterexample::{Move, Sent, Syncing};
 pub use scenario::counterexample_text;

@@ -8,8 +8,6 @@ mod parameters;
 
 #[doc(hidden)]
 pub use crate::released::declare::*;
-#[doc(hidden)]
-pub use crate::released_kit::declare::*;
 pub use appearance::{
     Family, LOG_CELLS, MessageKind, NodeKind, REGISTER_CELLS, StateKind, Symbol, message,
 };

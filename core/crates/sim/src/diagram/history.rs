@@ -5,6 +5,7 @@
 use super::{Arrow, Chip, Diagram, Lanes, Panel, Point, Span};
 use crate::process::NodeId;
 use crate::view::Status;
+use crate::world::jobs::Pictures;
 use crate::world::{EventId, NO_NODE, TraceEvent, TraceEventKind, World};
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
@@ -94,7 +95,7 @@ impl History {
         nodes.sort_unstable();
         nodes.dedup();
         for node in nodes {
-            let fault = match kernel.node(node).standing() {
+            let fault = match kernel.node(node).effective_status() {
                 Status::Up => None,
                 Status::Paused => Some(Chip::faulty("paused")),
                 Status::Down => Some(Chip::faulty("down")),

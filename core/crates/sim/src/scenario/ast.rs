@@ -9,7 +9,7 @@
 //! validates against the protocol's [`Declaration`](crate::declare::Declaration).
 
 #[doc(hidden)]
-pub use crate::released_scenario::ast::*;
+pub use crate::released::ast::*;
 use alloc::string::String;
 use alloc::vec::Vec;
 

@@ -84,8 +84,6 @@ mod words;
 
 #[doc(hidden)]
 pub use crate::released::scenario::*;
-#[doc(hidden)]
-pub use crate::released_scenario::scenario::*;
 pub use ast::*;
 #[doc(hidden)]
 pub use chaos::CHAOS_ACTIONS_MAX;

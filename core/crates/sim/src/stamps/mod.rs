@@ -25,7 +25,7 @@
 mod relation;
 
 #[doc(hidden)]
-pub use crate::released_world::stamps::*;
+pub use crate::released::stamps::*;
 pub use relation::{Hop, Relation};
 
 use crate::clocks::{Hlc, Lamport, VectorClock};

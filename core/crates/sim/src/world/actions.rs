@@ -17,8 +17,9 @@ use crate::declare::Family;
 use crate::draw::{Purpose, below, draw};
 use crate::process::NodeId;
 use crate::quorum::majority;
-use crate::scenario::ast::{Action, DiskFault, Name, OrderCall, OrderWord, Selector};
+use crate::scenario::ast::{Action, CommandCall, DiskFault, Name, OrderWord, Selector};
 use crate::view::Status;
+use crate::world::jobs::{Configuration, Explanations, Operations, Pictures};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
@@ -59,13 +60,13 @@ impl World {
                 })
             }
             Action::Step(selector, by_us) => self.for_each_selected(selector, line, |world, id| {
-                let event = world.kernel.move_wall(id, *by_us, None);
+                let event = world.kernel.adjust_wall_clock(id, *by_us, None);
                 world.record_fault(event, Some(STEP));
                 Ok(())
             }),
             Action::Slew(selector, by_us, ppm) => {
                 self.for_each_selected(selector, line, |world, id| {
-                    let event = world.kernel.move_wall(id, *by_us, Some(*ppm));
+                    let event = world.kernel.adjust_wall_clock(id, *by_us, Some(*ppm));
                     world.record_fault(event, Some(SLEW));
                     Ok(())
                 })
@@ -91,10 +92,10 @@ impl World {
             Action::Partition(groups) => self.partition(groups, line),
             Action::Request(client, call) => {
                 let id = find(self.names(), *client).ok_or((Skip::Nobody, None))?;
-                if self.kernel.node(id).standing() == Status::Down {
+                if self.kernel.node(id).effective_status() == Status::Down {
                     return Err((Skip::IsDown, Some(id)));
                 }
-                if let Some(input) = self.members.request(&mut self.kernel, id, call) {
+                if let Some(input) = self.members.invoke(&mut self.kernel, id, call) {
                     self.arrive(id, input);
                 }
                 Ok(())
@@ -110,9 +111,9 @@ impl World {
     /// that it is in, which keys the choice of a random node.
     pub fn select(&self, selector: &Selector, line: LineId) -> Vec<NodeId> {
         let servers = (0..self.kernel.servers).map(NodeId);
-        let is_up = |id: &NodeId| self.kernel.node(*id).standing() != Status::Down;
+        let is_up = |id: &NodeId| self.kernel.node(*id).effective_status() != Status::Down;
         let leads = |id: &NodeId| {
-            let status = self.members.face(*id).filter(|_| is_up(id));
+            let status = self.members.status(*id).filter(|_| is_up(id));
             status.filter(|status| self.family(status.state) == Family::Leads)
         };
         // The leader is the one with the highest epoch. The lowest id breaks a tie.
@@ -147,7 +148,7 @@ impl World {
     }
 
     /// Gives an admin command to the selected nodes, except those that are down.
-    fn give_command(&mut self, selector: &Selector, call: &OrderCall, line: LineId) -> Outcome {
+    fn give_command(&mut self, selector: &Selector, call: &CommandCall, line: LineId) -> Outcome {
         let declared = self.members.declaration().orders;
         let command = declared.iter().position(|command| command.name == call.name);
         let command = command.ok_or((Skip::Nobody, None))? as u8;
@@ -159,7 +160,7 @@ impl World {
         let arguments: Option<Rc<[u64]>> = call.arguments.iter().map(value).collect();
         let arguments = arguments.ok_or((Skip::Nobody, None))?;
         self.for_each_selected(selector, line, |world, id| {
-            if world.kernel.node(id).standing() == Status::Down {
+            if world.kernel.node(id).effective_status() == Status::Down {
                 return Err((Skip::IsDown, Some(id)));
             }
             let input = Input::Order { place: world.kernel.orders.len() as u32 };
@@ -176,7 +177,7 @@ impl World {
             && let Some(command) = self.commands.get_mut(index)
             && !self.members.declaration().orders[usize::from(*kind)].is_setting()
         {
-            command.ignored = self.members.ignores_order(command.node, *kind, arguments);
+            command.ignored = self.members.ignores_command(command.node, *kind, arguments);
         }
     }
 
@@ -225,7 +226,7 @@ impl World {
             self.kernel.raised.push((Raised::World(world_event), event.node));
         }
         if event.node != NO_NODE {
-            self.note_face(event.node);
+            self.trace_status_change(event.node);
         }
     }
 

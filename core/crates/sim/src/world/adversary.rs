@@ -10,6 +10,7 @@
 use super::actions::Skipped;
 use super::{NONE, Node, Skip, TraceEvent, TraceEventKind, World};
 use crate::scenario::ast::Adversary;
+use crate::world::jobs::Checks;
 
 /// The time between two attempts to deliver a message that is held back.
 const RETRY_INTERVAL_US: u64 = 1_000;

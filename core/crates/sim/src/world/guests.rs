@@ -7,6 +7,7 @@ use crate::process::NodeId;
 use crate::rng::Rng;
 use crate::scenario::ast::{Action, Range, Selector, Spread};
 use crate::view::Status;
+use crate::world::jobs::{Configuration, Operations};
 use alloc::vec::Vec;
 
 /// `Pending` is public and cannot gain variants, so the recovery is queued as the tick of a
@@ -67,7 +68,10 @@ impl World {
         let idle_clients = |status: Status| -> Vec<NodeId> {
             let clients = kernel.ids().skip(first_client.into());
             let is_idle = |id: &NodeId| members.outstanding(*id) == 0;
-            clients.filter(|id| kernel.node(*id).standing() == status).filter(is_idle).collect()
+            clients
+                .filter(|id| kernel.node(*id).effective_status() == status)
+                .filter(is_idle)
+                .collect()
         };
         let mut candidates = [Status::Up, Status::Paused].into_iter().map(idle_clients);
         let Some(clients) = candidates.find(|clients| !clients.is_empty()) else { return };

@@ -102,8 +102,12 @@ pub trait Configuration {
 pub trait Operations {
     /// Adds an operation to the history, and returns the input that hands it to its client.
     /// Returns `None` if the protocol does not [understand](Operations::understands) the call.
-    fn invoke(&mut self, kernel: &mut Kernel, client: NodeId, call: &OperationCall)
-    -> Option<Input>;
+    fn invoke(
+        &mut self,
+        kernel: &mut Kernel,
+        client: NodeId,
+        call: &OperationCall,
+    ) -> Option<Input>;
     /// Whether the protocol can turn this call into an operation.
     fn understands(&self, call: &OperationCall) -> bool;
     /// All operations so far, in the order in which they were invoked.

@@ -17,6 +17,7 @@ use crate::measure::Meter;
 use crate::process::NodeId;
 use crate::scenario::ast::{Action, DiskFault, Failures, Fate, Law, Timing};
 use crate::view::Status;
+use crate::world::jobs::{Explanations, Operations, Pictures};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
@@ -198,7 +199,7 @@ impl World {
 
     /// Restarts a node if it is down and may restart. Returns whether it is then up or paused.
     fn revive(&mut self, id: NodeId) -> bool {
-        if self.kernel.node(id).standing() == Status::Down {
+        if self.kernel.node(id).effective_status() == Status::Down {
             if self.kernel.model.failures == Failures::CrashStop || self.kernel.node(id).halted {
                 return false;
             }
@@ -206,7 +207,7 @@ impl World {
             // A node that refuses to boot from its disk stays down, so it cannot join the core.
             let _ = self.restart(id);
         }
-        self.kernel.node(id).standing() != Status::Down
+        self.kernel.node(id).effective_status() != Status::Down
     }
 
     /// Ends a node's pause, slowness, clock drift and disk faults.
@@ -225,7 +226,7 @@ impl World {
     /// settings, and releases the messages that are held on them.
     fn reconnect(&mut self, is_member: impl Fn(NodeId) -> bool) {
         let between = |a: u16, b: u16| is_member(NodeId(a)) && is_member(NodeId(b));
-        let initial = self.whole.clone();
+        let initial = self.initial_links.clone();
         let links = &mut self.kernel.links;
         links.uncut(between);
         if !links.groups.is_empty() {

@@ -114,12 +114,14 @@ impl UnansweredOperation<'_> {
         }
         let (view, client) = (self.view, self.id.client);
         let last = self.last_messages();
-        let peers: Vec<NodeId> = view.kernel.ids().filter(|id| last[id.index()].is_some()).collect();
+        let peers: Vec<NodeId> =
+            view.kernel.ids().filter(|id| last[id.index()].is_some()).collect();
         let cause = |peer: NodeId| self.cause(peer, last[peer.index()].unwrap_or_default());
         let mut reasons = view.describe_peers(client, "answer", &peers, &cause);
         let name = view.name(client);
         if reasons.is_empty() {
-            reasons.push(Reason::new(format!("{name} has not sent the request to anyone yet."), ""));
+            reasons
+                .push(Reason::new(format!("{name} has not sent the request to anyone yet."), ""));
         }
         let slots = 0..view.kernel.node(client).timers.len();
         if let Some(due_us) = slots.filter_map(|slot| view.due_us(client, slot)).min() {
@@ -211,7 +213,9 @@ impl UnansweredOperation<'_> {
 
 fn describe_reply(me: &str, word: &str, names: &str, many: bool, location: Location) -> String {
     match location {
-        Location::Inbox if many => format!("The {word}s from {names} have arrived, but {me} is busy."),
+        Location::Inbox if many => {
+            format!("The {word}s from {names} have arrived, but {me} is busy.")
+        }
         Location::Inbox => format!("The {word} from {names} has arrived, but {me} is busy."),
         Location::Link if many => format!("The {word}s from {names} are on their way."),
         Location::Link => format!("The {word} from {names} is on its way."),

@@ -37,11 +37,12 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use clients::Clients;
 pub use guests::Activity;
-pub use history::ANSWER_BYTES_MAX;
 pub(super) use history::History;
+pub use history::{ANSWER_BYTES_MAX, Operation};
 use linearizability::LinearizabilityChecker;
 use runtime::Runtime;
 use slab::Slab;
+pub use snapshot::NodeSnapshot;
 use timers::TimerSlots;
 
 /// Calls into a protocol's code, and turns a panic into an error message. The node then halts, as

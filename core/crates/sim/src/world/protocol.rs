@@ -3,10 +3,10 @@
 
 use super::Members;
 use super::kernel::Kernel;
-use super::members::{Activity, Processes};
+use super::processes::{Activity, Processes};
 use super::random_runs::RandomRuns;
-use super::scene::{Question, Reason, WhyNot, WorldView};
 use super::trace::TraceEvent;
+use super::{Question, Reason, WhyNot, WorldView};
 use crate::check::{Checker, Judgement, Violation};
 use crate::declare::Declaration;
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};

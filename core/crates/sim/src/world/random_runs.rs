@@ -2,7 +2,7 @@
 //! aimed at single messages, and crashes triggered by its events.
 
 use crate::rng::Rng;
-use crate::scenario::ast::{Kind, OrderCall, Range, Selector};
+use crate::scenario::ast::{CommandCall, Kind, Range, Selector};
 use alloc::vec::Vec;
 
 /// How to generate random scenarios for one protocol. Build it with `..RandomRuns::DEFAULT`,
@@ -18,7 +18,7 @@ pub struct RandomRuns {
     /// Adds lines that switch on optional features. Most runs call it.
     pub features: fn(&Pace, &mut Rng, &mut Vec<Kind>),
     /// Draws an admin command and its recipient, given the number of servers.
-    pub command: fn(&mut Rng, u64) -> Option<(Selector, OrderCall)>,
+    pub command: fn(&mut Rng, u64) -> Option<(Selector, CommandCall)>,
     /// The only client operation. If it is empty, clients use the key-value operations.
     pub operation: &'static str,
     /// Kinds of message between servers. Without any, servers have no election timer either.

@@ -5,6 +5,7 @@ use super::{Input, LineClass, Setup, Skip, World, find};
 use crate::process::NodeId;
 use crate::scenario::ast::{Name, Value};
 use crate::view::Status;
+use crate::world::jobs::Configuration;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
@@ -29,7 +30,12 @@ impl Settings {
     }
 
     /// Without a node, the value also replaces those that single nodes had.
-    pub fn change(settings: &mut Rc<Settings>, node: Option<NodeId>, parameter: usize, value: (u64, u64)) {
+    pub fn change(
+        settings: &mut Rc<Settings>,
+        node: Option<NodeId>,
+        parameter: usize,
+        value: (u64, u64),
+    ) {
         if let Some(node) = node {
             let mut setup = settings.of(Some(node)).clone();
             setup.parameters[parameter] = value;
@@ -59,7 +65,7 @@ impl World {
         let arguments: Rc<[u64]> = Rc::new([low, high]);
         let cause = self.kernel.cause;
         for id in self.kernel.ids().filter(|id| node.is_none_or(|node| node == *id)) {
-            if self.kernel.node(id).standing() != Status::Down {
+            if self.kernel.node(id).effective_status() != Status::Down {
                 self.kernel.cause = cause;
                 let input = Input::Order { place: self.kernel.orders.len() as u32 };
                 self.kernel.orders.push((order as u8, arguments.clone()));

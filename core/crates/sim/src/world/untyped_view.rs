@@ -34,11 +34,11 @@ impl UntypedView<'_> {
     pub fn clocks_us(&self, id: NodeId) -> (u64, u64) {
         let node = self.kernel.node(id);
         let local_us = node.clock.local_us(self.now_us);
-        (local_us, node.wall.show_us(local_us))
+        (local_us, node.wall.read_us(local_us))
     }
 
     pub fn is_down(&self, id: NodeId) -> bool {
-        self.kernel.node(id).standing() == Status::Down
+        self.kernel.node(id).effective_status() == Status::Down
     }
 
     pub fn is_running(&self, id: NodeId) -> bool {
@@ -63,7 +63,9 @@ impl UntypedView<'_> {
         };
         match (links.connected(from, to), links.connected(to, from)) {
             (true, true) => None,
-            (false, false) => Some(format!("{} is cut off from {}", self.name(to), self.name(from))),
+            (false, false) => {
+                Some(format!("{} is cut off from {}", self.name(to), self.name(from)))
+            }
             (false, true) => Some(one_way(from, to)),
             (true, false) => Some(one_way(to, from)),
         }
@@ -102,16 +104,17 @@ impl UntypedView<'_> {
 
     pub fn message_rates(&self) -> BTreeMap<(NodeId, NodeId, u8), u64> {
         let (trace, now_us) = (self.trace, self.now_us);
-    const SECOND_US: u64 = 1_000_000;
-    // The window moves in steps, so that the numbers stay still long enough to be read.
-    let until_us = now_us - now_us % crate::measure::SAMPLE_US;
-    let from_us = until_us.saturating_sub(SECOND_US);
-    let [first, end] = [from_us, until_us].map(|us| trace.partition_point(|it| it.time_us < us));
-    let mut rates = BTreeMap::new();
-    for event in trace[first..end].iter().filter(|event| event.what == TraceEventKind::Send) {
-        *rates.entry((event.node, event.peer, event.sub)).or_insert(0) += 1;
+        const SECOND_US: u64 = 1_000_000;
+        // The window moves in steps, so that the numbers stay still long enough to be read.
+        let until_us = now_us - now_us % crate::measure::SAMPLE_US;
+        let from_us = until_us.saturating_sub(SECOND_US);
+        let [first, end] =
+            [from_us, until_us].map(|us| trace.partition_point(|it| it.time_us < us));
+        let mut rates = BTreeMap::new();
+        for event in trace[first..end].iter().filter(|event| event.what == TraceEventKind::Send) {
+            *rates.entry((event.node, event.peer, event.sub)).or_insert(0) += 1;
+        }
+        rates.values_mut().for_each(|count| *count = *count * SECOND_US / (until_us - from_us));
+        rates
     }
-    rates.values_mut().for_each(|count| *count = *count * SECOND_US / (until_us - from_us));
-    rates
-}
 }

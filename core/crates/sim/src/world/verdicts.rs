@@ -6,6 +6,7 @@
 use super::World;
 use crate::check::{Judgement, Violation};
 use crate::declare::CheckKind;
+use crate::world::jobs::{Checks, Configuration};
 use alloc::format;
 use alloc::vec::Vec;
 
@@ -65,7 +66,7 @@ impl World {
         if let Some(reason) = self.members.undecided(check) {
             return Some(Judgement::Unknown(reason));
         }
-        let judged = self.members.judged();
+        let judged = self.members.history_status();
         match self.members.declaration().checks[usize::from(check)].kind() {
             CheckKind::Invariant => None,
             CheckKind::Assertions => Some(Judgement::of(self.kernel.steps, "step", "steps")),

@@ -4,6 +4,7 @@ use super::Outcome;
 use crate::process::NodeId;
 use crate::scenario::ast::DiskFault;
 use crate::view::Status;
+use crate::world::jobs::Stepping;
 use crate::world::trace::disk_code;
 use crate::world::{DISK, DiskState, Skip, TraceEvent, TraceEventKind, WIPE, World};
 
@@ -47,7 +48,7 @@ impl World {
                 disk.rotten.push(record);
             }
             fault => {
-                let expiry = self.kernel.lapse(span_us);
+                let expiry = self.kernel.schedule_expiry(span_us);
                 let same_kind = core::mem::discriminant(&fault);
                 let faults = &mut self.kernel.node_mut(id).disk.faults;
                 faults.retain(|(entry, _)| core::mem::discriminant(entry) != same_kind);
@@ -74,7 +75,7 @@ impl World {
             disk.safe = disk.durable;
             disk.compact();
         }
-        if self.kernel.node(id).standing() != Status::Down {
+        if self.kernel.node(id).effective_status() != Status::Down {
             self.kernel.start_sync(id);
         }
     }

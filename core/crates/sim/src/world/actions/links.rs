@@ -70,7 +70,7 @@ impl World {
         let (Some(a), Some(b)) = (find(self.names(), a), find(self.names(), b)) else {
             return Err((Skip::Nobody, None));
         };
-        let expiry = self.kernel.lapse(span_us);
+        let expiry = self.kernel.schedule_expiry(span_us);
         let directions = [(a, b), (b, a)];
         for &(from, to) in directions.iter().take(1 + usize::from(both)) {
             let clogs = &mut self.kernel.links.clogs;

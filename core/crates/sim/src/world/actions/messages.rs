@@ -3,6 +3,7 @@
 use super::{LineId, Outcome};
 use crate::process::NodeId;
 use crate::scenario::ast::{Fate, MessageName};
+use crate::world::jobs::{Configuration, Stepping};
 use crate::world::{Held, Loss, PlannedFate, Skip, TraceEvent, TraceEventKind, World, find};
 use alloc::vec::Vec;
 
@@ -56,7 +57,7 @@ impl World {
                 }
                 Fate::Duplicate => {
                     let copy = *flight;
-                    self.members.share(copy.payload);
+                    self.members.duplicate_message(copy.payload);
                     self.kernel.launch(&copy);
                 }
             }

@@ -3,7 +3,8 @@
 use super::Outcome;
 use crate::process::NodeId;
 use crate::view::Status;
-use crate::world::kernel::ANY_SETTING;
+use crate::world::jobs::{Pictures, Stepping};
+use crate::world::kernel::ANY_GENERATION;
 use crate::world::{
     CRASH, DRIFT, EXIT, Input, KILL, PAUSE, Pending, RESTART, RESUME, SLOW, SUSPEND, Skip,
     TraceEvent, TraceEventKind, World,
@@ -35,9 +36,9 @@ impl World {
             node.disk.syncing = None;
             node.disk.session += 1;
         }
-        let has_refused_boot = kind == TraceEventKind::Exit && self.members.face(id).is_none();
-        self.kernel.stand(id, false);
-        self.members.end(&mut self.kernel, id, keep, torn);
+        let has_refused_boot = kind == TraceEventKind::Exit && self.members.status(id).is_none();
+        self.kernel.set_clock_stopped(id, false);
+        self.members.stop(&mut self.kernel, id, keep, torn);
         let raised = match kind {
             TraceEventKind::Crash => CRASH,
             TraceEventKind::Exit => EXIT,
@@ -51,14 +52,14 @@ impl World {
     }
 
     pub(in crate::world) fn restart(&mut self, id: NodeId) -> Outcome {
-        if self.kernel.node(id).standing() != Status::Down {
+        if self.kernel.node(id).effective_status() != Status::Down {
             return Err((Skip::IsUp, Some(id)));
         }
         if self.kernel.node(id).halted {
             // The halted process ends only now, and loses none of its writes.
             let disk = &self.kernel.node(id).disk;
             let keep = disk.written - disk.safe;
-            self.members.end(&mut self.kernel, id, keep, false);
+            self.members.stop(&mut self.kernel, id, keep, false);
         }
         self.record_fault(self.kernel.event(TraceEventKind::Restart, id), Some(RESTART));
         self.start(id);
@@ -68,7 +69,7 @@ impl World {
     /// Pauses a node's process. With `suspend`, the whole machine stops, including its clocks.
     pub(super) fn pause(&mut self, id: NodeId, span_us: Option<u64>, suspend: bool) -> Outcome {
         let node = self.kernel.node_mut(id);
-        match node.standing() {
+        match node.effective_status() {
             Status::Down => return Err((Skip::IsDown, Some(id))),
             Status::Paused => return Err((Skip::IsPaused, Some(id))),
             Status::Up => node.status = Status::Paused,
@@ -80,7 +81,7 @@ impl World {
             self.kernel.schedule(until_us, Pending::Resume { node: id.0, pauses });
         }
         if suspend {
-            self.kernel.stand(id, true);
+            self.kernel.set_clock_stopped(id, true);
             self.record_fault(self.kernel.event(TraceEventKind::Suspend, id), Some(SUSPEND));
         } else {
             self.record_fault(self.kernel.event(TraceEventKind::Pause, id), Some(PAUSE));
@@ -102,7 +103,7 @@ impl World {
         node.status = Status::Up;
         let has_pending_work = node.effects_wait || !node.inbox.is_empty();
         let (incarnation, busy_until_us) = (node.incarnation, node.busy_until_us);
-        self.kernel.stand(id, false);
+        self.kernel.set_clock_stopped(id, false);
         self.record_fault(self.kernel.event(TraceEventKind::Resume, id), Some(RESUME));
         if has_pending_work {
             let wake_us = self.kernel.now_us.max(busy_until_us);
@@ -120,7 +121,7 @@ impl World {
         if by_us == 0 && self.kernel.node(id).slow.0 == 0 {
             return Err((Skip::IsSo, Some(id)));
         }
-        let expiry = self.kernel.lapse(span_us);
+        let expiry = self.kernel.schedule_expiry(span_us);
         self.kernel.node_mut(id).slow = (by_us, expiry);
         let event = self.kernel.event(TraceEventKind::Slow, id);
         self.record_fault(TraceEvent { a: by_us as u32, ..event }, Some(SLOW));
@@ -137,10 +138,10 @@ impl World {
     /// Makes a node's election timer fire now.
     pub(super) fn force_timeout(&mut self, id: NodeId) -> Outcome {
         let no_timer = (Skip::NoTimer, Some(id));
-        if self.kernel.node(id).standing() == Status::Down {
+        if self.kernel.node(id).effective_status() == Status::Down {
             return Err((Skip::IsDown, Some(id)));
         }
-        let slot = self.members.patience(id).ok_or(no_timer)?;
+        let slot = self.members.election_timer_slot(id).ok_or(no_timer)?;
         let timer = self.kernel.node(id).timers.get(usize::from(slot)).copied().ok_or(no_timer)?;
         if !timer.armed {
             return Err(no_timer);
@@ -148,7 +149,7 @@ impl World {
         // A handler whose effects are still pending may have reset the timer. In that case the new
         // timer fires, once those effects have been released.
         let has_pending_effects = self.kernel.node(id).effects_wait;
-        let generation = if has_pending_effects { ANY_SETTING } else { timer.generation };
+        let generation = if has_pending_effects { ANY_GENERATION } else { timer.generation };
         self.arrive(id, Input::Timer { slot, generation });
         Ok(())
     }

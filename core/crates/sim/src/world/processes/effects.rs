@@ -6,7 +6,7 @@ use super::runtime::{Failure, Runtime};
 use crate::draw::hash_of;
 use crate::process::{Effect, EffectOf, Mark, NodeId, Wire, WriteId};
 use crate::world::{
-    Kernel, Location, MessageOf, NO_NODE, Printed, Protocol, TraceEvent, TraceEventKind,
+    Kernel, Location, MessageOf, NO_NODE, OutgoingHeader, Protocol, TraceEvent, TraceEventKind,
 };
 use core::mem::discriminant;
 
@@ -91,7 +91,7 @@ impl<P: Protocol> Processes<P> {
         after: WriteId,
     ) {
         let hash = hash_of(&message);
-        let header = Printed {
+        let header = OutgoingHeader {
             kind: message.kind(),
             epoch: message.epoch(),
             number: message.number(),
@@ -156,8 +156,8 @@ impl Runtime {
                 kernel.node_mut(id).disk.compact_when_safe(upto, at);
                 history.count_snapshot(kernel);
             }
-            Effect::StepClock(by_us) => kernel.set_wall(id, by_us, None),
-            Effect::SlewClock { by_us, ppm } => kernel.set_wall(id, by_us, Some(ppm)),
+            Effect::StepClock(by_us) => kernel.adjust_own_wall_clock(id, by_us, None),
+            Effect::SlewClock { by_us, ppm } => kernel.adjust_own_wall_clock(id, by_us, Some(ppm)),
             // The others are for the linearizability check, or were dealt with after the handler.
             _ => {}
         }
@@ -171,7 +171,7 @@ fn transmit(
     payload: u32,
     hash: u64,
     after: WriteId,
-    header: &Printed,
+    header: &OutgoingHeader,
 ) -> u32 {
     let variant = discriminant(&UntypedEffect::Send { to, message: hash, after });
     kernel.digest(&(variant, to, hash, after));

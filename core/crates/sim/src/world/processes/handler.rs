@@ -28,7 +28,7 @@ impl Kernel {
     fn update_host(&self, host: &mut Host) {
         let node = self.node(host.id);
         host.monotonic_us = node.clock.local_us(self.now_us);
-        host.wall_us = node.wall.show_us(host.monotonic_us);
+        host.wall_us = node.wall.read_us(host.monotonic_us);
         (host.written, host.compacted) = (WriteId(node.disk.written), WriteId(node.disk.compacted));
     }
 

@@ -5,7 +5,7 @@ use crate::process::{NodeId, RequestId};
 use crate::scenario::ast::OperationCall;
 use crate::scenario::shorten;
 use crate::world::{
-    ANSWER, GIVE_UP, Input, Kernel, Limit, Operation, REQUEST, Raised, TraceEvent, TraceEventKind,
+    ANSWER, EventId, GIVE_UP, Input, Kernel, Limit, REQUEST, Raised, TraceEvent, TraceEventKind,
 };
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -24,6 +24,23 @@ const APPENDED_BYTES_MAX: (u64, u64) = (4_000_000, 64_000_000);
 const SNAPSHOT_BYTES_MAX: u64 = 1_000_000_000;
 /// The most characters of a request or answer that are quoted.
 pub(super) const QUOTED_CHARS_MAX: usize = 60;
+
+/// A client's operation in the history.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Operation {
+    /// Its client and number.
+    pub id: RequestId,
+    /// When it was invoked.
+    pub invoked_us: u64,
+    /// When it was answered. It stays `None` if the client gives up.
+    pub returned_us: Option<u64>,
+    /// The client has stopped waiting.
+    pub given_up: bool,
+    /// The request as text: "put x 3".
+    pub request: String,
+    /// The answer as text.
+    pub answer: String,
+}
 
 #[derive(Clone)]
 pub(in crate::world) struct History {
@@ -202,7 +219,7 @@ fn trace(
     (kind, world_event): (TraceEventKind, u8),
     node: NodeId,
     index: usize,
-) -> crate::world::EventId {
+) -> EventId {
     kernel.raised.push((Raised::World(world_event), node));
     kernel.emit(TraceEvent { a: index as u32, ..kernel.event(kind, node) })
 }

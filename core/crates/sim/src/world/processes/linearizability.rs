@@ -5,9 +5,7 @@
 use super::Clients;
 use super::effects::UntypedEffect;
 use super::history::{History, QUOTED_CHARS_MAX};
-use crate::check::{
-    Linearization, Recorded, Tags, Verdict, Violation, Witness, conflict, search,
-};
+use crate::check::{Linearization, Recorded, Tags, Verdict, Violation, Witness, conflict, search};
 use crate::declare::{CheckKind, Declaration};
 use crate::machine::{Edit, Machine};
 use crate::process::{Effect, NodeId, RequestId};
@@ -146,7 +144,7 @@ impl<M: Machine> LinearizabilityChecker<M> {
     }
 
     pub fn heap_size(&self) -> usize {
-        self.witness.weight() + self.tags.weight() + self.linearization.weight()
+        self.witness.heap_size() + self.tags.heap_size() + self.linearization.heap_size()
     }
 }
 
@@ -173,7 +171,9 @@ fn describe(
     let ending = match conflict {
         None => "which no order of operations explains".into(),
         Some(conflict) => match quote(conflict.index)? {
-            (other, its_answer) if conflict.is_read => format!("but {other} returned “{its_answer}”"),
+            (other, its_answer) if conflict.is_read => {
+                format!("but {other} returned “{its_answer}”")
+            }
             (other, _) => format!("despite {other}"),
         },
     };

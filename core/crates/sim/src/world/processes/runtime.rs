@@ -56,7 +56,7 @@ impl Runtime {
     }
 
     pub fn heap_size(&self, later: Option<&Runtime>) -> usize {
-        size_of_val(&*self.nodes) + self.meter.weight(later.map(|later| &later.meter))
+        size_of_val(&*self.nodes) + self.meter.heap_size(later.map(|later| &later.meter))
     }
 
     /// Hands the checker's violations to the kernel.
