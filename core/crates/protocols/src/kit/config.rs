@@ -238,6 +238,7 @@ pub trait Settings {
 }
 
 /// The declarations of the first `N` parameters.
+#[doc(hidden)]
 pub const fn declarations<const N: usize>(params: &[Param]) -> [Parameter; N] {
     let mut table = [switch("", "").declared; N];
     let mut position = 0;
@@ -249,12 +250,14 @@ pub const fn declarations<const N: usize>(params: &[Param]) -> [Parameter; N] {
 }
 
 /// How many of the parameters are live.
+#[doc(hidden)]
 pub const fn count_live(params: &[Param]) -> usize {
     let [first, others @ ..] = params else { return 0 };
     first.is_live as usize + count_live(others)
 }
 
 /// The commands, followed by an entry for each live parameter.
+#[doc(hidden)]
 pub const fn with_live<const N: usize>(
     commands: &[AdminCommand],
     params: &[Param],

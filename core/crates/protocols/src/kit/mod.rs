@@ -13,7 +13,7 @@
 //!
 //! # The macros
 //!
-//! Each macro but [`nodes!`] defines an ordinary type with a constant `TABLE` for the declaration.
+//! Most of the macros define an ordinary type with a constant `TABLE` for the declaration.
 //! [`Declared`] lists what the generated enums have in common.
 //!
 //! | To declare | Use | Then |

@@ -42,6 +42,7 @@ pub const fn bug(
 }
 
 /// Gives each bug the bit of its position.
+#[doc(hidden)]
 pub const fn with_masks<const N: usize>(mut bugs: [Bug; N]) -> [Bug; N] {
     assert!(N <= 32, "a protocol can have at most 32 rules");
     let mut position = 0;
