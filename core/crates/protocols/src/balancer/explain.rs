@@ -6,9 +6,7 @@ use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let evidence = Evidence::new(violation, trace, names);
-    let last = |kind: Event, did: &str| {
-        evidence.last(|it| Event::of(it) == Some(kind)).map(|event| evidence.fact(event, did))
-    };
+    let last = |kind: Event, did: &str| evidence.latest(kind, did);
     let went_down = || {
         let is_down = |it: &TraceEvent| {
             let is_fatal = matches!(it.what, TraceEventKind::Crash | TraceEventKind::Kill);

@@ -287,9 +287,7 @@ impl Server {
             }
         }
         for (number, item) in (items as u64 + 1..).zip(self.group.own.iter_from(items)) {
-            for peer in cx.peers() {
-                cx.send(peer, Message::Item(number, item.clone()), WriteId::NONE);
-            }
+            send_all(cx.peers(), Message::Item(number, item.clone()), cx);
         }
     }
 
@@ -338,9 +336,11 @@ impl Server {
             let needed = self.group.needs_more_of(origin, peer.got);
             peer.overdue = if needed { peer.overdue.saturating_add(1) } else { 0 };
             if peer.overdue >= RELAY_AFTER {
-                for other in cx.peers().filter(|other| *other != origin) {
-                    cx.send(other, Message::Missing(origin, peer.got + 1), WriteId::NONE);
-                }
+                send_all(
+                    cx.peers().filter(|other| *other != origin),
+                    Message::Missing(origin, peer.got + 1),
+                    cx,
+                );
             }
         }
     }

@@ -45,9 +45,7 @@ impl Member {
         let me = cx.id();
         cx.event(Event::Election).emit();
         self.enter(State::Candidate, None, cx);
-        for higher in cx.peers().filter(|&peer| peer > me) {
-            cx.send(higher, Message::Election, WriteId::NONE);
-        }
+        send_all(cx.peers().filter(|&peer| peer > me), Message::Election, cx);
         if me.0 + 1 == cx.servers() {
             self.win(cx);
         }
@@ -57,9 +55,7 @@ impl Member {
         cx.ensure(self.state == State::Candidate, "only a candidate can win");
         cx.event(Event::Leader).emit();
         self.enter(State::Leader, Some(cx.id()), cx);
-        for lower in (0..cx.id().0).map(NodeId) {
-            cx.send(lower, Message::Coordinator, WriteId::NONE);
-        }
+        send_all((0..cx.id().0).map(NodeId), Message::Coordinator, cx);
     }
 
     fn on_election(&mut self, from: NodeId, cx: &mut Context<Node>) {
@@ -135,8 +131,8 @@ impl Actor<Node> for Member {
             }
             Timer::Heartbeat => {
                 cx.set_timer(Timer::Heartbeat, self.config.heartbeat_us);
-                for peer in cx.peers().filter(|_| self.state == State::Leader) {
-                    cx.send(peer, Message::Heartbeat, WriteId::NONE);
+                if self.state == State::Leader {
+                    send_all(cx.peers(), Message::Heartbeat, cx);
                 }
             }
         }

@@ -85,11 +85,7 @@ impl Protocol for Bully {
             ),
             _ => return Cause::default(),
         };
-        let evidence = Evidence::new(violation, trace, names);
-        cause(
-            evidence.last(|it| Event::of(it) == Some(event)).map(|it| evidence.fact(it, did)),
-            rule,
-        )
+        cause(Evidence::new(violation, trace, names).latest(event, did), rule)
     }
 
     fn judgement(view: &WorldView<Bully>, check: u8) -> Judgement {

@@ -1,4 +1,4 @@
-//! Helpers for actors: recording events, describing a node, and recovering from a disk.
+//! Helpers for actors: recording events, sending, describing a node, and recovering from a disk.
 
 use super::{
     BootError, Context, Declared, Disk, EventKind, Inspection, NodeId, Process, Stored, String,
@@ -124,6 +124,18 @@ impl<T> Fields for Inspection<T> {
     fn field(mut self, name: &str, value: impl Display) -> Self {
         self.fields.push((name.to_string(), value.to_string()));
         self
+    }
+}
+
+/// Sends a message to each of these nodes, in order, without waiting for the disk:
+/// `send_all(cx.peers(), Message::Heartbeat, cx)`.
+pub fn send_all<P: Process>(
+    nodes: impl IntoIterator<Item = NodeId>,
+    message: P::Message,
+    cx: &mut Context<P>,
+) {
+    for node in nodes {
+        cx.send(node, message.clone(), WriteId::NONE);
     }
 }
 

@@ -24,9 +24,7 @@ pub struct Miner {
 }
 
 pub(super) fn broadcast(message: &Message, except: NodeId, cx: &mut Context<Node>) {
-    for peer in cx.peers().filter(|&peer| peer != except) {
-        cx.send(peer, message.clone(), WriteId::NONE);
-    }
+    send_all(cx.peers().filter(|&peer| peer != except), message.clone(), cx);
 }
 
 /// A block of normal difficulty that this node has just found.

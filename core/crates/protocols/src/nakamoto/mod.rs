@@ -127,11 +127,7 @@ impl Protocol for Nakamoto {
             ),
             _ => return Cause::default(),
         };
-        let evidence = Evidence::new(violation, trace, names);
-        cause(
-            evidence.last(|it| Event::of(it) == Some(event)).map(|it| evidence.fact(it, did)),
-            rule,
-        )
+        cause(Evidence::new(violation, trace, names).latest(event, did), rule)
     }
 
     fn diagram(view: &WorldView<Nakamoto>, _: &Past) -> Diagram {

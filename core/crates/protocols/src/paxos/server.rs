@@ -196,9 +196,7 @@ impl Server {
         // majority of the acceptors" (§2.5).
         cx.event(Event::Chosen).epoch(ballot.0).index(1).emit();
         self.learn(ballot, value, cx);
-        for peer in cx.peers() {
-            cx.send(peer, Message::Chosen(ballot, value.clone()), WriteId::NONE);
-        }
+        send_all(cx.peers(), Message::Chosen(ballot, value.clone()), cx);
     }
 
     /// It knows what was chosen, and so do the clients that wait. Forgotten in a crash: "a

@@ -57,9 +57,7 @@ impl Actor<Node> for Client {
         }
         self.tries += 1;
         cx.event(Event::Retry).index(request.id.number).emit();
-        for replica in cx.peers() {
-            cx.send(replica, Message::Request(request.clone()), WriteId::NONE);
-        }
+        send_all(cx.peers(), Message::Request(request.clone()), cx);
         cx.set_timer(Timer::Retry, self.config.retry.retry_us);
     }
 

@@ -69,6 +69,12 @@ impl<'a> Evidence<'a> {
         Fact { time_us: event.time_us, clause: format!("{} {did}", self.name(event.node)) }
     }
 
+    /// States that a node did something, at the latest protocol event of this kind.
+    pub fn latest(&self, kind: impl Declared<Row = EventKind>, did: &str) -> Option<Fact> {
+        let event = self.last(|it| (it.what, it.sub) == (TraceEventKind::Mark, kind.position()))?;
+        Some(self.fact(event, did))
+    }
+
     /// The latest restart of a node.
     pub fn restart(&self, node: NodeId) -> Option<Fact> {
         let event = self.last(|it| (it.what, it.node) == (TraceEventKind::Restart, node))?;
