@@ -244,7 +244,7 @@ pub use config::{
     FirstServers, Param, Sample, Scale, Setting, Settings, choice, client_timeout, client_tries,
     count, duration, duration_range, ms, secs, switch,
 };
-pub use helpers::{Emit, EventBuilder, Fields, exponential, replay, server_name};
+pub use helpers::{Emit, EventBuilder, Fields, exponential, replay, send_all, server_name};
 pub use rules::{Rules, bug};
 pub use services::Services;
 pub use table::{Declared, Synchrony, command, invariant, operation, state};
