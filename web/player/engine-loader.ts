@@ -2,15 +2,16 @@
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
-import type { LitElement, TemplateResult } from "lit";
+import type { TemplateResult } from "lit";
 import { buildFor, loadEngine, watchDownloads } from "../engine/engine.js";
 import type { Downloads } from "../engine/downloads.js";
 import { NotFetched } from "../engine/wasm-module.js";
-
-type LoaderHost = LitElement & { readonly scenario: string; readonly lab: boolean };
+import type { CurrentRun } from "./current-run.js";
+import type { Shell } from "./shell.js";
 
 export class EngineLoader {
-  readonly #host: LoaderHost;
+  readonly #shell: Shell;
+  readonly #run: CurrentRun;
   readonly #onLoaded: () => void;
   #isLoading = false;
   #downloads: Downloads = new Map();
@@ -20,27 +21,34 @@ export class EngineLoader {
   /** The engine could not be downloaded, so another attempt may succeed. */
   #mayRetry = false;
 
-  /** `onLoaded` is called when the engine is there and the host has rendered its full template. */
-  constructor(host: LoaderHost, onLoaded: () => void) {
-    this.#host = host;
+  /** Loading starts after the first render. `onLoaded` is called when the engine is there and the
+   * player has rendered its frame. */
+  constructor(shell: Shell, run: CurrentRun, onLoaded: () => void) {
+    this.#shell = shell;
+    this.#run = run;
     this.#onLoaded = onLoaded;
+    let hasStarted = false;
     let stop: (() => void) | undefined;
-    host.addController({
+    shell.element.addController({
       hostConnected: () => {
         stop = watchDownloads((downloads) => {
           this.#downloads = downloads;
-          host.requestUpdate();
+          shell.requestUpdate();
         });
       },
       hostDisconnected: () => stop?.(),
+      hostUpdated: () => {
+        if (!hasStarted) void this.#load();
+        hasStarted = true;
+      },
     });
   }
 
-  async load(): Promise<void> {
+  async #load(): Promise<void> {
     if (this.#isLoading) return;
     this.#isLoading = true;
     try {
-      await loadEngine(this.#host.scenario);
+      await loadEngine(this.#run.scenario);
       this.#hasEngine = true;
       this.#mayRetry = false;
       this.#failure = "";
@@ -50,15 +58,15 @@ export class EngineLoader {
       this.#failure = this.#mayRetry ? texts.engineUnavailable : texts.stillOnly;
     }
     this.#isLoading = false;
-    this.#host.requestUpdate();
+    this.#shell.requestUpdate();
     if (this.#failure !== "") return;
-    await this.#host.updateComplete;
+    await this.#shell.element.updateComplete;
     this.#onLoaded();
   }
 
   /** Tries again if the download has failed. */
   retry(): void {
-    if (this.#mayRetry) void this.load();
+    if (this.#mayRetry) void this.#load();
   }
 
   /** What to render in place of the player, if anything. */
@@ -71,13 +79,14 @@ export class EngineLoader {
         <slot></slot>`;
     }
     // The page's poster stays until there is an engine to draw the run.
-    if (this.#hasEngine || !this.#host.querySelector(":scope > .still")) return undefined;
+    if (this.#hasEngine || !this.#shell.element.querySelector(":scope > .still")) return undefined;
     return html`<slot></slot>`;
   }
 
   /** The progress of the engine that the scenario waits for. The playground shows that of any. */
   progress(): TemplateResult | typeof nothing {
-    const { scenario, lab } = this.#host;
+    const { scenario } = this.#run;
+    const { lab } = this.#shell;
     const [download] = [...this.#downloads].filter(([name]) => lab || name === buildFor(scenario));
     if (download === undefined) return nothing;
     return html`<label class="loading">

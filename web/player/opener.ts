@@ -3,30 +3,34 @@
 import * as texts from "#texts";
 import { runsProgram } from "../engine/builds.js";
 import { loadCatalogue } from "../engine/catalogue.js";
-import { Engine, guarded, isEngineLoaded, Refused } from "../engine/engine.js";
-import type { CatalogueEntry, Engine as Simulation } from "../engine/interface.js";
+import { Engine, Refused } from "../engine/engine.js";
+import type { CatalogueEntry, Diagnostic, Engine as Simulation } from "../engine/interface.js";
 import type { Opening } from "../engine/opening.js";
-import { isRecording, readRecording, textIn } from "../engine/recording.js";
+import { chooseFile, isRecording, readRecording, textIn } from "../engine/recording.js";
 import { firstDifference } from "../engine/replay.js";
 import { clockText } from "../shared/format.js";
 import type { Controller } from "./controller.js";
-import type { Host } from "./host.js";
+import type { Dialogs } from "./dialogs/dialogs.js";
+import type { Menus } from "./dialogs/menus.js";
+import type { Toast } from "./dialogs/toast.js";
 import { whenFetched } from "./lazy.js";
-import type { Parts } from "./parts.js";
+import type { SidePanel } from "./panels/side-panel.js";
+import type { Shell } from "./shell.js";
 
 /** How many scenarios an empty player suggests. */
 const SUGGESTIONS = 4;
 
-/** What the opener needs of the element. */
-export interface OpenerHost extends Host {
+export interface OpenerDeps {
   readonly controller: Controller;
-}
-
-export interface OpenerListener {
-  /** Sends an event to the page around the player. */
-  emit(name: string, detail: unknown): void;
-  /** Replaces the run in the player. */
-  replaceRun(text: string, opening: Opening, recording?: Simulation): void;
+  readonly shell: Shell;
+  readonly toast: Toast;
+  readonly panel: SidePanel;
+  readonly dialogs: Dialogs;
+  readonly menus: Menus;
+  /** Clears whatever belongs to the current run, and opens this one. */
+  readonly replaceRun: (scenario: string, opening: Opening, recording?: Simulation) => void;
+  /** Shows a scenario in the editor, with its errors. */
+  readonly showErrors: (scenario: string, diagnostics: readonly Diagnostic[]) => void;
 }
 
 export class Opener {
@@ -37,36 +41,32 @@ export class Opener {
   /** Scenarios to start from when there is no run. */
   suggestions: readonly CatalogueEntry[] = [];
 
-  readonly #host: OpenerHost;
-  readonly #parts: Parts;
-  readonly #listener: OpenerListener;
+  readonly #deps: OpenerDeps;
   /** Counts requests, so that a file that is still being read gives way to a later request. */
   #requests = 0;
 
-  constructor(host: OpenerHost, parts: Parts, listener: OpenerListener) {
-    this.#host = host;
-    this.#parts = parts;
-    this.#listener = listener;
+  constructor(deps: OpenerDeps) {
+    this.#deps = deps;
   }
 
   open(text: string, opening: Opening = {}): void {
     this.#requests += 1;
     this.recording = undefined;
     this.failure = "";
-    this.#listener.replaceRun(text, opening);
+    this.#deps.replaceRun(text, opening);
   }
 
   /** Plays a scenario that the user has chosen; `name` is its name in the catalogue. */
   choose(text: string, name = ""): void {
     // The event comes first, so that the page can save the run that is being replaced.
-    this.#listener.emit("choose", { name });
+    this.#deps.shell.emit("choose", { name });
     this.open(text, { playing: !runsProgram(text) });
     if (!runsProgram(text)) return;
-    this.#parts.tabs.select("code");
-    this.#host.togglePanel(true);
+    this.#deps.panel.selectTab("code");
+    this.#deps.panel.toggle(true);
   }
 
-  async openFile(file: File, opening: Opening): Promise<void> {
+  async openFile(file: File, opening: Opening = { playing: true }): Promise<void> {
     this.#requests += 1;
     const request = this.#requests;
     try {
@@ -76,8 +76,8 @@ export class Opener {
         this.choose(text);
         return;
       }
-      if (this.#host.lab && !(await isRecording(file))) {
-        this.#listener.emit("history", { file });
+      if (this.#deps.shell.lab && !(await isRecording(file))) {
+        this.#deps.shell.emit("history", { file });
         return;
       }
       const recording = await readRecording(file);
@@ -85,64 +85,71 @@ export class Opener {
         recording.free();
         return;
       }
-      if (opening.playing) this.#listener.emit("choose", { name: "" });
+      if (opening.playing) this.#deps.shell.emit("choose", { name: "" });
       this.recording = file;
       this.failure = "";
-      this.#listener.replaceRun(recording.text(), opening, recording);
+      this.#deps.replaceRun(recording.text(), opening, recording);
     } catch (error: unknown) {
-      this.#host.say(error instanceof Error ? error.message : texts.fileCannotBeRead(file.name));
+      this.#deps.toast.show(
+        error instanceof Error ? error.message : texts.fileCannotBeRead(file.name),
+      );
     }
   }
 
-  /** Edits the scenario of a working session, or else opens the new text. Throws `Refused`. */
-  editText(text: string): void {
-    const { session } = this.#host;
-    if (session?.recorded) {
-      this.#host.say(texts.recordedRunWatched);
-      return;
-    }
-    if (!isEngineLoaded(text)) {
-      this.open(text);
-      return;
-    }
-    if (session?.stopped === "") {
-      session.edit(text);
-      // The editor's draft is out of date, unless the new text came from it.
-      this.#parts.script.drop();
-      if (session.empty) this.suggest();
-      return;
-    }
-    try {
-      guarded(() => new Engine(text).free());
-    } catch (error: unknown) {
-      // `open` reports a failure of the engine, and keeps the scenario.
-      if (error instanceof Refused) throw error;
-    }
-    this.open(text);
+  /** Lets the user pick a scenario or a recording from their disk. */
+  pickFile(): void {
+    chooseFile((file) => void this.openFile(file));
+  }
+
+  /** Opens the menu of all scenarios below the title. */
+  async openCatalogue(): Promise<void> {
+    const { shell, menus } = this.#deps;
+    const catalogue = await loadCatalogue();
+    const box = shell.root.querySelector(".title")?.getBoundingClientRect();
+    menus.open({
+      title: texts.chooseARun,
+      kind: "catalogue",
+      about: shell.phone ? "" : texts.typeAWordToGoThere,
+      x: box?.left ?? 16,
+      y: (box?.bottom ?? 48) + 4,
+      entries: catalogue.map((entry, k, all) => ({
+        label: entry.title,
+        note: entry.about,
+        ghost: "",
+        ...(entry.tab === all[k - 1]?.tab ? {} : { heading: entry.tab }),
+        run: () => this.choose(entry.text, entry.name),
+      })),
+    });
+  }
+
+  /** Opens the current scenario again, after the engine has failed on it. */
+  retry(): void {
+    const { scenario, opening } = this.#deps.controller;
+    this.open(scenario, opening);
   }
 
   /** Shows a scenario that did not open in the editor, so that the user can correct or copy it. */
   failed(error: unknown): void {
-    const text = this.#host.controller.scenario;
+    const text = this.#deps.controller.scenario;
     const isRefused = error instanceof Refused;
     // An empty scenario is not an error yet.
-    this.#parts.script.refuse(text, isRefused && text.trim() !== "" ? error.diagnostics : []);
+    this.#deps.showErrors(text, isRefused && text.trim() !== "" ? error.diagnostics : []);
     if (isRefused) this.suggest();
     else this.failure = error instanceof Error ? error.message : String(error);
-    this.#host.togglePanel(true);
+    this.#deps.panel.toggle(true);
   }
 
   /** Fetches the scenarios that an empty player suggests. */
   suggest(): void {
-    whenFetched(this.#host, loadCatalogue(), (entries) => {
+    whenFetched(this.#deps.toast, loadCatalogue(), (entries) => {
       this.suggestions = entries.slice(0, SUGGESTIONS);
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     });
   }
 
   /** A link carries the digest of its run. Warns the user if this engine computes another one. */
   checkDigest(): void {
-    const { controller, overlays } = this.#host;
+    const { controller, dialogs } = this.#deps;
     const { made } = controller.opening;
     if (controller.session?.isComputing)
       return controller.session.onArrival(() => this.checkDigest());
@@ -152,6 +159,6 @@ export class Opener {
     const how =
       found === undefined ? texts.playsDifferently : texts.differsFrom(clockText(found.differsUs));
     const words = texts.madeWith(version, Engine.version(), how);
-    overlays.openDialog("differs", `${words}|${found?.sameUs ?? ""}`);
+    dialogs.open("differs", `${words}|${found?.sameUs ?? ""}`);
   }
 }

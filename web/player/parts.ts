@@ -1,57 +1,393 @@
-// The parts of one player that its element, its render loop and its template share.
+// Creates the parts of one player and connects them. Each part is given the objects that its `Deps`
+// interface names. Where a part must reach one that is created after it, it is given a callback.
 
-import { CodeTab } from "./code/code-tab.js";
+import { html } from "lit";
+import type { TemplateResult } from "lit";
+import type { Engine } from "../engine/interface.js";
+import type { LiveSession } from "../engine/live-session.js";
+import type { Opening } from "../engine/opening.js";
+import { acceptDrops } from "../engine/recording.js";
+import { screen } from "../engine/screen.js";
+import { Surroundings } from "../shared/surroundings.js";
+import { Fork } from "./compare/fork.js";
+import { Controller } from "./controller.js";
+import { CurrentRun } from "./current-run.js";
+import { ContextMenus } from "./dialogs/context-menus.js";
+import { Dialogs } from "./dialogs/dialogs.js";
+import type { BodyFactory, DialogKind } from "./dialogs/dialogs.js";
+import { editingDialogs } from "./dialogs/editing.js";
+import { explainingDialogs } from "./dialogs/explaining.js";
+import { FocusReturn } from "./dialogs/focus-return.js";
+import { generalDialogs } from "./dialogs/general.js";
+import { headerTemplate } from "./dialogs/header.js";
+import { Menus } from "./dialogs/menus.js";
 import { Toast } from "./dialogs/toast.js";
-import { ActionBar } from "./input/actions.js";
+import { EngineLoader } from "./engine-loader.js";
+import { frameTemplate } from "./frame.js";
+import type { Regions } from "./frame.js";
+import { ActionBar } from "./input/action-bar.js";
+import { Actions } from "./input/actions.js";
+import { Edits } from "./input/edits.js";
+import { routeKey } from "./input/keyboard.js";
+import { handleKey } from "./input/keys.js";
 import { Pointer } from "./input/pointer.js";
-import type { PointerHost } from "./input/pointer.js";
-import { ControlsPane } from "./load/controls-pane.js";
-import { Counters } from "./panels/counters.js";
+import { Preview } from "./input/preview.js";
+import { Tools } from "./input/tools.js";
+import { Opener } from "./opener.js";
 import { Goals } from "./panels/goals.js";
-import { Questions } from "./panels/question.js";
+import { PanelContent } from "./panels/panel-content.js";
 import { ScriptPane } from "./panels/script.js";
-import { Tabs } from "./panels/tabs.js";
-import { Transcript } from "./panels/transcript.js";
-import type { Surface } from "./stage/surface.js";
-import type { Talk } from "./talk.js";
+import { SidePanel } from "./panels/side-panel.js";
+import { Playback } from "./playback.js";
+import { Preferences } from "./preferences.js";
+import { Projector } from "./projector.js";
+import { RenderLoop } from "./render-loop.js";
+import type { Shell } from "./shell.js";
+import { Drawings, NOT_MOVED } from "./stage/drawings.js";
+import { stageState } from "./stage/stage-state.js";
+import { stageTemplate } from "./stage/stage-template.js";
+import { dockTemplate } from "./timeline/dock.js";
 import { Views } from "./views.js";
-import type { ViewsHost } from "./views.js";
 
+/** What the element's own properties and methods use. No part sees this. */
 export interface Parts {
-  readonly script: ScriptPane;
-  readonly code: CodeTab;
-  readonly tabs: Tabs;
-  readonly goals: Goals;
-  readonly bar: ActionBar;
+  readonly controller: Controller;
+  readonly run: CurrentRun;
   readonly toast: Toast;
-  readonly pointer: Pointer;
+  readonly panel: SidePanel;
+  readonly drawings: Drawings;
+  readonly preferences: Preferences;
+  readonly dialogs: Dialogs;
+  readonly opener: Opener;
   readonly views: Views;
-  readonly questions: Questions;
-  readonly controls: ControlsPane;
-  readonly counters: Counters;
-  readonly transcript: Transcript;
-  /** The stage and the timeline. They exist once the engine has loaded. */
-  surface: Surface | undefined;
-  /** Talk mode, while it is on. */
-  talk: Talk | undefined;
+  readonly projector: Projector;
+  readonly loop: RenderLoop;
+  readonly render: () => TemplateResult;
 }
 
-export function createParts(host: PointerHost & ViewsHost): Parts {
-  const tabs = new Tabs(host);
+export function createParts(shell: Shell): Parts {
+  const { element } = shell;
+
+  // The run, and what the browser says about the player's size, visibility and colours.
+
+  const surroundings = new Surroundings(element, {
+    themeChanged: () => loop.readTheme(),
+    sightChanged: () => run.clock?.setVisible(surroundings.visible),
+    sizeChanged: () => loop.layout(),
+  });
+  const controller: Controller = new Controller(
+    {
+      seeksInSlices: false,
+      surroundings,
+      tell: (name, detail) => shell.emit(name, detail),
+      opened: showRun,
+      failed: (error) => opener.failed(error),
+      act: (session, action) => {
+        // This throws if the action is impossible, so that a script gets an `error` event.
+        session.ghost(action);
+        edits.write(action);
+      },
+      frame: (happened) => loop.frame(happened),
+      jumped: () => loop.jumped(),
+      state: () => {
+        if (controller.playing) run.isAtSharedInstant = false;
+        loop.flush();
+      },
+    },
+    screen,
+  );
+  const run = new CurrentRun(controller);
+  const loader = new EngineLoader(shell, run, attach);
+
+  // The state of the user interface.
+
+  const toast = new Toast(shell);
+  const panel = new SidePanel({ shell, run });
+  const drawings: Drawings = new Drawings({ shell, run, draw: () => loop.draw() });
+  const preview = new Preview({ shell, run, drawings });
+  const preferences = new Preferences({ shell, toast, onThemeChange: () => loop.readTheme() });
+  const focusReturn = new FocusReturn(shell);
+  const menus = new Menus({ shell, run, preview, focusReturn });
+  const factoryOf = (kind: DialogKind): BodyFactory => dialogBodies[kind];
+  const dialogs = new Dialogs({ shell, run, toast, drawings, focusReturn, factoryOf });
+
+  // What the user can do.
+
+  const playback: Playback = new Playback({
+    controller,
+    shell,
+    toast,
+    onPaceChange: () => loop.read(),
+    onCaptionsEnd: (direction) => projector.moveOn(direction),
+  });
+  const opener: Opener = new Opener({
+    controller,
+    shell,
+    toast,
+    panel,
+    dialogs,
+    menus,
+    replaceRun,
+    showErrors: (scenario, diagnostics) => script.refuse(scenario, diagnostics),
+  });
+  const edits: Edits = new Edits({
+    run,
+    toast,
+    preview,
+    opener,
+    dropDraft: () => script.drop(),
+    scrollToLine: (line) => script.scrollTo(line),
+  });
+  const views: Views = new Views({
+    shell,
+    run,
+    toast,
+    drawings,
+    preview,
+    dialogs,
+    playback,
+    openNodeMenu: (name, at) => contextMenus.openNode(name, at),
+  });
+  const fork = new Fork({ shell, run, toast, panel, playback });
+  const projector = new Projector({ shell, run, panel, playback, views });
+  const actions: Actions = new Actions({
+    run,
+    toast,
+    drawings,
+    dialogs,
+    playback,
+    edits,
+    fork,
+    projector,
+    showPane: (name) => panes.show(name),
+  });
+
+  // Input, panes and dialogs.
+
+  const tools = new Tools({
+    shell,
+    run,
+    toast,
+    drawings,
+    preview,
+    dialogs,
+    menus,
+    playback,
+    edits,
+  });
+  const { mover, grabber, flags } = tools;
+  const contextMenus = new ContextMenus({
+    shell,
+    run,
+    toast,
+    drawings,
+    dialogs,
+    menus,
+    actions,
+    mover,
+  });
+  const pointer = new Pointer({
+    shell,
+    run,
+    toast,
+    drawings,
+    preview,
+    contextMenus,
+    actions,
+    tools,
+  });
+  const bar = new ActionBar({ shell, run, preview, dialogs, menus, actions });
+  const goals = new Goals({ shell, run, toast, panel, playback, edits, actions });
+  const script = new ScriptPane({
+    shell,
+    run,
+    toast,
+    panel,
+    preview,
+    dialogs,
+    playback,
+    edits,
+    fork,
+    actions,
+  });
+  const panes = new PanelContent({
+    shell,
+    run,
+    toast,
+    panel,
+    dialogs,
+    playback,
+    edits,
+    fork,
+    actions,
+    script,
+    goals,
+  });
+  const dialogBodies: Record<DialogKind, BodyFactory> = {
+    ...editingDialogs({
+      shell,
+      run,
+      toast,
+      drawings,
+      dialogs,
+      playback,
+      opener,
+      edits,
+      fork,
+      actions,
+      pointer,
+    }),
+    ...explainingDialogs({
+      shell,
+      run,
+      toast,
+      drawings,
+      dialogs,
+      contextMenus,
+      playback,
+      views,
+      fork,
+      actions,
+    }),
+    ...generalDialogs({
+      shell,
+      run,
+      toast,
+      drawings,
+      preferences,
+      dialogs,
+      playback,
+      opener,
+      edits,
+      views,
+      fork,
+      actions,
+    }),
+  };
+  const shortcut = (event: KeyboardEvent): boolean =>
+    handleKey(
+      { shell, run, drawings, preferences, dialogs, contextMenus, playback, edits, views, actions },
+      event,
+      bar.actions(),
+    );
+
+  // Rendering.
+
+  const loop = new RenderLoop({
+    controller,
+    shell,
+    run,
+    surroundings,
+    drawings,
+    playback,
+    views,
+    fork,
+    projector,
+    goals,
+    pointer,
+    grabber,
+  });
+  const regions: Regions = {
+    header: () =>
+      headerTemplate({
+        shell,
+        run,
+        preferences,
+        dialogs,
+        menus,
+        contextMenus,
+        opener,
+        edits,
+        views,
+        actions,
+      }),
+    stage: () =>
+      stageTemplate(
+        { shell, run, drawings, dialogs, playback, opener, views, actions },
+        stageState({ shell, run, panel, preview, playback, opener, goals, pointer, tools, bar }),
+      ),
+    comparison: () => fork.template(),
+    panel: () => panes.template(),
+    dock: () =>
+      dockTemplate({ run, panel, drawings, preview, dialogs, playback, actions }, flags.template()),
+    toast: () => toast.template(() => edits.undo()),
+    overlays: () =>
+      html`${projector.template(goals.isWon)} ${menus.template()} ${dialogs.template()}`,
+  };
+
+  function render(): TemplateResult {
+    const content = loader.placeholder() ?? frameTemplate({ shell, panel, goals }, regions);
+    return html`${content}${loader.progress()}`;
+  }
+
+  // The life cycle.
+
+  element.addEventListener("keydown", (event) =>
+    routeKey({ panel, dialogs, menus, pointer, tools, shortcut }, event),
+  );
+  acceptDrops(element, (file) => void opener.openFile(file));
+  element.addController({
+    hostConnected: () => {
+      preferences.applyTheme();
+      surroundings.connect();
+      surroundings.observe(drawings.surface?.sized ?? []);
+    },
+    hostDisconnected: () => surroundings.disconnect(),
+    hostUpdated: () => {
+      menus.rendered();
+      dialogs.rendered();
+      panes.rendered();
+      loop.rendered();
+    },
+  });
+
+  /** Connects the parts to the markup, once the engine has loaded and the frame is rendered. */
+  function attach(): void {
+    const surface = drawings.attach();
+    controller.announcer.attach(shell.root.querySelector<HTMLElement>(".announcer"));
+    pointer.attach(surface.ringBox);
+    surroundings.observe(surface.sized);
+    void document.fonts.ready.then(() => loop.readTheme());
+    controller.enable();
+    if (run.scenario === "") opener.suggest();
+  }
+
+  /** Clears whatever belongs to the current run, and opens another. */
+  function replaceRun(scenario: string, opening: Opening, recording?: Engine): void {
+    goals.open(scenario);
+    // The toast's Undo button would apply to the wrong run.
+    toast.hide();
+    playback.questions.forget(undefined);
+    run.view = undefined;
+    script.drop();
+    preview.hideLine();
+    fork.close();
+    controller.open(scenario, opening, recording);
+    loader.retry();
+  }
+
+  function showRun(session: LiveSession, { places = NOT_MOVED, fromHere = false }: Opening): void {
+    run.isAtSharedInstant = fromHere;
+    drawings.surface?.reset(session, places);
+    shell.measure();
+    loop.jumped();
+    // The playground is the whole page, so its shortcuts should work without a click.
+    if (shell.lab && document.activeElement === document.body) shell.focusFrame();
+    opener.checkDigest();
+  }
+
   return {
-    script: new ScriptPane(host, (tab) => tabs.select(tab ?? "scenario")),
-    code: new CodeTab(host),
-    tabs,
-    goals: new Goals(host),
-    bar: new ActionBar(),
-    toast: new Toast(() => host.requestUpdate()),
-    pointer: new Pointer(host),
-    views: new Views(host),
-    questions: new Questions(),
-    controls: new ControlsPane(host),
-    counters: new Counters(host),
-    transcript: new Transcript(host),
-    surface: undefined,
-    talk: undefined,
+    controller,
+    run,
+    toast,
+    panel,
+    drawings,
+    preferences,
+    dialogs,
+    opener,
+    views,
+    projector,
+    loop,
+    render,
   };
 }

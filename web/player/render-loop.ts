@@ -10,9 +10,15 @@ import type { Surroundings } from "../shared/surroundings.js";
 import { Throttle } from "../shared/throttle.js";
 import type { Fork } from "./compare/fork.js";
 import type { Controller } from "./controller.js";
-import type { Host } from "./host.js";
-import type { Tools } from "./input/tools.js";
-import type { Parts } from "./parts.js";
+import type { CurrentRun } from "./current-run.js";
+import type { Grabber } from "./input/grabber.js";
+import type { Pointer } from "./input/pointer.js";
+import type { Goals } from "./panels/goals.js";
+import type { Playback } from "./playback.js";
+import type { Projector } from "./projector.js";
+import type { Shell } from "./shell.js";
+import type { Drawings } from "./stage/drawings.js";
+import type { Views } from "./views.js";
 
 const READ_EVERY_MS = 100;
 /** Once a frame has taken this long, work that can wait is left to the next one. */
@@ -20,20 +26,23 @@ const BUSY_MS = 3;
 /** The share of all time that fetching drawings may take. */
 const REFRESH_SHARE = 0.15;
 
-/** What the render loop needs of the element. */
-export interface RenderHost extends Host, HTMLElement {
+export interface RenderLoopDeps {
   readonly controller: Controller;
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly surroundings: Surroundings;
+  readonly drawings: Drawings;
+  readonly playback: Playback;
+  readonly views: Views;
   readonly fork: Fork;
-  readonly tools: Tools | undefined;
+  readonly projector: Projector;
+  readonly goals: Goals;
+  readonly pointer: Pointer;
+  readonly grabber: Grabber;
 }
 
 export class RenderLoop {
-  /** The run as it was last read. */
-  view: View | undefined;
-
-  readonly #host: RenderHost;
-  readonly #parts: Parts;
-  readonly #surroundings: Surroundings;
+  readonly #deps: RenderLoopDeps;
   readonly #refreshing = new Throttle(REFRESH_SHARE);
   #isTextStale = false;
   #isPictureStale = false;
@@ -41,10 +50,8 @@ export class RenderLoop {
   /** The elements that show the time, as last rendered. */
   #clocks: Iterable<HTMLElement> = [];
 
-  constructor(host: RenderHost, parts: Parts, surroundings: Surroundings) {
-    this.#host = host;
-    this.#parts = parts;
-    this.#surroundings = surroundings;
+  constructor(deps: RenderLoopDeps) {
+    this.#deps = deps;
   }
 
   /** Handles one animation frame; `happened` says whether the run had events since the last one. */
@@ -55,7 +62,7 @@ export class RenderLoop {
       this.#isPictureStale = true;
     }
     // In a large cluster, fetching the changes and drawing them take a frame each.
-    const late = this.#host.stage?.catchUp() ?? false;
+    const late = this.#deps.drawings.stage?.catchUp() ?? false;
     if (!late && this.#isPictureStale && this.#refreshing.due) {
       this.#refreshing.do(() => this.#refresh(true));
     }
@@ -66,23 +73,23 @@ export class RenderLoop {
         this.read();
         return;
       }
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     }
     this.draw(busy);
   }
 
   /** Does all deferred work. The clock has started or stopped, so no further frame may come. */
   flush(): void {
-    this.#host.stage?.catchUp();
+    this.#deps.drawings.stage?.catchUp();
     if (this.#isPictureStale) this.#refresh();
     this.read();
   }
 
   /** Shows the instant after a seek, without transitions. */
   jumped(): void {
-    const { dataset, stage } = this.#host;
+    const { dataset } = this.#deps.shell.element;
     dataset["still"] = "";
-    stage?.forget();
+    this.#deps.drawings.stage?.forget();
     this.#refresh();
     this.read();
     this.draw();
@@ -93,86 +100,116 @@ export class RenderLoop {
 
   /** The element has rendered its template. */
   rendered(): void {
-    this.#clocks = this.#host.root.querySelectorAll<HTMLElement>(".clock-value");
+    this.#clocks = this.#deps.shell.root.querySelectorAll<HTMLElement>(".clock-value");
     this.#showTime();
+  }
+
+  /** Fits the drawings to the player's size. */
+  layout(): void {
+    const { shell, run, drawings } = this.#deps;
+    shell.measure();
+    drawings.surface?.layout(run.session);
+    this.draw();
+    shell.requestUpdate();
+  }
+
+  /** Applies the current colours and the preference for reduced motion. */
+  readTheme(): void {
+    const { shell, run, drawings, surroundings } = this.#deps;
+    run.clock?.setReduced(surroundings.reducedMotion);
+    drawings.stage?.readTheme();
+    this.draw();
+    shell.requestUpdate();
+  }
+
+  /** Shows the instant of the player that leads a comparison. Once that player has stopped moving, no
+   * further frame will come, so deferred work is done at once. */
+  follow(timeUs: number, isMoving: boolean): void {
+    this.#moveTo(Math.floor(timeUs));
+    if (!isMoving) this.flush();
   }
 
   /** Reads everything that is shown as text; at most ten times a second while the run plays. */
   read(): void {
-    const host = this.#host;
-    const { session } = host;
-    const { surface, views } = this.#parts;
+    const { shell, run, drawings, playback, views, fork, projector } = this.#deps;
+    const { session } = run;
     if (session === undefined) return;
     if (session.empty) {
-      this.view = undefined;
-      host.requestUpdate();
+      run.view = undefined;
+      shell.requestUpdate();
       return;
     }
-    const before = this.view;
-    this.view = readView(session, before) ?? this.view;
-    const nodes = this.view?.description.nodes;
+    const before = run.view;
+    run.view = readView(session, before) ?? run.view;
+    const nodes = run.view?.description.nodes;
     if (before && nodes?.join() !== before.description.nodes.join()) {
-      surface?.reset(session, host.places);
+      drawings.surface?.reset(session, drawings.places);
       this.#refresh();
     }
-    surface?.look(session);
+    drawings.surface?.look(session);
     views.look();
-    host.fork.compare();
+    fork.compare();
     this.#isTextStale = false;
     this.#lastReadMs = performance.now();
-    if (this.view) this.#report(this.view);
+    if (run.view) this.#report(run.view);
     // A listener of the reported events may have opened another run.
-    if (this.view && host.session) {
-      const mayAsk = host.lab && this.#parts.talk === undefined;
-      this.#parts.questions.see(this.view.beats, host.session.clock, mayAsk);
-    }
-    host.requestUpdate();
+    if (run.view && run.session)
+      playback.questions.see(run.view.beats, run.session.clock, shell.lab && !projector.isOn);
+    shell.requestUpdate();
     // A large cluster is slow to paint, and nobody notices one skipped frame.
-    if (!host.clock?.moves || !host.stage?.crowded) this.draw(true);
+    if (!run.clock?.moves || !drawings.stage?.crowded) this.draw(true);
   }
 
   /** Paints the current instant. With `busy`, whatever can wait for the next frame does. */
   draw(busy = false): void {
-    const host = this.#host;
-    const { surface, pointer, views } = this.#parts;
-    if (host.session === undefined || surface === undefined) return;
-    host.fork.follow();
-    surface.draw(host.session, {
-      partingUs: host.fork.partingUs,
-      reduced: this.#surroundings.reducedMotion,
+    const { run, surroundings, drawings, views, fork, goals, pointer, grabber } = this.#deps;
+    if (run.session === undefined || drawings.surface === undefined) return;
+    fork.follow();
+    drawings.surface.draw(run.session, {
+      partingUs: fork.partingUs,
+      reduced: surroundings.reducedMotion,
       hovered: pointer.hovered,
-      held: host.tools?.grabber.held,
-      stage: host.mode === "stage",
-      isViolationWanted: this.#parts.goals.isViolationWanted,
+      held: grabber.held,
+      stage: views.mode === "stage",
+      isViolationWanted: goals.isViolationWanted,
       busy,
     });
     views.draw();
     // A running clock is updated with the other text, because each change costs a layout.
-    if (!host.clock?.moves) this.#showTime();
+    if (!run.clock?.moves) this.#showTime();
+  }
+
+  #moveTo(timeUs: number): void {
+    const { controller } = this.#deps;
+    const { session } = controller;
+    if (session === undefined || timeUs === Math.floor(session.clock.now)) return;
+    if (timeUs < session.clock.now) session.seek(timeUs);
+    else if (!controller.ended) {
+      session.clock.advanceTo(timeUs);
+      // The leading player sets the pace, so captions cannot wait for their reader here.
+      session.narrator.reset();
+      this.frame(true);
+    }
   }
 
   #refresh(mayWait = false): void {
-    const { session, controller } = this.#host;
-    const { surface, views } = this.#parts;
-    if (session === undefined || surface === undefined) return;
+    const { controller, run, drawings, views } = this.#deps;
+    if (run.session === undefined || drawings.surface === undefined) return;
     this.#isPictureStale = false;
-    const labels = surface.refresh(session, mayWait);
+    const labels = drawings.surface.refresh(run.session, mayWait);
     views.take();
     controller.reportNodes(labels);
   }
 
   #report(view: View): void {
-    const host = this.#host;
-    for (const text of this.#parts.goals.see(view)) {
-      host.controller.announcer.announce(texts.goalReached(text));
-      host.say(texts.goalReached(text));
-    }
-    host.controller.report(view);
+    const { controller, goals } = this.#deps;
+    for (const goal of goals.see(view)) controller.announcer.announce(texts.goalReached(goal));
+    controller.report(view);
   }
 
   /** Writes the time into the dock and the playhead. */
   #showTime(): void {
-    const { clock } = this.#host;
+    const { clock } = this.#deps.run;
     if (clock === undefined) return;
     const now = clockText(clock.now).replace(" s", "");
     for (const element of this.#clocks) {

@@ -5,13 +5,28 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { defaultPace, REAL_TIME } from "../shared/format.js";
-import type { Host, Mode } from "./host.js";
-import type { SpaceTimeView } from "./spacetime/view.js";
-import type { Timeline } from "./timeline/timeline.js";
+import type { CurrentRun } from "./current-run.js";
+import type { Dialogs } from "./dialogs/dialogs.js";
+import type { Place } from "./dialogs/menus.js";
+import type { Toast } from "./dialogs/toast.js";
+import { checkClientHistory } from "./history-check.js";
+import type { Preview } from "./input/preview.js";
+import type { Playback } from "./playback.js";
+import type { Shell } from "./shell.js";
+import type { SpaceTimeHost, SpaceTimeView } from "./spacetime/view.js";
+import type { Drawings } from "./stage/drawings.js";
 
-/** What the views need of the element. */
-export interface ViewsHost extends Host {
-  readonly timeline: Timeline | undefined;
+export type Mode = "stage" | "space-time";
+
+export interface ViewsDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly drawings: Drawings;
+  readonly preview: Preview;
+  readonly dialogs: Dialogs;
+  readonly playback: Playback;
+  readonly openNodeMenu: (name: string, at: Place) => void;
 }
 
 const names = (): readonly (readonly [Mode, string])[] => [
@@ -21,14 +36,14 @@ const names = (): readonly (readonly [Mode, string])[] => [
 
 /** The views of one player. */
 export class Views {
-  readonly #host: ViewsHost;
+  readonly #deps: ViewsDeps;
   #mode: Mode = "stage";
   /** What was asked for last: the space-time view may still be on its way. */
   #wanted: Mode = "stage";
   #spaceTime: SpaceTimeView | undefined;
 
-  constructor(host: ViewsHost) {
-    this.#host = host;
+  constructor(deps: ViewsDeps) {
+    this.#deps = deps;
   }
 
   get mode(): Mode {
@@ -48,22 +63,23 @@ export class Views {
       this.#suitPace();
       this.#spaceTime?.close();
       this.#spaceTime = undefined;
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
       return;
     }
-    this.#host.whenOpen(() => void this.#open());
+    this.#deps.run.whenOpen(() => void this.#open());
   }
 
   /** Shows what a client's operation came to, with all that led to it. */
   showOperation(operation: number): void {
     this.#wanted = "space-time";
-    this.#host.whenOpen(() => void this.#openOperation(operation));
+    this.#deps.run.whenOpen(() => void this.#openOperation(operation));
   }
 
   /** Shows an event, with all that led to it. */
   showEvent(event: number): void {
+    this.#deps.dialogs.close();
     this.#wanted = "space-time";
-    this.#host.whenOpen(() => void this.#openEvent(event));
+    this.#deps.run.whenOpen(() => void this.#openEvent(event));
   }
 
   async #openEvent(event: number): Promise<void> {
@@ -73,8 +89,7 @@ export class Views {
   }
 
   async #openOperation(operation: number): Promise<void> {
-    const host = this.#host;
-    const last = host.session?.read((engine) => engine.events_of(operation))?.at(-1);
+    const last = this.#deps.run.session?.read((engine) => engine.events_of(operation))?.at(-1);
     if (last === undefined) return;
     if (this.#mode !== "space-time") await this.#open();
     this.take();
@@ -83,32 +98,32 @@ export class Views {
   }
 
   async #open(): Promise<void> {
-    const host = this.#host;
+    const { shell, toast, drawings } = this.#deps;
     try {
       const { SpaceTimeView } = await import("./spacetime/view.js");
-      const box = host.root.querySelector<HTMLElement>(".space-time");
-      if (box === null || host.timeline === undefined || this.#spaceTime) return;
+      const box = shell.root.querySelector<HTMLElement>(".space-time");
+      if (box === null || drawings.timeline === undefined || this.#spaceTime) return;
       if (this.#wanted === "stage") return;
       this.#mode = "space-time";
       this.#suitPace();
-      this.#spaceTime = new SpaceTimeView(host, box, host.timeline);
-      host.requestUpdate();
+      this.#spaceTime = new SpaceTimeView(spaceTimeHost(this.#deps), box, drawings.timeline);
+      shell.requestUpdate();
       this.take();
       this.look();
     } catch (error: unknown) {
       console.error("happens-before: could not load the space-time view", error);
-      host.say(texts.spaceTimeNotFetched);
+      toast.show(texts.spaceTimeNotFetched);
     }
   }
 
   /** Flows play in real time, but the space-time view shows single messages, which need slow
    * motion. A pace that the user has chosen stays. */
   #suitPace(): void {
-    const { clock, view } = this.#host;
+    const { clock, view } = this.#deps.run;
     if (clock === undefined || !view?.description.shows_flows) return;
     const slow = defaultPace(view.description.median_flight);
     const [from, to] = this.#mode === "stage" ? [slow, REAL_TIME] : [REAL_TIME, slow];
-    if (clock.paceUs === from) this.#host.setPace(to);
+    if (clock.paceUs === from) this.#deps.playback.setPace(to);
   }
 
   take(): void {
@@ -124,15 +139,44 @@ export class Views {
   }
 }
 
+function spaceTimeHost(deps: ViewsDeps): SpaceTimeHost {
+  const { shell, run, drawings, preview, dialogs, playback, openNodeMenu } = deps;
+  return {
+    root: shell.root,
+    stage: drawings.stage,
+    get session() {
+      return run.session;
+    },
+    get clock() {
+      return run.clock;
+    },
+    get lab() {
+      return shell.lab;
+    },
+    get phone() {
+      return shell.phone;
+    },
+    get note() {
+      return preview.note;
+    },
+    seek: (timeUs) => playback.seek(timeUs),
+    details: {
+      openNodeMenu,
+      explainEvent: (event) => dialogs.open("event", `${event}`),
+      showOperation: (operation) => checkClientHistory(deps, operation),
+    },
+  };
+}
+
 /** The switch in the header. */
-export function viewSwitch(host: Host): TemplateResult {
+export function viewSwitch(views: Views): TemplateResult {
   return html`<div class="views wide-only" role="group" aria-label=${texts.viewHeading}>
     ${names().map(
       ([mode, name]) =>
         html`<button
-          aria-pressed=${host.mode === mode}
-          title=${mode === host.mode ? nothing : "V"}
-          @click=${() => host.show(mode)}
+          aria-pressed=${views.mode === mode}
+          title=${mode === views.mode ? nothing : "V"}
+          @click=${() => views.show(mode)}
         >
           ${name}
         </button>`,
@@ -141,7 +185,7 @@ export function viewSwitch(host: Host): TemplateResult {
 }
 
 /** The view that is not shown. */
-export function otherView(host: Host): { mode: Mode; name: string } {
-  const [mode, name] = names()[host.mode === "stage" ? 1 : 0] ?? ["stage", texts.stage];
+export function otherView(views: Views): { mode: Mode; name: string } {
+  const [mode, name] = names()[views.mode === "stage" ? 1 : 0] ?? ["stage", texts.stage];
   return { mode, name };
 }

@@ -2,7 +2,7 @@
 // hand has written, the instant, the pace and the view. A reload, and the way back and forward,
 // find it again, at rest. Nothing leaves the browser.
 
-import type { Mode } from "../player/host.js";
+import type { Mode } from "../player/views.js";
 import { packPlaces } from "../engine/places.js";
 import type { HappensBefore } from "../player/player.js";
 import { EditedAddress } from "./edited-address.js";

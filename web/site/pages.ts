@@ -42,8 +42,8 @@ export class Pages {
   async show(name: PageName, detail: string, isCurrent: () => boolean): Promise<void> {
     const lab = this.#lab;
     lab.clock?.pause();
-    if (lab.hasAttribute(TALK)) lab.toggleTalk();
-    lab.overlays.closeDialog();
+    if (lab.hasAttribute(TALK)) lab.toggleProjector();
+    lab.closeDialog();
     lab.hidden = true;
     const element = document.createElement("div");
     element.className = "page";

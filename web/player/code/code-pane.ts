@@ -7,16 +7,30 @@ import type { TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import { Engine, Refused } from "../../engine/engine.js";
 import * as icons from "../../shared/icons.js";
-import type { Host } from "../host.js";
 import { CodeEditor } from "./code-editor.js";
 import { runToVerdict } from "./judging.js";
 import { programOf } from "./program.js";
 import { starterFor } from "./starters.js";
 import { codeStyles } from "./styles.js";
 import { verdictTemplate } from "./verdict.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Edits } from "../input/edits.js";
+import type { SidePanel } from "../panels/side-panel.js";
+import type { Shell } from "../shell.js";
+
+export interface CodePaneDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly panel: SidePanel;
+  readonly dialogs: Dialogs;
+  readonly edits: Edits;
+}
 
 export class CodePane {
-  readonly #host: Host;
+  readonly #deps: CodePaneDeps;
   #editor: CodeEditor | undefined;
   /** The scenario that the editor was last brought up to date with, and its program. */
   #text = "";
@@ -26,27 +40,25 @@ export class CodePane {
   /** Why the scenario could not take them. */
   #refusal = "";
 
-  constructor(host: Host) {
-    this.#host = host;
-    const { root } = host;
-    if (codeStyles.styleSheet)
-      root.adoptedStyleSheets = [...root.adoptedStyleSheets, codeStyles.styleSheet];
+  constructor(deps: CodePaneDeps) {
+    this.#deps = deps;
+    deps.shell.adoptStyle(codeStyles);
   }
 
   template(): TemplateResult {
-    const host = this.#host;
-    const isRunning = host.session?.isComputing ?? false;
+    const deps = this.#deps;
+    const isRunning = deps.run.session?.isComputing ?? false;
     const note = this.#refusal || (isRunning ? texts.programRuns : texts.codeChanged);
     return html`<section class="program" aria-label=${texts.codeTab}>
       <div class="program-tools">
         <button
           class="button filled"
-          @click=${() => (isRunning ? host.session?.stopComputing() : this.#run())}
+          @click=${() => (isRunning ? deps.run.session?.stopComputing() : this.#run())}
         >
           ${isRunning ? texts.stopProgram : html`${icons.play}${texts.runProgram}`}
         </button>
-        ${host.guide?.exercise ? nothing : this.#workloadsTemplate()}
-        <button class="plain link" @click=${() => host.overlays.openDialog("reference", "library")}>
+        ${deps.panel.guide?.exercise ? nothing : this.#workloadsTemplate()}
+        <button class="plain link" @click=${() => deps.dialogs.open("reference", "library")}>
           ${texts.libraryReference}
         </button>
       </div>
@@ -56,7 +68,7 @@ export class CodePane {
         ${
           isRunning || this.#isEdited
             ? html`<p role="status">${note}</p>`
-            : verdictTemplate(host, (line) => this.#editor?.goTo(line))
+            : verdictTemplate(deps, (line) => this.#editor?.goTo(line))
         }
       </div>
     </section>`;
@@ -64,7 +76,8 @@ export class CodePane {
 
   /** Brings the editor up to date with the scenario and the run. */
   rendered(): void {
-    const { root, view, session } = this.#host;
+    const { root } = this.#deps.shell;
+    const { view, session } = this.#deps.run;
     const box = root.querySelector<HTMLElement>(".program-editor");
     if (box === null || view === undefined || !session?.runsProgram) return;
     const editor = (this.#editor ??= new CodeEditor(box, root, programOf(view.text).source, {
@@ -90,7 +103,7 @@ export class CodePane {
   }
 
   #workloadsTemplate(): TemplateResult {
-    const { session, view } = this.#host;
+    const { session, view } = this.#deps.run;
     const parameters = session?.read((engine) => engine.declaration().parameters);
     const unit = parameters?.find(({ name }) => name === "workload")?.unit;
     const workloads = typeof unit === "object" ? unit.Choice : [];
@@ -98,8 +111,8 @@ export class CodePane {
     const choose = ({ target }: Event): void => {
       if (!(target instanceof HTMLSelectElement)) return;
       session?.seek(0);
-      this.#host.editText(starterFor(target.value));
-      this.#host.say(texts.starterLoaded(target.value), true);
+      this.#deps.edits.replace(starterFor(target.value));
+      this.#deps.toast.show(texts.starterLoaded(target.value), true);
     };
     return html`<label>
       ${texts.workloadLabel}
@@ -115,30 +128,30 @@ export class CodePane {
     this.#refusal = "";
     if (isEdited) window.addEventListener("beforeunload", askBeforeLeaving);
     else window.removeEventListener("beforeunload", askBeforeLeaving);
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   /** Writes the editor's code into the scenario, and goes back to the start. */
   #save(): void {
-    const { session } = this.#host;
+    const { session } = this.#deps.run;
     if (!this.#isEdited || this.#editor === undefined || !session?.runsProgram) return;
     const text = Engine.with_program(session.text, this.#editor.source);
     session.clock.pause();
     session.seek(0);
     try {
-      this.#host.editText(text);
+      this.#deps.edits.replace(text);
       this.#follow(this.#editor, text);
       this.#setEdited(false);
     } catch (error: unknown) {
       if (!(error instanceof Refused)) throw error;
       this.#refusal = texts.codeRefused(error.message);
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     }
   }
 
   #run(): void {
     this.#save();
-    const { session } = this.#host;
+    const { session } = this.#deps.run;
     if (session === undefined || this.#isEdited) return;
     if (session.stopped !== "") session.revive(session.lastText);
     runToVerdict(session);

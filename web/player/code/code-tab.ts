@@ -2,15 +2,29 @@
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
-import type { Host } from "../host.js";
 import type { CodePane } from "./code-pane.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Edits } from "../input/edits.js";
+import type { SidePanel } from "../panels/side-panel.js";
+import type { Shell } from "../shell.js";
+
+export interface CodeTabDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly panel: SidePanel;
+  readonly dialogs: Dialogs;
+  readonly edits: Edits;
+}
 
 export class CodeTab {
-  readonly #host: Host;
+  readonly #deps: CodeTabDeps;
   #pane: CodePane | "absent" | "loading" | "failed" = "absent";
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: CodeTabDeps) {
+    this.#deps = deps;
   }
 
   template(isShown: boolean): unknown {
@@ -31,11 +45,11 @@ export class CodeTab {
   async #load(): Promise<void> {
     this.#pane = "loading";
     try {
-      this.#pane = new (await import("./code-pane.js")).CodePane(this.#host);
+      this.#pane = new (await import("./code-pane.js")).CodePane(this.#deps);
     } catch (error: unknown) {
       console.error("happens-before: could not load the code editor", error);
       this.#pane = "failed";
     }
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 }

@@ -6,11 +6,20 @@ import type { TemplateResult } from "lit";
 import { summaryOf } from "../../engine/builds.js";
 import type { Quantiles, Summary, Violation } from "../../engine/interface.js";
 import * as icons from "../../shared/icons.js";
-import type { Host } from "../host.js";
 import { STATUS_ICONS, summaryOf as summaryOfChecks } from "../panels/check-status.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
 
-export function verdictTemplate(host: Host, goToLine: (line: number) => void): TemplateResult {
-  const { session, view } = host;
+export interface VerdictDeps {
+  readonly run: CurrentRun;
+  readonly dialogs: Dialogs;
+}
+
+export function verdictTemplate(
+  deps: VerdictDeps,
+  goToLine: (line: number) => void,
+): TemplateResult {
+  const { session, view } = deps.run;
   if (session === undefined || view === undefined) return html``;
   const { violation, checks, ended } = view;
   const { limit } = session;
@@ -21,7 +30,7 @@ export function verdictTemplate(host: Host, goToLine: (line: number) => void): T
       >${overall.text === texts.allHold ? texts.everyCheckHolds : texts.noViolation(overall.text)}</strong
     >
   </p>`;
-  if (violation) verdict = violationTemplate(host, violation, goToLine);
+  if (violation) verdict = violationTemplate(deps, violation, goToLine);
   else if (open && !ended && limit === undefined) verdict = html`<p>${texts.pressRun}</p>`;
   else if (open || limit !== undefined) {
     const heading = open?.state === "violated" ? texts.testFails : texts.noVerdict;
@@ -40,12 +49,12 @@ const button = (label: string, press: () => void): TemplateResult =>
   html`<button class="plain link" @click=${press}>${label}</button>`;
 
 function violationTemplate(
-  host: Host,
+  deps: VerdictDeps,
   { statement, blame }: Violation,
   goToLine: (line: number) => void,
 ): TemplateResult {
   const { line, event } = blame ?? {};
-  const explain = (): void => host.overlays.openDialog("event", `${event}`);
+  const explain = (): void => deps.dialogs.open("event", `${event}`);
   return html`<p class="invalid">
     ${icons.octagon}
     <span>

@@ -1,7 +1,8 @@
 // A protocol's known mistakes, switched on and off in a text.
 
 import * as texts from "#texts";
-import type { Host, Other } from "../host.js";
+import type { Other } from "./fork.js";
+import type { CurrentRun } from "../current-run.js";
 
 const PROTOCOL = /^(\s*protocol\s+[\w/-]+)(\s+with\s+bugs?\s+[\w-]+(?:\s*,\s*[\w-]+)*)?/m;
 
@@ -13,14 +14,14 @@ export function withBug(text: string, bug: string): string {
 }
 
 /** This run with a mistake that it does not make, or without one that it makes. */
-export function otherRule(host: Host, name: string): Other {
-  const text = host.session?.text ?? "";
-  if (!(host.view?.description.bugs ?? []).includes(name))
+export function otherRule(run: CurrentRun, name: string): Other {
+  const text = run.session?.text ?? "";
+  if (!(run.view?.description.bugs ?? []).includes(name))
     return {
       title: texts.withMistake(name),
       text: withBug(text, name),
       within: texts.withThatMistake,
     };
-  const without = host.session?.read((engine) => engine.without_bug(name)) ?? text;
+  const without = run.session?.read((engine) => engine.without_bug(name)) ?? text;
   return { title: texts.withoutMistake(name), text: without, within: texts.withoutThatMistake };
 }

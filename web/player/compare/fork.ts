@@ -2,17 +2,39 @@
 
 import * as texts from "#texts";
 import { nothing } from "lit";
-import type { Forking, Host, Other } from "../host.js";
 import { SideBySide } from "./side-by-side.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { SidePanel } from "../panels/side-panel.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
 
-/** The run beside the run of one player, or none. */
-export class Fork implements Forking {
-  readonly #host: Host;
+export interface ForkDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly panel: SidePanel;
+  readonly playback: Playback;
+}
+
+/** A second run, to compare with the player's own. */
+export interface Other {
+  readonly title: string;
+  readonly text: string;
+  /** The words that introduce its events, such as "In the original". */
+  readonly within: string;
+  /** When it was forked, in virtual µs; missing if it differs by protocol or by a bug. */
+  readonly forkedUs?: number;
+}
+
+/** The second run of one player, if there is one. */
+export class Fork {
+  readonly #deps: ForkDeps;
   #other: Other | undefined;
   #shown: SideBySide | undefined;
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: ForkDeps) {
+    this.#deps = deps;
   }
 
   get other(): Other | undefined {
@@ -25,10 +47,10 @@ export class Fork implements Forking {
   }
 
   start(): void {
-    const { session, clock } = this.#host;
+    const { session, clock } = this.#deps.run;
     if (session === undefined) return;
     if (session.recorded) {
-      this.#host.say(texts.recordedRunWatched);
+      this.#deps.toast.show(texts.recordedRunWatched);
       return;
     }
     clock?.settle();
@@ -38,14 +60,14 @@ export class Fork implements Forking {
 
   beside(other: Other): void {
     this.#other = other;
-    this.#shown = new SideBySide(this.#host, other);
-    this.#host.togglePanel(false);
+    this.#shown = new SideBySide(this.#deps, other, () => this.close());
+    this.#deps.panel.toggle(false);
   }
 
   close(): void {
     this.#other = undefined;
     this.#shown = undefined;
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   /** The other run shows what the clock shows. */

@@ -13,7 +13,6 @@ import {
   Refused,
 } from "../../engine/engine.js";
 import { clockText } from "../../shared/format.js";
-import type { Host, Other } from "../host.js";
 import type { CheckView, Counts, Measurements, Switched } from "../../engine/interface.js";
 import PROTOCOLS from "../../generated/protocols.json";
 import { overallReadings } from "../load/measurements.js";
@@ -23,6 +22,22 @@ import { comparable } from "./comparable.js";
 import { partitionTable } from "./partition-table.js";
 import type { Partitioned } from "./partition-table.js";
 import { bytesText, countText, millisecondsText } from "../../shared/quantities.js";
+import type { Other } from "./fork.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Edits } from "../input/edits.js";
+import type { Shell } from "../shell.js";
+import type { Fork } from "./fork.js";
+
+export interface ProtocolsDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly dialogs: Dialogs;
+  readonly edits: Edits;
+  readonly fork: Fork;
+}
 
 /** How far a text without an end is played at least, and any text at most: virtual µs. */
 const LEAST_US = 2_000_000;
@@ -64,10 +79,15 @@ const tableRows = (): readonly Row[] => [
 
 /** The comparison of one run, made when its dialog opens. */
 export class Protocols {
+  readonly #deps: ProtocolsDeps;
   #columns: Column[] = [];
   #untilUs = 0;
   #over = false;
   #stopped = false;
+
+  constructor(deps: ProtocolsDeps) {
+    this.#deps = deps;
+  }
 
   /** Nobody waits for it any more. */
   stop(): void {
@@ -75,36 +95,38 @@ export class Protocols {
   }
 
   /** Plays the scenario under its own protocol, and then under each comparable one. */
-  async play(host: Host): Promise<void> {
-    const { session } = host;
+  async start(): Promise<void> {
+    const { session } = this.#deps.run;
     if (session === undefined) return;
     const end = session.read((engine) => engine.end());
     const head = session.read((engine) => engine.head()) ?? 0;
     this.#untilUs = Math.min(MOST_US, end ?? Math.max(LEAST_US, head));
-    const own = PROTOCOLS.find(({ name }) => name === host.view?.description.protocol.name);
+    const own = PROTOCOLS.find(
+      ({ name }) => name === this.#deps.run.view?.description.protocol.name,
+    );
     if (own === undefined) {
       // The user's own nodes have nothing to be compared with.
       this.#over = true;
-      return host.requestUpdate();
+      return this.#deps.shell.requestUpdate();
     }
-    const used = await this.#add(host, session.text, undefined);
+    const used = await this.#add(session.text, undefined);
     const hasOthers = await loadAllProtocols().then(Boolean, () => false);
-    if (!hasOthers) host.say(texts.protocolNotFetched);
+    if (!hasOthers) this.#deps.toast.show(texts.protocolNotFetched);
     for (const { name } of hasOthers ? comparable(own, PROTOCOLS, used) : []) {
       if (this.#stopped) return;
       const switched = trySwitch(() => guarded(() => Simulator.switched(session.text, name)));
-      if (switched) await this.#add(host, switched.text, switched);
+      if (switched) await this.#add(switched.text, switched);
     }
     this.#over = true;
-    host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   /** Plays a scenario and adds its column. Returns the names of the operations that were used. */
-  async #add(host: Host, text: string, switched: Switched | undefined): Promise<string[]> {
+  async #add(text: string, switched: Switched | undefined): Promise<string[]> {
     // One at a time, so that the page stays responsive.
     await new Promise((resolve) => window.setTimeout(resolve));
     const hasEngine = await loadEngine(text).then(Boolean, () => false);
-    if (!hasEngine) host.say(texts.protocolNotFetched);
+    if (!hasEngine) this.#deps.toast.show(texts.protocolNotFetched);
     if (this.#stopped || !hasEngine) return [];
     return guarded(() => {
       const engine = new Simulator(text);
@@ -120,24 +142,24 @@ export class Protocols {
       });
       const used = engine.operations().map(({ request }) => request.split(" ", 1)[0] ?? "");
       engine.free();
-      host.requestUpdate();
+      this.#deps.shell.requestUpdate();
       return used;
     });
   }
 
-  template(host: Host): TemplateResult {
+  template(): TemplateResult {
     const asides = this.#columns.some(({ switched }) => (switched?.aside.length ?? 0) > 0);
     const isAlone = this.#over && this.#columns.length < 2;
     const done = isAlone ? texts.nothingComparable : asides ? texts.linesBecomeComments : nothing;
-    return html`${isAlone ? nothing : partitionTable(this.#columns)} ${mistakesTemplate(host)}
+    return html`${isAlone ? nothing : partitionTable(this.#columns)} ${mistakesTemplate(this.#deps)}
       <h3>${texts.withAnotherProtocol}</h3>
-      ${isAlone ? nothing : this.#table(host)}
+      ${isAlone ? nothing : this.#table()}
       <p class=${isAlone ? "" : "dim"} role="status">
         ${this.#over ? done : texts.playingTheOthers}
       </p>`;
   }
 
-  #table(host: Host): TemplateResult {
+  #table(): TemplateResult {
     // A row of zeros says nothing about these protocols.
     const rows = tableRows().filter(({ value }) =>
       this.#columns.some((column) => !/^(?:0(?: ms)?|–)$/.test(value(column))),
@@ -152,7 +174,7 @@ export class Protocols {
             </tr>
             <tr class="costs-doors">
               <td></td>
-              ${this.#columns.map((column) => html`<td>${columnButtons(host, column)}</td>`)}
+              ${this.#columns.map((column) => html`<td>${columnButtons(this.#deps, column)}</td>`)}
             </tr>
           </thead>
           <tbody>
@@ -170,16 +192,16 @@ export class Protocols {
 }
 
 /** Opens another run beside this one. */
-function sideBySide(host: Host, other: Other): void {
-  host.overlays.closeDialog();
-  host.fork.beside(other);
+function sideBySide(deps: ProtocolsDeps, other: Other): void {
+  deps.dialogs.close();
+  deps.fork.beside(other);
 }
 
 /** The protocol's known mistakes: with one that is off, without one that is on. */
-function mistakesTemplate(host: Host): TemplateResult | typeof nothing {
-  const declaration = host.session?.read((engine) => engine.declaration());
+function mistakesTemplate(deps: ProtocolsDeps): TemplateResult | typeof nothing {
+  const declaration = deps.run.session?.read((engine) => engine.declaration());
   if (declaration === undefined || declaration.bugs.length === 0) return nothing;
-  const on = host.view?.description.bugs ?? [];
+  const on = deps.run.view?.description.bugs ?? [];
   const bugs = declaration.bugs.toSorted(
     (a, b) => Number(on.includes(b.name)) - Number(on.includes(a.name)),
   );
@@ -188,7 +210,7 @@ function mistakesTemplate(host: Host): TemplateResult | typeof nothing {
     const form = event.currentTarget;
     const chosen = form instanceof HTMLFormElement ? new FormData(form).get("mistake") : null;
     const bug = bugs.find(({ name }) => name === chosen);
-    if (bug) sideBySide(host, otherRule(host, bug.name));
+    if (bug) sideBySide(deps, otherRule(deps.run, bug.name));
   };
   return html`<h3>${texts.mistakesHelp}</h3>
     <form class="dialog-tools" @submit=${open}>
@@ -204,7 +226,7 @@ function mistakesTemplate(host: Host): TemplateResult | typeof nothing {
     </form>`;
 }
 
-function columnButtons(host: Host, column: Column): TemplateResult {
+function columnButtons(deps: ProtocolsDeps, column: Column): TemplateResult {
   const { title, switched } = column;
   if (switched === undefined) return html`<span class="dim">${texts.thisRunHeading}</span>`;
   const other = { title, text: switched.text, within: texts.underProtocol(title) };
@@ -212,21 +234,24 @@ function columnButtons(host: Host, column: Column): TemplateResult {
     <button
       class="button"
       aria-label=${texts.sideBySideWith(title)}
-      @click=${() => sideBySide(host, other)}
+      @click=${() => sideBySide(deps, other)}
     >
       ${texts.sideBySide}
     </button>
-    ${switchButton(host, column)}
+    ${switchButton(deps, column)}
   </div>`;
 }
 
-function switchButton(host: Host, { title, switched }: Column): TemplateResult {
+function switchButton(deps: ProtocolsDeps, { title, switched }: Column): TemplateResult {
   if (switched === undefined) return html`<span class="dim">${texts.thisRunHeading}</span>`;
   const choose = (): void => {
-    host.overlays.closeDialog();
-    host.editText(switched.text);
+    deps.dialogs.close();
+    deps.edits.replace(switched.text);
     const aside = switched.aside.length;
-    host.say(aside === 0 ? texts.nowProtocol(title) : texts.nowProtocolAside(title, aside), true);
+    deps.toast.show(
+      aside === 0 ? texts.nowProtocol(title) : texts.nowProtocolAside(title, aside),
+      true,
+    );
   };
   return html`<button class="button" aria-label=${texts.switchTo(title)} @click=${choose}>
     ${texts.switchProtocol}

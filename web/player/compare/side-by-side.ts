@@ -10,10 +10,21 @@ import type { Session } from "../../engine/session.js";
 import type { View } from "../../engine/view.js";
 import { clockText } from "../../shared/format.js";
 import * as icons from "../../shared/icons.js";
-import type { Host, Other } from "../host.js";
 import { isTest, summaryOf } from "../panels/check-status.js";
 import { checkMark, violatedFirst } from "../panels/checks.js";
 import { divergenceOf } from "./divergence.js";
+import type { Other } from "./fork.js";
+import type { CurrentRun } from "../current-run.js";
+import type { SidePanel } from "../panels/side-panel.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
+
+export interface SideBySideDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly panel: SidePanel;
+  readonly playback: Playback;
+}
 
 /** The player of the other run, as far as it is needed here. */
 export interface Twin extends HTMLElement {
@@ -32,21 +43,23 @@ const BOTH_RUNS_PX = 1000;
 
 /** The run beside the run of one player. */
 export class SideBySide {
-  readonly #host: Host;
+  readonly #deps: SideBySideDeps;
   readonly #other: Other;
+  readonly #close: () => void;
   readonly #twin: Twin;
   #against = "";
   #parting: Parting | undefined;
   /** Which run a narrow player shows. */
   #showsOther: boolean;
 
-  constructor(host: Host, other: Other) {
-    this.#host = host;
+  constructor(deps: SideBySideDeps, other: Other, close: () => void) {
+    this.#close = close;
+    this.#deps = deps;
     this.#other = other;
     // After a fork, the next step is to act on this run.
     this.#showsOther = other.forkedUs === undefined;
     // The player's tag has another name in a widget than on the site.
-    const twin: Twin = Reflect.construct(host.root.host.constructor, []);
+    const twin: Twin = Reflect.construct(deps.shell.element.constructor, []);
     twin.className = "twin";
     twin.inert = true;
     twin.toggleAttribute("twin");
@@ -56,7 +69,7 @@ export class SideBySide {
       this.follow();
       this.compare();
     });
-    twin.addEventListener("update", () => host.clock?.moves || this.#refresh());
+    twin.addEventListener("update", () => deps.run.clock?.moves || this.#refresh());
     this.#twin = twin;
   }
 
@@ -67,13 +80,13 @@ export class SideBySide {
 
   /** The other run shows what the clock shows. */
   follow(): void {
-    const { now = 0, moves = false } = this.#host.clock ?? {};
+    const { now = 0, moves = false } = this.#deps.run.clock ?? {};
     this.#twin.follow(now, moves);
   }
 
   /** Looks for where they part, again after every change of a text. */
   compare(): void {
-    const session = this.#host.session;
+    const session = this.#deps.run.session;
     const beside = this.#twin.session;
     if (session === undefined || beside === undefined) return;
     const both = `${beside.text}\n${session.text}`;
@@ -87,15 +100,15 @@ export class SideBySide {
   /** The second player updates after the first, which then has to show the new checks. */
   #refresh(): void {
     this.compare();
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   template(): TemplateResult {
-    const host = this.#host;
+    const deps = this.#deps;
     const { title } = this.#other;
-    const protocol = host.view?.description.protocol.title ?? "";
-    const ownTitle = host.phone ? texts.thisRunHeading : texts.thisRunOf(protocol);
-    const [own, other] = [host.view?.checks ?? [], this.#twin.view?.checks ?? []];
+    const protocol = deps.run.view?.description.protocol.title ?? "";
+    const ownTitle = deps.shell.phone ? texts.thisRunHeading : texts.thisRunOf(protocol);
+    const [own, other] = [deps.run.view?.checks ?? [], this.#twin.view?.checks ?? []];
     return html`<section
       class=${this.#showsOther ? "fork shows-other" : "fork"}
       aria-label=${texts.sideBySideTitle(title)}
@@ -103,14 +116,10 @@ export class SideBySide {
       <div class="fork-head">
         ${this.#heading(ownTitle, own, false)} ${this.#heading(title, other, true)}
         <span class="panel-tools">
-          <button class="plain to-panel" @click=${() => host.togglePanel(true)}>
+          <button class="plain to-panel" @click=${() => deps.panel.toggle(true)}>
             ${texts.showThePanel}
           </button>
-          <button
-            class="icon-button quiet"
-            aria-label=${texts.close}
-            @click=${() => host.fork.close()}
-          >
+          <button class="icon-button quiet" aria-label=${texts.close} @click=${() => this.#close()}>
             ${icons.close}
           </button>
         </span>
@@ -129,11 +138,11 @@ export class SideBySide {
       <span class=${isBad ? "summary violated" : "summary"}
         >${checks.length === 0 ? nothing : summaryOf(checks.filter((check) => !isTest(check))).text}</span
       >`;
-    if (this.#host.root.host.clientWidth >= BOTH_RUNS_PX)
+    if (this.#deps.shell.element.clientWidth >= BOTH_RUNS_PX)
       return html`<h2 class="fork-title">${words}</h2>`;
     const show = (): void => {
       this.#showsOther = isOther;
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     };
     return html`<button
       class="fork-title"
@@ -150,7 +159,7 @@ export class SideBySide {
     if (parting === undefined)
       return html`${forkedUs === undefined ? texts.sameSoFar : texts.forkedAt(clockText(forkedUs))}`;
     return html`${texts.sameUntil}
-      <button class="plain link" @click=${() => this.#host.seek(parting.time)}>
+      <button class="plain link" @click=${() => this.#deps.playback.seek(parting.time)}>
         ${clockText(parting.time)}</button
       >. ${texts.onStage} <strong>${parting.there || texts.nothingHappens}</strong>. ${within}:
       ${parting.here || texts.nothingHappens}.`;

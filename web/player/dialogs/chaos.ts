@@ -6,14 +6,27 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { Refused } from "../../engine/engine.js";
-import type { Host } from "../host.js";
 import type { ChaosKind } from "../../engine/interface.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Edits } from "../input/edits.js";
+import type { Shell } from "../shell.js";
+import type { Dialogs } from "./dialogs.js";
+import type { Toast } from "./toast.js";
+
+export interface ChaosDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly dialogs: Dialogs;
+  readonly edits: Edits;
+}
 
 const LINE = /^[ \t]*chaos\b.*$/m;
 const KEPT = /\b(?:from|until) \S+/g;
 
 /** What has been chosen, as in the line of the text. */
 export class ChaosForm {
+  readonly #deps: ChaosDeps;
   readonly #there: boolean;
   readonly #kinds: Set<string>;
   #intensity: number;
@@ -24,7 +37,10 @@ export class ChaosForm {
   readonly #bounds: string;
 
   /** Begins with what the text says; what is new begins now, so that the past stays. */
-  constructor(text: string, nowUs: number) {
+  constructor(deps: ChaosDeps) {
+    this.#deps = deps;
+    const text = deps.run.view?.text ?? "";
+    const nowUs = deps.run.session?.time ?? 0;
     const line = LINE.exec(text)?.[0].replace(/#.*/, "") ?? "";
     this.#there = line !== "";
     const words = line.trim().split(/\s+/).slice(1);
@@ -56,12 +72,12 @@ export class ChaosForm {
       .join(" ");
   }
 
-  template(host: Host): TemplateResult {
-    const kinds = host.session?.read((engine) => engine.chaos_kinds()) ?? [];
+  template(): TemplateResult {
+    const kinds = this.#deps.run.session?.read((engine) => engine.chaos_kinds()) ?? [];
     const line = this.#line(kinds);
     const change = (set: (input: HTMLInputElement) => void) => (event: Event) => {
       if (event.target instanceof HTMLInputElement) set(event.target);
-      host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     };
     return html`<p>${texts.chaosHelp}</p>
       <label class="intensity"
@@ -93,7 +109,9 @@ export class ChaosForm {
           .checked=${this.#beyond}
           @change=${change((input) => (this.#beyond = input.checked))}
         />
-        <span>${texts.alsoBeyond(host.view?.description.protocol.title ?? texts.theProtocol)}</span>
+        <span
+          >${texts.alsoBeyond(this.#deps.run.view?.description.protocol.title ?? texts.theProtocol)}</span
+        >
       </label>
       <label class="seed"
         >${texts.seedOfItsOwn}
@@ -109,15 +127,15 @@ export class ChaosForm {
       </label>
       <p class="mono would">${line}</p>
       <div class="dialog-tools">
-        <button class="button filled" @click=${() => this.#write(host, line)}>
+        <button class="button filled" @click=${() => this.#write(line)}>
           ${this.#there ? texts.changeTheChaosLine : texts.letItIn}
         </button>
         ${
           this.#there
-            ? html`<button class="button" @click=${() => this.#freeze(host)}>
+            ? html`<button class="button" @click=${() => this.#freeze()}>
                   ${texts.freezeItIntoLines}
                 </button>
-                <button class="button" @click=${() => this.#write(host, undefined)}>
+                <button class="button" @click=${() => this.#write(undefined)}>
                   ${texts.sendItAway}
                 </button>`
             : nothing
@@ -149,26 +167,26 @@ export class ChaosForm {
     return this.#intensity <= 8 ? texts.chaosHeavy : texts.chaosExtreme;
   }
 
-  #write(host: Host, line: string | undefined): void {
-    const text = host.session?.read((engine) => engine.with_chaos(line));
+  #write(line: string | undefined): void {
+    const text = this.#deps.run.session?.read((engine) => engine.with_chaos(line));
     const said = line === undefined ? texts.chaosGone : line;
-    this.#replace(host, text, said);
+    this.#replace(text, said);
   }
 
-  #freeze(host: Host): void {
-    const text = host.session?.read((engine) => engine.with_chaos_frozen());
-    this.#replace(host, text, texts.chaosFrozen);
+  #freeze(): void {
+    const text = this.#deps.run.session?.read((engine) => engine.with_chaos_frozen());
+    this.#replace(text, texts.chaosFrozen);
   }
 
-  #replace(host: Host, text: string | undefined, said: string): void {
-    host.overlays.closeDialog();
+  #replace(text: string | undefined, said: string): void {
+    this.#deps.dialogs.close();
     if (text === undefined) return;
     try {
-      host.editText(text);
-      host.say(said, true);
+      this.#deps.edits.replace(text);
+      this.#deps.toast.show(said, true);
     } catch (error: unknown) {
       if (!(error instanceof Refused)) throw error;
-      host.say(error.diagnostics[0]?.message ?? error.message);
+      this.#deps.toast.show(error.diagnostics[0]?.message ?? error.message);
     }
   }
 }

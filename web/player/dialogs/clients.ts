@@ -5,13 +5,13 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { OperationView } from "../../engine/interface.js";
 import { clockText, spanText } from "../../shared/format.js";
-import type { Host } from "../host.js";
+import type { CurrentRun } from "../current-run.js";
 
 const SHOWN = 40;
 
 /** The latest operations, newest first. */
-export function historyTemplate(host: Host): TemplateResult {
-  const operations = host.session?.read((engine) => engine.operations()) ?? [];
+export function historyTemplate(run: CurrentRun): TemplateResult {
+  const operations = run.session?.read((engine) => engine.operations()) ?? [];
   return html`<h3>${texts.operationsAndAnswers}</h3>
     ${
       operations.length === 0

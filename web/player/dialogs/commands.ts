@@ -3,16 +3,44 @@
 import * as texts from "#texts";
 import { html } from "lit";
 import type { TemplateResult } from "lit";
-import { loadActions } from "../input/actions.js";
-import type { Entry, Host } from "../host.js";
+import { loadActions } from "../input/action-bar.js";
 import { whenFetched } from "../lazy.js";
 import { PROTOCOL_NAMES } from "../../engine/builds.js";
 import type { Choice, Engine } from "../../engine/interface.js";
-import { flatEntries, putBackEntry } from "./menus.js";
+import { flatEntries, putBackEntry } from "./menu-entries.js";
 import { neighbourPace } from "../../shared/quantities.js";
 import { exportForms, saveExport } from "../export/save.js";
 import { requestEntries } from "../playground/operations.js";
 import { otherView } from "../views.js";
+import type { Entry } from "./menus.js";
+import { checkClientHistory, checkHistoryFile } from "../history-check.js";
+import type { Fork } from "../compare/fork.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Actions } from "../input/actions.js";
+import type { Edits } from "../input/edits.js";
+import type { Opener } from "../opener.js";
+import type { Playback } from "../playback.js";
+import type { Preferences } from "../preferences.js";
+import type { Shell } from "../shell.js";
+import type { Drawings } from "../stage/drawings.js";
+import type { Views } from "../views.js";
+import type { Dialogs } from "./dialogs.js";
+import type { Toast } from "./toast.js";
+
+export interface CommandDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly drawings: Drawings;
+  readonly preferences: Preferences;
+  readonly dialogs: Dialogs;
+  readonly playback: Playback;
+  readonly opener: Opener;
+  readonly edits: Edits;
+  readonly views: Views;
+  readonly fork: Fork;
+  readonly actions: Actions;
+}
 
 const SHOWN = 12;
 
@@ -20,11 +48,6 @@ const SHOWN = 12;
 export class Palette {
   query = "";
   chosen = 0;
-
-  reset(): void {
-    this.query = "";
-    this.chosen = 0;
-  }
 }
 
 /** `also` is what else people call it. */
@@ -32,94 +55,103 @@ function own(label: string, note: string, run: () => void, also = ""): Entry {
   return { label, note, ghost: "", run, also };
 }
 
-function historyEntries(host: Host): Entry[] {
-  const elsewhere = own(texts.checkAHistoryFile, "", () => host.checkHistory("elsewhere"));
-  if (host.session?.recorded) return [elsewhere];
-  return [elsewhere, own(texts.showWhatClientsSaw, "", () => host.checkHistory("clients"))];
+function historyEntries(deps: CommandDeps): Entry[] {
+  const elsewhere = own(texts.checkAHistoryFile, "", () => checkHistoryFile(deps.shell));
+  if (deps.run.session?.recorded) return [elsewhere];
+  return [elsewhere, own(texts.showWhatClientsSaw, "", () => checkClientHistory(deps))];
 }
 
-function openStarter(host: Host): void {
-  const open = ({ FIRST_STARTER }: { FIRST_STARTER: string }): void => host.loadText(FIRST_STARTER);
-  whenFetched(host, import("../code/starters.js"), open);
+function openStarter(deps: CommandDeps): void {
+  const open = ({ FIRST_STARTER }: { FIRST_STARTER: string }): void =>
+    deps.opener.choose(FIRST_STARTER);
+  whenFetched(deps.toast, import("../code/starters.js"), open);
 }
 
 /** All commands that make sense now. */
-export function paletteEntries(host: Host): Entry[] {
-  const clock = host.clock;
+export function paletteEntries(deps: CommandDeps): Entry[] {
+  const clock = deps.run.clock;
   const protocolNames = PROTOCOL_NAMES.join(" ");
-  const entries: Entry[] = (host.view?.actions ?? []).map(({ label, action, key }) => ({
+  const entries: Entry[] = (deps.run.view?.actions ?? []).map(({ label, action, key }) => ({
     label,
     note: action.startsWith("!") ? key : action,
     ghost: "",
-    run: () => host.perform(action),
+    run: () => deps.actions.perform(action),
   }));
   entries.push(
-    own(texts.newScenario, "", () => host.overlays.openDialog("new"), texts.alsoNew(protocolNames)),
-    own(texts.writeYourOwnNode, "", () => openStarter(host), texts.ownNodeKeywords),
-    own(texts.settings, "S", () => host.overlays.openDialog("settings"), texts.alsoSettings),
-    own(clock?.playing ? texts.pause : texts.play, texts.spaceKey, () => host.togglePlay()),
-    own(texts.oneEventOn, ".", () => host.step()),
-    own(texts.oneEventBack, ",", () => host.stepBack()),
-    own(texts.nextFlag, "Shift + →", () => host.seekFlag(1)),
-    own(texts.previousFlag, "Shift + ←", () => host.seekFlag(-1)),
-    own(texts.slower, "[", () => host.setPace(neighbourPace(clock?.paceUs ?? 0, -1))),
-    own(texts.faster, "]", () => host.setPace(neighbourPace(clock?.paceUs ?? 0, 1))),
-    own(texts.cutTheNetwork, "X", () => host.overlays.openDialog("partition")),
-    own(texts.letChaosIn, "", () => host.overlays.openDialog("chaos")),
-    ...(host.session?.recorded
+    own(texts.newScenario, "", () => deps.dialogs.open("new"), texts.alsoNew(protocolNames)),
+    own(texts.writeYourOwnNode, "", () => openStarter(deps), texts.ownNodeKeywords),
+    own(texts.settings, "S", () => deps.dialogs.open("settings"), texts.alsoSettings),
+    own(clock?.playing ? texts.pause : texts.play, texts.spaceKey, () => deps.playback.toggle()),
+    own(texts.oneEventOn, ".", () => deps.playback.step()),
+    own(texts.oneEventBack, ",", () => deps.playback.stepBack()),
+    own(texts.nextFlag, "Shift + →", () => deps.playback.stepFlag(1)),
+    own(texts.previousFlag, "Shift + ←", () => deps.playback.stepFlag(-1)),
+    own(texts.slower, "[", () => deps.playback.setPace(neighbourPace(clock?.paceUs ?? 0, -1))),
+    own(texts.faster, "]", () => deps.playback.setPace(neighbourPace(clock?.paceUs ?? 0, 1))),
+    own(texts.cutTheNetwork, "X", () => deps.dialogs.open("partition")),
+    own(texts.letChaosIn, "", () => deps.dialogs.open("chaos")),
+    ...(deps.run.session?.recorded
       ? []
-      : [own(texts.findABreakingSeed, "", () => host.overlays.openDialog("explore"))]),
-    own(texts.clientsCommand, "K", () => host.overlays.openDialog("clients")),
-    own(texts.messagesInFlight, "M", () => host.overlays.openDialog("messages")),
-    ...(host.session?.recorded
+      : [own(texts.findABreakingSeed, "", () => deps.dialogs.open("explore"))]),
+    own(texts.clientsCommand, "K", () => deps.dialogs.open("clients")),
+    own(texts.messagesInFlight, "M", () => deps.dialogs.open("messages")),
+    ...(deps.run.session?.recorded
       ? []
-      : [own(texts.whyNotCommand, "Y", () => host.overlays.openDialog("why-not"))]),
-    own(texts.whatTheSignsMean, "", () => host.overlays.openDialog("signs")),
-    own(texts.viewNamed(otherView(host).name), "V", () => host.show(otherView(host).mode)),
-    own(texts.talkCommand, "P", () => host.perform("!talk")),
-    ...(host.lab
-      ? [own(texts.whatHappenedAsAList, "E", () => host.perform("!transcript"), texts.alsoList)]
-      : []),
-    ...(host.lab && !host.session?.recorded
-      ? [own(texts.whatItCosts, "", () => host.perform("!counters"), texts.alsoCosts)]
-      : []),
-    ...loadActions(host).map(({ label, action }) => own(label, "", () => host.perform(action))),
-    ...(host.places.size > 0 ? [putBackEntry(host)] : []),
-    own(texts.editTheText, "T", () => host.perform("!text")),
-    own(texts.languageReference, "", () => host.overlays.openDialog("reference")),
-    own(texts.undoLastChange, texts.controlZ, () => host.undo()),
-    own(
-      texts.otherProtocolCommand,
-      "",
-      () => host.overlays.openDialog("protocols"),
-      texts.alsoProtocols,
+      : [own(texts.whyNotCommand, "Y", () => deps.dialogs.open("why-not"))]),
+    own(texts.whatTheSignsMean, "", () => deps.dialogs.open("signs")),
+    own(texts.viewNamed(otherView(deps.views).name), "V", () =>
+      deps.views.show(otherView(deps.views).mode),
     ),
-    own(texts.anotherSeed, "", () => host.anotherSeed()),
-    own(host.fork.other ? texts.closeTheFork : texts.forkHere, "D", () => host.perform("!fork")),
-    own(texts.selfTestCommand, "", () => host.overlays.openDialog("self-test")),
-    own(texts.shareCommand, "", () => host.overlays.openDialog("share"), texts.alsoShare),
-    ...(host.session?.recorded
+    own(texts.talkCommand, "P", () => deps.actions.perform("!talk")),
+    ...(deps.shell.lab
+      ? [
+          own(
+            texts.whatHappenedAsAList,
+            "E",
+            () => deps.actions.perform("!transcript"),
+            texts.alsoList,
+          ),
+        ]
+      : []),
+    ...(deps.shell.lab && !deps.run.session?.recorded
+      ? [own(texts.whatItCosts, "", () => deps.actions.perform("!counters"), texts.alsoCosts)]
+      : []),
+    ...loadActions(deps.run).map(({ label, action }) =>
+      own(label, "", () => deps.actions.perform(action)),
+    ),
+    ...(deps.drawings.places.size > 0 ? [putBackEntry(deps)] : []),
+    own(texts.editTheText, "T", () => deps.actions.perform("!text")),
+    own(texts.languageReference, "", () => deps.dialogs.open("reference")),
+    own(texts.undoLastChange, texts.controlZ, () => deps.edits.undo()),
+    own(texts.otherProtocolCommand, "", () => deps.dialogs.open("protocols"), texts.alsoProtocols),
+    own(texts.anotherSeed, "", () => deps.edits.anotherSeed()),
+    own(deps.fork.other ? texts.closeTheFork : texts.forkHere, "D", () =>
+      deps.actions.perform("!fork"),
+    ),
+    own(texts.selfTestCommand, "", () => deps.dialogs.open("self-test")),
+    own(texts.shareCommand, "", () => deps.dialogs.open("share"), texts.alsoShare),
+    ...(deps.run.session?.recorded
       ? []
       : exportForms().map(({ form, label, extension }) =>
           own(label, `.${extension}`, () => {
-            host.whenOpen(() => host.say(saveExport(host, form, extension)));
+            deps.run.whenOpen(() => deps.toast.show(saveExport(deps.run, form, extension)));
           }),
         )),
-    own(texts.chooseAnotherRun, "", () => host.openCatalogue()),
-    own(texts.openRecordingOrText, "", () => host.chooseRecording()),
-    ...(host.lab ? historyEntries(host) : []),
-    own(texts.themeCommand, "", () => host.cycleTheme()),
-    own(texts.keysAndHelp, "?", () => host.overlays.openDialog("help"), texts.keyboard),
-    ...requestEntries(host),
+    own(texts.chooseAnotherRun, "", () => void deps.opener.openCatalogue()),
+    own(texts.openRecordingOrText, "", () => deps.opener.pickFile()),
+    ...(deps.shell.lab ? historyEntries(deps) : []),
+    own(texts.themeCommand, "", () => deps.preferences.cycleTheme()),
+    own(texts.keysAndHelp, "?", () => deps.dialogs.open("help"), texts.keyboard),
+    ...requestEntries(deps),
   );
-  const ask = (of: (engine: Engine) => Choice[]): Choice[] => host.session?.read(of) ?? [];
+  const ask = (of: (engine: Engine) => Choice[]): Choice[] => deps.run.session?.read(of) ?? [];
   const network = ask((engine) => engine.network_menu());
-  entries.push(...flatEntries(host, network, texts.theNetwork));
-  for (const node of host.stage?.names ?? [])
-    entries.push(...flatEntries(host, host.session?.menu(node) ?? [], node));
-  for (const { a, b } of host.stage?.picture?.links ?? []) {
+  entries.push(...flatEntries(deps, network, texts.theNetwork));
+  for (const node of deps.drawings.stage?.names ?? [])
+    entries.push(...flatEntries(deps, deps.run.session?.menu(node) ?? [], node));
+  for (const { a, b } of deps.drawings.stage?.picture?.links ?? []) {
     const choices = ask((engine) => engine.link_menu(a, b));
-    entries.push(...flatEntries(host, choices, `${a} – ${b}`));
+    entries.push(...flatEntries(deps, choices, `${a} – ${b}`));
   }
   return entries;
 }
@@ -141,7 +173,7 @@ export function filterEntries(entries: readonly Entry[], query: string): Entry[]
 
 /** Field and list of the palette. */
 export function paletteTemplate(
-  host: Host,
+  deps: CommandDeps,
   palette: Palette,
   entries: readonly Entry[],
 ): TemplateResult {
@@ -149,7 +181,7 @@ export function paletteTemplate(
   const chosen = Math.min(palette.chosen, Math.max(0, found.length - 1));
   const run = (entry: Entry | undefined): void => {
     if (entry === undefined) return;
-    host.overlays.closeDialog();
+    deps.dialogs.close();
     entry.run();
   };
   const onKey = (event: KeyboardEvent): void => {
@@ -158,7 +190,7 @@ export function paletteTemplate(
     else if (move === 0) return;
     else palette.chosen = (chosen + move + found.length) % Math.max(1, found.length);
     event.preventDefault();
-    host.requestUpdate();
+    deps.shell.requestUpdate();
   };
   return html`<input
       class="palette-field"
@@ -174,7 +206,7 @@ export function paletteTemplate(
       @input=${(event: Event) => {
         if (event.target instanceof HTMLInputElement) palette.query = event.target.value;
         palette.chosen = 0;
-        host.requestUpdate();
+        deps.shell.requestUpdate();
       }}
       @keydown=${onKey}
     />

@@ -1,54 +1,17 @@
-// The dialogs: help, all commands, share, clients, a node's knowledge, why a check is
-// violated, the two sides of a partition, links and messages by name. One is open at a time;
-// the clock holds meanwhile.
+// Opens and closes modal dialogs, and renders their frame. At most one is open, and it holds the clock.
+// The bodies come from `editing.ts`, `explaining.ts` and `general.ts`.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { ChaosForm } from "./chaos.js";
-import { isLinearizability, showsHistory } from "../panels/checks.js";
-import { helpTemplate } from "./help.js";
-import { paletteEntries, paletteTemplate } from "./commands.js";
-import type { Palette } from "./commands.js";
-import { spanText } from "../../shared/format.js";
-import type { Explanation } from "../explain/explanation.js";
-import type { Exploration } from "../search/explore.js";
-import { whenFetched } from "../lazy.js";
-import type { DialogKind, Host } from "../host.js";
 import * as icons from "../../shared/icons.js";
-import type { SideList } from "../input/partition.js";
-import type { Protocols } from "../compare/protocols.js";
-import { messageName } from "../../shared/quantities.js";
-import type { SelfTest } from "./self-test.js";
-import type { ExportDialog } from "../export/export-dialog.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Shell } from "../shell.js";
+import type { Drawings } from "../stage/drawings.js";
+import type { FocusReturn } from "./focus-return.js";
+import type { Toast } from "./toast.js";
 
-/** The dialog that is open. */
-export interface DialogState {
-  readonly kind: DialogKind;
-  readonly subject: string;
-}
-
-/** The content of a dialog that has state of its own. */
-export interface DialogBody {
-  template(): TemplateResult;
-}
-
-/** What dialogs keep between two updates. */
-export interface DialogParts {
-  /** Missing while its code is being fetched. */
-  readonly body: DialogBody | undefined;
-  readonly sides: SideList;
-  readonly palette: Palette;
-  /** Its code is fetched when it is first opened; so is that of what may be missing below. */
-  readonly chaos: ChaosForm | undefined;
-  readonly exploration: Exploration | undefined;
-  readonly explanation: Explanation | undefined;
-  readonly protocols: Protocols | undefined;
-  readonly exportDialog: ExportDialog | undefined;
-  readonly selfTest: SelfTest;
-}
-
-const titles = (): Record<DialogKind, string> => ({
+const titles = () => ({
   help: texts.keysAndHelp,
   new: texts.newScenario,
   settings: texts.settings,
@@ -73,235 +36,160 @@ const titles = (): Record<DialogKind, string> => ({
   differs: texts.anotherRunThanTheLink,
 });
 
-/** The open dialog; the element shows it as modal. */
-export function dialogTemplate(
-  host: Host,
-  dialog: DialogState,
-  parts: DialogParts,
-): TemplateResult {
-  const title = dialog.kind === "inspect" ? texts.whatKnows(dialog.subject) : titles()[dialog.kind];
-  return html`<dialog
-    class=${dialog.kind}
-    aria-labelledby="dialog-title"
-    @cancel=${(event: Event) => {
-      event.preventDefault();
-      host.overlays.closeDialog();
-    }}
-    @click=${(event: Event) => {
-      if (event.target === event.currentTarget) host.overlays.closeDialog();
-    }}
-  >
-    <div class="dialog-body">
-      <div class="dialog-head">
-        <h2 id="dialog-title">${title}</h2>
-        <button
-          class="icon-button quiet"
-          aria-label=${texts.close}
-          @click=${() => host.overlays.closeDialog()}
-        >
-          ${icons.close}
-        </button>
-      </div>
-      ${BODIES[dialog.kind](host, dialog, parts)}
-    </div>
-  </dialog>`;
+export type DialogKind = keyof ReturnType<typeof titles>;
+
+export interface DialogState {
+  readonly kind: DialogKind;
+  /** What the dialog is about, such as a node's name or an event's number. */
+  readonly subject: string;
 }
 
-type Body = (host: Host, dialog: DialogState, parts: DialogParts) => TemplateResult;
-
-const fetchedBody: Body = (_host, _dialog, parts) => parts.body?.template() ?? html``;
-
-const BODIES: Record<DialogKind, Body> = {
-  new: fetchedBody,
-  settings: fetchedBody,
-  parameters: fetchedBody,
-  traces: fetchedBody,
-  reference: fetchedBody,
-  help: (host) => helpTemplate(host),
-  signs: (host) => signsTemplate(host),
-  protocols: (host, _dialog, parts) => parts.protocols?.template(host) ?? html``,
-  palette: (host, _dialog, parts) => paletteTemplate(host, parts.palette, paletteEntries(host)),
-  share: (_host, _dialog, parts) => parts.exportDialog?.template() ?? html``,
-  clients: fetchedBody,
-  inspect: (_host, dialog, parts) => parts.explanation?.inspect(dialog.subject) ?? html``,
-  why: (host) => whyTemplate(host),
-  "why-not": (_host, _dialog, parts) => parts.explanation?.whyNot() ?? html``,
-  event: (_host, dialog, parts) => parts.explanation?.event(Number(dialog.subject)) ?? html``,
-  partition: (host, _dialog, parts) => parts.sides.template(host, serversOf(host)),
-  links: (host) => linksTemplate(host),
-  messages: (host) => messagesTemplate(host),
-  chaos: (host, _dialog, parts) => parts.chaos?.template(host) ?? html``,
-  explore: (host, _dialog, parts) => parts.exploration?.template(host) ?? html``,
-  "self-test": (_host, _dialog, parts) => parts.selfTest.template(),
-  differs: (host, dialog) => differsTemplate(host, dialog),
-};
-
-/** Names of the servers, in order. */
-export function serversOf(host: Host): string[] {
-  const description = host.view?.description;
-  return description?.nodes.slice(0, description.servers) ?? [];
+/** The content of a dialog, for as long as it is open. */
+export interface DialogBody {
+  template(dialog: DialogState): TemplateResult;
+  /** Starts work in the background. The dialog closes if it fails. */
+  start?(): Promise<void>;
+  stop?(): void;
 }
 
-/** The key of the stage, in words and as the core draws it. */
-function signsTemplate(host: Host): TemplateResult {
-  const key = host.session?.read((engine) => engine.key());
-  return html`<p>${texts.signsExplained}</p>
-    <svg
-      class="hb-picture key-picture"
-      viewBox="0 0 ${key?.width ?? 1} ${key?.height ?? 1}"
-      aria-hidden="true"
-      .innerHTML=${key?.svg ?? ""}
-    ></svg>`;
+/** Creates a body. One whose code loads on demand returns a promise. */
+export type BodyFactory = (subject: string) => DialogBody | Promise<DialogBody>;
+
+export interface DialogsDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly drawings: Drawings;
+  readonly focusReturn: FocusReturn;
+  readonly factoryOf: (kind: DialogKind) => BodyFactory;
 }
 
-/** The link's run is another here: its subject is what to say, and the instant up to which both
- * are the same. */
-function differsTemplate(host: Host, dialog: DialogState): TemplateResult {
-  const [words = "", sameUs = ""] = dialog.subject.split("|");
-  const close = (): void => host.overlays.closeDialog();
-  const showWhere = (): void => {
-    close();
-    host.seek(Number(sameUs));
-  };
-  return html`<p class="lead" role="alert">${words}</p>
-    <div class="dialog-tools">
-      <button
-        class="button filled"
-        autofocus
-        @click=${() => {
-          close();
-          // A hand may have been faster.
-          if (!host.clock?.playing) host.togglePlay();
-        }}
-      >
-        ${texts.playItAnyway}
-      </button>
-      ${
-        sameUs === ""
-          ? nothing
-          : html`<button class="button" @click=${showWhere}>${texts.showWhere}</button>`
-      }
-    </div>`;
-}
+/** These change, replay or share the scenario, which is not possible with a recording. */
+const NOT_FOR_RECORDINGS: readonly DialogKind[] = [
+  "partition",
+  "chaos",
+  "explore",
+  "share",
+  "self-test",
+  "protocols",
+  "settings",
+];
+/** These need no run, so they also open when the scenario has an error. */
+const WITHOUT_RUN: readonly DialogKind[] = ["new", "reference"];
+const HOLD = "dialog";
 
-function whyTemplate(host: Host): TemplateResult {
-  const violation = host.view?.violation;
-  if (violation === undefined) return html`<p>${texts.noViolationNow}</p>`;
-  const declaration = host.session?.read((engine) => engine.declaration());
-  const bug = declaration?.bugs.find((known) => known.name === violation.repair?.bug);
-  const check = declaration?.checks.find((known) => known.plain === violation.check);
-  const go = (timeUs: number): void => {
-    host.overlays.closeDialog();
-    host.seek(timeUs);
-  };
-  return html`<p class="lead">${violation.statement}</p>
-    <p>${violation.cause}</p>
-    ${check && isLinearizability(check) ? html`<p>${texts.linearizabilityExplained}</p>` : nothing}
-    <dl class="fields">
-      <dt>${texts.checkHeading}</dt>
-      <dd>
-        ${violation.check}${check ? html` <span class="dim">${check.formal}</span>` : nothing}
-      </dd>
-      ${
-        bug
-          ? html`<dt>${texts.ruleThatIsOff}</dt>
-              <dd>${bug.about} <span class="dim">${bug.source}</span></dd>
-              <dt>${texts.fixHeading}</dt>
-              <dd>${bug.repair}</dd>`
-          : nothing
-      }
-    </dl>
-    <div class="dialog-tools">
-      ${
-        violation.cause_time === undefined
-          ? nothing
-          : html`<button class="button filled" @click=${() => go(violation.cause_time ?? 0)}>
-              ${texts.goToTheFirst}
-            </button>`
-      }
-      <button class="button" @click=${() => go(violation.time)}>${texts.goToTheViolation}</button>
-      ${
-        host.session?.recorded
-          ? nothing
-          : html`<button
-                class="button"
-                @click=${() => host.overlays.openDialog("event", `${violation.blame?.event ?? violation.event}`)}
-              >
-                ${texts.explainItsEvent}
-              </button>
-              ${bug ? besideButton(host, bug.name) : nothing}`
-      }
-      ${
-        check && showsHistory(host, check)
-          ? html`<button class="button" @click=${() => showHistory(host)}>
-              ${texts.showTheHistory}
-            </button>`
-          : nothing
-      }
-    </div>`;
-}
+export class Dialogs {
+  readonly #deps: DialogsDeps;
+  #dialog: DialogState | undefined;
+  /** Missing while its code loads. */
+  #body: DialogBody | undefined;
+  /** The body has been loaded since the last render. */
+  #isBodyLate = false;
 
-/** The same faults where the rule is kept. */
-function besideButton(host: Host, bug: string): TemplateResult {
-  const open = (): void => {
-    host.overlays.closeDialog();
-    whenFetched(host, import("../compare/bugs.js"), ({ otherRule }) => {
-      host.fork.beside(otherRule(host, bug));
-    });
-  };
-  return html`<button class="button" @click=${open}>${texts.sideBySideWithoutMistake}</button>`;
-}
+  constructor(deps: DialogsDeps) {
+    this.#deps = deps;
+  }
 
-function showHistory(host: Host): void {
-  host.overlays.closeDialog();
-  host.checkHistory("clients");
-}
+  get isOpen(): boolean {
+    return this.#dialog !== undefined;
+  }
 
-function linksTemplate(host: Host): TemplateResult {
-  const links = host.stage?.picture?.links ?? [];
-  return html`<ul class="choices">
-    ${links.map(
-      ({ a, b }) =>
-        html`<li>
-          <button
-            class="choice"
-            @click=${() => {
-              host.overlays.closeDialog();
-              host.overlays.openLinkMenu(a, b);
-            }}
-          >
-            ${a} – ${b}
+  /** Opens a dialog in place of the current one. Most wait until there is a run. */
+  open(kind: DialogKind, subject = ""): void {
+    const { run, drawings } = this.#deps;
+    if (WITHOUT_RUN.includes(kind) && drawings.stage) this.#open({ kind, subject });
+    else run.whenOpen(() => this.#open({ kind, subject }));
+  }
+
+  close(): void {
+    const { shell, run, focusReturn } = this.#deps;
+    this.#setBody(undefined);
+    shell.root.querySelector("dialog")?.close();
+    this.#dialog = undefined;
+    run.clock?.release(HOLD);
+    focusReturn.restore();
+    shell.requestUpdate();
+  }
+
+  template(): TemplateResult | typeof nothing {
+    const dialog = this.#dialog;
+    if (dialog === undefined) return nothing;
+    const { kind, subject } = dialog;
+    return html`<dialog
+      class=${kind}
+      aria-labelledby="dialog-title"
+      @cancel=${(event: Event) => {
+        event.preventDefault();
+        this.close();
+      }}
+      @click=${(event: Event) => {
+        if (event.target === event.currentTarget) this.close();
+      }}
+    >
+      <div class="dialog-body">
+        <div class="dialog-head">
+          <h2 id="dialog-title">
+            ${kind === "inspect" ? texts.whatKnows(subject) : titles()[kind]}
+          </h2>
+          <button class="icon-button quiet" aria-label=${texts.close} @click=${() => this.close()}>
+            ${icons.close}
           </button>
-        </li>`,
-    )}
-  </ul>`;
-}
+        </div>
+        ${this.#body?.template(dialog) ?? nothing}
+      </div>
+    </dialog>`;
+  }
 
-function messagesTemplate(host: Host): TemplateResult {
-  const now = host.clock?.now ?? 0;
-  const messages = host.stage?.messagesInFlight(now) ?? [];
-  if (messages.length === 0) return html`<p>${texts.nothingInFlight}</p>`;
-  return html`<ul class="choices">
-    ${messages.slice(0, 60).map((message) => {
-      const name = host.session?.read((engine) => engine.message_menu(message.id))?.[0];
-      return html`<li>
-        <button
-          class="choice"
-          @click=${() => {
-            host.overlays.closeDialog();
-            host.overlays.openMessageMenu(message.id);
-          }}
-        >
-          <span class="mono">${name ? messageName(name.action) : message.id}</span>
-          <span class="dim">${arrival(message.until - now)}</span>
-        </button>
-      </li>`;
-    })}
-  </ul>`;
-}
+  /** Shows a dialog that has just been rendered as a modal. */
+  rendered(): void {
+    const element = this.#deps.shell.root.querySelector("dialog");
+    if (element && !element.open) {
+      element.showModal();
+      element.querySelector<HTMLElement>(".palette-field")?.focus();
+    }
+    // A body that loads on demand arrives too late for the browser's own autofocus.
+    if (this.#isBodyLate) element?.querySelector<HTMLElement>("[autofocus]")?.focus();
+    this.#isBodyLate = false;
+  }
 
-function arrival(leftUs: number): string {
-  return Number.isFinite(leftUs) && leftUs > 0
-    ? texts.timeToGo(spanText(Math.round(leftUs / 1000) * 1000))
-    : texts.messageHeld;
+  #open(dialog: DialogState): void {
+    const { shell, run, toast, focusReturn, factoryOf } = this.#deps;
+    if (run.session?.recorded && NOT_FOR_RECORDINGS.includes(dialog.kind)) {
+      toast.show(texts.recordedRunWatched);
+      return;
+    }
+    focusReturn.save();
+    // The controls are for changing a run while it plays.
+    if (dialog.kind === "parameters") run.clock?.release(HOLD);
+    else run.clock?.hold(HOLD);
+    const factory = factoryOf(dialog.kind);
+    // From one explanation to the next, the old body serves until the new one is there.
+    if (this.#dialog && factoryOf(this.#dialog.kind) !== factory) this.#setBody(undefined);
+    this.#dialog = dialog;
+    void this.#fill(dialog, factory);
+    shell.requestUpdate();
+  }
+
+  /** Creates and starts the dialog's body. If that fails, closes the dialog and tells the user. */
+  async #fill(dialog: DialogState, factory: BodyFactory): Promise<void> {
+    try {
+      const created = factory(dialog.subject);
+      const body = created instanceof Promise ? await created : created;
+      if (dialog !== this.#dialog) return;
+      this.#setBody(body);
+      this.#isBodyLate = created instanceof Promise;
+      this.#deps.shell.requestUpdate();
+      await body.start?.();
+    } catch (error: unknown) {
+      console.error("happens-before: could not load the dialog", error);
+      if (dialog !== this.#dialog) return;
+      this.close();
+      this.#deps.toast.show(texts.dialogNotFetched);
+    }
+  }
+
+  #setBody(body: DialogBody | undefined): void {
+    this.#body?.stop?.();
+    this.#body = body;
+  }
 }

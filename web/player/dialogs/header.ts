@@ -4,19 +4,43 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { Entry, Host } from "../host.js";
 import * as icons from "../../shared/icons.js";
 import { titleIn } from "../../shared/scenario-title.js";
 import { newScenarioButton } from "../playground/buttons.js";
 import { otherView, viewSwitch } from "../views.js";
+import type { Entry } from "./menus.js";
+import { checkHistoryFile } from "../history-check.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Actions } from "../input/actions.js";
+import type { Edits } from "../input/edits.js";
+import type { Opener } from "../opener.js";
+import type { Preferences } from "../preferences.js";
+import type { Shell } from "../shell.js";
+import type { Views } from "../views.js";
+import type { ContextMenus } from "./context-menus.js";
+import type { Dialogs } from "./dialogs.js";
+import type { Menus } from "./menus.js";
 
-export function headerTemplate(host: Host, scenario: string): TemplateResult {
-  const description = host.view?.description;
-  const title = description?.title ?? titleIn(scenario) ?? "";
-  const recorded = host.session?.recorded ?? false;
+export interface HeaderDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly preferences: Preferences;
+  readonly dialogs: Dialogs;
+  readonly menus: Menus;
+  readonly contextMenus: ContextMenus;
+  readonly opener: Opener;
+  readonly edits: Edits;
+  readonly views: Views;
+  readonly actions: Actions;
+}
+
+export function headerTemplate(deps: HeaderDeps): TemplateResult {
+  const description = deps.run.view?.description;
+  const title = description?.title ?? titleIn(deps.run.scenario) ?? "";
+  const recorded = deps.run.session?.recorded ?? false;
   return html`<header class="head">
     ${
-      host.site
+      deps.shell.site
         ? nothing
         : html`<a class="brand" href="./" aria-label=${texts.firstPage}
             >${icons.mark}<span>${texts.productName}</span></a
@@ -29,30 +53,30 @@ export function headerTemplate(host: Host, scenario: string): TemplateResult {
           class="title"
           aria-haspopup="menu"
           aria-label=${texts.chooseAnotherRunThan(title === "" ? texts.aRun : title)}
-          @click=${() => host.openCatalogue()}
+          @click=${() => void deps.opener.openCatalogue()}
         >
           <span>${title === "" ? texts.aRun : title}</span>${icons.chevron}
         </button>
       </h1>
     </div>
-    <div class="made-of"><p>${madeOf(host)}</p></div>
+    <div class="made-of"><p>${madeOf(deps)}</p></div>
     <div class="head-tools">
-      ${viewSwitch(host)} ${newScenarioButton(host)}
+      ${viewSwitch(deps.views)} ${newScenarioButton(deps.dialogs)}
       <button
         class="button share"
         aria-label=${texts.shareThisRun}
         title=${recorded ? texts.sendTheFile : ""}
         ?disabled=${description === undefined || recorded}
-        @click=${() => host.overlays.openDialog("share")}
+        @click=${() => deps.dialogs.open("share")}
       >
         <span>${texts.share}</span><span class="wide-only">${texts.shareWhat}</span>
       </button>
       <button
         class="icon-button wide-only"
-        ?hidden=${host.site}
+        ?hidden=${deps.shell.site}
         aria-label=${texts.themeButton}
         title=${texts.lightOrDark}
-        @click=${() => host.cycleTheme()}
+        @click=${() => deps.preferences.cycleTheme()}
       >
         ${icons.theme}
       </button>
@@ -60,7 +84,7 @@ export function headerTemplate(host: Host, scenario: string): TemplateResult {
         class="icon-button wide-only help"
         aria-label=${texts.keysAndHelp}
         title=${texts.keysAndHelp}
-        @click=${() => host.overlays.openDialog("help")}
+        @click=${() => deps.dialogs.open("help")}
       >
         ?
       </button>
@@ -68,7 +92,7 @@ export function headerTemplate(host: Host, scenario: string): TemplateResult {
         class="icon-button phone-only"
         aria-label=${texts.more}
         aria-haspopup="menu"
-        @click=${(event: Event) => openMore(host, event)}
+        @click=${(event: Event) => openMore(deps, event)}
       >
         ${icons.more}
       </button>
@@ -77,9 +101,9 @@ export function headerTemplate(host: Host, scenario: string): TemplateResult {
 }
 
 /** "Raft · 5 nodes · seed 7": the protocol leads to its settings. */
-function madeOf(host: Host): TemplateResult {
-  const subtitle = host.view?.description.subtitle ?? "";
-  const recorded = host.session?.recorded ?? false;
+function madeOf(deps: HeaderDeps): TemplateResult {
+  const subtitle = deps.run.view?.description.subtitle ?? "";
+  const recorded = deps.run.session?.recorded ?? false;
   const [protocol = "", ...rest] = subtitle.split(" · ");
   const isFixed = subtitle === "" || recorded;
   return html`${
@@ -88,7 +112,7 @@ function madeOf(host: Host): TemplateResult {
         : html`<button
             class="plain protocol"
             title=${texts.settings}
-            @click=${() => host.overlays.openDialog("settings")}
+            @click=${() => deps.dialogs.open("settings")}
           >
             ${protocol}
           </button>`
@@ -99,7 +123,7 @@ function madeOf(host: Host): TemplateResult {
         title=${recorded ? texts.recordedRunWatched : texts.anotherSeed}
         aria-label=${texts.anotherSeed}
         ?disabled=${isFixed}
-        @click=${() => host.anotherSeed()}
+        @click=${() => deps.edits.anotherSeed()}
       >
         ${icons.again}
       </button></span
@@ -110,33 +134,33 @@ function entry(label: string, run: () => void): Entry {
   return { label, note: "", ghost: "", run };
 }
 
-function openMore(host: Host, event: Event): void {
-  const other = otherView(host);
+function openMore(deps: HeaderDeps, event: Event): void {
+  const other = otherView(deps.views);
   const box =
     event.currentTarget instanceof Element
       ? event.currentTarget.getBoundingClientRect()
       : undefined;
-  host.overlays.openMenu({
-    title: host.view?.description.subtitle ?? texts.thisRunHeading,
+  deps.menus.open({
+    title: deps.run.view?.description.subtitle ?? texts.thisRunHeading,
     kind: "actions",
     x: box?.left ?? 0,
     y: box?.bottom ?? 0,
     entries: [
-      entry(texts.viewNamed(other.name), () => host.show(other.mode)),
-      entry(texts.newScenario, () => host.overlays.openDialog("new")),
-      entry(texts.anotherSeed, () => host.anotherSeed()),
-      entry(texts.sameFaultsOtherProtocol, () => host.overlays.openDialog("protocols")),
-      entry(texts.networkMenu, () => host.overlays.openNetworkMenu()),
-      entry(texts.clientsMenu, () => host.overlays.openDialog("clients")),
-      entry(texts.takeItWithYouMenu, () => host.overlays.openDialog("share")),
-      entry(texts.openARecordingMenu, () => host.chooseRecording()),
-      entry(texts.checkAHistoryMenu, () => host.checkHistory("elsewhere")),
-      entry(texts.whatHappenedAsAList, () => host.perform("!transcript")),
-      entry(texts.talkMenu, () => host.perform("!talk")),
-      entry(texts.allCommands, () => host.overlays.openDialog("palette")),
-      entry(texts.themeMenu, () => host.cycleTheme()),
-      entry(texts.whatTheSignsMean, () => host.overlays.openDialog("signs")),
-      entry(texts.keysAndHelp, () => host.overlays.openDialog("help")),
+      entry(texts.viewNamed(other.name), () => deps.views.show(other.mode)),
+      entry(texts.newScenario, () => deps.dialogs.open("new")),
+      entry(texts.anotherSeed, () => deps.edits.anotherSeed()),
+      entry(texts.sameFaultsOtherProtocol, () => deps.dialogs.open("protocols")),
+      entry(texts.networkMenu, () => deps.contextMenus.openNetwork()),
+      entry(texts.clientsMenu, () => deps.dialogs.open("clients")),
+      entry(texts.takeItWithYouMenu, () => deps.dialogs.open("share")),
+      entry(texts.openARecordingMenu, () => deps.opener.pickFile()),
+      entry(texts.checkAHistoryMenu, () => checkHistoryFile(deps.shell)),
+      entry(texts.whatHappenedAsAList, () => deps.actions.perform("!transcript")),
+      entry(texts.talkMenu, () => deps.actions.perform("!talk")),
+      entry(texts.allCommands, () => deps.dialogs.open("palette")),
+      entry(texts.themeMenu, () => deps.preferences.cycleTheme()),
+      entry(texts.whatTheSignsMean, () => deps.dialogs.open("signs")),
+      entry(texts.keysAndHelp, () => deps.dialogs.open("help")),
     ],
   });
 }

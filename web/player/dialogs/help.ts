@@ -3,7 +3,15 @@
 import * as texts from "#texts";
 import { html } from "lit";
 import type { TemplateResult } from "lit";
-import type { Host } from "../host.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Preferences } from "../preferences.js";
+import type { Dialogs } from "./dialogs.js";
+
+export interface HelpDeps {
+  readonly run: CurrentRun;
+  readonly preferences: Preferences;
+  readonly dialogs: Dialogs;
+}
 
 const gestures = (): readonly string[] => [
   texts.gestureClick,
@@ -42,7 +50,7 @@ const keysAndMeanings = (): readonly (readonly [string, string])[] => [
   ["?", texts.helpHelp],
 ];
 
-export function helpTemplate(host: Host): TemplateResult {
+export function helpTemplate(deps: HelpDeps): TemplateResult {
   return html`<h3>${texts.mouseAndTouch}</h3>
     <ul class="gestures">
       ${gestures().map((gesture) => html`<li>${gesture}</li>`)}
@@ -60,9 +68,10 @@ export function helpTemplate(host: Host): TemplateResult {
     <label class="switch">
       <input
         type="checkbox"
-        .checked=${host.keysOn}
+        .checked=${deps.preferences.keysOn}
         @change=${(event: Event) => {
-          if (event.target instanceof HTMLInputElement) host.setKeys(event.target.checked);
+          if (event.target instanceof HTMLInputElement)
+            deps.preferences.setKeys(event.target.checked);
         }}
       />
       ${texts.singleLetterKeys}
@@ -70,10 +79,10 @@ export function helpTemplate(host: Host): TemplateResult {
     <label class="switch">
       <input
         type="checkbox"
-        .checked=${host.clock?.skipsQuiet ?? true}
+        .checked=${deps.run.clock?.skipsQuiet ?? true}
         @change=${(event: Event) => {
-          if (host.clock && event.target instanceof HTMLInputElement)
-            host.clock.skipsQuiet = event.target.checked;
+          if (deps.run.clock && event.target instanceof HTMLInputElement)
+            deps.run.clock.skipsQuiet = event.target.checked;
         }}
       />
       ${texts.passQuietFaster}
@@ -81,22 +90,22 @@ export function helpTemplate(host: Host): TemplateResult {
     <label class="switch">
       <input
         type="checkbox"
-        .checked=${host.clock?.waitsForCaptions ?? true}
+        .checked=${deps.run.clock?.waitsForCaptions ?? true}
         @change=${(event: Event) => {
-          if (host.clock && event.target instanceof HTMLInputElement)
-            host.clock.waitsForCaptions = event.target.checked;
+          if (deps.run.clock && event.target instanceof HTMLInputElement)
+            deps.run.clock.waitsForCaptions = event.target.checked;
         }}
       />
       ${texts.waitForCaptions}
     </label>
     <div class="dialog-tools">
-      <button class="button" @click=${() => host.overlays.openDialog("reference")}>
+      <button class="button" @click=${() => deps.dialogs.open("reference")}>
         ${texts.languageReference}
       </button>
-      <button class="button" @click=${() => host.overlays.openDialog("signs")}>
+      <button class="button" @click=${() => deps.dialogs.open("signs")}>
         ${texts.whatTheSignsMean}
       </button>
-      <button class="button" @click=${() => host.overlays.openDialog("self-test")}>
+      <button class="button" @click=${() => deps.dialogs.open("self-test")}>
         ${texts.selfTest}
       </button>
     </div>`;

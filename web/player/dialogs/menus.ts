@@ -1,227 +1,116 @@
-// Menus of nodes, links, messages and the network, and the catalogue: one list, opened at a
-// place, closed by Escape or a press elsewhere. What is asked for less often stands a step
-// further. On a phone it is a sheet at the bottom.
+// Opens and closes menus. At most one is open, and it holds the clock.
 
 import * as texts from "#texts";
-import { html, nothing } from "lit";
+import { nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { Choice } from "../../engine/interface.js";
-import type { Entry, Host, MenuState } from "../host.js";
-import { aboutFault, briefly } from "../panels/fault-notes.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Preview } from "../input/preview.js";
+import type { Shell } from "../shell.js";
+import type { FocusReturn } from "./focus-return.js";
+import { menuTemplate, placeMenu } from "./menu-template.js";
 
-/** An entry for a choice of the run. */
-function choiceEntry(host: Host, choice: Choice): Entry {
-  const own = choice.action.startsWith("!");
-  return {
-    label: choice.label,
-    note: own ? "" : choice.action,
-    ghost: own ? "" : choice.action,
-    about: host.phone ? briefly(host, choice) : aboutFault(host, choice),
-    warns: choice.beyond !== "",
-    run: () => host.perform(choice.action),
-  };
+/** A position in the viewport, in CSS px. */
+export interface Place {
+  readonly x: number;
+  readonly y: number;
 }
 
-/** Entries for choices of the run: the first step, then one for each further step. */
-export function choiceEntries(host: Host, choices: readonly Choice[]): Entry[] {
-  const entries: Entry[] = [];
-  for (const group of new Set(choices.map((choice) => choice.group))) {
-    const own = choices
-      .filter((choice) => choice.group === group)
-      .map((choice) => choiceEntry(host, choice));
-    if (group === "") entries.unshift(...own);
-    else entries.push({ label: group, note: "", ghost: "", steps: own, run: () => {} });
+/** One entry of a menu or of the command palette. */
+export interface Entry {
+  readonly label: string;
+  /** Other search terms for it. */
+  readonly also?: string;
+  /** The line that it writes, or a hint such as its shortcut. */
+  readonly note: string;
+  /** The action to preview on hover and focus; empty for none. */
+  readonly ghost: string;
+  /** A heading for this entry and those after it. */
+  readonly heading?: string;
+  /** What the fault models, and whether the protocol tolerates it. */
+  readonly about?: string;
+  /** The protocol does not tolerate the fault. */
+  readonly warns?: boolean;
+  /** A submenu, which opens in place of calling `run`. */
+  readonly steps?: readonly Entry[];
+  readonly run: () => void;
+}
+
+export interface MenuState extends Place {
+  readonly title: string;
+  readonly entries: readonly Entry[];
+  readonly kind: "actions" | "catalogue";
+  /** The parent of a submenu. */
+  readonly back?: MenuState;
+  /** The entry whose label begins with this gets the focus; by default the first entry does. */
+  readonly focus?: string;
+  /** A description above the entries. */
+  readonly about?: string;
+}
+
+export interface MenusDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly preview: Preview;
+  readonly focusReturn: FocusReturn;
+}
+
+const HOLD = "menu";
+
+export class Menus {
+  readonly #deps: MenusDeps;
+  #menu: MenuState | undefined;
+  /** The menu that was last positioned. */
+  #placed: MenuState | undefined;
+
+  constructor(deps: MenusDeps) {
+    this.#deps = deps;
   }
-  return entries;
-}
 
-function question(label: string, run: () => void): Entry {
-  return { label, note: "", ghost: "", run };
-}
-
-/** What can be asked of a node of a run that is played. */
-export function explainingEntries(host: Host, node: string): Entry[] {
-  if (host.session?.recorded) return [];
-  const last = host.session?.read((engine) => engine.last_step(node));
-  const why = question(texts.whyLastStep, () => host.overlays.openDialog("event", `${last}`));
-  const whyNot = question(texts.whyNotWaitedFor, () => host.overlays.openDialog("why-not"));
-  return last === undefined ? [whyNot] : [why, whyNot];
-}
-
-/** The same without steps, each named by what it is for: for the palette. */
-export function flatEntries(host: Host, choices: readonly Choice[], subject: string): Entry[] {
-  return choices.map((choice) => {
-    const entry = choiceEntry(host, choice);
-    return { ...entry, label: `${subject}: ${entry.label}`, ghost: "" };
-  });
-}
-
-/** Takes back what hands have moved on the picture. */
-export function putBackEntry(host: Host): Entry {
-  const run = (): void => {
-    host.placeNodes(new Map());
-    host.say(texts.nodesBackInPlace);
-  };
-  return { label: texts.putTheNodesBack, note: "", ghost: "", run };
-}
-
-/** The open menu, over everything. */
-export function menuTemplate(host: Host, menu: MenuState): TemplateResult {
-  const told = menu.entries.some(({ about }) => about !== undefined && about !== "");
-  return html`<div class="veil" @pointerdown=${() => host.overlays.closeMenu()}></div>
-    <div
-      class="menu ${menu.kind === "catalogue" ? "list" : ""}"
-      role="menu"
-      tabindex="-1"
-      aria-label=${menu.title}
-      @keydown=${(event: KeyboardEvent) => onKey(host, event, menu)}
-    >
-      <div class="menu-title" aria-hidden="true">${menu.title}</div>
-      ${
-        menu.about === undefined || menu.about === ""
-          ? nothing
-          : html`<p class="menu-now" role="presentation">${menu.about}</p>`
-      }
-      ${menu.entries.map((entry) => entryTemplate(host, entry))}
-      ${told ? html`<p class="menu-about" aria-hidden="true"></p>` : nothing}
-    </div>`;
-}
-
-function entryTemplate(host: Host, entry: Entry): TemplateResult {
-  const about = entry.about ?? "";
-  return html`${
-      entry.heading === undefined
-        ? nothing
-        : html`<div class="menu-heading" role="presentation">${entry.heading}</div>`
-    }<button
-      role="menuitem"
-      tabindex="-1"
-      aria-haspopup=${entry.steps === undefined ? nothing : "menu"}
-      aria-description=${about === "" ? nothing : about}
-      @pointerenter=${(event: Event) => preview(host, entry, event)}
-      @focus=${(event: Event) => preview(host, entry, event)}
-      @pointerleave=${() => host.hideGhost()}
-      @click=${() => choose(host, entry)}
-    >
-      <span class="label"
-        >${entry.label}${
-          entry.warns ? html` <span class="beyond">${texts.notTolerated}</span>` : nothing
-        }</span
-      ><span class="note">${entry.steps === undefined ? entry.note : "›"}</span>
-      ${host.phone && about !== "" ? html`<span class="entry-about">${about}</span>` : nothing}
-    </button>`;
-}
-
-function choose(host: Host, entry: Entry): void {
-  if (entry.steps !== undefined) {
-    host.overlays.openStep(entry);
-    return;
+  get isOpen(): boolean {
+    return this.#menu !== undefined;
   }
-  host.overlays.closeMenu();
-  entry.run();
-}
 
-/** Puts the menu beside its place without leaving the window, and focuses its first entry. */
-export function placeMenu(root: ShadowRoot, menu: MenuState, phone: boolean): void {
-  const element = root.querySelector<HTMLElement>(".menu");
-  if (element === null) return;
-  if (!phone) {
-    const { width, height } = element.getBoundingClientRect();
-    const x = Math.max(8, Math.min(menu.x, window.innerWidth - width - 8));
-    const below = menu.y + height + 8 <= window.innerHeight;
-    const y = below ? menu.y : Math.max(8, window.innerHeight - height - 8);
-    element.style.left = `${x}px`;
-    element.style.top = `${y}px`;
+  open(menu: MenuState): void {
+    const { shell, run, focusReturn } = this.#deps;
+    focusReturn.save();
+    run.clock?.hold(HOLD);
+    this.#menu = menu;
+    shell.requestUpdate();
   }
-  const all = items(element);
-  const from = all.find((item) => item.textContent?.trim().startsWith(menu.focus ?? "\n"));
-  const first = from ?? all[0];
-  if (first === undefined) return;
-  // The menu's one tab stop: a list that scrolls can be reached by keyboard.
-  first.tabIndex = 0;
-  first.focus({ preventScroll: true });
-}
 
-/** Shows the line that an entry would write, and what the fault models. */
-function preview(host: Host, entry: Entry, event: Event): void {
-  if (entry.ghost === "") host.hideGhost();
-  else host.showGhost(entry.ghost, texts.pressEnter);
-  const item = event.currentTarget;
-  const about = item instanceof Element ? item.parentElement?.querySelector(".menu-about") : null;
-  if (about) about.textContent = entry.about ?? "";
-}
-
-function items(menu: Element): HTMLElement[] {
-  return [...menu.querySelectorAll<HTMLElement>("[role=menuitem]")];
-}
-
-/** Letters that follow each other faster are one word. */
-const QUICK_MS = 800;
-let typed = { word: "", at: 0 };
-
-function wordsOf(item: HTMLElement): string {
-  return item.textContent?.trim().toLowerCase() ?? "";
-}
-
-/** The next entry that begins with what is typed, else one in which a word does. */
-function wordAhead(all: HTMLElement[], at: number, event: KeyboardEvent): HTMLElement | undefined {
-  const more = event.timeStamp - typed.at < QUICK_MS;
-  typed = { word: (more ? typed.word : "") + event.key.toLowerCase(), at: event.timeStamp };
-  const { word } = typed;
-  // The entry at hand may go on to fit.
-  const from = Math.max(0, word.length > 1 ? at : at + 1);
-  const order = [...all.slice(from), ...all.slice(0, from)];
-  const begins = order.find((item) => wordsOf(item).startsWith(word));
-  if (begins || word.length === 1) return begins;
-  return order.find((item) => wordsOf(item).includes(` ${word}`));
-}
-
-function onKey(host: Host, event: KeyboardEvent, menu: MenuState): void {
-  const element = event.currentTarget;
-  if (!(element instanceof Element)) return;
-  const all = items(element);
-  const at = all.findIndex((item) => item.matches(":focus"));
-  const to = (k: number): void => all[(k + all.length) % all.length]?.focus();
-  switch (event.key) {
-    case "ArrowDown":
-      to(at + 1);
-      break;
-    case "ArrowUp":
-      to(at - 1);
-      break;
-    case "ArrowRight": {
-      // The way into a step and out again, as menus have it everywhere.
-      const entry = menu.entries[at];
-      if (entry?.steps !== undefined) host.overlays.openStep(entry);
-      break;
-    }
-    case "ArrowLeft":
-      if (menu.back !== undefined) host.overlays.openMenu(menu.back);
-      break;
-    case "Home":
-      to(0);
-      break;
-    case "End":
-      to(-1);
-      break;
-    case "Escape":
-      if (menu.back === undefined) host.overlays.closeMenu();
-      else host.overlays.openMenu(menu.back);
-      break;
-    case "Tab":
-      host.overlays.closeMenu();
-      break;
-    case "Enter":
-    case " ":
-      event.stopPropagation();
-      return;
-    default:
-      if (/^[a-z]$/i.test(event.key)) {
-        wordAhead(all, at, event)?.focus();
-        event.stopPropagation();
-      }
-      return;
+  /** Replaces the open menu with an entry's submenu. */
+  openSubmenu(entry: Entry): void {
+    if (this.#menu === undefined || entry.steps === undefined) return;
+    const back = { ...this.#menu, focus: entry.label };
+    const goBack = { label: texts.stepBackInMenu, note: "", ghost: "", run: () => this.open(back) };
+    this.open({
+      ...this.#menu,
+      title: `${this.#menu.title} · ${entry.label}`,
+      entries: [goBack, ...entry.steps],
+      back,
+      focus: entry.steps[0]?.label ?? "",
+    });
   }
-  event.preventDefault();
-  event.stopPropagation();
+
+  close(): void {
+    const { shell, run, preview, focusReturn } = this.#deps;
+    this.#menu = undefined;
+    preview.hideLine();
+    run.clock?.release(HOLD);
+    focusReturn.restore();
+    shell.requestUpdate();
+  }
+
+  template(): TemplateResult | typeof nothing {
+    const { shell, preview } = this.#deps;
+    return this.#menu ? menuTemplate({ shell, preview, menus: this }, this.#menu) : nothing;
+  }
+
+  /** Positions a menu that has just been rendered. */
+  rendered(): void {
+    if (this.#menu === this.#placed) return;
+    this.#placed = this.#menu;
+    const { root, phone } = this.#deps.shell;
+    if (this.#menu) placeMenu(root, this.#menu, phone);
+  }
 }

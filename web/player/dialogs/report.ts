@@ -1,10 +1,10 @@
 // What a stopped engine leaves to tell, for the clipboard. Fetched when it is asked for.
 
 import * as texts from "#texts";
-import type { Host } from "../host.js";
 import type { Session } from "../../engine/session.js";
+import type { Toast } from "./toast.js";
 
-export async function copyReport(host: Host, session: Session): Promise<void> {
+export async function copyReport(toast: Toast, session: Session): Promise<void> {
   const report = [
     texts.reportHead,
     texts.reportError(session.stopped),
@@ -15,8 +15,8 @@ export async function copyReport(host: Host, session: Session): Promise<void> {
   ].join("\n");
   try {
     await navigator.clipboard.writeText(report);
-    host.say(texts.reportCopied);
+    toast.show(texts.reportCopied);
   } catch {
-    host.say(texts.notCopied);
+    toast.show(texts.notCopied);
   }
 }

@@ -7,8 +7,14 @@ import type { TemplateResult } from "lit";
 import { loadCatalogue } from "../../engine/catalogue.js";
 import { Engine } from "../../engine/engine.js";
 import { clockText } from "../../shared/format.js";
-import type { Host } from "../host.js";
 import { digestAt, digestAtEnd } from "../../engine/replay.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Shell } from "../shell.js";
+
+export interface SelfTestDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+}
 
 /** What came out. */
 interface Result {
@@ -22,15 +28,18 @@ interface Result {
 
 /** The self-test of one player. */
 export class SelfTest {
+  readonly #deps: SelfTestDeps;
   #result: Result | undefined;
   #problem = "";
 
+  constructor(deps: SelfTestDeps) {
+    this.#deps = deps;
+  }
+
   /** Plays; the dialog shows what comes out. */
-  async run(host: Host): Promise<void> {
-    this.#result = undefined;
-    this.#problem = "";
-    host.clock?.settle();
-    const { session } = host;
+  async start(): Promise<void> {
+    this.#deps.run.clock?.settle();
+    const { session } = this.#deps.run;
     if (session === undefined) return;
     const { text, time: timeUs } = session;
     const stage = session.read((engine) => engine.digest()) ?? "";
@@ -45,7 +54,7 @@ export class SelfTest {
     } catch (error: unknown) {
       this.#problem = error instanceof Error ? error.message : texts.textNotPlayed;
     }
-    host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   async #golden(text: string, play: (text: string) => string): Promise<Result["golden"]> {

@@ -3,44 +3,44 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { Host } from "../host.js";
+import type { Shell } from "../shell.js";
 
 const STAYS_MS = 6000;
 
 /** The message that is shown. */
 export class Toast {
-  readonly #changed: () => void;
-  #shown: { message: string; undo: boolean } | undefined;
+  readonly #shell: Shell;
+  #shown: { message: string; undoable: boolean } | undefined;
   #timer: number | undefined;
 
-  constructor(changed: () => void) {
-    this.#changed = changed;
+  constructor(shell: Shell) {
+    this.#shell = shell;
   }
 
-  show(message: string, undo: boolean): void {
+  show(message: string, undoable = false): void {
     if (this.#timer !== undefined) window.clearTimeout(this.#timer);
-    this.#shown = { message, undo };
+    this.#shown = { message, undoable };
     this.#timer = window.setTimeout(() => this.hide(), STAYS_MS);
-    this.#changed();
+    this.#shell.requestUpdate();
   }
 
   hide(): void {
     if (this.#timer !== undefined) window.clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#shown = undefined;
-    this.#changed();
+    this.#shell.requestUpdate();
   }
 
   /** The live region is always there; only its content comes and goes. */
-  template(host: Host): TemplateResult {
+  template(undo: () => void): TemplateResult {
     const shown = this.#shown;
     return html`<div class="toast" role="status" ?data-empty=${shown === undefined}>
       ${
         shown === undefined
           ? nothing
           : html`<span>${shown.message}</span>${
-                shown.undo
-                  ? html`<button class="plain" @click=${() => host.undo()}>${texts.undo}</button>`
+                shown.undoable
+                  ? html`<button class="plain" @click=${undo}>${texts.undo}</button>`
                   : nothing
               }`
       }

@@ -13,16 +13,26 @@ import {
   loadEngine,
   Refused,
 } from "../../engine/engine.js";
-import type { Host } from "../host.js";
 import type { Completions, Diagnostic } from "../../engine/interface.js";
 import { playheadLine } from "../panels/script-lines.js";
 import { Editor } from "./editor.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Edits } from "../input/edits.js";
+import type { Shell } from "../shell.js";
+
+export interface DraftDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly edits: Edits;
+}
 
 const TYPING_PAUSE_MS = 300;
 
 /** The text under a hand. */
 export class Draft {
-  readonly #host: Host;
+  readonly #deps: DraftDeps;
   #editor: Editor | undefined;
   #text: string | undefined;
   #diagnostics: readonly Diagnostic[] = [];
@@ -36,8 +46,8 @@ export class Draft {
   /** What is wrong was told since the page was rendered: the text has less room, or more. */
   #told = false;
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: DraftDeps) {
+    this.#deps = deps;
   }
 
   /** What has been typed; nothing while no editor is open. */
@@ -51,14 +61,14 @@ export class Draft {
     this.#line = line;
     this.#text ??= text;
     this.#editor?.focus();
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   /** Shows a text that could not be opened at all with what is wrong. */
   refuse(text: string, diagnostics: readonly Diagnostic[]): void {
     this.#text = text;
     this.#diagnostics = diagnostics;
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   /** After the page has been rendered: the editor stands in its box. */
@@ -77,8 +87,8 @@ export class Draft {
     }
     if (this.#told) this.#editor.reveal();
     this.#told = false;
-    const { view } = this.#host;
-    const now = this.#host.clock?.now ?? 0;
+    const { view } = this.#deps.run;
+    const now = this.#deps.run.clock?.now ?? 0;
     const played = view !== undefined && view.text === this.#text;
     this.#editor.playTo(played ? playheadLine(view.lines, now) : undefined);
   }
@@ -87,7 +97,7 @@ export class Draft {
   drop(): void {
     if (this.#settling) return;
     const unplayed = this.#typing !== undefined || this.#diagnostics.length > 0;
-    if (unplayed && this.#text !== this.#host.session?.text) this.#setAside = this.#text;
+    if (unplayed && this.#text !== this.#deps.run.session?.text) this.#setAside = this.#text;
     this.#shut();
   }
 
@@ -111,7 +121,7 @@ export class Draft {
               ${wrong.hint}
             </p>`,
         )}
-        ${shown.length > 0 && this.#host.session ? html`<p>${texts.lastGoodRunOnStage}</p>` : nothing}
+        ${shown.length > 0 && this.#deps.run.session ? html`<p>${texts.lastGoodRunOnStage}</p>` : nothing}
       </div>
       ${
         this.#setAside === undefined
@@ -126,7 +136,7 @@ export class Draft {
 
   #forget(): void {
     this.#setAside = undefined;
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   #openAgain(): void {
@@ -139,11 +149,11 @@ export class Draft {
   }
 
   #changed(text: string): void {
-    this.#host.clock?.pause();
+    this.#deps.run.clock?.pause();
     this.#text = text;
     if (this.#typing !== undefined) window.clearTimeout(this.#typing);
     this.#typing = window.setTimeout(() => this.#settle(), TYPING_PAUSE_MS);
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   /** Plays it to the same instant, or says what is wrong with it. */
@@ -154,13 +164,13 @@ export class Draft {
     if (!isEngineLoaded(this.#text)) {
       void loadEngine(this.#text).then(
         () => this.#settle(),
-        () => this.#host.say(texts.protocolNotFetched),
+        () => this.#deps.toast.show(texts.protocolNotFetched),
       );
       return;
     }
     this.#settling = true;
     try {
-      this.#host.editText(this.#text);
+      this.#deps.edits.replace(this.#text);
       this.#diagnostics = [];
     } catch (error: unknown) {
       if (!(error instanceof Refused)) throw error;
@@ -170,7 +180,7 @@ export class Draft {
     }
     this.#editor?.show(this.#diagnostics);
     this.#told = true;
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   /** Closes the editor; a text with mistakes stays open, nothing typed is thrown away. */
@@ -179,9 +189,9 @@ export class Draft {
     this.#settle();
     if (!isEngineLoaded(this.#text)) return;
     // An emptied text stays open, too: there is nothing else to show.
-    const { session } = this.#host;
+    const { session } = this.#deps.run;
     if (this.#diagnostics.length === 0 && session && !session.empty) this.#shut();
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   #shut(): void {
@@ -199,12 +209,12 @@ export class Draft {
   #leave(): void {
     this.#close();
     const to = this.#text === undefined ? ".text-scroll" : "#text-errors";
-    this.#host.root.querySelector<HTMLElement>(to)?.focus({ preventScroll: true });
+    this.#deps.shell.root.querySelector<HTMLElement>(to)?.focus({ preventScroll: true });
   }
 
   #blurred(to: EventTarget | null): void {
     // A window that is left, and a press on the scroll bar, are no end of typing.
-    const left = this.#host.root.activeElement?.closest(".editor");
+    const left = this.#deps.shell.root.activeElement?.closest(".editor");
     if (left || (to instanceof Element && to.matches(".text-scroll"))) return;
     this.#close();
   }

@@ -5,20 +5,30 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { clockText } from "../../shared/format.js";
-import type { Host } from "../host.js";
 import type { Account, Fired, Handled } from "../../engine/interface.js";
 import { changesTemplate } from "./changes.js";
 import { codeTemplate } from "./code.js";
 import { handlersOf, marksOf, timerName } from "./source.js";
 import type { Source } from "./source.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Playback } from "../playback.js";
+import type { Views } from "../views.js";
+
+export interface EventDeps {
+  readonly run: CurrentRun;
+  readonly dialogs: Dialogs;
+  readonly playback: Playback;
+  readonly views: Views;
+}
 
 /** What the panel knows of the source: being fetched, missing, the user's own program, or here. */
 export type Fetched = Source | "fetching" | "missing" | "program";
 
 /** The whole account of an event. */
-export function eventTemplate(host: Host, event: number, source: Fetched): TemplateResult {
-  const account = host.session?.read((engine) => engine.account(event));
-  const text = host.session?.read((engine) => engine.event_text(event)) ?? "";
+export function eventTemplate(deps: EventDeps, event: number, source: Fetched): TemplateResult {
+  const account = deps.run.session?.read((engine) => engine.account(event));
+  const text = deps.run.session?.read((engine) => engine.event_text(event)) ?? "";
   const body =
     text === ""
       ? nothing
@@ -27,11 +37,11 @@ ${text}</pre>`;
   if (account === undefined) {
     if (text === "") return html`<p>${texts.eventUnknown}</p>`;
     // A recording has the event's words and text, but no account of it.
-    const words = host.session?.read((engine) => engine.event_words(event)) ?? "";
+    const words = deps.run.session?.read((engine) => engine.event_words(event)) ?? "";
     return html`<p class="lead">${sentence(withoutText(words))}</p>
       ${body}`;
   }
-  const change = host.session?.read((engine) => engine.state_change(event));
+  const change = deps.run.session?.read((engine) => engine.state_change(event));
   return html`<p class="lead">
       ${sentence(text === "" ? account.words : withoutText(account.words))}
     </p>
@@ -45,12 +55,12 @@ ${text}</pre>`;
             ${changesTemplate(change)}
           </section>`
     }
-    ${causesTemplate(host, account)}
+    ${causesTemplate(deps, account)}
     <div class="dialog-tools">
-      <button class="button filled" @click=${() => host.showEvent(event)}>
+      <button class="button filled" @click=${() => deps.views.showEvent(event)}>
         ${texts.showAllThatLedToIt}
       </button>
-      <button class="button" @click=${() => goTo(host, account.time)}>
+      <button class="button" @click=${() => goTo(deps, account.time)}>
         ${texts.goToThisMoment}
       </button>
     </div>`;
@@ -110,7 +120,7 @@ function sourceTemplate(one: Handled, source: Fetched): TemplateResult {
   return html`${handlersOf(source, one).map((excerpt) => codeTemplate(excerpt, false))}`;
 }
 
-function causesTemplate(host: Host, { causes }: Account): TemplateResult {
+function causesTemplate(deps: EventDeps, { causes }: Account): TemplateResult {
   return html`<section aria-label=${texts.whatLedToIt}>
     <h3>${texts.whatLedToIt}</h3>
     ${
@@ -120,10 +130,7 @@ function causesTemplate(host: Host, { causes }: Account): TemplateResult {
             ${causes.map(
               ({ event, words, time }) =>
                 html`<li>
-                  <button
-                    class="choice"
-                    @click=${() => host.overlays.openDialog("event", `${event}`)}
-                  >
+                  <button class="choice" @click=${() => deps.dialogs.open("event", `${event}`)}>
                     <span>${words}</span><span class="dim mono">${clockText(time)}</span>
                   </button>
                 </li>`,
@@ -133,9 +140,9 @@ function causesTemplate(host: Host, { causes }: Account): TemplateResult {
   </section>`;
 }
 
-function goTo(host: Host, timeUs: number): void {
-  host.overlays.closeDialog();
-  host.seek(timeUs);
+function goTo(deps: EventDeps, timeUs: number): void {
+  deps.dialogs.close();
+  deps.playback.seek(timeUs);
 }
 
 /** An event's words without the body that follows them. */

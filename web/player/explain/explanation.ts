@@ -2,49 +2,55 @@
 // not happened. Fetched when one of them is first opened.
 
 import type { TemplateResult } from "lit";
-import type { Host } from "../host.js";
+import type { DialogState } from "../dialogs/dialogs.js";
 import { eventTemplate } from "./event.js";
 import type { Fetched } from "./event.js";
 import { inspectTemplate } from "./inspect.js";
 import { loadSource } from "./source-files.js";
 import { explainStyles } from "./styles.js";
 import { whyNotTemplate } from "./why-not.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
+import type { Views } from "../views.js";
+
+export interface ExplanationDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly dialogs: Dialogs;
+  readonly playback: Playback;
+  readonly views: Views;
+}
 
 /** What explains; it keeps the source once it is fetched. */
 export class Explanation {
-  readonly #host: Host;
+  readonly #deps: ExplanationDeps;
   #source: Fetched = "fetching";
 
-  constructor(host: Host) {
-    this.#host = host;
-    const sheet = explainStyles.styleSheet;
-    const { root } = host;
-    if (sheet && !root.adoptedStyleSheets.includes(sheet))
-      root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
+  constructor(deps: ExplanationDeps) {
+    this.#deps = deps;
+    deps.shell.adoptStyle(explainStyles);
   }
 
   /** Fetches the source of the run's protocol. */
-  async fetchSource(): Promise<void> {
-    const protocol = this.#host.view?.description.protocol.name ?? "";
+  async start(): Promise<void> {
+    const protocol = this.#deps.run.view?.description.protocol.name ?? "";
     try {
       this.#source =
-        (await loadSource(protocol)) ?? (this.#host.session?.runsProgram ? "program" : "missing");
+        (await loadSource(protocol)) ??
+        (this.#deps.run.session?.runsProgram ? "program" : "missing");
     } catch (error: unknown) {
       console.error("happens-before: could not load the source code", error);
       this.#source = "missing";
     }
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
-  event(event: number): TemplateResult {
-    return eventTemplate(this.#host, event, this.#source);
-  }
-
-  whyNot(): TemplateResult {
-    return whyNotTemplate(this.#host);
-  }
-
-  inspect(node: string): TemplateResult {
-    return inspectTemplate(this.#host, node);
+  template({ kind, subject }: DialogState): TemplateResult {
+    if (kind === "event") return eventTemplate(this.#deps, Number(subject), this.#source);
+    return kind === "inspect"
+      ? inspectTemplate(this.#deps, subject)
+      : whyNotTemplate(this.#deps.run);
   }
 }

@@ -3,12 +3,18 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { Host } from "../host.js";
 import { changesTemplate } from "./changes.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+
+export interface InspectDeps {
+  readonly run: CurrentRun;
+  readonly dialogs: Dialogs;
+}
 
 /** All that a node says of itself. */
-export function inspectTemplate(host: Host, node: string): TemplateResult {
-  const inspection = host.session?.read((engine) => engine.inspect(node));
+export function inspectTemplate(deps: InspectDeps, node: string): TemplateResult {
+  const inspection = deps.run.session?.read((engine) => engine.inspect(node));
   if (inspection === undefined) return html`<p>${texts.nodeUnknown(node)}</p>`;
   return html`<dl class="fields">
       ${inspection.fields.map(
@@ -17,14 +23,12 @@ export function inspectTemplate(host: Host, node: string): TemplateResult {
             <dd class="mono">${value}</dd>`,
       )}
     </dl>
-    ${lastStepTemplate(host, node)}`;
+    ${lastStepTemplate(deps, node)}`;
 }
 
 /** Of a recording only what was recorded is known: nothing here. */
-function lastStepTemplate(
-  { session, overlays }: Host,
-  node: string,
-): TemplateResult | typeof nothing {
+function lastStepTemplate(deps: InspectDeps, node: string): TemplateResult | typeof nothing {
+  const { session } = deps.run;
   const event = session?.read((engine) => engine.last_step(node));
   if (session === undefined || event === undefined) return nothing;
   const change = session.read((engine) => engine.state_change(event));
@@ -34,7 +38,7 @@ function lastStepTemplate(
     <p>${session.read((engine) => engine.event_words(event))}.</p>
     ${changesTemplate(change, false)}
     <div class="dialog-tools">
-      <button class="button" @click=${() => overlays.openDialog("event", `${event}`)}>
+      <button class="button" @click=${() => deps.dialogs.open("event", `${event}`)}>
         ${texts.whyQuestion}
       </button>
     </div>

@@ -5,14 +5,14 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { clockText } from "../../shared/format.js";
-import type { Host } from "../host.js";
 import type { Because, WhyNot } from "../../engine/interface.js";
+import type { CurrentRun } from "../current-run.js";
 
 /** All that can be asked now, each with its answer. */
-export function whyNotTemplate(host: Host): TemplateResult {
-  host.clock?.settle();
-  const asked = host.session?.read((engine) => engine.why_not()) ?? [];
-  return html`<p class="dim">${texts.readFromStateAt(clockText(host.session?.time ?? 0))}</p>
+export function whyNotTemplate(run: CurrentRun): TemplateResult {
+  run.clock?.settle();
+  const asked = run.session?.read((engine) => engine.why_not()) ?? [];
+  return html`<p class="dim">${texts.readFromStateAt(clockText(run.session?.time ?? 0))}</p>
     ${
       asked.length === 0
         ? html`<p class="lead">${texts.nobodyWaits}</p>

@@ -7,7 +7,6 @@ import type { TemplateResult } from "lit";
 import { PLAYGROUND_IS_LOCAL, siteFile } from "../../shared/addresses.js";
 import { Engine } from "../../engine/engine.js";
 import { clockText } from "../../shared/format.js";
-import type { Host } from "../host.js";
 import { exportForms, saveExport, saveRun } from "./save.js";
 import type { Session } from "../../engine/session.js";
 import { appearanceOf, withoutFonts } from "./appearance.js";
@@ -18,6 +17,17 @@ import { oneFile } from "./one-file.js";
 import { cargoTest, embedTags } from "./snippets.js";
 import { Camera, pngFile, svgFile } from "./image.js";
 import { exportStyles } from "./styles.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Shell } from "../shell.js";
+import type { Drawings } from "../stage/drawings.js";
+import type { Views } from "../views.js";
+
+export interface ExportDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly drawings: Drawings;
+  readonly views: Views;
+}
 
 /** A page of one file has no others beside it: nothing that needs them is offered there. */
 const ALONE = import.meta.env.MODE === "one-file";
@@ -27,7 +37,7 @@ const PREVIEW =
 
 /** What one opening of the dialog offers: the run and the moment that were shown then. */
 export class ExportDialog {
-  readonly #host: Host;
+  readonly #deps: ExportDeps;
   readonly #session: Session;
   readonly #film: FilmForm;
   #link: string | undefined = "";
@@ -35,21 +45,18 @@ export class ExportDialog {
   /** The page of the preview, once it is asked for. */
   #preview = "";
 
-  constructor(host: Host, session: Session) {
-    this.#host = host;
+  constructor(deps: ExportDeps, session: Session) {
+    this.#deps = deps;
     this.#session = session;
-    this.#film = new FilmForm(host);
-    const sheet = exportStyles.styleSheet;
-    const { root } = host;
-    if (sheet && !root.adoptedStyleSheets.includes(sheet))
-      root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
+    this.#film = new FilmForm(deps);
+    deps.shell.adoptStyle(exportStyles);
   }
 
   /** Makes the link. */
-  async open(): Promise<void> {
+  async start(): Promise<void> {
     if (ALONE) return;
-    this.#link = await linkOf(this.#session, this.#host.places, this.#host.lab);
-    this.#host.requestUpdate();
+    this.#link = await linkOf(this.#session, this.#deps.drawings.places, this.#deps.shell.lab);
+    this.#deps.shell.requestUpdate();
   }
 
   /** The dialog is closed: whatever is being made is dropped. */
@@ -106,7 +113,7 @@ export class ExportDialog {
 
   #saveText(filled: boolean): TemplateResult {
     const save = (): void => {
-      this.#tell(saveRun(this.#host, this.#session.text, "hb"));
+      this.#tell(saveRun(this.#deps.run, this.#session.text, "hb"));
     };
     return html`<button class="button ${filled ? "filled" : ""}" @click=${save}>
       ${texts.saveTheText}
@@ -143,7 +150,7 @@ export class ExportDialog {
     const tags = embedTags(this.#session.text, siteFile("embed.js"));
     const show = (): void => {
       this.#preview = this.#preview === "" ? PREVIEW + tags : "";
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     };
     return html`<section class="take" aria-label=${texts.inAPageOfYours}>
       <h3>${texts.inAPageOfYours}</h3>
@@ -193,7 +200,7 @@ export class ExportDialog {
           ({ form, name, extension }) =>
             html`<button
               class="button"
-              @click=${() => this.#tell(saveExport(this.#host, form, extension))}
+              @click=${() => this.#tell(saveExport(this.#deps.run, form, extension))}
             >
               ${name}
             </button>`,
@@ -203,12 +210,12 @@ export class ExportDialog {
   }
 
   get #title(): string {
-    return this.#host.view?.description.title ?? "";
+    return this.#deps.run.view?.description.title ?? "";
   }
 
   #tell(words: string): void {
     this.#told = words;
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   async #copy(text: string, copied: string): Promise<void> {
@@ -225,7 +232,7 @@ export class ExportDialog {
     try {
       this.#tell("");
       const file = await make();
-      this.#tell(file ? saveRun(this.#host, file, extension) : texts.nothingWasSaved);
+      this.#tell(file ? saveRun(this.#deps.run, file, extension) : texts.nothingWasSaved);
     } catch (error: unknown) {
       console.error("happens-before: could not create the file", error);
       this.#tell(error instanceof Error ? error.message : texts.couldNotBeMade);
@@ -236,7 +243,7 @@ export class ExportDialog {
     return this.#save(form, async () => {
       const appearance = await this.#appearance();
       const { time } = this.#session;
-      const drawn = this.#host.mode === "stage" ? "stage" : "spacetime";
+      const drawn = this.#deps.views.mode === "stage" ? "stage" : "spacetime";
       return await this.#withCamera(async (camera) =>
         // Whoever opens an SVG has fonts; an image that is painted may fetch none.
         form === "svg"
@@ -252,7 +259,7 @@ export class ExportDialog {
       this.#film.film = film;
       try {
         const appearance = await this.#appearance();
-        const progress = (): void => this.#host.requestUpdate();
+        const progress = (): void => this.#deps.shell.requestUpdate();
         return await this.#withCamera((camera) => film.make(camera, appearance, progress));
       } finally {
         this.#film.film = undefined;
@@ -261,7 +268,7 @@ export class ExportDialog {
   }
 
   async #withCamera<T>(use: (camera: Camera) => Promise<T>): Promise<T> {
-    const camera = new Camera(Engine, this.#session.text, this.#host.places);
+    const camera = new Camera(Engine, this.#session.text, this.#deps.drawings.places);
     try {
       return await use(camera);
     } finally {
@@ -271,15 +278,13 @@ export class ExportDialog {
 
   #saveOneFile(): Promise<void> {
     const { text, time: timeUs, clock } = this.#session;
-    const { places } = this.#host;
+    const { places } = this.#deps.drawings;
     const run = { title: this.#title, text, timeUs, paceUs: clock.paceUs, places };
     return this.#save("html", () => oneFile(run));
   }
 
   #appearance(): ReturnType<typeof appearanceOf> {
-    const { host } = this.#host.root;
-    if (!(host instanceof HTMLElement)) throw new Error("The player is not attached to a page.");
-    return appearanceOf(host);
+    return appearanceOf(this.#deps.shell.element);
   }
 }
 

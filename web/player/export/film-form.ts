@@ -4,9 +4,15 @@ import * as texts from "#texts";
 import { html } from "lit";
 import type { TemplateResult } from "lit";
 import { clockText, spanText } from "../../shared/format.js";
-import type { Host } from "../host.js";
 import { framesOf, lengthOf, MOST_FRAMES } from "./film.js";
 import type { Film } from "./film.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Shell } from "../shell.js";
+
+export interface FilmFormDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+}
 
 /** On screen, s: what is offered at first. */
 const OFFERED_S = 4;
@@ -14,13 +20,13 @@ const OFFERED_S = 4;
 /** What has been typed, and the film that is being made. */
 export class FilmForm {
   film: Film | undefined;
-  readonly #host: Host;
+  readonly #deps: FilmFormDeps;
   #from: string;
   #to: string;
 
-  constructor(host: Host) {
-    this.#host = host;
-    const { session, clock } = host;
+  constructor(deps: FilmFormDeps) {
+    this.#deps = deps;
+    const { session, clock } = deps.run;
     const end = session?.read((engine) => engine.end()) ?? Infinity;
     const spanUs = OFFERED_S * (clock?.paceUs ?? 0);
     // At the end of a run: what led there.
@@ -31,7 +37,7 @@ export class FilmForm {
 
   /** Instants of the span, virtual µs; or what is wrong with it, in words. */
   frames(): number[] | string {
-    const paceUs = this.#host.clock?.paceUs ?? 0;
+    const paceUs = this.#deps.run.clock?.paceUs ?? 0;
     const [fromUs, toUs] = [microseconds(this.#from), microseconds(this.#to)];
     if (fromUs === undefined || toUs === undefined || toUs <= fromUs) return texts.giveTwoTimes;
     // Before the list of frames is made: it could be of any length.
@@ -45,7 +51,7 @@ export class FilmForm {
     const { film } = this;
     if (film !== undefined) return progressTemplate(film);
     const frames = this.frames();
-    const paceUs = this.#host.clock?.paceUs ?? 0;
+    const paceUs = this.#deps.run.clock?.paceUs ?? 0;
     const wrong = typeof frames === "string";
     return html`<div class="span">
         ${this.#field(texts.filmFrom, this.#from, (typed) => (this.#from = typed))}
@@ -80,7 +86,7 @@ export class FilmForm {
         @input=${(event: Event) => {
           if (!(event.target instanceof HTMLInputElement)) return;
           typed(event.target.value);
-          this.#host.requestUpdate();
+          this.#deps.shell.requestUpdate();
         }}
     /></label>`;
   }

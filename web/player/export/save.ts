@@ -1,8 +1,8 @@
 // A run as a file on the visitor's disk: its text, or what other tools read.
 
 import * as texts from "#texts";
-import type { Host } from "../host.js";
 import type { ExportForm } from "../../engine/interface.js";
+import type { CurrentRun } from "../current-run.js";
 
 /** What other tools call a run, in a list and by the palette's words, and how such a file's name ends. */
 export const exportForms = (): readonly {
@@ -36,8 +36,8 @@ export const exportForms = (): readonly {
 const READ_WITHIN_MS = 60_000;
 
 /** Saves a file under the run's title; says under which name. */
-export function saveRun(host: Host, content: BlobPart, extension: string): string {
-  const title = host.view?.description.title ?? "";
+export function saveRun(run: CurrentRun, content: BlobPart, extension: string): string {
+  const title = run.view?.description.title ?? "";
   const name = title
     .toLowerCase()
     .replaceAll(/[^a-z0-9]+/g, "-")
@@ -52,7 +52,7 @@ export function saveRun(host: Host, content: BlobPart, extension: string): strin
 }
 
 /** Saves the run up to the instant shown in another tool's form; says under which name. */
-export function saveExport(host: Host, form: ExportForm, extension: string): string {
-  const text = host.session?.read((engine) => engine.exported(form));
-  return text === undefined ? texts.notMade : saveRun(host, text, extension);
+export function saveExport(run: CurrentRun, form: ExportForm, extension: string): string {
+  const text = run.session?.read((engine) => engine.exported(form));
+  return text === undefined ? texts.notMade : saveRun(run, text, extension);
 }

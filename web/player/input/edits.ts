@@ -1,103 +1,140 @@
-// What a hand writes: actions that become lines, undo and redo, another seed. Says what was
-// done, and why something could not be done.
+// The user's changes to the open scenario. A toast reports each change, or why it was refused.
 
 import * as texts from "#texts";
-import { Engine, Refused } from "../../engine/engine.js";
+import { Engine, guarded, isEngineLoaded, Refused } from "../../engine/engine.js";
 import { clockText } from "../../shared/format.js";
-import type { Host } from "../host.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Opener } from "../opener.js";
 import { warning } from "../panels/fault-notes.js";
-import type { ScriptPane } from "../panels/script.js";
+import type { Preview } from "./preview.js";
 
 const SEEDS = 9999;
 
-/** Writes an action's line now; true when it was written. */
-export function writeAction(host: Host, script: ScriptPane, action: string): boolean {
-  try {
-    const ended = host.session?.read((engine) => engine.ended());
-    const done = host.session?.act(action);
-    if (done === undefined) return false;
-    script.drop();
-    const time = clockText(done.edit.at);
-    const beyond = host.view?.lines[done.edit.line - 1]?.beyond ?? "";
-    const warns = beyond === "" ? "" : `. ${warning(host, beyond)}`;
-    const said = done.rewrites
-      ? texts.writtenInThePast(action, time)
-      : texts.labelAtTime(action, time);
-    host.say(`${ended ? texts.writtenAfterTheEnd(action) : said}${warns}`, true);
-    script.scrollTo(host.root, done.edit.line);
-    return true;
-  } catch (error: unknown) {
-    if (!(error instanceof Refused)) throw error;
-    const [first] = error.diagnostics;
-    host.say(`${first?.message ?? error.message} ${first?.hint ?? ""}`.trim());
-    return false;
+export interface EditsDeps {
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly preview: Preview;
+  readonly opener: Opener;
+  /** Closes the editor, whose draft an edit makes out of date. */
+  readonly dropDraft: () => void;
+  readonly scrollToLine: (line: number) => void;
+}
+
+export class Edits {
+  readonly #deps: EditsDeps;
+
+  constructor(deps: EditsDeps) {
+    this.#deps = deps;
   }
-}
 
-/** Shows the line that an action would write, in its place. */
-export function showGhost(host: Host, script: ScriptPane, action: string, how: string): void {
-  try {
-    const edit = host.session?.ghost(action);
-    script.ghost = edit ? { edit, how } : undefined;
-  } catch (error: unknown) {
-    if (!(error instanceof Refused)) throw error;
-    script.ghost = undefined;
+  /** Adds a line that performs the action at the current instant. */
+  write(action: string): void {
+    const { run, toast, preview, dropDraft, scrollToLine } = this.#deps;
+    preview.hideLine();
+    if (this.#refuseRecording()) return;
+    try {
+      const ended = run.session?.read((engine) => engine.ended());
+      const done = run.session?.act(action);
+      if (done === undefined) return;
+      dropDraft();
+      const time = clockText(done.edit.at);
+      const beyond = run.view?.lines[done.edit.line - 1]?.beyond ?? "";
+      const suffix = beyond === "" ? "" : `. ${warning(run, beyond)}`;
+      const message = done.rewrites
+        ? texts.writtenInThePast(action, time)
+        : texts.labelAtTime(action, time);
+      toast.show(`${ended ? texts.writtenAfterTheEnd(action) : message}${suffix}`, true);
+      scrollToLine(done.edit.line);
+      run.isAtSharedInstant = false;
+    } catch (error: unknown) {
+      if (!(error instanceof Refused)) throw error;
+      const [first] = error.diagnostics;
+      toast.show(`${first?.message ?? error.message} ${first?.hint ?? ""}`.trim());
+    }
   }
-  host.requestUpdate();
-}
 
-/** Shows what another time for a line would write. */
-export function showRetimed(
-  host: Host,
-  script: ScriptPane,
-  line: number,
-  timeUs: number,
-  how: string,
-): void {
-  const edit = host.session?.read((engine) => engine.retimed(line, timeUs));
-  script.ghost = edit ? { edit, how } : undefined;
-  host.requestUpdate();
-}
+  /** Moves a line's action to another time. */
+  retime(line: number, timeUs: number): void {
+    const { run, toast, dropDraft, scrollToLine } = this.#deps;
+    if (this.#refuseRecording()) return;
+    run.whenOpen((session) => {
+      const edit = session.read((engine) => engine.retimed(line, timeUs));
+      if (edit === undefined) return;
+      dropDraft();
+      session.edit(edit.replaced, edit);
+      toast.show(texts.nowText(edit.text.trim()), true);
+      scrollToLine(edit.line);
+    });
+  }
 
-/** Gives a line another time. */
-export function retime(host: Host, script: ScriptPane, line: number, timeUs: number): void {
-  const edit = host.session?.read((engine) => engine.retimed(line, timeUs));
-  if (edit === undefined) return;
-  script.drop();
-  host.session?.edit(edit.replaced, edit);
-  host.say(texts.nowText(edit.text.trim()), true);
-  script.scrollTo(host.root, edit.line);
-}
+  removeLine(line: number): void {
+    const { run, toast, dropDraft } = this.#deps;
+    if (this.#refuseRecording()) return;
+    run.whenOpen((session) => {
+      const scenario = session.read((engine) => engine.without_line(line));
+      if (scenario === undefined) return;
+      dropDraft();
+      session.edit(scenario);
+      toast.show(texts.lineTakenOut, true);
+    });
+  }
 
-/** Takes a line out of the text. */
-export function removeLine(host: Host, script: ScriptPane, line: number): void {
-  const text = host.session?.read((engine) => engine.without_line(line));
-  if (text === undefined) return;
-  script.drop();
-  host.session?.edit(text);
-  host.say(texts.lineTakenOut, true);
-}
+  /** Replaces the whole scenario, without a toast. Throws `Refused` if it has errors. This is an edit
+   * if the session is working and the engine is loaded; otherwise the scenario is opened afresh. */
+  replace(scenario: string): void {
+    const { run, opener, dropDraft } = this.#deps;
+    const { session } = run;
+    if (this.#refuseRecording()) return;
+    if (!isEngineLoaded(scenario)) {
+      opener.open(scenario);
+      return;
+    }
+    if (session?.stopped === "") {
+      session.edit(scenario);
+      dropDraft();
+      if (session.empty) opener.suggest();
+      return;
+    }
+    try {
+      guarded(() => new Engine(scenario).free());
+    } catch (error: unknown) {
+      // `open` reports a failure of the engine, and keeps the scenario.
+      if (error instanceof Refused) throw error;
+    }
+    opener.open(scenario);
+  }
 
-/** Takes the last change of the text back. */
-export function undo(host: Host, script: ScriptPane): void {
-  script.drop();
-  if (host.session?.undo()) host.say(texts.lastChangeUndone);
-}
+  /** Gives the scenario a random seed, and goes back to the start. */
+  anotherSeed(): void {
+    const { run, toast } = this.#deps;
+    run.whenOpen((session) => {
+      const seed = session.read(() => Engine.random_seed(SEEDS));
+      if (seed === undefined || this.#refuseRecording()) return;
+      const scenario = session.read((engine) => engine.with_seed(String(seed)));
+      if (scenario === undefined) return;
+      this.replace(scenario);
+      run.session?.seek(0);
+      toast.show(texts.seedFromTheStart(seed), true);
+    });
+  }
 
-/** Brings back what was taken back. */
-export function redo(host: Host, script: ScriptPane): void {
-  script.drop();
-  if (host.session?.redo()) host.say(texts.changeRedone);
-}
+  undo(): void {
+    const { run, toast, dropDraft } = this.#deps;
+    dropDraft();
+    if (run.session?.undo()) toast.show(texts.lastChangeUndone);
+  }
 
-/** The same text with another seed, from the start. */
-export function anotherSeed(host: Host): void {
-  const seed = host.session?.read(() => Engine.random_seed(SEEDS));
-  if (seed === undefined) return;
-  const text = host.session?.read((engine) => engine.with_seed(String(seed)));
-  if (host.session?.recorded) host.say(texts.recordedRunWatched);
-  if (host.session === undefined || text === undefined) return;
-  host.editText(text);
-  host.session.seek(0);
-  host.say(texts.seedFromTheStart(seed), true);
+  redo(): void {
+    const { run, toast, dropDraft } = this.#deps;
+    dropDraft();
+    if (run.session?.redo()) toast.show(texts.changeRedone);
+  }
+
+  /** If the run is a recording, tells the user that it cannot be changed and returns true. */
+  #refuseRecording(): boolean {
+    const isRecording = this.#deps.run.session?.recorded ?? false;
+    if (isRecording) this.#deps.toast.show(texts.recordedRunWatched);
+    return isRecording;
+  }
 }

@@ -7,17 +7,27 @@ import type { Message } from "../stage/flight.js";
 import type { Point } from "../../shared/geometry.js";
 import { clearGrab, drawGrab, grabTo, overZone } from "./grab.js";
 import type { Grab, Held } from "./grab.js";
-import type { Host } from "../host.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Shell } from "../shell.js";
+import type { Drawings } from "../stage/drawings.js";
+import type { Preview } from "./preview.js";
+
+export interface GrabberDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly drawings: Drawings;
+  readonly preview: Preview;
+}
 
 /** One message at a time. */
 export class Grabber {
-  readonly #host: Host;
+  readonly #deps: GrabberDeps;
   #id = 0;
   #held: Held | undefined;
   #grab: Grab | undefined;
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: GrabberDeps) {
+    this.#deps = deps;
   }
 
   /** The message that is held and where it is drawn. */
@@ -34,12 +44,12 @@ export class Grabber {
   get help(): string {
     if (this.#held === undefined) return "";
     if (this.action !== "") return this.action;
-    return this.#host.session?.recorded ? texts.recordedRunWatched : texts.messageMoves;
+    return this.#deps.run.session?.recorded ? texts.recordedRunWatched : texts.messageMoves;
   }
 
   /** Takes hold of a message where it is. */
   begin(message: Message): void {
-    const { session, clock } = this.#host;
+    const { session, clock } = this.#deps.run;
     this.#id = message.id;
     this.#held = {
       way: message,
@@ -51,14 +61,14 @@ export class Grabber {
 
   /** It follows to a point of the ring; with a modifier key held there will be two of it. */
   to(point: Point, key: boolean): void {
-    const { stage } = this.#host;
+    const { stage } = this.#deps.drawings;
     const ring = this.#ring();
     if (this.#held === undefined || !stage?.picture || ring === null) return;
     const twice = key || overZone(point);
     this.#grab = grabTo(this.#held, point, twice, stage.scale);
     drawGrab(ring, stage.picture, this.#held, this.#grab);
-    if (this.action === "") this.#host.hideGhost();
-    else this.#host.showGhost(this.action, texts.letGo);
+    if (this.action === "") this.#deps.preview.hideLine();
+    else this.#deps.preview.showAction(this.action, texts.letGo);
   }
 
   /** Lets go without doing anything. */
@@ -68,10 +78,10 @@ export class Grabber {
     if (ring) clearGrab(ring);
     this.#held = undefined;
     this.#grab = undefined;
-    this.#host.hideGhost();
+    this.#deps.preview.hideLine();
   }
 
   #ring(): SVGSVGElement | null {
-    return this.#host.root.querySelector<SVGSVGElement>(".ring");
+    return this.#deps.shell.root.querySelector<SVGSVGElement>(".ring");
   }
 }

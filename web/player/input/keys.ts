@@ -1,9 +1,31 @@
 // The keys of the player. They act only on events from inside it, never while something is
 // typed, and single letters can be switched off.
 
-import type { Host } from "../host.js";
 import { neighbourPace } from "../../shared/quantities.js";
 import { otherView } from "../views.js";
+import type { CurrentRun } from "../current-run.js";
+import type { ContextMenus } from "../dialogs/context-menus.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Playback } from "../playback.js";
+import type { Preferences } from "../preferences.js";
+import type { Shell } from "../shell.js";
+import type { Drawings } from "../stage/drawings.js";
+import type { Views } from "../views.js";
+import type { Actions } from "./actions.js";
+import type { Edits } from "./edits.js";
+
+export interface ShortcutDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly drawings: Drawings;
+  readonly preferences: Preferences;
+  readonly dialogs: Dialogs;
+  readonly contextMenus: ContextMenus;
+  readonly playback: Playback;
+  readonly edits: Edits;
+  readonly views: Views;
+  readonly actions: Actions;
+}
 
 /** An action of the bar with its key. */
 interface KeyedAction {
@@ -13,16 +35,16 @@ interface KeyedAction {
 
 /** Does what a key means; true when it meant something. */
 export function handleKey(
-  host: Host,
+  deps: ShortcutDeps,
   event: KeyboardEvent,
   actions: readonly KeyedAction[],
 ): boolean {
-  const focus = host.root.activeElement;
+  const focus = deps.shell.root.activeElement;
   if (event.altKey || isField(focus)) return false;
-  if (event.ctrlKey || event.metaKey) return withControl(host, event);
-  if (focus instanceof SVGElement && onRing(host, event)) return true;
-  if (moveInTime(host, event, isControl(focus))) return true;
-  return host.keysOn && letter(host, event, actions);
+  if (event.ctrlKey || event.metaKey) return withControl(deps, event);
+  if (focus instanceof SVGElement && onRing(deps, event)) return true;
+  if (moveInTime(deps, event, isControl(focus))) return true;
+  return deps.preferences.keysOn && letter(deps, event, actions);
 }
 
 /** Something is typed or chosen there. */
@@ -43,19 +65,19 @@ function isControl(focus: Element | null): boolean {
   );
 }
 
-function withControl(host: Host, event: KeyboardEvent): boolean {
+function withControl(deps: ShortcutDeps, event: KeyboardEvent): boolean {
   const key = event.key.toLowerCase();
-  if (key === "z" && event.shiftKey) host.redo();
-  else if (key === "z") host.undo();
-  else if (key === "y") host.redo();
-  else if (key === "k") host.overlays.openDialog("palette");
+  if (key === "z" && event.shiftKey) deps.edits.redo();
+  else if (key === "z") deps.edits.undo();
+  else if (key === "y") deps.edits.redo();
+  else if (key === "k") deps.dialogs.open("palette");
   else return false;
   return true;
 }
 
 /** Arrows go from node to node; Enter and Space open the node's menu. */
-function onRing(host: Host, event: KeyboardEvent): boolean {
-  const stage = host.stage;
+function onRing(deps: ShortcutDeps, event: KeyboardEvent): boolean {
+  const stage = deps.drawings.stage;
   if (stage === undefined || event.shiftKey) return false;
   const names = stage.names;
   const at = names.indexOf(stage.current);
@@ -72,33 +94,33 @@ function onRing(host: Host, event: KeyboardEvent): boolean {
     case "Enter":
     case " ":
     case "ContextMenu":
-      host.overlays.openNodeMenu(stage.current);
+      deps.contextMenus.openNode(stage.current);
       return true;
     default:
       return false;
   }
 }
 
-function moveInTime(host: Host, event: KeyboardEvent, onControl: boolean): boolean {
-  const clock = host.clock;
+function moveInTime(deps: ShortcutDeps, event: KeyboardEvent, onControl: boolean): boolean {
+  const clock = deps.run.clock;
   if (clock === undefined) return false;
   switch (event.key) {
     case " ":
       if (onControl) return false;
-      if (!event.repeat) host.togglePlay();
+      if (!event.repeat) deps.playback.toggle();
       return true;
     case "ArrowLeft":
     case "ArrowRight": {
       const direction = event.key === "ArrowRight" ? 1 : -1;
-      if (event.shiftKey) host.seekFlag(direction);
-      else host.seek(clock.now + direction * clock.paceUs);
+      if (event.shiftKey) deps.playback.stepFlag(direction);
+      else deps.playback.seek(clock.now + direction * clock.paceUs);
       return true;
     }
     case "Home":
-      host.seek(0);
+      deps.playback.seek(0);
       return true;
     case "End":
-      host.seek(host.session?.read((engine) => engine.head()) ?? 0);
+      deps.playback.seek(deps.run.session?.read((engine) => engine.head()) ?? 0);
       return true;
     default:
       return false;
@@ -108,44 +130,48 @@ function moveInTime(host: Host, event: KeyboardEvent, onControl: boolean): boole
 /** Letters that are done again as long as they are held down; all others are one press. */
 const REPEATED = [".", ",", "[", "]"];
 
-function letter(host: Host, event: KeyboardEvent, actions: readonly KeyedAction[]): boolean {
+function letter(
+  deps: ShortcutDeps,
+  event: KeyboardEvent,
+  actions: readonly KeyedAction[],
+): boolean {
   const key = event.key.length === 1 ? event.key.toLowerCase() : "";
   if (event.repeat && !REPEATED.includes(key)) return false;
   const action = actions.find((entry) => entry.key !== "" && entry.key.toLowerCase() === key);
   if (action) {
-    host.perform(action.action);
+    deps.actions.perform(action.action);
     return true;
   }
-  const node = /^[1-9]$/.test(key) ? host.stage?.names[Number(key) - 1] : undefined;
+  const node = /^[1-9]$/.test(key) ? deps.drawings.stage?.names[Number(key) - 1] : undefined;
   if (node !== undefined) {
-    host.overlays.openNodeMenu(node);
+    deps.contextMenus.openNode(node);
     return true;
   }
   const command = COMMANDS[key];
   if (command === undefined) return false;
-  command(host);
+  command(deps);
   return true;
 }
 
-const COMMANDS: Record<string, (host: Host) => void> = {
-  ".": (host) => host.step(),
-  ",": (host) => host.stepBack(),
-  "[": (host) => host.setPace(neighbourPace(host.clock?.paceUs ?? 0, -1)),
-  "]": (host) => host.setPace(neighbourPace(host.clock?.paceUs ?? 0, 1)),
-  "?": (host) => host.overlays.openDialog("help"),
-  c: (host) => host.perform("crash leader"),
-  x: (host) => host.overlays.openDialog("partition"),
-  h: (host) => host.perform("heal"),
-  k: (host) => host.overlays.openDialog("clients"),
-  l: (host) => host.overlays.openDialog("links"),
-  m: (host) => host.overlays.openDialog("messages"),
-  n: (host) => host.overlays.openNetworkMenu(),
-  d: (host) => host.perform("!fork"),
-  e: (host) => host.perform("!transcript"),
-  f: (host) => host.perform("!talk"),
-  p: (host) => host.perform("!talk"),
-  s: (host) => host.overlays.openDialog("settings"),
-  t: (host) => host.perform("!text"),
-  v: (host) => host.show(otherView(host).mode),
-  y: (host) => host.perform("!why"),
+const COMMANDS: Record<string, (deps: ShortcutDeps) => void> = {
+  ".": (deps) => deps.playback.step(),
+  ",": (deps) => deps.playback.stepBack(),
+  "[": (deps) => deps.playback.setPace(neighbourPace(deps.run.clock?.paceUs ?? 0, -1)),
+  "]": (deps) => deps.playback.setPace(neighbourPace(deps.run.clock?.paceUs ?? 0, 1)),
+  "?": (deps) => deps.dialogs.open("help"),
+  c: (deps) => deps.actions.perform("crash leader"),
+  x: (deps) => deps.dialogs.open("partition"),
+  h: (deps) => deps.actions.perform("heal"),
+  k: (deps) => deps.dialogs.open("clients"),
+  l: (deps) => deps.dialogs.open("links"),
+  m: (deps) => deps.dialogs.open("messages"),
+  n: (deps) => deps.contextMenus.openNetwork(),
+  d: (deps) => deps.actions.perform("!fork"),
+  e: (deps) => deps.actions.perform("!transcript"),
+  f: (deps) => deps.actions.perform("!talk"),
+  p: (deps) => deps.actions.perform("!talk"),
+  s: (deps) => deps.dialogs.open("settings"),
+  t: (deps) => deps.actions.perform("!text"),
+  v: (deps) => deps.views.show(otherView(deps.views).mode),
+  y: (deps) => deps.actions.perform("!why"),
 };

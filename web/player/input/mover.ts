@@ -3,7 +3,13 @@
 
 import * as texts from "#texts";
 import type { Point } from "../../shared/geometry.js";
-import type { Host } from "../host.js";
+import type { Shell } from "../shell.js";
+import type { Drawings } from "../stage/drawings.js";
+
+export interface MoverDeps {
+  readonly shell: Shell;
+  readonly drawings: Drawings;
+}
 
 const STEP = 8;
 const LONG_STEP = 40;
@@ -26,11 +32,11 @@ interface Moving {
 
 /** The nodes of one player. */
 export class Mover {
-  readonly #host: Host;
+  readonly #deps: MoverDeps;
   #moving: Moving | undefined;
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: MoverDeps) {
+    this.#deps = deps;
   }
 
   /** What the help line says meanwhile; empty when no node is on the move. */
@@ -47,16 +53,16 @@ export class Mover {
 
   /** Takes hold of a node, with a pointer at a point of the ring or with the arrow keys. */
   begin(name: string, at?: Point): void {
-    const node = this.#host.stage?.picture?.nodes.find((known) => known.name === name);
+    const node = this.#deps.drawings.stage?.picture?.nodes.find((known) => known.name === name);
     if (node === undefined) return;
     const grip = at === undefined ? { x: 0, y: 0 } : { x: node.x - at.x, y: node.y - at.y };
-    const before = this.#host.places.get(name);
+    const before = this.#deps.drawings.places.get(name);
     this.#moving = { name, before, grip, byKeys: at === undefined };
     if (at === undefined) {
-      this.#host.stage?.focusNode(name);
+      this.#deps.drawings.stage?.focusNode(name);
       window.addEventListener("pointerdown", this.#onPress, { capture: true, once: true });
     }
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   /** Whoever presses something, anywhere, has left the node where it is. */
@@ -68,23 +74,23 @@ export class Mover {
   to(point: Point): void {
     if (this.#moving === undefined) return;
     const { name, grip } = this.#moving;
-    this.#host.placeNode(name, { x: point.x + grip.x, y: point.y + grip.y });
+    this.#deps.drawings.placeNode(name, { x: point.x + grip.x, y: point.y + grip.y });
   }
 
   /** The node stays where it is. */
   end(): void {
     this.#moving = undefined;
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   /** Takes it back; true when a node was on the move. */
   cancel(): boolean {
     const moving = this.#moving;
     if (moving === undefined) return false;
-    const places = new Map(this.#host.places);
+    const places = new Map(this.#deps.drawings.places);
     if (moving.before === undefined) places.delete(moving.name);
     else places.set(moving.name, moving.before);
-    this.#host.placeNodes(places);
+    this.#deps.drawings.placeNodes(places);
     this.end();
     return true;
   }
@@ -95,7 +101,7 @@ export class Mover {
     const { name } = this.#moving;
     const arrow = ARROWS[event.key];
     if (arrow !== undefined) {
-      const node = this.#host.stage?.picture?.nodes.find((known) => known.name === name);
+      const node = this.#deps.drawings.stage?.picture?.nodes.find((known) => known.name === name);
       const step = event.shiftKey ? LONG_STEP : STEP;
       if (node) this.to({ x: node.x + arrow[0] * step, y: node.y + arrow[1] * step });
       return true;

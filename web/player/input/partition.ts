@@ -2,13 +2,11 @@
 // does the same by keyboard, by screen reader and on a phone. Writes nothing by itself.
 
 import * as texts from "#texts";
-import { html, nothing } from "lit";
-import type { TemplateResult } from "lit";
 import type { Picture } from "../../engine/interface.js";
 import { across, divide } from "./cut-line.js";
 import { distance } from "./proximity.js";
 import type { Point, Segment } from "../../shared/geometry.js";
-import type { Host } from "../host.js";
+import type { LiveStage } from "../stage/live-stage.js";
 
 const SVG = "http://www.w3.org/2000/svg";
 /** A drag shorter than this is a press. */
@@ -52,6 +50,12 @@ export function sidesOf(picture: Picture, line: Segment): [string[], string[]] {
   return countServers(picture, few) <= countServers(picture, many) ? [few, many] : [many, few];
 }
 
+/** The nodes on the smaller side of the partition that the stage shows; empty if there is none. */
+export function partitionedNodes(stage: LiveStage | undefined): readonly string[] {
+  const { picture, wall } = stage ?? {};
+  return picture && wall ? sidesOf(picture, wall)[0] : [];
+}
+
 function countServers(picture: Picture, names: readonly string[]): number {
   const named = new Set(names);
   return picture.nodes.filter(({ name, server }) => server && named.has(name)).length;
@@ -68,7 +72,7 @@ export function drawCut(ring: SVGSVGElement, picture: Picture, cut: Cut): void {
   const layer = document.createElementNS(SVG, "g");
   layer.classList.add("cut-tool");
   const { from, to } = cut.line;
-  layer.append(wall(from, to));
+  layer.append(partitionShape(from, to));
   for (const node of picture.nodes) {
     if (!cut.smaller.includes(node.name)) continue;
     layer.append(element("circle", "cut-side", { cx: node.x, cy: node.y, r: node.r + 15 }));
@@ -95,7 +99,7 @@ export function drawCut(ring: SVGSVGElement, picture: Picture, cut: Cut): void {
 }
 
 /** A wall as the core draws it: ink outline, hatching at 35° to it. */
-function wall(from: Point, to: Point): SVGElement {
+function partitionShape(from: Point, to: Point): SVGElement {
   const length = distance(from, to);
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   const half = WALL_PX / 2;
@@ -137,77 +141,4 @@ function element(
   for (const [attribute, value] of Object.entries(numbers))
     made.setAttribute(attribute, String(value));
   return made;
-}
-
-/** The list of nodes. Each server is on one of two sides; clients and services can also be left out
- * of the partition, and then reach both. */
-export class SideList {
-  #here = new Set<string>();
-  /** The clients and services on the second side. Every server that is not on the first is there. */
-  #there = new Set<string>();
-
-  /** Starts with those on one side of the wall; without one, with the leader and one more
-   * against the rest. */
-  preset(servers: readonly string[], leader: string, parted: readonly string[] = []): void {
-    this.#there = new Set();
-    if (parted.length > 0) {
-      this.#here = new Set(parted.filter((name) => servers.includes(name)));
-      return;
-    }
-    const first = servers.includes(leader) ? leader : (servers[0] ?? "");
-    const at = servers.indexOf(first);
-    const second = servers.length > 2 ? servers[(at + 1) % servers.length] : undefined;
-    this.#here = new Set(second === undefined ? [first] : [first, second]);
-  }
-
-  template(host: Host, servers: readonly string[]): TemplateResult {
-    const nodes = host.view?.description.nodes ?? servers;
-    const isServer = (name: string): boolean => servers.includes(name);
-    const here = nodes.filter((name) => this.#here.has(name));
-    const there = nodes.filter((it) => (isServer(it) ? !this.#here.has(it) : this.#there.has(it)));
-    const possible = here.length > 0 && there.length > 0;
-    const [first, second] = [here.filter(isServer).length, there.filter(isServer).length];
-    const action = first <= second ? partitionAction(here, there) : partitionAction(there, here);
-    const option = (name: string, label: string, isChosen: boolean, side?: Set<string>) => {
-      const choose = (): void => {
-        this.#here.delete(name);
-        this.#there.delete(name);
-        side?.add(name);
-        host.requestUpdate();
-      };
-      return html`<label
-        ><input
-          type="radio"
-          name="side-${name}"
-          .checked=${isChosen}
-          @change=${choose}
-        />${label}</label
-      >`;
-    };
-    return html`<div class="sides">
-        ${nodes.map((name) => {
-          const [isHere, isThere] = [here.includes(name), there.includes(name)];
-          return html`<fieldset>
-            <legend>${name}</legend>
-            ${option(name, texts.thisSide, isHere, this.#here)}
-            ${option(name, texts.thatSide, isThere, this.#there)}
-            ${isServer(name) ? nothing : option(name, texts.reachesBothSides, !isHere && !isThere)}
-          </fieldset>`;
-        })}
-      </div>
-      <p class="mono would">${possible ? action : texts.allOnOneSide}</p>
-      <div class="dialog-tools">
-        <button
-          class="button filled"
-          ?disabled=${!possible}
-          @click=${() => {
-            host.overlays.closeDialog();
-            host.perform(action);
-          }}
-        >
-          ${texts.cutCounts(first, servers.length, second)}
-        </button>
-        <button class="button" @click=${() => host.armCut()}>${texts.drawTheLineInstead}</button>
-      </div>`;
-  }
 }

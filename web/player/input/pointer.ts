@@ -8,11 +8,28 @@ import type { Cut } from "./partition.js";
 import { distance } from "./proximity.js";
 import type { Point } from "../../shared/geometry.js";
 import type { Picture } from "../../engine/interface.js";
-import type { Host } from "../host.js";
 import { aboutNode } from "../panels/fault-notes.js";
 import { messageName } from "../../shared/quantities.js";
 import type { Hit, LiveStage } from "../stage/live-stage.js";
+import type { CurrentRun } from "../current-run.js";
+import type { ContextMenus } from "../dialogs/context-menus.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Shell } from "../shell.js";
+import type { Drawings } from "../stage/drawings.js";
+import type { Actions } from "./actions.js";
+import type { Preview } from "./preview.js";
 import type { Tools } from "./tools.js";
+
+export interface PointerDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly drawings: Drawings;
+  readonly preview: Preview;
+  readonly contextMenus: ContextMenus;
+  readonly actions: Actions;
+  readonly tools: Tools;
+}
 
 /** A node or a message that is dragged less far, CSS px, is pressed. */
 const SHORTEST_GRAB_PX = 6;
@@ -25,17 +42,9 @@ interface Begun {
   readonly touch: boolean;
 }
 
-/** What the element does for the hand. */
-export interface PointerHost extends Host {
-  /** Fetched after the first frames. */
-  readonly tools: Tools | undefined;
-  /** Something about the hand has changed: message under it, line being drawn. */
-  handChanged(): void;
-}
-
 /** The pointer on one stage. */
 export class Pointer {
-  readonly #host: PointerHost;
+  readonly #deps: PointerDeps;
   /** Number of the message under the pointer, or 0. */
   hovered = 0;
   /** What the help line says instead of its usual words. */
@@ -49,8 +58,8 @@ export class Pointer {
   /** A menu stands under the finger that has opened it. */
   #openedByTouch = false;
 
-  constructor(host: PointerHost) {
-    this.#host = host;
+  constructor(deps: PointerDeps) {
+    this.#deps = deps;
   }
 
   /** Listens on the box of the ring. */
@@ -89,17 +98,17 @@ export class Pointer {
   arm(): void {
     this.armed = true;
     this.help = texts.escapeCancels(texts.drawBetweenTheNodes);
-    this.#host.handChanged();
+    this.#deps.drawings.redraw();
   }
 
   down(event: PointerEvent): void {
-    const stage = this.#host.stage;
+    const stage = this.#deps.drawings.stage;
     if (stage === undefined || event.button !== 0 || this.#from) return;
     this.#openedByTouch = false;
     const ring = stage.toRing(event);
     const touch = event.pointerType === "touch";
-    this.#host.clock?.hold("hand");
-    const hit = stage.hit(ring, this.#host.clock?.now ?? 0, event.target);
+    this.#deps.run.clock?.hold("hand");
+    const hit = stage.hit(ring, this.#deps.run.clock?.now ?? 0, event.target);
     this.#from = { id: event.pointerId, ring, hit, touch };
     if ((!touch || this.#takesHold(hit)) && event.currentTarget instanceof Element) {
       event.currentTarget.setPointerCapture(event.pointerId);
@@ -116,9 +125,9 @@ export class Pointer {
     if (from === undefined || from.id !== event.pointerId) return;
     // A key may have been pressed or let go since the last move.
     if (this.#dragging) this.#drag(event);
-    const { tools } = this.#host;
-    const [cut, dragged, grabbed] = [this.#cut, this.#dragging, tools?.grabber.action ?? ""];
-    if (dragged && from.hit.kind === "node") tools?.mover.end();
+    const { tools } = this.#deps;
+    const [cut, dragged, grabbed] = [this.#cut, this.#dragging, tools.grabber.action];
+    if (dragged && from.hit.kind === "node") tools.mover.end();
     this.cancel();
     if (!dragged) {
       // A tap beside everything may be the beginning of a scroll; a long one is meant.
@@ -126,11 +135,11 @@ export class Pointer {
       this.#openedByTouch = from.touch;
       this.#press(from.hit, { x: event.clientX, y: event.clientY });
     } else if (grabbed !== "") {
-      this.#host.perform(grabbed);
+      this.#deps.actions.perform(grabbed);
     } else if (cut && cut.action !== "") {
-      this.#host.perform(cut.action);
+      this.#deps.actions.perform(cut.action);
     } else if (cut?.smaller.length === 0) {
-      this.#host.say(texts.drawBetweenTheNodes);
+      this.#deps.toast.show(texts.drawBetweenTheNodes);
     }
   }
 
@@ -142,17 +151,17 @@ export class Pointer {
       clearCut(ring);
       ring.classList.remove("moving-wall");
     }
-    const { tools } = this.#host;
-    tools?.grabber.cancel();
-    if (tools?.mover.byKeys === false) tools.mover.cancel();
-    if (this.#cut) this.#host.hideGhost();
+    const { tools } = this.#deps;
+    tools.grabber.cancel();
+    if (!tools.mover.byKeys) tools.mover.cancel();
+    if (this.#cut) this.#deps.preview.hideLine();
     this.#from = undefined;
     this.#cut = undefined;
     this.#dragging = false;
     this.armed = false;
     this.help = "";
-    this.#host.clock?.release("hand");
-    this.#host.handChanged();
+    this.#deps.run.clock?.release("hand");
+    this.#deps.drawings.redraw();
     return began;
   }
 
@@ -161,13 +170,13 @@ export class Pointer {
     if (this.#from || this.hovered === 0) return;
     this.hovered = 0;
     this.help = "";
-    this.#host.handChanged();
+    this.#deps.drawings.redraw();
   }
 
   contextMenu(event: MouseEvent): void {
-    const stage = this.#host.stage;
+    const stage = this.#deps.drawings.stage;
     if (stage === undefined) return;
-    const hit = stage.hit(stage.toRing(event), this.#host.clock?.now ?? 0, event.target);
+    const hit = stage.hit(stage.toRing(event), this.#deps.run.clock?.now ?? 0, event.target);
     event.preventDefault();
     this.#openedByTouch = this.#from?.touch ?? false;
     this.cancel();
@@ -177,26 +186,27 @@ export class Pointer {
   #press(hit: Hit, at: Point): void {
     switch (hit.kind) {
       case "node":
-        this.#host.stage?.focusNode(hit.name);
-        this.#host.overlays.openNodeMenu(hit.name, at);
+        this.#deps.drawings.stage?.focusNode(hit.name);
+        this.#deps.contextMenus.openNode(hit.name, at);
         break;
       case "message":
-        this.#host.overlays.openMessageMenu(hit.message.id, at);
+        this.#deps.contextMenus.openMessage(hit.message.id, at);
         break;
       case "link":
-        this.#host.overlays.openLinkMenu(hit.a, hit.b, at);
+        this.#deps.contextMenus.openLink(hit.a, hit.b, at);
         break;
       case "wall-end":
       case "wall":
       case "panel":
       case "empty":
-        this.#host.overlays.openNetworkMenu(at);
+        this.#deps.contextMenus.openNetwork(at);
         break;
     }
   }
 
   #drag(event: PointerEvent): void {
-    const { stage, tools } = this.#host;
+    const { stage } = this.#deps.drawings;
+    const { tools } = this.#deps;
     const from = this.#from;
     if (!from || !stage || from.id !== event.pointerId) return;
     const to = stage.toRing(event);
@@ -207,7 +217,6 @@ export class Pointer {
       this.#dragLine(stage, from, to);
       return;
     }
-    if (tools === undefined) return;
     if (!this.#dragging) {
       if (distance(from.ring, to) * stage.scale < SHORTEST_GRAB_PX) return;
       if (hit.kind === "node") tools.mover.begin(hit.name, from.ring);
@@ -217,7 +226,7 @@ export class Pointer {
     if (hit.kind === "node") tools.mover.to(to);
     else tools.grabber.to(to, event.shiftKey || event.altKey || event.ctrlKey || event.metaKey);
     this.help = tools.help;
-    this.#host.handChanged();
+    this.#deps.drawings.redraw();
   }
 
   #dragLine(stage: LiveStage, from: Begun, to: Point): void {
@@ -242,23 +251,23 @@ export class Pointer {
           ? texts.drawBetweenTheNodes
           : texts.sameSidesDragOn
         : action;
-    if (action === "") this.#host.hideGhost();
-    else this.#host.showGhost(action, texts.letGo);
-    this.#host.handChanged();
+    if (action === "") this.#deps.preview.hideLine();
+    else this.#deps.preview.showAction(action, texts.letGo);
+    this.#deps.drawings.redraw();
   }
 
   /** The wall turned about its other end: where it parts the same nodes, nothing is to be done. */
   #turned(picture: Picture, cut: Cut): Cut {
-    const wall = this.#host.stage?.wall;
+    const wall = this.#deps.drawings.stage?.wall;
     const [now] = wall ? sidesOf(picture, wall) : [[]];
     const same = now.join() === cut.smaller.join() || now.join() === cut.larger.join();
     return same ? { ...cut, action: "" } : cut;
   }
 
   #hover(event: PointerEvent): void {
-    const stage = this.#host.stage;
+    const stage = this.#deps.drawings.stage;
     if (stage === undefined || this.armed || event.pointerType === "touch") return;
-    const hit = stage.hit(stage.toRing(event), this.#host.clock?.now ?? 0, event.target);
+    const hit = stage.hit(stage.toRing(event), this.#deps.run.clock?.now ?? 0, event.target);
     const id = hit.kind === "message" ? hit.message.id : 0;
     if (event.currentTarget instanceof HTMLElement) {
       event.currentTarget.dataset["under"] = hit.kind;
@@ -267,21 +276,21 @@ export class Pointer {
     if (id === this.hovered) return;
     this.hovered = id;
     const first =
-      id === 0 ? undefined : this.#host.session?.read((engine) => engine.message_menu(id))?.[0];
+      id === 0 ? undefined : this.#deps.run.session?.read((engine) => engine.message_menu(id))?.[0];
     this.help = first ? `${messageName(first.action)} · ${texts.messageDragHint}` : "";
-    this.#host.handChanged();
+    this.#deps.drawings.redraw();
   }
 
   /** Marks a node's name in the text, and tells what is wrong with it. */
   #pointAt(node: string): void {
     if (node === this.#pointed) return;
     this.#pointed = node;
-    this.#host.pointAt(node);
-    this.#host.tell(node === "" ? "" : aboutNode(this.#host, node));
+    this.#deps.preview.highlightNode(node);
+    this.#deps.preview.setNote(node === "" ? "" : aboutNode(this.#deps.run, node));
   }
 
   #ring(): SVGSVGElement | null {
-    const root = this.#host.root;
+    const root = this.#deps.shell.root;
     return root.querySelector<SVGSVGElement>(".ring");
   }
 }

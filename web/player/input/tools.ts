@@ -2,23 +2,43 @@
 
 import type { TemplateResult } from "lit";
 import { Flags } from "../timeline/flags.js";
-import type { FlagHost } from "../timeline/flags.js";
 import { Grabber } from "./grabber.js";
 import { leaderlessTemplate } from "../panels/leaderless.js";
 import { Mover } from "./mover.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Menus } from "../dialogs/menus.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
+import type { Drawings } from "../stage/drawings.js";
+import type { Edits } from "./edits.js";
+import type { Preview } from "./preview.js";
+
+export interface ToolDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly drawings: Drawings;
+  readonly preview: Preview;
+  readonly dialogs: Dialogs;
+  readonly menus: Menus;
+  readonly playback: Playback;
+  readonly edits: Edits;
+}
 
 /** The tools of one player. */
 export class Tools {
   readonly grabber: Grabber;
   readonly mover: Mover;
   readonly flags: Flags;
-  readonly #host: FlagHost;
+  readonly #deps: ToolDeps;
 
-  constructor(host: FlagHost) {
-    this.#host = host;
-    this.grabber = new Grabber(host);
-    this.mover = new Mover(host);
-    this.flags = new Flags(host);
+  constructor(deps: ToolDeps) {
+    this.#deps = deps;
+    this.grabber = new Grabber(deps);
+    this.mover = new Mover(deps);
+    this.flags = new Flags(deps);
   }
 
   /** What the help line says while something is held. */
@@ -28,7 +48,7 @@ export class Tools {
 
   /** What has been waited for for long, with the way to why it has not happened. */
   get waits(): TemplateResult | undefined {
-    return leaderlessTemplate(this.#host);
+    return this.#deps.shell.isTwin ? undefined : leaderlessTemplate(this.#deps);
   }
 
   /** A key while something is held; true when it meant something. */

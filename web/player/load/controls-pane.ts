@@ -2,25 +2,35 @@
 
 import { nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { Host } from "../host.js";
 import { whenFetched } from "../lazy.js";
 import type { Controls } from "./controls.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Actions } from "../input/actions.js";
+import type { Shell } from "../shell.js";
+
+export interface ControlsPaneDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly actions: Actions;
+}
 
 export class ControlsPane {
-  readonly #host: Host;
+  readonly #deps: ControlsPaneDeps;
   #controls: Controls | undefined;
   #isAskedFor = false;
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: ControlsPaneDeps) {
+    this.#deps = deps;
   }
 
   template(isShown: boolean): TemplateResult | typeof nothing {
     // If fetching has failed, selecting the tab again tries again.
     if (isShown && !this.#isAskedFor && this.#controls === undefined)
-      whenFetched(this.#host, import("./controls.js"), ({ Controls }) => {
-        this.#controls = new Controls(this.#host);
-        this.#host.requestUpdate();
+      whenFetched(this.#deps.toast, import("./controls.js"), ({ Controls }) => {
+        this.#controls = new Controls(this.#deps);
+        this.#deps.shell.requestUpdate();
       });
     this.#isAskedFor = isShown;
     return isShown && this.#controls ? this.#controls.template() : nothing;

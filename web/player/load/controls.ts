@@ -7,12 +7,20 @@ import type { TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
 import type { LiveParameter, Parameter } from "../../engine/interface.js";
-import type { Host } from "../host.js";
 import { choiceField, durationFields, numberField } from "../playground/fields.js";
 import { formatParameter } from "../playground/setting-lines.js";
 import type { Range } from "../playground/setting-lines.js";
 import { latestReadings, readingsTemplate } from "./measurements.js";
 import { stopsOf } from "./stops.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Actions } from "../input/actions.js";
+import type { Shell } from "../shell.js";
+
+export interface ControlsDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly actions: Actions;
+}
 
 /** A slider writes its line once it has rested so long, so that a few key presses make one line. */
 const REST_MS = 300;
@@ -28,18 +36,18 @@ interface Moved {
 }
 
 export class Controls {
-  readonly #host: Host;
+  readonly #deps: ControlsDeps;
   /** The node that changes are for; empty for all nodes. */
   #node = "";
   #moved: Moved | undefined;
   #resting: number | undefined;
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: ControlsDeps) {
+    this.#deps = deps;
   }
 
   template(): TemplateResult {
-    const { session, view } = this.#host;
+    const { session, view } = this.#deps.run;
     const parameters = session?.read((engine) => engine.live_parameters()) ?? [];
     const nodes = view?.description.nodes ?? [];
     if (!nodes.includes(this.#node)) this.#node = "";
@@ -47,7 +55,7 @@ export class Controls {
     const choose = (place: number): void => {
       this.#writeMoved();
       this.#node = nodes[place - 1] ?? "";
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     };
     const chosen = nodes.indexOf(this.#node) + 1;
     return html`<div class="controls">
@@ -102,14 +110,14 @@ export class Controls {
     const move = ({ target }: Event): void => {
       if (!(target instanceof HTMLInputElement)) return;
       const to = stops[target.valueAsNumber] ?? value;
-      const { session } = this.#host;
+      const { session } = this.#deps.run;
       const write = (): void => {
-        if (this.#host.session === session) this.#set(parameter, [to, to]);
+        if (this.#deps.run.session === session) this.#set(parameter, [to, to]);
       };
       if (this.#moved?.name !== name) this.#writeMoved();
       window.clearTimeout(this.#resting);
       this.#moved = { name, stops, value: to, write };
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     };
     const rest = (): void => {
       window.clearTimeout(this.#resting);
@@ -135,19 +143,21 @@ export class Controls {
     this.#moved = undefined;
     window.clearTimeout(this.#resting);
     moved?.write();
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   /** Writes a line, unless it would change nothing. */
   #set(parameter: Parameter, to: Range): void {
     const written = formatParameter(parameter, to);
-    const now = this.#host.session
+    const now = this.#deps.run.session
       ?.read((engine) => engine.live_parameters())
       ?.find((it) => it.parameter.name === parameter.name);
     if (now === undefined) return;
     const own = now.exceptions.find(([node]) => node === this.#node)?.[1];
     const resetsOthers = this.#node === "" && now.exceptions.length > 0;
     if (!resetsOthers && written === formatParameter(parameter, own ?? now.value)) return;
-    this.#host.perform(["set", this.#node, parameter.name, written].filter(Boolean).join(" "));
+    this.#deps.actions.perform(
+      ["set", this.#node, parameter.name, written].filter(Boolean).join(" "),
+    );
   }
 }

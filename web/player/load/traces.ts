@@ -6,7 +6,13 @@ import type { TemplateResult } from "lit";
 import type { TracedRequest } from "../../engine/interface.js";
 import { clockText } from "../../shared/format.js";
 import { durationText } from "../../shared/quantities.js";
-import type { Host } from "../host.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Shell } from "../shell.js";
+
+export interface TracesDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+}
 
 /** The dialog's width and margins, and the list's width with its gap, as in the styles. */
 const DIALOG_PX = 1080;
@@ -16,15 +22,15 @@ const LIST_PX = 360;
 const BESIDE_PX = 900;
 
 export class Traces {
-  readonly #host: Host;
+  readonly #deps: TracesDeps;
   #chosen = "";
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: TracesDeps) {
+    this.#deps = deps;
   }
 
   template(): TemplateResult {
-    const { session } = this.#host;
+    const { session } = this.#deps.run;
     const requests = session?.read((engine) => engine.traces()) ?? [];
     const chosen =
       requests.find(({ name }) => name === this.#chosen) ??
@@ -60,7 +66,7 @@ export class Traces {
   #request({ name, outcome, started, duration }: TracedRequest, isChosen: boolean): TemplateResult {
     const choose = (): void => {
       this.#chosen = name;
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     };
     return html`<li>
       <button aria-pressed=${isChosen} @click=${choose}>

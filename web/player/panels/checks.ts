@@ -4,12 +4,23 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { CheckView } from "../../engine/interface.js";
-import type { Host } from "../host.js";
 import { isBroken, isTest, STATUS_ICONS, statusOf, statusText, summaryOf } from "./check-status.js";
+import { checkClientHistory } from "../history-check.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Actions } from "../input/actions.js";
+import type { Shell } from "../shell.js";
+
+export interface ChecksDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly dialogs: Dialogs;
+  readonly actions: Actions;
+}
 
 /** The lower part of the panel; below the checks what is folded up: costs, what happened. */
-export function checksTemplate(host: Host, folded: unknown): TemplateResult {
-  const view = host.view;
+export function checksTemplate(deps: ChecksDeps, folded: unknown): TemplateResult {
+  const view = deps.run.view;
   const checks = violatedFirst(view?.checks ?? []);
   const own = checks.filter((check) => !isTest(check));
   const violated = checks.filter(isBroken).length;
@@ -22,16 +33,16 @@ export function checksTemplate(host: Host, folded: unknown): TemplateResult {
     </div>
     ${
       // A recording has no seeds.
-      host.session?.recorded
+      deps.run.session?.recorded
         ? nothing
-        : html`<button class="link find" @click=${() => host.overlays.openDialog("explore")}>
+        : html`<button class="link find" @click=${() => deps.dialogs.open("explore")}>
             ${texts.findABreakingSeed}
           </button>`
     }
     <ul>
-      ${own.map((check) => checkTemplate(host, check))}
+      ${own.map((check) => checkTemplate(deps, check))}
     </ul>
-    ${reasonsTemplate([...own, ...(view?.switchedOff ?? [])])} ${testsTemplate(host, checks)}
+    ${reasonsTemplate([...own, ...(view?.switchedOff ?? [])])} ${testsTemplate(deps, checks)}
     ${folded}
   </section>`;
 }
@@ -53,14 +64,17 @@ function reasonsTemplate(checks: readonly CheckView[]): TemplateResult | typeof 
 }
 
 /** The scenario's tests are folded away below the checks, until one fails. */
-function testsTemplate(host: Host, checks: readonly CheckView[]): TemplateResult | typeof nothing {
+function testsTemplate(
+  deps: ChecksDeps,
+  checks: readonly CheckView[],
+): TemplateResult | typeof nothing {
   const tests = checks.filter(isTest);
   if (tests.length === 0) return nothing;
   const met = tests.filter((check) => statusOf(check) === "holds").length;
   return html`<details class="tests" ?open=${tests.some(({ state }) => state === "violated")}>
     <summary>${texts.expectationsMet(met, tests.length)}</summary>
     <ul>
-      ${tests.map((check) => checkTemplate(host, check))}
+      ${tests.map((check) => checkTemplate(deps, check))}
     </ul>
   </details>`;
 }
@@ -78,27 +92,27 @@ export function checkMark(check: CheckView): TemplateResult {
   return html`${STATUS_ICONS[statusOf(check)]} <span class="check">${check.plain}${unseen}</span>`;
 }
 
-function checkTemplate(host: Host, check: CheckView): TemplateResult {
+function checkTemplate(deps: ChecksDeps, check: CheckView): TemplateResult {
   return html`<li class=${check.state}>
     ${checkMark(check)}
     ${
       isBroken(check)
-        ? html`<button class="formal link" @click=${() => host.perform("!violation")}>
+        ? html`<button class="formal link" @click=${() => deps.actions.perform("!violation")}>
             ${check.expected ? texts.asThisTextExpects(check.detail) : check.detail}
           </button>`
-        : noteTemplate(host, check)
+        : noteTemplate(deps, check)
     }
   </li>`;
 }
 
 /** The formal name; where clients' histories are judged, a press away from the history. */
-function noteTemplate(host: Host, check: CheckView): TemplateResult {
+function noteTemplate(deps: ChecksDeps, check: CheckView): TemplateResult {
   const note = noteOf(check);
-  if (!showsHistory(host, check)) return html`<span class="formal">${note}</span>`;
+  if (!showsHistory(deps, check)) return html`<span class="formal">${note}</span>`;
   return html`<button
     class="formal link"
     title=${texts.showTheHistory}
-    @click=${() => host.checkHistory("clients")}
+    @click=${() => checkClientHistory(deps)}
   >
     ${note}
   </button>`;
@@ -111,9 +125,9 @@ export const isLinearizability = ({ formal }: { formal: string }): boolean =>
   formal === LINEARIZABILITY;
 
 /** Whether a check is about what clients saw, and that can be shown. */
-export function showsHistory(host: Host, check: { formal: string; state?: string }): boolean {
+export function showsHistory(deps: ChecksDeps, check: { formal: string; state?: string }): boolean {
   const judged = isLinearizability(check) && check.state !== "pending";
-  return judged && host.lab && !(host.session?.recorded ?? true);
+  return judged && deps.shell.lab && !(deps.run.session?.recorded ?? true);
 }
 
 function noteOf(check: CheckView): string {

@@ -7,11 +7,19 @@ import { html, nothing, svg } from "lit";
 import type { TemplateResult } from "lit";
 import { Engine, guarded } from "../../engine/engine.js";
 import { clockText, spanText } from "../../shared/format.js";
-import type { Host } from "../host.js";
 import { latestReadings, overallReadings, readingsTemplate } from "../load/measurements.js";
 import type { Counts } from "../../engine/interface.js";
 import { bytesText, countText, millisecondsText } from "../../shared/quantities.js";
 import { Samples } from "../../engine/samples.js";
+import type { Fork } from "../compare/fork.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Shell } from "../shell.js";
+
+export interface CountersDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly fork: Fork;
+}
 
 /** Work in one go, ms. */
 const SLICE_MS = 6;
@@ -42,7 +50,7 @@ interface Line {
 
 /** The charts of one player. */
 export class Counters {
-  readonly #host: Host;
+  readonly #deps: CountersDeps;
   #open = false;
   #lines: Line[] = [];
   #problem = "";
@@ -51,23 +59,22 @@ export class Counters {
   #nowUs = -1;
   #readMs = -READ_EVERY_MS;
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: CountersDeps) {
+    this.#deps = deps;
   }
 
   /** Unfolds the charts and gives them the focus. */
   show(): void {
-    this.#host.togglePanel(true);
-    const details = this.#host.root.querySelector<HTMLDetailsElement>(".counters");
+    const details = this.#deps.shell.root.querySelector<HTMLDetailsElement>(".counters");
     if (details === null) return;
     details.open = true;
     details.querySelector("summary")?.focus();
   }
 
   template(): TemplateResult | typeof nothing {
-    if (this.#host.session?.recorded) return nothing;
+    if (this.#deps.run.session?.recorded) return nothing;
     // Under load, clients are traffic generators whose requests are measured instead of counted.
-    const measured = this.#host.session?.read((engine) => engine.measurements(false));
+    const measured = this.#deps.run.session?.read((engine) => engine.measurements(false));
     const readings = (): TemplateResult =>
       html`${readingsTemplate(texts.inTheLastSecond, latestReadings(), measured)}
       ${readingsTemplate(texts.sinceTheStart, overallReadings(), measured)}`;
@@ -83,7 +90,7 @@ export class Counters {
     if (target !== currentTarget) return;
     this.#open = target instanceof HTMLDetailsElement && target.open;
     if (!this.#open) this.#close();
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   /** Nobody looks any more. */
@@ -99,7 +106,7 @@ export class Counters {
     const [own] = this.#lines;
     if (this.#problem !== "") return html`<p role="alert">${this.#problem}</p>`;
     if (own === undefined || this.#now === undefined) return html`<p>${texts.counting}</p>`;
-    const other = this.#host.fork.other;
+    const other = this.#deps.fork.other;
     return html`<p>
         ${texts.eachAndUpTo(spanText(own.samples.stepUs), clockText(this.#nowUs))}${other === undefined ? nothing : html` ${texts.dashedLine(other.title)}`}
       </p>
@@ -110,7 +117,8 @@ export class Counters {
 
   /** The runs on stage are those that are counted, as far as they are known. */
   #keepUp(): void {
-    const { session, fork } = this.#host;
+    const { session } = this.#deps.run;
+    const { fork } = this.#deps;
     if (session === undefined || session.stopped !== "") return;
     const runs = [session.text, ...(fork.other ? [fork.other.text] : [])];
     if (runs.join("\n") !== this.#lines.map(({ text }) => text).join("\n")) this.#count(runs);
@@ -133,7 +141,7 @@ export class Counters {
   }
 
   #readNow(): void {
-    const { session, clock } = this.#host;
+    const { session, clock } = this.#deps.run;
     const nowUs = Math.floor(clock?.now ?? 0);
     const early = performance.now() - this.#readMs < READ_EVERY_MS;
     if (nowUs === this.#nowUs || (early && clock?.playing)) return;
@@ -159,13 +167,13 @@ export class Counters {
       return;
     }
     if (more) this.#working = window.setTimeout(() => this.#work());
-    if (performance.now() > begun + 1 || more) this.#host.requestUpdate();
+    if (performance.now() > begun + 1 || more) this.#deps.shell.requestUpdate();
   }
 
   /** How far the run is known: beyond that nothing is told of it. */
   #knownUs(): number {
-    const head = this.#host.session?.read((engine) => engine.head()) ?? 0;
-    return Math.max(head, this.#host.clock?.now ?? 0);
+    const head = this.#deps.run.session?.read((engine) => engine.head()) ?? 0;
+    return Math.max(head, this.#deps.run.clock?.now ?? 0);
   }
 
   // ---- Drawing ------------------------------------------------------------------------------
@@ -209,7 +217,7 @@ export class Counters {
       >
         <path class="ground" d="M0 ${HEIGHT - 0.5}H${WIDTH}" />
         ${all.map((line, k) => svg`<path class=${k === 0 ? "own" : "other"} d=${steps(line)} />`)}
-        <path class="head" d="M${x(this.#host.clock?.now ?? 0).toFixed(1)} 0V${HEIGHT}" />
+        <path class="head" d="M${x(this.#deps.run.clock?.now ?? 0).toFixed(1)} 0V${HEIGHT}" />
       </svg>
       <div class="counter-most" aria-hidden="true">${counter.text(Math.round(most))}</div>
     </figure>`;

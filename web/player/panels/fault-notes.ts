@@ -2,7 +2,7 @@
 // two. The words come from the core; here they are only put together.
 
 import * as texts from "#texts";
-import type { Host } from "../host.js";
+import type { CurrentRun } from "../current-run.js";
 
 /** What is known of a fault. */
 export interface FaultNote {
@@ -13,38 +13,38 @@ export interface FaultNote {
 }
 
 /** What it models and whether the protocol tolerates it; empty for what is no fault. */
-export function aboutFault(host: Host, { models, beyond }: FaultNote): string {
+export function aboutFault(run: CurrentRun, { models, beyond }: FaultNote): string {
   if (models === "") return "";
   // Only a test can tell what the user's own program tolerates.
-  if (host.view?.description.protocol.name === "maelstrom") return models;
-  const verdict = beyond === "" ? texts.tolerates(protocolOf(host)) : warning(host, beyond);
+  if (run.view?.description.protocol.name === "maelstrom") return models;
+  const verdict = beyond === "" ? texts.tolerates(protocolOf(run)) : warning(run, beyond);
   return `${models} ${verdict}`;
 }
 
 /** What an action models that is written or drawn by chaos: "crash n3: Power is gone …". */
-export function aboutAction(host: Host, action: string): string {
-  const session = host.session;
+export function aboutAction(run: CurrentRun, action: string): string {
+  const session = run.session;
   const note = session?.read((engine) => engine.note(action));
-  return note ? `${action}: ${aboutFault(host, note)}` : "";
+  return note ? `${action}: ${aboutFault(run, note)}` : "";
 }
 
 /** What is wrong with a node and what that models; empty when nothing is. */
-export function aboutNode(host: Host, node: string): string {
-  const session = host.session;
+export function aboutNode(run: CurrentRun, node: string): string {
+  const session = run.session;
   const ails = session?.read((engine) => engine.ails(node));
-  return (ails ?? []).map((ail) => `${node}, ${ail.words}: ${aboutFault(host, ail)}`).join(" ");
+  return (ails ?? []).map((ail) => `${node}, ${ail.words}: ${aboutFault(run, ail)}`).join(" ");
 }
 
 /** The same in fewer words, where a badge says that it is not tolerated. */
-export function briefly(host: Host, { models, beyond }: FaultNote): string {
-  return beyond === "" ? models : `${models} ${warning(host, beyond)}`;
+export function briefly(run: CurrentRun, { models, beyond }: FaultNote): string {
+  return beyond === "" ? models : `${models} ${warning(run, beyond)}`;
 }
 
 /** Said when a fault leaves what the protocol promises. */
-export function warning(host: Host, beyond: string): string {
-  return texts.doesNotTolerate(protocolOf(host), beyond);
+export function warning(run: CurrentRun, beyond: string): string {
+  return texts.doesNotTolerate(protocolOf(run), beyond);
 }
 
-function protocolOf(host: Host): string {
-  return host.view?.description.protocol.title ?? texts.theProtocol;
+function protocolOf(run: CurrentRun): string {
+  return run.view?.description.protocol.title ?? texts.theProtocol;
 }

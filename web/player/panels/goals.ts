@@ -13,9 +13,25 @@ import * as icons from "../../shared/icons.js";
 import { recall, remember } from "../../shared/theme-choice.js";
 import { runToVerdict } from "../code/judging.js";
 import type { Exercise, GoalTemplates } from "../guide.js";
-import type { Host } from "../host.js";
 import { asksForViolation, solutionLines, tasksIn, WATCH, withSolution } from "./tasks.js";
 import type { Task } from "./tasks.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Actions } from "../input/actions.js";
+import type { Edits } from "../input/edits.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
+import type { SidePanel } from "./side-panel.js";
+
+export interface GoalsDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly panel: SidePanel;
+  readonly playback: Playback;
+  readonly edits: Edits;
+  readonly actions: Actions;
+}
 
 const STORAGE_KEY = "goals";
 /** The browser remembers this many reached goals, the latest. */
@@ -50,7 +66,7 @@ export class Goals implements GoalTemplates {
   /** Whether the run has violated a check that a goal asked it to violate. */
   isViolationWanted = false;
 
-  readonly #host: Host;
+  readonly #deps: GoalsDeps;
   /** The scenario as it was opened. */
   #original = "";
   #own: { readonly text: string; readonly exercise: Exercise } | undefined;
@@ -59,8 +75,8 @@ export class Goals implements GoalTemplates {
   /** For each goal, how many hints are shown. The solution counts as the last. */
   readonly #revealed = new Map<string, number>();
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: GoalsDeps) {
+    this.#deps = deps;
   }
 
   /** Another scenario has been opened. */
@@ -82,16 +98,19 @@ export class Goals implements GoalTemplates {
     this.isViolationWanted = reached.some(({ line }) =>
       asksForViolation(view.text.split("\n")[line - 1] ?? ""),
     );
-    for (const goal of fresh) this.#exercise?.markDone(goal);
+    for (const goal of fresh) {
+      this.#exercise?.markDone(goal);
+      this.#deps.toast.show(texts.goalReached(goal));
+    }
     return fresh;
   }
 
   get #exercise(): Exercise | undefined {
-    return this.#host.guide?.exercise ?? this.#own?.exercise;
+    return this.#deps.panel.guide?.exercise ?? this.#own?.exercise;
   }
 
   get #goals(): readonly GoalView[] {
-    return this.#host.view?.goals ?? [];
+    return this.#deps.run.view?.goals ?? [];
   }
 
   /** The first goal that has never been reached. */
@@ -106,7 +125,9 @@ export class Goals implements GoalTemplates {
 
   /** Whether the run is to look like a success. */
   get isWon(): boolean {
-    return this.isViolationWanted || (this.isComplete && this.#host.view?.violation === undefined);
+    return (
+      this.isViolationWanted || (this.isComplete && this.#deps.run.view?.violation === undefined)
+    );
   }
 
   /** The last goal that a won run has reached; empty if the run is not won. */
@@ -145,7 +166,7 @@ export class Goals implements GoalTemplates {
         reached === undefined
           ? html`${isDone ? html`<p class="task-note">${texts.reachedBefore}</p>` : nothing}
             ${task ? this.#helpTemplate(task) : nothing}`
-          : html`<button class="task-note link" @click=${() => this.#host.seek(reached)}>
+          : html`<button class="task-note link" @click=${() => this.#deps.playback.seek(reached)}>
               ${texts.reachedAt(clockText(reached))}
             </button>`
       }
@@ -162,7 +183,7 @@ export class Goals implements GoalTemplates {
     const press = (): void => {
       if (isSolutionShown) this.#run(task);
       else this.#revealed.set(goal, shown + 1);
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     };
     return html`<div class="hints" aria-live="polite">
         ${hints.slice(0, shown).map((hint, k) => html`<p><b>${texts.hintNumber(k + 1)}</b> ${hint}</p>`)}
@@ -178,25 +199,27 @@ export class Goals implements GoalTemplates {
   }
 
   #run({ solution, program }: Task): void {
-    const host = this.#host;
-    if (host.session?.recorded) {
-      host.say(texts.recordedRunWatched);
+    const deps = this.#deps;
+    if (deps.run.session?.recorded) {
+      deps.toast.show(texts.recordedRunWatched);
       return;
     }
     try {
       // An edit replays the run up to the cursor, which a new program would do in vain.
-      if (program) host.session?.seek(0);
+      if (program) deps.run.session?.seek(0);
       const text = this.#exercise?.text ?? "";
-      host.editText(program ? Engine.with_program(text, program) : withSolution(text, solution));
+      deps.edits.replace(
+        program ? Engine.with_program(text, program) : withSolution(text, solution),
+      );
     } catch (error: unknown) {
       if (!(error instanceof Refused)) throw error;
-      host.say(texts.solutionFails(error.diagnostics[0]?.message ?? error.message));
+      deps.toast.show(texts.solutionFails(error.diagnostics[0]?.message ?? error.message));
       return;
     }
-    host.togglePanel(false);
-    if (program && host.session) runToVerdict(host.session);
-    else host.perform("!from-start");
-    host.say(program ? texts.solutionIsInCodeTab : texts.solutionRuns, solution !== WATCH);
+    deps.panel.toggle(false);
+    if (program && deps.run.session) runToVerdict(deps.run.session);
+    else deps.actions.perform("!from-start");
+    deps.toast.show(program ? texts.solutionIsInCodeTab : texts.solutionRuns, solution !== WATCH);
   }
 }
 

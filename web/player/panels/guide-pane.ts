@@ -6,10 +6,18 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import * as icons from "../../shared/icons.js";
 import type { Link } from "../guide.js";
-import type { Host } from "../host.js";
 import type { Goals } from "./goals.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Shell } from "../shell.js";
+import type { SidePanel } from "./side-panel.js";
 
-export function guidePaneTemplate({ guide }: Host, goals: Goals): TemplateResult {
+export interface GuidePaneDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly panel: SidePanel;
+}
+
+export function guidePaneTemplate({ guide }: SidePanel, goals: Goals): TemplateResult {
   const { previous, next } = guide?.hasOwnNext ? {} : (guide ?? {});
   return html`<div class="guide">${guide ? guide.content(goals) : goals.section()}</div>
     ${
@@ -36,7 +44,9 @@ function nextTemplate(next: Link, isShort = false): TemplateResult {
 }
 
 /** What comes next, once the reader has finished with this scenario. */
-function offerOf({ view, clock, guide }: Host, goals: Goals): Link | undefined {
+function offerOf(deps: GuidePaneDeps, goals: Goals): Link | undefined {
+  const { view, clock } = deps.run;
+  const { guide } = deps.panel;
   if (view === undefined) return undefined;
   const isStopped = !clock?.playing;
   const { position, total } = view.beats;
@@ -47,12 +57,12 @@ function offerOf({ view, clock, guide }: Host, goals: Goals): Link | undefined {
 }
 
 /** Above the actions on the stage: the win, and the way on. */
-export function finishTemplate(host: Host, goals: Goals): TemplateResult | typeof nothing {
-  const next = offerOf(host, goals);
+export function finishTemplate(deps: GuidePaneDeps, goals: Goals): TemplateResult | typeof nothing {
+  const next = offerOf(deps, goals);
   if (!goals.isWon && next === undefined) return nothing;
   return html`<div class="finish">
     ${goals.isWon ? html`<span class="won-badge">${icons.tick}${wonText(goals)}</span>` : nothing}
-    ${next ? nextTemplate(next, host.phone) : nothing}
+    ${next ? nextTemplate(next, deps.shell.phone) : nothing}
   </div>`;
 }
 
@@ -61,12 +71,16 @@ function wonText(goals: Goals): string {
 }
 
 /** Stands in for the guide's pane where the panel is a drawer. */
-export function guidePeekTemplate(host: Host, goals: Goals, label: string): TemplateResult {
-  const line = goals.isWon ? wonText(goals) : (goals.firstOpen ?? host.guide?.summary ?? "");
+export function guidePeekTemplate(
+  deps: GuidePaneDeps,
+  goals: Goals,
+  label: string,
+): TemplateResult {
+  const line = goals.isWon ? wonText(goals) : (goals.firstOpen ?? deps.panel.guide?.summary ?? "");
   return html`<button
     class="peek guide-peek ${goals.isWon ? "won" : ""}"
-    aria-expanded=${host.panelOpen}
-    @click=${() => host.togglePanel()}
+    aria-expanded=${deps.panel.isOpen}
+    @click=${() => deps.panel.toggle()}
   >
     ${goals.isWon ? icons.tick : nothing}<span class="peek-summary">${line}</span>
     <span class="peek-text">${label} ${icons.chevronUp}</span>

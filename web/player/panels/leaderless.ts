@@ -4,10 +4,18 @@
 import * as texts from "#texts";
 import { html } from "lit";
 import type { TemplateResult } from "lit";
-import type { FlagHost } from "../timeline/flags.js";
 import { spanText } from "../../shared/format.js";
 import { isLeading } from "../timeline/lanes.js";
 import type { LaneSpan } from "../timeline/lanes.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Drawings } from "../stage/drawings.js";
+
+export interface LeaderlessDeps {
+  readonly run: CurrentRun;
+  readonly drawings: Drawings;
+  readonly dialogs: Dialogs;
+}
 
 /** So many flights of a message are long: an election takes half of them. */
 const LONG_FLIGHTS = 20;
@@ -29,8 +37,9 @@ export function leaderlessSince(
 }
 
 /** What is to be said, with the way to why it is so; nothing while all is well. */
-export function leaderlessTemplate(host: FlagHost): TemplateResult | undefined {
-  const { clock, session, timeline, view } = host;
+export function leaderlessTemplate(deps: LeaderlessDeps): TemplateResult | undefined {
+  const { clock, session, view } = deps.run;
+  const { timeline } = deps.drawings;
   if (clock === undefined || timeline === undefined || view === undefined) return undefined;
   if (session === undefined || session.recorded) return undefined;
   const since = leaderlessSince(timeline.lanes.slice(0, view.description.servers), clock.now);
@@ -43,7 +52,7 @@ export function leaderlessTemplate(host: FlagHost): TemplateResult | undefined {
   // Where nobody is missed while none leads, nothing is asked.
   const asked = session.read((engine) => engine.why_not()) ?? [];
   if (!asked.some(({ question }) => question.endsWith(` ${leader}?`))) return undefined;
-  return html`<button class="link" @click=${() => host.overlays.openDialog("why-not")}>
+  return html`<button class="link" @click=${() => deps.dialogs.open("why-not")}>
     ${texts.noLeaderFor(leader, spanText(rounded(spanUs)))}
   </button>`;
 }

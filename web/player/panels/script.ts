@@ -5,15 +5,38 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { Diagnostic, Edit, LineView } from "../../engine/interface.js";
+import type { Diagnostic, LineView } from "../../engine/interface.js";
 import { isProgramLine } from "../code/program.js";
 import type { Draft } from "../editor/draft.js";
-import type { Host } from "../host.js";
+import type { PreviewedLine } from "../input/preview.js";
 import { editingHint } from "../playground/buttons.js";
 import { aboutFault } from "./fault-notes.js";
 import { countdownText } from "../../shared/quantities.js";
 import { keywordOf, playheadLine, withoutSpoilers } from "./script-lines.js";
 import { isTaskNote } from "./tasks.js";
+import type { Fork } from "../compare/fork.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Actions } from "../input/actions.js";
+import type { Edits } from "../input/edits.js";
+import type { Preview } from "../input/preview.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
+import type { SidePanel } from "./side-panel.js";
+
+export interface ScriptDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly panel: SidePanel;
+  readonly preview: Preview;
+  readonly dialogs: Dialogs;
+  readonly playback: Playback;
+  readonly edits: Edits;
+  readonly fork: Fork;
+  readonly actions: Actions;
+}
 
 const MARGIN_PX = 40;
 /** Its clock is painted with the dock's, in every frame. */
@@ -23,10 +46,7 @@ const PLAYHEAD = html`<div class="playhead" aria-hidden="true">
 
 /** State of the text pane. */
 export class ScriptPane {
-  readonly #host: Host;
-  readonly #reveal: (tab?: "code") => void;
-  /** The line that a button would write, while it is pointed at. */
-  ghost: { edit: Edit; how: string } | undefined;
+  readonly #deps: ScriptDeps;
   /** What is being typed; its code is fetched when the text is first edited. */
   #draft: Draft | undefined;
   /** How often the text was replaced. */
@@ -34,17 +54,15 @@ export class ScriptPane {
   /** Where the playhead was when it was last brought into sight. */
   #followed = "";
 
-  /** `reveal` brings the pane into view when the editor opens, or else the Code tab. */
-  constructor(host: Host, reveal: (tab?: "code") => void) {
-    this.#host = host;
-    this.#reveal = reveal;
+  constructor(deps: ScriptDeps) {
+    this.#deps = deps;
   }
 
   /** Opens the editor with the cursor at the end of a line (0-based), or at the end. */
   open(line: number): void {
-    const { session, view } = this.#host;
+    const { session, view } = this.#deps.run;
     if (session?.recorded) {
-      this.#host.say(texts.recordedRunWatched);
+      this.#deps.toast.show(texts.recordedRunWatched);
       return;
     }
     void this.#edit((draft) => draft.begin(view?.text ?? "", line));
@@ -61,24 +79,18 @@ export class ScriptPane {
       const { Draft } = await import("../editor/draft.js");
       // Another text may have come meanwhile.
       if (dropped !== this.#dropped) return;
-      this.#reveal();
-      this.#draft ??= new Draft(this.#host);
+      this.#deps.panel.selectTab("scenario");
+      this.#draft ??= new Draft(this.#deps);
       then(this.#draft);
     } catch (error: unknown) {
       console.error("happens-before: could not load the editor", error);
-      this.#host.say(texts.editorNotFetched);
-    }
-  }
-
-  /** Marks a node's name wherever it stands in the text. */
-  highlight(root: ShadowRoot, node: string): void {
-    for (const word of root.querySelectorAll<HTMLElement>(".code [data-name]")) {
-      word.classList.toggle("pointed", word.dataset["name"] === node);
+      this.#deps.toast.show(texts.editorNotFetched);
     }
   }
 
   /** Keeps the playhead in sight, unless a hand is on the text. */
-  follow(root: ShadowRoot): void {
+  rendered(): void {
+    const { root } = this.#deps.shell;
     this.#draft?.rendered(root);
     if (this.#draft?.text !== undefined) return;
     const pane = root.querySelector<HTMLElement>(".text-scroll");
@@ -95,7 +107,8 @@ export class ScriptPane {
   }
 
   /** Brings a line into sight once it is shown. */
-  scrollTo(root: ShadowRoot, line: number): void {
+  scrollTo(line: number): void {
+    const { root } = this.#deps.shell;
     requestAnimationFrame(() => {
       const row = root.querySelector<HTMLElement>(`.row[data-line="${line}"]`);
       const pane = root.querySelector<HTMLElement>(".text-scroll");
@@ -113,27 +126,31 @@ export class ScriptPane {
   }
 
   template(): TemplateResult {
-    const { view, session } = this.#host;
+    const { view, session } = this.#deps.run;
     return html`<section class="script" aria-label=${texts.textOfThisRun}>
       <div class="panel-head">
         <h2>${session?.recorded ? texts.recordedFromThisText : texts.thisRunIsThisText}</h2>
         <span class="panel-tools">
-          <button class="plain" ?disabled=${!session?.canUndo} @click=${() => this.#host.undo()}>
+          <button
+            class="plain"
+            ?disabled=${!session?.canUndo}
+            @click=${() => this.#deps.edits.undo()}
+          >
             ${texts.undo}
           </button>
           <button
             class="plain"
             ?disabled=${!session?.canRedo}
             ?hidden=${!session?.canRedo}
-            @click=${() => this.#host.redo()}
+            @click=${() => this.#deps.edits.redo()}
           >
             ${texts.redo}
           </button>
           <button
             class="plain"
             title=${texts.forkHelp}
-            ?hidden=${this.#host.fork.other !== undefined}
-            @click=${() => this.#host.perform("!fork")}
+            ?hidden=${this.#deps.fork.other !== undefined}
+            @click=${() => this.#deps.actions.perform("!fork")}
           >
             ${texts.fork}
           </button>
@@ -147,27 +164,27 @@ export class ScriptPane {
             : this.#draft.template()
         }
       </div>
-      ${this.#host.told === "" ? nothing : html`<p class="told">${this.#host.told}</p>`}
+      ${this.#deps.preview.note === "" ? nothing : html`<p class="told">${this.#deps.preview.note}</p>`}
       ${this.#draft?.errors() ?? nothing}
-      ${editingHint(this.#host, this.#draft?.text !== undefined)}
+      ${editingHint(this.#deps, this.#draft?.text !== undefined)}
     </section>`;
   }
 
   async #copy(): Promise<void> {
     try {
-      await navigator.clipboard.writeText(this.#draft?.text ?? this.#host.view?.text ?? "");
-      this.#host.say(texts.textCopied);
+      await navigator.clipboard.writeText(this.#draft?.text ?? this.#deps.run.view?.text ?? "");
+      this.#deps.toast.show(texts.textCopied);
     } catch {
-      this.#host.say(texts.notCopiedSelectText);
+      this.#deps.toast.show(texts.notCopiedSelectText);
     }
   }
 
   #rows(text: string, views: readonly LineView[]): TemplateResult {
-    const now = this.#host.clock?.now ?? 0;
+    const now = this.#deps.run.clock?.now ?? 0;
     const lines = text.replace(/\n$/, "").split("\n");
     const head = playheadLine(views, now);
     const next = views.findIndex((line) => line.at !== undefined && line.at > now);
-    const foldsProgram = this.#host.lab && this.#host.session?.runsProgram;
+    const foldsProgram = this.#deps.shell.lab && this.#deps.run.session?.runsProgram;
     const firstOfProgram = lines.findIndex(isProgramLine);
     const rows = lines.map((line, k) => {
       if (isTaskNote(line)) return nothing;
@@ -177,9 +194,10 @@ export class ScriptPane {
       return this.#row(line, k, views[k], { after, next: k === next });
     });
     rows.splice(Math.min(head, rows.length), 0, PLAYHEAD);
-    if (this.ghost) {
-      const at = this.ghost.edit.line - 1;
-      rows.splice(at >= head ? at + 1 : at, 0, this.#ghostRow(this.ghost));
+    const ghost = this.#deps.preview.line;
+    if (ghost) {
+      const at = ghost.edit.line - 1;
+      rows.splice(at >= head ? at + 1 : at, 0, this.#ghostRow(ghost));
     }
     return html`<div class="rows">${rows}</div>`;
   }
@@ -188,13 +206,13 @@ export class ScriptPane {
   #programRow(k: number, lines: readonly string[]): TemplateResult {
     return html`<div class="row">
       <span class="number">${k + 1}</span>
-      <button class="plain link" @click=${() => this.#reveal("code")}>
+      <button class="plain link" @click=${() => this.#deps.panel.selectTab("code")}>
         ${texts.programLines(lines.filter(isProgramLine).length)}
       </button>
     </div>`;
   }
 
-  #ghostRow({ edit, how }: { edit: Edit; how: string }): TemplateResult {
+  #ghostRow({ edit, how }: PreviewedLine): TemplateResult {
     return html`<div class="row ghost">
       <span class="number">+</span><span class="code">${code(edit.text)}</span>
       <span class="note">${how}</span>
@@ -207,7 +225,7 @@ export class ScriptPane {
     view: LineView | undefined,
     { after, next }: { after: boolean; next: boolean },
   ): TemplateResult {
-    const { session } = this.#host;
+    const { session } = this.#deps.run;
     const you = session?.isWritten(line) ?? false;
     const state = [
       "row",
@@ -217,18 +235,18 @@ export class ScriptPane {
       view?.violated ? "violated" : "",
       session?.lastWritten === k + 1 ? "fresh" : "",
     ].join(" ");
-    const about = view ? aboutFault(this.#host, view) : "";
+    const about = view ? aboutFault(this.#deps.run, view) : "";
     return html`<div
       class=${state}
       data-line=${k + 1}
-      @pointerenter=${() => this.#host.tell(about)}
-      @pointerleave=${() => this.#host.tell("")}
+      @pointerenter=${() => this.#deps.preview.setNote(about)}
+      @pointerleave=${() => this.#deps.preview.setNote("")}
     >
       ${this.#number(k, view, about)}<span
         class="code"
         @click=${() => this.open(k)}
         @pointerover=${(event: Event) => this.#pointAt(event)}
-        @pointerleave=${() => this.#host.pointAt("")}
+        @pointerleave=${() => this.#deps.preview.highlightNode("")}
         >${code(withoutSpoilers(line))}</span
       >${this.#note(line, k, view, you, next)}
     </div>`;
@@ -243,9 +261,9 @@ export class ScriptPane {
       title=${at === undefined ? nothing : texts.goToThisMoment}
       aria-label=${at === undefined ? texts.whatLineModels(k + 1) : texts.goToLine(k + 1)}
       aria-description=${about === "" ? nothing : about}
-      @focus=${() => this.#host.tell(about)}
-      @blur=${() => this.#host.tell("")}
-      @click=${() => (at === undefined ? this.#host.tell(about) : this.#host.seek(at))}
+      @focus=${() => this.#deps.preview.setNote(about)}
+      @blur=${() => this.#deps.preview.setNote("")}
+      @click=${() => (at === undefined ? this.#deps.preview.setNote(about) : this.#deps.playback.seek(at))}
     >
       ${k + 1}
     </button>`;
@@ -258,7 +276,7 @@ export class ScriptPane {
     you: boolean,
     next: boolean,
   ): TemplateResult | typeof nothing {
-    const clock = this.#host.clock;
+    const clock = this.#deps.run.clock;
     let text = "";
     if (view?.violated) text = "×";
     else if (view?.state === "skipped") text = view.reason;
@@ -273,14 +291,16 @@ export class ScriptPane {
 
   /** Whom a caption that has been spoken was about. */
   #spokenOf(line: string, k: number): string {
-    const beat = this.#host.view?.beats.spoken.findLast((spoken) => spoken.line === k + 1);
+    const beat = this.#deps.run.view?.beats.spoken.findLast((spoken) => spoken.line === k + 1);
     const node = beat === undefined ? undefined : valueOf("node", line, beat.text);
     return node === undefined ? "" : `→ ${node}`;
   }
 
   #pointAt(event: Event): void {
     const target = event.target;
-    this.#host.pointAt(target instanceof HTMLElement ? (target.dataset["name"] ?? "") : "");
+    this.#deps.preview.highlightNode(
+      target instanceof HTMLElement ? (target.dataset["name"] ?? "") : "",
+    );
   }
 }
 

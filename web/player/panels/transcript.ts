@@ -6,10 +6,18 @@ import * as texts from "#texts";
 import { html } from "lit";
 import type { TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import type { Host } from "../host.js";
 import { countText } from "../../shared/quantities.js";
 import type { Session } from "../../engine/session.js";
 import { Shape } from "../spacetime/columns.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
+
+export interface TranscriptDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly playback: Playback;
+}
 
 /** So many events are listed. */
 const LISTED = 100;
@@ -37,21 +45,20 @@ interface Told {
 
 /** The list of one player. */
 export class Transcript {
-  readonly #host: Host;
+  readonly #deps: TranscriptDeps;
   #open = false;
   #traffic = false;
   #told: readonly Told[] = [];
   #readAt = "";
   #readMs = 0;
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: TranscriptDeps) {
+    this.#deps = deps;
   }
 
   /** Unfolds the list, scrolls to it and gives it the focus. */
   show(): void {
-    this.#host.togglePanel(true);
-    const details = this.#host.root.querySelector<HTMLDetailsElement>(".transcript");
+    const details = this.#deps.shell.root.querySelector<HTMLDetailsElement>(".transcript");
     if (details === null) return;
     details.open = true;
     this.#open = true;
@@ -69,7 +76,7 @@ export class Transcript {
       class="transcript"
       @toggle=${({ currentTarget }: Event) => {
         this.#open = currentTarget instanceof HTMLDetailsElement && currentTarget.open;
-        this.#host.requestUpdate();
+        this.#deps.shell.requestUpdate();
       }}
     >
       <summary>${texts.whatHappenedAsAList}</summary>
@@ -79,7 +86,7 @@ export class Transcript {
 
   #list(): TemplateResult {
     this.#follow();
-    const events = this.#host.view?.events ?? 0;
+    const events = this.#deps.run.view?.events ?? 0;
     return html`<p class="dim">${texts.eventsSoFar(countText(events), this.#told.length)}</p>
       <label class="switch">
         <input
@@ -88,18 +95,18 @@ export class Transcript {
           @change=${(event: Event) => {
             if (event.target instanceof HTMLInputElement) this.#traffic = event.target.checked;
             this.#readAt = "";
-            this.#host.requestUpdate();
+            this.#deps.shell.requestUpdate();
           }}
         />
         ${texts.everyMessageAndTimer}
       </label>
-      <ol aria-label=${texts.events} @focusout=${() => this.#host.requestUpdate()}>
+      <ol aria-label=${texts.events} @focusout=${() => this.#deps.shell.requestUpdate()}>
         ${repeat(
           this.#told,
           ({ key }) => key,
           ({ time, words, kind }) =>
             html`<li class=${kind}>
-              <button class="link mono" @click=${() => this.#host.seek(time)}>
+              <button class="link mono" @click=${() => this.#deps.playback.seek(time)}>
                 ${(time / 1_000_000).toFixed(3)} s
               </button>
               <span>${words}</span>
@@ -110,7 +117,8 @@ export class Transcript {
 
   /** Reads the run again, if it has moved and nobody is in the middle of the list. */
   #follow(): void {
-    const { session, clock, root } = this.#host;
+    const { session, clock } = this.#deps.run;
+    const { root } = this.#deps.shell;
     if (session === undefined) return;
     const playing = clock?.playing ?? false;
     const at = `${session.revision} ${session.time}`;
@@ -126,7 +134,7 @@ export class Transcript {
   }
 
   #captions(): Told[] {
-    const spoken = this.#host.view?.beats.spoken ?? [];
+    const spoken = this.#deps.run.view?.beats.spoken ?? [];
     return spoken.toReversed().map(({ time, line, text }) => ({
       key: texts.captionSaid(line, time),
       time,

@@ -6,16 +6,25 @@ import type { TemplateResult } from "lit";
 import PROTOCOLS from "../../generated/protocols.json";
 import { FIRST_STARTER } from "../code/starters.js";
 import { filterEntries } from "../dialogs/commands.js";
-import type { Entry, Host } from "../host.js";
 import { searchField } from "./search-field.js";
+import type { Entry } from "../dialogs/menus.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Opener } from "../opener.js";
+import type { Shell } from "../shell.js";
+
+export interface NewScenarioDeps {
+  readonly shell: Shell;
+  readonly dialogs: Dialogs;
+  readonly opener: Opener;
+}
 
 export class NewScenario {
-  readonly #host: Host;
+  readonly #deps: NewScenarioDeps;
   readonly #entries: readonly Entry[];
   #query = "";
 
-  constructor(host: Host) {
-    this.#host = host;
+  constructor(deps: NewScenarioDeps) {
+    this.#deps = deps;
     const ownNode = {
       name: "",
       title: texts.writeYourOwnNode,
@@ -30,8 +39,8 @@ export class NewScenario {
       also: `${name} ${keywords}`,
       ghost: "",
       run: () => {
-        host.overlays.closeDialog();
-        host.loadText(starter);
+        deps.dialogs.close();
+        deps.opener.choose(starter);
       },
     }));
   }
@@ -43,7 +52,7 @@ export class NewScenario {
     const found = filterEntries(isSearch ? [...protocols, ownNode] : this.#entries, this.#query);
     const search = (query: string): void => {
       this.#query = query;
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     };
     const chooseFirst = (event: Event): void => {
       event.preventDefault();

@@ -2,7 +2,14 @@
 
 import * as texts from "#texts";
 import type { Declaration } from "../../engine/interface.js";
-import type { Entry, Host } from "../host.js";
+import type { Entry } from "../dialogs/menus.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+
+export interface RequestDeps {
+  readonly run: CurrentRun;
+  readonly dialogs: Dialogs;
+}
 
 /** A command with this prefix turns a node into a traitor, and has an action of its own. */
 const TRAITOR = "traitor-";
@@ -26,7 +33,7 @@ const NONE: Requests = { operations: [], orders: [] };
 const known = new Map<string, Requests>();
 
 /** What the current protocol declares; nothing for a recording, which cannot be changed. */
-function declared({ session, view }: Host): Requests {
+function declared({ session, view }: CurrentRun): Requests {
   if (session === undefined || session.recorded || view === undefined) return NONE;
   const { name } = view.description.protocol;
   const requests = known.get(name) ?? session.read((engine) => engine.declaration());
@@ -36,7 +43,7 @@ function declared({ session, view }: Host): Requests {
 
 /** Opens the form. Its subject is the kind of request, its name and the node to preselect. */
 function formEntry(
-  host: Host,
+  deps: RequestDeps,
   kind: "operation" | "command",
   { name, about, arguments: kinds }: Declaration["orders" | "operations"][number],
   node: string,
@@ -46,7 +53,7 @@ function formEntry(
     note: kinds.join(" ").toLowerCase(),
     about,
     ghost: "",
-    run: () => host.overlays.openDialog("clients", `${kind} ${name} ${node}`),
+    run: () => deps.dialogs.open("clients", `${kind} ${name} ${node}`),
   };
 }
 
@@ -55,32 +62,32 @@ function withHeading(heading: string, entries: readonly Entry[]): Entry[] {
 }
 
 /** Every operation and command, for the action bar and the palette. */
-export function requestEntries(host: Host): Entry[] {
-  const { operations, orders } = declared(host);
+export function requestEntries(deps: RequestDeps): Entry[] {
+  const { operations, orders } = declared(deps.run);
   return [
     ...withHeading(
       texts.clientOperations,
-      operations.map((operation) => formEntry(host, "operation", operation, "")),
+      operations.map((operation) => formEntry(deps, "operation", operation, "")),
     ),
     ...withHeading(
       texts.nodeCommands,
-      orders.map((order) => formEntry(host, "command", order, "")),
+      orders.map((order) => formEntry(deps, "command", order, "")),
     ),
   ];
 }
 
 /** A client's operations, or the commands that need more input than the node's own menu can take. */
-export function requestEntriesOf(host: Host, node: string): Entry[] {
-  const { operations, orders } = declared(host);
-  if (isClient(node)) return operations.map((it) => formEntry(host, "operation", it, node));
+export function requestEntriesOf(deps: RequestDeps, node: string): Entry[] {
+  const { operations, orders } = declared(deps.run);
+  if (isClient(node)) return operations.map((it) => formEntry(deps, "operation", it, node));
   return orders
     .filter((order) => !["", "Node"].includes(order.arguments.join()))
-    .map((order) => formEntry(host, "command", order, node));
+    .map((order) => formEntry(deps, "command", order, node));
 }
 
 /** The name of the action bar's menu; empty if the protocol takes no requests. */
-export function requestsLabel(host: Host): string {
-  const { operations, orders } = declared(host);
+export function requestsLabel(run: CurrentRun): string {
+  const { operations, orders } = declared(run);
   if (operations.length > 0) return texts.operations;
   return orders.length > 0 ? texts.commands : "";
 }

@@ -5,10 +5,16 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Declaration } from "../../engine/interface.js";
 import LANGUAGE from "../../generated/language.json";
-import type { Host } from "../host.js";
 import { commandAction } from "./operations.js";
 import { searchField } from "./search-field.js";
 import { formatParameter } from "./setting-lines.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Shell } from "../shell.js";
+
+export interface ReferenceDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+}
 
 interface Row {
   readonly examples: readonly string[];
@@ -17,15 +23,15 @@ interface Row {
 }
 
 export class Reference {
-  readonly #host: Host;
+  readonly #deps: ReferenceDeps;
   readonly #sections: readonly (readonly [title: string, rows: readonly Row[]])[];
   readonly #help: string;
   #words: readonly string[] = [];
 
   /** With the subject "library" it shows only what a node's program can call. */
-  constructor(host: Host, subject: string) {
-    this.#host = host;
-    const declaration = host.session?.read((engine) => engine.declaration());
+  constructor(deps: ReferenceDeps, subject: string) {
+    this.#deps = deps;
+    const declaration = deps.run.session?.read((engine) => engine.declaration());
     this.#help = subject === "library" ? texts.libraryHelp : texts.referenceHelp;
     const library = [texts.referenceLibrary, LANGUAGE.library] as const;
     this.#sections =
@@ -47,7 +53,7 @@ export class Reference {
   template(): TemplateResult {
     const search = (query: string): void => {
       this.#words = query.toLowerCase().split(/\s+/);
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     };
     const matches = ({ examples, meaning }: Row): boolean => {
       const text = `${examples.join(" ")} ${meaning}`.toLowerCase();

@@ -8,9 +8,21 @@ import { keyed } from "lit/directives/keyed.js";
 import { Refused } from "../../engine/engine.js";
 import type { Declaration } from "../../engine/interface.js";
 import { historyTemplate } from "../dialogs/clients.js";
-import type { Host } from "../host.js";
 import { commandAction, isClient } from "./operations.js";
 import { addLine } from "./setting-lines.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Actions } from "../input/actions.js";
+import type { Edits } from "../input/edits.js";
+import type { Shell } from "../shell.js";
+
+export interface RequestFormDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly dialogs: Dialogs;
+  readonly edits: Edits;
+  readonly actions: Actions;
+}
 
 type Request = Declaration["operations" | "orders"][number] & { readonly kind: string };
 
@@ -18,7 +30,7 @@ const KEYS = ["x", "y", "z"];
 const VALUE_STEP = 100;
 
 export class RequestForm {
-  readonly #host: Host;
+  readonly #deps: RequestFormDeps;
   readonly #requests: readonly Request[];
   #request: Request | undefined;
   /** The client that sends the operation, or the node that gets the command. */
@@ -27,9 +39,9 @@ export class RequestForm {
   #problem = "";
 
   /** `subject` is "operation NAME NODE" or "command NAME NODE"; any part may be missing. */
-  constructor(host: Host, subject: string) {
-    this.#host = host;
-    const { operations = [], orders = [] } = host.session?.read((it) => it.declaration()) ?? {};
+  constructor(deps: RequestFormDeps, subject: string) {
+    this.#deps = deps;
+    const { operations = [], orders = [] } = deps.run.session?.read((it) => it.declaration()) ?? {};
     this.#requests = [
       ...operations.map((operation) => ({ ...operation, kind: "operation" })),
       ...orders.map((order) => ({ ...order, kind: "command" })),
@@ -45,12 +57,12 @@ export class RequestForm {
   }
 
   get #senders(): string[] {
-    const nodes = this.#host.view?.description.nodes ?? [];
+    const nodes = this.#deps.run.view?.description.nodes ?? [];
     return nodes.filter((name) => isClient(name) === this.#isOperation);
   }
 
   get #servers(): string[] {
-    const { nodes = [], servers = 0 } = this.#host.view?.description ?? {};
+    const { nodes = [], servers = 0 } = this.#deps.run.view?.description ?? {};
     return nodes.slice(0, servers);
   }
 
@@ -64,7 +76,7 @@ export class RequestForm {
   #choose(request: Request | undefined): void {
     this.#request = request;
     const senders = this.#senders;
-    const leader = this.#host.view?.actions.find(({ action }) => action.endsWith(" leader"));
+    const leader = this.#deps.run.view?.actions.find(({ action }) => action.endsWith(" leader"));
     const wanted = [this.#node, leader?.resolved ?? "", ...senders];
     this.#node = wanted.find((name) => senders.includes(name)) ?? "";
     this.#words = request?.arguments.map((kind, place) => this.#suggest(kind, place)) ?? [];
@@ -73,7 +85,7 @@ export class RequestForm {
 
   /** A first value for an argument: the scenario's own keys, and a value that is easy to spot. */
   #suggest(kind: string, place: number): string {
-    const text = this.#host.view?.text ?? "";
+    const text = this.#deps.run.view?.text ?? "";
     if (kind === "Node") return this.#servers.find((name) => name !== this.#node) ?? this.#node;
     if (kind === "Nodes") return this.#servers.join(" ");
     if (kind === "Number") return "1";
@@ -93,8 +105,8 @@ export class RequestForm {
   template(): TemplateResult {
     const request = this.#request;
     if (request === undefined) return html`<p>${texts.takesNoRequests}</p>`;
-    const history = this.#isOperation ? historyTemplate(this.#host) : nothing;
-    if (this.#host.session?.recorded) return html`${history}`;
+    const history = this.#isOperation ? historyTemplate(this.#deps.run) : nothing;
+    if (this.#deps.run.session?.recorded) return html`${history}`;
     const canSend = this.#node !== "";
     return html`<form class="request" @submit=${(event: Event) => this.#send(event)}>
         <div class="request-fields">
@@ -128,7 +140,7 @@ export class RequestForm {
     };
     const change = ({ target }: Event): void => {
       if (target instanceof HTMLSelectElement) this.#choose(this.#requests[target.selectedIndex]);
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     };
     return html`<select name="request" class="mono" autofocus @change=${change}>
       ${group("operation", texts.clientOperations)} ${group("command", texts.nodeCommands)}
@@ -141,7 +153,7 @@ export class RequestForm {
       if (target instanceof HTMLInputElement || target instanceof HTMLSelectElement)
         set(target.value);
       this.#problem = "";
-      this.#host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     };
     const select = (name: string, all: string[], chosen: string, set: (to: string) => void) =>
       html`<select name=${name} class="mono" @change=${typed(set)}>
@@ -171,16 +183,16 @@ export class RequestForm {
     event.preventDefault();
     const action = this.#action;
     // The form stays open while the action is wrong.
-    if (!this.#attempt(() => this.#host.session?.ghost(action))) return;
-    this.#host.overlays.closeDialog();
-    this.#host.perform(action);
+    if (!this.#attempt(() => this.#deps.run.session?.ghost(action))) return;
+    this.#deps.dialogs.close();
+    this.#deps.actions.perform(action);
   }
 
   #addClient(): void {
     const clients = this.#senders;
     const number = 1 + Math.max(0, ...clients.map((name) => Number(name.slice(1))));
-    const text = addLine(this.#host.session?.text ?? "", `client c${number}`);
-    if (this.#attempt(() => this.#host.editText(text))) this.#node = `c${number}`;
+    const text = addLine(this.#deps.run.session?.text ?? "", `client c${number}`);
+    if (this.#attempt(() => this.#deps.edits.replace(text))) this.#node = `c${number}`;
   }
 
   /** Shows why the engine refuses something; true if it does not. */
@@ -192,7 +204,7 @@ export class RequestForm {
       if (!(error instanceof Refused)) throw error;
       this.#problem = texts.requestRefused(error.message, error.diagnostics[0]?.hint ?? "");
     }
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
     return this.#problem === "";
   }
 }

@@ -10,7 +10,6 @@ import { Refused } from "../../engine/engine.js";
 import type { Declaration, Parameter } from "../../engine/interface.js";
 import type { View } from "../../engine/view.js";
 import { withBug } from "../compare/bugs.js";
-import type { Host } from "../host.js";
 import { choiceField, durationFields, numberField, row, stepper, whenValid } from "./fields.js";
 import { withoutRemovedNodes } from "./removed-nodes.js";
 import {
@@ -22,6 +21,17 @@ import {
   writeSetting,
 } from "./setting-lines.js";
 import type { Range } from "./setting-lines.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Edits } from "../input/edits.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
+
+export interface SettingsDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly playback: Playback;
+  readonly edits: Edits;
+}
 
 const DEFAULT_LATENCY = "20ms..40ms";
 const LATENCY_LIMITS_US: Range = [0, 3_600_000_000];
@@ -29,7 +39,7 @@ const LATENCY_LIMITS_US: Range = [0, 3_600_000_000];
 const MOST_NODES_REPLAYED = 25;
 
 export class Settings {
-  readonly #host: Host;
+  readonly #deps: SettingsDeps;
   /** The scenario when the dialog was opened. */
   readonly #original: string;
   /** What the last change did, or why it was refused. */
@@ -38,13 +48,13 @@ export class Settings {
   /** Counts undos. The controls are recreated after each, which discards whatever was typed. */
   #undos = 0;
 
-  constructor(host: Host) {
-    this.#host = host;
-    this.#original = host.session?.text ?? "";
+  constructor(deps: SettingsDeps) {
+    this.#deps = deps;
+    this.#original = deps.run.session?.text ?? "";
   }
 
   template(): TemplateResult {
-    const { session, view } = this.#host;
+    const { session, view } = this.#deps.run;
     const declaration = session?.read((engine) => engine.declaration());
     if (view === undefined || declaration === undefined) return html`<p>${texts.nothingToSet}</p>`;
     const { parameters, bugs } = declaration;
@@ -72,7 +82,7 @@ export class Settings {
   #shortcuts({ bugs }: Declaration): TemplateResult | typeof nothing {
     if (bugs.length === 0) return nothing;
     const jump = (): void => {
-      const first = this.#host.root.querySelector<HTMLElement>("dialog .bug input");
+      const first = this.#deps.shell.root.querySelector<HTMLElement>("dialog .bug input");
       first?.focus({ preventScroll: true });
       first?.closest("section")?.scrollIntoView();
     };
@@ -86,8 +96,8 @@ export class Settings {
     const distribution = /\s+(?:uniform|normal|heavy)$/.exec(latency)?.[0] ?? "";
     const loss = Number.parseFloat(readSetting(text, "loss") ?? "0");
     const anotherSeed = (): void => {
-      this.#host.anotherSeed();
-      this.#report(texts.settingWrittenFromStart(`seed ${this.#host.view?.description.seed}`));
+      this.#deps.edits.anotherSeed();
+      this.#report(texts.settingWrittenFromStart(`seed ${this.#deps.run.view?.description.seed}`));
     };
     return [
       row(
@@ -144,7 +154,7 @@ export class Settings {
   #bug({ name, about, source }: Declaration["bugs"][number], isOn: boolean): TemplateResult {
     const toggle = (): void => {
       const text = isOn
-        ? this.#host.session?.read((engine) => engine.without_bug(name))
+        ? this.#deps.run.session?.read((engine) => engine.without_bug(name))
         : withBug(this.#annotated(), name);
       if (text !== undefined) this.#apply(text, isOn ? texts.bugIsOff(name) : texts.bugIsOn(name));
     };
@@ -159,7 +169,7 @@ export class Settings {
 
   /** The scenario with a `# run:` note on each caption, so that captions made untrue are hidden. */
   #annotated(): string {
-    const { session, view } = this.#host;
+    const { session, view } = this.#deps.run;
     const text = session?.text ?? "";
     // Setting the seed is the engine's only edit that adds the notes and changes nothing else.
     const noted = session?.read((engine) => engine.with_seed(view?.description.seed ?? "")) ?? text;
@@ -176,12 +186,12 @@ export class Settings {
   }
 
   #apply(edited: string, done: string, restarts = false): void {
-    const host = this.#host;
+    const deps = this.#deps;
     try {
-      const names = host.view?.description.nodes ?? [];
+      const names = deps.run.view?.description.nodes ?? [];
       const { text, shortened, disabled } = withoutRemovedNodes(edited, names);
-      if (restarts) host.seek(0);
-      host.editText(text);
+      if (restarts) deps.playback.seek(0);
+      deps.edits.replace(text);
       const repairs = [
         shortened > 0 ? texts.linesShortened(shortened) : "",
         disabled > 0 ? texts.linesDisabled(disabled) : "",
@@ -194,8 +204,8 @@ export class Settings {
   }
 
   #undo(): void {
-    if (!this.#host.session?.canUndo) return;
-    this.#host.undo();
+    if (!this.#deps.run.session?.canUndo) return;
+    this.#deps.edits.undo();
     this.#undos += 1;
     this.#report(texts.lastChangeUndone);
   }
@@ -203,7 +213,7 @@ export class Settings {
   #report(status: string, isRefused = false): void {
     this.#status = status;
     this.#isRefused = isRefused;
-    this.#host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 }
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import type { Host } from "../host.js";
 import type { Answer, Request } from "./explore-job.js";
+import type { ExplorationDeps } from "./explore.js";
 
 vi.mock("../../engine/engine.js", () => ({ Refused: class extends Error {} }));
 vi.mock("./worker-pool.js", () => ({
@@ -30,13 +30,13 @@ function parts(template: unknown): unknown[] {
   return parts(template.values);
 }
 
-test("who stops while a found run is made smaller is not told that all seeds hold", async () => {
-  const host: Host = Object.create({
-    session: { text: "protocol raft\n" },
-    requestUpdate: () => undefined,
+test("stopping the search while it shrinks a scenario still reports the violation", async () => {
+  const deps: ExplorationDeps = Object.create({
+    run: { session: { text: "protocol raft\n" } },
+    shell: { requestUpdate: () => undefined },
   });
-  const exploration = new Exploration();
-  const shown = () => parts(exploration.template(host));
+  const exploration = new Exploration(deps);
+  const shown = () => parts(exploration.template());
   const search = shown().findLast((part) => typeof part === "function");
   if (typeof search === "function") Reflect.apply(search, null, []);
   await vi.waitFor(() => expect(shown()).toContain("Seed 3 violates “One leader per term”."));

@@ -8,10 +8,24 @@ import type { TemplateResult } from "lit";
 import { Refused } from "../../engine/engine.js";
 import { startWorkerPool } from "./worker-pool.js";
 import type { Searcher } from "./worker-pool.js";
-import type { Host } from "../host.js";
 import { readSetting } from "../playground/setting-lines.js";
 import type { ShrinkProgress } from "../../engine/interface.js";
 import { paced } from "../../engine/worker-client.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Edits } from "../input/edits.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
+
+export interface ExplorationDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly dialogs: Dialogs;
+  readonly playback: Playback;
+  readonly edits: Edits;
+}
 
 /** Smaller texts that are tried at first in one request. */
 const FIRST_SHRINKS = 8;
@@ -19,14 +33,15 @@ const FIRST_SHRINKS = 8;
 type Stage = "ready" | "hiring" | "searching" | "shrinking" | "done" | "stopped" | "broken";
 
 /** Without a bug the search will probably never end, which the user should know. */
-function noBugTemplate(host: Host): TemplateResult | typeof nothing {
-  return host.view?.description.bugs.length === 0
+function noBugTemplate(run: CurrentRun): TemplateResult | typeof nothing {
+  return run.view?.description.bugs.length === 0
     ? html`<p>${texts.expectNoViolation}</p>`
     : nothing;
 }
 
 /** One search, from the press on the button to the text that it finds. */
 export class Exploration {
+  readonly #deps: ExplorationDeps;
   #stage: Stage = "ready";
   /** Intensity of the chaos to add; empty adds none. */
   #chaos = "";
@@ -42,6 +57,10 @@ export class Exploration {
   #progress: ShrinkProgress | undefined;
   #problem = "";
 
+  constructor(deps: ExplorationDeps) {
+    this.#deps = deps;
+  }
+
   /** Nobody works any more. */
   stop(): void {
     for (const searcher of this.#pool) searcher.dismiss();
@@ -50,11 +69,11 @@ export class Exploration {
     else if (this.#stage !== "done") this.#stage = "stopped";
   }
 
-  async #start(host: Host): Promise<void> {
-    const text = this.#troubled(host);
+  async #start(): Promise<void> {
+    const text = this.#troubled();
     if (text === undefined) return;
     this.#stage = "hiring";
-    host.requestUpdate();
+    this.#deps.shell.requestUpdate();
     try {
       const pool = await startWorkerPool(text);
       if (this.#isStopped()) {
@@ -64,14 +83,14 @@ export class Exploration {
       this.#pool = pool;
       this.#stage = "searching";
       this.#begunMs = performance.now();
-      await Promise.all(pool.map((searcher) => this.#search(searcher, host)));
-      if (this.#isShrinking()) await this.#shrink(host);
+      await Promise.all(pool.map((searcher) => this.#search(searcher)));
+      if (this.#isShrinking()) await this.#shrink();
     } catch (error: unknown) {
       this.#problem = error instanceof Error ? error.message : "";
       this.stop();
       this.#stage = "broken";
     }
-    host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
   // The stage changes while a promise is awaited: what the compiler knows of it is too old.
@@ -84,15 +103,15 @@ export class Exploration {
   }
 
   /** The text of the run, with chaos if that was asked for. */
-  #troubled(host: Host): string | undefined {
-    host.clock?.settle();
-    if (this.#chaos === "") return host.session?.text;
+  #troubled(): string | undefined {
+    this.#deps.run.clock?.settle();
+    if (this.#chaos === "") return this.#deps.run.session?.text;
     const line = `chaos intensity=${this.#chaos}`;
-    return host.session?.read((engine) => engine.with_chaos(line));
+    return this.#deps.run.session?.read((engine) => engine.with_chaos(line));
   }
 
   /** Plays seeds until someone has found one. */
-  async #search(searcher: Searcher, host: Host): Promise<void> {
+  async #search(searcher: Searcher): Promise<void> {
     let count = 1;
     while (this.#stage === "searching") {
       const from = this.#next;
@@ -107,11 +126,11 @@ export class Exploration {
         this.#finder = searcher;
       }
       count = paced(count, performance.now() - begunMs, searcher.sliceMs);
-      host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     }
   }
 
-  async #shrink(host: Host): Promise<void> {
+  async #shrink(): Promise<void> {
     const searcher = this.#finder;
     if (searcher === undefined) return;
     for (const other of this.#pool) if (other !== searcher) other.dismiss();
@@ -125,22 +144,22 @@ export class Exploration {
       this.#text = shrunk.text;
       if (shrunk.progress.over) this.stop();
       most = paced(most, performance.now() - begunMs, searcher.sliceMs);
-      host.requestUpdate();
+      this.#deps.shell.requestUpdate();
     }
   }
 
-  template(host: Host): TemplateResult {
-    if (this.#stage === "ready") return this.#readyTemplate(host);
-    if (this.#stage === "shrinking" || this.#stage === "done") return this.#shrinkTemplate(host);
+  template(): TemplateResult {
+    if (this.#stage === "ready") return this.#readyTemplate();
+    if (this.#stage === "shrinking" || this.#stage === "done") return this.#shrinkTemplate();
     if (this.#stage === "broken")
       return html`<p role="alert">${texts.searchStoppedBy(this.#problem)}</p>`;
-    return this.#searchTemplate(host);
+    return this.#searchTemplate();
   }
 
-  #readyTemplate(host: Host): TemplateResult {
-    const has = /^[ \t]*chaos\b/m.test(host.view?.text ?? "");
+  #readyTemplate(): TemplateResult {
+    const has = /^[ \t]*chaos\b/m.test(this.#deps.run.view?.text ?? "");
     return html`<p>${texts.exploreHelp}</p>
-      ${noBugTemplate(host)}
+      ${noBugTemplate(this.#deps.run)}
       ${
         has
           ? nothing
@@ -159,13 +178,11 @@ export class Exploration {
             </label>`
       }
       <div class="dialog-tools">
-        <button class="button filled" autofocus @click=${() => void this.#start(host)}>
-          ${texts.search}
-        </button>
+        <button class="button filled" @click=${() => void this.#start()}>${texts.search}</button>
       </div>`;
   }
 
-  #searchTemplate(host: Host): TemplateResult {
+  #searchTemplate(): TemplateResult {
     const seconds = (performance.now() - this.#begunMs) / 1000;
     const rate = this.#tried > 0 && seconds > 0 ? Math.round(this.#tried / seconds) : 0;
     const stopped = this.#stage === "stopped";
@@ -180,14 +197,14 @@ export class Exploration {
             : html`<p>${texts.onlyTheseSeedsHold}</p>`
           : html`<p class="dim">${this.#poolText()}</p>`
       }
-      ${found ? nothing : noBugTemplate(host)}
+      ${found ? nothing : noBugTemplate(this.#deps.run)}
       <div class="dialog-tools">
         ${
           stopped
-            ? html`<button class="button" @click=${() => host.overlays.closeDialog()}>
+            ? html`<button class="button" @click=${() => this.#deps.dialogs.close()}>
                 ${texts.close}
               </button>`
-            : html`<button class="button filled" @click=${() => this.#halt(host)}>
+            : html`<button class="button filled" @click=${() => this.#halt()}>
                 ${texts.stop}
               </button>`
         }
@@ -211,7 +228,7 @@ export class Exploration {
     return this.#text === "" ? this.#seed : Number(readSetting(this.#text, "seed") ?? 1);
   }
 
-  #shrinkTemplate(host: Host): TemplateResult {
+  #shrinkTemplate(): TemplateResult {
     const done = this.#stage === "done";
     const progress = this.#progress;
     return html`<p class="lead" role="status">${this.#foundText()}</p>
@@ -227,32 +244,32 @@ export class Exploration {
       <div class="dialog-tools">
         ${
           done
-            ? html`<button class="button filled" @click=${() => this.#open(host)}>
+            ? html`<button class="button filled" @click=${() => this.#open()}>
                 ${texts.openShrunkRun}
               </button>`
-            : html`<button class="button filled" @click=${() => this.#halt(host)}>
+            : html`<button class="button filled" @click=${() => this.#halt()}>
                 ${progress === undefined ? texts.stop : texts.smallEnough}
               </button>`
         }
       </div>`;
   }
 
-  #halt(host: Host): void {
+  #halt(): void {
     this.stop();
-    host.requestUpdate();
+    this.#deps.shell.requestUpdate();
   }
 
-  #open(host: Host): void {
+  #open(): void {
     const { before, now } = this.#progress ?? {};
     const text = this.#text;
-    host.overlays.closeDialog();
+    this.#deps.dialogs.close();
     try {
-      host.editText(text);
-      host.seek(0);
-      host.say(texts.linesBecame(before?.lines ?? 0, now?.lines ?? 0), true);
+      this.#deps.edits.replace(text);
+      this.#deps.playback.seek(0);
+      this.#deps.toast.show(texts.linesBecame(before?.lines ?? 0, now?.lines ?? 0), true);
     } catch (error: unknown) {
       if (!(error instanceof Refused)) throw error;
-      host.say(error.message);
+      this.#deps.toast.show(error.message);
     }
   }
 }

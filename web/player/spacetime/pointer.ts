@@ -50,7 +50,7 @@ export class Pointer {
       const name = this.#nameAt(event);
       if (name === undefined) return;
       event.preventDefault();
-      this.#view.host.overlays?.openNodeMenu(name, { x: event.clientX, y: event.clientY });
+      this.#view.host.details?.openNodeMenu(name, { x: event.clientX, y: event.clientY });
     });
   }
 
@@ -128,7 +128,7 @@ export class Pointer {
     if (!known || !click) return;
     const name = this.#nameAt(event);
     if (name !== undefined) {
-      this.#view.host.overlays?.openNodeMenu(name, { x: event.clientX, y: event.clientY });
+      this.#view.host.details?.openNodeMenu(name, { x: event.clientX, y: event.clientY });
       return;
     }
     this.#view.choose(this.#eventAt(event), event.shiftKey);

@@ -8,7 +8,8 @@ import type { TemplateResult } from "lit";
 import MEASURES from "../../generated/spacetime.json";
 import SIGNS from "../../generated/signs.json";
 import { prepareSigns } from "../stage/canvas.js";
-import type { Host, OverlayDoor } from "../host.js";
+import type { Clock } from "../../engine/clock.js";
+import type { Point } from "../../shared/geometry.js";
 import type { CutView } from "../../engine/interface.js";
 import type { Session } from "../../engine/session.js";
 import type { Stage } from "../stage/stage.js";
@@ -41,15 +42,25 @@ const stampKinds = () =>
     ["hlc", texts.hybridClocks],
   ] as const;
 
-/** What the view needs of the player that it stands in. */
-export interface SpaceTimeHost extends Pick<
-  Host,
-  "root" | "clock" | "lab" | "phone" | "told" | "seek" | "checkHistory"
-> {
+/** What the view needs from its player, which is either the full or the minimal one. */
+export interface SpaceTimeHost {
+  readonly root: ShadowRoot;
   readonly session: Session | undefined;
+  readonly clock: Clock | undefined;
   readonly stage: Stage | undefined;
-  /** Where nodes and events have more to say; nothing where there is no such place. */
-  readonly overlays: Pick<OverlayDoor, "openNodeMenu" | "openDialog"> | undefined;
+  /** The player is the playground, which has the history checker and no page to scroll. */
+  readonly lab: boolean;
+  readonly phone: boolean;
+  /** A note to show in place of the hint; empty for none. */
+  readonly note: string;
+  seek(timeUs: number): void;
+  /** Missing in the minimal player, which has no menus or dialogs. */
+  readonly details?: {
+    openNodeMenu(name: string, at: Point): void;
+    explainEvent(event: number): void;
+    /** Opens the client history with this operation selected. */
+    showOperation(operation: number): void;
+  };
 }
 
 /** The view. */
@@ -261,7 +272,7 @@ export class SpaceTimeView {
   /** Why the chosen event happened. */
   explain(): void {
     if (this.selection === undefined || this.host.session?.recorded) return;
-    this.host.overlays?.openDialog("event", `${this.selection.event}`);
+    this.host.details?.explainEvent(this.selection.event);
   }
 
   /** The chosen event stays, the next one chosen is compared with it. */
@@ -455,11 +466,11 @@ export class SpaceTimeView {
       : this.host.phone
         ? texts.diagramHelpTouch
         : texts.diagramHelpMouse;
-    const told = this.host.told;
+    const { note } = this.host;
     return html`<p class="spacetime-said">
-        <span role="status" aria-live="polite" class=${told === "" ? "" : "unseen"}
+        <span role="status" aria-live="polite" class=${note === "" ? "" : "unseen"}
           >${this.#words}</span
-        >${told === "" && this.#words !== "" ? nothing : html`<span>${told || hint}</span>`}
+        >${note === "" && this.#words !== "" ? nothing : html`<span>${note || hint}</span>`}
       </p>
       <div class="spacetime-tools" role="toolbar" aria-label=${texts.spaceTimeDiagram}>
         ${
@@ -477,7 +488,7 @@ export class SpaceTimeView {
                   )}
                 </div>
                 ${
-                  this.host.session?.recorded || !this.host.overlays
+                  this.host.session?.recorded || !this.host.details
                     ? nothing
                     : html`<button title=${texts.whyItHappenedKey} @click=${() => this.explain()}>
                         ${texts.whyQuestion}
@@ -546,7 +557,7 @@ export class SpaceTimeView {
     // The history goes as far as the clock: the answer belongs to it.
     const endUs = last === undefined ? 0 : (columns.time[last] ?? 0);
     if (endUs > (host.clock?.now ?? 0)) host.seek(endUs);
-    host.checkHistory("clients", operation);
+    host.details?.showOperation(operation);
   }
 
   #goThere(): void {

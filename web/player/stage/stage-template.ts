@@ -4,9 +4,27 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
-import type { Host } from "../host.js";
 import type { CatalogueEntry } from "../../engine/interface.js";
 import * as icons from "../../shared/icons.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Actions } from "../input/actions.js";
+import type { Opener } from "../opener.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
+import type { Views } from "../views.js";
+import type { Drawings } from "./drawings.js";
+
+export interface StageDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly drawings: Drawings;
+  readonly dialogs: Dialogs;
+  readonly playback: Playback;
+  readonly opener: Opener;
+  readonly views: Views;
+  readonly actions: Actions;
+}
 
 /** What the frame shows besides the view. */
 export interface StageState {
@@ -32,9 +50,9 @@ export interface StageState {
   readonly bar: TemplateResult;
 }
 
-export function stageTemplate(host: Host, state: StageState): TemplateResult {
-  const violated = host.view?.violation !== undefined;
-  const help = helpText(host, state);
+export function stageTemplate(deps: StageDeps, state: StageState): TemplateResult {
+  const violated = deps.run.view?.violation !== undefined;
+  const help = helpText(deps, state);
   const look = state.won ? "stage won" : violated ? "stage violated" : "stage";
   const verdict = state.won ? texts.wonHeadline : texts.violatedWord;
   return html`<section class=${look} aria-busy=${state.awaitsEngine} aria-label=${texts.stage}>
@@ -44,13 +62,13 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
         html`<p class="caption">
             ${state.violated ? html`<span class="violated-word">${verdict}</span> ` : nothing}${state.caption}
           </p>
-          <p class="under">${host.phone && help === state.waits ? help : state.under}</p>`,
+          <p class="under">${deps.shell.phone && help === state.waits ? help : state.under}</p>`,
       )}
-      ${host.phone ? nothing : storyTemplate(host)}
+      ${deps.shell.phone ? nothing : storyTemplate(deps)}
     </div>
     <div
       class="picture"
-      ?inert=${state.starts.length > 0 || host.mode !== "stage"}
+      ?inert=${state.starts.length > 0 || deps.views.mode !== "stage"}
       data-armed=${state.armed}
       @scroll=${markPage}
     >
@@ -63,23 +81,23 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
         <svg
           class="rack hb-picture"
           role="img"
-          aria-label=${host.stage?.picture?.diagram ? texts.panels : texts.sideOfAllNodes(rackName(host))}
+          aria-label=${deps.drawings.stage?.picture?.diagram ? texts.panels : texts.sideOfAllNodes(rackName(deps.run))}
         ></svg>
       </div>
       <div class="diagram-hints">
         <p>${texts.tapANode} ${texts.tapANodeWhy}</p>
-        ${hintButtons(host)}
+        ${hintButtons(deps)}
       </div>
     </div>
-    <div class="space-time" ?hidden=${host.mode !== "space-time"}></div>
-    <div class="touch-hints" ?hidden=${host.mode !== "stage"}>${hintButtons(host)}</div>
+    <div class="space-time" ?hidden=${deps.views.mode !== "space-time"}></div>
+    <div class="touch-hints" ?hidden=${deps.views.mode !== "stage"}>${hintButtons(deps)}</div>
     <div
       class="pages"
       role="group"
       aria-label=${texts.pagesOfTheStage}
-      ?hidden=${host.mode !== "stage"}
+      ?hidden=${deps.views.mode !== "stage"}
     >
-      ${[texts.cluster, rackName(host)].map(
+      ${[texts.cluster, rackName(deps.run)].map(
         (name, page) =>
           html`<button
             aria-label=${name}
@@ -88,37 +106,39 @@ export function stageTemplate(host: Host, state: StageState): TemplateResult {
           ></button>`,
       )}
     </div>
-    ${state.starts.length === 0 ? nothing : emptyTemplate(host, state.starts)}
+    ${state.starts.length === 0 ? nothing : emptyTemplate(deps, state.starts)}
     <div class="stage-foot">
-      ${host.phone && !state.question ? storyTemplate(host) : nothing}
+      ${deps.shell.phone && !state.question ? storyTemplate(deps) : nothing}
       ${
-        host.phone && host.mode !== "stage"
-          ? html`<button class="button to-stage" @click=${() => host.show("stage")}>
+        deps.shell.phone && deps.views.mode !== "stage"
+          ? html`<button class="button to-stage" @click=${() => deps.views.show("stage")}>
               ${texts.stage}
             </button>`
           : nothing
       }
       ${state.finish}
-      <p class="help-line" ?hidden=${host.mode !== "stage"}>${help}</p>
-      ${footTemplate(host, state)}
+      <p class="help-line" ?hidden=${deps.views.mode !== "stage"}>${help}</p>
+      ${footTemplate(deps, state)}
     </div>
   </section>`;
 }
 
 /** On a phone, the ways to the legend and to the space-time view. */
-function hintButtons(host: Host): TemplateResult {
-  return html`<button class="plain" @click=${() => host.overlays.openDialog("signs")}>
+function hintButtons(deps: StageDeps): TemplateResult {
+  return html`<button class="plain" @click=${() => deps.dialogs.open("signs")}>
       ${texts.signs}
     </button>
-    <button class="plain" @click=${() => host.show("space-time")}>${texts.spaceTime}</button>`;
+    <button class="plain" @click=${() => deps.views.show("space-time")}>
+      ${texts.spaceTime}
+    </button>`;
 }
 
 /** No run: four cards to start from. */
-function emptyTemplate(host: Host, starts: readonly CatalogueEntry[]): TemplateResult {
+function emptyTemplate(deps: StageDeps, starts: readonly CatalogueEntry[]): TemplateResult {
   return html`<div class="starts">
     ${starts.map(
       (entry) =>
-        html`<button @click=${() => host.loadText(entry.text, entry.name)}>
+        html`<button @click=${() => deps.opener.choose(entry.text, entry.name)}>
           <strong>${entry.title}</strong><span>${entry.about}</span>
         </button>`,
     )}
@@ -142,53 +162,58 @@ function turnPage(event: Event, page: number): void {
   box?.scrollTo({ left: page * box.clientWidth });
 }
 
-function helpText(host: Host, state: StageState): string | TemplateResult {
+function helpText(deps: StageDeps, state: StageState): string | TemplateResult {
   if (state.help !== "" || state.starts.length > 0) return state.help;
-  const limit = host.session?.limit;
+  const limit = deps.run.session?.limit;
   if (limit !== undefined) return texts.runStoppedAt(limit);
-  if (host.view?.ended && !host.clock?.playing)
-    return texts.runEndsAt(`${((host.clock?.now ?? 0) / 1_000_000).toFixed(3)} s`);
+  if (deps.run.view?.ended && !deps.run.clock?.playing)
+    return texts.runEndsAt(`${((deps.run.clock?.now ?? 0) / 1_000_000).toFixed(3)} s`);
   if (state.question) return texts.guessFirst;
-  if (host.clock?.waiting) return texts.waitingForReader;
-  if (host.session?.recorded && !state.violated) return texts.watchedHelp(texts.recordedRunWatched);
-  if (host.clock?.quiet && !state.waits) return texts.quietHelpStage;
-  const broke = host.view?.violation?.time ?? NaN;
-  if (state.violated && Math.abs((host.clock?.now ?? 0) - broke) < 1)
+  if (deps.run.clock?.waiting) return texts.waitingForReader;
+  if (deps.run.session?.recorded && !state.violated)
+    return texts.watchedHelp(texts.recordedRunWatched);
+  if (deps.run.clock?.quiet && !state.waits) return texts.quietHelpStage;
+  const broke = deps.run.view?.violation?.time ?? NaN;
+  if (state.violated && Math.abs((deps.run.clock?.now ?? 0) - broke) < 1)
     return texts.stoppedAtTheEvent;
-  const diagram = host.stage?.picture?.diagram;
+  const diagram = deps.drawings.stage?.picture?.diagram;
   if (diagram?.is_space_time) return state.waits ?? texts.lanesHelp;
-  if (host.view?.description.shows_flows) return state.waits ?? texts.flowsHelp;
+  if (deps.run.view?.description.shows_flows) return state.waits ?? texts.flowsHelp;
   return state.waits ?? (diagram ? texts.diagramHelp : texts.stageHelp);
 }
 
-function footTemplate(host: Host, state: StageState): TemplateResult {
-  if (host.session && host.session.stopped !== "") {
+function footTemplate(deps: StageDeps, state: StageState): TemplateResult {
+  if (deps.run.session && deps.run.session.stopped !== "") {
     return html`<div class="actions">
-      <button class="button filled" @click=${() => host.perform("!revive")}>
+      <button class="button filled" @click=${() => deps.actions.perform("!revive")}>
         ${texts.playAgainFromTheText}
       </button>
-      <button class="button" @click=${() => host.perform("!report")}>${texts.copyAReport}</button>
+      <button class="button" @click=${() => deps.actions.perform("!report")}>
+        ${texts.copyAReport}
+      </button>
     </div>`;
   }
   if (state.question) return state.question;
-  if (host.view?.ended && host.view.violation === undefined && !host.clock?.playing) {
+  if (deps.run.view?.ended && deps.run.view.violation === undefined && !deps.run.clock?.playing) {
     return html`<div class="actions">
       ${
-        host.session?.recorded
+        deps.run.session?.recorded
           ? nothing
-          : html`<button class="button filled" @click=${() => host.perform("!beyond-end")}>
+          : html`<button class="button filled" @click=${() => deps.actions.perform("!beyond-end")}>
               ${texts.playOn}
             </button>`
       }
-      <button class="button" @click=${() => host.perform("!from-start")}>
+      <button class="button" @click=${() => deps.actions.perform("!from-start")}>
         ${texts.fromTheStart}
       </button>
     </div>`;
   }
   if (state.fromHere) {
     return html`<div class="actions from-here">
-      <button class="button filled" @click=${() => host.togglePlay()}>${texts.playFromHere}</button>
-      <button class="button" @click=${() => host.perform("!from-start")}>
+      <button class="button filled" @click=${() => deps.playback.toggle()}>
+        ${texts.playFromHere}
+      </button>
+      <button class="button" @click=${() => deps.actions.perform("!from-start")}>
         ${texts.fromTheStart}
       </button>
     </div>`;
@@ -196,15 +221,15 @@ function footTemplate(host: Host, state: StageState): TemplateResult {
   return state.starts.length > 0 ? html`<div class="actions"></div>` : state.bar;
 }
 
-function storyTemplate(host: Host): TemplateResult | typeof nothing {
-  const beats = host.view?.beats;
+function storyTemplate(deps: StageDeps): TemplateResult | typeof nothing {
+  const beats = deps.run.view?.beats;
   if (beats === undefined || beats.total === 0) return nothing;
   return html`<div class="story" role="group" aria-label=${texts.story}>
     <button
       class="icon-button tiny"
       aria-label=${texts.previousCaption}
       ?disabled=${beats.position < 1}
-      @click=${() => host.story(-1)}
+      @click=${() => deps.playback.stepCaption(-1)}
     >
       ${icons.left}
     </button>
@@ -214,14 +239,14 @@ function storyTemplate(host: Host): TemplateResult | typeof nothing {
     <button
       class="icon-button tiny"
       aria-label=${texts.nextCaption}
-      ?disabled=${beats.position >= beats.total && !host.session?.narrator.hasQueue}
-      @click=${() => host.story(1)}
+      ?disabled=${beats.position >= beats.total && !deps.run.session?.narrator.hasQueue}
+      @click=${() => deps.playback.stepCaption(1)}
     >
       ${icons.right}
     </button>
   </div>`;
 }
 
-function rackName(host: Host): string {
-  return host.view?.description.protocol.rack ?? texts.logs;
+function rackName(run: CurrentRun): string {
+  return run.view?.description.protocol.rack ?? texts.logs;
 }

@@ -6,33 +6,43 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { clockText, PACES, spanText } from "../../shared/format.js";
 import { STATUS_ICONS, summaryOf } from "../panels/check-status.js";
-import { withoutSpoilers } from "../panels/script-lines.js";
-import type { Host } from "../host.js";
+import { aboutAction } from "../panels/fault-notes.js";
 import { runTools } from "../playground/buttons.js";
 import * as icons from "../../shared/icons.js";
-import { countdownText, paceName } from "../../shared/quantities.js";
+import { paceName } from "../../shared/quantities.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Actions } from "../input/actions.js";
+import type { Preview } from "../input/preview.js";
+import type { SidePanel } from "../panels/side-panel.js";
+import type { Playback } from "../playback.js";
+import type { Drawings } from "../stage/drawings.js";
 
-/** What the dock needs of the element. */
-export interface DockHost extends Host {
-  showTab(tab: "checks"): void;
-  scrub(event: PointerEvent): void;
-  /** The pointer is over the timeline, or has left it. */
-  pointTime(event?: PointerEvent): void;
-  scrubEnd(): void;
+export interface DockDeps {
+  readonly run: CurrentRun;
+  readonly panel: SidePanel;
+  readonly drawings: Drawings;
+  readonly preview: Preview;
+  readonly dialogs: Dialogs;
+  readonly playback: Playback;
+  readonly actions: Actions;
 }
 
+/** The name under which scrubbing holds the clock. */
+const SCRUB = "scrub";
+
 export function dockTemplate(
-  host: DockHost,
-  spanUs: number,
+  deps: DockDeps,
   flags: TemplateResult | typeof nothing,
 ): TemplateResult {
-  const clock = host.clock;
+  const spanUs = deps.drawings.timeline?.spanUs ?? 0;
+  const clock = deps.run.clock;
   const playing = clock?.playing ?? false;
   const now = clock?.now ?? 0;
   const paceUs = clock?.paceUs ?? 50_000;
   const showChecks = (): void => {
-    host.showTab("checks");
-    host.togglePanel(true);
+    deps.panel.selectTab("checks");
+    deps.panel.toggle(true);
   };
   return html`<section class="dock" aria-label=${texts.timeControls}>
     <div class="transport">
@@ -40,7 +50,7 @@ export function dockTemplate(
         class="round"
         aria-label=${texts.oneEventBack}
         title=${texts.oneEventBackKey}
-        @click=${() => host.stepBack()}
+        @click=${() => deps.playback.stepBack()}
       >
         ${icons.stepBack}
       </button>
@@ -48,7 +58,7 @@ export function dockTemplate(
         class="round main"
         aria-label=${playing ? texts.pause : texts.play}
         title=${texts.withSpaceKey(playing ? texts.pause : texts.play)}
-        @click=${() => host.togglePlay()}
+        @click=${() => deps.playback.toggle()}
       >
         ${playing ? icons.pause : icons.play}
       </button>
@@ -56,7 +66,7 @@ export function dockTemplate(
         class="round"
         aria-label=${texts.oneEventOn}
         title=${texts.oneEventOnKey}
-        @click=${() => host.step()}
+        @click=${() => deps.playback.step()}
       >
         ${icons.step}
       </button>
@@ -75,7 +85,8 @@ export function dockTemplate(
         <select
           aria-label=${texts.pace}
           @change=${(event: Event) => {
-            if (event.target instanceof HTMLSelectElement) host.setPace(Number(event.target.value));
+            if (event.target instanceof HTMLSelectElement)
+              deps.playback.setPace(Number(event.target.value));
           }}
         >
           ${PACES.map(
@@ -87,8 +98,8 @@ export function dockTemplate(
         </select>
         ${icons.chevron}
       </label>
-      ${runTools(host)}
-      <button class="verdict-peek plain" @click=${showChecks}>${verdictPeek(host)}</button>
+      ${runTools(deps)}
+      <button class="verdict-peek plain" @click=${showChecks}>${verdictPeek(deps.run)}</button>
     </div>
     <div class="timeline-box">
       <div
@@ -101,16 +112,16 @@ export function dockTemplate(
         aria-valuenow=${Math.round(now / 1000)}
         aria-valuetext=${clockText(now)}
         @pointerdown=${(event: PointerEvent) => {
-          if (event.button === 0) host.scrub(event);
+          if (event.button === 0) scrub(deps, event);
         }}
         @pointermove=${(event: PointerEvent) => {
           // What was begun elsewhere, a text that is selected, only passes by.
-          if (isHeld(event)) host.scrub(event);
-          else host.pointTime(event);
+          if (isHeld(event)) scrub(deps, event);
+          else describeFlag(deps, event);
         }}
-        @pointerleave=${() => host.pointTime()}
-        @pointerup=${() => host.scrubEnd()}
-        @pointercancel=${() => host.scrubEnd()}
+        @pointerleave=${() => deps.preview.setNote("")}
+        @pointerup=${() => deps.run.clock?.release(SCRUB)}
+        @pointercancel=${() => deps.run.clock?.release(SCRUB)}
       >
         <canvas></canvas>
       </div>
@@ -119,42 +130,30 @@ export function dockTemplate(
   </section>`;
 }
 
+/** Seeks to the time under the pointer, and holds the clock until the pointer is released. */
+function scrub(deps: DockDeps, event: PointerEvent): void {
+  const { session } = deps.run;
+  if (session === undefined) return;
+  if (event.type === "pointerdown") session.clock.hold(SCRUB);
+  deps.drawings.surface?.scrub(event, session);
+}
+
+/** Describes the fault of the flag under the pointer, if there is one. */
+function describeFlag(deps: DockDeps, event: PointerEvent): void {
+  const flag = deps.drawings.surface?.flagAt(event);
+  deps.preview.setNote(flag ? aboutAction(deps.run, flag.label) : "");
+}
+
 /** Whether a pointer has been pressed on what it is over. */
 function isHeld({ currentTarget, pointerId }: PointerEvent): boolean {
   return currentTarget instanceof Element && currentTarget.hasPointerCapture(pointerId);
 }
 
-function verdictPeek(host: Host): TemplateResult | typeof nothing {
-  const checks = host.view?.checks;
+function verdictPeek(run: CurrentRun): TemplateResult | typeof nothing {
+  const checks = run.view?.checks;
   if (checks === undefined) return nothing;
   const { text, brief = text, status } = summaryOf(checks);
   return html`${STATUS_ICONS[status]}<span class=${status === "violated" ? "violated-word" : ""}
       >${brief}</span
     >`;
-}
-
-/** The last line played or written, else the next with its countdown. */
-export function peekTemplate(host: Host): TemplateResult {
-  const { view, clock } = host;
-  const now = clock?.now ?? 0;
-  const lines = view?.text.split("\n") ?? [];
-  const views = view?.lines ?? [];
-  const next = views.findIndex((line) => line.at !== undefined && line.at > now);
-  const last = views.findLastIndex((line) => line.at !== undefined && line.at <= now);
-  const shown = last >= 0 ? last : next;
-  const line = shown >= 0 ? (lines[shown] ?? "") : (lines[0] ?? "");
-  const state = views[shown];
-  let note = "";
-  if (last < 0 && next >= 0) note = countdownText(now, state?.at ?? 0);
-  else if (host.session?.isWritten(line)) note = texts.writtenByYou;
-  else if (state?.state === "skipped") note = state.reason;
-  else if (state?.resolved) note = `→ ${state.resolved}`;
-  return html`<button
-    class="peek"
-    aria-expanded=${host.panelOpen}
-    @click=${() => host.togglePanel()}
-  >
-    <span class="peek-line mono">${withoutSpoilers(line)}</span><span class="note">${note}</span>
-    <span class="peek-text">${texts.textHeading} ${icons.chevronUp}</span>
-  </button>`;
 }

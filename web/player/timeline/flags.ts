@@ -6,19 +6,28 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { clockText, spanText } from "../../shared/format.js";
-import type { Entry, Host } from "../host.js";
 import type { FlagView } from "../../engine/interface.js";
 import { aboutAction } from "../panels/fault-notes.js";
 import type { Timeline } from "./timeline.js";
+import type { Entry } from "../dialogs/menus.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Menus } from "../dialogs/menus.js";
+import type { Toast } from "../dialogs/toast.js";
+import type { Edits } from "../input/edits.js";
+import type { Preview } from "../input/preview.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
+import type { Drawings } from "../stage/drawings.js";
 
-/** What the flags need of the element. */
-export interface FlagHost extends Host {
-  readonly timeline: Timeline | undefined;
-  /** Shows what another time for a line would write. */
-  showRetimed(line: number, timeUs: number, how: string): void;
-  /** Gives a line another time. */
-  retime(line: number, timeUs: number): void;
-  removeLine(line: number): void;
+export interface FlagDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly drawings: Drawings;
+  readonly preview: Preview;
+  readonly menus: Menus;
+  readonly playback: Playback;
+  readonly edits: Edits;
 }
 
 /** A drag shorter than this is a press. */
@@ -45,15 +54,15 @@ interface Moving {
 
 /** The flags of one player. */
 export class Flags {
-  readonly #host: FlagHost;
+  readonly #deps: FlagDeps;
   #moving: Moving | undefined;
   /** What a pointer has let go of last. */
   #released: Moving | undefined;
   /** Line of the flag that has the tab stop. */
   #current = 0;
 
-  constructor(host: FlagHost) {
-    this.#host = host;
+  constructor(deps: FlagDeps) {
+    this.#deps = deps;
   }
 
   /** What the help line says meanwhile. */
@@ -68,15 +77,15 @@ export class Flags {
   cancel(): boolean {
     if (this.#moving === undefined) return false;
     this.#moving = undefined;
-    this.#host.hideGhost();
-    this.#host.clock?.release("flag");
-    this.#host.requestUpdate();
+    this.#deps.preview.hideLine();
+    this.#deps.run.clock?.release("flag");
+    this.#deps.shell.requestUpdate();
     return true;
   }
 
   template(): TemplateResult | typeof nothing {
-    const timeline = this.#host.timeline;
-    const flags = timeline?.hasFlags ? this.#own(timeline) : [];
+    const timeline = this.#deps.drawings.timeline;
+    const flags = timeline?.hasFlags && !this.#deps.shell.isTwin ? this.#own(timeline) : [];
     if (timeline === undefined || flags.length === 0) return nothing;
     const current = flags.some(({ line }) => line === this.#current)
       ? this.#current
@@ -89,7 +98,7 @@ export class Flags {
 
   /** Flags of lines that say a time, as far as they are to be seen. */
   #own(timeline: Timeline): FlagView[] {
-    const lines = this.#host.view?.text.split("\n") ?? [];
+    const lines = this.#deps.run.view?.text.split("\n") ?? [];
     const own = timeline.flags.filter(
       ({ line, time }) => /^\s*at\s/.test(lines[line - 1] ?? "") && time <= timeline.spanUs,
     );
@@ -105,7 +114,7 @@ export class Flags {
   }
 
   #button(timeline: Timeline, flag: FlagView, current: boolean): TemplateResult {
-    const width = this.#host.phone ? TOUCH_PX : TARGET_PX;
+    const width = this.#deps.shell.phone ? TOUCH_PX : TARGET_PX;
     const left = timeline.placeOf(flag.time) + (FLAG_PX - width) / 2;
     // Set as a property: a strict page forbids styles as attributes.
     return html`<button
@@ -120,8 +129,8 @@ export class Flags {
       @pointerup=${(event: PointerEvent) => this.#up(event)}
       @pointercancel=${() => this.cancel()}
       @click=${(event: MouseEvent) => this.#press(event, flag)}
-      @pointerenter=${() => this.#host.tell(aboutAction(this.#host, flag.label))}
-      @pointerleave=${() => this.#host.tell("")}
+      @pointerenter=${() => this.#deps.preview.setNote(aboutAction(this.#deps.run, flag.label))}
+      @pointerleave=${() => this.#deps.preview.setNote("")}
       @contextmenu=${(event: MouseEvent) => this.#menu(event, flag)}
       @keydown=${(event: KeyboardEvent) => this.#key(event, flag)}
       @focus=${() => this.#focused(flag)}
@@ -146,18 +155,18 @@ export class Flags {
 
   #focused(flag: FlagView): void {
     this.#current = flag.line;
-    this.#host.tell(aboutAction(this.#host, flag.label));
+    this.#deps.preview.setNote(aboutAction(this.#deps.run, flag.label));
   }
 
   #blurred(): void {
-    this.#host.tell("");
+    this.#deps.preview.setNote("");
     if (this.#moving?.grip === undefined) this.cancel();
   }
 
   #down(event: PointerEvent, flag: FlagView): void {
     if (event.button !== 0 || !(event.currentTarget instanceof HTMLElement)) return;
     event.currentTarget.setPointerCapture(event.pointerId);
-    this.#host.clock?.hold("flag");
+    this.#deps.run.clock?.hold("flag");
     const us = this.#timeAt(event) - flag.time;
     const touch = event.pointerType === "touch";
     const grip = { id: event.pointerId, x: event.clientX, us, touch };
@@ -184,7 +193,7 @@ export class Flags {
   #press(event: MouseEvent, flag: FlagView): void {
     if (this.#released?.dragged) return;
     if (this.#released?.grip?.touch) this.#menu(event, flag);
-    else this.#host.seek(flag.time);
+    else this.#deps.playback.seek(flag.time);
   }
 
   #key(event: KeyboardEvent, flag: FlagView): void {
@@ -200,7 +209,7 @@ export class Flags {
     } else if (event.key === "Enter" || event.key === " ") {
       this.cancel();
       if (moving) this.#write(moving);
-      else this.#host.seek(flag.time);
+      else this.#deps.playback.seek(flag.time);
     } else if (event.key === "ContextMenu" || event.key === "Delete") {
       this.#menu(event, flag);
     } else if (event.key !== "Escape" || !this.cancel()) {
@@ -218,32 +227,32 @@ export class Flags {
 
   #to(timeUs: number): void {
     const moving = this.#moving;
-    const timeline = this.#host.timeline;
+    const timeline = this.#deps.drawings.timeline;
     if (moving === undefined || timeline === undefined) return;
-    if (this.#host.session?.recorded) {
+    if (this.#deps.run.session?.recorded) {
       this.cancel();
-      this.#host.say(texts.recordedRunWatched);
+      this.#deps.toast.show(texts.recordedRunWatched);
       return;
     }
     const inside = Math.min(timeline.spanUs, Math.max(0, timeUs));
     moving.timeUs = Math.round(inside / this.#stepUs) * this.#stepUs;
     const how = moving.grip ? texts.letGo : texts.pressEnter;
-    this.#host.showRetimed(moving.flag.line, moving.timeUs, how);
-    this.#host.requestUpdate();
+    this.#deps.preview.showRetimed(moving.flag.line, moving.timeUs, how);
+    this.#deps.shell.requestUpdate();
   }
 
   #write({ flag, timeUs, grip }: Moving): void {
     if (timeUs === flag.time) return;
-    this.#host.retime(flag.line, timeUs);
+    this.#deps.edits.retime(flag.line, timeUs);
     // A line that overtakes another has another number then, and its flag another place.
-    const line = this.#host.session?.lastWritten ?? 0;
+    const line = this.#deps.run.session?.lastWritten ?? 0;
     this.#current = line;
     if (grip === undefined) requestAnimationFrame(() => this.#focus(line));
   }
 
   #focus(line: number): void {
     const place = `.flag[data-line="${line}"]`;
-    this.#host.root.querySelector<HTMLElement>(place)?.focus({ preventScroll: true });
+    this.#deps.shell.root.querySelector<HTMLElement>(place)?.focus({ preventScroll: true });
   }
 
   #menu(event: Event, flag: FlagView): void {
@@ -252,16 +261,16 @@ export class Flags {
     this.cancel();
     const box = event.currentTarget instanceof HTMLElement ? event.currentTarget : undefined;
     const { left = 80, top = 120 } = box?.getBoundingClientRect() ?? {};
-    this.#host.overlays.openMenu({
+    this.#deps.menus.open({
       title: texts.labelAtTime(flag.label, clockText(flag.time)),
-      about: aboutAction(this.#host, flag.label),
+      about: aboutAction(this.#deps.run, flag.label),
       kind: "actions",
       x: left,
       y: top,
       entries: [
-        entry(texts.goToThisMoment, "Enter", () => this.#host.seek(flag.time)),
+        entry(texts.goToThisMoment, "Enter", () => this.#deps.playback.seek(flag.time)),
         { ...entry(texts.moveItInTime, "", () => undefined), steps: this.#moves(flag) },
-        entry(texts.takeLineOut, "", () => this.#host.removeLine(flag.line)),
+        entry(texts.takeLineOut, "", () => this.#deps.edits.removeLine(flag.line)),
       ],
     });
   }
@@ -275,18 +284,18 @@ export class Flags {
       .map((us) => {
         const span = spanText(Math.abs(us));
         const label = us < 0 ? texts.earlierBy(span) : texts.laterBy(span);
-        return entry(label, clockText(time + us), () => this.#host.retime(line, time + us));
+        return entry(label, clockText(time + us), () => this.#deps.edits.retime(line, time + us));
       });
   }
 
   #timeAt(event: PointerEvent): number {
-    const box = this.#host.root.querySelector(".timeline")?.getBoundingClientRect();
-    return this.#host.timeline?.timeAt(event.clientX - (box?.left ?? 0)) ?? 0;
+    const box = this.#deps.shell.root.querySelector(".timeline")?.getBoundingClientRect();
+    return this.#deps.drawings.timeline?.timeAt(event.clientX - (box?.left ?? 0)) ?? 0;
   }
 
   /** A round time, at least that of a px: a line is read, too. */
   get #stepUs(): number {
-    const pxUs = this.#host.timeline?.pxUs ?? 1000;
+    const pxUs = this.#deps.drawings.timeline?.pxUs ?? 1000;
     let step = 1000;
     for (let k = 0; step < pxUs; k += 1) step *= k % 3 === 1 ? 2.5 : 2;
     return step;

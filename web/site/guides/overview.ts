@@ -75,10 +75,14 @@ export class Overview implements Guide {
     const lab = this.#lab;
     const text = lab.scenario;
     const item = this.#entry?.text === text ? { name: this.#entry.name } : { text };
-    whenFetched(lab, import("../playlist/draft.js"), ({ addToDraft, MOST_ITEMS }) => {
-      const count = addToDraft(item);
-      lab.say(count ? texts.addedToPlaylist(count) : texts.playlistIsFull(MOST_ITEMS));
-    });
+    whenFetched(
+      { show: (message) => lab.say(message) },
+      import("../playlist/draft.js"),
+      ({ addToDraft, MOST_ITEMS }) => {
+        const count = addToDraft(item);
+        lab.say(count ? texts.addedToPlaylist(count) : texts.playlistIsFull(MOST_ITEMS));
+      },
+    );
   }
 }
 

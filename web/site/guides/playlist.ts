@@ -40,7 +40,9 @@ export async function playlistVisit(
         </ol>
         ${goals.section()}
         <section class="guide-tools">
-          <button class="button" @click=${() => lab.toggleTalk()}>${texts.projectorMode}</button>
+          <button class="button" @click=${() => lab.toggleProjector()}>
+            ${texts.projectorMode}
+          </button>
           <button class="plain link" @click=${() => editCopy(playlist)}>${texts.editACopy}</button>
         </section>`,
   };

@@ -1,0 +1,77 @@
+// Turns the choices that the engine offers into entries for menus and the command palette.
+
+import * as texts from "#texts";
+import type { Choice } from "../../engine/interface.js";
+import { aboutFault, briefly } from "../panels/fault-notes.js";
+import type { Entry } from "./menus.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Actions } from "../input/actions.js";
+import type { Shell } from "../shell.js";
+import type { Drawings } from "../stage/drawings.js";
+import type { Dialogs } from "./dialogs.js";
+import type { Toast } from "./toast.js";
+
+export interface EntryDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly toast: Toast;
+  readonly drawings: Drawings;
+  readonly dialogs: Dialogs;
+  readonly actions: Actions;
+}
+
+/** An entry for a choice of the run. */
+function choiceEntry(deps: EntryDeps, choice: Choice): Entry {
+  const own = choice.action.startsWith("!");
+  return {
+    label: choice.label,
+    note: own ? "" : choice.action,
+    ghost: own ? "" : choice.action,
+    about: deps.shell.phone ? briefly(deps.run, choice) : aboutFault(deps.run, choice),
+    warns: choice.beyond !== "",
+    run: () => deps.actions.perform(choice.action),
+  };
+}
+
+/** Entries for choices of the run: the first step, then one for each further step. */
+export function choiceEntries(deps: EntryDeps, choices: readonly Choice[]): Entry[] {
+  const entries: Entry[] = [];
+  for (const group of new Set(choices.map((choice) => choice.group))) {
+    const own = choices
+      .filter((choice) => choice.group === group)
+      .map((choice) => choiceEntry(deps, choice));
+    if (group === "") entries.unshift(...own);
+    else entries.push({ label: group, note: "", ghost: "", steps: own, run: () => {} });
+  }
+  return entries;
+}
+
+function question(label: string, run: () => void): Entry {
+  return { label, note: "", ghost: "", run };
+}
+
+/** What can be asked of a node of a run that is played. */
+export function explainingEntries(deps: EntryDeps, node: string): Entry[] {
+  if (deps.run.session?.recorded) return [];
+  const last = deps.run.session?.read((engine) => engine.last_step(node));
+  const why = question(texts.whyLastStep, () => deps.dialogs.open("event", `${last}`));
+  const whyNot = question(texts.whyNotWaitedFor, () => deps.dialogs.open("why-not"));
+  return last === undefined ? [whyNot] : [why, whyNot];
+}
+
+/** The same without steps, each named by what it is for: for the palette. */
+export function flatEntries(deps: EntryDeps, choices: readonly Choice[], subject: string): Entry[] {
+  return choices.map((choice) => {
+    const entry = choiceEntry(deps, choice);
+    return { ...entry, label: `${subject}: ${entry.label}`, ghost: "" };
+  });
+}
+
+/** Takes back what hands have moved on the picture. */
+export function putBackEntry(deps: EntryDeps): Entry {
+  const run = (): void => {
+    deps.drawings.placeNodes(new Map());
+    deps.toast.show(texts.nodesBackInPlace);
+  };
+  return { label: texts.putTheNodesBack, note: "", ghost: "", run };
+}

@@ -1,0 +1,46 @@
+// The choices that the browser remembers for the user: the theme, and single-letter shortcuts.
+
+import * as texts from "#texts";
+import { recall, remember, ThemeChoice } from "../shared/theme-choice.js";
+import type { Toast } from "./dialogs/toast.js";
+import type { Shell } from "./shell.js";
+
+export interface PreferencesDeps {
+  readonly shell: Shell;
+  readonly toast: Toast;
+  readonly onThemeChange: () => void;
+}
+
+export class Preferences {
+  readonly #deps: PreferencesDeps;
+  readonly #theme = new ThemeChoice();
+  #keysOn = recall("keys") !== "off";
+
+  constructor(deps: PreferencesDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether single-letter shortcuts are enabled. */
+  get keysOn(): boolean {
+    return this.#keysOn;
+  }
+
+  setKeys(on: boolean): void {
+    this.#keysOn = on;
+    remember("keys", on ? "on" : "off");
+    this.#deps.shell.requestUpdate();
+  }
+
+  /** Applies the theme to the player. The playground applies it to the whole page as well. */
+  applyTheme(): void {
+    const { element, lab } = this.#deps.shell;
+    this.#theme.apply(lab ? [element, document.documentElement] : [element]);
+  }
+
+  cycleTheme(): void {
+    const theme = this.#theme.next();
+    this.applyTheme();
+    this.#deps.onThemeChange();
+    this.#deps.toast.show(theme === "auto" ? texts.themeOfTheSystem : texts.themeIs(theme));
+  }
+}
