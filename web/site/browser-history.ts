@@ -65,12 +65,12 @@ export class BrowserHistory {
     this.#player = player;
     this.#address = new EditedAddress(player);
     // Not when the page goes away: by then browsers keep no change of the history any more.
-    player.addEventListener("update", () => this.#soon());
+    player.addEventListener("update", () => this.#saveSoon());
   }
 
   /** Keeps it now: before another entry takes its place. */
-  now(): void {
-    this.drop();
+  save(): void {
+    this.cancelSave();
     const { session, scenario, time, clock, mode, hidden, places } = this.#player;
     if (hidden || session === undefined) return;
     const recording = this.#recordingKept();
@@ -92,7 +92,7 @@ export class BrowserHistory {
   }
 
   /** What has changed is of no entry that is there any more. */
-  drop(): void {
+  cancelSave(): void {
     window.clearTimeout(this.#timer);
     this.#timer = undefined;
   }
@@ -114,10 +114,10 @@ export class BrowserHistory {
     // Another may have been opened meanwhile.
     if (this.#recording?.file !== file) return;
     this.#recording = { file, address };
-    this.#soon();
+    this.#saveSoon();
   }
 
-  #soon(): void {
-    this.#timer ??= window.setTimeout(() => this.now(), EVERY_MS);
+  #saveSoon(): void {
+    this.#timer ??= window.setTimeout(() => this.save(), EVERY_MS);
   }
 }

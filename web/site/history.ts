@@ -2,9 +2,7 @@
 
 import * as texts from "#texts";
 import type { HappensBefore } from "../player/player.js";
-
-/** Its address. */
-export const HISTORY = "history";
+import { HISTORY } from "./routes.js";
 
 const TAG = "happens-before-history";
 
@@ -15,8 +13,7 @@ export interface Checked {
   readonly operation: number | undefined;
 }
 
-/** What comes after the check. */
-export interface After {
+export interface CheckerListener {
   /** It is closed. */
   leave(): void;
   /** The file is a run that the player can show. */
@@ -26,7 +23,7 @@ export interface After {
 /** Shows the check, of a file if there is one; the run holds meanwhile. */
 export async function showHistory(
   player: HappensBefore,
-  after: After,
+  listener: CheckerListener,
   checked?: Checked,
 ): Promise<void> {
   try {
@@ -37,12 +34,13 @@ export async function showHistory(
     let view = document.querySelector<InstanceType<typeof HistoryView>>(TAG);
     if (view === null) {
       view = new HistoryView();
-      view.addEventListener("close", () => after.leave());
+      view.addEventListener("close", () => listener.leave());
       view.addEventListener("recording", (event) => {
-        if (event instanceof CustomEvent && event.detail instanceof File) after.play(event.detail);
+        if (event instanceof CustomEvent && event.detail instanceof File)
+          listener.play(event.detail);
       });
       view.addEventListener("operation", (event) => {
-        after.leave();
+        listener.leave();
         if (event instanceof CustomEvent) player.showOperation(Number(event.detail));
       });
       player.after(view);

@@ -1,7 +1,7 @@
 // The site's addresses. Any fragment that is not listed here names or holds a scenario.
 
-import { HISTORY } from "./history.js";
-
+/** The address of the history checker. */
+export const HISTORY = "history";
 const PAGES = ["course", "scenarios", "glossary", "about", "playlist"] as const;
 /** The name of the scenario in which users write their own node. */
 export const OWN_NODE = "own-node";
