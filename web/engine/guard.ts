@@ -10,7 +10,7 @@ export class Refused extends Error {
   readonly diagnostics: readonly Diagnostic[];
 
   constructor(diagnostics: readonly Diagnostic[]) {
-    super(diagnostics[0]?.message ?? texts.textNotRead);
+    super(diagnostics[0]?.message ?? texts.scenarioNotParsed);
     this.diagnostics = diagnostics;
   }
 }

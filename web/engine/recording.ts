@@ -11,7 +11,7 @@ function refuse(): never {
     line: 1,
     column: 1,
     length: 1,
-    message: texts.recordedRunWatched,
+    message: texts.recordingIsReadOnly,
     hint: "",
   };
   // The engine's own way to say no; `guarded` makes an error of it.

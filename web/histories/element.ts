@@ -417,7 +417,7 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
   protected override render(): TemplateResult {
     return html`<div class="sheet ${this.#state}" tabindex="-1">
       <header class="head">
-        <a class="brand" href="./" aria-label=${texts.firstPage}>${icons.mark}</a>
+        <a class="brand" href="./" aria-label=${texts.homePage}>${icons.mark}</a>
         <h1>${this.#name === "" ? texts.checkAHistory : this.#name}</h1>
         <div class="head-tools">
           ${
@@ -477,6 +477,6 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
         </div>
         ${zoomTemplate(this, this.#view)}
       </div>
-      <aside class="side" aria-label=${texts.inWords}>${panelTemplate(this)}</aside>`;
+      <aside class="side" aria-label=${texts.detailsHeading}>${panelTemplate(this)}</aside>`;
   }
 }

@@ -166,8 +166,8 @@ function stepsTemplate(host: PanelHost, order: Order): TemplateResult {
   return html`<p class="dim">
       ${
         before > 0
-          ? html`${texts.holdsAfter(before)} <span class="mono">${order.before}</span>.`
-          : html`${texts.holdsAtFirst} <span class="mono">${order.before}</span>.`
+          ? html`${texts.stateAfterOperations(before)} <span class="mono">${order.before}</span>.`
+          : html`${texts.initialStateIs} <span class="mono">${order.before}</span>.`
       }
       ${agreed > 0 ? texts.commonBeginning(agreed) : nothing}
     </p>

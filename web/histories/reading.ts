@@ -39,7 +39,7 @@ export function readingTemplate(host: ReadingHost): TemplateResult {
       ${model === undefined ? nothing : choice(host, texts.condition, "consistency", model.consistencies)}
       ${
         model?.has_start
-          ? html`<label for="reading-init">${texts.stateAtFirst}</label
+          ? html`<label for="reading-init">${texts.initialState}</label
               ><input
                 id="reading-init"
                 class="mono"
@@ -133,6 +133,6 @@ export function logReadingTemplate(
       autocomplete="off"
       spellcheck="false"
     />
-    <button class="button filled" type="submit">${texts.readItSo}</button>
+    <button class="button filled" type="submit">${texts.parseLog}</button>
   </form>`;
 }

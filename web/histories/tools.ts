@@ -30,14 +30,14 @@ export function toolsTemplate(
   if (tone === "unknown" && report.out_of_memory) return nothing;
   if (tone === "unknown")
     return html`<button class="button filled" @click=${() => host.spendMore()}>
-      ${host.stopped ? texts.goOnSearching : texts.spendMore}
+      ${host.stopped ? texts.goOnSearching : texts.searchLonger}
     </button>`;
   if (bad === null) return nothing;
   return html`<button class="button filled" @click=${() => host.toFirstError()}>
       ${texts.goToTheFirstError}
     </button>
     <button class="button" aria-pressed=${host.only} @click=${() => host.toggleOnly()}>
-      ${texts.onlyWhatIsBad(onlyBad(bad).size)}
+      ${texts.onlyCounterexample(onlyBad(bad).size)}
     </button>
     ${
       report.keys_undecided.length === 0

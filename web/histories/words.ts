@@ -48,7 +48,7 @@ export function verdictOf(
   const shown = heading === "linearizable" ? texts.numberedLineIsOne : "";
   return {
     tone: "good",
-    title: capital(heading === "ok" ? texts.allIsWell : heading),
+    title: capital(heading === "ok" ? texts.noViolationFound : heading),
     under: `${capital(report.reason)}${shown}. ${made}`,
   };
 }
@@ -105,8 +105,8 @@ export function timeText(timeUs: number | undefined): string | undefined {
 
 /** What is known of the operations of one key. */
 export function keyVerdictText(verdict: Picture["keys"][number]["verdict"]): string {
-  if (verdict === "violated") return texts.noOrderExplains;
-  return verdict === "holds" ? texts.anOrderExplains : texts.notDecided;
+  if (verdict === "violated") return texts.notLinearizable;
+  return verdict === "holds" ? texts.linearizable : texts.notDecided;
 }
 
 /** Why an operation is refused by the order that is shown. */

@@ -95,18 +95,18 @@ function asked<T>(call: () => T): T {
 
 /** JavaScript may hand over anything, and the engine would take it for a place in its memory. */
 function checkText(what: string, value: unknown): void {
-  if (typeof value !== "string") throw new TypeError(texts.isNoText(what, typeof value));
+  if (typeof value !== "string") throw new TypeError(texts.isNotAString(what, typeof value));
 }
 
 /** The engine would take anything else for 0. */
 function checkTime(value: unknown): void {
   if (typeof value !== "number" || Number.isNaN(value))
-    throw new TypeError(texts.isNoInstant(String(value)));
+    throw new TypeError(texts.isNotATime(String(value)));
 }
 
 function checkWord(what: string, value: string, known: readonly string[]): void {
   if (!known.includes(value))
-    throw new TypeError(texts.meansNothingHere(what, value, texts.isOneOf(known.join(", "))));
+    throw new TypeError(texts.invalidValue(what, value, texts.isOneOf(known.join(", "))));
 }
 
 /** Of a picture: as many as there are. */

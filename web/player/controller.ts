@@ -376,7 +376,7 @@ export class Controller {
       return;
     }
     const reason = error instanceof Error ? error.message : String(error);
-    this.#view.tell("error", { message: texts.engineStoppedTextSafe(reason), diagnostics: [] });
+    this.#view.tell("error", { message: texts.engineStoppedScenarioSafe(reason), diagnostics: [] });
   }
 
   readonly #listener: SessionListener = {

@@ -73,7 +73,7 @@ export class Playback {
       const hasMore = this.questions.askDuring(() => story.stepToBeat(session, direction));
       const isOver = direction > 0 ? !hasMore : session.narrator.shown?.key === before;
       if (isOver && onCaptionsEnd(direction)) return;
-      if (!hasMore) toast.show(texts.nothingMoreIsSaid);
+      if (!hasMore) toast.show(texts.noMoreCaptions);
     });
   }
 

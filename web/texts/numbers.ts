@@ -1,7 +1,6 @@
-// Numbers and numerals as a language writes them: for the message files, which say nothing of
-// their own about digits and plurals.
+// Formats numbers and chooses plural forms by the rules of a language.
 
-/** The word that goes with a number, for each plural that a language tells apart. */
+/** A noun in each plural form that a language distinguishes. */
 export type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { readonly other: string };
 
 /** "1,506" */

@@ -31,7 +31,7 @@ const AGAIN = "M8 3V.5L4 4L8 7.5V5A4 4 0 1 1 4 9H2A6 6 0 1 0 8 3Z";
 
 /** What stands in the bar. */
 export const barMarkup = (): string =>
-  `<button class="play"><svg width="20" height="20" viewBox="0 0 16 16" aria-hidden="true"><path fill="currentColor"/></svg></button><div class="way"><svg class="flags" viewBox="0 0 1000 6" preserveAspectRatio="none" aria-hidden="true"><path vector-effect="non-scaling-stroke"/></svg><input type="range" aria-label="${texts.timeOfTheRun}" min="0" step="1000"></div><span class="clock"></span><a part="lab" target="_blank" rel="noopener" href="${playground()}" title="${PLAYGROUND_IS_LOCAL ? texts.startThePlayground : texts.openInTheLabHelp}"><span>${texts.openInTheLab}</span> ↗</a>`;
+  `<button class="play"><svg width="20" height="20" viewBox="0 0 16 16" aria-hidden="true"><path fill="currentColor"/></svg></button><div class="way"><svg class="flags" viewBox="0 0 1000 6" preserveAspectRatio="none" aria-hidden="true"><path vector-effect="non-scaling-stroke"/></svg><input type="range" aria-label="${texts.timeOfTheRun}" min="0" step="1000"></div><span class="clock"></span><a part="lab" target="_blank" rel="noopener" href="${playground()}" title="${PLAYGROUND_IS_LOCAL ? texts.startThePlayground : texts.openInPlaygroundHelp}"><span>${texts.openInPlayground}</span> ↗</a>`;
 
 /** The bar in its element. */
 export class Bar {

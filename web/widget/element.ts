@@ -168,7 +168,7 @@ export class HappensBefore extends Base {
   seek(time: number): void {
     if (typeof time === "number" && !Number.isNaN(time))
       this.#ask((controller) => controller.seek(time));
-    else tell(this, "error", { message: texts.isNoInstant(asText(time)), diagnostics: [] });
+    else tell(this, "error", { message: texts.isNotATime(asText(time)), diagnostics: [] });
   }
 
   /** Steps one event forward. */

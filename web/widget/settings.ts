@@ -111,7 +111,7 @@ const LONGEST_QUOTE = 40;
 
 function wrong(name: string, value: string, right: string): BadTag {
   const quoted = value.length > LONGEST_QUOTE ? `${value.slice(0, LONGEST_QUOTE)}…` : value;
-  return new BadTag(texts.meansNothingHere(name, quoted, right));
+  return new BadTag(texts.invalidValue(name, quoted, right));
 }
 
 /** The text with another seed. */

@@ -56,7 +56,8 @@ function isBlank(node: Element | Text): boolean {
 
 /** A text that is too long for a run is none. Throws `BadTag`. */
 export function checkLength(text: string): string {
-  if (text.length > LONGEST_TEXT) throw new BadTag(texts.textTooLong(text.length, LONGEST_TEXT));
+  if (text.length > LONGEST_TEXT)
+    throw new BadTag(texts.scenarioTooLong(text.length, LONGEST_TEXT));
   return text;
 }
 

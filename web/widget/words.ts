@@ -31,7 +31,7 @@ export function refusal(text: string, wrong: readonly Diagnostic[], stopped: str
 
 function storyTemplate(moment: Moment, seek: (timeUs: number) => void): TemplateResult {
   const { spoken } = moment.beats;
-  if (spoken.length === 0) return html`<p class="nothing">${texts.nothingToldYet}</p>`;
+  if (spoken.length === 0) return html`<p class="nothing">${texts.noCaptionsYet}</p>`;
   return html`<ol class="story">
     ${spoken.map(
       (beat, k) =>
@@ -46,7 +46,7 @@ function storyTemplate(moment: Moment, seek: (timeUs: number) => void): Template
 function scriptTemplate(moment: Moment, nowUs: number): TemplateResult {
   const head = playheadLine(moment.lines, nowUs);
   const lines = moment.text.replace(/\n$/, "").split("\n");
-  return html`<pre class="script" tabindex="0" aria-label=${texts.textOfThisRun}>
+  return html`<pre class="script" tabindex="0" aria-label=${texts.scenarioSource}>
 ${lines.map((line, k) => lineTemplate(line, moment.lines[k]?.violated ?? false, k >= head))}</pre>`;
 }
 

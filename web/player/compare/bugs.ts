@@ -18,10 +18,10 @@ export function otherRule(run: CurrentRun, name: string): Other {
   const text = run.session?.text ?? "";
   if (!(run.view?.description.bugs ?? []).includes(name))
     return {
-      title: texts.withMistake(name),
+      title: texts.withBug(name),
       text: withBug(text, name),
-      within: texts.withThatMistake,
+      within: texts.withTheBug,
     };
   const without = run.session?.read((engine) => engine.without_bug(name)) ?? text;
-  return { title: texts.withoutMistake(name), text: without, within: texts.withoutThatMistake };
+  return { title: texts.withoutBug(name), text: without, within: texts.withoutTheBug };
 }

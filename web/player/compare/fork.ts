@@ -50,12 +50,12 @@ export class Fork {
     const { session, clock } = this.#deps.run;
     if (session === undefined) return;
     if (session.recorded) {
-      this.#deps.toast.show(texts.recordedRunWatched);
+      this.#deps.toast.show(texts.recordingIsReadOnly);
       return;
     }
     clock?.settle();
     const { text, time } = session;
-    this.beside({ title: texts.asItWas, within: texts.besideAsItWas, text, forkedUs: time });
+    this.beside({ title: texts.originalRun, within: texts.inTheOriginal, text, forkedUs: time });
   }
 
   beside(other: Other): void {

@@ -63,17 +63,17 @@ const tableRows = (): readonly Row[] => [
     label,
     value: (it) => value(it.measured),
   })),
-  { label: texts.answersToClients, value: ({ counts }) => countText(counts.answered) },
-  { label: texts.givenUp, value: ({ counts }) => countText(counts.given_up) },
+  { label: texts.operationsCompleted, value: ({ counts }) => countText(counts.answered) },
+  { label: texts.operationsTimedOut, value: ({ counts }) => countText(counts.given_up) },
   { label: texts.messagesBetweenServers, value: ({ counts }) => countText(counts.messages) },
-  { label: texts.perAnswer, value: ({ counts }) => perAnswer(counts.messages, counts) },
+  { label: texts.messagesPerAnswer, value: ({ counts }) => perAnswer(counts.messages, counts) },
   { label: texts.bytesBetweenServers, value: ({ counts }) => bytesText(counts.bytes) },
   { label: texts.delaysToAnAnswer, value: ({ counts }) => String(counts.rounds) },
   { label: texts.syncsOfDisks, value: ({ counts }) => countText(counts.syncs) },
   { label: texts.syncsBeforeAnAnswer, value: ({ counts }) => String(counts.syncs_waited) },
-  { label: texts.waitForAnAnswer, value: ({ counts }) => millisecondsText(counts.wait) },
-  { label: texts.waitAtWorst, value: ({ counts }) => millisecondsText(counts.wait_longest) },
-  { label: texts.nobodyWasAnswered, value: ({ counts }) => millisecondsText(counts.unavailable) },
+  { label: texts.medianWait, value: ({ counts }) => millisecondsText(counts.wait) },
+  { label: texts.maximumWait, value: ({ counts }) => millisecondsText(counts.wait_longest) },
+  { label: texts.timeUnavailable, value: ({ counts }) => millisecondsText(counts.unavailable) },
   { label: texts.leaders, value: ({ counts }) => countText(counts.leaders) },
 ];
 
@@ -212,9 +212,9 @@ function mistakesTemplate(deps: ProtocolsDeps): TemplateResult | typeof nothing 
     const bug = bugs.find(({ name }) => name === chosen);
     if (bug) sideBySide(deps, otherRule(deps.run, bug.name));
   };
-  return html`<h3>${texts.mistakesHelp}</h3>
+  return html`<h3>${texts.bugsHeading}</h3>
     <form class="dialog-tools" @submit=${open}>
-      <select class="mistake" name="mistake" aria-label=${texts.mistake}>
+      <select class="mistake" name="mistake" aria-label=${texts.bugLabel}>
         ${bugs.map(
           ({ name, about }) =>
             html`<option value=${name}>

@@ -158,10 +158,10 @@ export class SideBySide {
     const { within, forkedUs } = this.#other;
     if (parting === undefined)
       return html`${forkedUs === undefined ? texts.sameSoFar : texts.forkedAt(clockText(forkedUs))}`;
-    return html`${texts.sameUntil}
+    return html`${texts.runsDivergeAt}
       <button class="plain link" @click=${() => this.#deps.playback.seek(parting.time)}>
         ${clockText(parting.time)}</button
-      >. ${texts.onStage} <strong>${parting.there || texts.nothingHappens}</strong>. ${within}:
+      >. ${texts.inThisRun} <strong>${parting.there || texts.nothingHappens}</strong>. ${within}:
       ${parting.here || texts.nothingHappens}.`;
   }
 }

@@ -110,11 +110,11 @@ export class ChaosForm {
           @change=${change((input) => (this.#beyond = input.checked))}
         />
         <span
-          >${texts.alsoBeyond(this.#deps.run.view?.description.protocol.title ?? texts.theProtocol)}</span
+          >${texts.includeUntolerated(this.#deps.run.view?.description.protocol.title ?? texts.theProtocol)}</span
         >
       </label>
       <label class="seed"
-        >${texts.seedOfItsOwn}
+        >${texts.separateSeed}
         <input
           class="mono"
           inputmode="numeric"
@@ -128,15 +128,15 @@ export class ChaosForm {
       <p class="mono would">${line}</p>
       <div class="dialog-tools">
         <button class="button filled" @click=${() => this.#write(line)}>
-          ${this.#there ? texts.changeTheChaosLine : texts.letItIn}
+          ${this.#there ? texts.changeTheChaosLine : texts.addChaos}
         </button>
         ${
           this.#there
             ? html`<button class="button" @click=${() => this.#freeze()}>
-                  ${texts.freezeItIntoLines}
+                  ${texts.writeOutFaults}
                 </button>
                 <button class="button" @click=${() => this.#write(undefined)}>
-                  ${texts.sendItAway}
+                  ${texts.removeChaos}
                 </button>`
             : nothing
         }
@@ -169,7 +169,7 @@ export class ChaosForm {
 
   #write(line: string | undefined): void {
     const text = this.#deps.run.session?.read((engine) => engine.with_chaos(line));
-    const said = line === undefined ? texts.chaosGone : line;
+    const said = line === undefined ? texts.chaosRemoved : line;
     this.#replace(text, said);
   }
 

@@ -82,14 +82,14 @@ export function paletteEntries(deps: CommandDeps): Entry[] {
     own(texts.writeYourOwnNode, "", () => openStarter(deps), texts.ownNodeKeywords),
     own(texts.settings, "S", () => deps.dialogs.open("settings"), texts.alsoSettings),
     own(clock?.playing ? texts.pause : texts.play, texts.spaceKey, () => deps.playback.toggle()),
-    own(texts.oneEventOn, ".", () => deps.playback.step()),
-    own(texts.oneEventBack, ",", () => deps.playback.stepBack()),
+    own(texts.stepForward, ".", () => deps.playback.step()),
+    own(texts.stepBack, ",", () => deps.playback.stepBack()),
     own(texts.nextFlag, "Shift + →", () => deps.playback.stepFlag(1)),
     own(texts.previousFlag, "Shift + ←", () => deps.playback.stepFlag(-1)),
     own(texts.slower, "[", () => deps.playback.setPace(neighbourPace(clock?.paceUs ?? 0, -1))),
     own(texts.faster, "]", () => deps.playback.setPace(neighbourPace(clock?.paceUs ?? 0, 1))),
-    own(texts.cutTheNetwork, "X", () => deps.dialogs.open("partition")),
-    own(texts.letChaosIn, "", () => deps.dialogs.open("chaos")),
+    own(texts.partitionNetwork, "X", () => deps.dialogs.open("partition")),
+    own(texts.chaosTitle, "", () => deps.dialogs.open("chaos")),
     ...(deps.run.session?.recorded
       ? []
       : [own(texts.findABreakingSeed, "", () => deps.dialogs.open("explore"))]),
@@ -98,29 +98,22 @@ export function paletteEntries(deps: CommandDeps): Entry[] {
     ...(deps.run.session?.recorded
       ? []
       : [own(texts.whyNotCommand, "Y", () => deps.dialogs.open("why-not"))]),
-    own(texts.whatTheSignsMean, "", () => deps.dialogs.open("signs")),
+    own(texts.legend, "", () => deps.dialogs.open("signs")),
     own(texts.viewNamed(otherView(deps.views).name), "V", () =>
       deps.views.show(otherView(deps.views).mode),
     ),
-    own(texts.talkCommand, "P", () => deps.actions.perform("!talk")),
+    own(texts.projectorCommand, "P", () => deps.actions.perform("!talk")),
     ...(deps.shell.lab
-      ? [
-          own(
-            texts.whatHappenedAsAList,
-            "E",
-            () => deps.actions.perform("!transcript"),
-            texts.alsoList,
-          ),
-        ]
+      ? [own(texts.eventLog, "E", () => deps.actions.perform("!transcript"), texts.alsoEventLog)]
       : []),
     ...(deps.shell.lab && !deps.run.session?.recorded
-      ? [own(texts.whatItCosts, "", () => deps.actions.perform("!counters"), texts.alsoCosts)]
+      ? [own(texts.costsOverTime, "", () => deps.actions.perform("!counters"), texts.alsoCosts)]
       : []),
     ...loadActions(deps.run).map(({ label, action }) =>
       own(label, "", () => deps.actions.perform(action)),
     ),
     ...(deps.drawings.places.size > 0 ? [putBackEntry(deps)] : []),
-    own(texts.editTheText, "T", () => deps.actions.perform("!text")),
+    own(texts.editScenario, "T", () => deps.actions.perform("!text")),
     own(texts.languageReference, "", () => deps.dialogs.open("reference")),
     own(texts.undoLastChange, texts.controlZ, () => deps.edits.undo()),
     own(texts.otherProtocolCommand, "", () => deps.dialogs.open("protocols"), texts.alsoProtocols),
@@ -138,7 +131,7 @@ export function paletteEntries(deps: CommandDeps): Entry[] {
           }),
         )),
     own(texts.chooseAnotherRun, "", () => void deps.opener.openCatalogue()),
-    own(texts.openRecordingOrText, "", () => deps.opener.pickFile()),
+    own(texts.openFromFile, "", () => deps.opener.pickFile()),
     ...(deps.shell.lab ? historyEntries(deps) : []),
     own(texts.themeCommand, "", () => deps.preferences.cycleTheme()),
     own(texts.keysAndHelp, "?", () => deps.dialogs.open("help"), texts.keyboard),

@@ -65,7 +65,7 @@ export class ContextMenus {
     entries.push(...explainingEntries(this.#deps, name));
     if (place?.server === true) {
       const run = (): void => this.#deps.dialogs.open("inspect", name);
-      entries.push({ label: texts.whatItKnowsMenu, note: "", ghost: "", run });
+      entries.push({ label: texts.showNodeState, note: "", ghost: "", run });
     }
     const [, role = ""] = (stage?.label(name) ?? "").split(", ");
     const title = role === "" ? name : `${name} · ${role}`;
@@ -100,7 +100,7 @@ export class ContextMenus {
         // What dragging the wall's end does, for those who cannot drag.
         const run = (): void => this.#deps.dialogs.open("partition");
         const after = entries.findIndex(({ steps }) => steps !== undefined);
-        const moves = { label: texts.moveTheWall, note: "", ghost: "", run };
+        const moves = { label: texts.changePartition, note: "", ghost: "", run };
         entries.splice(after < 0 ? entries.length : after, 0, moves);
       }
       if (this.#deps.drawings.places.size > 0) entries.push(putBackEntry(this.#deps));

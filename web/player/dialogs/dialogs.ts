@@ -18,22 +18,22 @@ const titles = () => ({
   parameters: texts.controlsTab,
   traces: texts.traces,
   reference: texts.languageReference,
-  signs: texts.whatTheSignsMean,
+  signs: texts.legend,
   protocols: texts.sameFaultsOtherProtocol,
   palette: texts.allCommands,
-  share: texts.takeItWithYou,
+  share: texts.shareAndExport,
   clients: texts.clients,
-  inspect: texts.whatItKnows,
+  inspect: texts.nodeState,
   why: texts.whyQuestion,
   "why-not": texts.whyNot,
   event: texts.whyThisHappened,
-  partition: texts.cutTheNetwork,
+  partition: texts.partitionNetwork,
   links: texts.links,
   messages: texts.messagesInFlight,
-  chaos: texts.letChaosIn,
+  chaos: texts.chaosTitle,
   explore: texts.findABreakingSeed,
   "self-test": texts.selfTest,
-  differs: texts.anotherRunThanTheLink,
+  differs: texts.runDiffersFromLink,
 });
 
 export type DialogKind = keyof ReturnType<typeof titles>;
@@ -128,9 +128,7 @@ export class Dialogs {
     >
       <div class="dialog-body">
         <div class="dialog-head">
-          <h2 id="dialog-title">
-            ${kind === "inspect" ? texts.whatKnows(subject) : titles()[kind]}
-          </h2>
+          <h2 id="dialog-title">${kind === "inspect" ? texts.stateOf(subject) : titles()[kind]}</h2>
           <button class="icon-button quiet" aria-label=${texts.close} @click=${() => this.close()}>
             ${icons.close}
           </button>
@@ -155,7 +153,7 @@ export class Dialogs {
   #open(dialog: DialogState): void {
     const { shell, run, toast, focusReturn, factoryOf } = this.#deps;
     if (run.session?.recorded && NOT_FOR_RECORDINGS.includes(dialog.kind)) {
-      toast.show(texts.recordedRunWatched);
+      toast.show(texts.recordingIsReadOnly);
       return;
     }
     focusReturn.save();

@@ -53,7 +53,7 @@ export function explainingDialogs(deps: ExplainingDeps) {
 /** The key of the stage, in words and as the core draws it. */
 function signsTemplate(run: CurrentRun): TemplateResult {
   const key = run.session?.read((engine) => engine.key());
-  return html`<p>${texts.signsExplained}</p>
+  return html`<p>${texts.legendExplained}</p>
     <svg
       class="hb-picture key-picture"
       viewBox="0 0 ${key?.width ?? 1} ${key?.height ?? 1}"
@@ -112,7 +112,7 @@ function whyTemplate(deps: ExplainingDeps): TemplateResult {
       </dd>
       ${
         bug
-          ? html`<dt>${texts.ruleThatIsOff}</dt>
+          ? html`<dt>${texts.bugHeading}</dt>
               <dd>${bug.about} <span class="dim">${bug.source}</span></dd>
               <dt>${texts.fixHeading}</dt>
               <dd>${bug.repair}</dd>`
@@ -157,7 +157,7 @@ function besideButton(deps: ExplainingDeps, bug: string): TemplateResult {
       deps.fork.beside(otherRule(deps.run, bug));
     });
   };
-  return html`<button class="button" @click=${open}>${texts.sideBySideWithoutMistake}</button>`;
+  return html`<button class="button" @click=${open}>${texts.compareWithFix}</button>`;
 }
 
 function showHistory(deps: ExplainingDeps): void {

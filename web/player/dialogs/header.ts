@@ -42,7 +42,7 @@ export function headerTemplate(deps: HeaderDeps): TemplateResult {
     ${
       deps.shell.site
         ? nothing
-        : html`<a class="brand" href="./" aria-label=${texts.firstPage}
+        : html`<a class="brand" href="./" aria-label=${texts.homePage}
             >${icons.mark}<span>${texts.productName}</span></a
           >`
     }
@@ -52,10 +52,10 @@ export function headerTemplate(deps: HeaderDeps): TemplateResult {
         <button
           class="title"
           aria-haspopup="menu"
-          aria-label=${texts.chooseAnotherRunThan(title === "" ? texts.aRun : title)}
+          aria-label=${texts.titleButton(title === "" ? texts.untitledRun : title)}
           @click=${() => void deps.opener.openCatalogue()}
         >
-          <span>${title === "" ? texts.aRun : title}</span>${icons.chevron}
+          <span>${title === "" ? texts.untitledRun : title}</span>${icons.chevron}
         </button>
       </h1>
     </div>
@@ -120,7 +120,7 @@ function madeOf(deps: HeaderDeps): TemplateResult {
       ><span>${isFixed ? subtitle : rest.join(" · ")}</span
       ><button
         class="icon-button tiny"
-        title=${recorded ? texts.recordedRunWatched : texts.anotherSeed}
+        title=${recorded ? texts.recordingIsReadOnly : texts.anotherSeed}
         aria-label=${texts.anotherSeed}
         ?disabled=${isFixed}
         @click=${() => deps.edits.anotherSeed()}
@@ -152,14 +152,14 @@ function openMore(deps: HeaderDeps, event: Event): void {
       entry(texts.sameFaultsOtherProtocol, () => deps.dialogs.open("protocols")),
       entry(texts.networkMenu, () => deps.contextMenus.openNetwork()),
       entry(texts.clientsMenu, () => deps.dialogs.open("clients")),
-      entry(texts.takeItWithYouMenu, () => deps.dialogs.open("share")),
+      entry(texts.shareAndExportMenu, () => deps.dialogs.open("share")),
       entry(texts.openARecordingMenu, () => deps.opener.pickFile()),
       entry(texts.checkAHistoryMenu, () => checkHistoryFile(deps.shell)),
-      entry(texts.whatHappenedAsAList, () => deps.actions.perform("!transcript")),
-      entry(texts.talkMenu, () => deps.actions.perform("!talk")),
+      entry(texts.eventLog, () => deps.actions.perform("!transcript")),
+      entry(texts.projectorMenu, () => deps.actions.perform("!talk")),
       entry(texts.allCommands, () => deps.dialogs.open("palette")),
       entry(texts.themeMenu, () => deps.preferences.cycleTheme()),
-      entry(texts.whatTheSignsMean, () => deps.dialogs.open("signs")),
+      entry(texts.legend, () => deps.dialogs.open("signs")),
       entry(texts.keysAndHelp, () => deps.dialogs.open("help")),
     ],
   });

@@ -31,7 +31,7 @@ const keysAndMeanings = (): readonly (readonly [string, string])[] => [
   ["1 – 9", texts.helpNodeMenu],
   [texts.arrowsOnAFlag, texts.helpFlagMove],
   ["C R Z W", texts.helpActions],
-  ["X", texts.helpCut],
+  ["X", texts.helpPartition],
   ["H", texts.helpHeal],
   ["L", texts.helpLinks],
   ["M", texts.helpMessages],
@@ -39,11 +39,11 @@ const keysAndMeanings = (): readonly (readonly [string, string])[] => [
   ["K", texts.helpClients],
   ["D", texts.helpFork],
   ["E", texts.helpTranscript],
-  ["T", texts.helpText],
+  ["T", texts.helpEdit],
   [texts.controlSpace, texts.helpCompletion],
   ["S", texts.helpSettings],
   ["V", texts.helpView],
-  ["P F", texts.helpTalk],
+  ["P F", texts.helpProjector],
   ["Y", texts.helpWhy],
   [texts.controlOrCommandZ, texts.helpUndo],
   [texts.controlOrCommandK, texts.helpCommands],
@@ -55,7 +55,7 @@ export function helpTemplate(deps: HelpDeps): TemplateResult {
     <ul class="gestures">
       ${gestures().map((gesture) => html`<li>${gesture}</li>`)}
     </ul>
-    <p>${texts.handsExplained}</p>
+    <p>${texts.actionsExplained}</p>
     <h3>${texts.keyboard}</h3>
     <p>${texts.keysOnlyInThePlayer}</p>
     <dl class="keys">
@@ -102,9 +102,7 @@ export function helpTemplate(deps: HelpDeps): TemplateResult {
       <button class="button" @click=${() => deps.dialogs.open("reference")}>
         ${texts.languageReference}
       </button>
-      <button class="button" @click=${() => deps.dialogs.open("signs")}>
-        ${texts.whatTheSignsMean}
-      </button>
+      <button class="button" @click=${() => deps.dialogs.open("signs")}>${texts.legend}</button>
       <button class="button" @click=${() => deps.dialogs.open("self-test")}>
         ${texts.selfTest}
       </button>

@@ -79,8 +79,8 @@ export class PartitionForm {
           const [isHere, isThere] = [here.includes(name), there.includes(name)];
           return html`<fieldset>
             <legend>${name}</legend>
-            ${option(name, texts.thisSide, isHere, this.#here)}
-            ${option(name, texts.thatSide, isThere, this.#there)}
+            ${option(name, texts.sideA, isHere, this.#here)}
+            ${option(name, texts.sideB, isThere, this.#there)}
             ${isServer(name) ? nothing : option(name, texts.reachesBothSides, !isHere && !isThere)}
           </fieldset>`;
         })}
@@ -95,7 +95,7 @@ export class PartitionForm {
             this.#deps.actions.perform(action);
           }}
         >
-          ${texts.cutCounts(first, servers.length, second)}
+          ${texts.partitionCounts(first, servers.length, second)}
         </button>
         <button class="button" @click=${drawInstead}>${texts.drawTheLineInstead}</button>
       </div>`;

@@ -10,7 +10,7 @@ export async function copyReport(toast: Toast, session: Session): Promise<void> 
     texts.reportError(session.stopped),
     texts.reportAt(Math.round(session.clock.now)),
     texts.reportBrowser(navigator.userAgent),
-    texts.reportText,
+    texts.reportScenario,
     session.lastText,
   ].join("\n");
   try {

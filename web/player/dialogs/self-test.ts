@@ -52,7 +52,7 @@ export class SelfTest {
         golden: await this.#golden(text, (known) => digestAtEnd(Engine, known)),
       };
     } catch (error: unknown) {
-      this.#problem = error instanceof Error ? error.message : texts.textNotPlayed;
+      this.#problem = error instanceof Error ? error.message : texts.scenarioNotRun;
     }
     this.#deps.shell.requestUpdate();
   }
@@ -79,9 +79,9 @@ export class SelfTest {
       <dl class="fields">
         <dt>${texts.onStageAt(clockText(result.timeUs))}</dt>
         <dd class="mono">${stage}</dd>
-        <dt>${texts.playedFromTheText}</dt>
+        <dt>${texts.firstReplay}</dt>
         <dd class="mono">${first} ${mark(first === stage)}</dd>
-        <dt>${texts.playedOnceMore}</dt>
+        <dt>${texts.secondReplay}</dt>
         <dd class="mono">${second} ${mark(second === first)}</dd>
         ${
           golden === undefined

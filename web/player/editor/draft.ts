@@ -128,8 +128,8 @@ export class Draft {
           ? nothing
           : html`<p class="set-aside">
               ${texts.draftSetAside}
-              <button class="plain" @click=${() => this.#openAgain()}>${texts.openItAgain}</button>
-              <button class="plain" @click=${() => this.#forget()}>${texts.throwItAway}</button>
+              <button class="plain" @click=${() => this.#openAgain()}>${texts.reopenDraft}</button>
+              <button class="plain" @click=${() => this.#forget()}>${texts.discardDraft}</button>
             </p>`
       }`;
   }

@@ -69,7 +69,7 @@ export class Editor {
             ...defaultKeymap,
           ]),
           EditorView.contentAttributes.of({
-            "aria-label": texts.textOfThisRun,
+            "aria-label": texts.scenarioSource,
             "aria-describedby": "text-errors",
             tabindex: "0",
             spellcheck: "false",

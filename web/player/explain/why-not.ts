@@ -15,8 +15,8 @@ export function whyNotTemplate(run: CurrentRun): TemplateResult {
   return html`<p class="dim">${texts.readFromStateAt(clockText(run.session?.time ?? 0))}</p>
     ${
       asked.length === 0
-        ? html`<p class="lead">${texts.nobodyWaits}</p>
-            <p>${texts.leaderAndAnswersThere}</p>`
+        ? html`<p class="lead">${texts.nothingIsBlocked}</p>
+            <p>${texts.nothingIsBlockedWhy}</p>`
         : asked.map(questionTemplate)
     }`;
 }

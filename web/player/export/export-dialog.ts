@@ -105,8 +105,8 @@ export class ExportDialog {
   }
 
   #textTemplate(): TemplateResult {
-    return html`<section class="take" aria-label=${texts.textHeading}>
-      <h3>${texts.theText}</h3>
+    return html`<section class="take" aria-label=${texts.scenarioLabel}>
+      <h3>${texts.scenarioHeading}</h3>
       <div class="dialog-tools">${this.#saveText(true)}</div>
     </section>`;
   }
@@ -116,12 +116,12 @@ export class ExportDialog {
       this.#tell(saveRun(this.#deps.run, this.#session.text, "hb"));
     };
     return html`<button class="button ${filled ? "filled" : ""}" @click=${save}>
-      ${texts.saveTheText}
+      ${texts.saveScenario}
     </button>`;
   }
 
   #stillTemplate(): TemplateResult {
-    return html`<section class="take" aria-label=${texts.pictureAndFilm}>
+    return html`<section class="take" aria-label=${texts.pictureAndAnimation}>
       <h3>${texts.pictureOfThisMoment(clockText(this.#session.time))}</h3>
       <div class="dialog-tools">
         <button class="button" @click=${() => void this.#savePicture("svg")}>
@@ -131,7 +131,7 @@ export class ExportDialog {
           ${texts.saveAsPng}
         </button>
       </div>
-      <h3>${texts.aFilm}</h3>
+      <h3>${texts.animationHeading}</h3>
       ${this.#film.template((frames) => void this.#saveFilm(frames))}
     </section>`;
   }
@@ -152,12 +152,12 @@ export class ExportDialog {
       this.#preview = this.#preview === "" ? PREVIEW + tags : "";
       this.#deps.shell.requestUpdate();
     };
-    return html`<section class="take" aria-label=${texts.inAPageOfYours}>
-      <h3>${texts.inAPageOfYours}</h3>
-      ${snippet(tags, texts.tagsForAPage)}
+    return html`<section class="take" aria-label=${texts.embedHeading}>
+      <h3>${texts.embedHeading}</h3>
+      ${snippet(tags, texts.embedCode)}
       <div class="dialog-tools">
-        <button class="button" @click=${() => void this.#copy(tags, texts.tagsCopied)}>
-          ${texts.copyTheTags}
+        <button class="button" @click=${() => void this.#copy(tags, texts.embedCodeCopied)}>
+          ${texts.copyEmbedCode}
         </button>
         <button class="button" aria-expanded=${this.#preview !== ""} @click=${show}>
           ${this.#preview === "" ? texts.showHowItLooks : texts.hideIt}
@@ -167,7 +167,7 @@ export class ExportDialog {
         this.#preview === ""
           ? nothing
           : html`<iframe
-              title=${texts.previewOfTheTags}
+              title=${texts.embedPreview}
               .srcdoc=${this.#preview}
               @load=${fitHeight}
             ></iframe>`

@@ -43,7 +43,7 @@ export class FilmForm {
     // Before the list of frames is made: it could be of any length.
     const mostUs = lengthOf(MOST_FRAMES) * paceUs;
     if (toUs - fromUs > mostUs)
-      return texts.filmAtMost(lengthOf(MOST_FRAMES), secondsText(fromUs + mostUs));
+      return texts.animationTooLong(lengthOf(MOST_FRAMES), secondsText(fromUs + mostUs));
     return framesOf(fromUs, toUs, paceUs);
   }
 
@@ -54,8 +54,8 @@ export class FilmForm {
     const paceUs = this.#deps.run.clock?.paceUs ?? 0;
     const wrong = typeof frames === "string";
     return html`<div class="span">
-        ${this.#field(texts.filmFrom, this.#from, (typed) => (this.#from = typed))}
-        ${this.#field(texts.filmTo, this.#to, (typed) => (this.#to = typed))}
+        ${this.#field(texts.animationFrom, this.#from, (typed) => (this.#from = typed))}
+        ${this.#field(texts.animationTo, this.#to, (typed) => (this.#to = typed))}
         <button
           class="button"
           ?disabled=${wrong}
@@ -70,7 +70,11 @@ export class FilmForm {
         ${
           wrong
             ? frames
-            : texts.filmLength(lengthOf(frames.length).toFixed(1), frames.length, spanText(paceUs))
+            : texts.animationLength(
+                lengthOf(frames.length).toFixed(1),
+                frames.length,
+                spanText(paceUs),
+              )
         }
       </p>`;
   }
@@ -96,7 +100,7 @@ function progressTemplate(film: Film): TemplateResult {
   const words = texts.frameOf(film.done, film.frames.length);
   return html`<div class="span">
     <progress
-      aria-label=${texts.makingTheFilm}
+      aria-label=${texts.creatingAnimation}
       max=${film.frames.length}
       .value=${film.done}
     ></progress>

@@ -105,7 +105,7 @@ async function gather(
     length += value.length;
     if (length > LONGEST_TEXT) {
       await reader.cancel();
-      throw new BadLink(texts.linkTooMuchText);
+      throw new BadLink(texts.linkScenarioTooLong);
     }
     parts.push(value);
   }

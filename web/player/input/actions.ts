@@ -74,7 +74,7 @@ const COMMANDS: Record<string, Command> = {
   repair: ({ edits, toast }, session, bug) => {
     if (session.recorded) return;
     edits.replace(session.read((engine) => engine.without_bug(bug)) ?? session.text);
-    toast.show(texts.ruleOnAgain, true);
+    toast.show(texts.bugFixed, true);
   },
   "from-start": ({ playback }, session) => {
     playback.seek(0);
@@ -82,7 +82,7 @@ const COMMANDS: Record<string, Command> = {
   },
   "beyond-end": ({ edits, toast }, session) => {
     edits.replace(withoutEnd(session.text));
-    toast.show(texts.endGone, true);
+    toast.show(texts.endLineRemoved, true);
     session.clock.play();
   },
   revive: ({ drawings }, session) => {

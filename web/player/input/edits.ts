@@ -63,7 +63,7 @@ export class Edits {
       if (edit === undefined) return;
       dropDraft();
       session.edit(edit.replaced, edit);
-      toast.show(texts.nowText(edit.text.trim()), true);
+      toast.show(texts.lineChangedTo(edit.text.trim()), true);
       scrollToLine(edit.line);
     });
   }
@@ -76,7 +76,7 @@ export class Edits {
       if (scenario === undefined) return;
       dropDraft();
       session.edit(scenario);
-      toast.show(texts.lineTakenOut, true);
+      toast.show(texts.lineRemoved, true);
     });
   }
 
@@ -134,7 +134,7 @@ export class Edits {
   /** If the run is a recording, tells the user that it cannot be changed and returns true. */
   #refuseRecording(): boolean {
     const isRecording = this.#deps.run.session?.recorded ?? false;
-    if (isRecording) this.#deps.toast.show(texts.recordedRunWatched);
+    if (isRecording) this.#deps.toast.show(texts.recordingIsReadOnly);
     return isRecording;
   }
 }

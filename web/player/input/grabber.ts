@@ -44,7 +44,7 @@ export class Grabber {
   get help(): string {
     if (this.#held === undefined) return "";
     if (this.action !== "") return this.action;
-    return this.#deps.run.session?.recorded ? texts.recordedRunWatched : texts.messageMoves;
+    return this.#deps.run.session?.recorded ? texts.recordingIsReadOnly : texts.messageMoves;
   }
 
   /** Takes hold of a message where it is. */
@@ -68,7 +68,7 @@ export class Grabber {
     this.#grab = grabTo(this.#held, point, twice, stage.scale);
     drawGrab(ring, stage.picture, this.#held, this.#grab);
     if (this.action === "") this.#deps.preview.hideLine();
-    else this.#deps.preview.showAction(this.action, texts.letGo);
+    else this.#deps.preview.showAction(this.action, texts.releaseToWrite);
   }
 
   /** Lets go without doing anything. */

@@ -249,10 +249,10 @@ export class Pointer {
       action === ""
         ? smaller.length === 0
           ? texts.drawBetweenTheNodes
-          : texts.sameSidesDragOn
+          : texts.sidesUnchanged
         : action;
     if (action === "") this.#deps.preview.hideLine();
-    else this.#deps.preview.showAction(action, texts.letGo);
+    else this.#deps.preview.showAction(action, texts.releaseToWrite);
     this.#deps.drawings.redraw();
   }
 

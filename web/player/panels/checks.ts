@@ -98,7 +98,7 @@ function checkTemplate(deps: ChecksDeps, check: CheckView): TemplateResult {
     ${
       isBroken(check)
         ? html`<button class="formal link" @click=${() => deps.actions.perform("!violation")}>
-            ${check.expected ? texts.asThisTextExpects(check.detail) : check.detail}
+            ${check.expected ? texts.asScenarioExpects(check.detail) : check.detail}
           </button>`
         : noteTemplate(deps, check)
     }

@@ -38,8 +38,8 @@ interface Counter {
 const counters = (): readonly Counter[] => [
   { name: texts.messagesBetweenServers, of: ({ messages }) => messages, text: countText },
   { name: texts.bytesBetweenServers, of: ({ bytes }) => bytes, text: bytesText },
-  { name: texts.answersToClients, of: ({ answered }) => answered, text: countText },
-  { name: texts.nobodyWasAnswered, of: ({ unavailable }) => unavailable, text: millisecondsText },
+  { name: texts.operationsCompleted, of: ({ answered }) => answered, text: countText },
+  { name: texts.timeUnavailable, of: ({ unavailable }) => unavailable, text: millisecondsText },
 ];
 
 /** A run whose costs are drawn. */
@@ -80,7 +80,7 @@ export class Counters {
       ${readingsTemplate(texts.sinceTheStart, overallReadings(), measured)}`;
     if (measured) this.#close();
     return html`<details class="counters" @toggle=${(event: Event) => this.#toggled(event)}>
-      <summary>${measured ? texts.measurements : texts.whatItCosts}</summary>
+      <summary>${measured ? texts.measurements : texts.costsOverTime}</summary>
       ${this.#open ? (measured ? readings() : this.#charts()) : nothing}
     </details>`;
   }

@@ -201,7 +201,7 @@ export class Goals implements GoalTemplates {
   #run({ solution, program }: Task): void {
     const deps = this.#deps;
     if (deps.run.session?.recorded) {
-      deps.toast.show(texts.recordedRunWatched);
+      deps.toast.show(texts.recordingIsReadOnly);
       return;
     }
     try {

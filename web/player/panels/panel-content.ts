@@ -79,7 +79,7 @@ export class PanelContent {
       ? guidePeekTemplate(this.#deps, goals, tabLabel(panel, panel.selectedTab))
       : peekTemplate(this.#deps);
     return html`${peek}
-      <aside class=${shell.lab ? "panel tabbed" : "panel"} aria-label=${texts.textAndChecks}>
+      <aside class=${shell.lab ? "panel tabbed" : "panel"} aria-label=${texts.scenarioAndChecks}>
         <button
           class="icon-button quiet panel-close"
           aria-label=${texts.close}

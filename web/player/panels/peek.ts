@@ -36,6 +36,6 @@ export function peekTemplate(deps: PeekDeps): TemplateResult {
     @click=${() => deps.panel.toggle()}
   >
     <span class="peek-line mono">${withoutSpoilers(line)}</span><span class="note">${note}</span>
-    <span class="peek-text">${texts.textHeading} ${icons.chevronUp}</span>
+    <span class="peek-text">${texts.scenarioLabel} ${icons.chevronUp}</span>
   </button>`;
 }

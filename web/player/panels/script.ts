@@ -62,7 +62,7 @@ export class ScriptPane {
   open(line: number): void {
     const { session, view } = this.#deps.run;
     if (session?.recorded) {
-      this.#deps.toast.show(texts.recordedRunWatched);
+      this.#deps.toast.show(texts.recordingIsReadOnly);
       return;
     }
     void this.#edit((draft) => draft.begin(view?.text ?? "", line));
@@ -127,9 +127,9 @@ export class ScriptPane {
 
   template(): TemplateResult {
     const { view, session } = this.#deps.run;
-    return html`<section class="script" aria-label=${texts.textOfThisRun}>
+    return html`<section class="script" aria-label=${texts.scenarioSource}>
       <div class="panel-head">
-        <h2>${session?.recorded ? texts.recordedFromThisText : texts.thisRunIsThisText}</h2>
+        <h2>${session?.recorded ? texts.recordedScenario : texts.scenarioTitle}</h2>
         <span class="panel-tools">
           <button
             class="plain"
@@ -173,9 +173,9 @@ export class ScriptPane {
   async #copy(): Promise<void> {
     try {
       await navigator.clipboard.writeText(this.#draft?.text ?? this.#deps.run.view?.text ?? "");
-      this.#deps.toast.show(texts.textCopied);
+      this.#deps.toast.show(texts.scenarioCopied);
     } catch {
-      this.#deps.toast.show(texts.notCopiedSelectText);
+      this.#deps.toast.show(texts.scenarioNotCopied);
     }
   }
 

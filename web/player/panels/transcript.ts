@@ -79,7 +79,7 @@ export class Transcript {
         this.#deps.shell.requestUpdate();
       }}
     >
-      <summary>${texts.whatHappenedAsAList}</summary>
+      <summary>${texts.eventLog}</summary>
       ${this.#open ? this.#list() : undefined}
     </details>`;
   }

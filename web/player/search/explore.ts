@@ -170,7 +170,7 @@ export class Exploration {
                   if (event.target instanceof HTMLSelectElement) this.#chaos = event.target.value;
                 }}
               >
-                <option value="" selected>${texts.onlyFaultsOfTheText}</option>
+                <option value="" selected>${texts.onlyOwnFaults}</option>
                 <option value="2">${texts.andChaosLight}</option>
                 <option value="5">${texts.andChaosSteady}</option>
                 <option value="8">${texts.andChaosHeavy}</option>

@@ -126,7 +126,7 @@ export function stageTemplate(deps: StageDeps, state: StageState): TemplateResul
 /** On a phone, the ways to the legend and to the space-time view. */
 function hintButtons(deps: StageDeps): TemplateResult {
   return html`<button class="plain" @click=${() => deps.dialogs.open("signs")}>
-      ${texts.signs}
+      ${texts.legendButton}
     </button>
     <button class="plain" @click=${() => deps.views.show("space-time")}>
       ${texts.spaceTime}
@@ -171,7 +171,7 @@ function helpText(deps: StageDeps, state: StageState): string | TemplateResult {
   if (state.question) return texts.guessFirst;
   if (deps.run.clock?.waiting) return texts.waitingForReader;
   if (deps.run.session?.recorded && !state.violated)
-    return texts.watchedHelp(texts.recordedRunWatched);
+    return texts.recordingHelp(texts.recordingIsReadOnly);
   if (deps.run.clock?.quiet && !state.waits) return texts.quietHelpStage;
   const broke = deps.run.view?.violation?.time ?? NaN;
   if (state.violated && Math.abs((deps.run.clock?.now ?? 0) - broke) < 1)
@@ -186,7 +186,7 @@ function footTemplate(deps: StageDeps, state: StageState): TemplateResult {
   if (deps.run.session && deps.run.session.stopped !== "") {
     return html`<div class="actions">
       <button class="button filled" @click=${() => deps.actions.perform("!revive")}>
-        ${texts.playAgainFromTheText}
+        ${texts.restartScenario}
       </button>
       <button class="button" @click=${() => deps.actions.perform("!report")}>
         ${texts.copyAReport}

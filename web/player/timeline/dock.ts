@@ -48,8 +48,8 @@ export function dockTemplate(
     <div class="transport">
       <button
         class="round"
-        aria-label=${texts.oneEventBack}
-        title=${texts.oneEventBackKey}
+        aria-label=${texts.stepBack}
+        title=${texts.stepBackKey}
         @click=${() => deps.playback.stepBack()}
       >
         ${icons.stepBack}
@@ -64,8 +64,8 @@ export function dockTemplate(
       </button>
       <button
         class="round"
-        aria-label=${texts.oneEventOn}
-        title=${texts.oneEventOnKey}
+        aria-label=${texts.stepForward}
+        title=${texts.stepForwardKey}
         @click=${() => deps.playback.step()}
       >
         ${icons.step}

@@ -70,7 +70,7 @@ export class Flags {
     const moving = this.#moving;
     if (moving === undefined || (moving.grip && !moving.dragged)) return "";
     const to = texts.labelAtTime(moving.flag.label, clockText(moving.timeUs));
-    return moving.grip ? texts.escapeTakesBack(to) : texts.enterWritesEscapeTakesBack(to);
+    return moving.grip ? texts.escapeCancelsMove(to) : texts.enterConfirmsMove(to);
   }
 
   /** Takes back what has begun; true when there was something. */
@@ -90,7 +90,7 @@ export class Flags {
     const current = flags.some(({ line }) => line === this.#current)
       ? this.#current
       : flags[0]?.line;
-    return html`<div class="flags" role="group" aria-label=${texts.flagsOfTheText}>
+    return html`<div class="flags" role="group" aria-label=${texts.timedActions}>
       ${flags.map((flag) => this.#button(timeline, flag, flag.line === current))}
       ${this.#ghost(timeline)}
     </div>`;
@@ -231,12 +231,12 @@ export class Flags {
     if (moving === undefined || timeline === undefined) return;
     if (this.#deps.run.session?.recorded) {
       this.cancel();
-      this.#deps.toast.show(texts.recordedRunWatched);
+      this.#deps.toast.show(texts.recordingIsReadOnly);
       return;
     }
     const inside = Math.min(timeline.spanUs, Math.max(0, timeUs));
     moving.timeUs = Math.round(inside / this.#stepUs) * this.#stepUs;
-    const how = moving.grip ? texts.letGo : texts.pressEnter;
+    const how = moving.grip ? texts.releaseToWrite : texts.pressEnter;
     this.#deps.preview.showRetimed(moving.flag.line, moving.timeUs, how);
     this.#deps.shell.requestUpdate();
   }
@@ -270,7 +270,7 @@ export class Flags {
       entries: [
         entry(texts.goToThisMoment, "Enter", () => this.#deps.playback.seek(flag.time)),
         { ...entry(texts.moveItInTime, "", () => undefined), steps: this.#moves(flag) },
-        entry(texts.takeLineOut, "", () => this.#deps.edits.removeLine(flag.line)),
+        entry(texts.removeAction, "", () => this.#deps.edits.removeLine(flag.line)),
       ],
     });
   }

@@ -1,7 +1,17 @@
-// The texts of the panel's tabs and of goals. `en.ts` exports them with its own.
+// The texts of goals, hints, predictions and guides.
 
-export const sidePanel = "Side panel";
-export const scenarioTab = "Scenario";
+export const goals = "Goals";
+export const yourGoal = "Your goal";
+export const yourGoals = "Your goals";
+export const goalsReached = (reached: number, all: number) => `${reached} of ${all} reached`;
+export const reachedBefore = "reached in an earlier run";
+export const reachedAt = (time: string) => `reached at ${time}`;
+export const goalReached = (goal: string) => `Goal reached: ${goal}`;
+export const guessedRight = (guess: string) => `You predicted “${guess}”, which is right.`;
+export const guessedWrong = (guess: string, truth: string) =>
+  `You predicted “${guess}”, but the answer is “${truth}”.`;
+export const yourGuessFirst = "Make a prediction";
+export const playOn = "Continue";
 export const goalDone = "done";
 export const goalOpen = "not done yet";
 export const showAHint = "Show a hint";
@@ -16,12 +26,9 @@ export const solutionIsThisProgram = "This program passes. Running it does not d
 export const solutionIsInCodeTab = "The solution is now in the Code tab.";
 export const solutionRuns = "The solution is playing from the start.";
 export const solutionFails = (reason: string) => `The solution cannot be played here: ${reason}`;
-export const wonHeadline = "Goal reached:";
 export const wonBadge = "Goal reached";
 export const allGoalsReached = "All goals reached";
 export const allGoalsReachedNote = "Well done. You can keep experimenting, or share your solution.";
 export const nextShort = "Next";
 export const nextNamed = (title: string) => `Next: ${title}`;
 export const previousShort = "Back";
-export const projectorKeys =
-  "PageDown and PageUp step through the captions, B blanks the screen, and Escape leaves.";

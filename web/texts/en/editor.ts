@@ -1,0 +1,6 @@
+// The texts of the scenario editor.
+
+export const lastGoodRunOnStage = "The stage still shows the last version without errors.";
+export const draftSetAside = "Your last edit has an error, so it was set aside.";
+export const reopenDraft = "Reopen it";
+export const discardDraft = "Discard it";

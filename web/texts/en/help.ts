@@ -1,0 +1,51 @@
+// The texts of the help dialog.
+
+export const languageReference = "Language reference";
+export const spaceKey = "Space";
+export const legend = "Legend";
+export const selfTest = "Self-test";
+export const helpPlay = "Play or pause";
+export const helpStep = "Step one event forward or back";
+export const helpSeek = "Skip one second of playback forward or back";
+export const helpFlags = "Go to the next or previous fault or caption";
+export const helpEnds = "Go to the start, or to the furthest point played";
+export const helpPace = "Play slower or faster";
+export const helpNodeMenu = "Open a node's menu";
+export const arrowsOnAFlag = "→ ← on a flag";
+export const homeAndEndKeys = "Home End";
+export const helpFlagMove = "Move its action in time";
+export const helpActions = "Crash, restart, pause or write";
+export const helpPartition = "Partition the network";
+export const helpHeal = "Heal the network";
+export const helpLinks = "List the links";
+export const helpMessages = "List the messages in flight";
+export const helpNetwork = "Open the network's menu";
+export const helpClients = "Send an operation or a command";
+export const helpFork = "Fork the run";
+export const helpTranscript = "Show the event log";
+export const helpEdit = "Edit the scenario";
+export const controlSpace = "Ctrl + Space";
+export const helpCompletion = "Complete a word in the editor";
+export const helpSettings = "Open the settings";
+export const helpView = "Switch between the stage and space-time";
+export const helpProjector = "Enter projector mode";
+export const helpWhy = "Explain a violation, or what the system is waiting for";
+export const controlOrCommandZ = "Ctrl or ⌘ + Z";
+export const helpUndo = "Undo the last change";
+export const controlOrCommandK = "Ctrl or ⌘ + K";
+export const helpCommands = "Search all commands";
+export const helpHelp = "Show this help";
+export const mouseAndTouch = "Mouse and touch";
+export const keyboard = "Keyboard";
+export const gestureClick = "Click a node, a message or a link to see what you can do to it.";
+export const gesturePartition = "Drag a line between the nodes to partition the network.";
+export const gestureMessage =
+  "Drag a message along its path to delay it, or off its path to drop it. Hold Shift to duplicate it.";
+export const gestureFlag = "Drag a flag on the timeline to move its action to another time.";
+export const gestureEdit = "Click a line of the scenario to edit it.";
+export const keysOnlyInThePlayer = "Shortcuts work only while the player has the focus.";
+export const singleLetterKeys = "Enable single-letter shortcuts";
+export const waitForCaptions = "Wait until each caption can be read";
+export const passQuietFaster = "Fast-forward while the system is idle";
+export const actionsExplained =
+  "Each action becomes a line of the scenario, and Undo removes it. Dragging a node changes only the picture.";

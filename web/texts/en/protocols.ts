@@ -1,0 +1,41 @@
+// The texts of the dialog that compares protocols and bugs.
+
+import { amount, counted } from "./counts.js";
+
+export const operationsTimedOut = "Operations timed out";
+export const messagesPerAnswer = "Messages per operation";
+export const delaysToAnAnswer = "Median message delays per operation";
+export const syncsOfDisks = "Disk syncs";
+export const syncsBeforeAnAnswer = "Median disk syncs per operation";
+export const medianWait = "Median latency";
+export const maximumWait = "Maximum latency";
+export const leaders = "Leaders";
+export const protocolsHelp = (end: string) =>
+  `Each protocol runs with the same clients, seed and faults until ${end}.`;
+export const duringThePartition = "During the partition";
+export const partitionTableHelp =
+  "No protocol can answer on both sides and never return a stale value. The time to converge starts when the partition heals, with the clients stopped. A dash means that the replicas still differ.";
+export const sideWith = (servers: string) => `Side with ${servers || "no server"}`;
+export const sideColumns = ["Answered", "Stale reads", "Lost writes"];
+export const timeToConverge = "Time to converge";
+export const latencyBefore = "Latency before it";
+export const withAnotherProtocol = "With another protocol";
+export const nothingComparable =
+  "No other protocol offers the same operations or solves the same problem.";
+export const linesBecomeComments =
+  "When you switch, captions and lines that the other protocol does not understand become comments. Switching back restores them.";
+export const playingTheOthers = "Running the other protocols…";
+export const bugsHeading = "With or without a bug";
+export const bugLabel = "Bug";
+export const withoutIt = "Without";
+export const withIt = "With";
+export const sideBySide = "Side by side";
+export const underProtocol = (protocol: string) => `In ${protocol}`;
+export const sideBySideWith = (what: string) => `Side by side with ${what}`;
+export const nowProtocol = (protocol: string) => `Switched to ${protocol}.`;
+export const nowProtocolAside = (protocol: string, lines: number) =>
+  `Switched to ${protocol}. ${counted(lines, "line became a comment", "lines became comments")}.`;
+export const switchTo = (protocol: string) => `Switch to ${protocol}`;
+export const switchProtocol = "Switch";
+export const allHoldTick = "✓ pass";
+export const violatedCross = (count: number) => `× ${amount(count)} violated`;

@@ -1,0 +1,38 @@
+// The texts of the search for a seed that violates a check.
+
+import { amount, counted } from "./counts.js";
+
+export const search = "Search";
+export const engineStopped = "The engine stopped.";
+export const searchStoppedBy = (reason: string) => `The search stopped: ${reason}`;
+export const exploreHelp =
+  "The search runs this scenario with one seed after another until a check is violated. It then shrinks the scenario to the lines that the violation needs. Everything runs in your browser.";
+export const expectNoViolation =
+  "No bug is switched on, so expect to find nothing unless the faults or settings go beyond what the protocol guarantees. To see a violation, switch on a bug in Settings.";
+export const onlyOwnFaults = "Only the scenario's own faults";
+export const andChaosLight = "Add occasional random faults";
+export const andChaosSteady = "Add frequent random faults";
+export const andChaosHeavy = "Add many random faults at once";
+export const onlyTheseSeedsHold =
+  "These seeds found no violation, but that is not a proof. Random faults, more clients or a longer run cover more cases.";
+export const gettingReady = "Starting…";
+export const workerCount = (workers: number) =>
+  `Searching on ${counted(workers, "thread", "threads")}.`;
+export const seedsHold = (seeds: number) => `${counted(seeds, "seed", "seeds")}, 0 violations`;
+export const seedsHoldAtRate = (seeds: number, rate: number) =>
+  `${counted(seeds, "seed", "seeds")}, 0 violations, ${amount(rate)}/s`;
+export const makingItSmaller = "Shrinking the scenario…";
+export const openShrunkRun = "Open the shrunk scenario";
+export const smallEnough = "Stop shrinking";
+export const linesBecame = (before: number, after: number) =>
+  `The scenario was shrunk from ${before} to ${after} lines.`;
+export const seedBreaksIt = (seed: number) => `Seed ${seed} violates a check.`;
+export const seedBreaks = (seed: number, check: string) => `Seed ${seed} violates “${check}”.`;
+export const firstFoundWith = (seed: number) =>
+  `The search first found this violation with seed ${seed}. Shrinking changed the seed to get a shorter run.`;
+export const shrinking = (before: number, now: number, left: number, tried: number) =>
+  `Tried ${counted(tried, "smaller scenario", "smaller scenarios")} so far. Of ${counted(before, "line", "lines")}, the best keeps ${amount(now)}, with ${counted(left, "fault", "faults")}.`;
+export const shrunk = (before: number, now: number, left: number, tried: number) =>
+  `Shrunk from ${amount(before)} to ${counted(now, "line", "lines")}, with ${counted(left, "fault", "faults")}, after trying ${counted(tried, "smaller scenario", "smaller scenarios")}.`;
+export const searchNeedsWorkers =
+  "Searching seeds for a program needs web workers, which cannot start here. Open the scenario in the playground.";

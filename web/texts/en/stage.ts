@@ -1,0 +1,40 @@
+// The texts of the stage and projector mode.
+
+export const nothingToRunYet = "There is nothing to run yet. Start with one of these:";
+export const engineStoppedHeadline = "The engine stopped. Your scenario is safe.";
+export const noLeaderFor = (leader: string, span: string) =>
+  `There has been no ${leader} for over ${span}. Why not?`;
+export const stageHelp =
+  "Click a node, a message or a link. Drag across the stage to partition the network.";
+export const diagramHelp =
+  "Click a node, a message or a link. Drag a line between the nodes to partition the network.";
+export const flowsHelp =
+  "Click a node or a link. Drag a line between the nodes to partition the network.";
+export const lanesHelp = "Time runs from left to right. Click a node or a message to act on it.";
+export const guessFirst = "Paused. Make a prediction.";
+export const waitingForReader =
+  "The run waits while you read. Use the arrow beside the caption to skip ahead.";
+export const quietHelpStage = "≫ Fast-forwarding, because only heartbeats and timers are due.";
+export const recordingHelp = (watched: string) => `${watched} Click a node to see its state.`;
+export const stoppedAtTheEvent =
+  "Paused at the event that violated the check. You can continue from here.";
+export const tapANode = "Tap a node";
+export const tapANodeWhy = "to act on it";
+export const sideOfAllNodes = (side: string) => `${side} of all nodes`;
+export const legendButton = "Legend";
+export const pagesOfTheStage = "Pages of the stage";
+export const restartScenario = "Restart the scenario";
+export const copyAReport = "Copy a bug report";
+export const fromTheStart = "Replay from the start";
+export const playFromHere = "Play from here";
+export const story = "Captions";
+export const beforeTheCaptions = "Start";
+export const previousCaption = "Previous caption";
+export const nextCaption = "Next caption";
+export const noMoreCaptions = "No caption is coming up soon. Press Play, or inject a fault.";
+export const logs = "Logs";
+export const blank = "The screen is blank";
+export const programRuns = "The nodes' program is running…";
+export const wonHeadline = "Goal reached:";
+export const projectorKeys =
+  "PageDown and PageUp step through the captions, B blanks the screen, and Escape leaves.";

@@ -1,0 +1,44 @@
+// The texts of the course's page and of the lessons' panel.
+
+import { counted } from "../en/counts.js";
+
+export const courseHeading = "Course";
+export const courseIntroduction =
+  "Each lesson explains one idea, asks you for a prediction, and then hands you a running system to break. Each chapter ends with a challenge. You need no background beyond programming.";
+export const lessonsDone = (done: number, all: number) => `${done} of ${all} done`;
+export const courseProgress = "Progress in the course";
+export const courseOutline = "Course outline";
+export const startWith = (title: string) => `Start: ${title}`;
+export const continueWith = (title: string) => `Continue: ${title}`;
+export const courseComplete = "You have completed the whole course.";
+export const progressIsLocal = "Progress stays in this browser.";
+export const resetProgress = "Reset progress";
+export const resetQuestion = "Forget all your answers and completed tasks?";
+export const confirmReset = "Yes, reset";
+export const cancelReset = "Cancel";
+export const minutesShort = (minutes: number) => `${minutes} min`;
+export const isDone = "done";
+
+export const lessonTab = "Lesson";
+export const challengeTab = "Challenge";
+export const lessonPlace = (number: number, all: number) => `Lesson ${number} of ${all}`;
+export const challengePlace = (chapter: number) => `Challenge of chapter ${chapter}`;
+export const lessonLength = (minutes: number) => counted(minutes, "minute", "minutes");
+export const predict = "Predict";
+export const predictionRight = "That's right.";
+export const predictionWrong = "Not quite.";
+export const rightAnswer = "the right answer";
+export const yourAnswer = "your answer";
+export const tryIt = "Try it";
+export const nextStep = (title: string) => `Next step: ${title}`;
+export const playThisStep = "Play this step";
+export const startOver = "Start over";
+export const restoreMyCode = "Restore my code";
+export const lessonComplete = "Lesson complete";
+export const challengeComplete = "Challenge complete";
+export const completeNote = (done: number, all: number) =>
+  `You have finished ${done} of the course's ${all} lessons and challenges.`;
+export const sources = "Sources";
+export const courseOverview = "Course overview";
+export const openInGlossary = "Open in the glossary";
+export const closeDefinition = "Close the definition";
