@@ -94,7 +94,7 @@ export class Controller {
     return this.#opening;
   }
 
-  /** The instant shown, virtual µs. */
+  /** The instant shown, in virtual µs. */
   get time(): number {
     return Math.floor(this.clock?.now ?? this.#opening.timeUs ?? 0);
   }
@@ -137,7 +137,7 @@ export class Controller {
     if (this.#text !== undefined) this.#start(this.#text);
   }
 
-  /** Gives the run's memory back. */
+  /** Frees the run's memory. */
   close(): void {
     this.#commands = [];
     this.#closeSession();
@@ -301,7 +301,8 @@ export class Controller {
     });
   }
 
-  /** A run is ready when it is first at the instant that is wanted. */
+  /** Sends `ready` the first time that the run reaches the requested instant, and runs waiting
+   * commands. */
   #proceed(): void {
     if (this.session?.stopped === "" && !this.#isSeeking && !this.#isReady) {
       this.#isReady = true;
@@ -356,7 +357,7 @@ export class Controller {
       this.#view.tell("end", { time: this.time, digest: this.digest });
   }
 
-  /** Reports nodes that have become something else. */
+  /** Reports nodes whose role or status has changed. */
   reportNodes(labels: readonly string[]): void {
     this.announcer.nodes(labels, this.playing);
     if (this.playing)

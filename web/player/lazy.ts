@@ -1,9 +1,9 @@
-// Parts of the page that only a press needs, and that are fetched by it.
+// Helps with code and data that load on demand.
 
 import * as texts from "#texts";
 import type { Toast } from "./dialogs/toast.js";
 
-/** Uses a part as soon as it is here; says so where it cannot be had. The next press tries again. */
+/** Calls `use` once the part has loaded, or tells the user that loading has failed. */
 export function whenFetched<T>(
   toast: Pick<Toast, "show">,
   part: Promise<T>,

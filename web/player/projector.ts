@@ -11,8 +11,8 @@ import type { SidePanel } from "./panels/side-panel.js";
 import type { Playback } from "./playback.js";
 import type { Shell } from "./shell.js";
 import { FAR } from "./stage/distance.js";
-import { TALK } from "./stage/surface.js";
-import { talkStyles } from "./styles/talk.js";
+import { PROJECTOR } from "./stage/surface.js";
+import { projectorStyles } from "./styles/projector.js";
 import type { Views } from "./views.js";
 
 /** How long the dock and the hint about the keys stay visible after the pointer has moved. */
@@ -79,9 +79,9 @@ export class Projector {
   #enter(): void {
     const { shell, panel, views } = this.#deps;
     const { element, root } = shell;
-    this.#sheets = [bolder(PICTURE_STYLE), sheetOf(talkStyles.cssText)];
+    this.#sheets = [bolder(PICTURE_STYLE), sheetOf(projectorStyles.cssText)];
     root.adoptedStyleSheets = [...root.adoptedStyleSheets, ...this.#sheets];
-    element.setAttribute(TALK, "");
+    element.setAttribute(PROJECTOR, "");
     views.show("stage");
     panel.toggle(false);
     element.addEventListener("keydown", this.#onKey, { capture: true });
@@ -97,7 +97,7 @@ export class Projector {
   #leave(): void {
     const { element, root } = this.#deps.shell;
     window.clearTimeout(this.#awakeTimer);
-    element.removeAttribute(TALK);
+    element.removeAttribute(PROJECTOR);
     delete element.dataset["awake"];
     this.#setBlank(false);
     element.removeEventListener("keydown", this.#onKey, { capture: true });

@@ -1,5 +1,5 @@
-// Stage or space-time: which of the two shows the run. The space-time view is fetched when it is
-// first opened; both show one run at one instant.
+// Switches between the stage and the space-time view, which show the same run at the same instant.
+// The space-time view loads on demand.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -34,11 +34,10 @@ const names = (): readonly (readonly [Mode, string])[] => [
   ["space-time", texts.spaceTime],
 ];
 
-/** The views of one player. */
 export class Views {
   readonly #deps: ViewsDeps;
   #mode: Mode = "stage";
-  /** What was asked for last: the space-time view may still be on its way. */
+  /** The mode that was last requested. It differs from `#mode` while the space-time view loads. */
   #wanted: Mode = "stage";
   #spaceTime: SpaceTimeView | undefined;
 
@@ -69,13 +68,13 @@ export class Views {
     this.#deps.run.whenOpen(() => void this.#open());
   }
 
-  /** Shows what a client's operation came to, with all that led to it. */
+  /** Seeks to the last event of a client operation, and selects it in the space-time view. */
   showOperation(operation: number): void {
     this.#wanted = "space-time";
     this.#deps.run.whenOpen(() => void this.#openOperation(operation));
   }
 
-  /** Shows an event, with all that led to it. */
+  /** Closes the open dialog, and selects an event in the space-time view. */
   showEvent(event: number): void {
     this.#deps.dialogs.close();
     this.#wanted = "space-time";

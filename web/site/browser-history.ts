@@ -1,6 +1,5 @@
-// Keeps what the visitor sees in the browser's history, entry by entry: the text with all that a
-// hand has written, the instant, the pace and the view. A reload, and the way back and forward,
-// find it again, at rest. Nothing leaves the browser.
+// Saves the player's state in the current entry of the browser's history: the edited scenario, the
+// instant, the speed and the view. Reloading, Back and Forward restore it, paused.
 
 import type { Mode } from "../player/views.js";
 import { packPlaces } from "../engine/places.js";
@@ -8,31 +7,31 @@ import type { HappensBefore } from "../player/player.js";
 import { EditedAddress } from "./edited-address.js";
 import { keepRecording } from "./recordings.js";
 
-/** What is kept of a run. */
+/** The saved state of a run. */
 export interface Kept {
   readonly text: string;
   /** Virtual µs. */
   readonly timeUs: number;
-  /** Virtual µs for each second on screen. */
+  /** Virtual µs per second of playback. */
   readonly paceUs: number;
   readonly mode: Mode;
-  /** Nodes that a hand has moved, as in a link. */
+  /** The positions of moved nodes, encoded as in a share link. */
   readonly places: string;
-  /** Where a recorded run is kept; empty for a run of a text. */
+  /** The key under which a recording is stored; empty for a scenario. */
   readonly recording: string;
 }
 
-/** At most so often: browsers refuse more than a few changes of the history in a second. */
+/** The interval between saves. Browsers allow only a few changes to the history per second. */
 const EVERY_MS = 500;
-/** As in a link: a longer text is none that somebody wrote. */
+/** A longer scenario is rejected, as it is in a share link. */
 const LONGEST_TEXT = 400_000;
 
-/** What this entry of the history keeps; nothing when it keeps none, or none that can be read. */
+/** The run that the current history entry has saved, if any. */
 export function keptHere(): Kept | undefined {
   return readKept(window.history.state);
 }
 
-/** The state of an entry as what is kept. Pages of other versions may have written it. */
+/** Validates an entry's state, which another version of the site may have written. */
 export function readKept(state: unknown): Kept | undefined {
   const fields: Record<string, unknown> =
     typeof state === "object" && state !== null ? { ...state } : {};
@@ -53,22 +52,21 @@ function wholeNumber(value: unknown): number {
   return typeof value === "number" && Number.isSafeInteger(value) && value > 0 ? value : 0;
 }
 
-/** Keeps the run of one player in the entry of the history that is there. */
 export class BrowserHistory {
   readonly #player: HappensBefore;
   readonly #address: EditedAddress;
-  /** The recorded run on stage, and where it is kept once it is. */
+  /** The recording that is open, and its key once it has been stored. */
   #recording: { readonly file: File; address: string | undefined } | undefined;
   #timer: number | undefined;
 
   constructor(player: HappensBefore) {
     this.#player = player;
     this.#address = new EditedAddress(player);
-    // Not when the page goes away: by then browsers keep no change of the history any more.
+    // Saving on unload would be too late, because browsers ignore changes to the history by then.
     player.addEventListener("update", () => this.#saveSoon());
   }
 
-  /** Keeps it now: before another entry takes its place. */
+  /** Saves at once. Call this before another entry becomes the current one. */
   save(): void {
     this.cancelSave();
     const { session, scenario, time, clock, mode, hidden, places } = this.#player;
@@ -86,19 +84,21 @@ export class BrowserHistory {
     try {
       window.history.replaceState(kept, "");
     } catch {
-      // Too large for this browser, or forbidden in this frame: then a reload begins anew.
+      // The state is too large, or this frame may not change the history. A reload then starts
+      // afresh.
     }
     void this.#address.follow();
   }
 
-  /** What has changed is of no entry that is there any more. */
+  /** Cancels a scheduled save, which would otherwise write to the wrong entry after a
+   * navigation. */
   cancelSave(): void {
     window.clearTimeout(this.#timer);
     this.#timer = undefined;
   }
 
-  /** Where the recorded run on stage is kept; empty for a run of a text, nothing as long as it is
-   * on its way, or where this browser keeps none. */
+  /** The key of the open recording, or empty for a scenario. It is undefined while the recording is
+   * being stored, and if this browser cannot store it. */
   #recordingKept(): string | undefined {
     const { recording: file } = this.#player;
     if (file === undefined) return "";
@@ -111,7 +111,7 @@ export class BrowserHistory {
 
   async #keep(file: File): Promise<void> {
     const address = await keepRecording(file);
-    // Another may have been opened meanwhile.
+    // Another recording may have been opened in the meantime.
     if (this.#recording?.file !== file) return;
     this.#recording = { file, address };
     this.#saveSoon();

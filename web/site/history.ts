@@ -1,4 +1,4 @@
-// The check of a history from a file, in the place of the run. Fetched when it is first asked for.
+// Shows the history checker in place of the player. The checker loads on demand.
 
 import * as texts from "#texts";
 import type { HappensBefore } from "../player/player.js";
@@ -6,7 +6,8 @@ import { HISTORY } from "./routes.js";
 
 const TAG = "happens-before-history";
 
-/** What is checked: of the run on stage, with one of its operations chosen, or of something else. */
+/** A file to check. If it is the current run's client history, an operation may be selected in
+ * it. */
 export interface Checked {
   readonly file: File;
   readonly ofRun: boolean;
@@ -14,13 +15,13 @@ export interface Checked {
 }
 
 export interface CheckerListener {
-  /** It is closed. */
+  /** The user has closed the checker. */
   leave(): void;
-  /** The file is a run that the player can show. */
+  /** The file is a log that the player can show as a run. */
   play(file: File): void;
 }
 
-/** Shows the check, of a file if there is one; the run holds meanwhile. */
+/** Pauses and hides the player, and shows the checker, with a file if one is given. */
 export async function showHistory(
   player: HappensBefore,
   listener: CheckerListener,
@@ -28,7 +29,7 @@ export async function showHistory(
 ): Promise<void> {
   try {
     const { HistoryView } = await import("../histories/element.js");
-    // The way back may have been faster.
+    // The user may have navigated away while the checker was loading.
     if (window.location.hash !== `#${HISTORY}`) return;
     if (!customElements.get(TAG)) customElements.define(TAG, HistoryView);
     let view = document.querySelector<InstanceType<typeof HistoryView>>(TAG);
@@ -57,7 +58,7 @@ export async function showHistory(
   }
 }
 
-/** Shows the run again. */
+/** Removes the checker, if it is there, and shows the player again. */
 export function hideHistory(player: HappensBefore): void {
   const view = document.querySelector(TAG);
   if (view === null) return;

@@ -1,14 +1,14 @@
-// The page works without a network from its second visit on: a service worker keeps its files.
-// It is asked for late, so that nothing of it comes before the run. A newer build waits until
-// all pages of the older one are closed: a page that runs keeps the files that it began with.
+// Registers the service worker that makes the site work offline from the second visit on. A newer
+// build waits until all tabs of the older one are closed, so an open page keeps the files it began
+// with.
 
 import * as texts from "#texts";
 import type { HappensBefore } from "../player/player.js";
 
-/** The first run has started by then; nothing waits for this. */
+/** The delay keeps the service worker's downloads from slowing down the first run. */
 const LATER_MS = 3000;
 
-/** Keeps all files of the page, where the browser can and may. */
+/** Caches all of the site's files, if the browser supports it. */
 export function keepForOffline(lab: HappensBefore): void {
   if (!import.meta.env.PROD || !("serviceWorker" in navigator)) return;
   window.setTimeout(() => void register(lab), LATER_MS);
@@ -21,7 +21,7 @@ async function register(lab: HappensBefore): Promise<void> {
     worker.addEventListener("waiting", () => lab.say(texts.newerVersion));
     await worker.register();
   } catch (error: unknown) {
-    // Forbidden here, or the network has gone: the page works as any other page.
+    // Service workers are forbidden here, or the network is down. The site still works online.
     console.info("happens-before: the page is not kept for offline", error);
   }
 }

@@ -3,7 +3,7 @@
 import { html, render } from "lit";
 import type { TemplateResult } from "lit";
 import type { HappensBefore } from "../player/player.js";
-import { TALK } from "../player/stage/surface.js";
+import { PROJECTOR } from "../player/stage/surface.js";
 import * as texts from "../texts/site.js";
 import type { PageName } from "./routes.js";
 
@@ -42,7 +42,7 @@ export class Pages {
   async show(name: PageName, detail: string, isCurrent: () => boolean): Promise<void> {
     const lab = this.#lab;
     lab.clock?.pause();
-    if (lab.hasAttribute(TALK)) lab.toggleProjector();
+    if (lab.hasAttribute(PROJECTOR)) lab.toggleProjector();
     lab.closeDialog();
     lab.hidden = true;
     const element = document.createElement("div");

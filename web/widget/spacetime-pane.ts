@@ -1,4 +1,4 @@
-// The space-time diagram of a tag: that of the page, without its menus and dialogs.
+// The minimal player's space-time pane: the full player's view, without menus and dialogs.
 
 import { SpaceTimeView } from "../player/spacetime/view.js";
 import { Timeline } from "../player/timeline/timeline.js";
@@ -8,7 +8,7 @@ const NARROW_PX = 700;
 
 /** Opens the diagram in a box. */
 export function openPane(host: PaneHost, box: HTMLElement): Pane {
-  // Nobody sees it: it keeps who was what, and when.
+  // This timeline is never shown. The view reads the nodes' states over time from it.
   const timeline = new Timeline(document.createElement("canvas"));
   timeline.reset(host.session?.read((engine) => engine.describe().nodes) ?? []);
   const view = new SpaceTimeView(

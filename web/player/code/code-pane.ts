@@ -37,7 +37,7 @@ export class CodePane {
   #source = "";
   /** The editor has changes that the scenario lacks. */
   #isEdited = false;
-  /** Why the scenario could not take them. */
+  /** Why the scenario refused those changes; empty if it did not. */
   #refusal = "";
 
   constructor(deps: CodePaneDeps) {

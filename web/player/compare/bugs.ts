@@ -1,4 +1,4 @@
-// A protocol's known mistakes, switched on and off in a text.
+// Switches a protocol's bugs on and off in a scenario.
 
 import * as texts from "#texts";
 import type { Other } from "./fork.js";
@@ -6,15 +6,16 @@ import type { CurrentRun } from "../current-run.js";
 
 const PROTOCOL = /^(\s*protocol\s+[\w/-]+)(\s+with\s+bugs?\s+[\w-]+(?:\s*,\s*[\w-]+)*)?/m;
 
-/** The text with a mistake more; the same text where no line says the protocol. */
+/** Adds a bug to the scenario's `protocol` line. A scenario without that line is returned
+ * unchanged. */
 export function withBug(text: string, bug: string): string {
   return text.replace(PROTOCOL, (_all, protocol: string, bugs?: string) =>
     bugs === undefined ? `${protocol} with bug ${bug}` : `${protocol}${bugs}, ${bug}`,
   );
 }
 
-/** This run with a mistake that it does not make, or without one that it makes. */
-export function otherRule(run: CurrentRun, name: string): Other {
+/** The current scenario with this bug toggled, as a run to compare with. */
+export function withBugToggled(run: CurrentRun, name: string): Other {
   const text = run.session?.text ?? "";
   if (!(run.view?.description.bugs ?? []).includes(name))
     return {

@@ -41,7 +41,7 @@ export class Fork {
     return this.#other;
   }
 
-  /** Where the two part, virtual µs. */
+  /** When the two runs diverge, in virtual µs. */
   get partingUs(): number | undefined {
     return this.#shown?.partingUs;
   }
@@ -70,12 +70,12 @@ export class Fork {
     this.#deps.shell.requestUpdate();
   }
 
-  /** The other run shows what the clock shows. */
+  /** Moves the second run to the current instant. */
   follow(): void {
     this.#shown?.follow();
   }
 
-  /** Looks for where they part. */
+  /** Finds where the two runs diverge. */
   compare(): void {
     this.#shown?.compare();
   }

@@ -1,6 +1,6 @@
-// The same faults under other protocols and rules: what each costs, and the presses that let one
-// play beside this run, or give this run another protocol. Fetched when it is first opened; knows
-// no protocol by name.
+// The Compare dialog, which loads on demand. It plays the same faults under other protocols and
+// shows what each costs. The user can then open one of them, or a bug, beside this run, or switch
+// to it.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -17,7 +17,7 @@ import type { CheckView, Counts, Measurements, Switched } from "../../engine/int
 import PROTOCOLS from "../../generated/protocols.json";
 import { overallReadings } from "../load/measurements.js";
 import { isBroken, isTest, summaryOf } from "../panels/check-status.js";
-import { otherRule } from "./bugs.js";
+import { withBugToggled } from "./bugs.js";
 import { comparable } from "./comparable.js";
 import { partitionTable } from "./partition-table.js";
 import type { Partitioned } from "./partition-table.js";
@@ -39,13 +39,13 @@ export interface ProtocolsDeps {
   readonly fork: Fork;
 }
 
-/** How far a text without an end is played at least, and any text at most: virtual µs. */
-const LEAST_US = 2_000_000;
-const MOST_US = 30_000_000;
+/** A scenario without an end is played at least this far, and none further than the maximum. */
+const MIN_US = 2_000_000;
+const MAX_US = 30_000_000;
 
 /** One protocol's run of the same faults. */
 interface Column extends Partitioned {
-  /** The text under it; nothing when it is the one that runs. */
+  /** The scenario rewritten for this protocol; undefined for the run's own protocol. */
   readonly switched: Switched | undefined;
   readonly counts: Counts;
   readonly measured: Measurements | undefined;
@@ -89,7 +89,7 @@ export class Protocols {
     this.#deps = deps;
   }
 
-  /** Nobody waits for it any more. */
+  /** Abandons the comparison when the dialog closes. */
   stop(): void {
     this.#stopped = true;
   }
@@ -100,7 +100,7 @@ export class Protocols {
     if (session === undefined) return;
     const end = session.read((engine) => engine.end());
     const head = session.read((engine) => engine.head()) ?? 0;
-    this.#untilUs = Math.min(MOST_US, end ?? Math.max(LEAST_US, head));
+    this.#untilUs = Math.min(MAX_US, end ?? Math.max(MIN_US, head));
     const own = PROTOCOLS.find(
       ({ name }) => name === this.#deps.run.view?.description.protocol.name,
     );
@@ -151,7 +151,7 @@ export class Protocols {
     const asides = this.#columns.some(({ switched }) => (switched?.aside.length ?? 0) > 0);
     const isAlone = this.#over && this.#columns.length < 2;
     const done = isAlone ? texts.nothingComparable : asides ? texts.linesBecomeComments : nothing;
-    return html`${isAlone ? nothing : partitionTable(this.#columns)} ${mistakesTemplate(this.#deps)}
+    return html`${isAlone ? nothing : partitionTable(this.#columns)} ${bugsTemplate(this.#deps)}
       <h3>${texts.withAnotherProtocol}</h3>
       ${isAlone ? nothing : this.#table()}
       <p class=${isAlone ? "" : "dim"} role="status">
@@ -197,8 +197,8 @@ function sideBySide(deps: ProtocolsDeps, other: Other): void {
   deps.fork.beside(other);
 }
 
-/** The protocol's known mistakes: with one that is off, without one that is on. */
-function mistakesTemplate(deps: ProtocolsDeps): TemplateResult | typeof nothing {
+/** A form that compares this run with the same run with one bug toggled. */
+function bugsTemplate(deps: ProtocolsDeps): TemplateResult | typeof nothing {
   const declaration = deps.run.session?.read((engine) => engine.declaration());
   if (declaration === undefined || declaration.bugs.length === 0) return nothing;
   const on = deps.run.view?.description.bugs ?? [];
@@ -210,7 +210,7 @@ function mistakesTemplate(deps: ProtocolsDeps): TemplateResult | typeof nothing 
     const form = event.currentTarget;
     const chosen = form instanceof HTMLFormElement ? new FormData(form).get("mistake") : null;
     const bug = bugs.find(({ name }) => name === chosen);
-    if (bug) sideBySide(deps, otherRule(deps.run, bug.name));
+    if (bug) sideBySide(deps, withBugToggled(deps.run, bug.name));
   };
   return html`<h3>${texts.bugsHeading}</h3>
     <form class="dialog-tools" @submit=${open}>

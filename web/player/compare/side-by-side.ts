@@ -26,7 +26,7 @@ export interface SideBySideDeps {
   readonly playback: Playback;
 }
 
-/** The player of the other run, as far as it is needed here. */
+/** What the comparison needs from the second run's player. */
 export interface Twin extends HTMLElement {
   scenario: string;
   readonly session: Session | undefined;
@@ -35,13 +35,12 @@ export interface Twin extends HTMLElement {
   follow(timeUs: number, isMoving: boolean): void;
 }
 
-/** The second player's events are not meant for those who listen to the first. */
+/** These events of the second player must not reach the listeners of the first. */
 const KEPT_EVENTS = ["ready", "event", "verdict", "end", "error"];
 
 /** A narrower player shows one run at a time. The styles have the same limit. */
 const BOTH_RUNS_PX = 1000;
 
-/** The run beside the run of one player. */
 export class SideBySide {
   readonly #deps: SideBySideDeps;
   readonly #other: Other;
@@ -73,18 +72,18 @@ export class SideBySide {
     this.#twin = twin;
   }
 
-  /** Where the two part, virtual µs. */
+  /** When the two runs diverge, in virtual µs. */
   get partingUs(): number | undefined {
     return this.#parting?.time;
   }
 
-  /** The other run shows what the clock shows. */
+  /** Moves the second run to the current instant. */
   follow(): void {
     const { now = 0, moves = false } = this.#deps.run.clock ?? {};
     this.#twin.follow(now, moves);
   }
 
-  /** Looks for where they part, again after every change of a text. */
+  /** Finds where the two runs diverge. The result is kept until either scenario changes. */
   compare(): void {
     const session = this.#deps.run.session;
     const beside = this.#twin.session;
@@ -92,7 +91,7 @@ export class SideBySide {
     const both = `${beside.text}\n${session.text}`;
     if (both !== this.#against) this.#parting = undefined;
     this.#against = both;
-    // What the one that is behind does next may not be known yet.
+    // If one side is empty, that run's next event may not have been computed yet, so look again.
     if (this.#parting === undefined || this.#parting.here === "" || this.#parting.there === "")
       this.#parting = session.read((now) => beside.read((then) => divergenceOf(then, now)));
   }

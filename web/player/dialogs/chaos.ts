@@ -1,6 +1,5 @@
-// Letting chaos in: a form for the one `chaos` line of the text. It shows the line before it is
-// written, and writes out what it draws. The text stays the only place where chaos stands. Fetched
-// when it is first opened.
+// The chaos dialog, which loads on demand. It previews and edits the scenario's `chaos` line, and
+// can replace that line with the faults that it generates.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -24,25 +23,25 @@ export interface ChaosDeps {
 const LINE = /^[ \t]*chaos\b.*$/m;
 const KEPT = /\b(?:from|until) \S+/g;
 
-/** What has been chosen, as in the line of the text. */
 export class ChaosForm {
   readonly #deps: ChaosDeps;
-  readonly #there: boolean;
+  readonly #hasLine: boolean;
   readonly #kinds: Set<string>;
   #intensity: number;
   #seed: string;
   #majority: boolean;
   #beyond: boolean;
-  /** `from 1s until 5s`: kept as they stand in the line. */
+  /** The line's `from 1s until 5s`, which the form does not edit. */
   readonly #bounds: string;
 
-  /** Begins with what the text says; what is new begins now, so that the past stays. */
+  /** Starts from the scenario's `chaos` line. A new line begins after the current instant, so that
+   * the past does not change. */
   constructor(deps: ChaosDeps) {
     this.#deps = deps;
     const text = deps.run.view?.text ?? "";
     const nowUs = deps.run.session?.time ?? 0;
     const line = LINE.exec(text)?.[0].replace(/#.*/, "") ?? "";
-    this.#there = line !== "";
+    this.#hasLine = line !== "";
     const words = line.trim().split(/\s+/).slice(1);
     const number = (name: string): string =>
       words.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1) ?? "";
@@ -50,13 +49,13 @@ export class ChaosForm {
     for (const word of ["from", "until"]) this.#kinds.delete(word);
     this.#intensity = Number(number("intensity") || 3);
     this.#seed = number("seed");
-    this.#majority = !this.#there || words.includes("keep-majority");
+    this.#majority = !this.#hasLine || words.includes("keep-majority");
     this.#beyond = words.includes("beyond-model");
     const since = nowUs === 0 ? "" : `from ${Math.floor(nowUs / 1000) + 1}ms`;
-    this.#bounds = this.#there ? (line.match(KEPT) ?? []).join(" ") : since;
+    this.#bounds = this.#hasLine ? (line.match(KEPT) ?? []).join(" ") : since;
   }
 
-  /** The line as it would stand in the text. */
+  /** The `chaos` line for the current choices. */
   #line(kinds: readonly ChaosKind[]): string {
     const named = kinds.map(({ word }) => word).filter((word) => this.#kinds.has(word));
     return [
@@ -89,7 +88,7 @@ export class ChaosForm {
           .value=${String(this.#intensity)}
           @input=${change((input) => (this.#intensity = Number(input.value)))}
         />
-        <span class="dim">${this.#pace()}</span>
+        <span class="dim">${this.#intensityText()}</span>
       </label>
       <fieldset class="kinds">
         <legend>${texts.whichFaults}</legend>
@@ -128,10 +127,10 @@ export class ChaosForm {
       <p class="mono would">${line}</p>
       <div class="dialog-tools">
         <button class="button filled" @click=${() => this.#write(line)}>
-          ${this.#there ? texts.changeTheChaosLine : texts.addChaos}
+          ${this.#hasLine ? texts.changeTheChaosLine : texts.addChaos}
         </button>
         ${
-          this.#there
+          this.#hasLine
             ? html`<button class="button" @click=${() => this.#freeze()}>
                   ${texts.writeOutFaults}
                 </button>
@@ -161,7 +160,7 @@ export class ChaosForm {
     </label>`;
   }
 
-  #pace(): string {
+  #intensityText(): string {
     if (this.#intensity <= 2) return texts.chaosLight;
     if (this.#intensity <= 5) return texts.chaosSteady;
     return this.#intensity <= 8 ? texts.chaosHeavy : texts.chaosExtreme;
@@ -169,8 +168,8 @@ export class ChaosForm {
 
   #write(line: string | undefined): void {
     const text = this.#deps.run.session?.read((engine) => engine.with_chaos(line));
-    const said = line === undefined ? texts.chaosRemoved : line;
-    this.#replace(text, said);
+    const message = line === undefined ? texts.chaosRemoved : line;
+    this.#replace(text, message);
   }
 
   #freeze(): void {
@@ -178,12 +177,12 @@ export class ChaosForm {
     this.#replace(text, texts.chaosFrozen);
   }
 
-  #replace(text: string | undefined, said: string): void {
+  #replace(text: string | undefined, message: string): void {
     this.#deps.dialogs.close();
     if (text === undefined) return;
     try {
       this.#deps.edits.replace(text);
-      this.#deps.toast.show(said, true);
+      this.#deps.toast.show(message, true);
     } catch (error: unknown) {
       if (!(error instanceof Refused)) throw error;
       this.#deps.toast.show(error.diagnostics[0]?.message ?? error.message);

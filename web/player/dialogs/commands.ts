@@ -1,4 +1,4 @@
-// Every command of the player by name, for the palette: whatever a pointer can do, a word can.
+// The command palette, which makes the player's commands searchable by name.
 
 import * as texts from "#texts";
 import { html } from "lit";
@@ -50,7 +50,7 @@ export class Palette {
   chosen = 0;
 }
 
-/** `also` is what else people call it. */
+/** `also` holds other search terms for the command. */
 function own(label: string, note: string, run: () => void, also = ""): Entry {
   return { label, note, ghost: "", run, also };
 }
@@ -67,7 +67,7 @@ function openStarter(deps: CommandDeps): void {
   whenFetched(deps.toast, import("../code/starters.js"), open);
 }
 
-/** All commands that make sense now. */
+/** The commands that apply to the run at this instant. */
 export function paletteEntries(deps: CommandDeps): Entry[] {
   const clock = deps.run.clock;
   const protocolNames = PROTOCOL_NAMES.join(" ");
@@ -149,7 +149,8 @@ export function paletteEntries(deps: CommandDeps): Entry[] {
   return entries;
 }
 
-/** Entries that have all words of a query; those that begin with it first. */
+/** The entries that contain every word of the query. Labels that begin with its first word come
+ * first. */
 export function filterEntries(entries: readonly Entry[], query: string): Entry[] {
   const words = query
     .toLowerCase()
@@ -164,7 +165,7 @@ export function filterEntries(entries: readonly Entry[], query: string): Entry[]
   return found.toSorted((a, b) => begins(b) - begins(a));
 }
 
-/** Field and list of the palette. */
+/** The palette's search field and its results. */
 export function paletteTemplate(
   deps: CommandDeps,
   palette: Palette,

@@ -97,7 +97,7 @@ export class ContextMenus {
       const choices = this.#deps.run.session?.read((engine) => engine.network_menu()) ?? [];
       const entries = choiceEntries(this.#deps, choices);
       if (partitionedNodes(this.#deps.drawings.stage).length > 0) {
-        // What dragging the wall's end does, for those who cannot drag.
+        // An alternative to dragging the end of the partition's line.
         const run = (): void => this.#deps.dialogs.open("partition");
         const after = entries.findIndex(({ steps }) => steps !== undefined);
         const moves = { label: texts.changePartition, note: "", ghost: "", run };

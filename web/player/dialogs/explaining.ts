@@ -38,7 +38,7 @@ export function explainingDialogs(deps: ExplainingDeps) {
   const explanation: BodyFactory = async () =>
     new (await import("../explain/explanation.js")).Explanation(deps);
   return {
-    signs: () => ({ template: () => signsTemplate(deps.run) }),
+    signs: () => ({ template: () => legendTemplate(deps.run) }),
     differs: () => ({ template: (dialog) => differsTemplate(deps, dialog) }),
     why: () => ({ template: () => whyTemplate(deps) }),
     links: () => ({ template: () => linksTemplate(deps) }),
@@ -50,8 +50,8 @@ export function explainingDialogs(deps: ExplainingDeps) {
   } satisfies Record<string, BodyFactory>;
 }
 
-/** The key of the stage, in words and as the core draws it. */
-function signsTemplate(run: CurrentRun): TemplateResult {
+/** The legend: an explanation, and the core's drawing of the symbols. */
+function legendTemplate(run: CurrentRun): TemplateResult {
   const key = run.session?.read((engine) => engine.key());
   return html`<p>${texts.legendExplained}</p>
     <svg
@@ -62,8 +62,8 @@ function signsTemplate(run: CurrentRun): TemplateResult {
     ></svg>`;
 }
 
-/** The link's run is another here: its subject is what to say, and the instant up to which both
- * are the same. */
+/** Warns that a shared link gives a different run here. The subject is "MESSAGE|TIME", where TIME
+ * is the last instant at which the two are known to agree. */
 function differsTemplate(deps: ExplainingDeps, dialog: DialogState): TemplateResult {
   const [words = "", sameUs = ""] = dialog.subject.split("|");
   const close = (): void => deps.dialogs.close();
@@ -78,7 +78,7 @@ function differsTemplate(deps: ExplainingDeps, dialog: DialogState): TemplateRes
         autofocus
         @click=${() => {
           close();
-          // A hand may have been faster.
+          // The user may have started playback already.
           if (!deps.run.clock?.playing) deps.playback.toggle();
         }}
       >
@@ -137,7 +137,7 @@ function whyTemplate(deps: ExplainingDeps): TemplateResult {
               >
                 ${texts.explainItsEvent}
               </button>
-              ${bug ? besideButton(deps, bug.name) : nothing}`
+              ${bug ? compareButton(deps, bug.name) : nothing}`
       }
       ${
         check && showsHistory(deps, check)
@@ -149,12 +149,12 @@ function whyTemplate(deps: ExplainingDeps): TemplateResult {
     </div>`;
 }
 
-/** The same faults where the rule is kept. */
-function besideButton(deps: ExplainingDeps, bug: string): TemplateResult {
+/** Compares this run with the same faults without the bug. */
+function compareButton(deps: ExplainingDeps, bug: string): TemplateResult {
   const open = (): void => {
     deps.dialogs.close();
-    whenFetched(deps.toast, import("../compare/bugs.js"), ({ otherRule }) => {
-      deps.fork.beside(otherRule(deps.run, bug));
+    whenFetched(deps.toast, import("../compare/bugs.js"), ({ withBugToggled }) => {
+      deps.fork.beside(withBugToggled(deps.run, bug));
     });
   };
   return html`<button class="button" @click=${open}>${texts.compareWithFix}</button>`;

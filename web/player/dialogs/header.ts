@@ -1,5 +1,6 @@
-// The lab's header: mark, title of the run with the catalogue behind it, what it is made of,
-// share, theme, help. On a phone the rest stands behind "⋯".
+// The playground's header: the logo, the scenario's title (which opens the catalogue), its protocol
+// and seed, and the buttons for sharing, the theme and help. On a phone, most buttons move into a
+// menu.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -59,7 +60,7 @@ export function headerTemplate(deps: HeaderDeps): TemplateResult {
         </button>
       </h1>
     </div>
-    <div class="made-of"><p>${madeOf(deps)}</p></div>
+    <div class="made-of"><p>${subtitleTemplate(deps)}</p></div>
     <div class="head-tools">
       ${viewSwitch(deps.views)} ${newScenarioButton(deps.dialogs)}
       <button
@@ -100,8 +101,8 @@ export function headerTemplate(deps: HeaderDeps): TemplateResult {
   </header>`;
 }
 
-/** "Raft · 5 nodes · seed 7": the protocol leads to its settings. */
-function madeOf(deps: HeaderDeps): TemplateResult {
+/** The subtitle, such as "Raft · 5 nodes · seed 7". The protocol's name opens the settings. */
+function subtitleTemplate(deps: HeaderDeps): TemplateResult {
   const subtitle = deps.run.view?.description.subtitle ?? "";
   const recorded = deps.run.session?.recorded ?? false;
   const [protocol = "", ...rest] = subtitle.split(" · ");

@@ -20,7 +20,6 @@ export interface EntryDeps {
   readonly actions: Actions;
 }
 
-/** An entry for a choice of the run. */
 function choiceEntry(deps: EntryDeps, choice: Choice): Entry {
   const own = choice.action.startsWith("!");
   return {
@@ -33,7 +32,7 @@ function choiceEntry(deps: EntryDeps, choice: Choice): Entry {
   };
 }
 
-/** Entries for choices of the run: the first step, then one for each further step. */
+/** Choices without a group come first. Each group becomes a submenu. */
 export function choiceEntries(deps: EntryDeps, choices: readonly Choice[]): Entry[] {
   const entries: Entry[] = [];
   for (const group of new Set(choices.map((choice) => choice.group))) {
@@ -50,7 +49,7 @@ function question(label: string, run: () => void): Entry {
   return { label, note: "", ghost: "", run };
 }
 
-/** What can be asked of a node of a run that is played. */
+/** The entries that explain a node's behaviour. A recording has none. */
 export function explainingEntries(deps: EntryDeps, node: string): Entry[] {
   if (deps.run.session?.recorded) return [];
   const last = deps.run.session?.read((engine) => engine.last_step(node));
@@ -59,7 +58,7 @@ export function explainingEntries(deps: EntryDeps, node: string): Entry[] {
   return last === undefined ? [whyNot] : [why, whyNot];
 }
 
-/** The same without steps, each named by what it is for: for the palette. */
+/** Entries for the palette: no submenus, and each label begins with its subject. */
 export function flatEntries(deps: EntryDeps, choices: readonly Choice[], subject: string): Entry[] {
   return choices.map((choice) => {
     const entry = choiceEntry(deps, choice);
@@ -67,7 +66,7 @@ export function flatEntries(deps: EntryDeps, choices: readonly Choice[], subject
   });
 }
 
-/** Takes back what hands have moved on the picture. */
+/** The entry that resets the positions of all moved nodes. */
 export function putBackEntry(deps: EntryDeps): Entry {
   const run = (): void => {
     deps.drawings.placeNodes(new Map());

@@ -14,9 +14,9 @@ export interface MenuTemplateDeps {
   readonly menus: Menus;
 }
 
-/** The open menu, over everything. */
+/** The menu, over a veil that closes it when pressed. */
 export function menuTemplate(deps: MenuTemplateDeps, menu: MenuState): TemplateResult {
-  const told = menu.entries.some(({ about }) => about !== undefined && about !== "");
+  const hasDescriptions = menu.entries.some(({ about }) => about !== undefined && about !== "");
   return html`<div class="veil" @pointerdown=${() => deps.menus.close()}></div>
     <div
       class="menu ${menu.kind === "catalogue" ? "list" : ""}"
@@ -32,7 +32,7 @@ export function menuTemplate(deps: MenuTemplateDeps, menu: MenuState): TemplateR
           : html`<p class="menu-now" role="presentation">${menu.about}</p>`
       }
       ${menu.entries.map((entry) => entryTemplate(deps, entry))}
-      ${told ? html`<p class="menu-about" aria-hidden="true"></p>` : nothing}
+      ${hasDescriptions ? html`<p class="menu-about" aria-hidden="true"></p>` : nothing}
     </div>`;
 }
 
@@ -70,7 +70,8 @@ function choose(deps: MenuTemplateDeps, entry: Entry): void {
   entry.run();
 }
 
-/** Puts the menu beside its place without leaving the window, and focuses its first entry. */
+/** Positions the menu within the window, and focuses its first entry or the one that `focus`
+ * names. */
 export function placeMenu(root: ShadowRoot, menu: MenuState, phone: boolean): void {
   const element = root.querySelector<HTMLElement>(".menu");
   if (element === null) return;
@@ -86,7 +87,7 @@ export function placeMenu(root: ShadowRoot, menu: MenuState, phone: boolean): vo
   const from = all.find((item) => item.textContent?.trim().startsWith(menu.focus ?? "\n"));
   const first = from ?? all[0];
   if (first === undefined) return;
-  // The menu's one tab stop: a list that scrolls can be reached by keyboard.
+  // The menu needs one tab stop, so that a list that scrolls is accessible by keyboard.
   first.tabIndex = 0;
   first.focus({ preventScroll: true });
 }
@@ -104,20 +105,20 @@ function items(menu: Element): HTMLElement[] {
   return [...menu.querySelectorAll<HTMLElement>("[role=menuitem]")];
 }
 
-/** Letters that follow each other faster are one word. */
-const QUICK_MS = 800;
+/** Letters typed within this interval form one search word. */
+const TYPE_AHEAD_MS = 800;
 let typed = { word: "", at: 0 };
 
 function wordsOf(item: HTMLElement): string {
   return item.textContent?.trim().toLowerCase() ?? "";
 }
 
-/** The next entry that begins with what is typed, else one in which a word does. */
-function wordAhead(all: HTMLElement[], at: number, event: KeyboardEvent): HTMLElement | undefined {
-  const more = event.timeStamp - typed.at < QUICK_MS;
+/** Type-ahead: the next entry that begins with the typed letters, or else has a word that does. */
+function typeAhead(all: HTMLElement[], at: number, event: KeyboardEvent): HTMLElement | undefined {
+  const more = event.timeStamp - typed.at < TYPE_AHEAD_MS;
   typed = { word: (more ? typed.word : "") + event.key.toLowerCase(), at: event.timeStamp };
   const { word } = typed;
-  // The entry at hand may go on to fit.
+  // After the first letter, the focused entry may still match.
   const from = Math.max(0, word.length > 1 ? at : at + 1);
   const order = [...all.slice(from), ...all.slice(0, from)];
   const begins = order.find((item) => wordsOf(item).startsWith(word));
@@ -139,7 +140,7 @@ function onKey(deps: MenuTemplateDeps, event: KeyboardEvent, menu: MenuState): v
       to(at - 1);
       break;
     case "ArrowRight": {
-      // The way into a step and out again, as menus have it everywhere.
+      // Right opens a submenu and Left closes it, as in native menus.
       const entry = menu.entries[at];
       if (entry?.steps !== undefined) deps.menus.openSubmenu(entry);
       break;
@@ -166,7 +167,7 @@ function onKey(deps: MenuTemplateDeps, event: KeyboardEvent, menu: MenuState): v
       return;
     default:
       if (/^[a-z]$/i.test(event.key)) {
-        wordAhead(all, at, event)?.focus();
+        typeAhead(all, at, event)?.focus();
         event.stopPropagation();
       }
       return;

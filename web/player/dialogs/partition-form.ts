@@ -102,7 +102,7 @@ export class PartitionForm {
   }
 }
 
-/** Names of the servers, in order. */
+/** The names of the servers, in order. */
 function serversOf(run: CurrentRun): string[] {
   const description = run.view?.description;
   return description?.nodes.slice(0, description.servers) ?? [];

@@ -1,4 +1,4 @@
-// What a stopped engine leaves to tell, for the clipboard. Fetched when it is asked for.
+// Copies a bug report to the clipboard after the engine has stopped. It loads on demand.
 
 import * as texts from "#texts";
 import type { Session } from "../../engine/session.js";

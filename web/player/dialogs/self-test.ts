@@ -1,5 +1,5 @@
-// The self-test: plays the run on stage twice from its text and shows that both digests are one.
-// A run of the catalogue is also compared with the digest that is pinned in its file.
+// The self-test replays the current scenario twice and checks that the digests match. A scenario
+// from the catalogue is also compared with its recorded digest.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -16,17 +16,16 @@ export interface SelfTestDeps {
   readonly run: CurrentRun;
 }
 
-/** What came out. */
 interface Result {
   readonly timeUs: number;
   readonly stage: string;
   readonly first: string;
   readonly second: string;
-  /** The golden file's, and this engine's at the same place; none for other texts. */
+  /** The recorded digest and this engine's, at the end of the run. Only the catalogue's scenarios
+   * have one. */
   readonly golden: { readonly file: string; readonly here: string } | undefined;
 }
 
-/** The self-test of one player. */
 export class SelfTest {
   readonly #deps: SelfTestDeps;
   #result: Result | undefined;
@@ -36,7 +35,6 @@ export class SelfTest {
     this.#deps = deps;
   }
 
-  /** Plays; the dialog shows what comes out. */
   async start(): Promise<void> {
     this.#deps.run.clock?.settle();
     const { session } = this.#deps.run;

@@ -1,4 +1,4 @@
-// One short message at a time over the stage, with Undo where there is something to undo.
+// Shows one short message at a time over the stage, with an Undo button if it reports an edit.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -7,7 +7,6 @@ import type { Shell } from "../shell.js";
 
 const STAYS_MS = 6000;
 
-/** The message that is shown. */
 export class Toast {
   readonly #shell: Shell;
   #shown: { message: string; undoable: boolean } | undefined;
@@ -31,7 +30,7 @@ export class Toast {
     this.#shell.requestUpdate();
   }
 
-  /** The live region is always there; only its content comes and goes. */
+  /** The live region stays in the DOM, so that screen readers announce changes to its content. */
   template(undo: () => void): TemplateResult {
     const shown = this.#shown;
     return html`<div class="toast" role="status" ?data-empty=${shown === undefined}>

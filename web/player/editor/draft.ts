@@ -1,5 +1,5 @@
-// What is being typed: kept until it can be played, whatever else happens; played to the same
-// instant a moment after the last key. Fetched with the editor when the text is first edited.
+// The state of the scenario editor, which loads on demand. Shortly after the last key, the draft is
+// replayed to the current instant. A draft with errors is kept until it is fixed or discarded.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -30,33 +30,33 @@ export interface DraftDeps {
 
 const TYPING_PAUSE_MS = 300;
 
-/** The text under a hand. */
 export class Draft {
   readonly #deps: DraftDeps;
   #editor: Editor | undefined;
   #text: string | undefined;
   #diagnostics: readonly Diagnostic[] = [];
   #typing: number | undefined;
-  /** The line (from 0) at whose end the cursor is to stand in an editor that has yet to open;
-   * nothing: nobody has asked for it. */
+  /** The line (from 0) at whose end the cursor starts. It is undefined unless the user asked for
+   * the editor, which then also takes the focus. */
   #line: number | undefined;
-  /** Typed, with a mistake in it, when the text was replaced by other means. */
+  /** An unapplied draft, kept from when the scenario was changed by other means. */
   #setAside: string | undefined;
-  #settling = false;
-  /** What is wrong was told since the page was rendered: the text has less room, or more. */
-  #told = false;
+  #isApplying = false;
+  /** The list of errors may have changed height since the last render, which can hide the
+   * cursor. */
+  #errorsChanged = false;
 
   constructor(deps: DraftDeps) {
     this.#deps = deps;
   }
 
-  /** What has been typed; nothing while no editor is open. */
+  /** What the user has typed; undefined while the editor is closed. */
   get text(): string | undefined {
     return this.#text;
   }
 
-  /** Opens the editor of a text with the cursor at the end of a line (from 0); one that is open
-   * keeps its text. */
+  /** Opens the editor with the cursor at the end of a line (from 0). An open editor keeps its
+   * draft. */
   begin(text: string, line: number): void {
     this.#line = line;
     this.#text ??= text;
@@ -64,14 +64,14 @@ export class Draft {
     this.#deps.shell.requestUpdate();
   }
 
-  /** Shows a text that could not be opened at all with what is wrong. */
+  /** Shows a scenario that could not be opened, with its errors. */
   refuse(text: string, diagnostics: readonly Diagnostic[]): void {
     this.#text = text;
     this.#diagnostics = diagnostics;
     this.#deps.shell.requestUpdate();
   }
 
-  /** After the page has been rendered: the editor stands in its box. */
+  /** Creates or updates the editor after the player has rendered. */
   rendered(root: ShadowRoot): void {
     const box = root.querySelector<HTMLElement>(".editor");
     if (this.#text === undefined || box === null) return;
@@ -85,32 +85,33 @@ export class Draft {
       this.#editor.show(this.#diagnostics);
       if (this.#line !== undefined) this.#editor.focus();
     }
-    if (this.#told) this.#editor.reveal();
-    this.#told = false;
+    if (this.#errorsChanged) this.#editor.reveal();
+    this.#errorsChanged = false;
     const { view } = this.#deps.run;
     const now = this.#deps.run.clock?.now ?? 0;
     const played = view !== undefined && view.text === this.#text;
     this.#editor.playTo(played ? playheadLine(view.lines, now) : undefined);
   }
 
-  /** The text was replaced by other means. What cannot be played is set aside, not thrown away. */
+  /** Closes the editor because the scenario was changed by other means. An unapplied draft is set
+   * aside. This does nothing if the change came from the draft itself. */
   drop(): void {
-    if (this.#settling) return;
+    if (this.#isApplying) return;
     const unplayed = this.#typing !== undefined || this.#diagnostics.length > 0;
     if (unplayed && this.#text !== this.#deps.run.session?.text) this.#setAside = this.#text;
-    this.#shut();
+    this.#discard();
   }
 
-  /** The place of the editor. */
+  /** The editor's container. */
   template(): TemplateResult {
-    // What is typed is no key of the player's.
+    // Typing must not trigger the player's shortcuts.
     return html`<div
       class="editor"
       @keydown=${(event: KeyboardEvent) => event.stopPropagation()}
     ></div>`;
   }
 
-  /** What is wrong, and what was set aside. */
+  /** The first errors, and the offer to reopen a draft that was set aside. */
   errors(): TemplateResult {
     const shown = this.#diagnostics.slice(0, 3);
     return html`<div id="text-errors" class="errors" role="status" tabindex="-1">
@@ -143,32 +144,32 @@ export class Draft {
     const text = this.#setAside;
     if (text === undefined) return;
     this.#setAside = undefined;
-    this.#shut();
+    this.#discard();
     this.begin(text, text.split("\n").length - 1);
-    this.#typing = window.setTimeout(() => this.#settle(), TYPING_PAUSE_MS);
+    this.#typing = window.setTimeout(() => this.#apply(), TYPING_PAUSE_MS);
   }
 
   #changed(text: string): void {
     this.#deps.run.clock?.pause();
     this.#text = text;
     if (this.#typing !== undefined) window.clearTimeout(this.#typing);
-    this.#typing = window.setTimeout(() => this.#settle(), TYPING_PAUSE_MS);
+    this.#typing = window.setTimeout(() => this.#apply(), TYPING_PAUSE_MS);
     this.#deps.shell.requestUpdate();
   }
 
-  /** Plays it to the same instant, or says what is wrong with it. */
-  #settle(): void {
+  /** Applies the draft to the run, or shows its errors. */
+  #apply(): void {
     if (this.#typing !== undefined) window.clearTimeout(this.#typing);
     this.#typing = undefined;
     if (this.#text === undefined) return;
     if (!isEngineLoaded(this.#text)) {
       void loadEngine(this.#text).then(
-        () => this.#settle(),
+        () => this.#apply(),
         () => this.#deps.toast.show(texts.protocolNotFetched),
       );
       return;
     }
-    this.#settling = true;
+    this.#isApplying = true;
     try {
       this.#deps.edits.replace(this.#text);
       this.#diagnostics = [];
@@ -176,25 +177,25 @@ export class Draft {
       if (!(error instanceof Refused)) throw error;
       this.#diagnostics = error.diagnostics;
     } finally {
-      this.#settling = false;
+      this.#isApplying = false;
     }
     this.#editor?.show(this.#diagnostics);
-    this.#told = true;
+    this.#errorsChanged = true;
     this.#deps.shell.requestUpdate();
   }
 
-  /** Closes the editor; a text with mistakes stays open, nothing typed is thrown away. */
+  /** Applies the draft and closes the editor. A draft with errors stays open. */
   #close(): void {
     if (this.#text === undefined) return;
-    this.#settle();
+    this.#apply();
     if (!isEngineLoaded(this.#text)) return;
-    // An emptied text stays open, too: there is nothing else to show.
+    // An empty scenario stays open too, because there is nothing else to show.
     const { session } = this.#deps.run;
-    if (this.#diagnostics.length === 0 && session && !session.empty) this.#shut();
+    if (this.#diagnostics.length === 0 && session && !session.empty) this.#discard();
     this.#deps.shell.requestUpdate();
   }
 
-  #shut(): void {
+  #discard(): void {
     if (this.#typing !== undefined) window.clearTimeout(this.#typing);
     const editor = this.#editor;
     this.#typing = undefined;
@@ -205,7 +206,7 @@ export class Draft {
     editor?.close();
   }
 
-  /** The next Tab goes on behind the text. */
+  /** Moves the focus out of the editor, so that Tab continues after it. */
   #leave(): void {
     this.#close();
     const to = this.#text === undefined ? ".text-scroll" : "#text-errors";
@@ -213,7 +214,7 @@ export class Draft {
   }
 
   #blurred(to: EventTarget | null): void {
-    // A window that is left, and a press on the scroll bar, are no end of typing.
+    // Switching windows or pressing the scroll bar does not end editing.
     const left = this.#deps.shell.root.activeElement?.closest(".editor");
     if (left || (to instanceof Element && to.matches(".text-scroll"))) return;
     this.#close();

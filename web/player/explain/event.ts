@@ -1,5 +1,5 @@
-// Why an event happened: the rules that fired with their operands and where the paper states them,
-// what the node was handling and by which function, what that made of its state, and what led there.
+// Explains an event: the rules that fired, with their operands and references, what the node was
+// handling and in which function, how its state changed, and the event's causes.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -22,10 +22,10 @@ export interface EventDeps {
   readonly views: Views;
 }
 
-/** What the panel knows of the source: being fetched, missing, the user's own program, or here. */
+/** The protocol's source code, or why it is not available. "program" means that users' code
+ * runs. */
 export type Fetched = Source | "fetching" | "missing" | "program";
 
-/** The whole account of an event. */
 export function eventTemplate(deps: EventDeps, event: number, source: Fetched): TemplateResult {
   const account = deps.run.session?.read((engine) => engine.account(event));
   const text = deps.run.session?.read((engine) => engine.event_text(event)) ?? "";
@@ -145,7 +145,7 @@ function goTo(deps: EventDeps, timeUs: number): void {
   deps.playback.seek(timeUs);
 }
 
-/** An event's words without the body that follows them. */
+/** Removes the message body from the end of an event's description. */
 function withoutText(words: string): string {
   return words.replace(/: \{.*/, "");
 }

@@ -1,5 +1,5 @@
-// The bodies of the dialogs that explain: why an event happened, what a node knows, why something has
-// not happened. Fetched when one of them is first opened.
+// The body of the dialogs that explain an event, a node's state, or why something has not happened.
+// It loads on demand.
 
 import type { TemplateResult } from "lit";
 import type { DialogState } from "../dialogs/dialogs.js";
@@ -23,7 +23,6 @@ export interface ExplanationDeps {
   readonly views: Views;
 }
 
-/** What explains; it keeps the source once it is fetched. */
 export class Explanation {
   readonly #deps: ExplanationDeps;
   #source: Fetched = "fetching";

@@ -1,4 +1,4 @@
-// What a node knows: all that it says of itself at this moment, and what its last step changed.
+// Shows a node's state at the current instant, and what its last step changed.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -12,7 +12,6 @@ export interface InspectDeps {
   readonly dialogs: Dialogs;
 }
 
-/** All that a node says of itself. */
 export function inspectTemplate(deps: InspectDeps, node: string): TemplateResult {
   const inspection = deps.run.session?.read((engine) => engine.inspect(node));
   if (inspection === undefined) return html`<p>${texts.nodeUnknown(node)}</p>`;
@@ -26,7 +25,7 @@ export function inspectTemplate(deps: InspectDeps, node: string): TemplateResult
     ${lastStepTemplate(deps, node)}`;
 }
 
-/** Of a recording only what was recorded is known: nothing here. */
+/** A recording has no state changes, so this section is left out for it. */
 function lastStepTemplate(deps: InspectDeps, node: string): TemplateResult | typeof nothing {
   const { session } = deps.run;
   const event = session?.read((engine) => engine.last_step(node));

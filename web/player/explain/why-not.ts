@@ -1,5 +1,5 @@
-// What has not happened though somebody waits for it, and why: answered by the protocol from the
-// state of all nodes, as the engine says it.
+// Explains what the system is waiting for and why. The protocol answers from the state of all
+// nodes.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -8,7 +8,6 @@ import { clockText } from "../../shared/format.js";
 import type { Because, WhyNot } from "../../engine/interface.js";
 import type { CurrentRun } from "../current-run.js";
 
-/** All that can be asked now, each with its answer. */
 export function whyNotTemplate(run: CurrentRun): TemplateResult {
   run.clock?.settle();
   const asked = run.session?.read((engine) => engine.why_not()) ?? [];
@@ -21,7 +20,7 @@ export function whyNotTemplate(run: CurrentRun): TemplateResult {
     }`;
 }
 
-/** The answer, then what it follows from. */
+/** The first reason is the answer, and the others support it. */
 function questionTemplate({ question, because }: WhyNot): TemplateResult {
   const [first, ...rest] = because.map(becauseTemplate);
   return html`<section aria-label=${question}>

@@ -1,5 +1,4 @@
-// "Take it with you": everything that a run can be taken away as, in one place. Fetched when it is
-// first opened.
+// The dialog that shares and exports a run in every format. It loads on demand.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -29,20 +28,20 @@ export interface ExportDeps {
   readonly views: Views;
 }
 
-/** A page of one file has no others beside it: nothing that needs them is offered there. */
-const ALONE = import.meta.env.MODE === "one-file";
-/** Around the tags: a page that has the theme of this one, and margins as most have. */
+/** The offline page has no site around it, so it offers no link, embed code or further offline
+ * page. */
+const IS_OFFLINE_PAGE = import.meta.env.MODE === "one-file";
+/** The start of the page that previews the embed code. */
 const PREVIEW =
   '<!doctype html><meta name="color-scheme" content="light dark"><body style="margin:0;padding:16px">';
 
-/** What one opening of the dialog offers: the run and the moment that were shown then. */
 export class ExportDialog {
   readonly #deps: ExportDeps;
   readonly #session: Session;
   readonly #film: FilmForm;
   #link: string | undefined = "";
-  #told = "";
-  /** The page of the preview, once it is asked for. */
+  #status = "";
+  /** The HTML of the embed preview; empty while the preview is hidden. */
   #preview = "";
 
   constructor(deps: ExportDeps, session: Session) {
@@ -52,23 +51,24 @@ export class ExportDialog {
     deps.shell.adoptStyle(exportStyles);
   }
 
-  /** Makes the link. */
+  /** Creates the share link. */
   async start(): Promise<void> {
-    if (ALONE) return;
+    if (IS_OFFLINE_PAGE) return;
     this.#link = await linkOf(this.#session, this.#deps.drawings.places, this.#deps.shell.lab);
     this.#deps.shell.requestUpdate();
   }
 
-  /** The dialog is closed: whatever is being made is dropped. */
+  /** Cancels the animation that is being created, if any. */
   stop(): void {
     this.#film.film?.stop();
   }
 
   template(): TemplateResult {
-    return html`${ALONE ? this.#textTemplate() : this.#linkTemplate()} ${this.#stillTemplate()}
-      ${ALONE ? nothing : html`${this.#oneFileTemplate()} ${this.#embedTemplate()}`}
+    return html`${IS_OFFLINE_PAGE ? this.#textTemplate() : this.#linkTemplate()}
+      ${this.#stillTemplate()}
+      ${IS_OFFLINE_PAGE ? nothing : html`${this.#oneFileTemplate()} ${this.#embedTemplate()}`}
       ${this.#testTemplate()} ${this.#toolsTemplate()}
-      <p class="told" role="status">${this.#told}</p>`;
+      <p class="told" role="status">${this.#status}</p>`;
   }
 
   #linkTemplate(): TemplateResult {
@@ -113,7 +113,7 @@ export class ExportDialog {
 
   #saveText(filled: boolean): TemplateResult {
     const save = (): void => {
-      this.#tell(saveRun(this.#deps.run, this.#session.text, "hb"));
+      this.#setStatus(saveRun(this.#deps.run, this.#session.text, "hb"));
     };
     return html`<button class="button ${filled ? "filled" : ""}" @click=${save}>
       ${texts.saveScenario}
@@ -200,7 +200,7 @@ export class ExportDialog {
           ({ form, name, extension }) =>
             html`<button
               class="button"
-              @click=${() => this.#tell(saveExport(this.#deps.run, form, extension))}
+              @click=${() => this.#setStatus(saveExport(this.#deps.run, form, extension))}
             >
               ${name}
             </button>`,
@@ -213,29 +213,29 @@ export class ExportDialog {
     return this.#deps.run.view?.description.title ?? "";
   }
 
-  #tell(words: string): void {
-    this.#told = words;
+  #setStatus(words: string): void {
+    this.#status = words;
     this.#deps.shell.requestUpdate();
   }
 
   async #copy(text: string, copied: string): Promise<void> {
     try {
       await navigator.clipboard.writeText(text);
-      this.#tell(copied);
+      this.#setStatus(copied);
     } catch {
-      this.#tell(texts.notCopiedSelectIt);
+      this.#setStatus(texts.notCopiedSelectIt);
     }
   }
 
-  /** Makes a file and saves it; says so, or what went wrong. */
+  /** Creates and saves a file, and reports its name or the error. */
   async #save(extension: string, make: () => Promise<Blob | undefined>): Promise<void> {
     try {
-      this.#tell("");
+      this.#setStatus("");
       const file = await make();
-      this.#tell(file ? saveRun(this.#deps.run, file, extension) : texts.nothingWasSaved);
+      this.#setStatus(file ? saveRun(this.#deps.run, file, extension) : texts.nothingWasSaved);
     } catch (error: unknown) {
       console.error("happens-before: could not create the file", error);
-      this.#tell(error instanceof Error ? error.message : texts.couldNotBeMade);
+      this.#setStatus(error instanceof Error ? error.message : texts.couldNotBeMade);
     }
   }
 
@@ -245,7 +245,8 @@ export class ExportDialog {
       const { time } = this.#session;
       const drawn = this.#deps.views.mode === "stage" ? "stage" : "spacetime";
       return await this.#withCamera(async (camera) =>
-        // Whoever opens an SVG has fonts; an image that is painted may fetch none.
+        // An SVG file uses its viewer's fonts. An SVG that is painted onto a canvas cannot fetch
+        // any, so they are embedded.
         form === "svg"
           ? svgFile(camera.still(time, withoutFonts(appearance), drawn))
           : await pngFile(camera.still(time, appearance, drawn)),
@@ -288,7 +289,7 @@ export class ExportDialog {
   }
 }
 
-/** The preview is as high as what is in it, which grows when the player is there. */
+/** Keeps the preview as tall as its content, which grows when the player loads. */
 function fitHeight(event: Event): void {
   const frame = event.currentTarget;
   const body = frame instanceof HTMLIFrameElement ? frame.contentDocument?.body : undefined;

@@ -1,4 +1,4 @@
-// The form for a film: which span, and how far its making is.
+// The form for an animated GIF: the time span to export, and then the progress.
 
 import * as texts from "#texts";
 import { html } from "lit";
@@ -14,10 +14,9 @@ export interface FilmFormDeps {
   readonly run: CurrentRun;
 }
 
-/** On screen, s: what is offered at first. */
+/** The default length of the animation, in seconds of playback. */
 const OFFERED_S = 4;
 
-/** What has been typed, and the film that is being made. */
 export class FilmForm {
   film: Film | undefined;
   readonly #deps: FilmFormDeps;
@@ -29,18 +28,18 @@ export class FilmForm {
     const { session, clock } = deps.run;
     const end = session?.read((engine) => engine.end()) ?? Infinity;
     const spanUs = OFFERED_S * (clock?.paceUs ?? 0);
-    // At the end of a run: what led there.
+    // Near the end of a run, the span starts earlier so that it keeps its length.
     const fromUs = Math.max(0, Math.min(session?.time ?? 0, end - spanUs));
     this.#from = secondsText(fromUs);
     this.#to = secondsText(Math.min(end, fromUs + spanUs));
   }
 
-  /** Instants of the span, virtual µs; or what is wrong with it, in words. */
+  /** The instants of the frames in virtual µs, or an error message. */
   frames(): number[] | string {
     const paceUs = this.#deps.run.clock?.paceUs ?? 0;
     const [fromUs, toUs] = [microseconds(this.#from), microseconds(this.#to)];
     if (fromUs === undefined || toUs === undefined || toUs <= fromUs) return texts.giveTwoTimes;
-    // Before the list of frames is made: it could be of any length.
+    // Check the length first, because the list of frames could be huge.
     const mostUs = lengthOf(MOST_FRAMES) * paceUs;
     if (toUs - fromUs > mostUs)
       return texts.animationTooLong(lengthOf(MOST_FRAMES), secondsText(fromUs + mostUs));
@@ -109,7 +108,7 @@ function progressTemplate(film: Film): TemplateResult {
   </div>`;
 }
 
-/** As the clock says it, without its unit. */
+/** The time as the clock shows it, without the unit. */
 function secondsText(timeUs: number): string {
   return clockText(timeUs).replace(" s", "");
 }

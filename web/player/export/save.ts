@@ -1,10 +1,10 @@
-// A run as a file on the visitor's disk: its text, or what other tools read.
+// Saves a run as a file: its scenario, or an export for another tool.
 
 import * as texts from "#texts";
 import type { ExportForm } from "../../engine/interface.js";
 import type { CurrentRun } from "../current-run.js";
 
-/** What other tools call a run, in a list and by the palette's words, and how such a file's name ends. */
+/** The formats for other tools. `name` is for the dialog and `label` for the command palette. */
 export const exportForms = (): readonly {
   form: ExportForm;
   name: string;
@@ -32,10 +32,10 @@ export const exportForms = (): readonly {
   },
 ];
 
-/** Safari reads a file only after the press that saves it, and a slow disk takes its time. */
+/** Safari reads the blob some time after the click, so its URL must stay valid for a while. */
 const READ_WITHIN_MS = 60_000;
 
-/** Saves a file under the run's title; says under which name. */
+/** Saves a file named after the run's title. Returns a message for the user. */
 export function saveRun(run: CurrentRun, content: BlobPart, extension: string): string {
   const title = run.view?.description.title ?? "";
   const name = title
@@ -51,7 +51,8 @@ export function saveRun(run: CurrentRun, content: BlobPart, extension: string): 
   return texts.savedAs(link.download);
 }
 
-/** Saves the run up to the instant shown in another tool's form; says under which name. */
+/** Saves the run up to the current instant in another tool's format. Returns a message for the
+ * user. */
 export function saveExport(run: CurrentRun, form: ExportForm, extension: string): string {
   const text = run.session?.read((engine) => engine.exported(form));
   return text === undefined ? texts.notMade : saveRun(run, text, extension);

@@ -1,5 +1,5 @@
-// The bar of actions: those that make sense now, and a menu of the protocol's own operations. What
-// an action writes is shown before it is written.
+// The action bar: the actions that apply at this instant, and a menu of the protocol's own
+// operations. Hovering over an action previews the line that it would write.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -39,7 +39,7 @@ function requestsButton(deps: ActionBarDeps, label: string): TemplateResult {
   </button>`;
 }
 
-/** The ways to the controls and to the traces, if the run has them. */
+/** The actions that open the controls and the traces, if the run has them. */
 export function loadActions({ view }: CurrentRun): ActionView[] {
   const actions: ActionView[] = [];
   if (view?.description.has_live_parameters)
@@ -51,10 +51,11 @@ export function loadActions({ view }: CurrentRun): ActionView[] {
 
 const MOST_BUTTONS = 4;
 
-/** A pointer that has rested for so long was only left there. */
+/** A pointer that has not moved for this long no longer freezes the bar. */
 const RESTS_MS = 4000;
 
-/** Keeps the bar as it is while a hand is on it, so that nothing changes under the pointer. */
+/** The bar freezes while it has the pointer or the keyboard focus, so that a button does not change
+ * just before it is pressed. */
 export class ActionBar {
   readonly #deps: ActionBarDeps;
   #shown: readonly ActionView[] = [];
@@ -66,12 +67,12 @@ export class ActionBar {
     this.#deps = deps;
   }
 
-  /** The actions that are shown; keys of the keyboard do these. */
+  /** The actions that are shown. Their shortcuts use the same list. */
   actions(): readonly ActionView[] {
     const now = this.#deps.run.view?.actions ?? [];
-    // Red without a violation would be a lie: that alone goes at once.
-    const lies = asksWhy(this.#shown) && !asksWhy(now);
-    if (lies || (!this.#pointed && !this.#focused)) this.#shown = now;
+    // The red "Why?" button must not outlast its violation, even in a frozen bar.
+    const isWhyStale = asksWhy(this.#shown) && !asksWhy(now);
+    if (isWhyStale || (!this.#pointed && !this.#focused)) this.#shown = now;
     return this.#shown;
   }
 
@@ -79,7 +80,7 @@ export class ActionBar {
     const point = (pointed: boolean) => (): void => {
       window.clearTimeout(this.#rests);
       if (pointed) this.#rests = window.setTimeout(point(false), RESTS_MS);
-      // By then the line that it would write is another.
+      // The run has moved on, so the previewed line is out of date.
       else if (this.#deps.run.clock?.playing) this.#deps.preview.hideLine();
       if (pointed === this.#pointed) return;
       this.#pointed = pointed;

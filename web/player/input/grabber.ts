@@ -1,5 +1,5 @@
-// The hand that holds a message: keeps what it holds, draws it, shows the line that letting go
-// would write. What a drag means stands in `grab.ts`.
+// Tracks and draws the drag of a message, and previews the line that releasing it would write.
+// `grab.ts` decides which action a drag means.
 
 import * as texts from "#texts";
 import { place } from "../stage/flight.js";
@@ -19,7 +19,6 @@ export interface GrabberDeps {
   readonly preview: Preview;
 }
 
-/** One message at a time. */
 export class Grabber {
   readonly #deps: GrabberDeps;
   #id = 0;
@@ -35,19 +34,19 @@ export class Grabber {
     return this.#grab && { id: this.#id, at: this.#grab.at };
   }
 
-  /** What letting go would do; empty for nothing. */
+  /** The action that releasing the message would perform; empty for none. */
   get action(): string {
     return this.#grab?.action ?? "";
   }
 
-  /** What the help line says meanwhile. */
+  /** The help text during a drag; otherwise empty. */
   get help(): string {
     if (this.#held === undefined) return "";
     if (this.action !== "") return this.action;
     return this.#deps.run.session?.recorded ? texts.recordingIsReadOnly : texts.messageMoves;
   }
 
-  /** Takes hold of a message where it is. */
+  /** Starts dragging a message from its current position. */
   begin(message: Message): void {
     const { session, clock } = this.#deps.run;
     this.#id = message.id;
@@ -59,7 +58,7 @@ export class Grabber {
     };
   }
 
-  /** It follows to a point of the ring; with a modifier key held there will be two of it. */
+  /** Drags the message to a point in the picture. With a modifier key, it is duplicated. */
   to(point: Point, key: boolean): void {
     const { stage } = this.#deps.drawings;
     const ring = this.#ring();
@@ -71,7 +70,7 @@ export class Grabber {
     else this.#deps.preview.showAction(this.action, texts.releaseToWrite);
   }
 
-  /** Lets go without doing anything. */
+  /** Ends the drag without performing an action. */
   cancel(): void {
     if (this.#held === undefined) return;
     const ring = this.#ring();

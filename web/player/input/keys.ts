@@ -1,5 +1,5 @@
-// The keys of the player. They act only on events from inside it, never while something is
-// typed, and single letters can be switched off.
+// The player's keyboard shortcuts. They are ignored while a form field has the focus, and the user
+// can switch off the single-character ones.
 
 import { neighbourPace } from "../../shared/quantities.js";
 import { otherView } from "../views.js";
@@ -33,7 +33,7 @@ interface KeyedAction {
   readonly key: string;
 }
 
-/** Does what a key means; true when it meant something. */
+/** Runs the key's shortcut. Returns false if it has none. */
 export function handleKey(
   deps: ShortcutDeps,
   event: KeyboardEvent,
@@ -47,7 +47,7 @@ export function handleKey(
   return deps.preferences.keysOn && letter(deps, event, actions);
 }
 
-/** Something is typed or chosen there. */
+/** Whether the element is a form field, which handles its own keys. */
 function isField(focus: Element | null): boolean {
   return (
     focus instanceof HTMLInputElement ||
@@ -56,7 +56,7 @@ function isField(focus: Element | null): boolean {
   );
 }
 
-/** Space and Enter press it. */
+/** Whether the element is activated with Space or Enter. */
 function isControl(focus: Element | null): boolean {
   return (
     focus instanceof HTMLButtonElement ||
@@ -127,7 +127,7 @@ function moveInTime(deps: ShortcutDeps, event: KeyboardEvent, onControl: boolean
   }
 }
 
-/** Letters that are done again as long as they are held down; all others are one press. */
+/** These shortcuts repeat while their key is held down. The others do not. */
 const REPEATED = [".", ",", "[", "]"];
 
 function letter(

@@ -1,5 +1,5 @@
-// Moving nodes on the picture, by pointer and by keyboard. It is seen and it is in the link; the
-// run knows nothing of it. Escape takes it back.
+// Moves nodes in the picture, by pointer or keyboard. Positions are saved in share links, but never
+// affect the run. Escape cancels a move.
 
 import * as texts from "#texts";
 import type { Point } from "../../shared/geometry.js";
@@ -20,17 +20,15 @@ const ARROWS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, 1],
 };
 
-/** A node on the move. */
 interface Moving {
   readonly name: string;
-  /** Where it had been put before, thousandths; nothing: it stood at its own place. */
+  /** Its earlier position in thousandths of the picture; undefined if it had not been moved. */
   readonly before: Point | undefined;
-  /** From where it was taken hold of to its middle. */
+  /** The offset from the pointer to the node's centre. */
   readonly grip: Point;
   readonly byKeys: boolean;
 }
 
-/** The nodes of one player. */
 export class Mover {
   readonly #deps: MoverDeps;
   #moving: Moving | undefined;
@@ -39,19 +37,19 @@ export class Mover {
     this.#deps = deps;
   }
 
-  /** What the help line says meanwhile; empty when no node is on the move. */
+  /** The help text while a node is being moved; otherwise empty. */
   get help(): string {
     if (this.#moving === undefined) return "";
     const { name, byKeys } = this.#moving;
     return byKeys ? texts.nodeMovesByKeys(name) : texts.nodeMoves(name);
   }
 
-  /** Whether arrow keys move a node now. */
+  /** Whether the arrow keys are moving a node. */
   get byKeys(): boolean {
     return this.#moving?.byKeys ?? false;
   }
 
-  /** Takes hold of a node, with a pointer at a point of the ring or with the arrow keys. */
+  /** Starts moving a node: with the pointer if `at` is given, and otherwise with the arrow keys. */
   begin(name: string, at?: Point): void {
     const node = this.#deps.drawings.stage?.picture?.nodes.find((known) => known.name === name);
     if (node === undefined) return;
@@ -65,25 +63,25 @@ export class Mover {
     this.#deps.shell.requestUpdate();
   }
 
-  /** Whoever presses something, anywhere, has left the node where it is. */
+  /** A press anywhere ends a move by keyboard, and leaves the node where it is. */
   readonly #onPress = (): void => {
     if (this.byKeys) this.end();
   };
 
-  /** The node follows to a point of the ring. */
+  /** Moves the node with the pointer, to a point in the picture. */
   to(point: Point): void {
     if (this.#moving === undefined) return;
     const { name, grip } = this.#moving;
     this.#deps.drawings.placeNode(name, { x: point.x + grip.x, y: point.y + grip.y });
   }
 
-  /** The node stays where it is. */
+  /** Ends the move and keeps the new position. */
   end(): void {
     this.#moving = undefined;
     this.#deps.shell.requestUpdate();
   }
 
-  /** Takes it back; true when a node was on the move. */
+  /** Puts the node back. Returns false if none was being moved. */
   cancel(): boolean {
     const moving = this.#moving;
     if (moving === undefined) return false;
@@ -95,7 +93,7 @@ export class Mover {
     return true;
   }
 
-  /** A key while the arrows move a node; true when it meant something. */
+  /** Handles a key during a move by keyboard. Returns true if it used the key. */
   key(event: KeyboardEvent): boolean {
     if (!this.byKeys || this.#moving === undefined) return false;
     const { name } = this.#moving;
@@ -108,7 +106,7 @@ export class Mover {
     }
     if (event.key === "Escape") return this.cancel();
     if (event.key === "Shift") return false;
-    // What else is pressed begins something else.
+    // Any other key ends the move. Only Enter and Space are used up by that.
     this.end();
     return event.key === "Enter" || event.key === " ";
   }

@@ -1,5 +1,4 @@
-// Drawing a partition: a straight line dragged across the ring, and the list of nodes that
-// does the same by keyboard, by screen reader and on a phone. Writes nothing by itself.
+// Works out and draws the partition that a line dragged across the picture stands for.
 
 import * as texts from "#texts";
 import type { Picture } from "../../engine/interface.js";
@@ -11,28 +10,28 @@ import type { LiveStage } from "../stage/live-stage.js";
 const SVG = "http://www.w3.org/2000/svg";
 /** A drag shorter than this is a press. */
 export const SHORTEST_DRAG_PX = 24;
-const WALL_PX = 12;
+const BAR_PX = 12;
 const HATCH_GAP_PX = 7;
-/** 12 px across the wall at 35° are 17 px along it. */
+/** A hatch stroke at 35° covers this length while it crosses the 12 px wide bar. */
 const HATCH_RUN_PX = 17;
 
-/** The text of a partition into these groups. */
+/** The action that partitions the network into these groups. */
 export function partitionAction(smaller: readonly string[], larger: readonly string[]): string {
   return `partition ${smaller.join(" ")} | ${larger.join(" ")}`;
 }
 
-/** What a line would do. */
+/** A dragged line, and the partition that it would make. */
 export interface Cut {
   readonly line: Segment;
   readonly smaller: readonly string[];
   readonly larger: readonly string[];
-  /** Empty when all nodes stand on one side. */
+  /** Empty if all nodes are on one side. */
   readonly action: string;
 }
 
-/** The cut that a drag from one point to another means. */
+/** Extends a drag to a line across the nodes' area, and finds the nodes on each side. */
 export function cutBetween(picture: Picture, from: Point, to: Point): Cut {
-  const { width, height } = nodesRoom(picture);
+  const { width, height } = nodesArea(picture);
   const line = across({ from, to }, width, height);
   const [smaller, larger] = sidesOf(picture, line);
   const action = smaller.length === 0 ? "" : partitionAction(smaller, larger);
@@ -40,7 +39,7 @@ export function cutBetween(picture: Picture, from: Point, to: Point): Cut {
 }
 
 /** The size of the ring without the panels that a diagram has beside and below the nodes. */
-function nodesRoom({ ring, diagram }: Picture): Picture["ring"] {
+function nodesArea({ ring, diagram }: Picture): Picture["ring"] {
   return diagram ? { width: diagram.area[2], height: diagram.area[3] } : ring;
 }
 
@@ -66,7 +65,7 @@ export function isDrag(from: Point, to: Point): boolean {
   return distance(from, to) >= SHORTEST_DRAG_PX;
 }
 
-/** Draws a cut that is being made into the ring, over everything. */
+/** Draws the line that is being dragged on top of the picture. */
 export function drawCut(ring: SVGSVGElement, picture: Picture, cut: Cut): void {
   clearCut(ring);
   const layer = document.createElementNS(SVG, "g");
@@ -79,9 +78,9 @@ export function drawCut(ring: SVGSVGElement, picture: Picture, cut: Cut): void {
   }
   const total = picture.nodes.filter((node) => node.server).length;
   const end = from.x > to.x ? from : to;
-  const room = nodesRoom(picture);
-  const x = Math.min(room.width - 8, end.x - 4);
-  const y = Math.min(room.height - 40, Math.max(34, end.y));
+  const area = nodesArea(picture);
+  const x = Math.min(area.width - 8, end.x - 4);
+  const y = Math.min(area.height - 40, Math.max(34, end.y));
   const upperIsLarger = isAbove(cut, picture);
   const counts = [cut.larger, cut.smaller].map((names) =>
     texts.countOf(countServers(picture, names), total),
@@ -98,18 +97,18 @@ export function drawCut(ring: SVGSVGElement, picture: Picture, cut: Cut): void {
   ring.append(layer);
 }
 
-/** A wall as the core draws it: ink outline, hatching at 35° to it. */
+/** A partition as the core draws it: an outlined bar, hatched at 35°. */
 function partitionShape(from: Point, to: Point): SVGElement {
   const length = distance(from, to);
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-  const half = WALL_PX / 2;
+  const half = BAR_PX / 2;
   let hatch = "";
   for (let x = 0; x < length - HATCH_RUN_PX; x += HATCH_GAP_PX) {
     hatch += `M${x.toFixed(1)} ${half}L${(x + HATCH_RUN_PX).toFixed(1)} ${-half}`;
   }
   const g = document.createElementNS(SVG, "g");
   g.setAttribute("transform", `translate(${from.x} ${from.y}) rotate(${angle})`);
-  const body = element("rect", "cut-body", { x: 0, y: -half, width: length, height: WALL_PX });
+  const body = element("rect", "cut-body", { x: 0, y: -half, width: length, height: BAR_PX });
   const lines = document.createElementNS(SVG, "path");
   lines.setAttribute("class", "cut-hatch");
   lines.setAttribute("d", hatch);
@@ -117,12 +116,12 @@ function partitionShape(from: Point, to: Point): SVGElement {
   return g;
 }
 
-/** Takes the drawing of the tool away. */
+/** Removes what `drawCut` has drawn. */
 export function clearCut(ring: SVGSVGElement): void {
   ring.querySelector(":scope > .cut-tool")?.remove();
 }
 
-/** Whether the larger side lies above the line, at its middle. */
+/** Whether the larger side's nodes are, on average, above the smaller side's. */
 function isAbove(cut: Cut, picture: Picture): boolean {
   const height = (names: readonly string[]): number => {
     const nodes = picture.nodes.filter((node) => names.includes(node.name));

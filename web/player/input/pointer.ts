@@ -1,6 +1,6 @@
-// The hand on the stage: pressing a node, a message or a link opens its menu. Dragging a node
-// moves it on the picture, dragging a message delays, drops or duplicates it, dragging from
-// anywhere else draws a partition. The clock holds while it acts.
+// Pointer input on the stage. Pressing a node, a message or a link opens its menu. Dragging a node
+// moves it, dragging a message delays, drops or duplicates it, and dragging from elsewhere draws a
+// partition. The clock is held while the pointer is down.
 
 import * as texts from "#texts";
 import { cutBetween, clearCut, drawCut, isDrag, sidesOf } from "./partition.js";
@@ -31,62 +31,62 @@ export interface PointerDeps {
   readonly tools: Tools;
 }
 
-/** A node or a message that is dragged less far, CSS px, is pressed. */
+/** A shorter drag of a node or a message counts as a press. */
 const SHORTEST_GRAB_PX = 6;
+const HOLD = "pointer";
 
-/** What the hand has taken hold of. */
-interface Begun {
+/** Where the pointer went down, and on what. */
+interface Press {
   readonly id: number;
   readonly ring: Point;
   readonly hit: Hit;
   readonly touch: boolean;
 }
 
-/** The pointer on one stage. */
 export class Pointer {
   readonly #deps: PointerDeps;
-  /** Number of the message under the pointer, or 0. */
+  /** The id of the message under the pointer, or 0. */
   hovered = 0;
-  /** What the help line says instead of its usual words. */
+  /** Replaces the stage's usual help text unless it is empty. */
   help = "";
   /** Whether a touch draws a line instead of scrolling the page. */
   armed = false;
-  #from: Begun | undefined;
+  #from: Press | undefined;
   #cut: Cut | undefined;
   #dragging = false;
   #pointed = "";
-  /** A menu stands under the finger that has opened it. */
+  /** A touch has just opened a menu, which may now be under the finger. */
   #openedByTouch = false;
 
   constructor(deps: PointerDeps) {
     this.#deps = deps;
   }
 
-  /** Listens on the box of the ring. */
+  /** Listens for pointer events on the picture's container. */
   attach(box: HTMLElement): void {
     box.addEventListener("pointerdown", (event) => this.down(event));
     box.addEventListener("pointermove", (event) => this.move(event));
     box.addEventListener("pointerup", (event) => this.up(event));
     box.addEventListener("pointercancel", () => this.cancel());
     box.addEventListener("pointerleave", () => this.leave());
-    // Parts of an SVG cannot say by themselves that the page must not scroll under a finger.
-    box.addEventListener("touchmove", (event) => this.#keepPage(event), { passive: false });
-    box.addEventListener("touchend", (event) => this.#keepClick(event), { passive: false });
+    // `touch-action` does not work on the parts of an SVG, so scrolling is prevented by script.
+    box.addEventListener("touchmove", (event) => this.#suppressScroll(event), { passive: false });
+    box.addEventListener("touchend", (event) => this.#suppressClick(event), { passive: false });
     box.addEventListener("contextmenu", (event) => this.contextMenu(event));
   }
 
-  /** The browser makes a click of a tap, which would choose what has just appeared there. */
-  #keepClick(event: TouchEvent): void {
+  /** Suppresses the click that follows a tap, which would choose an entry of the new menu. */
+  #suppressClick(event: TouchEvent): void {
     if (this.#openedByTouch) event.preventDefault();
     this.#openedByTouch = false;
   }
 
-  #keepPage(event: TouchEvent): void {
-    if (this.#from && this.#takesHold(this.#from.hit)) event.preventDefault();
+  #suppressScroll(event: TouchEvent): void {
+    if (this.#from && this.#dragsByTouch(this.#from.hit)) event.preventDefault();
   }
 
-  /** What follows a finger at once; from elsewhere a finger may scroll the page. */
-  #takesHold({ kind }: Hit): boolean {
+  /** Whether a touch that begins here drags. Elsewhere it scrolls the page. */
+  #dragsByTouch({ kind }: Hit): boolean {
     return this.armed || kind === "wall-end" || kind === "node" || kind === "message";
   }
 
@@ -94,7 +94,7 @@ export class Pointer {
     return this.#dragging;
   }
 
-  /** Makes the next drag a line, also under a finger. */
+  /** Makes the next drag draw a partition, even by touch. */
   arm(): void {
     this.armed = true;
     this.help = texts.escapeCancels(texts.drawBetweenTheNodes);
@@ -107,10 +107,10 @@ export class Pointer {
     this.#openedByTouch = false;
     const ring = stage.toRing(event);
     const touch = event.pointerType === "touch";
-    this.#deps.run.clock?.hold("hand");
+    this.#deps.run.clock?.hold(HOLD);
     const hit = stage.hit(ring, this.#deps.run.clock?.now ?? 0, event.target);
     this.#from = { id: event.pointerId, ring, hit, touch };
-    if ((!touch || this.#takesHold(hit)) && event.currentTarget instanceof Element) {
+    if ((!touch || this.#dragsByTouch(hit)) && event.currentTarget instanceof Element) {
       event.currentTarget.setPointerCapture(event.pointerId);
     }
   }
@@ -123,14 +123,15 @@ export class Pointer {
   up(event: PointerEvent): void {
     const from = this.#from;
     if (from === undefined || from.id !== event.pointerId) return;
-    // A key may have been pressed or let go since the last move.
+    // A modifier key may have changed since the last move.
     if (this.#dragging) this.#drag(event);
     const { tools } = this.#deps;
     const [cut, dragged, grabbed] = [this.#cut, this.#dragging, tools.grabber.action];
     if (dragged && from.hit.kind === "node") tools.mover.end();
     this.cancel();
     if (!dragged) {
-      // A tap beside everything may be the beginning of a scroll; a long one is meant.
+      // A touch on the background may be the start of a scroll, so only a long press opens a menu
+      // there.
       if (from.hit.kind === "panel" || (from.touch && from.hit.kind === "empty")) return;
       this.#openedByTouch = from.touch;
       this.#press(from.hit, { x: event.clientX, y: event.clientY });
@@ -143,7 +144,7 @@ export class Pointer {
     }
   }
 
-  /** Takes back what the hand has begun; true when there was something. */
+  /** Cancels the current gesture. Returns false if there was none. */
   cancel(): boolean {
     const began = this.#from !== undefined || this.armed;
     const ring = this.#ring();
@@ -160,7 +161,7 @@ export class Pointer {
     this.#dragging = false;
     this.armed = false;
     this.help = "";
-    this.#deps.run.clock?.release("hand");
+    this.#deps.run.clock?.release(HOLD);
     this.#deps.drawings.redraw();
     return began;
   }
@@ -229,7 +230,7 @@ export class Pointer {
     this.#deps.drawings.redraw();
   }
 
-  #dragLine(stage: LiveStage, from: Begun, to: Point): void {
+  #dragLine(stage: LiveStage, from: Press, to: Point): void {
     const ring = this.#ring();
     const end = from.hit.kind === "wall-end" ? from.hit : undefined;
     if (!ring || !stage.picture || (from.touch && !this.armed && !end)) return;
@@ -256,7 +257,7 @@ export class Pointer {
     this.#deps.drawings.redraw();
   }
 
-  /** The wall turned about its other end: where it parts the same nodes, nothing is to be done. */
+  /** Clears the action if a partition's line has been turned but still separates the same nodes. */
   #turned(picture: Picture, cut: Cut): Cut {
     const wall = this.#deps.drawings.stage?.wall;
     const [now] = wall ? sidesOf(picture, wall) : [[]];
@@ -281,7 +282,7 @@ export class Pointer {
     this.#deps.drawings.redraw();
   }
 
-  /** Marks a node's name in the text, and tells what is wrong with it. */
+  /** Highlights the node under the pointer, and describes its faults. */
   #pointAt(node: string): void {
     if (node === this.#pointed) return;
     this.#pointed = node;

@@ -1,4 +1,4 @@
-// What hands take hold of besides links and walls: messages, nodes, the timeline's flags.
+// The tools that drag messages, nodes and the timeline's flags.
 
 import type { TemplateResult } from "lit";
 import { Flags } from "../timeline/flags.js";
@@ -27,7 +27,6 @@ export interface ToolDeps {
   readonly edits: Edits;
 }
 
-/** The tools of one player. */
 export class Tools {
   readonly grabber: Grabber;
   readonly mover: Mover;
@@ -41,17 +40,17 @@ export class Tools {
     this.flags = new Flags(deps);
   }
 
-  /** What the help line says while something is held. */
+  /** The help text while something is being dragged; otherwise empty. */
   get help(): string {
     return this.grabber.help || this.mover.help || this.flags.help;
   }
 
-  /** What has been waited for for long, with the way to why it has not happened. */
+  /** The notice that there has been no leader for a long time, if that is so. */
   get waits(): TemplateResult | undefined {
     return this.#deps.shell.isTwin ? undefined : leaderlessTemplate(this.#deps);
   }
 
-  /** A key while something is held; true when it meant something. */
+  /** Handles a key while a flag or a node is being moved. Returns true if it used the key. */
   key(event: KeyboardEvent): boolean {
     if (event.key === "Escape" && this.flags.cancel()) return true;
     return this.mover.key(event);

@@ -22,14 +22,15 @@ export interface ControlsDeps {
   readonly actions: Actions;
 }
 
-/** A slider writes its line once it has rested so long, so that a few key presses make one line. */
+/** A slider writes its line after resting for this long, so that several key presses make one
+ * line. */
 const REST_MS = 300;
 const EXCEPTIONS_SHOWN = 4;
 
 /** A slider that has been moved, but whose line has not been written yet. */
 interface Moved {
   readonly name: string;
-  /** Kept as they were, so that the scale does not change under the hand. */
+  /** The stops when the move began, so that the scale does not change during a drag. */
   readonly stops: readonly number[];
   readonly value: number;
   readonly write: () => void;

@@ -1,4 +1,5 @@
-// The list of checks: plain name first, formal name or verdict at the right.
+// The list of checks. Each has its plain name on the left, and its formal name or verdict on the
+// right.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -18,7 +19,7 @@ export interface ChecksDeps {
   readonly actions: Actions;
 }
 
-/** The lower part of the panel; below the checks what is folded up: costs, what happened. */
+/** `folded` holds the collapsible sections that follow the checks: the costs and the event log. */
 export function checksTemplate(deps: ChecksDeps, folded: unknown): TemplateResult {
   const view = deps.run.view;
   const checks = violatedFirst(view?.checks ?? []);
@@ -47,7 +48,8 @@ export function checksTemplate(deps: ChecksDeps, folded: unknown): TemplateResul
   </section>`;
 }
 
-/** What each check has examined, or why it has no verdict. That has no room beside its name. */
+/** Lists what each check has examined, or why it has no verdict, which is too long to fit beside
+ * its name. */
 function reasonsTemplate(checks: readonly CheckView[]): TemplateResult | typeof nothing {
   const explained = checks.filter((check) => !isBroken(check) && check.detail !== "");
   if (explained.length === 0) return nothing;
@@ -79,7 +81,7 @@ function testsTemplate(
   </details>`;
 }
 
-/** What is violated first, then as the protocol lists them. */
+/** Sorts violated checks first, and otherwise keeps the protocol's order. */
 export function violatedFirst(checks: readonly CheckView[]): readonly CheckView[] {
   return checks.toSorted((a, b) => Number(b.state === "violated") - Number(a.state === "violated"));
 }
@@ -87,7 +89,7 @@ export function violatedFirst(checks: readonly CheckView[]): readonly CheckView[
 /** A check's symbol and name, with its state in words for screen readers. */
 export function checkMark(check: CheckView): TemplateResult {
   const state = statusText(check);
-  // What stands beside it may say just that.
+  // Leave out the state if the note beside the name already says the same.
   const unseen = noteOf(check) === state ? nothing : html`<span class="unseen">, ${state}</span>`;
   return html`${STATUS_ICONS[statusOf(check)]} <span class="check">${check.plain}${unseen}</span>`;
 }
@@ -105,7 +107,7 @@ function checkTemplate(deps: ChecksDeps, check: CheckView): TemplateResult {
   </li>`;
 }
 
-/** The formal name; where clients' histories are judged, a press away from the history. */
+/** The note beside a check. For linearizability, it is a button that opens the client history. */
 function noteTemplate(deps: ChecksDeps, check: CheckView): TemplateResult {
   const note = noteOf(check);
   if (!showsHistory(deps, check)) return html`<span class="formal">${note}</span>`;
@@ -124,7 +126,7 @@ const LINEARIZABILITY = "Linearizable";
 export const isLinearizability = ({ formal }: { formal: string }): boolean =>
   formal === LINEARIZABILITY;
 
-/** Whether a check is about what clients saw, and that can be shown. */
+/** Whether the check is about the client history, and this player can show that history. */
 export function showsHistory(deps: ChecksDeps, check: { formal: string; state?: string }): boolean {
   const judged = isLinearizability(check) && check.state !== "pending";
   return judged && deps.shell.lab && !(deps.run.session?.recorded ?? true);

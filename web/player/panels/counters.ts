@@ -1,6 +1,6 @@
-// Counters over time, in the panel: messages, bytes, answers, time without service. Small charts
-// with the playhead in them, and the same as a table. Where another run stands beside, its lines
-// stand beside, too. Plays on engines of its own.
+// The charts of costs over time in the side panel: messages, bytes, completed operations and time
+// unavailable. A second run appears as a second line. The samples come from separate engines, so
+// sampling never moves the player's own run.
 
 import * as texts from "#texts";
 import { html, nothing, svg } from "lit";
@@ -21,9 +21,9 @@ export interface CountersDeps {
   readonly fork: Fork;
 }
 
-/** Work in one go, ms. */
+/** How long sampling may block the page at a time. */
 const SLICE_MS = 6;
-/** While it plays the numbers of the instant are read so often. */
+/** How often the totals are read while the run plays. */
 const READ_EVERY_MS = 400;
 const WIDTH = 340;
 const HEIGHT = 44;
@@ -48,7 +48,6 @@ interface Line {
   readonly samples: Samples;
 }
 
-/** The charts of one player. */
 export class Counters {
   readonly #deps: CountersDeps;
   #open = false;
@@ -86,14 +85,14 @@ export class Counters {
   }
 
   #toggled({ target, currentTarget }: Event): void {
-    // The table inside folds, too.
+    // Ignore the nested table's own `toggle` event.
     if (target !== currentTarget) return;
     this.#open = target instanceof HTMLDetailsElement && target.open;
     if (!this.#open) this.#close();
     this.#deps.shell.requestUpdate();
   }
 
-  /** Nobody looks any more. */
+  /** Stops sampling and frees the engines. */
   #close(): void {
     window.clearTimeout(this.#working);
     this.#working = undefined;
@@ -113,9 +112,10 @@ export class Counters {
       ${counters().map((counter) => this.#chart(counter, this.#now))} ${this.#table(own.samples)}`;
   }
 
-  // ---- What is known ------------------------------------------------------------------------
+  // ---- Sampling -----------------------------------------------------------------------------
 
-  /** The runs on stage are those that are counted, as far as they are known. */
+  /** Starts again if a scenario has changed, and schedules sampling up to the furthest instant
+   * played. */
   #keepUp(): void {
     const { session } = this.#deps.run;
     const { fork } = this.#deps;
@@ -150,7 +150,7 @@ export class Counters {
     this.#readMs = performance.now();
   }
 
-  /** In slices: the page stays awake. */
+  /** Samples for one slice of time, and schedules the next slice if there is more to do. */
   #work(): void {
     this.#working = undefined;
     const until = this.#knownUs();
@@ -170,7 +170,7 @@ export class Counters {
     if (performance.now() > begun + 1 || more) this.#deps.shell.requestUpdate();
   }
 
-  /** How far the run is known: beyond that nothing is told of it. */
+  /** The furthest instant that has been played. The charts end there. */
   #knownUs(): number {
     const head = this.#deps.run.session?.read((engine) => engine.head()) ?? 0;
     return Math.max(head, this.#deps.run.clock?.now ?? 0);
@@ -186,7 +186,7 @@ export class Counters {
     const [own] = all;
     if (own === undefined || now === undefined) return html``;
     const spanUs = Math.max(1, this.#knownUs());
-    // Two runs may have been sampled at different steps: what is drawn is a rate.
+    // Two runs may have different sampling steps, so values are scaled to the first run's step.
     const rate = (line: typeof own, value: number): number => (value / line.stepUs) * own.stepUs;
     const most = Math.max(1, ...all.flatMap((line) => line.values.map((v) => rate(line, v))));
     const peak = own.values.indexOf(Math.max(...own.values));
@@ -223,7 +223,7 @@ export class Counters {
     </figure>`;
   }
 
-  /** The same in numbers, at most a dozen instants. */
+  /** The same data as a table of at most a dozen rows. */
   #table({ at, stepUs }: Samples): TemplateResult {
     const every = Math.max(1, Math.ceil((at.length - 1) / TABLE_ROWS));
     const rows = at.map((counts, k) => ({ counts, us: k * stepUs }));

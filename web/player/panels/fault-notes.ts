@@ -1,18 +1,17 @@
-// What a fault models in the real world and whether the protocol tolerates it, in a sentence or
-// two. The words come from the core; here they are only put together.
+// Describes what a fault models in the real world, and whether the protocol tolerates it. The
+// sentences come from the core, and are only combined here.
 
 import * as texts from "#texts";
 import type { CurrentRun } from "../current-run.js";
 
-/** What is known of a fault. */
 export interface FaultNote {
-  /** Empty for what is no fault. */
+  /** What the fault models; empty if the action is not a fault. */
   readonly models: string;
   /** Why the protocol does not tolerate it; empty when it does. */
   readonly beyond: string;
 }
 
-/** What it models and whether the protocol tolerates it; empty for what is no fault. */
+/** What the fault models and whether the protocol tolerates it; empty if it is not a fault. */
 export function aboutFault(run: CurrentRun, { models, beyond }: FaultNote): string {
   if (models === "") return "";
   // Only a test can tell what the user's own program tolerates.
@@ -21,26 +20,26 @@ export function aboutFault(run: CurrentRun, { models, beyond }: FaultNote): stri
   return `${models} ${verdict}`;
 }
 
-/** What an action models that is written or drawn by chaos: "crash n3: Power is gone …". */
+/** Describes an action of the scenario or of chaos: "crash n3: Power is gone …". */
 export function aboutAction(run: CurrentRun, action: string): string {
   const session = run.session;
   const note = session?.read((engine) => engine.note(action));
   return note ? `${action}: ${aboutFault(run, note)}` : "";
 }
 
-/** What is wrong with a node and what that models; empty when nothing is. */
+/** Describes a node's current faults; empty if it has none. */
 export function aboutNode(run: CurrentRun, node: string): string {
   const session = run.session;
   const ails = session?.read((engine) => engine.ails(node));
   return (ails ?? []).map((ail) => `${node}, ${ail.words}: ${aboutFault(run, ail)}`).join(" ");
 }
 
-/** The same in fewer words, where a badge says that it is not tolerated. */
+/** Like `aboutFault`, but mentions tolerance only if the protocol does not tolerate the fault. */
 export function briefly(run: CurrentRun, { models, beyond }: FaultNote): string {
   return beyond === "" ? models : `${models} ${warning(run, beyond)}`;
 }
 
-/** Said when a fault leaves what the protocol promises. */
+/** The warning that the protocol does not tolerate a fault. */
 export function warning(run: CurrentRun, beyond: string): string {
   return texts.doesNotTolerate(protocolOf(run), beyond);
 }

@@ -56,7 +56,7 @@ function offerOf(deps: GuidePaneDeps, goals: Goals): Link | undefined {
   return isFinished ? guide?.next : undefined;
 }
 
-/** Above the actions on the stage: the win, and the way on. */
+/** The badge for a reached goal and the link to what comes next, above the action bar. */
 export function finishTemplate(deps: GuidePaneDeps, goals: Goals): TemplateResult | typeof nothing {
   const next = offerOf(deps, goals);
   if (!goals.isWon && next === undefined) return nothing;

@@ -1,5 +1,5 @@
-// "No leader for 1.2 s": when a protocol that has leaders has been without one for long, the page
-// says so and leads to the reasons.
+// When a protocol that needs a leader has had none for a long time, says so and links to the
+// reasons.
 
 import * as texts from "#texts";
 import { html } from "lit";
@@ -17,10 +17,11 @@ export interface LeaderlessDeps {
   readonly dialogs: Dialogs;
 }
 
-/** So many flights of a message are long: an election takes half of them. */
+/** The notice appears after this many median message delays. An election takes about half as
+ * many. */
 const LONG_FLIGHTS = 20;
 
-/** Since when none of these lanes leads, virtual µs; nothing while one does. */
+/** Since when no node has been leader, in virtual µs; undefined while one is. */
 export function leaderlessSince(
   lanes: readonly (readonly LaneSpan[])[],
   nowUs: number,
@@ -36,7 +37,7 @@ export function leaderlessSince(
   return since;
 }
 
-/** What is to be said, with the way to why it is so; nothing while all is well. */
+/** The notice, or undefined if there is no reason for it. */
 export function leaderlessTemplate(deps: LeaderlessDeps): TemplateResult | undefined {
   const { clock, session, view } = deps.run;
   const { timeline } = deps.drawings;
@@ -45,11 +46,11 @@ export function leaderlessTemplate(deps: LeaderlessDeps): TemplateResult | undef
   const since = leaderlessSince(timeline.lanes.slice(0, view.description.servers), clock.now);
   const spanUs = clock.now - (since ?? clock.now);
   if (spanUs < LONG_FLIGHTS * view.description.median_flight) return undefined;
-  // The protocol's own word for who leads, if anybody can.
+  // The protocol's own name for its leader, if it has one.
   const states = session.read((engine) => engine.declaration())?.states;
   const leader = states?.find(({ family }) => family === "Leads")?.name;
   if (leader === undefined) return undefined;
-  // Where nobody is missed while none leads, nothing is asked.
+  // Show the notice only if the protocol itself is waiting for a leader.
   const asked = session.read((engine) => engine.why_not()) ?? [];
   if (!asked.some(({ question }) => question.endsWith(` ${leader}?`))) return undefined;
   return html`<button class="link" @click=${() => deps.dialogs.open("why-not")}>
@@ -57,7 +58,8 @@ export function leaderlessTemplate(deps: LeaderlessDeps): TemplateResult | undef
   </button>`;
 }
 
-/** Down to one digit: what is read should not change while it is. */
+/** Rounds down to one significant digit, so that the text does not change while it is being
+ * read. */
 function rounded(spanUs: number): number {
   const unit = 10 ** Math.floor(Math.log10(spanUs));
   return Math.floor(spanUs / unit) * unit;

@@ -14,7 +14,7 @@ export interface PeekDeps {
   readonly panel: SidePanel;
 }
 
-/** The last line played or written, else the next with its countdown. */
+/** Shows the last line that has been played, or else the next one with a countdown. */
 export function peekTemplate(deps: PeekDeps): TemplateResult {
   const { view, clock } = deps.run;
   const now = clock?.now ?? 0;

@@ -1,5 +1,5 @@
-// Questions before a decisive moment: the clock holds until somebody guesses or plays on; when the
-// run has borne one of the answers out, the caption says which. Only where somebody may be asked.
+// The predictions that captions ask for. A question holds the clock until the user guesses or
+// continues. Once the run has confirmed an answer, the caption says whether the guess was right.
 
 import * as texts from "#texts";
 import { html } from "lit";
@@ -8,12 +8,13 @@ import type { Clock } from "../../engine/clock.js";
 import type { Beat, Beats } from "../../engine/interface.js";
 
 const HOLD = "question";
-/** Nobody guessed. */
+/** The user skipped the question. */
 const NO_GUESS = "";
 
-/** The questions of one text. */
+/** The questions of one scenario. */
 export class Questions {
-  /** By question: its line moves when a hand writes one above it. */
+  /** Keyed by the question's text, because its line number changes when a line is added above
+   * it. */
   readonly #guesses = new Map<string, string>();
   #open: Beat | undefined;
   #isStepping = false;
@@ -23,7 +24,7 @@ export class Questions {
     return this.#open;
   }
 
-  /** Another text: nothing has been asked. */
+  /** Forgets all guesses, when another scenario is opened. */
   forget(clock: Clock | undefined): void {
     this.#guesses.clear();
     this.#close(clock);
@@ -39,24 +40,25 @@ export class Questions {
     }
   }
 
-  /** Looks at what has been said. While it plays, a question that nobody has heard holds the clock. */
-  see(beats: Beats, clock: Clock, asked: boolean): void {
+  /** Opens the latest caption's question if it is unanswered and the run is playing or stepping.
+   * With `mayAsk` false, no question stays open. */
+  see(beats: Beats, clock: Clock, mayAsk: boolean): void {
     const beat = beats.spoken.at(-1);
     const asks = beat !== undefined && beat.question !== "" && !this.#guesses.has(beat.question);
-    if (this.#open && (!asks || beat.question !== this.#open.question || !asked))
+    if (this.#open && (!asks || beat.question !== this.#open.question || !mayAsk))
       this.#close(clock);
-    if (!asks || !asked || this.#open || !(clock.playing || this.#isStepping)) return;
+    if (!asks || !mayAsk || this.#open || !(clock.playing || this.#isStepping)) return;
     this.#open = beat;
     clock.hold(HOLD);
   }
 
-  /** A guess, or none: then it goes on. */
+  /** Records a guess, or that the question was skipped, and releases the clock. */
   answer(guess: string | undefined, clock: Clock | undefined): void {
     if (this.#open) this.#guesses.set(this.#open.question, guess ?? NO_GUESS);
     this.#close(clock);
   }
 
-  /** What the run says to the guess; empty where there was none. */
+  /** Says whether the guess was right; empty unless the latest caption resolves a guess. */
   verdict(beats: Beats): string {
     const beat = beats.spoken.at(-1);
     if (beat === undefined || beat.bears_out === "") return "";
@@ -74,7 +76,7 @@ export class Questions {
   }
 }
 
-/** In the place of the actions: what can be guessed. */
+/** The possible answers, which replace the action bar. */
 export function questionTemplate(
   beat: Beat,
   answer: (guess: string | undefined) => void,

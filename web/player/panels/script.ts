@@ -1,6 +1,5 @@
-// The text pane: the run's text with its playhead, the ghost of a line that a button would
-// write, and the editor in its place while somebody types. The text is the run; this pane never
-// plays anything by itself.
+// The scenario pane: the source with a playhead, and the preview of a line that an action would
+// write. While the user types, the editor takes its place.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -39,19 +38,18 @@ export interface ScriptDeps {
 }
 
 const MARGIN_PX = 40;
-/** Its clock is painted with the dock's, in every frame. */
+/** The render loop writes the time into this, as it does into the dock's clock. */
 const PLAYHEAD = html`<div class="playhead" aria-hidden="true">
   <span><time class="clock-value"></time> s</span>
 </div>`;
 
-/** State of the text pane. */
 export class ScriptPane {
   readonly #deps: ScriptDeps;
-  /** What is being typed; its code is fetched when the text is first edited. */
+  /** Missing until the editor is first opened, which loads its code. */
   #draft: Draft | undefined;
-  /** How often the text was replaced. */
+  /** Counts the calls of `drop`. */
   #dropped = 0;
-  /** Where the playhead was when it was last brought into sight. */
+  /** Where the playhead was when it was last scrolled into view. */
   #followed = "";
 
   constructor(deps: ScriptDeps) {
@@ -68,7 +66,7 @@ export class ScriptPane {
     void this.#edit((draft) => draft.begin(view?.text ?? "", line));
   }
 
-  /** A text that could not be opened at all: shows it with what is wrong. */
+  /** Opens the editor on a scenario that could not be opened, with its errors. */
   refuse(text: string, diagnostics: readonly Diagnostic[]): void {
     void this.#edit((draft) => draft.refuse(text, diagnostics));
   }
@@ -77,7 +75,7 @@ export class ScriptPane {
     const dropped = this.#dropped;
     try {
       const { Draft } = await import("../editor/draft.js");
-      // Another text may have come meanwhile.
+      // The scenario may have changed while the editor was loading.
       if (dropped !== this.#dropped) return;
       this.#deps.panel.selectTab("scenario");
       this.#draft ??= new Draft(this.#deps);
@@ -88,7 +86,7 @@ export class ScriptPane {
     }
   }
 
-  /** Keeps the playhead in sight, unless a hand is on the text. */
+  /** Updates the editor, or else keeps the playhead in view unless the pointer is over the pane. */
   rendered(): void {
     const { root } = this.#deps.shell;
     this.#draft?.rendered(root);
@@ -96,7 +94,7 @@ export class ScriptPane {
     const pane = root.querySelector<HTMLElement>(".text-scroll");
     const playhead = pane?.querySelector<HTMLElement>(".playhead");
     if (!pane || !playhead || pane.matches(":hover, [hidden] *")) return;
-    // To ask where it is costs a layout: only when it has come to another line.
+    // Measuring forces a layout, so do it only when the playhead has reached another line.
     const place = `${playhead.previousElementSibling?.getAttribute("data-line")} ${this.#dropped}`;
     if (place === this.#followed) return;
     this.#followed = place;
@@ -106,7 +104,7 @@ export class ScriptPane {
     if (top < low || top > high) pane.scrollTop = top - pane.clientHeight / 2;
   }
 
-  /** Brings a line into sight once it is shown. */
+  /** Scrolls a line into view after the next render. */
   scrollTo(line: number): void {
     const { root } = this.#deps.shell;
     requestAnimationFrame(() => {
@@ -119,7 +117,7 @@ export class ScriptPane {
     });
   }
 
-  /** The text was replaced by other means: what is being typed is not it. */
+  /** Closes the editor, because the scenario has been changed by other means. */
   drop(): void {
     this.#dropped += 1;
     this.#draft?.drop();
@@ -252,7 +250,7 @@ export class ScriptPane {
     </div>`;
   }
 
-  /** A line's number: goes to its moment, and tells what its fault models. */
+  /** A line's number, which seeks to the line's time and describes its fault. */
   #number(k: number, view: LineView | undefined, about: string): TemplateResult {
     const at = view?.at;
     if (at === undefined && about === "") return html`<span class="number">${k + 1}</span>`;
@@ -289,7 +287,7 @@ export class ScriptPane {
     return text === "" ? nothing : html`<span class="note">${text}</span>`;
   }
 
-  /** Whom a caption that has been spoken was about. */
+  /** The node that a caption's `{node}` stood for when the caption was shown. */
   #spokenOf(line: string, k: number): string {
     const beat = this.#deps.run.view?.beats.spoken.findLast((spoken) => spoken.line === k + 1);
     const node = beat === undefined ? undefined : valueOf("node", line, beat.text);
@@ -314,7 +312,7 @@ function countdownNote(nowUs: number, atUs: number): TemplateResult {
   return html`<span class="note" title=${texts.countdownHelp}>${countdownText(nowUs, atUs)}</span>`;
 }
 
-/** What a place-holder of a caption stood for when it was spoken. */
+/** The value that a placeholder had in a caption that has been shown. */
 export function valueOf(name: string, line: string, spoken: string): string | undefined {
   const template = / say "([^"]*)"/.exec(line)?.[1];
   if (template === undefined) return undefined;
@@ -326,7 +324,7 @@ export function valueOf(name: string, line: string, spoken: string): string | un
 }
 
 const SLOT = /\{[a-z]+\}/g;
-/** A line with its keyword bold and its nodes' names to point at. */
+/** Renders a line with a bold keyword, and node names that can be hovered. */
 function code(line: string): TemplateResult | string {
   if (line === "") return "\u200b";
   const { start, end } = keywordOf(line);

@@ -1,21 +1,20 @@
-// The run as a story with pages: to the caption before, to the next that will be spoken; and from
-// flag to flag. Fetched when first asked for.
+// Steps from caption to caption, and from flag to flag. It loads on demand.
 
 import type { LiveSession } from "../../engine/live-session.js";
 
-/** What is to be said is known when it has been: so far ahead it is played, in seconds of screen
- * time at the run's own pace, */
+/** The next caption can only be found by playing ahead. This limits how far, in seconds of playback
+ * at the run's default speed. */
 const AHEAD_S = 180;
-/** and no longer than this, however large the run. */
+/** This limits how long the search may take, however large the run is. */
 const AHEAD_MS = 1500;
 
-/** When something was said up to the cursor, a violation's statement too. */
-function told(session: LiveSession): number[] {
+/** The times of the captions and violations up to the current instant. */
+function captionTimes(session: LiveSession): number[] {
   return session.narrator.headlines().map(({ time }) => time);
 }
 
-/** When something is said next, before `limit`; the cursor stays. */
-function nextTold(session: LiveSession, limit: number): number | undefined {
+/** The time of the next caption or violation up to `limit`. The run stays at its instant. */
+function nextCaptionTime(session: LiveSession, limit: number): number | undefined {
   const from = session.time;
   const pace = session.clock.defaultPaceUs;
   const end = session.read((engine) => engine.end()) ?? Infinity;
@@ -25,14 +24,14 @@ function nextTold(session: LiveSession, limit: number): number | undefined {
   for (let to = from; next === undefined && to < until && performance.now() - began < AHEAD_MS;) {
     to = Math.min(to + pace, until);
     session.read((engine) => engine.seek(to));
-    const later = told(session).filter((time) => time > from);
+    const later = captionTimes(session).filter((time) => time > from);
     if (later.length > 0) next = Math.min(...later);
   }
   session.read((engine) => engine.seek(from));
   return next;
 }
 
-/** To the caption before (-1) or after (1) the one that is shown; false when none follows. */
+/** Goes to the previous (-1) or next (1) caption. Returns false if there is no next one. */
 export function stepToBeat(session: LiveSession, direction: 1 | -1): boolean {
   session.clock.settle();
   const { narrator } = session;
@@ -44,19 +43,19 @@ export function stepToBeat(session: LiveSession, direction: 1 | -1): boolean {
   } else if (direction < 0) {
     session.seek(0);
   } else {
-    const next = nextTold(session, Infinity);
+    const next = nextCaptionTime(session, Infinity);
     if (next === undefined) return false;
     session.seekHeadline(next, ({ time }) => time === next);
   }
   return true;
 }
 
-/** To the previous or next fault or caption. */
+/** Goes to the previous or next fault or caption. */
 export function stepToFlag(session: LiveSession, direction: 1 | -1): void {
   session.clock.settle();
-  // The engine knows all faults ahead, and of captions those that have been spoken.
+  // The engine knows all future faults, but only the captions that have already been shown.
   const flag = session.read((engine) => engine.seek_flag(direction)) ?? NaN;
   const fault = Number.isFinite(flag) ? flag : undefined;
-  const time = direction < 0 ? fault : (nextTold(session, fault ?? Infinity) ?? fault);
+  const time = direction < 0 ? fault : (nextCaptionTime(session, fault ?? Infinity) ?? fault);
   if (time !== undefined) session.seek(time);
 }

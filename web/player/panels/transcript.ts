@@ -1,6 +1,6 @@
-// What happened, as a list of events in words, the latest first: the stage for those who do not
-// see it. Follows the run without hurry: while it plays at most once a second, and not at all
-// while somebody reads in it. What must be told at once is told by the announcer.
+// The event log, newest first, which is also the text alternative to the stage. While the run plays
+// it updates at most once a second, and not at all while it has the focus. The announcer reports
+// what cannot wait.
 
 import * as texts from "#texts";
 import { html } from "lit";
@@ -19,23 +19,23 @@ export interface TranscriptDeps {
   readonly playback: Playback;
 }
 
-/** So many events are listed. */
+/** The length of the log. */
 const LISTED = 100;
-/** So many are looked through for them: 1 MB. */
-const LOOKED_THROUGH = 32_768;
+/** How many recent events are searched to fill it. Their records take 1 MB. */
+const SEARCHED = 32_768;
 const EVERY_MS = 1000;
-/** The heading of the box stays over what is scrolled. */
+/** The height of the sticky heading above the log. */
 const HEAD_PX = 40;
 
 // The layout of `picture::spacetime::record` in core.
 const RECORD = 8;
 const WHAT = 4;
 
-/** Messages and timers: there are many of them, and what they come to is told by itself. */
+/** Messages and timers are numerous, and their outcomes are events too, so they are hidden by
+ * default. */
 const TRAFFIC: readonly number[] = [Shape.Send, Shape.Receive, Shape.Timeout, Shape.Dot];
 
-/** A line of the list. */
-interface Told {
+interface LogEntry {
   readonly key: string;
   /** Virtual µs. */
   readonly time: number;
@@ -43,12 +43,11 @@ interface Told {
   readonly kind: "event" | "said" | "violated";
 }
 
-/** The list of one player. */
 export class Transcript {
   readonly #deps: TranscriptDeps;
   #open = false;
   #traffic = false;
-  #told: readonly Told[] = [];
+  #entries: readonly LogEntry[] = [];
   #readAt = "";
   #readMs = 0;
 
@@ -63,7 +62,7 @@ export class Transcript {
     details.open = true;
     this.#open = true;
     details.querySelector("summary")?.focus({ preventScroll: true });
-    // Once it is laid out. Only its own box scrolls; the page stays where it is.
+    // Wait for the layout. Scroll only the pane, and not the page.
     window.requestAnimationFrame(() => {
       const box = details.parentElement;
       const { top } = details.getBoundingClientRect();
@@ -87,7 +86,7 @@ export class Transcript {
   #list(): TemplateResult {
     this.#follow();
     const events = this.#deps.run.view?.events ?? 0;
-    return html`<p class="dim">${texts.eventsSoFar(countText(events), this.#told.length)}</p>
+    return html`<p class="dim">${texts.eventsSoFar(countText(events), this.#entries.length)}</p>
       <label class="switch">
         <input
           type="checkbox"
@@ -102,7 +101,7 @@ export class Transcript {
       </label>
       <ol aria-label=${texts.events} @focusout=${() => this.#deps.shell.requestUpdate()}>
         ${repeat(
-          this.#told,
+          this.#entries,
           ({ key }) => key,
           ({ time, words, kind }) =>
             html`<li class=${kind}>
@@ -115,7 +114,8 @@ export class Transcript {
       </ol>`;
   }
 
-  /** Reads the run again, if it has moved and nobody is in the middle of the list. */
+  /** Reads the log again if the run has changed. During playback this is throttled, and skipped
+   * while the list has the focus. */
   #follow(): void {
     const { session, clock } = this.#deps.run;
     const { root } = this.#deps.shell;
@@ -128,12 +128,12 @@ export class Transcript {
     this.#readAt = at;
     this.#readMs = performance.now();
     const said = this.#captions();
-    this.#told = [...this.#events(session), ...said]
+    this.#entries = [...this.#events(session), ...said]
       .toSorted((a, b) => b.time - a.time)
       .slice(0, LISTED);
   }
 
-  #captions(): Told[] {
+  #captions(): LogEntry[] {
     const spoken = this.#deps.run.view?.beats.spoken ?? [];
     return spoken.toReversed().map(({ time, line, text }) => ({
       key: texts.captionSaid(line, time),
@@ -143,25 +143,25 @@ export class Transcript {
     }));
   }
 
-  /** The last events up to the cursor that tell something, latest first. */
-  #events(session: Session): Told[] {
+  /** The latest notable events up to the current instant, newest first. */
+  #events(session: Session): LogEntry[] {
     const count = session.read((engine) => engine.events()) ?? 0;
-    const from = Math.max(0, count - LOOKED_THROUGH);
+    const from = Math.max(0, count - SEARCHED);
     const packed = session.read((engine) => engine.spacetime(from, count - from));
-    const told: Told[] = [];
-    if (packed === undefined) return told;
-    for (let k = packed.length / RECORD - 1; k >= 0 && told.length < LISTED; k -= 1) {
+    const entries: LogEntry[] = [];
+    if (packed === undefined) return entries;
+    for (let k = packed.length / RECORD - 1; k >= 0 && entries.length < LISTED; k -= 1) {
       const o = k * RECORD;
       const shape = (packed[o + WHAT] ?? 0) & 0xff;
       if (shape === Shape.None || (!this.#traffic && TRAFFIC.includes(shape))) continue;
       const event = from + k;
-      told.push({
+      entries.push({
         key: texts.eventNumber(event),
         time: (packed[o] ?? 0) + (packed[o + 1] ?? 0) * 2 ** 32,
         words: session.read((engine) => engine.event_words(event)) ?? "",
         kind: shape === Shape.Violated ? "violated" : "event",
       });
     }
-    return told;
+    return entries;
   }
 }

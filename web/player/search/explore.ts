@@ -1,6 +1,6 @@
-// The search for a seed under which the run breaks a check, and the small text that is left of
-// it: asks the worker pool, tells how far it is. Fetched when it is first opened; never decides
-// what a violation is, nor what is smaller.
+// The dialog that searches for a seed that violates a check, and then shrinks the scenario. It
+// loads on demand. Workers do the searching and shrinking; this file directs them and shows their
+// progress.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -27,10 +27,10 @@ export interface ExplorationDeps {
   readonly edits: Edits;
 }
 
-/** Smaller texts that are tried at first in one request. */
+/** How many smaller scenarios the first request tries. */
 const FIRST_SHRINKS = 8;
 
-type Stage = "ready" | "hiring" | "searching" | "shrinking" | "done" | "stopped" | "broken";
+type Stage = "ready" | "starting" | "searching" | "shrinking" | "done" | "stopped" | "broken";
 
 /** Without a bug the search will probably never end, which the user should know. */
 function noBugTemplate(run: CurrentRun): TemplateResult | typeof nothing {
@@ -39,14 +39,14 @@ function noBugTemplate(run: CurrentRun): TemplateResult | typeof nothing {
     : nothing;
 }
 
-/** One search, from the press on the button to the text that it finds. */
+/** One search, from the Search button to the shrunk scenario. */
 export class Exploration {
   readonly #deps: ExplorationDeps;
   #stage: Stage = "ready";
   /** Intensity of the chaos to add; empty adds none. */
   #chaos = "";
   #pool: Searcher[] = [];
-  /** Who found the seed; it shrinks the run as well. */
+  /** The worker that found the seed, which also does the shrinking. */
   #finder: Searcher | undefined;
   #next = 1;
   #tried = 0;
@@ -61,7 +61,7 @@ export class Exploration {
     this.#deps = deps;
   }
 
-  /** Nobody works any more. */
+  /** Dismisses all workers, and keeps the best result so far. */
   stop(): void {
     for (const searcher of this.#pool) searcher.dismiss();
     this.#pool = [];
@@ -70,9 +70,9 @@ export class Exploration {
   }
 
   async #start(): Promise<void> {
-    const text = this.#troubled();
+    const text = this.#scenarioToSearch();
     if (text === undefined) return;
-    this.#stage = "hiring";
+    this.#stage = "starting";
     this.#deps.shell.requestUpdate();
     try {
       const pool = await startWorkerPool(text);
@@ -93,7 +93,8 @@ export class Exploration {
     this.#deps.shell.requestUpdate();
   }
 
-  // The stage changes while a promise is awaited: what the compiler knows of it is too old.
+  // These are methods because the stage changes across `await`, which the compiler's narrowing
+  // ignores.
   #isStopped(): boolean {
     return this.#stage === "stopped";
   }
@@ -102,15 +103,15 @@ export class Exploration {
     return this.#stage === "shrinking";
   }
 
-  /** The text of the run, with chaos if that was asked for. */
-  #troubled(): string | undefined {
+  /** The scenario, with chaos added if the user asked for it. */
+  #scenarioToSearch(): string | undefined {
     this.#deps.run.clock?.settle();
     if (this.#chaos === "") return this.#deps.run.session?.text;
     const line = `chaos intensity=${this.#chaos}`;
     return this.#deps.run.session?.read((engine) => engine.with_chaos(line));
   }
 
-  /** Plays seeds until someone has found one. */
+  /** Has one worker try seeds until any worker finds a violation. */
   async #search(searcher: Searcher): Promise<void> {
     let count = 1;
     while (this.#stage === "searching") {
@@ -186,7 +187,7 @@ export class Exploration {
     const seconds = (performance.now() - this.#begunMs) / 1000;
     const rate = this.#tried > 0 && seconds > 0 ? Math.round(this.#tried / seconds) : 0;
     const stopped = this.#stage === "stopped";
-    // Stopped before there was a smaller text.
+    // The search may have been stopped after it found a seed, but before shrinking gave a result.
     const found = this.#finder !== undefined;
     const held = rate > 0 ? texts.seedsHoldAtRate(this.#tried, rate) : texts.seedsHold(this.#tried);
     return html`<p class="lead" role="status">${found ? this.#foundText() : held}</p>

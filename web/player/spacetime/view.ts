@@ -1,6 +1,6 @@
-// The space-time view: a canvas, a line that says what is chosen, and the tools. Fetched when it is
-// first opened. Shows the run of the player that it stands in, at the player's instant; draws when
-// it is told to, and when a hand moves it.
+// The space-time view: a canvas, a line that describes the selection, and a toolbar. It loads on
+// demand, and shows its player's run at the current instant. It draws when the player calls `draw`,
+// and when the user pans, zooms or selects.
 
 import * as texts from "#texts";
 import { html, nothing, render } from "lit";
@@ -28,10 +28,10 @@ import { Selection } from "./selection.js";
 import type { Cone } from "./selection.js";
 import { spaceTimeStyles } from "./styles.js";
 
-/** A flight that waits in the network; numbers of `canvas.ts`. */
+/** The code in `canvas.ts` for a message that the network is holding. */
 const HELD = 2;
 const ZOOM_STEP = 1.4;
-/** A flight is hardly ever longer than so many median ones. */
+/** Hardly any message takes longer than this many median delays. */
 const LONG_FLIGHTS = 8;
 
 const stampKinds = () =>
@@ -63,14 +63,13 @@ export interface SpaceTimeHost {
   };
 }
 
-/** The view. */
 export class SpaceTimeView {
   readonly camera = new Camera();
   readonly host: SpaceTimeHost;
   readonly canvas: HTMLCanvasElement;
   columns = new Columns(0, 1);
   selection: Selection | undefined;
-  /** Event under the pointer, or `NONE`. */
+  /** The event under the pointer, or `NONE`. */
   hovered = NONE;
   readonly #box: HTMLElement;
   readonly #field: HTMLElement;
@@ -82,19 +81,19 @@ export class SpaceTimeView {
   #revision = -1;
   #order: number[] = [];
   #laneOf: number[] = [];
-  /** All nodes in the order of lanes, and the services that get a lane with their first message. */
+  /** All nodes in lane order, and the services that have no lane until they are sent a message. */
   #fullOrder: number[] = [];
   #unused = new Set<number>();
   #marks: string[] = [];
   #said = new Map<string, string>();
   #cuts: CutView[] = [];
-  /** The event that stays while another is compared with it, or `NONE`. */
+  /** The event that the selected one is compared with, or `NONE`. */
   #pinned = NONE;
   #median = 30_000;
   #stamps = "";
   #stampTexts = new Map<number, string>();
   #wanted: number | undefined;
-  /** Whether there has been room to draw in. */
+  /** Whether the canvas has ever had a size. */
   #sized = false;
   #words = "";
 
@@ -118,7 +117,7 @@ export class SpaceTimeView {
     this.#size.observe(this.#field);
   }
 
-  /** Leaves the page. */
+  /** Removes the view from the page. */
   close(): void {
     this.#size.disconnect();
     if (this.#wanted !== undefined) window.cancelAnimationFrame(this.#wanted);
@@ -133,13 +132,13 @@ export class SpaceTimeView {
     this.canvas.width = Math.round(width * dpr);
     this.canvas.height = Math.round(height * dpr);
     this.camera.resize(width, height, this.#order.length);
-    // Chosen before there was room for it.
+    // An event may have been selected before the canvas had a size.
     if (!this.#sized && this.selection) this.#lead(this.selection.event);
     this.#sized = true;
     this.draw();
   }
 
-  /** Takes what has happened; another run begins anew. */
+  /** Reads the new events. Starts from scratch if the run is another, or has been edited. */
   take(): void {
     const { session } = this.host;
     if (session === undefined) return;
@@ -147,13 +146,13 @@ export class SpaceTimeView {
     const nodes = isEdited ? session.read((engine) => engine.describe().nodes.length) : undefined;
     const hasOtherNodes = nodes !== undefined && nodes !== this.#fullOrder.length;
     if (session !== this.#session || hasOtherNodes) this.#reset(session);
-    else if (isEdited) this.#again(session);
+    else if (isEdited) this.#discardEvents(session);
     const known = this.columns.length;
     session.read((engine) => this.columns.take(engine));
     if (this.#unused.size > 0) this.#revealServices(known);
   }
 
-  /** Takes what need not be new in every frame. */
+  /** Reads the operations and cuts, which need not be updated in every frame. */
   look(): void {
     const { session } = this.host;
     const operations = session?.read((engine) => engine.operations()) ?? [];
@@ -167,7 +166,7 @@ export class SpaceTimeView {
     this.#renderBar();
   }
 
-  /** Draws the instant of the player's clock. */
+  /** Draws the current instant. */
   draw(): void {
     if (this.#wanted !== undefined) {
       window.cancelAnimationFrame(this.#wanted);
@@ -184,7 +183,7 @@ export class SpaceTimeView {
     paintScene(cx, scene);
   }
 
-  /** Draws in the next frame, once however often it is asked. */
+  /** Schedules one draw for the next frame. */
   redraw(): void {
     this.#wanted ??= window.requestAnimationFrame(() => {
       this.#wanted = undefined;
@@ -230,9 +229,10 @@ export class SpaceTimeView {
     };
   }
 
-  // ---- What hand and keys ask for ----------------------------------------------------------
+  // ---- Commands of the pointer and the keyboard --------------------------------------------
 
-  /** Chooses an event; with `second` beside the one that is chosen. None clears. */
+  /** Selects an event, or clears the selection for `NONE`. With `second`, the event is compared
+   * with the selected one. Selecting an event again switches between its past and its future. */
   choose(event: number, second = false): void {
     const before = this.selection;
     if (!second) this.#pinned = NONE;
@@ -241,55 +241,55 @@ export class SpaceTimeView {
     if (event === NONE) this.selection = undefined;
     else this.#select(event, again && before.cone === "past" ? "future" : "past");
     this.camera.follows &&= this.selection === undefined;
-    this.#say();
+    this.#describeSelection();
   }
 
-  /** The chosen event moves: alone, or away from one that stays. */
+  /** Moves the selection to an event, and keeps the pinned one. */
   moveTo(event: number): void {
     if (event === NONE) return;
     this.#select(event, this.selection?.cone ?? "past");
     this.camera.follows = false;
     this.camera.reveal(this.columns.time[event] ?? 0);
     this.#revealLane(event);
-    this.#say();
+    this.#describeSelection();
   }
 
-  /** Moves the run to an event and chooses it. */
+  /** Seeks to an event and selects it. */
   goTo(event: number): void {
     this.host.seek(this.columns.time[event] ?? 0);
     this.showEvent(event);
   }
 
-  /** Chooses an event, in sight, with all that led to it. */
+  /** Selects an event with its causal past, and scrolls it into view. */
   showEvent(event: number): void {
     this.#pinned = NONE;
     this.#select(event, "past");
     this.#lead(event);
-    this.#say();
+    this.#describeSelection();
     this.canvas.focus();
   }
 
-  /** Why the chosen event happened. */
+  /** Opens the explanation of the selected event. */
   explain(): void {
     if (this.selection === undefined || this.host.session?.recorded) return;
     this.host.details?.explainEvent(this.selection.event);
   }
 
-  /** The chosen event stays, the next one chosen is compared with it. */
+  /** Pins the selected event, so that the next selection is compared with it. */
   pin(): void {
     const { selection } = this;
     if (selection === undefined) return;
     this.#pinned = selection.event;
     this.#select(selection.event, selection.cone);
-    this.#say();
+    this.#describeSelection();
   }
 
-  /** Past or future. */
+  /** Highlights the selected event's past or its future. */
   turn(cone: Cone): void {
     const { selection } = this;
     if (selection === undefined) return;
     this.#select(selection.event, cone);
-    this.#say();
+    this.#describeSelection();
   }
 
   eventAt(x: number, y: number): number {
@@ -297,7 +297,7 @@ export class SpaceTimeView {
     return scene === undefined ? NONE : eventAt(scene, x, y);
   }
 
-  /** The node whose name is under a place. */
+  /** The node whose name is drawn at this position. */
   nodeAt(x: number, y: number): string | undefined {
     const before = this.camera.vertical ? y < 26 : x < this.camera.begin - 8;
     if (!before) return undefined;
@@ -330,7 +330,7 @@ export class SpaceTimeView {
     const now = (this.host.clock?.now ?? 0) + 1;
     const [, beyond] = columns.between(now, now);
     for (let id = beyond - 1; id >= 0; id -= 1)
-      if ((this.#laneOf[columns.node[id] ?? -1] ?? -1) >= 0 && stands(columns, id)) return id;
+      if ((this.#laneOf[columns.node[id] ?? -1] ?? -1) >= 0 && isOnLane(columns, id)) return id;
     return NONE;
   }
 
@@ -342,7 +342,7 @@ export class SpaceTimeView {
     return this.#order[lane];
   }
 
-  // ---- Inside ------------------------------------------------------------------------------
+  // ---- Internals ---------------------------------------------------------------------------
 
   #lead(event: number): void {
     this.camera.lead(this.columns.time[event] ?? 0);
@@ -363,7 +363,7 @@ export class SpaceTimeView {
     const description = session.read((engine) => engine.describe());
     const names = description?.nodes ?? [];
     const nodes = names.length;
-    // Clients first; a protocol's services stand behind its servers.
+    // Clients get the first lanes, then servers, then the protocol's services.
     const servers = description?.servers ?? nodes;
     const clients = names.findIndex((name, k) => k >= servers && name.startsWith("c"));
     const before = clients < 0 ? nodes : clients;
@@ -377,7 +377,7 @@ export class SpaceTimeView {
     this.camera.usPerPx = Math.max(1, this.#median / MEASURES.flight);
     this.camera.follows = true;
     this.camera.letters = Math.max(0, ...names.map((name) => name.length));
-    this.#again(session);
+    this.#discardEvents(session);
     this.resize();
   }
 
@@ -397,21 +397,21 @@ export class SpaceTimeView {
     this.resize();
   }
 
-  /** What is known of the run may no longer be so. */
-  #again(session: Session): void {
+  /** Discards all events that have been read, because an edit may have changed them. */
+  #discardEvents(session: Session): void {
     this.#revision = session.revision;
     this.columns = new Columns(this.#fullOrder.length, this.#median * LONG_FLIGHTS);
     this.selection = undefined;
     this.#pinned = NONE;
     this.hovered = NONE;
     this.#stampTexts.clear();
-    this.#say();
+    this.#describeSelection();
   }
 
   #flying(now: number): Flying[] {
     return (this.host.stage?.messagesInFlight(now) ?? []).map(({ id, planned, sent, flight }) => ({
       id,
-      // One that waits has no end yet: half of its way is seen.
+      // A held message has no arrival time yet, so it is drawn at most halfway there.
       planned: flight >= HELD ? Math.max(planned, now + (now - sent)) : planned,
     }));
   }
@@ -425,9 +425,9 @@ export class SpaceTimeView {
     return text;
   }
 
-  /** Says what is chosen, for all who read and for those who hear. */
-  #say(): void {
-    this.#words = this.#saying();
+  /** Describes the selection in the status line, which screen readers announce. */
+  #describeSelection(): void {
+    this.#words = this.#selectionText();
     this.canvas.dataset["event"] = String(this.selection?.event ?? "");
     this.canvas.dataset["first"] = String(
       this.#pinned === NONE ? (this.selection?.event ?? "") : this.#pinned,
@@ -435,7 +435,7 @@ export class SpaceTimeView {
     this.redraw();
   }
 
-  #saying(): string {
+  #selectionText(): string {
     const { selection, host, columns } = this;
     const { session } = host;
     if (selection === undefined || session === undefined) return "";
@@ -537,7 +537,7 @@ export class SpaceTimeView {
       </div>`;
   }
 
-  /** From a message to the operation that it serves. */
+  /** The button that goes from an event to the client operation that caused it. */
   #operationButton(event: number): TemplateResult | typeof nothing {
     const { host } = this;
     if (!host.lab) return nothing;
@@ -554,7 +554,7 @@ export class SpaceTimeView {
   #toOperation(operation: number): void {
     const { host, columns } = this;
     const last = host.session?.read((engine) => engine.events_of(operation))?.at(-1);
-    // The history goes as far as the clock: the answer belongs to it.
+    // The history ends at the current instant, so seek far enough to include the reply.
     const endUs = last === undefined ? 0 : (columns.time[last] ?? 0);
     if (endUs > (host.clock?.now ?? 0)) host.seek(endUs);
     host.details?.showOperation(operation);
@@ -567,7 +567,7 @@ export class SpaceTimeView {
   #stampWith(kind: string): void {
     this.#stamps = kind;
     this.#stampTexts.clear();
-    this.#say();
+    this.#describeSelection();
   }
 }
 
@@ -586,7 +586,7 @@ const frame = (): TemplateResult =>
     <div class="spacetime-bar"></div>
   </div>`;
 
-function stands(columns: Columns, id: number): boolean {
+function isOnLane(columns: Columns, id: number): boolean {
   const node = columns.node[id] ?? 0;
   const { items, length } = columns.lane(node);
   const place = columns.placeOf(node, id);

@@ -1,4 +1,5 @@
-// The stage's frame: caption, story position, the drawings, one line of help, the actions.
+// The stage's markup: the caption and its controls, the drawings, one line of help, and the
+// actions.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -26,11 +27,11 @@ export interface StageDeps {
   readonly actions: Actions;
 }
 
-/** What the frame shows besides the view. */
+/** What the stage shows around the drawings. */
 export interface StageState {
   readonly caption: string;
   readonly under: string;
-  /** What can be guessed, in the place of the actions. */
+  /** The answers to an open question, which replace the actions. */
   readonly question: TemplateResult | undefined;
   /** The picture is still that of the previous scenario, so it is hidden. */
   readonly awaitsEngine: boolean;
@@ -41,11 +42,11 @@ export interface StageState {
   /** What is offered at the end of the run. */
   readonly finish: unknown;
   readonly help: string;
-  /** What has been waited for for long, with a way to the reasons. */
+  /** The notice that there has been no leader for a long time. */
   readonly waits: TemplateResult | undefined;
   readonly armed: boolean;
   readonly fromHere: boolean;
-  /** Runs to start from when there is none; empty when there is one. */
+  /** Scenarios to suggest; empty unless there is no run. */
   readonly starts: readonly CatalogueEntry[];
   readonly bar: TemplateResult;
 }
@@ -81,7 +82,7 @@ export function stageTemplate(deps: StageDeps, state: StageState): TemplateResul
         <svg
           class="rack hb-picture"
           role="img"
-          aria-label=${deps.drawings.stage?.picture?.diagram ? texts.panels : texts.sideOfAllNodes(rackName(deps.run))}
+          aria-label=${deps.drawings.stage?.picture?.diagram ? texts.panels : texts.sideOfAllNodes(logTableName(deps.run))}
         ></svg>
       </div>
       <div class="diagram-hints">
@@ -97,7 +98,7 @@ export function stageTemplate(deps: StageDeps, state: StageState): TemplateResul
       aria-label=${texts.pagesOfTheStage}
       ?hidden=${deps.views.mode !== "stage"}
     >
-      ${[texts.cluster, rackName(deps.run)].map(
+      ${[texts.cluster, logTableName(deps.run)].map(
         (name, page) =>
           html`<button
             aria-label=${name}
@@ -123,7 +124,7 @@ export function stageTemplate(deps: StageDeps, state: StageState): TemplateResul
   </section>`;
 }
 
-/** On a phone, the ways to the legend and to the space-time view. */
+/** The buttons that open the legend and the space-time view on a phone. */
 function hintButtons(deps: StageDeps): TemplateResult {
   return html`<button class="plain" @click=${() => deps.dialogs.open("signs")}>
       ${texts.legendButton}
@@ -133,7 +134,7 @@ function hintButtons(deps: StageDeps): TemplateResult {
     </button>`;
 }
 
-/** No run: four cards to start from. */
+/** The cards that suggest scenarios when there is no run. */
 function emptyTemplate(deps: StageDeps, starts: readonly CatalogueEntry[]): TemplateResult {
   return html`<div class="starts">
     ${starts.map(
@@ -145,7 +146,8 @@ function emptyTemplate(deps: StageDeps, starts: readonly CatalogueEntry[]): Temp
   </div>`;
 }
 
-/** On a short phone ring and rack are two pages: the dots say which one is seen. */
+/** On a short phone screen, the cluster and the log table are two pages. Marks the visible one's
+ * dot. */
 function markPage(event: Event): void {
   const box = event.currentTarget;
   if (!(box instanceof HTMLElement)) return;
@@ -154,7 +156,7 @@ function markPage(event: Event): void {
   for (const [page, dot] of dots.entries()) dot.setAttribute("aria-current", String(page === seen));
 }
 
-/** What a swipe does, by a press on a dot. */
+/** Scrolls to a page when its dot is pressed. */
 function turnPage(event: Event, page: number): void {
   const dot = event.currentTarget;
   if (!(dot instanceof HTMLElement)) return;
@@ -247,6 +249,6 @@ function storyTemplate(deps: StageDeps): TemplateResult | typeof nothing {
   </div>`;
 }
 
-function rackName(run: CurrentRun): string {
+function logTableName(run: CurrentRun): string {
   return run.view?.description.protocol.rack ?? texts.logs;
 }

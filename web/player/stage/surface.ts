@@ -1,5 +1,5 @@
-// What is drawn: stage and timeline of one player, how large they are, and what of the run
-// they have taken in. Redraws when told to; never asks for a frame by itself.
+// Sizes, updates and draws the stage and the timeline of one player. It never requests a frame by
+// itself.
 
 import SIGNS from "../../generated/signs.json";
 import type { FlagView, Picture } from "../../engine/interface.js";
@@ -22,27 +22,26 @@ const SMALLEST_SCALE = 0.5;
  * scale. */
 const TWIN_SCALE = 0.8;
 
-/** The attribute of a player in talk mode. */
-export const TALK = "data-talk";
+/** The attribute of a player in projector mode. */
+export const PROJECTOR = "data-talk";
 
-/** How the moment is drawn, besides what the session says. */
+/** What a draw depends on besides the session. */
 export interface Drawing {
   readonly reduced: boolean;
-  /** Where a run and the one that it was forked from part, virtual µs. */
+  /** When the two runs of a comparison diverge, in virtual µs. */
   readonly partingUs: number | undefined;
-  /** Message under the pointer, or 0. */
+  /** The id of the message under the pointer, or 0. */
   readonly hovered: number;
-  /** The message that a hand holds, and where. */
+  /** The message that is being dragged, and its position. */
   readonly held: { readonly id: number; readonly at: Point } | undefined;
-  /** Whether the stage is to be seen. */
+  /** Whether the stage is visible. */
   readonly stage: boolean;
   /** The violation was a goal, so the timeline does not mark it in red. */
   readonly isViolationWanted: boolean;
-  /** Whether what can wait for the next frame should. */
+  /** The frame is short of time, so whatever can wait for the next one should. */
   readonly busy: boolean;
 }
 
-/** Stage and timeline of one player. */
 export class Surface {
   readonly stage: LiveStage;
   readonly timeline: Timeline;
@@ -78,12 +77,12 @@ export class Surface {
     return [this.#box, this.#line];
   }
 
-  /** Nodes that a hand has put somewhere else. */
+  /** The nodes that the user has moved, with their positions. */
   get moved(): Moved {
     return this.#moved;
   }
 
-  /** Puts nodes where they are wanted, or all of them back; links, messages and walls follow. */
+  /** Moves these nodes, and puts all others back. Links, messages and partitions move with them. */
   place(session: Session, moved: Moved): void {
     this.#moved = new Map(moved);
     session.read((engine) => applyPlaces(engine, moved));
@@ -91,13 +90,13 @@ export class Surface {
     this.#takeFrame(session);
   }
 
-  /** Puts one node at a point of the ring. */
+  /** Moves one node to a point in the picture. */
   placeNode(session: Session, name: string, to: Point): void {
     const ring = this.stage.picture?.ring;
     if (ring) this.place(session, new Map(this.#moved).set(name, shareOf(to, ring)));
   }
 
-  /** Another run: everything anew. */
+  /** Starts from scratch for another run. */
   reset(session: Session, moved: Moved): void {
     this.#moved = new Map(moved);
     this.#drawn = { scale: 0, shape: "", distance: NEAR };
@@ -105,7 +104,7 @@ export class Surface {
     this.layout(session);
   }
 
-  /** Fits both to the room there is. */
+  /** Fits the stage and the timeline to the available space. */
   layout(session: Session | undefined): void {
     this.timeline.resize(this.#line.clientWidth, this.#line.clientHeight);
     if (session === undefined) return;
@@ -117,7 +116,7 @@ export class Surface {
     if (picture === undefined) return;
     this.#host.toggleAttribute("data-diagram", picture.diagram !== undefined);
     const room = { width, height: this.#box.clientHeight };
-    const from = this.#host.hasAttribute(TALK) ? FAR : NEAR;
+    const from = this.#host.hasAttribute(PROJECTOR) ? FAR : NEAR;
     const largest = from === FAR ? Infinity : LARGEST_SCALE;
     const fit = picture.diagram && fitDiagram(picture, room, largest, from);
     if (fit)
@@ -132,7 +131,7 @@ export class Surface {
     this.#resize(Math.max(SMALLEST_SCALE, scale), fit?.distance ?? from);
   }
 
-  /** The scale at which the ring and log table fill a room. */
+  /** The scale at which the ring and the log table fill the available space. */
   #scaleOfLogs({ ring, rack }: Picture, room: Room): number {
     const wanted =
       this.#drawn.shape === "wide"
@@ -158,7 +157,8 @@ export class Surface {
     this.stage.resize(scale, distance);
   }
 
-  /** Takes from the engine what has changed, `mayWait` for the next frame; returns what is new to say of nodes. */
+  /** Reads what has changed from the engine, and returns the new labels of nodes. With `mayWait`,
+   * the stage may defer its DOM updates to the next frame. */
   refresh(session: Session, mayWait = false): string[] {
     if (this.#drawn.shape === "") this.layout(session);
     const groups = session.read((engine) => engine.changed_groups()) ?? [];
@@ -169,7 +169,7 @@ export class Surface {
     return nodeLabels(groups);
   }
 
-  /** Takes what need not be new in every frame. */
+  /** Reads the timeline's data that need not be updated in every frame. */
   look(session: Session): void {
     session.read((engine) => this.timeline.takeRest(engine));
     const troubles = session.read((engine) => engine.troubles());
@@ -202,7 +202,7 @@ export class Surface {
     return this.timeline.flagAt(event.clientX - box.left, event.clientY - box.top);
   }
 
-  /** The hand on the timeline: to the flag or the instant under it. */
+  /** Seeks to the time under the pointer. A press on a flag seeks to exactly that flag. */
   scrub(event: PointerEvent, session: Session): void {
     const pressed = event.type === "pointerdown";
     if (pressed) this.#line.setPointerCapture(event.pointerId);
@@ -233,7 +233,7 @@ export class Surface {
     this.#host.dataset["shape"] = shape;
   }
 
-  /** On a short phone the rack is a page of its own. */
+  /** On a short phone screen, the log table is a page of its own. */
   get #paged(): boolean {
     return getComputedStyle(this.#box).overflowX === "auto";
   }

@@ -1,5 +1,4 @@
-// The dock: steps, play, clock, pace, timeline; and the one-line peek into the text where the
-// panel is away.
+// The dock: the playback buttons, the clock, the speed and the timeline.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -115,7 +114,7 @@ export function dockTemplate(
           if (event.button === 0) scrub(deps, event);
         }}
         @pointermove=${(event: PointerEvent) => {
-          // What was begun elsewhere, a text that is selected, only passes by.
+          // A drag that began elsewhere, such as selecting text, must not scrub.
           if (isHeld(event)) scrub(deps, event);
           else describeFlag(deps, event);
         }}
@@ -144,7 +143,7 @@ function describeFlag(deps: DockDeps, event: PointerEvent): void {
   deps.preview.setNote(flag ? aboutAction(deps.run, flag.label) : "");
 }
 
-/** Whether a pointer has been pressed on what it is over. */
+/** Whether the pointer was pressed on this element and is still down. */
 function isHeld({ currentTarget, pointerId }: PointerEvent): boolean {
   return currentTarget instanceof Element && currentTarget.hasPointerCapture(pointerId);
 }

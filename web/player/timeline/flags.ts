@@ -1,6 +1,6 @@
-// The flags over the timeline: each line with a time of its own can be dragged to another time,
-// by pointer or by arrow keys; letting go rewrites the line. Flags that chaos or an event has set
-// stand on the canvas alone. Never writes by itself.
+// The buttons over the timeline's flags. The flag of an `at` line can be moved by pointer or arrow
+// keys, which changes the line's time. Flags from chaos or a `when` line are only drawn on the
+// canvas.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -32,40 +32,40 @@ export interface FlagDeps {
 
 /** A drag shorter than this is a press. */
 const SHORTEST_DRAG_PX = 4;
-/** Width of a target, for a pointer and for a finger; a flag is half as wide as the first. */
+/** The width of a flag's button for a mouse and for touch, and of the drawn flag. */
 const TARGET_PX = 24;
 const TOUCH_PX = 36;
 const FLAG_PX = 12;
-/** Of more flags than that, those that stand closer than that are not all to be had. */
+/** With more flags than `CROWD`, those closer together than `APART_PX` share one button. */
 const CROWD = 100;
 const APART_PX = 8;
-/** So many steps are one with Shift. */
+/** Shift multiplies an arrow key's step by this. */
 const LONG_STEP = 10;
 
-/** A flag on the move. */
+/** A flag that is being moved. */
 interface Moving {
   readonly flag: FlagView;
   timeUs: number;
-  /** Where a pointer took hold of it, from the flag's time on, µs; nothing: by arrow keys. */
+  /** Where the pointer went down; `us` is its offset from the flag's time. Undefined for the
+   * keyboard. */
   readonly grip: { id: number; x: number; us: number; touch: boolean } | undefined;
-  /** The pointer has gone far enough. */
+  /** The pointer has moved far enough for a drag. */
   dragged: boolean;
 }
 
-/** The flags of one player. */
 export class Flags {
   readonly #deps: FlagDeps;
   #moving: Moving | undefined;
-  /** What a pointer has let go of last. */
+  /** The last move that ended with a release of the pointer, for the click that follows it. */
   #released: Moving | undefined;
-  /** Line of the flag that has the tab stop. */
+  /** The line of the flag that has the tab stop. */
   #current = 0;
 
   constructor(deps: FlagDeps) {
     this.#deps = deps;
   }
 
-  /** What the help line says meanwhile. */
+  /** The help text while a flag is being moved; otherwise empty. */
   get help(): string {
     const moving = this.#moving;
     if (moving === undefined || (moving.grip && !moving.dragged)) return "";
@@ -73,7 +73,7 @@ export class Flags {
     return moving.grip ? texts.escapeCancelsMove(to) : texts.enterConfirmsMove(to);
   }
 
-  /** Takes back what has begun; true when there was something. */
+  /** Cancels the move. Returns false if there was none. */
   cancel(): boolean {
     if (this.#moving === undefined) return false;
     this.#moving = undefined;
@@ -96,14 +96,14 @@ export class Flags {
     </div>`;
   }
 
-  /** Flags of lines that say a time, as far as they are to be seen. */
+  /** The visible flags of `at` lines. */
   #own(timeline: Timeline): FlagView[] {
     const lines = this.#deps.run.view?.text.split("\n") ?? [];
     const own = timeline.flags.filter(
       ({ line, time }) => /^\s*at\s/.test(lines[line - 1] ?? "") && time <= timeline.spanUs,
     );
     if (own.length <= CROWD) return own;
-    // Of those that a hand could not tell apart the first is enough.
+    // Of flags that are too close together to press separately, keep the first.
     let lastX = -Infinity;
     return own.filter(({ time }) => {
       const x = timeline.placeOf(time);
@@ -116,7 +116,8 @@ export class Flags {
   #button(timeline: Timeline, flag: FlagView, current: boolean): TemplateResult {
     const width = this.#deps.shell.phone ? TOUCH_PX : TARGET_PX;
     const left = timeline.placeOf(flag.time) + (FLAG_PX - width) / 2;
-    // Set as a property: a strict page forbids styles as attributes.
+    // The style is set as a property, because a strict Content Security Policy forbids the
+    // attribute.
     return html`<button
       class="flag"
       data-line=${flag.line}
@@ -138,7 +139,7 @@ export class Flags {
     ></button>`;
   }
 
-  /** The flag where it would stand. */
+  /** Previews the flag at its new time. */
   #ghost(timeline: Timeline): TemplateResult | typeof nothing {
     const moving = this.#moving;
     if (moving === undefined || this.help === "") return nothing;
@@ -189,7 +190,8 @@ export class Flags {
     if (moving.dragged) this.#write(moving);
   }
 
-  /** A finger cannot point at a flag to learn what it is: it gets the menu. */
+  /** A mouse click seeks to the flag. Touch has no hover to describe a flag, so a tap opens its
+   * menu. */
   #press(event: MouseEvent, flag: FlagView): void {
     if (this.#released?.dragged) return;
     if (this.#released?.grip?.touch) this.#menu(event, flag);
@@ -244,7 +246,7 @@ export class Flags {
   #write({ flag, timeUs, grip }: Moving): void {
     if (timeUs === flag.time) return;
     this.#deps.edits.retime(flag.line, timeUs);
-    // A line that overtakes another has another number then, and its flag another place.
+    // A line that is moved past another gets a new number, so the focus must follow it.
     const line = this.#deps.run.session?.lastWritten ?? 0;
     this.#current = line;
     if (grip === undefined) requestAnimationFrame(() => this.#focus(line));
@@ -275,7 +277,7 @@ export class Flags {
     });
   }
 
-  /** What dragging does, for those who cannot drag. */
+  /** Menu entries that move the flag, as an alternative to dragging. */
   #moves({ line, time }: FlagView): Entry[] {
     const step = this.#stepUs;
     return [-LONG_STEP, -1, 1, LONG_STEP]
@@ -293,7 +295,8 @@ export class Flags {
     return this.#deps.drawings.timeline?.timeAt(event.clientX - (box?.left ?? 0)) ?? 0;
   }
 
-  /** A round time, at least that of a px: a line is read, too. */
+  /** The step for moving a flag: at least one pixel, and a round number so that the line stays
+   * readable. */
   get #stepUs(): number {
     const pxUs = this.#deps.drawings.timeline?.pxUs ?? 1000;
     let step = 1000;

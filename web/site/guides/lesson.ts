@@ -7,7 +7,7 @@ import { Engine, loadEngine } from "../../engine/engine.js";
 import type { Exercise, GoalTemplates, Guide, Link } from "../../player/guide.js";
 import { successTemplate } from "../../player/panels/goals.js";
 import type { HappensBefore } from "../../player/player.js";
-import { TALK } from "../../player/stage/surface.js";
+import { PROJECTOR } from "../../player/stage/surface.js";
 import * as icons from "../../shared/icons.js";
 import * as texts from "../../texts/pages.js";
 import * as siteTexts from "../../texts/site.js";
@@ -49,7 +49,7 @@ export async function lessonVisit(
       if (isWithin || place > 0) void showStep(lab);
     });
   const guide = new LessonGuide(lab, course, lesson, step);
-  const playing = isWithin && lab.clientWidth >= DRAWER_BELOW_PX && !lab.hasAttribute(TALK);
+  const playing = isWithin && lab.clientWidth >= DRAWER_BELOW_PX && !lab.hasAttribute(PROJECTOR);
   lab.addEventListener("update", saveEditedCode);
   return { guide, scenario: await withSavedCode(lesson, step), opening: { playing }, arrived };
 }

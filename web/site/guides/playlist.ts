@@ -5,7 +5,7 @@ import type { TemplateResult } from "lit";
 import { HERO, loadCatalogue } from "../../engine/catalogue.js";
 import type { Guide, Link } from "../../player/guide.js";
 import type { HappensBefore } from "../../player/player.js";
-import { TALK } from "../../player/stage/surface.js";
+import { PROJECTOR } from "../../player/stage/surface.js";
 import * as texts from "../../texts/pages.js";
 import type { Visit } from "../address.js";
 import { readDraft, saveDraft } from "../playlist/draft.js";
@@ -50,7 +50,7 @@ export async function playlistVisit(
     guide,
     scenario: current.text ?? HERO.text,
     // A presenter steps through the captions.
-    opening: { playing: !lab.hasAttribute(TALK) && current.text !== undefined },
+    opening: { playing: !lab.hasAttribute(PROJECTOR) && current.text !== undefined },
     notice: current.text === undefined ? current.about : "",
   };
 }

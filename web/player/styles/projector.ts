@@ -2,7 +2,7 @@
 
 import { css } from "lit";
 
-export const talkStyles = css`
+export const projectorStyles = css`
   :host([data-talk]) {
     position: fixed;
     inset: 0;
