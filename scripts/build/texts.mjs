@@ -7,7 +7,7 @@ import { runnerImport } from "vite";
 
 const TEXTS = fileURLToPath(new URL("../../web/texts", import.meta.url));
 const LIVE = "\0texts";
-/** The file of texts needs nothing of the page's build. @type {import("vite").InlineConfig} */
+/** The texts need nothing of the page's build. @type {import("vite").InlineConfig} */
 const OWN = { configFile: false, logLevel: "error" };
 
 /** Languages beside English, "de": each a file of two letters.

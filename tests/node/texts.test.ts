@@ -1,5 +1,5 @@
-// One file holds all that the page says: nothing is said elsewhere, every language says all of it,
-// and a page that speaks another language does so everywhere.
+// All of the page's texts are in web/texts/, every one is used, every language has all of them, and
+// a page switches language as a whole.
 
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { withBug } from "./bugs.js";
 
-test("a mistake joins the line of the protocol, whatever else stands there", () => {
+test("a bug is added to the protocol line, whatever else the line says", () => {
   const text = 'scenario "A protocol of mine"\nprotocol raft  # as in the paper\nnodes 5\n';
   const one = withBug(text, "forget-vote");
   expect(one.split("\n")[1]).toBe("protocol raft with bug forget-vote  # as in the paper");

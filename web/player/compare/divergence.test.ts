@@ -11,7 +11,7 @@ const put = (invoked: number, returned?: number): OperationView => ({
   state: returned === undefined ? "open" : "ok",
 });
 
-test("two protocols part where a client is answered at another time, once that is known", () => {
+test("two protocols diverge where a reply comes at another time, once both have played that far", () => {
   const beside = [put(100, 150), put(200, 290)];
   const stage = [put(100, 150), put(200, 270)];
   expect(divergenceForClients(beside, stage, 260)).toBeUndefined();
@@ -24,7 +24,7 @@ test("two protocols part where a client is answered at another time, once that i
   expect(divergenceForClients(stage, stage, 300)).toBeUndefined();
 });
 
-test("or where one asks what the other does not", () => {
+test("two protocols diverge where their clients' requests differ", () => {
   const parting = divergenceForClients([put(100, 150), put(160)], [put(100, 150)], 300);
   expect(parting).toMatchObject({ time: 160, here: "c1 sends put x 160", there: "" });
 });

@@ -1,10 +1,11 @@
-// Where two runs part. Of one protocol that is the first event that differs, which the engine
-// finds; two protocols have no event in common but what their clients ask and are told.
+// Finds where two runs diverge. With the same protocol, that is the first event that differs, which
+// the engine finds. Runs of different protocols are compared by their clients' requests and
+// replies.
 
 import * as texts from "#texts";
 import type { Engine, OperationView, Parting } from "../../engine/interface.js";
 
-/** Where the one beside and the one on stage part, as far as both are known. */
+/** Where the second run and the player's own diverge, as far as both have been played. */
 export function divergenceOf(beside: Engine, stage: Engine): Parting | undefined {
   const names = [beside, stage].map((engine) => engine.describe().protocol.name);
   if (names[0] === names[1]) return beside.parting(stage);
@@ -12,7 +13,7 @@ export function divergenceOf(beside: Engine, stage: Engine): Parting | undefined
   return divergenceForClients(beside.operations(), stage.operations(), knownUs);
 }
 
-/** Where clients ask something else, or are answered at another time or something else. */
+/** The first difference in the clients' requests, or in the time or content of a reply. */
 export function divergenceForClients(
   beside: readonly OperationView[],
   stage: readonly OperationView[],

@@ -29,7 +29,10 @@ export interface EditingDeps {
   readonly pointer: Pointer;
 }
 
-export function editingDialogs(deps: EditingDeps) {
+type Kind =
+  "partition" | "settings" | "parameters" | "explore" | "clients" | "chaos" | "new" | "protocols";
+
+export function editingDialogs(deps: EditingDeps): Record<Kind, BodyFactory> {
   return {
     partition: () => new PartitionForm(deps),
     settings: async () => new (await import("../playground/settings.js")).Settings(deps),
@@ -49,5 +52,5 @@ export function editingDialogs(deps: EditingDeps) {
       await whenBuilt();
       return new (await import("../compare/protocols.js")).Protocols(deps);
     },
-  } satisfies Record<string, BodyFactory>;
+  };
 }

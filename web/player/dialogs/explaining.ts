@@ -34,7 +34,10 @@ export interface ExplainingDeps {
   readonly actions: Actions;
 }
 
-export function explainingDialogs(deps: ExplainingDeps) {
+type Kind =
+  "signs" | "differs" | "why" | "links" | "messages" | "traces" | "event" | "inspect" | "why-not";
+
+export function explainingDialogs(deps: ExplainingDeps): Record<Kind, BodyFactory> {
   const explanation: BodyFactory = async () =>
     new (await import("../explain/explanation.js")).Explanation(deps);
   return {
@@ -47,7 +50,7 @@ export function explainingDialogs(deps: ExplainingDeps) {
     event: explanation,
     inspect: explanation,
     "why-not": explanation,
-  } satisfies Record<string, BodyFactory>;
+  };
 }
 
 /** The legend: an explanation, and the core's drawing of the symbols. */

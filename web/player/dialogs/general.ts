@@ -34,7 +34,9 @@ export interface GeneralDeps {
   readonly actions: Actions;
 }
 
-export function generalDialogs(deps: GeneralDeps) {
+type Kind = "help" | "self-test" | "reference" | "palette" | "share";
+
+export function generalDialogs(deps: GeneralDeps): Record<Kind, BodyFactory> {
   return {
     help: () => ({ template: () => helpTemplate(deps) }),
     "self-test": () => new SelfTest(deps),
@@ -50,5 +52,5 @@ export function generalDialogs(deps: GeneralDeps) {
       session.clock.settle();
       return new (await import("../export/export-dialog.js")).ExportDialog(deps, session);
     },
-  } satisfies Record<string, BodyFactory>;
+  };
 }

@@ -31,13 +31,13 @@ test("the engine is asked with the whole text and the beginning of the line", as
   expect([from, words]).toEqual([14, ["crash", "cut"]]);
 });
 
-test("nobody is interrupted before a word begins or after it is complete", async () => {
+test("nothing is suggested before a word begins or after it is complete", async () => {
   expect((await offered("at 1s ", false)).words).toBeUndefined();
   expect((await offered("at 1s cut", false)).words).toBeUndefined();
   expect((await offered("at 1s ", true)).words).toEqual(["crash", "cut"]);
   expect((await offered("at 1s c", true, { from: 6, words: [] })).words).toEqual([]);
 });
 
-test("the engine counts characters, the editor halves of some", async () => {
+test("the engine counts code points, and the editor UTF-16 units", async () => {
   expect((await offered("# 𝟛𝟛 cr", false)).from).toBe("# 𝟛𝟛 c".length);
 });

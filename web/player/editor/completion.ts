@@ -1,12 +1,13 @@
-// What could be typed at the cursor, as the engine's parser says.
+// Completes words in the scenario editor, with suggestions from the engine's parser.
 
 import type { Completion, CompletionContext, CompletionSource } from "@codemirror/autocomplete";
 import type { Completions } from "../../engine/interface.js";
 
-/** Asks what could stand at the end of `prefix`, the beginning of a line of a text. */
+/** Asks what could complete `prefix`, which is the current line up to the cursor. */
 type Ask = (text: string, prefix: string) => Promise<Completions | undefined>;
 
-/** A source for CodeMirror. While somebody types it speaks only of a word that has begun. */
+/** A completion source for CodeMirror. Unless asked explicitly, it suggests only for an unfinished
+ * word. */
 export function completionSource(ask: Ask): CompletionSource {
   return async ({ state, pos, explicit }: CompletionContext) => {
     const line = state.doc.lineAt(pos);
@@ -21,7 +22,7 @@ export function completionSource(ask: Ask): CompletionSource {
   };
 }
 
-/** The engine's order stays among equals. */
+/** Equally good matches keep the engine's order. */
 function optionOf({ word, about }: Completions["words"][number], k: number): Completion {
   return { label: word, boost: -k / 10, ...(about === "" ? {} : { detail: about }) };
 }

@@ -1,6 +1,5 @@
-// The editor of the text: CodeMirror with the language's keywords, what the engine says is
-// possible at a place, and what is wrong underlined. Fetched when the text is first edited; plays
-// nothing by itself.
+// The scenario editor: CodeMirror with highlighted keywords, completion and underlined errors. It
+// loads on demand, and `draft.ts` applies what is typed.
 
 import * as texts from "#texts";
 import { autocompletion, completionKeymap } from "@codemirror/autocomplete";
@@ -15,19 +14,16 @@ import { completionSource } from "./completion.js";
 import { keywords, movePlayhead, playhead } from "./marks.js";
 import { theme } from "./theme.js";
 
-/** Whom the editor tells, and whom it asks. */
 export interface EditorListener {
-  /** Something was typed. */
   changed(text: string): void;
-  /** Escape: the hand wants out. */
+  /** The user pressed Escape. */
   leave(): void;
-  /** The focus is elsewhere, or nowhere. */
+  /** The editor has lost the focus, to this element or to none. */
   blurred(to: EventTarget | null): void;
-  /** What could stand at the end of the beginning of a line. */
+  /** The completions of `prefix`, which is the current line up to the cursor. */
   complete(text: string, prefix: string): Promise<Completions | undefined>;
 }
 
-/** An open editor. */
 export class Editor {
   readonly #view: EditorView;
 
@@ -38,7 +34,7 @@ export class Editor {
       return true;
     };
     const root = parent.getRootNode();
-    // Lines keep their endings: what nobody touches stays byte for byte.
+    // Keep the scenario's line endings, so that untouched lines stay the same byte for byte.
     const separator = /\r\n/.test(text) && !/(?:^|[^\r])\n/.test(text) ? "\r\n" : "\n";
     const above = text.split(separator).slice(0, line + 1);
     const caret = above.reduce((sum, content) => sum + content.length, above.length - 1);
@@ -91,12 +87,12 @@ export class Editor {
     this.reveal();
   }
 
-  /** Brings the cursor into sight. */
+  /** Scrolls the cursor into view. */
   reveal(): void {
     if (this.#view.hasFocus) this.#view.dispatch({ scrollIntoView: true });
   }
 
-  /** Underlines what is wrong. */
+  /** Underlines the errors. */
   show(wrong: readonly Diagnostic[]): void {
     const { doc } = this.#view.state;
     const marks = wrong.map((diagnostic) => markOf(doc, diagnostic));
@@ -104,7 +100,7 @@ export class Editor {
     this.#view.contentDOM.setAttribute("aria-invalid", String(wrong.length > 0));
   }
 
-  /** Puts the playhead before a line (from 0): what is below is still to come. */
+  /** Puts the playhead before a line (from 0), or hides it. */
   playTo(line: number | undefined): void {
     movePlayhead(this.#view, line);
   }
@@ -114,14 +110,15 @@ export class Editor {
   }
 }
 
-/** A diagnostic counts characters of a line, the editor counts halves of them in the text. */
+/** A diagnostic counts code points within a line; the editor counts UTF-16 units in the
+ * document. */
 function markOf(doc: Text, { line, column, length, message, hint }: Diagnostic): Mark {
   const { from, to, text } = doc.line(Math.min(Math.max(1, line), doc.lines));
   const letters = Array.from(text);
   const offset = (count: number): number => letters.slice(0, count).join("").length;
   const start = Math.min(to, from + offset(column - 1));
   const end = Math.min(to, from + offset(column - 1 + length));
-  // Behind the end of a line nothing could be underlined: its last word is.
+  // An error past the end of a line underlines the line's last word instead.
   const last = to - (/\S+\s*$/.exec(text)?.[0].length ?? 0);
   return {
     from: start < end ? start : Math.min(start, last),

@@ -1,4 +1,4 @@
-// What the editor marks by itself: keywords, and the playhead with all that is still to come.
+// The editor's decorations: keywords, the playhead, and the lines that have yet to be played.
 
 import { RangeSetBuilder, StateEffect, StateField } from "@codemirror/state";
 import type { EditorState } from "@codemirror/state";
@@ -22,7 +22,7 @@ function keywordsIn(view: EditorView): DecorationSet {
   return builder.finish();
 }
 
-/** The keyword of each line that is in sight. */
+/** Marks the keyword of each visible line. */
 export const keywords = ViewPlugin.fromClass(
   class {
     marks: DecorationSet;
@@ -38,7 +38,7 @@ export const keywords = ViewPlugin.fromClass(
   { decorations: (plugin) => plugin.marks },
 );
 
-/** The rule with the clock; the player writes the clock. */
+/** The playhead's line. The render loop writes the time into it. */
 class Rule extends WidgetType {
   override eq(): boolean {
     return true;
@@ -64,7 +64,7 @@ class Rule extends WidgetType {
 const RULE = new Rule();
 const setLine = StateEffect.define<number | undefined>();
 
-/** The line before which the playhead stands, from 0; none while what is typed is not played. */
+/** The line (from 0) that follows the playhead; undefined while the draft has not been applied. */
 const headLine = StateField.define<number | undefined>({
   create: () => undefined,
   update(line, transaction) {
@@ -99,10 +99,9 @@ function marksAt(field: StateField<number | undefined>): (state: EditorState) =>
   };
 }
 
-/** The playhead of the editor. */
 export const playhead = [headLine];
 
-/** Moves it; nothing happens where it stands there already. */
+/** Moves the playhead, unless it is already there. */
 export function movePlayhead(view: EditorView, line: number | undefined): void {
   if (view.state.field(headLine) !== line) view.dispatch({ effects: setLine.of(line) });
 }

@@ -1,10 +1,9 @@
-// How the editor looks: as the text that is read, ink on paper. No colours of syntax.
+// The editor's theme. It matches the scenario pane, and has no syntax colours.
 
 import { EditorView } from "@codemirror/view";
 
 const MONO = 'var(--hb-mono, ui-monospace, "SF Mono", Menlo, Consolas, monospace)';
 
-/** CodeMirror's dress. */
 export const theme = EditorView.theme({
   "&": { background: "none", color: "var(--hb-ink)" },
   "&.cm-focused": { outline: "none" },
@@ -23,7 +22,7 @@ export const theme = EditorView.theme({
   ".keyword": { fontWeight: "600" },
   ".ahead": { color: "var(--hb-ink-3)" },
   ".playhead": { paddingLeft: "0" },
-  // Red is for what is violated.
+  // Red is reserved for violations.
   ".cm-lintRange-error": {
     backgroundImage: "none",
     paddingBottom: "0",

@@ -1,19 +1,20 @@
-// What a step made of its node: all that the node says of itself, before and after, what has
-// changed first and marked by a sign and a word.
+// Shows how a step changed a node's state. Changed fields come first, marked by a symbol and a
+// word.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { FieldChange, StateChange } from "../../engine/interface.js";
 
-/** What became of a field. */
+/** How a field changed. */
 export function verdictOf({ before, after }: FieldChange): "new" | "gone" | "changed" | "same" {
   if (before === undefined) return "new";
   if (after === undefined) return "gone";
   return before === after ? "same" : "changed";
 }
 
-/** Both sides of a step; what stays the same is folded away, or left out where it is said already. */
+/** The fields before and after a step. Unchanged ones are collapsed, or left out without
+ * `withSame`. */
 export function changesTemplate(change: StateChange, withSame = true): TemplateResult {
   const changed = change.fields.filter((field) => verdictOf(field) !== "same");
   const same = withSame ? change.fields.filter((field) => verdictOf(field) === "same") : [];

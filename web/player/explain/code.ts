@@ -1,5 +1,5 @@
-// A function's source, in place: with the numbers of its lines, those that are meant marked by a
-// bar and by words for screen readers, and in sight when it is unfolded.
+// A listing of a function's source with line numbers. The relevant lines are marked, for screen
+// readers too, and scrolled into view when the listing is expanded.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -7,7 +7,7 @@ import type { TemplateResult } from "lit";
 import { ref } from "lit/directives/ref.js";
 import type { Excerpt } from "./source.js";
 
-/** The function, folded away unless `open`. */
+/** The listing, which is collapsed unless `open`. */
 export function codeTemplate({ of, lines }: Excerpt, open: boolean): TemplateResult {
   return html`<details class="listing" ?open=${open} @toggle=${showMeant}>
     <summary>
@@ -45,7 +45,7 @@ function showMeant(event: Event): void {
   if (box) scrollToMeant(box);
 }
 
-/** To the middle of its box, whatever the dialog shows: nothing else may move. */
+/** Centres the first marked line. `scrollIntoView` would scroll the dialog as well. */
 function scrollToMeant(box: Element): void {
   const meant = box.querySelector<HTMLElement>(".meant");
   if (meant) box.scrollTop = Math.max(0, meant.offsetTop - box.clientHeight / 2);

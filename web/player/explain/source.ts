@@ -1,40 +1,41 @@
-// What the page knows of a protocol's source: which function handles what, and where each rule is
-// marked. Written by the build, from the same commit as the engine; fetched by `source-files.ts`.
+// Looks up which function of a protocol handles what, and where each rule is marked. The build
+// generates this data along with the engine, and `source-files.ts` loads it.
 
 import type { Handled } from "../../engine/interface.js";
 
-/** A function as it stands in its file. */
+/** A function's source text and location. */
 export interface SourceFunction {
   readonly name: string;
-  /** From the repository's root. */
+  /** The path from the repository's root. */
   readonly file: string;
   readonly line: number;
   readonly text: string;
 }
 
-/** A function by its place, and a line of its file, or 0. */
+/** An index into `functions`, and a line number in that function's file, or 0. */
 export type SourcePlace = readonly [number, number];
 
-/** What is known of a protocol's handlers. */
+/** A protocol's functions, and what each of them handles. */
 export interface Source {
   readonly functions: readonly SourceFunction[];
-  /** By the kind of message. */
+  /** The handlers of each kind of message. */
   readonly messages: Readonly<Record<string, readonly SourcePlace[]>>;
-  /** By the timer's place: its name, its handlers. */
+  /** The name and the handlers of each timer, by its index. */
   readonly timers: readonly (readonly [string, readonly SourcePlace[]])[];
-  /** By the event's name: where it is marked. */
+  /** Where each event is marked, by its name. */
   readonly marks: Readonly<Record<string, readonly SourcePlace[]>>;
   /** Handlers of `request`, `disk`, `order` and `boot`. */
   readonly entries: Readonly<Record<string, readonly SourcePlace[]>>;
 }
 
-/** A function to show, and which of its lines are meant. */
+/** A function to show, and the lines to highlight in it. */
 export interface Excerpt {
   readonly of: SourceFunction;
   readonly lines: readonly number[];
 }
 
-/** Who handles it: of clients their own functions, of servers all others. */
+/** The functions that handle something. A client's own handlers are preferred for a client, and the
+ * others for a server. */
 export function handlersOf(source: Source, handled: Handled): Excerpt[] {
   const places = placesOf(source, handled);
   const own = places.filter(
@@ -48,7 +49,7 @@ export function marksOf(source: Source, event: string): Excerpt[] {
   return excerpts(source, source.marks[event] ?? []);
 }
 
-/** The protocol's word for a timer. */
+/** The protocol's name for a timer. */
 export function timerName(source: Source, { timer }: Handled): string {
   return timer === undefined ? "" : (source.timers[timer]?.[0] ?? "");
 }
@@ -63,7 +64,7 @@ function isClients(name: string): boolean {
   return name.startsWith("Client::");
 }
 
-/** Each function once. */
+/** Groups locations by function. */
 function excerpts(source: Source, places: readonly SourcePlace[]): Excerpt[] {
   const found = new Map<number, number[]>();
   for (const [place, line] of places) {

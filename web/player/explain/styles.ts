@@ -1,4 +1,4 @@
-// The parts of the dialogs that explain.
+// The dialogs that explain events and state.
 
 import { css } from "lit";
 
@@ -6,7 +6,7 @@ export const explainStyles = css`
   dialog.event {
     width: min(640px, calc(100vw - 24px));
   }
-  /* Beside the diagram, where what led to the event is seen. */
+  /* At the side, so that the diagram stays visible. */
   @media (min-width: 1100px) {
     dialog.event {
       margin-right: 12px;

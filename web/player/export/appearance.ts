@@ -1,9 +1,9 @@
-// The page's theme and fonts, for pictures that stand alone.
+// The page's theme and fonts, for exported pictures.
 
 import * as texts from "#texts";
 import type { Appearance } from "./image.js";
 
-/** The appearance of a player as it is shown now. */
+/** The player's current appearance. */
 export async function appearanceOf(player: HTMLElement): Promise<Appearance> {
   const chosen = player.dataset["theme"];
   const dark = window.matchMedia("(prefers-color-scheme: dark)").matches;
@@ -18,12 +18,12 @@ export async function appearanceOf(player: HTMLElement): Promise<Appearance> {
   };
 }
 
-/** The same without fonts in it, for a file that others open. */
+/** The same appearance without embedded fonts. */
 export function withoutFonts(appearance: Appearance): Appearance {
   return { ...appearance, fonts: "" };
 }
 
-/** The page's own declarations of fonts, with the fonts in them. */
+/** The player's `@font-face` rules, with the font files embedded. */
 async function fontFaces(): Promise<string> {
   const faces = [...document.styleSheets].flatMap(rulesOf).filter(isOurs);
   const written = await Promise.all(faces.map(inlined));
@@ -34,12 +34,12 @@ function rulesOf(sheet: CSSStyleSheet): CSSRule[] {
   try {
     return [...sheet.cssRules];
   } catch {
-    // Of another origin: not to be read.
+    // A style sheet from another origin cannot be read.
     return [];
   }
 }
 
-/** A page around the player may have fonts by the dozen. */
+/** The surrounding page may have dozens of other fonts. */
 function isOurs(rule: CSSRule): rule is CSSFontFaceRule {
   return (
     rule instanceof CSSFontFaceRule && rule.style.getPropertyValue("font-family").includes("HB")
@@ -55,12 +55,12 @@ async function inlined(rule: CSSFontFaceRule): Promise<string> {
     if (!response.ok) return "";
     return rule.cssText.replace(whole, `url("${await dataUrl(await response.blob())}")`);
   } catch {
-    // Without it the words are set in the system's font.
+    // The picture then uses a system font.
     return "";
   }
 }
 
-/** A file as an address that holds it. */
+/** A file as a `data:` URL. */
 export function dataUrl(file: Blob): Promise<string> {
   return new Promise((resolve, reject) => {
     const reader = new FileReader();

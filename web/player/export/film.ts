@@ -1,5 +1,5 @@
-// A span of the run as a GIF. Each frame is the picture of an instant, at a fixed pace: what is
-// shown does not hang on how fast this machine draws.
+// Renders a span of the run as a GIF. Frames are evenly spaced in virtual time, so the result does
+// not depend on the speed of this machine.
 
 import * as texts from "#texts";
 import { applyPalette, GIFEncoder, quantize } from "gifenc";
@@ -8,29 +8,29 @@ import { readingMs } from "../../engine/narrator.js";
 import type { Camera, Appearance } from "./image.js";
 import { painted } from "./image.js";
 
-/** On screen, ms; a GIF counts in hundredths of a second. */
+/** How long a frame is shown. A GIF counts in hundredths of a second. */
 const FRAME_MS = 80;
-/** The last frame stands a while before it begins anew. */
+/** The last frame stays longer before the animation loops. */
 const LAST_MS = 1500;
-/** The page's own time between two frames, ms. */
+/** The pause between rendering two frames, which keeps the page responsive. */
 const REST_MS = 8;
 const COLOURS = 256;
-/** More would be a file that nobody sends. */
+/** More frames would make the file too large to share. */
 export const MOST_FRAMES = 250;
 
-/** Instants of a film, virtual µs: from the first to the last, at this pace. */
+/** The instants of an animation's frames at this speed, in virtual µs. */
 export function framesOf(fromUs: number, toUs: number, paceUs: number): number[] {
   const stepUs = (paceUs * FRAME_MS) / 1000;
   const count = Math.floor((toUs - fromUs) / stepUs + 1e-9) + 1;
   return Array.from({ length: Math.max(1, count) }, (_, k) => Math.round(fromUs + k * stepUs));
 }
 
-/** How long so many frames are on screen, s. */
+/** How long this many frames last, in seconds. */
 export function lengthOf(frames: number): number {
   return (frames * FRAME_MS) / 1000;
 }
 
-/** One picture of a film and how long it stays, ms. */
+/** One frame, and how long it is shown. */
 export interface Shot {
   readonly timeUs: number;
   readonly delayMs: number;
@@ -60,20 +60,21 @@ export function shotsOf(
   });
 }
 
-/** A film, as it is made. */
+/** An animation that is being created. */
 export class Film {
-  /** Frames that are done. */
+  /** How many frames are finished. */
   done = 0;
   #stopped = false;
 
   constructor(readonly frames: readonly number[]) {}
 
-  /** Ends it before its end. */
+  /** Cancels the animation. */
   stop(): void {
     this.#stopped = true;
   }
 
-  /** Makes it; nothing when it was stopped. `progress` is told after each frame. */
+  /** Creates the GIF, and calls `progress` after each frame. Returns undefined if it was
+   * stopped. */
   async make(
     camera: Camera,
     appearance: Appearance,
@@ -88,7 +89,7 @@ export class Film {
       this.#write(gif, canvas, delayMs);
       if (this.frames.includes(timeUs)) this.done += 1;
       progress();
-      // The page draws and listens between two frames: "Stop" is heard.
+      // Yield to the browser, so that it can show the progress and handle Stop.
       await new Promise((resolve) => {
         setTimeout(resolve, REST_MS);
       });

@@ -1,4 +1,4 @@
-// What the page calls of gifenc, which comes without types.
+// Types for the parts of gifenc that the page uses. The package has none of its own.
 
 declare module "gifenc" {
   type Palette = number[][];

@@ -1,5 +1,5 @@
-// The picture of an instant as a file of its own, as the core draws it: SVG in the style of the
-// page, and PNG made from it.
+// Exports the picture of an instant: as the SVG that the core draws, or as a PNG rendered from
+// that.
 
 import * as texts from "#texts";
 import { guarded } from "../../engine/engine.js";
@@ -9,19 +9,18 @@ import type { Moved } from "../../engine/places.js";
 
 const PNG_SCALE = 2;
 
-/** How pictures are dressed. */
+/** The theme and fonts of an exported picture. */
 export interface Appearance {
   readonly theme: "light" | "dark";
-  /** Declarations of fonts, with the fonts in them: an image may fetch none. */
+  /** `@font-face` rules with embedded fonts, because an SVG image cannot fetch any. */
   readonly fonts: string;
   readonly sans: string;
   readonly mono: string;
 }
 
-/** What is drawn. */
 export type Drawn = "stage" | "spacetime";
 
-/** Draws any instant of one text. It plays the text itself; the run on stage stays where it is. */
+/** Draws any instant of a scenario. It has its own engine, so the player's run is not moved. */
 export class Camera {
   readonly #engine: Engine;
 
@@ -30,8 +29,8 @@ export class Camera {
     guarded(() => applyPlaces(this.#engine, places));
   }
 
-  /** The picture of an instant. Those of a film leave room for a second line of the caption, so
-   * that all are of one height. */
+  /** The picture of an instant, with space for `lines` lines of caption. An animation reserves two,
+   * so that all its frames have the same height. */
   still(timeUs: number, appearance: Appearance, drawn: Drawn = "stage", lines = 1): SVGSVGElement {
     const file = guarded(() => {
       this.#engine.seek(timeUs);
@@ -46,7 +45,7 @@ export class Camera {
     return svg;
   }
 
-  /** The captions that have fallen due by an instant. */
+  /** The captions up to an instant. */
   captions(timeUs: number): Beat[] {
     return guarded(() => {
       this.#engine.seek(timeUs);
@@ -54,18 +53,17 @@ export class Camera {
     });
   }
 
-  /** Ends it. */
+  /** Frees the engine. */
   dispose(): void {
     this.#engine.free();
   }
 }
 
-/** The file of a picture. */
 export function svgFile(svg: SVGSVGElement): Blob {
   return new Blob([new XMLSerializer().serializeToString(svg)], { type: "image/svg+xml" });
 }
 
-/** Paints a picture on a canvas, as large as it is times `scale`. */
+/** Paints a picture onto a canvas, at `scale` times its size. */
 export async function painted(
   svg: SVGSVGElement,
   scale: number,

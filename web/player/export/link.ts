@@ -1,4 +1,4 @@
-// The run as a link, paused at its moment.
+// Creates the share link, which opens the run paused at the current instant.
 
 import { playground } from "../../shared/addresses.js";
 import { Engine } from "../../engine/engine.js";
@@ -7,11 +7,11 @@ import { digestsOnTheWay } from "../../engine/replay.js";
 import type { Session } from "../../engine/session.js";
 import { LONGEST_FRAGMENT, packFragment } from "./share.js";
 
-/** A run of more events is not played again for its link. */
+/** A run with more events than this is not replayed to compute its intermediate digests. */
 const LONGEST_REPLAY = 100_000;
 
-/** The link of what is shown; nothing when it would be too long to send. `inLab`: this page opens
- * such links itself. */
+/** The link to the current run, or undefined if it would be too long. With `inLab` it points to
+ * this page, and otherwise to the playground. */
 export async function linkOf(
   session: Session,
   places: Moved,
@@ -30,7 +30,7 @@ export async function linkOf(
   return `${inLab ? (window.location.href.split("#", 1)[0] ?? "") : playground()}#${fragment}`;
 }
 
-/** Digests on the way, unless making them would take a while. */
+/** The run's intermediate digests; empty if they would take too long to compute. */
 async function wayOf(session: Session): Promise<string> {
   const { text, time } = session;
   const events = session.read((engine) => engine.events()) ?? Infinity;

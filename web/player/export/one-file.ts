@@ -1,5 +1,5 @@
-// The run as one HTML file that plays from a disk: the player, its engine and the text, nothing
-// to be fetched. The build makes the page with the player in it; here the rest is put in.
+// Exports a run as one HTML file that works offline and contains the player, its engine and the
+// scenario. The build creates the page with the player, and this file fills in the rest.
 
 import * as texts from "#texts";
 import { siteFile } from "../../shared/addresses.js";
@@ -18,14 +18,14 @@ export interface Enclosed {
   readonly text: string;
   readonly timeUs: number;
   readonly paceUs: number;
-  /** Nodes that a hand has moved on the picture. */
+  /** The nodes that the user has moved. */
   readonly places: Moved;
 }
 
 /** A line of a scenario that belongs to the program of its nodes. */
 const PROGRAM_LINE = /^[ \t]*\|/m;
 
-/** The file. Fetches what it is made of. */
+/** Downloads the page and the wasm modules, and assembles the file. */
 export async function oneFile(run: Enclosed): Promise<Blob> {
   await whenBuilt();
   const [page, engine, quickJs] = await Promise.all([
@@ -36,7 +36,7 @@ export async function oneFile(run: Enclosed): Promise<Blob> {
   return new Blob([enclosed(page, run, engine, quickJs)], { type: "text/html" });
 }
 
-/** The page with a run in its places. */
+/** Fills the page's placeholders. */
 export function enclosed(page: string, run: Enclosed, engine: string, quickJs: string): string {
   const { timeUs, paceUs } = run;
   const places = packPlaces(run.places);
@@ -51,12 +51,12 @@ export function enclosed(page: string, run: Enclosed, engine: string, quickJs: s
   return page.replaceAll(/<!--put (\w+)-->/g, (_, name: string) => fillings[name] ?? "");
 }
 
-/** A wasm module, gzipped, as a `data:` address. */
+/** A wasm module, gzipped, as a `data:` URL. */
 async function packedModule(url: string): Promise<string> {
   return dataUrl(await packed(await fetched(new URL(url, import.meta.url).href)));
 }
 
-/** A third of it: the file is sent around. */
+/** Compression shrinks a module to about a third. */
 async function packed({ body }: Response): Promise<Blob> {
   return new Response(body?.pipeThrough(new CompressionStream("gzip")) ?? null).blob();
 }

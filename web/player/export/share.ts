@@ -1,5 +1,5 @@
-// A run as the fragment of an address: the text, packed, and apart from it the instant, the
-// pace, moved nodes and the digest there. Never sends anything anywhere: a fragment stays in the browser.
+// Packs a run into a URL fragment and back: the compressed scenario, the instant, the speed, moved
+// nodes and the digest. A fragment is never sent to a server.
 
 import * as texts from "#texts";
 import { packPlaces, unpackPlaces } from "../../engine/places.js";
@@ -9,17 +9,17 @@ import type { Moved } from "../../engine/places.js";
 export interface Shared {
   /** The scenario. */
   text: string;
-  /** Instant, virtual µs. */
+  /** The instant, in virtual µs. */
   timeUs: number;
-  /** Pace, virtual µs for each second on screen; 0 leaves it to the player. */
+  /** Virtual µs per second of playback; 0 for the player's default. */
   paceUs: number;
-  /** Digest of the run at that instant. */
+  /** The run's digest at that instant. */
   digest: string;
-  /** Version of the engine that made it. */
+  /** The version of the engine that made the link. */
   version: string;
-  /** Digests on the way there (`digestsOnTheWay`), or nothing. */
+  /** Intermediate digests from `digestsOnTheWay`; may be empty. */
   way: string;
-  /** Nodes that a hand has moved on the picture. */
+  /** The nodes that the user has moved. */
   places: Moved;
 }
 
@@ -28,10 +28,10 @@ export class BadLink extends Error {}
 
 const PREFIX = "1=";
 const LONGEST_TEXT = 400_000;
-/** Chat tools and proxies begin to cut addresses here. */
+/** Chat tools and proxies may cut off longer URLs. */
 export const LONGEST_FRAGMENT = 30_000;
 
-/** What every link carries; the rest where it is known. */
+/** Only the scenario, the instant and the digest are required. */
 type Carried = Pick<Shared, "text" | "timeUs" | "digest"> & Partial<Shared>;
 
 /** The fragment, without its `#`. */
@@ -46,7 +46,7 @@ export async function packFragment(shared: Carried): Promise<string> {
   return `${PREFIX}${packed}&${fields.join("&")}`;
 }
 
-/** What a fragment holds. Fields that it lacks get their defaults, so old links stay open. */
+/** Reads a fragment. Missing fields get their defaults, so that old links still open. */
 export async function unpackFragment(fragment: string): Promise<Shared> {
   if (!fragment.startsWith(PREFIX)) {
     throw new BadLink(texts.linkFromNewerVersion);
@@ -92,7 +92,8 @@ async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array<Array
   return gather(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw")));
 }
 
-/** Reads a stream to its end, but not past the longest text: a tiny link may unpack to gigabytes. */
+/** Reads a whole stream, up to the size limit of a scenario, because a tiny link can inflate to
+ * gigabytes. */
 async function gather(
   stream: ReadableStream<Uint8Array<ArrayBuffer>>,
 ): Promise<Uint8Array<ArrayBuffer>> {

@@ -1,4 +1,4 @@
-// A run as code to paste: a test in Rust, a tag in a page. Only texts in, texts out.
+// Generates code to paste elsewhere: a Rust test, or the HTML that embeds a run.
 
 import { REPOSITORY } from "../../shared/addresses.js";
 
@@ -9,12 +9,13 @@ const SOURCE = REPOSITORY === "" ? 'path = "PATH/TO/YOUR/CLONE/core"' : `git = "
 export interface Tested {
   readonly title: string;
   readonly text: string;
-  /** An instant, virtual µs, and the run's digest there. */
+  /** An instant in virtual µs, and the run's digest at that instant. */
   readonly timeUs: number;
   readonly digest: string;
 }
 
-/** A Rust test that plays the text: the same run to the bit, and nothing in it fails. */
+/** A Rust test that plays the scenario, and asserts that its digest matches and that no check
+ * fails. */
 export function cargoTest({ title, text, timeUs, digest }: Tested): string {
   const plain = plainText(text);
   const fence = "#".repeat(fenceLength(plain));
@@ -36,7 +37,7 @@ fn ${functionName(title)}() {
 `;
 }
 
-/** Two tags for a page: the player's loader, and the run. */
+/** The embed code: the script that loads the player, and the element with the scenario. */
 export function embedTags(text: string, loader: string): string {
   return `<script async src="${escaped(loader).replaceAll('"', "&quot;")}"></script>
 <happens-before><pre>
@@ -45,17 +46,17 @@ ${escaped(plainText(text)).trimEnd()}
 `;
 }
 
-/** A text as it may stand between tags. */
+/** Escapes text for use between HTML tags. */
 export function escaped(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
 }
 
-/** A raw string of Rust may not hold a lone carriage return. */
+/** A Rust raw string may not contain a lone carriage return. */
 function plainText(text: string): string {
   return text.replaceAll(/\r\n?/g, "\n");
 }
 
-/** How many `#` end a raw string that holds this text, and nothing in it. */
+/** How many `#` a Rust raw string needs so that nothing in this text ends it. */
 function fenceLength(text: string): number {
   const runs = [...text.matchAll(/"(#*)/g)].map((match) => (match[1] ?? "").length + 1);
   return Math.max(1, ...runs);

@@ -1,4 +1,4 @@
-// The dialog of what can be taken along.
+// The "Share and export" dialog.
 
 import { css } from "lit";
 

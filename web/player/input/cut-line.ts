@@ -1,5 +1,4 @@
-// A line through the stage: how far it goes, and who is on which side of it. Pure functions, no page
-// and no run.
+// The geometry of a line across the stage: how far it extends, and which nodes are on each side.
 
 import type { Point, Segment } from "../../shared/geometry.js";
 
@@ -11,7 +10,7 @@ export function side(line: Segment, point: Point): number {
   );
 }
 
-/** The line through both points, from edge to edge of a box with its corner at 0,0. */
+/** Extends a line to the edges of a box whose corner is at 0,0. */
 export function across(line: Segment, width: number, height: number): Segment {
   const dx = line.to.x - line.from.x;
   const dy = line.to.y - line.from.y;
@@ -34,12 +33,12 @@ export function across(line: Segment, width: number, height: number): Segment {
   };
 }
 
-/** A named place on the stage. */
+/** A named point on the stage. */
 export interface Named extends Point {
   readonly name: string;
 }
 
-/** Who is on which side of a line; the smaller side first, in the order given. */
+/** The names on each side of a line, in their given order. The smaller side comes first. */
 export function divide(line: Segment, nodes: readonly Named[]): [string[], string[]] {
   const left: string[] = [];
   const right: string[] = [];

@@ -1,47 +1,47 @@
-// A message taken hold of: along its way it is delayed, off its way it is dropped, with a
-// modifier key or over its place at the corner it is duplicated. Says which action that is and
-// draws it over the ring; writes nothing by itself.
+// Works out and draws what dragging a message means. Along its path it is delayed, off its path it
+// is dropped, and with a modifier key or over the zone in the corner it is duplicated.
 
 import * as texts from "#texts";
 import type { Curve, Point } from "../../shared/geometry.js";
 import type { Choice, Picture } from "../../engine/interface.js";
 
 const SVG = "http://www.w3.org/2000/svg";
-/** Farther beside its way than this, CSS px, a message is dropped. */
+/** A message that is dragged further than this from its path is dropped. */
 const OFF_WAY_PX = 36;
-/** A message moved less than this along its way, CSS px, is where it was. */
+/** A shorter drag along the path does not delay the message. */
 const SHORTEST_DELAY_PX = 6;
-/** Where letting go duplicates a message: a corner in which nobody stands unless moved there. */
+/** The zone in which releasing a message duplicates it. No node is there unless the user moves one
+ * there. */
 const ZONE = { x: 24, y: 8, width: 124, height: 36 };
 const PLATE = { height: 24, beside: 10, inset: 4 };
 const HALO_PX = 15;
 
-/** A message that a hand holds, at the instant that is shown. */
+/** A message that is being dragged. */
 export interface Held {
   readonly way: Curve;
-  /** Where it was taken hold of. */
+  /** Its position when the drag began. */
   readonly at: Point;
-  /** From sending to arrival, virtual µs. */
+  /** The time from sending to arrival, in virtual µs. */
   readonly flightUs: number;
   /** What its menu offers. */
   readonly choices: readonly Choice[];
 }
 
-/** What letting go now would do. */
+/** What releasing the message now would do. */
 export interface Grab {
   /** Where the message is drawn. */
   readonly at: Point;
-  /** Empty when nothing is to be done. */
+  /** Empty if releasing does nothing. */
   readonly action: string;
 }
 
-/** Whether a message that is let go there is duplicated. */
+/** Whether a point is in the zone that duplicates a message. */
 export function overZone({ x, y }: Point): boolean {
   const [right, down] = [x - ZONE.x, y - ZONE.y];
   return right >= 0 && right <= ZONE.width && down >= 0 && down <= ZONE.height;
 }
 
-/** What a drag to a point means; `scale`: CSS px for one unit of the drawing. */
+/** What a drag to a point means. `scale` is CSS px per unit of the drawing. */
 export function grabTo(held: Held, to: Point, twice: boolean, scale: number): Grab {
   const offered = (word: string): string =>
     held.choices.find(({ action }) => action.startsWith(`${word} `))?.action ?? "";
@@ -59,7 +59,7 @@ export function grabTo(held: Held, to: Point, twice: boolean, scale: number): Gr
   return { at, action: delay.replace(/ by \S+$/, ` by ${ms}ms`) };
 }
 
-/** Draws it over everything: the way, where the message was and is, what would be written. */
+/** Draws the drag on top of the picture: the path, the old and new positions, and the action. */
 export function drawGrab(ring: SVGSVGElement, picture: Picture, held: Held, grab: Grab): void {
   clearGrab(ring);
   const layer = document.createElementNS(SVG, "g");
@@ -86,12 +86,12 @@ export function drawGrab(ring: SVGSVGElement, picture: Picture, held: Held, grab
   if (grab.action !== "") addPlate(layer, picture, grab);
 }
 
-/** Takes the drawing away. */
+/** Removes what `drawGrab` has drawn. */
 export function clearGrab(ring: SVGSVGElement): void {
   ring.querySelector(":scope > .grab-tool")?.remove();
 }
 
-/** What would be written: on a plate above the message or below it, inside the drawing. */
+/** Shows the action on a label above or below the message, within the drawing. */
 function addPlate(layer: SVGGElement, picture: Picture, { at, action }: Grab): void {
   const text = words("grab-words mono", action, 0, 0);
   layer.append(text);

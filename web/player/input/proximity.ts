@@ -1,14 +1,13 @@
-// How far a hand is from what is on the stage. Pure functions, no page and no run.
+// Distances between the pointer and shapes on the stage.
 
 import { curvePoint } from "../../shared/geometry.js";
 import type { Curve, Point, Segment } from "../../shared/geometry.js";
 
-/** Distance of two points. */
 export function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
-/** Distance of a point from a curve, good enough for a finger (16 chords). */
+/** The distance from a point to a curve, which is approximated by 16 chords. */
 export function curveDistance(curve: Curve, point: Point): number {
   let best = Infinity;
   let from = curvePoint(curve, 0);
@@ -20,7 +19,6 @@ export function curveDistance(curve: Curve, point: Point): number {
   return best;
 }
 
-/** Distance of a point from a segment. */
 export function segmentDistance(segment: Segment, point: Point): number {
   const dx = segment.to.x - segment.from.x;
   const dy = segment.to.y - segment.from.y;

@@ -2,7 +2,7 @@
 
 import type { Range } from "../playground/setting-lines.js";
 
-/** A range with up to so many values has a stop for each. */
+/** A range with up to this many values has a stop for each. */
 const LINEAR_MOST = 100;
 const TENTHS = [10, 12, 15, 20, 25, 30, 35, 40, 50, 60, 70, 80, 90];
 /** Below this a duration's slider stops only at its least value. */

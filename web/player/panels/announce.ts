@@ -1,5 +1,4 @@
-// What a screen reader is told: captions, leaders, verdicts, at most one sentence a second.
-// Never ticks of the clock.
+// Announces captions, new leaders and verdicts to screen readers, at most one sentence a second.
 
 const PAUSE_MS = 1000;
 const LONGEST_QUEUE = 3;
@@ -16,7 +15,7 @@ export class Announcer {
     this.#region = region;
   }
 
-  /** Says a sentence soon; what is older than the last three is dropped. */
+  /** Queues a sentence. Only the latest three are kept. */
   announce(sentence: string): void {
     if (sentence === "" || sentence === this.#last) return;
     this.#last = sentence;
@@ -25,7 +24,8 @@ export class Announcer {
     if (this.#timer === undefined) this.#next();
   }
 
-  /** New names of nodes: who leads now and who is down is told when it comes about in play. */
+  /** Takes the nodes' new labels. During playback, announces a node that has become leader or gone
+   * down. */
   nodes(labels: readonly string[], playing: boolean): void {
     for (const label of labels) {
       const node = label.split(",", 1)[0] ?? "";

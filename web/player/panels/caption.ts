@@ -6,8 +6,8 @@ import type { Beat, Description, Violation } from "../../engine/interface.js";
 /** The notice that a run has been edited is the only caption that no line of the scenario says. */
 const EDIT_NOTICE_LINE = 0;
 
-/** What captions come from. */
-export interface Told {
+/** The parts of a view that the caption depends on. */
+export interface Captioned {
   readonly beats: { readonly spoken: readonly Beat[] };
   readonly violation: Pick<Violation, "time" | "statement" | "cause"> | undefined;
   /** Whether the headline is the statement of the violation. */
@@ -15,17 +15,17 @@ export interface Told {
   readonly description: Pick<Description, "title" | "subtitle">;
 }
 
-/** Caption and what stands under it. */
+/** The caption, and the second line below it. */
 export interface CaptionText {
   readonly caption: string;
   readonly under: string;
-  /** It is the statement of the violation. */
+  /** The caption states the violation. */
   readonly violated: boolean;
 }
 
 /** What to show of this view. `toTheGuess` says how the reader's prediction turned out.
  * `wonGoal` replaces the notice that the run has been edited, since the reader was asked to edit it. */
-export function captionOf(view: Told | undefined, toTheGuess = "", wonGoal = ""): CaptionText {
+export function captionOf(view: Captioned | undefined, toTheGuess = "", wonGoal = ""): CaptionText {
   const beat = view?.beats.spoken.at(-1);
   if (view?.violation && view.showsViolation) {
     const { statement, cause, time } = view.violation;

@@ -1,11 +1,12 @@
-// The text as it is shown: which words of a line stand out, which line plays. A look, not a parser.
+// Helps to display a scenario: finds a line's keyword and the playhead's position. It does not
+// parse.
 
 import type { LineView } from "../../engine/interface.js";
 import { withoutTaskNote } from "./tasks.js";
 
 const HEAD = /^(\s*)(at\s+\S+|\S+)?/;
 
-/** Where the keyword of a line stands; of "at 900ms crash n1" it is "at 900ms". */
+/** The range of a line's keyword. In "at 900ms crash n1", the keyword is "at 900ms". */
 export function keywordOf(line: string): { start: number; end: number } {
   if (/^\s*(?:#|\/\/)/.test(line)) return { start: 0, end: 0 };
   const [, indent = "", keyword = ""] = HEAD.exec(line) ?? [];
@@ -19,7 +20,7 @@ export function withoutSpoilers(line: string): string {
     .replace(/"\s+bears out\s+"(?:[^"\\]|\\.)*"/, '"');
 }
 
-/** Position in the text before which the playhead stands, 0-based. */
+/** The index of the line that follows the playhead. */
 export function playheadLine(lines: readonly LineView[], nowUs: number): number {
   const ahead = lines.findIndex((line) => line.at !== undefined && line.at > nowUs);
   if (ahead >= 0) return ahead;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { valueOf } from "./script.js";
 
-test("whom a spoken caption was about is read off its template", () => {
+test("a placeholder's value is recovered from the caption that was shown", () => {
   const line = 'when leader again say "{node} leads term {term}. Nothing lost." "Why?"';
   expect(valueOf("node", line, "n3 leads term 2. Nothing lost.")).toBe("n3");
   expect(valueOf("term", line, "n3 leads term 2. Nothing lost.")).toBe("2");

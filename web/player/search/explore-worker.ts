@@ -1,4 +1,5 @@
-// A worker of the search: gets the compiled engine and the text, then answers request by request.
+// A worker of the seed search. It gets the compiled engine and the scenario, and then answers
+// requests.
 
 import { startBuild } from "../../engine/builds.js";
 import type { BuildName } from "../../engine/builds.js";

@@ -8,7 +8,7 @@ vi.mock("./worker-pool.js", () => ({
     Promise.resolve([
       {
         sliceMs: 100,
-        // The third seed breaks it; to make it smaller takes for ever.
+        // Seed 3 violates a check, and shrinking never finishes.
         ask: ({ kind }: Request): Promise<Answer> =>
           kind === "search"
             ? Promise.resolve({ seed: 3 })

@@ -15,7 +15,7 @@ vi.mock("../../engine/worker-client.js", () => {
   };
 });
 
-test("where one worker does not begin the others search", async () => {
+test("if one worker fails to start, the others search", async () => {
   vi.stubGlobal("navigator", { hardwareConcurrency: 5 });
   const { startWorkerPool } = await import("./worker-pool.js");
   expect(await startWorkerPool("protocol raft\n")).toHaveLength(3);

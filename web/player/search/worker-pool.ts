@@ -1,5 +1,5 @@
-// Who does the work of a search: workers, all with the same engine, compiled once, else the page
-// itself, in slices.
+// Starts the workers of a seed search, which share one compiled engine. Where workers are not
+// available, the page does the work in slices.
 
 import * as texts from "#texts";
 import { buildFor, exportsOf, runsProgram } from "../../engine/builds.js";
@@ -10,9 +10,9 @@ import type { Beginning } from "./explore-worker.js";
 import { begun, firstWorker } from "../../engine/worker-client.js";
 import type { WorkerClient } from "../../engine/worker-client.js";
 
-/** Someone who answers one request after the other. */
+/** Answers one request at a time. */
 export interface Searcher {
-  /** How long a request should take, ms. */
+  /** How long one request should take. */
   readonly sliceMs: number;
   ask(request: Request): Promise<Answer>;
   dismiss(): void;
@@ -21,7 +21,7 @@ export interface Searcher {
 const WORKER_SLICE_MS = 100;
 const PAGE_SLICE_MS = 10;
 
-/** The page itself; between two slices it draws and listens. */
+/** Searches on the page's own thread, and yields to the browser between requests. */
 function pageSearcher(text: string): Searcher {
   const explorer = new (exportsOf(buildFor(text)).Explorer)(text);
   return {
@@ -40,7 +40,7 @@ function pageSearcher(text: string): Searcher {
   };
 }
 
-/** Workers for a text, one core left to the page; without workers, the page itself. */
+/** Starts a worker for each core but one. If none starts, falls back to the page's thread. */
 export async function startWorkerPool(text: string): Promise<Searcher[]> {
   try {
     const beginning: Beginning = { build: buildFor(text), module: await loadEngine(text), text };
@@ -50,7 +50,7 @@ export async function startWorkerPool(text: string): Promise<Searcher[]> {
     const others = await Promise.allSettled(
       Array.from({ length: more }, () => begun<Beginning | Request, Answer>(start, beginning)),
     );
-    // Where one does not begin the others work all the same.
+    // If some workers fail to start, the search uses the others.
     const there = others.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
     return [first, ...there].map(searcherOf);
   } catch (error: unknown) {

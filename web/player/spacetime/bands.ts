@@ -1,14 +1,14 @@
-// Where there are more events than can be told apart: for each lane a band as high as there are
-// events in each px. Counts come from the lanes' sorted columns, so they cost the same for any run.
+// Where events are too dense to draw singly, each lane gets a band whose height shows their number.
+// The counts come from binary searches, so a long run costs hardly more than a short one.
 
 import MEASURES from "../../generated/spacetime.json";
 import type { Scene, Window } from "./scene.js";
 
-/** Width of one step of a band, px. */
+/** The width of one step of a band. */
 const STEP_PX = 2;
 const STRENGTH = 0.5;
 
-/** Paints the bands of a stretch of time. */
+/** Paints the bands of a time range. */
 export function paintBands(
   cx: CanvasRenderingContext2D,
   scene: Scene,
@@ -45,7 +45,7 @@ function timeAt({ camera }: Scene, along: number): number {
   return camera.fromUs + (along - camera.begin) * camera.usPerPx;
 }
 
-/** About how many events the busiest step has: twice what an even spread would give. */
+/** Estimates the number of events in the busiest step, as a multiple of the average. */
 function busiest({ camera, columns }: Scene): number {
   const [first, beyond] = columns.between(camera.fromUs, camera.toUs);
   const steps = Math.max(1, (camera.end - camera.begin) / STEP_PX);

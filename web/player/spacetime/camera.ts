@@ -1,14 +1,15 @@
-// Which stretch of time and which lanes the space-time diagram shows, and where in it a time and a
-// lane are. Time runs right, or down where there is little width. Pure numbers, no page.
+// The viewport of the space-time diagram: the visible time range and lanes, and the mapping from
+// times and lanes to pixels. Time runs to the right, or down on a narrow canvas.
 
 import MEASURES from "../../generated/spacetime.json";
 
 const { pitch: PITCH, least_pitch: LEAST_PITCH } = MEASURES;
 
-/** A place in the canvas, CSS px. */
+/** A position on the canvas, in CSS px. */
 export type Place = readonly [x: number, y: number];
 
-/** What lies around the lanes, CSS px: names before them, labels over the first, times after. */
+/** The margins in CSS px. `before` and `after` are along the time axis, `over` and `under` across
+ * it. */
 interface Margins {
   readonly before: number;
   readonly after: number;
@@ -18,34 +19,33 @@ interface Margins {
 
 const WIDE: Margins = { before: 66, after: 24, over: 36, under: 50 };
 const NARROW: Margins = { before: 34, after: 12, over: 64, under: 30 };
-/** Where names begin, px; so much of one takes a letter, and so many letters are shown. */
+/** Where node names begin in px, the width of a letter, and how many letters are shown. */
 export const NAMES_AT = 28;
 const LETTER_PX = 9;
 export const LONGEST_NAME = 20;
-/** Height of the row of times. */
+/** The height of the time axis. */
 const AXIS = 24;
-/** The shortest and the longest stretch that a screen shows, virtual µs. */
+/** The shortest and the longest time range that can be shown. */
 const SHORTEST_US = 200;
 const LONGEST_US = 3_600_000_000;
-/** The playhead that is followed stands at this share of the way. */
+/** A playhead that is being followed stays at this fraction of the visible range. */
 const FOLLOWED_AT = 0.8;
 
-/** The camera. */
 export class Camera {
-  /** Time at the beginning of the lanes, virtual µs. */
+  /** The start of the visible range. */
   fromUs = 0;
-  /** Virtual µs for each px. */
+  /** The zoom level, in virtual µs per px. */
   usPerPx = 300;
-  /** Whether the playhead is kept in sight. */
+  /** Whether the playhead is kept in view. */
   follows = true;
-  /** Letters of the longest name: hosts of a log are called anything. */
+  /** The length of the longest node name. The hosts in an imported log can have long names. */
   letters = 0;
   #width = 1;
   #height = 1;
   #lanes = 1;
   #vertical = false;
   #pitch = PITCH;
-  /** The lanes may need more room than there is: so many px of them are out of sight. */
+  /** How far the lanes are scrolled, in px, if they do not all fit. */
   #scrolled = 0;
 
   resize(width: number, height: number, lanes: number): void {
@@ -75,7 +75,7 @@ export class Camera {
     return this.#pitch;
   }
 
-  /** Where the lanes begin and end along the time, px. */
+  /** Where the lanes begin along the time axis, in px. */
   get begin(): number {
     const { before } = this.#margins;
     if (this.#vertical) return before;
@@ -87,7 +87,7 @@ export class Camera {
     return (this.#vertical ? this.#height : this.#width) - this.#margins.after;
   }
 
-  /** Where lanes may be seen across, px. */
+  /** Where the visible area begins across the lanes, in px. */
   get top(): number {
     return this.#vertical ? 0 : this.#margins.over - 34;
   }
@@ -96,7 +96,7 @@ export class Camera {
     return this.#across - (this.#vertical ? 0 : AXIS);
   }
 
-  /** Time at the end of the lanes, virtual µs. */
+  /** The end of the visible range. */
   get toUs(): number {
     return this.fromUs + this.spanUs;
   }
@@ -105,12 +105,12 @@ export class Camera {
     return (this.end - this.begin) * this.usPerPx;
   }
 
-  /** Px along the lanes. */
+  /** The position of a time along the lanes, in px. */
   along(timeUs: number): number {
     return this.begin + (timeUs - this.fromUs) / this.usPerPx;
   }
 
-  /** Px across the lanes. */
+  /** The position of a lane across the time axis, in px. */
   across(lane: number): number {
     return this.#margins.over + lane * this.#pitch - this.#scrolled;
   }
@@ -119,47 +119,47 @@ export class Camera {
     return this.turned(this.along(timeUs), this.across(lane));
   }
 
-  /** A place by its px along and across. */
+  /** Converts positions along and across the lanes to x and y. */
   turned(along: number, across: number): Place {
     return this.#vertical ? [across, along] : [along, across];
   }
 
-  /** Time under a place. */
+  /** The time at a position. */
   timeAt(x: number, y: number): number {
     return this.fromUs + ((this.#vertical ? y : x) - this.begin) * this.usPerPx;
   }
 
-  /** The lane next to a place, and how many px away. */
+  /** The lane nearest to a position, and its distance in px. */
   laneAt(x: number, y: number): [lane: number, away: number] {
     const across = (this.#vertical ? x : y) + this.#scrolled - this.#margins.over;
     const lane = Math.max(0, Math.min(this.#lanes - 1, Math.round(across / this.#pitch)));
     return [lane, Math.abs(across - lane * this.#pitch)];
   }
 
-  /** Lanes that may be in sight: from one up to before another. */
+  /** The half-open range of lanes that may be visible. */
   get lanes(): [number, number] {
     const first = Math.floor((this.#scrolled - this.#margins.over) / this.#pitch) - 1;
     const count = Math.ceil(this.#across / this.#pitch) + 3;
     return [Math.max(0, first), Math.min(this.#lanes, first + count)];
   }
 
-  /** Whether some lanes are out of sight. */
+  /** Whether the lanes overflow the canvas. */
   get scrolls(): boolean {
     return this.#overflow > 0;
   }
 
-  /** Moves the lanes by so many px. */
+  /** Scrolls across the lanes. */
   scroll(px: number): void {
     this.#scrolled = Math.max(0, Math.min(this.#overflow, this.#scrolled + px));
   }
 
-  /** Moves the time by so many px. */
+  /** Pans along the time axis, and stops following the playhead. */
   pan(px: number): void {
     this.fromUs = Math.max(-40 * this.usPerPx, this.fromUs + px * this.usPerPx);
     this.follows = false;
   }
 
-  /** Shows less (a factor below 1) or more around a place along the lanes. */
+  /** Zooms in (with a factor below 1) or out, around a position along the lanes. */
   zoom(factor: number, along: number): void {
     const pivotUs = this.fromUs + (along - this.begin) * this.usPerPx;
     const length = Math.max(1, this.end - this.begin);
@@ -168,19 +168,19 @@ export class Camera {
     this.fromUs = Math.max(-40 * this.usPerPx, pivotUs - (along - this.begin) * this.usPerPx);
   }
 
-  /** Shows all up to a time. */
+  /** Shows the whole run up to a time. */
   fit(untilUs: number): void {
     this.fromUs = 0;
     this.usPerPx = Math.max(1, (untilUs * 1.02) / Math.max(1, this.end - this.begin));
     this.follows = false;
   }
 
-  /** Keeps a time where a playhead is followed. */
+  /** Pans to follow a playhead at this time. */
   follow(timeUs: number): void {
     this.fromUs = Math.max(0, timeUs - FOLLOWED_AT * this.spanUs);
   }
 
-  /** Moves only as far as needed to have a time in sight; true when it moved. */
+  /** Pans only as far as needed to show a time. Returns false if it was already in view. */
   reveal(timeUs: number): boolean {
     const margin = Math.min(60 * this.usPerPx, this.spanUs / 4);
     const low = timeUs - margin;
@@ -191,14 +191,14 @@ export class Camera {
     return true;
   }
 
-  /** Shows what led to a time: it stands near the end. */
+  /** Pans so that a time is near the end of the range, which shows what led up to it. */
   lead(timeUs: number): void {
     const margin = Math.min(60 * this.usPerPx, this.spanUs / 4);
     this.fromUs = Math.max(0, timeUs + margin - this.spanUs);
     this.follows = false;
   }
 
-  /** Moves the lanes so that one is in sight. */
+  /** Scrolls a lane into view. */
   revealLane(lane: number): void {
     const across = this.across(lane);
     if (across < this.#margins.over) this.scroll(across - this.#margins.over);

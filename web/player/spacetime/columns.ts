@@ -1,12 +1,11 @@
-// The events of a run in columns, as the space-time diagram needs them: what each is and where,
-// which messages go from which event to which, and what lies in a stretch of time. Plain data; the
-// engine says what an event is.
+// Stores a run's events in typed arrays for the space-time diagram, with indexes to find the events
+// and messages in a lane or a time range.
 
 import type { Engine } from "../../engine/interface.js";
 
 // The layout of `picture::spacetime::record` in core.
 const RECORD = 8;
-/** Events in one crossing: 1 MB. */
+/** How many events are read from the engine in one call, which is 1 MB. */
 const BATCH = 32_768;
 
 /** What an event is: the numbers of `picture::spacetime::Shape` in core. */
@@ -26,33 +25,33 @@ export const Shape = {
   Violated: 12,
 } as const;
 
-/** How a message's line is: plain, dashed, thin. */
+/** The style of a message's line. */
 export const Line = { Plain: 0, Dashed: 1, Thin: 2 } as const;
 
 /** No event. */
 export const NONE = 0xffff_ffff;
 const NO_NODE = 0xffff;
 
-/** Shapes that stand in a lane. */
-const stands = (shape: number): boolean => shape !== Shape.None && shape !== Shape.Lost;
+/** Whether an event of this shape is drawn on a lane. */
+const isOnLane = (shape: number): boolean => shape !== Shape.None && shape !== Shape.Lost;
 
-/** A message, from its sending to its end. */
+/** A message, from when it is sent until it is received or lost. */
 export interface Arrow {
   readonly send: number;
-  /** The event that ends it, or `NONE` while it is on its way. */
+  /** The event that ends it, or `NONE` while it is in flight. */
   readonly end: number;
-  /** When it ends, or is planned to end, virtual µs. */
+  /** When it ends or is due to end, in virtual µs. */
   readonly until: number;
   readonly lost: boolean;
 }
 
-/** A message on its way, as the engine's frame has it. */
+/** A message in flight, from the engine's frame. */
 export interface Flying {
   readonly id: number;
   readonly planned: number;
 }
 
-/** Numbers that grow. */
+/** A growable list of ascending event ids. */
 class Ids {
   #items = new Uint32Array(256);
   length = 0;
@@ -71,13 +70,13 @@ class Ids {
     this.length += 1;
   }
 
-  /** The place of the first that is not smaller. */
+  /** The index of the first id that is not less than this one. */
   from(id: number): number {
     return lowerBound(this.#items, this.length, id);
   }
 }
 
-/** The place of the first of so many sorted numbers that is not smaller than this one. */
+/** The index of the first of `length` sorted numbers that is not less than `value`. */
 export function lowerBound(sorted: ArrayLike<number>, length: number, value: number): number {
   let low = 0;
   let high = length;
@@ -89,7 +88,7 @@ export function lowerBound(sorted: ArrayLike<number>, length: number, value: num
   return low;
 }
 
-/** A larger column with what the old one holds. */
+/** Copies a column into a larger one. */
 function grown<A extends Float64Array | Uint32Array | Uint16Array | Uint8Array>(
   old: A,
   fresh: A,
@@ -98,7 +97,7 @@ function grown<A extends Float64Array | Uint32Array | Uint16Array | Uint8Array>(
   return fresh;
 }
 
-/** Columns over all events that are known. */
+/** All events that have been read so far, with one array for each field. */
 export class Columns {
   length = 0;
   time = new Float64Array(0);
@@ -106,28 +105,28 @@ export class Columns {
   node = new Uint16Array(0);
   peer = new Uint16Array(0);
   shape = new Uint8Array(0);
-  /** What the protocol calls it: kind of message, or mark. */
+  /** The protocol's index for the kind of message or mark. */
   sub = new Uint8Array(0);
   sign = new Uint8Array(0);
   line = new Uint8Array(0);
   epoch = new Uint32Array(0);
   number = new Uint32Array(0);
-  /** For each node its events that stand in its lane. */
+  /** For each node, the events on its lane. */
   readonly #lanes: Ids[];
-  /** Ends of messages, in order. */
+  /** The events that end messages, in order. */
   readonly #ends = new Ids();
-  /** Those whose flight was longer than `#long`. */
+  /** Those of them whose message took longer than `#longUs`. */
   readonly #longEnds = new Ids();
   readonly #open = new Set<number>();
   readonly #longUs: number;
 
-  /** Of so many nodes; `longUs`: messages are hardly ever longer under way. */
+  /** `longUs` is a delay that few messages exceed. Those that do are indexed separately. */
   constructor(nodes: number, longUs: number) {
     this.#lanes = Array.from({ length: nodes }, () => new Ids());
     this.#longUs = longUs;
   }
 
-  /** Takes what has happened since the last time. */
+  /** Reads the events since the last call. */
   take(engine: Engine): void {
     for (;;) {
       const packed = engine.spacetime(this.length, BATCH);
@@ -139,17 +138,17 @@ export class Columns {
     }
   }
 
-  /** Events that stand in a node's lane. */
+  /** The events on a node's lane. */
   lane(node: number): { items: Uint32Array; length: number } {
     return this.#lanes[node] ?? { items: new Uint32Array(0), length: 0 };
   }
 
-  /** Numbers of the events from one time on and before another. */
+  /** The half-open range of the ids of events in a half-open time range. */
   between(fromUs: number, toUs: number): [number, number] {
     return [lowerBound(this.time, this.length, fromUs), lowerBound(this.time, this.length, toUs)];
   }
 
-  /** The place in a lane of its first event at or after a time. */
+  /** The index in a lane of its first event at or after a time. */
   placeAt(node: number, timeUs: number): number {
     const { items, length } = this.lane(node);
     let low = 0;
@@ -162,13 +161,13 @@ export class Columns {
     return low;
   }
 
-  /** The place of an event in its lane, or of the next one after it. */
+  /** The index of an event in a lane, or of the next one after it. */
   placeOf(node: number, id: number): number {
     const { items, length } = this.lane(node);
     return lowerBound(items, length, id);
   }
 
-  /** Calls for each message that is under way between two times. */
+  /** Calls back for each message that is in flight at some point between two times. */
   arrows(fromUs: number, toUs: number, flying: readonly Flying[], call: (arrow: Arrow) => void) {
     const [first, beyond] = this.between(fromUs, toUs);
     const ends = this.#ends.items;
@@ -194,7 +193,7 @@ export class Columns {
     }
   }
 
-  /** How the message of a sending ends: at the first of its ends. */
+  /** The first event that ends a sent message, or `NONE`. */
   endOf(send: number): number {
     const ends = this.#ends.items;
     const sent = this.time[send] ?? 0;
@@ -232,12 +231,12 @@ export class Columns {
     this.length += 1;
     if (shape === Shape.Send) this.#open.add(id);
     if (shape === Shape.Receive || shape === Shape.Lost) this.#end(id);
-    if (node !== NO_NODE && stands(shape)) this.#lanes[node]?.push(id);
+    if (node !== NO_NODE && isOnLane(shape)) this.#lanes[node]?.push(id);
   }
 
   #end(id: number): void {
     const send = this.cause[id] ?? NONE;
-    // A recording need not know where a message came from.
+    // A recording may not say where a message came from.
     if (send === NONE) return;
     this.#open.delete(send);
     this.#ends.push(id);

@@ -1,15 +1,15 @@
-// What is under a place of the space-time diagram: an event in a lane, else the end of a message.
+// Hit testing in the space-time diagram: finds an event on a lane, or else a message's arrow.
 
 import { NONE, Shape } from "./columns.js";
 import { density, lineOf } from "./scene.js";
 import type { Scene } from "./scene.js";
 import MEASURES from "../../generated/spacetime.json";
 
-/** How near a pointer must be, px. */
+/** How close the pointer must be, in px. */
 const EVENT_REACH = 12;
 const ARROW_REACH = 7;
 
-/** Of several events at one instant of one node, who is meant. */
+/** Among a node's events at the same instant, the lowest rank is chosen. */
 const RANK: Record<number, number> = {
   [Shape.Violated]: 0,
   [Shape.Commit]: 1,
@@ -24,7 +24,7 @@ const RANK: Record<number, number> = {
   [Shape.Dot]: 7,
 };
 
-/** The event under a place, or `NONE`. */
+/** The event at a position, or `NONE`. */
 export function eventAt(scene: Scene, x: number, y: number): number {
   const event = inLane(scene, x, y);
   return event === NONE && density(scene) <= MEASURES.dense ? onArrow(scene, x, y) : event;
@@ -43,7 +43,7 @@ function inLane({ camera, columns, order }: Scene, x: number, y: number): number
     const id = items[k] ?? 0;
     const offUs = Math.abs((columns.time[id] ?? 0) - timeUs);
     if ((columns.time[id] ?? 0) > timeUs + reachUs) break;
-    // A tenth of a px decides between instants, the rank within one.
+    // The nearest instant wins, to a tenth of a pixel, and the rank breaks ties.
     const score =
       Math.round((offUs / camera.usPerPx) * 10) * 10 + (RANK[columns.shape[id] ?? 0] ?? 9);
     if (score < bestScore) {

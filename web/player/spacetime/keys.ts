@@ -6,7 +6,7 @@ import type { SpaceTimeView } from "./view.js";
 const PAN_PX = 80;
 const ZOOM = 1.4;
 
-/** Does what a key means; true when it meant something. */
+/** Handles a key. Returns false if it has no meaning here. */
 export function moveKey(view: SpaceTimeView, event: KeyboardEvent): boolean {
   if (event.altKey || event.ctrlKey || event.metaKey) return false;
   switch (event.key) {
@@ -66,7 +66,7 @@ const DIRECTIONS: Record<string, readonly [number, number]> = {
   ArrowUp: [0, -1],
 };
 
-/** The next event of the same node. */
+/** The next or previous event of the same node. */
 function alongLane({ columns }: SpaceTimeView, event: number, step: number): number {
   const node = columns.node[event] ?? 0;
   const { items, length } = columns.lane(node);
@@ -74,10 +74,8 @@ function alongLane({ columns }: SpaceTimeView, event: number, step: number): num
   return place < 0 || place >= length ? NONE : (items[place] ?? NONE);
 }
 
-/**
- * Across the lanes: the other end of a message when it lies on that side, else the event of the
- * next lane that is nearest in time.
- */
+/** Moves across the lanes: to the other end of a message if that lies in this direction, and
+ * otherwise to the next lane's event that is nearest in time. */
 function acrossFrom(view: SpaceTimeView, event: number, step: number): number {
   const { columns } = view;
   const lane = view.laneOf(columns.node[event] ?? 0);
@@ -101,7 +99,7 @@ function acrossFrom(view: SpaceTimeView, event: number, step: number): number {
   return near(before) <= near(after) ? before : after;
 }
 
-/** The receipt of what was sent, the sending of what was received. */
+/** The receive event of a send, or the send event of a receive. */
 function otherEnd({ columns }: SpaceTimeView, event: number): number {
   if (columns.shape[event] === Shape.Receive) return columns.cause[event] ?? NONE;
   if (columns.shape[event] !== Shape.Send) return NONE;

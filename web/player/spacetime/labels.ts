@@ -1,5 +1,5 @@
-// Words beside events, where there is room: what the protocol marks, the new number where a lane
-// changes its epoch, what a client asked, stamps. A label that would lie on another is left out.
+// The labels beside events: the protocol's marks, a lane's new epoch, clients' requests, and
+// timestamps. A label that would overlap a more important one is left out.
 
 import * as texts from "#texts";
 import { epochColours } from "../../shared/palette.js";
@@ -7,7 +7,7 @@ import { Shape } from "./columns.js";
 import { spansIn } from "./scene.js";
 import type { Scene } from "./scene.js";
 
-/** A label that wants a place; `rank`: who comes first gets it. */
+/** A candidate label. Those with a lower rank are placed first. */
 interface Label {
   readonly text: string;
   readonly x: number;
@@ -22,7 +22,7 @@ const OVER = 16;
 const UNDER = 16;
 const HEIGHT = 15;
 const PALE = 0.4;
-/** Characters of what a mark says. */
+/** A longer text of a mark is cut off. */
 const LONGEST = 40;
 const widths = new Map<string, number>();
 
@@ -37,7 +37,7 @@ export class Labels {
     this.#scene = scene;
   }
 
-  /** Looks whether an event has a label. */
+  /** Adds an event's labels to the candidates, if it has any. */
   consider(id: number, lane: number, pale: boolean): void {
     const { columns, camera, palette, emphasis, stampOf } = this.#scene;
     const shape = columns.shape[id] ?? 0;
@@ -60,7 +60,7 @@ export class Labels {
     }
   }
 
-  /** Paints those that have room. */
+  /** Paints the candidates that fit. */
   paint(alpha: number): void {
     this.#epochs();
     const cx = this.#cx;
@@ -90,7 +90,7 @@ export class Labels {
     cx.globalAlpha = alpha;
   }
 
-  /** Puts it over the lane (or under), in the middle; beside the lane where time runs down. */
+  /** Centres a label above or below its event, or puts it beside the lane if time runs down. */
   #want(label: Label, over: boolean): void {
     const { camera } = this.#scene;
     const wide = width(this.#cx, label);
@@ -126,7 +126,7 @@ export class Labels {
     }
   }
 
-  /** The new number where a lane changes its epoch. */
+  /** Adds a label wherever a lane's epoch changes. */
   #epochs(): void {
     const { camera, spans, order, palette } = this.#scene;
     const [low, high] = camera.lanes;
@@ -155,7 +155,7 @@ export class Labels {
   }
 }
 
-/** Who gets a place first: what is violated, decided, marked, asked. */
+/** The priority of labels: violations, then commits and marks, then requests. */
 const RANKS: Record<number, number> = {
   [Shape.Violated]: 0,
   [Shape.Commit]: 1,

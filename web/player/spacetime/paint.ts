@@ -1,5 +1,5 @@
-// Paints the space-time diagram: lanes, messages, events, labels, cones, the playhead. What is
-// painted follows from the scene alone. Times come from the camera; nothing is eased.
+// Paints the space-time diagram: lanes, messages, events, labels, causal cones and the playhead.
+// The result depends only on the scene, and nothing is animated here.
 
 import * as texts from "#texts";
 import MEASURES from "../../generated/spacetime.json";
@@ -51,7 +51,7 @@ export function paintScene(cx: Context, scene: Scene): void {
   paintNames(cx, scene);
 }
 
-/** What lies between two places along the lanes, at an opacity. */
+/** Paints everything between two positions along the lanes, at one opacity. */
 function stretch(
   cx: Context,
   scene: Scene,
@@ -84,7 +84,7 @@ function clip(cx: Context, { camera }: Scene, from: number, to: number): void {
   cx.clip();
 }
 
-/** Lanes are painted as if time ran right; where it runs down the canvas is turned over. */
+/** Lanes are painted as if time ran to the right. If it runs down, the canvas is transposed. */
 function turned(cx: Context, scene: Scene, paint: () => void): void {
   cx.save();
   if (scene.camera.vertical) cx.transform(0, 1, 1, 0, 0, 0);
@@ -92,7 +92,7 @@ function turned(cx: Context, scene: Scene, paint: () => void): void {
   cx.restore();
 }
 
-// ---- Ground ---------------------------------------------------------------------------------
+// ---- Background -----------------------------------------------------------------------------
 
 function paintTicks(cx: Context, { camera, palette }: Scene): void {
   const step = tickStep(camera.usPerPx, camera.vertical ? 64 : 96);
@@ -109,7 +109,7 @@ function paintTicks(cx: Context, { camera, palette }: Scene): void {
     const text = `${tickText(time, step)} s`;
     cx.fillStyle = palette.ink3;
     if (camera.vertical) {
-      // Beside the first lane, over its hairline.
+      // The label goes at the left edge, above its grid line.
       cx.textAlign = "left";
       cx.textBaseline = "bottom";
       cx.fillText(text, 6, along - 3);
@@ -123,7 +123,7 @@ function paintTicks(cx: Context, { camera, palette }: Scene): void {
   }
 }
 
-/** What has not been played: dotted. */
+/** Lanes are dotted beyond the furthest instant that has been played. */
 function paintAhead(cx: Context, { camera, palette, headUs }: Scene): void {
   const from = Math.max(camera.begin, camera.along(headUs));
   if (from >= camera.end) return;
@@ -244,7 +244,7 @@ function paintArrows(cx: Context, scene: Scene, { fromUs, toUs, alpha }: Window)
   cx.globalAlpha = alpha;
 }
 
-/** Among many it is thin: that is easier to read, and a third of the work. */
+/** Where there are many arrows they are thin, which is easier to read and faster to paint. */
 function paintArrow(
   cx: Context,
   scene: Scene,
@@ -255,7 +255,7 @@ function paintArrow(
   const [a0, c0, a1, c1] = lineOf(scene, arrow);
   const length = Math.hypot(a1 - a0, c1 - c0);
   if (length < 1) return;
-  // Ends a little before the lane, so that the head is seen whole.
+  // The arrow ends just before the lane, so that its whole head is visible.
   const short = arrow.lost ? MEASURES.lost_before : shortOf(scene, arrow);
   const share = Math.max(0, 1 - short / Math.max(1, Math.abs(c1 - c0)));
   const [ax, cy] = arrow.lost
@@ -291,7 +291,7 @@ function paintArrow(
   paintHead(cx, camera.turned(ax, cy), camera.turned(ax - a0, cy - c0), size);
 }
 
-/** An arrow ends before a bar where there is one. */
+/** How far before its lane an arrow ends. It stops at the edge of a bar, if the lane has one. */
 function shortOf(scene: Scene, arrow: Arrow): number {
   const node = scene.columns.peer[arrow.send] ?? 0;
   const family = spanAt(scene, node, arrow.until)?.family ?? 0;
@@ -316,7 +316,7 @@ function paintHead(
   cx.fill();
 }
 
-/** The epoch whose colour a message has; that of clients is ink. */
+/** The epoch that decides a message's colour. */
 function messageEpoch({ columns }: Scene, send: number): number {
   return columns.epoch[send] ?? 0;
 }
@@ -355,7 +355,7 @@ function paintEvents(cx: Context, scene: Scene, window: Window): void {
     const bar = span?.family === LEADS && span.status !== DOWN;
     const epoch = span?.epoch ?? 0;
     const colours = epochColours(palette, epoch);
-    // On a bar an event is seen against the bar.
+    // An event on a leader's bar needs a colour that contrasts with the bar.
     const colour = bar ? colours.on : epoch > 0 ? colours.line : palette.ink2;
     paintEvent(cx, camera.at(columns.time[id] ?? 0, lane), shape, { colour, bar, scene });
     labels.consider(id, lane, pale);
@@ -404,7 +404,7 @@ function paintEvent(
   cx.fill();
 }
 
-/** Rings around what is chosen, hovered or violated. */
+/** Rings around the selected, hovered and violating events. */
 function paintRings(cx: Context, scene: Scene): void {
   const { columns, camera, palette, emphasis, hovered, violation, laneOf } = scene;
   const ring = (id: number, radius: number, width: number, colour: string): void => {
@@ -428,7 +428,7 @@ function paintRings(cx: Context, scene: Scene): void {
   }
 }
 
-/** Between bands there is no room for a ring: a line across its lane. */
+/** Among density bands, a selected event is marked by a line across its lane instead of a ring. */
 function paintChosenTicks(cx: Context, scene: Scene): void {
   const { columns, camera, palette, emphasis, laneOf } = scene;
   cx.strokeStyle = palette.ink;
@@ -507,7 +507,7 @@ function paintPlayhead(cx: Context, scene: Scene): void {
   cx.fill();
 }
 
-/** Where a lane is empty from the beginning, since when. */
+/** Labels each lane whose node is already down at the start of the visible range. */
 function paintDown(cx: Context, scene: Scene): void {
   const { camera, palette, order } = scene;
   if (camera.vertical || camera.pitch < 20) return;

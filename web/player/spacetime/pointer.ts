@@ -1,5 +1,5 @@
-// The hand on the space-time diagram: dragging moves it, a press chooses an event, the playhead and
-// the row of times move the run, the wheel moves and zooms, two fingers zoom.
+// Pointer input on the space-time diagram. A drag pans and a press selects an event. Dragging the
+// playhead or the time axis seeks. The wheel pans and zooms, and two fingers zoom.
 
 import { NONE } from "./columns.js";
 import type { SpaceTimeView } from "./view.js";
@@ -7,7 +7,7 @@ import type { SpaceTimeView } from "./view.js";
 const CLICK_PX = 4;
 const PLAYHEAD_REACH = 9;
 const WHEEL_LINE_PX = 20;
-/** So many px of the wheel show twice as much. */
+/** Scrolling the wheel by this many px zooms by a factor of two. */
 const WHEEL_DOUBLES = 240;
 
 /** A pointer that is down. */
@@ -24,7 +24,6 @@ function middle(a: number, b: number): number {
   return (a + b) / 2;
 }
 
-/** The hand on one diagram. */
 export class Pointer {
   readonly #view: SpaceTimeView;
   readonly #fingers = new Map<number, Finger>();
@@ -67,7 +66,7 @@ export class Pointer {
     return this.#view.nodeAt(...this.#place(event));
   }
 
-  /** The row of times, or the playhead's knob. */
+  /** Whether a position is on the time axis or the playhead's knob. */
   #onTime(x: number, y: number): boolean {
     const { camera, host } = this.#view;
     const along = camera.vertical ? y : x;
@@ -144,7 +143,7 @@ export class Pointer {
     this.#view.host.session?.scrub(Math.max(0, this.#view.camera.timeAt(x, y)));
   }
 
-  /** Two fingers: what is under them stays under them. */
+  /** Pinch zoom, which keeps the same times under both fingers. */
   #pinch(id: number, x: number, y: number): void {
     const { camera } = this.#view;
     const moved = this.#fingers.get(id);
@@ -177,7 +176,7 @@ export class Pointer {
     this.#view.redraw();
   }
 
-  /** In another page's text the wheel is the page's, until the diagram has the focus. */
+  /** In an embedded player, the wheel scrolls the page until the diagram has the focus. */
   #wheel(event: WheelEvent): void {
     const { camera, host, canvas } = this.#view;
     const zooms = event.ctrlKey || event.metaKey;

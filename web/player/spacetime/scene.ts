@@ -1,5 +1,4 @@
-// Everything that one drawing of the space-time diagram needs to know, gathered in one place for
-// those who paint and for those who look what is under a pointer. Plain data.
+// The data for one drawing of the space-time diagram, which painting and hit testing share.
 
 import type { Sign } from "../stage/canvas.js";
 import type { CutView } from "../../engine/interface.js";
@@ -11,17 +10,16 @@ import type { Camera } from "./camera.js";
 import type { Arrow, Columns, Flying } from "./columns.js";
 import { NONE } from "./columns.js";
 
-/** What of the run is emphasised. */
+/** The highlighted part of the run. */
 export interface Emphasis {
-  /** Events with a ring: the one that is chosen, then a second one. */
+  /** The selected event, and then the pinned one if there is one. */
   readonly chosen: readonly number[];
-  /** Whether an event belongs to what is shown of its past or future. */
+  /** Whether an event is in the highlighted past or future. */
   holds(node: number, event: number): boolean;
-  /** Ends of the messages on the way from one to the other. */
+  /** The receive events on the causal path between two selected events. */
   readonly path: ReadonlySet<number>;
 }
 
-/** A scene. */
 export interface Scene {
   readonly columns: Columns;
   readonly camera: Camera;
@@ -32,11 +30,11 @@ export interface Scene {
   /** The lane of each node. */
   readonly laneOf: readonly number[];
   readonly names: readonly string[];
-  /** The words of the protocol's marks. */
+  /** The names of the protocol's marks. */
   readonly marks: readonly string[];
   readonly spans: readonly (readonly LaneSpan[])[];
   readonly operations: readonly Operation[];
-  /** What clients asked and heard: by `client invoked`. */
+  /** The clients' requests, keyed by the client's index and the time of invocation. */
   readonly said: ReadonlyMap<string, string>;
   /** What a mark says beyond its name. */
   readonly markSaid: (event: number) => string;
@@ -44,10 +42,10 @@ export interface Scene {
   readonly partitions: readonly (readonly [number, number])[];
   readonly cuts: readonly CutView[];
   readonly flying: readonly Flying[];
-  /** Stamps of events that are in sight, or nothing. */
+  /** Gives an event's timestamp; undefined while timestamps are off. */
   readonly stampOf: ((event: number) => string) | undefined;
   readonly emphasis: Emphasis | undefined;
-  /** Event under the pointer, or `NONE`. */
+  /** The event under the pointer, or `NONE`. */
   readonly hovered: number;
   readonly nowUs: number;
   readonly headUs: number;
@@ -55,13 +53,13 @@ export interface Scene {
   readonly violation: { readonly time: number; readonly event: number } | undefined;
 }
 
-/** Events for each px that is in sight. */
+/** The number of events per px in the visible range. */
 export function density({ columns, camera }: Scene): number {
   const [first, beyond] = columns.between(camera.fromUs, camera.toUs);
   return (beyond - first) / Math.max(1, camera.end - camera.begin);
 }
 
-/** How much a message matters: 0 pale, 1 as always, 2 in the cone, 3 on the path. */
+/** A message's emphasis: 0 is faded, 1 normal, 2 in the causal cone, and 3 on the causal path. */
 export function weightOf({ columns, emphasis }: Scene, arrow: Arrow): number {
   if (emphasis === undefined) return 1;
   if (emphasis.path.has(arrow.end)) return 3;
@@ -72,7 +70,7 @@ export function weightOf({ columns, emphasis }: Scene, arrow: Arrow): number {
   return both ? 2 : 0;
 }
 
-/** Where a message's line runs; a lost one ends before its lane. */
+/** The ends of a message's line, each as a position along and across the lanes. */
 export function lineOf(scene: Scene, arrow: Arrow): [number, number, number, number] {
   const { columns, camera, laneOf } = scene;
   const from = laneOf[columns.node[arrow.send] ?? 0] ?? 0;
@@ -85,26 +83,26 @@ export function lineOf(scene: Scene, arrow: Arrow): [number, number, number, num
   ];
 }
 
-/** A stretch of time at an opacity. */
+/** A time range, and the opacity to paint it with. */
 export interface Window {
   readonly fromUs: number;
   readonly toUs: number;
   readonly alpha: number;
 }
 
-/** Spans of a lane that lie in a stretch, with those before and the one after. */
+/** The spans of a lane that overlap a time range, with their neighbours on both sides. */
 export function spansIn(spans: readonly LaneSpan[], { fromUs, toUs }: Window): readonly LaneSpan[] {
   const first = placeOf(spans, fromUs);
   return spans.slice(Math.max(0, first - 2), placeOf(spans, toUs) + 1);
 }
 
-/** How a node was at a time. */
+/** A node's state at a time. */
 export function spanAt({ spans }: Scene, node: number, timeUs: number): LaneSpan | undefined {
   const all = spans[node] ?? [];
   return all[placeOf(all, timeUs + 0.5) - 1];
 }
 
-/** The place of the first span that does not begin before a time. */
+/** The index of the first span that begins at or after a time. */
 function placeOf(spans: readonly LaneSpan[], timeUs: number): number {
   let low = 0;
   let high = spans.length;

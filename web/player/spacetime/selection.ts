@@ -1,5 +1,5 @@
-// What is chosen in the space-time diagram: one event with its causal past or future, or two and
-// how they stand to each other. The engine knows what happened before what; this only keeps it.
+// The selection in the space-time diagram: one event with its causal past or future, or two events
+// and their relation. The engine computes the happens-before relation, and this stores its answers.
 
 import type { Engine, Relation } from "../../engine/interface.js";
 import { NONE } from "./columns.js";
@@ -9,13 +9,13 @@ import type { Emphasis } from "./scene.js";
 /** Which cone of the event is shown. */
 export type Cone = "past" | "future";
 
-/** For each node how many of the first events, by number, lie in a past; or from which on. */
+/** For each node, the event id below which its events are in the past, or from which they are in
+ * the future. */
 type Frontier = Uint32Array;
 
-/** One event or two. */
 export class Selection implements Emphasis {
   readonly event: number;
-  /** The event that stays while the other moves, or `NONE`. */
+  /** The pinned event that `event` is compared with, or `NONE`. */
   readonly first: number;
   readonly cone: Cone;
   readonly relation: Relation | undefined;
@@ -48,7 +48,7 @@ export class Selection implements Emphasis {
     });
   }
 
-  /** How many events of how many nodes lie in the cone, without those that are chosen. */
+  /** How many events are in the cone besides the selected one, and on how many nodes. */
   size(columns: Columns, nodes: number): { events: number; nodes: number } {
     let events = 0;
     let touched = 0;

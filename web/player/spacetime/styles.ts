@@ -1,4 +1,4 @@
-// The parts around the diagram.
+// The space-time view's status line and toolbar.
 
 import { css } from "lit";
 
@@ -45,7 +45,7 @@ export const spaceTimeStyles = css`
   .spacetime-bar {
     padding: 2px 28px 12px;
   }
-  /* Two lines are always kept free, so that nothing moves when something is chosen. */
+  /* Reserve two lines, so that nothing moves when an event is selected. */
   .spacetime-said {
     height: 36px;
     margin-bottom: 4px;

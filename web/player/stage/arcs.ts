@@ -24,7 +24,7 @@ export function drawArc(
 ): void {
   const left = due > since ? Math.min(1, Math.max(0, (due - now) / (due - since))) : 0;
   if (left <= 0) return;
-  // The track under it stands in the node's group; around a small node both are thin.
+  // The arc's track is part of the node's SVG group. Around a small node, both are thinner.
   const low = left < 0.25;
   const rest = (r < SMALL_ARC_PX ? 2 : 3) * from.stroke;
   cx.beginPath();

@@ -1,6 +1,6 @@
 // Paints what moves on the stage: messages with their tails, and the arcs of running timers.
-// Where a thing is follows from virtual time alone; nothing here is eased or remembered,
-// but for lost messages, whose cross stays a moment.
+// Positions depend only on virtual time. Only lost messages are remembered, so that their cross
+// stays for a moment.
 
 import { drawArc } from "./arcs.js";
 import type { Timer } from "./arcs.js";
@@ -15,12 +15,12 @@ import { epochColours } from "../../shared/palette.js";
 import type { Palette } from "../../shared/palette.js";
 import type { SignDrawing } from "../../engine/interface.js";
 
-// These strides are those of `Engine::frame` in wasm/src; `checkFrame` says so when they part.
+// The layout of `Engine::frame` in wasm/src. `checkFrame` throws if the two disagree.
 const HEADER = 2;
 const MESSAGE_STRIDE = 14;
 const TIMER_STRIDE = 6;
 
-/** A layer of a sign: a path and its paints, as the core's table of signs has them. */
+/** One layer of a symbol: a path and its colours, from the core's table of symbols. */
 interface SignLayer {
   readonly path: Path2D;
   readonly fill: string;
@@ -28,40 +28,40 @@ interface SignLayer {
   readonly width: number;
 }
 
-/** A sign, ready to be painted. */
+/** A symbol, ready to be painted. */
 export interface Sign {
   readonly number: string;
   readonly layers: readonly SignLayer[];
 }
 
-// Places in the table of signs; the kinds of messages come before these.
+// Indexes in the table of symbols. The kinds of message come before these.
 export const LOST_SIGN = 8;
 const HELD_SIGN = 9;
 
 const TAIL_PX = 44;
 const LOST_MS = 600;
-/** More timers than this are a crowd. */
+/** With more timers than this, `crowd.ts` paints them. */
 const MANY_TIMERS = 40;
 const SMALL_ABOVE = 60;
 const DOTS_ABOVE = 300;
-/** How small the cross of a lost message is among dots. */
-const LOST_IN_TOWN = 0.45;
+/** The scale of a lost message's cross when nodes are drawn as dots. */
+const LOST_AMONG_DOTS = 0.45;
 
 /** How an instant is to be painted. */
 export interface Moment {
   /** Virtual µs. */
   readonly now: number;
-  /** Virtual µs for each second on screen. */
+  /** Virtual µs per second of playback. */
   readonly paceUs: number;
-  /** Whether another instant follows soon. */
+  /** Whether another frame will follow soon. */
   readonly moves: boolean;
-  /** Whether what can wait for that should. */
+  /** The frame is short of time, so whatever can wait for the next one should. */
   readonly busy: boolean;
-  /** Messages as whole arrows, not moving. */
+  /** The user prefers reduced motion, so messages are still arrows. */
   readonly reduced: boolean;
-  /** Message under the pointer, or 0. */
+  /** The id of the message under the pointer, or 0. */
   readonly hovered: number;
-  /** The message that a hand holds, and where. */
+  /** The message that is being dragged, and its position. */
   readonly held?: { readonly id: number; readonly at: Point } | undefined;
 }
 
@@ -72,11 +72,11 @@ export class MovingCanvas {
   #messages: Message[] = [];
   #timers: Timer[] = [];
   #lost = new Map<number, { at: Point; epoch: number; time: number }>();
-  #size = { width: 1, height: 1, scale: 1, town: false };
+  #size = { width: 1, height: 1, scale: 1, nodesAreDots: false };
   #distance = NEAR;
   #crowd: Crowd | undefined;
   #crowdIsFetched = false;
-  /** Where messages stand that do not move. */
+  /** The positions of messages under reduced motion. */
   #resting: ReadonlyMap<number, Point> = new Map();
   #last: readonly [Palette, Moment] | undefined;
 
@@ -85,25 +85,23 @@ export class MovingCanvas {
     this.#signs = prepareSigns(signs);
   }
 
-  /**
-   * The ring's size in its own units, how many CSS px one unit is, and whether its nodes are a
-   * town of dots: messages are dots there, too, or they would hide who knows what.
-   */
+  /** Sets the picture's size in its own units, and the CSS px per unit. If nodes are drawn as dots,
+   * so are messages, which would otherwise hide them. */
   resize(
     width: number,
     height: number,
     scale: number,
-    town: boolean,
+    nodesAreDots: boolean,
     distance: Distance = NEAR,
   ): void {
-    this.#size = { width, height, scale, town };
+    this.#size = { width, height, scale, nodesAreDots };
     this.#distance = distance;
     const dpr = Math.min(3, window.devicePixelRatio || 1);
     this.#canvas.width = Math.round(width * scale * dpr);
     this.#canvas.height = Math.round(height * scale * dpr);
   }
 
-  /** Takes what the engine says is moving. */
+  /** Reads the messages and timers of the engine's frame. */
   take(frame: Float64Array): void {
     checkFrame(frame);
     this.#messages = unpack(frame);
@@ -115,13 +113,14 @@ export class MovingCanvas {
     }
   }
 
-  /** Forgets crosses: time was moved by hand. What paints a crowd is tried again, if need be. */
+  /** Forgets lost messages after a seek. If `crowd.ts` failed to load, this allows another
+   * attempt. */
   forget(): void {
     this.#lost.clear();
     this.#crowdIsFetched = this.#crowd !== undefined;
   }
 
-  /** Where a message stands now. */
+  /** A message's position at an instant. */
   placeOf(message: Message, now: number): Point {
     return this.#resting.get(message.id) ?? place(message, now);
   }
@@ -133,7 +132,7 @@ export class MovingCanvas {
       .toSorted((a, b) => a.until - b.until);
   }
 
-  /** Whether all that moves is painted as a crowd. */
+  /** Whether the last draw used `crowd.ts`. */
   crowded = false;
 
   /** Paints an instant. */
@@ -142,7 +141,7 @@ export class MovingCanvas {
     if (cx === null) return;
     const unit = this.#canvas.width / this.#size.width;
     const flying = this.#messages.filter((message) => inFlight(message, moment.now));
-    const dots = flying.length > DOTS_ABOVE || this.#size.town;
+    const dots = flying.length > DOTS_ABOVE || this.#size.nodesAreDots;
     this.#resting = moment.reduced && !dots ? atRest(flying) : new Map();
     this.#last = [palette, moment];
     this.crowded = dots || this.#timers.length > MANY_TIMERS;
@@ -164,7 +163,7 @@ export class MovingCanvas {
     if (!dots) for (const message of flying) this.#drawMessage(cx, palette, message, moment, size);
   }
 
-  /** Instead of all that was there. What paints it is fetched by the first crowd. */
+  /** Replaces the canvas's content. The first call loads `crowd.ts`. */
   #drawCrowd(
     cx: CanvasRenderingContext2D,
     palette: Palette,
@@ -187,7 +186,7 @@ export class MovingCanvas {
       if (moment.now > lost.time + staysUs) {
         this.#lost.delete(id);
       } else if (moment.now >= lost.time) {
-        const size = this.#size.town ? LOST_IN_TOWN : 1;
+        const size = this.#size.nodesAreDots ? LOST_AMONG_DOTS : 1;
         this.#drawSign(cx, palette, LOST_SIGN, lost.epoch, { at: lost.at, size, number: 0 });
       }
     }
@@ -225,7 +224,7 @@ export class MovingCanvas {
   }
 }
 
-/** Signs of the core's table as paths. */
+/** Converts the core's symbols to canvas paths. */
 export function prepareSigns(signs: readonly SignDrawing[]): Sign[] {
   return signs.map(({ number, layers }) => ({
     number,
@@ -238,18 +237,17 @@ export function prepareSigns(signs: readonly SignDrawing[]): Sign[] {
   }));
 }
 
-/** A sign's place and number; `scale`: CSS px for one unit of the canvas. */
+/** How to paint a symbol. `scale` is CSS px per unit of the canvas. */
 export interface SignPlace {
   readonly epoch: number;
   readonly at: Point;
   readonly size: number;
   readonly number: number;
   readonly scale: number;
-  /** The smallest text, CSS px. */
+  /** The minimum text size, in CSS px. */
   readonly textPx?: number;
 }
 
-/** Paints a sign. */
 export function paintSign(
   cx: CanvasRenderingContext2D,
   palette: Palette,
@@ -279,7 +277,7 @@ export function paintSign(
   cx.restore();
 }
 
-/** The colour that a layer of a sign asks for. */
+/** Resolves the name of a layer's colour. */
 function paint(palette: Palette, epoch: number, name: string): string {
   const colours = epochColours(palette, epoch);
   switch (name) {
@@ -344,7 +342,7 @@ function checkFrame(frame: Float64Array): void {
   }
 }
 
-/** Messages that do not move stand side by side on the way that they share. */
+/** Under reduced motion, messages on the same path are spaced evenly along it. */
 function atRest(messages: readonly Message[]): Map<number, Point> {
   const ways = new Map<string, Message[]>();
   for (const message of messages) {
@@ -406,7 +404,7 @@ function drawHalo(cx: CanvasRenderingContext2D, palette: Palette, at: Point): vo
   cx.stroke();
 }
 
-/** The number on a message: never under the smallest text, left out where it would not fit. */
+/** Draws a message's number at a readable size, unless it has more than two digits. */
 function drawNumber(
   cx: CanvasRenderingContext2D,
   palette: Palette,

@@ -1,5 +1,5 @@
-// Paints a crowd: thousands of messages as dots, the arcs of a hundred timers. All of it pixel by
-// pixel, for shapes would take longer than a frame lasts. Fetched when there is a crowd.
+// Paints thousands of messages as dots, and the arcs of many timers. It writes pixels directly,
+// because canvas shapes would take longer than a frame. It loads on demand.
 
 import { drawArc } from "./arcs.js";
 import type { Timer } from "./arcs.js";
@@ -10,43 +10,41 @@ import { epochColours } from "../../shared/palette.js";
 import type { Palette } from "../../shared/palette.js";
 
 const DOT_PX = 4;
-/** Of the arcs one in so many is painted in a frame: they creep, and cost most. */
+/** Each frame repaints only one arc in this many, because arcs move slowly and cost the most. */
 const TURNS = 6;
-/** Half the widest stroke of an arc, and what smoothing adds. */
+/** Half of an arc's widest stroke, plus a margin for antialiasing. */
 const EDGE_PX = 5;
 
-/** What is painted. */
 export interface Scene {
   /** Virtual µs. */
   readonly now: number;
   readonly messages: readonly Message[];
   readonly timers: readonly Timer[];
-  /** Device px for one unit of their places. */
+  /** Device pixels per unit of the picture. */
   readonly unit: number;
   readonly distance: Distance;
-  /** Whether another instant follows soon: then not all arcs need be painted now. */
+  /** Whether another frame will follow soon, so that some arcs can wait. */
   readonly moves: boolean;
-  /** Whether this frame has done enough besides. */
+  /** The frame is short of time, so all arcs can wait. */
   readonly busy: boolean;
 }
 
-/** A crowd on one canvas. */
 export class Crowd {
   #image = new ImageData(1, 1);
   #words = new Uint32Array(0);
-  /** The arcs, which the dots stand on. */
+  /** The pixels of the arcs, over which the dots are painted. */
   #ground = new Uint32Array(0);
-  /** Arcs to be painted, one below the other: reading each by itself would take long. */
+  /** A scratch canvas on which arcs are stacked, so that one `getImageData` reads them all. */
   readonly #column = document.createElement("canvas");
-  /** Whose arcs are on the ground. */
+  /** The positions of the arcs in `#ground`. */
   #places = "";
   #turn = 0;
-  /** Where the pixels of a dot stand, from its corner. */
+  /** The offsets of a dot's pixels from its corner. */
   #stamp = { size: 0, width: 0, places: discPlaces(0, 0) };
-  /** What each colour of the palette is in memory. */
+  /** The 32-bit pixel value of each colour. */
   readonly #colours = new Map<string, number>();
 
-  /** Replaces all that is on a canvas. */
+  /** Replaces the canvas's content. */
   paint(cx: CanvasRenderingContext2D, palette: Palette, scene: Scene): void {
     const { width, height } = cx.canvas;
     if (this.#image.width !== width || this.#image.height !== height) {
@@ -73,12 +71,13 @@ export class Crowd {
       if (left < 0 || top < 0 || left + size > width || top + size > height) continue;
       const word = this.#word(epochColours(palette, message.epoch).line);
       const corner = top * width + left;
-      // Thousands of times in a frame: an iterator takes several times as long.
+      // This runs thousands of times per frame, and an iterator would be several times slower.
       for (let k = 0; k < places.length; k += 1) words[corner + (places[k] ?? 0)] = word;
     }
   }
 
-  /** Paints the arcs whose turn it is; all, where one has come or gone. */
+  /** Repaints the arcs whose turn it is, or all of them if the run is paused or the timers have
+   * changed. */
   #paintArcs(palette: Palette, scene: Scene): void {
     const places = scene.timers.map(({ x, y }) => `${x} ${y}`).join();
     const fits = this.#ground.length === this.#words.length;
@@ -98,7 +97,7 @@ export class Crowd {
     if (cx === null || those.length === 0) return;
     const reach = Math.ceil((Math.max(...those.map(({ r }) => r)) + EDGE_PX) * unit);
     const size = 2 * reach;
-    // That clears it, too.
+    // Setting the size also clears the canvas.
     this.#column.width = size;
     this.#column.height = size * those.length;
     const corners = those.map((timer, k) => {
@@ -112,7 +111,7 @@ export class Crowd {
     this.#lay(new Uint32Array(data.buffer), size, corners);
   }
 
-  /** Lays squares that stand one below the other on the ground, each at its own corner. */
+  /** Copies the stacked squares into `#ground`, each to its own corner. */
   #lay(words: Uint32Array, size: number, corners: readonly { left: number; top: number }[]): void {
     const { width, height } = this.#image;
     for (const [k, { left, top }] of corners.entries()) {
@@ -138,7 +137,7 @@ export class Crowd {
   }
 }
 
-/** Pixels of a disc on a canvas so wide, counted from the corner of its square. */
+/** The offsets of a disc's pixels from the corner of its square, on a canvas of this width. */
 function discPlaces(size: number, width: number): Int32Array<ArrayBuffer> {
   const places: number[] = [];
   for (let row = 0; row < size; row += 1) {

@@ -1,16 +1,16 @@
-// From how far the drawings are read: on a screen in front of one, or on a wall in a hall.
+// Sizes for the two viewing distances: a personal screen, and a projector.
 
-/** What grows more than the drawing, so that it can be made out. */
+/** What is enlarged beyond the drawing's scale, to stay legible. */
 export interface Distance {
-  /** The smallest text, CSS px. */
+  /** The minimum text size, in CSS px. */
   readonly textPx: number;
-  /** Strokes, as often as wide. */
+  /** The factor for the width of strokes. */
   readonly stroke: number;
-  /** Messages, as often as large. */
+  /** The factor for the size of messages. */
   readonly sign: number;
 }
 
-/** One's own screen. */
+/** A personal screen. */
 export const NEAR: Distance = { textPx: 12, stroke: 1, sign: 1 };
-/** Talk mode, at 1280x720. */
+/** Projector mode, at 1280x720. */
 export const FAR: Distance = { textPx: 18, stroke: 1.5, sign: 1.35 };

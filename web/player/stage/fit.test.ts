@@ -31,7 +31,7 @@ test("a short window shrinks a diagram a little, and then scrolls it", () => {
   expect(fit).toMatchObject({ scale: 0.79, scrolls: true });
 });
 
-test("talk mode enlarges the text only where there is room for it", () => {
+test("projector mode enlarges the text only where there is room for it", () => {
   expect(fitDiagram(WIDE, { width: 1224, height: 540 }, Infinity, FAR).distance).toBe(FAR);
   expect(fitDiagram(WIDE, { width: 884, height: 412 }, Infinity, FAR).distance).toBe(NEAR);
 });

@@ -27,7 +27,8 @@ export interface Fit {
   readonly scrolls: boolean;
 }
 
-/** Fits a diagram into a room. If that is too small for `distance`, the text has its usual size. */
+/** Fits a diagram into the available space. If that is too small for the distance `from`, the text
+ * keeps its usual size. */
 export function fitDiagram({ ring, rack }: Picture, room: Room, most: number, from: Distance): Fit {
   const isSideBySide = rack.height > 0 && room.width >= (ring.width + rack.width) * LEAST_SCALE;
   const isStacked = rack.height > 0 && !isSideBySide;

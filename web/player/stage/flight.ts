@@ -1,12 +1,12 @@
-// A message on its way: where it is follows from virtual time alone.
+// A message in flight, whose position depends only on virtual time.
 
 import { curvePoint } from "../../shared/geometry.js";
 import type { Curve, Point } from "../../shared/geometry.js";
 
-// What becomes of a message; 0 arrives.
+// The values of `flight`, which says what happens to a message. 0 means that it arrives.
 export const LOST = 1;
 export const HELD = 2;
-/** And more: it waits at the end of its link, behind so many less this. */
+/** `WAITS + n` means that it is queued at the end of its link, behind n other messages. */
 export const WAITS = 3;
 const QUEUE_PX = 13;
 
@@ -22,7 +22,6 @@ export interface Message extends Curve {
   readonly flight: number;
 }
 
-/** Whether a message is on its way at an instant. */
 export function inFlight(message: Message, now: number): boolean {
   return now >= message.sent && (now < message.until || message.flight >= HELD);
 }
@@ -34,7 +33,7 @@ export function place(message: Message, now: number): Point {
   return curvePoint(message, Math.min(farthest, Math.max(0, (now - message.sent) / span)));
 }
 
-/** Where a message stands that waits at the end of its link, as a share of its way. */
+/** The position of a queued message, as a fraction of its path. */
 export function queued(message: Message): number {
   const { x0, y0, cx, cy, x1, y1 } = message;
   const length = Math.hypot(cx - x0, cy - y0) + Math.hypot(x1 - cx, y1 - cy);

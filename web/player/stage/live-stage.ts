@@ -1,4 +1,4 @@
-// A stage that a hand can act on: its nodes are buttons, and it knows where everything is.
+// The interactive stage: its nodes are buttons, and it finds what is under the pointer.
 
 import type { Picture } from "../../engine/interface.js";
 import type { Message } from "./flight.js";
@@ -22,18 +22,17 @@ export type Hit =
   | { kind: "panel" }
   | { kind: "empty" };
 
-/** The page's stage. */
 export class LiveStage extends Stage {
   #current = "";
 
-  /** Another run or another shape: everything anew. */
+  /** Replaces the whole picture, for another run or another shape. */
   override setPicture(picture: Picture): void {
     const { nodes } = picture;
     if (!nodes.some(({ name }) => name === this.#current)) this.#current = nodes[0]?.name ?? "";
     super.setPicture(picture);
   }
 
-  /** The targets and focus rings of the nodes follow them. */
+  /** Also moves each node's click target and focus ring. */
   override movePicture(picture: Picture): boolean {
     const resized = super.movePicture(picture);
     for (const place of picture.nodes) {
@@ -58,12 +57,12 @@ export class LiveStage extends Stage {
     return { x: box.left + point.x * this.scale, y: box.top + point.y * this.scale };
   }
 
-  /** Accessible name of a node: "n3, leader of term 1, running". */
+  /** A node's accessible name, such as "n3, leader of term 1, running". */
   label(name: string): string {
     return this.groups.get(`ring node:${name}`)?.getAttribute("aria-label") ?? name;
   }
 
-  /** Middle of a link, in the page's coordinates. */
+  /** The middle of a link, in the page's coordinates. */
   middleOf(a: string, b: string): Point | undefined {
     const link = this.picture?.links.find((known) => known.a === a && known.b === b);
     return link && this.toPage(curvePoint(link, 0.5));
@@ -99,7 +98,7 @@ export class LiveStage extends Stage {
     return nearest;
   }
 
-  /** The only wall, when one straight wall parts the nodes: where its grips are. */
+  /** The ends of the partition's line, if one straight line separates the nodes. */
   get wall(): Segment | undefined {
     const [from, to] = this.elements.ring.querySelectorAll<SVGCircleElement>(
       "[data-key=walls] .hb-grip",
@@ -128,7 +127,7 @@ export class LiveStage extends Stage {
     return this.picture?.nodes.map((node) => node.name) ?? [];
   }
 
-  /** Marks the node whose name is pointed at in the text, or none. */
+  /** Highlights one node, or none for an empty name. */
   highlight(name: string): void {
     for (const [key, g] of this.groups) {
       g.classList.toggle("pointed", key === `ring node:${name}`);

@@ -1,9 +1,9 @@
-// Makes a living SVG group equal to new markup by touching only what differs, so that CSS
-// transitions run and focus and hover survive. Knows nothing of what is drawn.
+// Updates an SVG group to match new markup by changing only what differs, so that CSS transitions
+// run, and focus and hover survive.
 
 const SVG = "http://www.w3.org/2000/svg";
 
-/** Makes the children of `target` what `markup` says. */
+/** Makes the children of `target` match `markup`. */
 export function morphMarkup(target: SVGGElement, markup: string): void {
   const wanted = document.createElementNS(SVG, "g");
   wanted.innerHTML = markup;
@@ -43,7 +43,7 @@ function morphNode(there: ChildNode, wanted: ChildNode): boolean {
 
 function morphAttributes(there: Element, wanted: Element): void {
   for (const { name } of Array.from(there.attributes)) {
-    // Style is not the drawing's: the stage sets it to keep words readable.
+    // The stage sets `style` to keep text readable, so it is not part of the markup.
     if (name !== "style" && !wanted.hasAttribute(name)) there.removeAttribute(name);
   }
   for (const { name, value } of wanted.attributes) {

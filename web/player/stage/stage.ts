@@ -1,5 +1,5 @@
-// The stage's drawings: keeps one <g> for each group that the core draws, makes it equal to
-// new markup. Never draws a sign of its own. `live-stage.ts` is one that a hand can act on.
+// The stage's drawings. It keeps one <g> for each group that the core draws, and updates it from
+// new markup. `live-stage.ts` adds interaction.
 
 import type { Group, Picture, SignDrawing } from "../../engine/interface.js";
 import { MovingCanvas } from "./canvas.js";
@@ -12,11 +12,10 @@ import { morphMarkup } from "./morph.js";
 import { readPalette } from "../../shared/palette.js";
 import type { Palette } from "../../shared/palette.js";
 
-/** The namespace of what is drawn. */
 export const SVG = "http://www.w3.org/2000/svg";
-/** Servers smaller than this are dots. */
-const TOWN_RADIUS = 5;
-/** Below this scale the key's words would not fit beside each other. */
+/** Servers with a smaller radius are drawn as dots. */
+const DOT_RADIUS = 5;
+/** Below this scale, the legend's labels would overlap. */
 const KEY_NEEDS_SCALE = 0.86;
 
 /** The elements that a stage lives in. */
@@ -28,7 +27,7 @@ export interface StageElements {
   readonly probe: HTMLElement;
 }
 
-/** Ring, rack and canvas of one player. */
+/** The cluster, the log table or panels, and the canvas of one player. */
 export class Stage {
   /** What was drawn last. */
   picture: Picture | undefined;
@@ -51,7 +50,7 @@ export class Stage {
     return this.#palette;
   }
 
-  /** CSS px for one unit of the drawings. */
+  /** CSS px per unit of the drawings. */
   get scale(): number {
     return this.#scale;
   }
@@ -61,7 +60,7 @@ export class Stage {
     this.#palette = readPalette(this.elements.probe);
   }
 
-  /** Another run or another shape: everything anew. */
+  /** Replaces the whole picture, for another run or another shape. */
   setPicture(picture: Picture): void {
     this.picture = picture;
     this.groups.clear();
@@ -93,7 +92,8 @@ export class Stage {
         before[drawing].height !== picture[drawing].height,
     );
     if (resized) this.#describeDrawings(picture);
-    if (resized || isTown(before) !== isTown(picture)) this.resize(this.#scale, this.#distance);
+    if (resized || hasDotNodes(before) !== hasDotNodes(picture))
+      this.resize(this.#scale, this.#distance);
     return resized;
   }
 
@@ -122,7 +122,7 @@ export class Stage {
     classList.toggle("scrolls", fit?.scrolls ?? false);
   }
 
-  /** Fits the drawings to `scale` CSS px for each unit, seen from so far. */
+  /** Sets the CSS px per unit, and the viewing distance. */
   resize(scale: number, from: Distance): void {
     this.#scale = scale;
     this.#distance = from;
@@ -141,16 +141,16 @@ export class Stage {
     this.elements.box.style.setProperty("--hb-scale", String(scale));
     this.elements.box.classList.toggle("small", !picture.diagram && scale < KEY_NEEDS_SCALE);
     for (const g of this.groups.values()) this.#keepReadable(g);
-    this.canvas.resize(picture.ring.width, picture.ring.height, scale, isTown(picture), from);
+    this.canvas.resize(picture.ring.width, picture.ring.height, scale, hasDotNodes(picture), from);
   }
 
-  /** Takes groups that have changed. In a crowd they may wait for `catchUp`. */
+  /** Applies changed groups. With `mayWait`, a crowded stage defers them until `catchUp`. */
   update(groups: readonly Group[], mayWait = false): void {
     this.#late.push(...groups);
     if (!mayWait || !this.canvas.crowded) this.catchUp();
   }
 
-  /** Draws the groups that wait; whether there were any. */
+  /** Draws the deferred groups. Returns false if there were none. */
   catchUp(): boolean {
     const groups = this.#late;
     this.#late = [];
@@ -188,7 +188,7 @@ export class Stage {
     this.canvas.draw(this.#palette, moment);
   }
 
-  /** Whether so much moves that painting it takes a good part of a frame. */
+  /** Whether there are so many messages or timers that painting takes much of a frame. */
   get crowded(): boolean {
     return this.canvas.crowded;
   }
@@ -197,7 +197,7 @@ export class Stage {
     return this.canvas.inFlight(now);
   }
 
-  /** What the group of a node is besides a drawing. */
+  /** Gives a node's group its role. The interactive stage makes it a button. */
   protected makeNode(g: SVGGElement, _name: string): void {
     g.setAttribute("role", "img");
   }
@@ -227,6 +227,6 @@ function keyOf({ drawing, key }: Group): string {
 }
 
 /** Whether the servers are drawn as dots. */
-function isTown(picture: Picture): boolean {
-  return picture.nodes.some(({ server, r }) => server && r < TOWN_RADIUS);
+function hasDotNodes(picture: Picture): boolean {
+  return picture.nodes.some(({ server, r }) => server && r < DOT_RADIUS);
 }

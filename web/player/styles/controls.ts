@@ -1,5 +1,5 @@
-// Buttons, fields, menus, dialogs, messages. One filled button in a row at most; red only for
-// what is violated.
+// Buttons, fields, menus, dialogs and toasts. A row has at most one filled button, and red is
+// reserved for violations.
 
 import { css } from "lit";
 
@@ -219,7 +219,7 @@ export const controlStyles = css`
     font: 13px/20px var(--hb-mono, ui-monospace, monospace);
     text-align: right;
   }
-  /* What the fault of the entry at hand models: as much room as the longest takes. */
+  /* Tall enough for the longest description of a fault. */
   .menu-about {
     min-height: 92px;
     max-width: 420px;
@@ -552,7 +552,7 @@ export const controlStyles = css`
     margin: 4px 0 12px;
   }
 
-  /* In the line of help at its right end: at the left clients say above it what they wait for. */
+  /* On the right, because clients' labels are on the left. */
   .toast {
     grid-area: stage;
     position: absolute;
@@ -571,14 +571,14 @@ export const controlStyles = css`
     color: var(--hb-bg);
     font-size: 13px;
   }
-  /* Where there is a panel the stage stays free. What is violated stands first among the checks. */
+  /* Over the side panel if there is one, so that the stage stays clear. */
   :host(:not([data-talk])) .panel ~ .toast {
     grid-area: panel;
     inset: auto 8px 6px;
     box-shadow: 0 0 0 6px var(--hb-bg);
     max-width: none;
   }
-  /* Over the line that was written last: it says the same, and the way to the text stays free. */
+  /* Over the peek, which shows the same line. Its button stays clear. */
   @container hb (max-width: 1099px) {
     :host(:not([data-talk])) .panel ~ .toast {
       grid-area: peek;
@@ -586,11 +586,11 @@ export const controlStyles = css`
       box-shadow: none;
     }
   }
-  /* A line of help may be covered for a while, a way to the reasons may not. */
+  /* A toast may cover the help text, but not a link in it. */
   .stage:has(.help-line .link) + .dock ~ .toast {
     margin-bottom: 28px;
   }
-  /* Half of it beside the toast would be no help. */
+  /* Hide help text that the toast would partly cover. */
   .stage:has(+ .dock ~ .toast:not([data-empty])) .help-line:not(:has(.link)),
   .toast[data-empty] {
     visibility: hidden;

@@ -1,4 +1,4 @@
-// The insides of the dock, and the one-line peek into the text.
+// The dock's content, and the one-line peek at the scenario.
 
 import { css } from "lit";
 
@@ -39,7 +39,7 @@ export const dockStyles = css`
     font: 600 21px/28px var(--hb-mono, ui-monospace, monospace);
     white-space: nowrap;
   }
-  /* As wide as its digits (\`#tellTime\`): what runs ten times a second lays nothing else out. */
+  /* The render loop sets the width, so that a tick causes no other layout. */
   .clock-value {
     display: inline-block;
     height: 1em;
@@ -83,7 +83,7 @@ export const dockStyles = css`
     outline-offset: 2px;
     border-radius: 4px;
   }
-  /* The words are ours, the list is the system's: it lies over them, unseen. */
+  /* The native select lies invisibly over our own label. */
   .pace select {
     position: absolute;
     inset: 0;
@@ -121,7 +121,7 @@ export const dockStyles = css`
   .flag:active {
     cursor: grabbing;
   }
-  /* Where it would stand: over the flag's own line, so that both can be compared. */
+  /* The preview of a flag at its new time. */
   .flag-ghost {
     position: absolute;
     top: 10px;

@@ -1,5 +1,5 @@
-// The frame of the player: where header, stage, panel and dock stand at each width. Colours
-// are the tokens that come with the drawings; none is written here.
+// The layout of the header, the stage, the panel and the dock at each width. Colours come from the
+// tokens in the pictures' style sheet.
 
 import { css } from "lit";
 
@@ -174,7 +174,7 @@ export const frameStyles = css`
       min-height: 520px;
       padding-bottom: env(safe-area-inset-bottom);
     }
-    /* Zoomed in, or a phone on its side: it is scrolled, so nothing need be tiny. */
+    /* When zoomed in or in landscape, scroll rather than shrink. */
     @media (max-height: 559px), (max-height: 759px) and (pointer: fine) {
       :host([lab]) .frame {
         min-height: 780px;

@@ -1,9 +1,9 @@
-// What is otherwise where there is less room, and in forced colours. Comes after all parts.
+// Overrides for narrow players and forced colours. They follow the styles that they override.
 
 import { css } from "lit";
 
 export const narrowStyles = css`
-  /* Ring over rack. */
+  /* The ring goes above the log table. */
   :host([data-shape="phone"]) .picture {
     flex-direction: column;
     justify-content: flex-end;
@@ -61,7 +61,7 @@ export const narrowStyles = css`
       line-height: 24px;
       max-width: 17em;
     }
-    /* What a check says is longer than what a story tells. */
+    /* A violation's statement is longer than most captions. */
     .caption:has(.violated-word) {
       max-width: none;
       font-size: 16px;
@@ -72,7 +72,7 @@ export const narrowStyles = css`
       font-size: 13px;
       line-height: 18px;
     }
-    /* Before the actions, where a thumb reaches it and the picture never does. */
+    /* Before the actions, within reach of a thumb and clear of the picture. */
     .story {
       position: static;
       flex: none;
@@ -94,7 +94,7 @@ export const narrowStyles = css`
     .help-line {
       display: none;
     }
-    /* There is no help line here: what it would ask stands under the caption. */
+    /* There is no help line, so its link goes under the caption. */
     .under .link {
       min-height: 44px;
       margin: -12px 0;
@@ -115,7 +115,7 @@ export const narrowStyles = css`
     }
     .touch-hint {
       position: absolute;
-      /* Beside the node there, above what is said of it. */
+      /* Beside the node in that corner, above its label. */
       inset: auto calc(50% - 50cqw + 12px) 20px auto;
       display: block;
       color: var(--hb-ink-2);
@@ -124,13 +124,13 @@ export const narrowStyles = css`
       text-align: right;
       pointer-events: none;
     }
-    /* There is no room for it beside a sixth node, nor for the second of the others, which the
-       menu has first. Labels keep clear of it: see place.rs. */
+    /* A sixth node leaves no room for the hint or the second button, which the menu also has.
+       Labels keep clear of the hint: see place.rs. */
     .ring:has([data-node="n6"]) ~ .touch-hint,
     .picture:has([data-node="n6"]) ~ .touch-hints button + button {
       display: none;
     }
-    /* What leads further can be read over a crowd, too. */
+    /* A background keeps the buttons legible over a busy picture. */
     .touch-hints .plain {
       min-height: 44px;
       padding: 12px 4px;
@@ -237,8 +237,8 @@ export const narrowStyles = css`
     }
   }
 
-  /* A short phone: the rack is the second page of the stage. Nobody swipes with a mouse: there,
-   * and on a phone on its side, the frame is higher than the window instead. */
+  /* On a short phone, the log table is a second page of the stage. With a mouse or in landscape,
+     the frame is taller than the window instead. */
   @container hb (max-width: 699px) {
     @media (min-height: 560px) and (max-height: 759px) and (pointer: coarse) {
       :host([data-shape="phone"]) .picture {
@@ -260,11 +260,11 @@ export const narrowStyles = css`
         inset: 0 auto auto 50%;
         transform: translateX(-50%);
       }
-      /* Under the drawing there is a line for the dots. */
+      /* Leave a row for the page dots. */
       .picture.picture {
         margin-bottom: 20px;
       }
-      /* A finger that goes sideways turns the page. */
+      /* A horizontal swipe turns the page. */
       .ring-box {
         touch-action: pan-x pan-y;
       }

@@ -1,4 +1,4 @@
-// The insides of the panel: the text and its checks.
+// The side panel's content: the scenario and its checks.
 
 import { css } from "lit";
 
@@ -139,7 +139,7 @@ export const panelStyles = css`
     font-size: 13px;
     line-height: 20px;
   }
-  /* Over the last lines: nothing moves because something is told. */
+  /* The note overlays the last lines, so that nothing moves. */
   .told {
     position: absolute;
     inset: auto 0 0;
@@ -165,7 +165,7 @@ export const panelStyles = css`
   }
 
   .checks {
-    /* What is only read out stands in it, else it would make the page higher. */
+    /* Contains the text for screen readers, which would otherwise lengthen the page. */
     position: relative;
     max-height: max(184px, calc(100svh - 640px));
     overflow: hidden auto;
@@ -173,7 +173,7 @@ export const panelStyles = css`
     border-top: 1px solid var(--hb-line);
     scrollbar-width: thin;
   }
-  /* Room to read in. */
+  /* An expanded section gets more space. */
   .checks:has(:is(.transcript, .counters, .tests, .reasons)[open]) {
     max-height: 60svh;
   }
@@ -184,7 +184,7 @@ export const panelStyles = css`
     padding: 4px 20px;
     background: var(--hb-bg);
   }
-  /* Where it is one line, for sure, its numbers lay nothing else out. */
+  /* Here it always fits on one line, so its numbers need cause no other layout. */
   @media (min-width: 1000px) {
     .checks .panel-head {
       height: 28px;
@@ -206,7 +206,7 @@ export const panelStyles = css`
     min-height: 26px;
     padding: 2px 20px;
   }
-  /* What has no room beside the plain name stands below, out of sight: whole or not at all. */
+  /* A note that does not fit beside the name wraps out of view. */
   .checks li:not(.violated):has(span.formal) {
     flex-wrap: wrap;
     row-gap: 6px;
@@ -233,7 +233,7 @@ export const panelStyles = css`
     flex: 1;
     min-height: 24px;
   }
-  /* When it was stands under what it was: both are whole sentences. */
+  /* A violation's details go under the check's name. */
   .checks li.violated {
     flex-wrap: wrap;
     row-gap: 0;

@@ -1,4 +1,4 @@
-// Talk mode: the stage fills the screen, the caption stands at the bottom like a subtitle.
+// Projector mode: the stage fills the screen, with the caption at the bottom like a subtitle.
 
 import { css } from "lit";
 
@@ -70,7 +70,7 @@ export const projectorStyles = css`
     font-size: 20px;
     line-height: 28px;
   }
-  /* There as long as the dock. */
+  /* Shown for as long as the dock is. */
   .talk-how {
     position: absolute;
     z-index: 2;
@@ -91,7 +91,7 @@ export const projectorStyles = css`
     inset: 0;
     background: var(--hb-bg);
   }
-  /* There while the pointer moves, and for whom the keys lead into it. */
+  /* Shown while the pointer moves, or while it has the keyboard focus. */
   :host([data-talk]) .dock {
     position: absolute;
     z-index: 10;

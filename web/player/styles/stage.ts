@@ -1,4 +1,4 @@
-// The insides of header and stage.
+// The content of the header and the stage.
 
 import { css } from "lit";
 
@@ -53,14 +53,14 @@ export const stageStyles = css`
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  /* Where one line has no room for it there are two. */
+  /* A long title wraps to two lines. */
   .title.title span {
     display: -webkit-box;
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 2;
     white-space: normal;
   }
-  /* What room the title leaves: in two lines if need be, and not at all before words are cut. */
+  /* The subtitle takes the space that the title leaves. */
   .made-of {
     container: made-of / inline-size;
     flex: 1 1 0;
@@ -72,7 +72,7 @@ export const stageStyles = css`
     flex-wrap: wrap;
     align-items: center;
     column-gap: 14px;
-    /* Cuts the dot before the second part where that begins a line, and no ring of focus. */
+    /* Clips the separator at the start of a line, but not the focus ring. */
     overflow: hidden;
     margin: -4px;
     padding: 4px;
@@ -160,7 +160,7 @@ export const stageStyles = css`
     font-weight: 660;
     letter-spacing: -0.018em;
     text-wrap: balance;
-    /* The story's position stands at the right. */
+    /* Leave space on the right for the caption controls. */
     max-width: min(27em, calc(100% - 112px));
   }
   .under {
@@ -171,8 +171,8 @@ export const stageStyles = css`
     max-width: 54em;
     text-wrap: pretty;
   }
-  /* What appears while the run plays; after a jump in time nothing does. No animations: those
-     that are kept from running begin as soon as they may. */
+  /* These fade in during playback, but not after a seek. They are transitions, because a suppressed
+     animation would start as soon as it is allowed. */
   .caption,
   .under,
   .row.fresh,
@@ -224,7 +224,7 @@ export const stageStyles = css`
     min-width: 0;
     min-height: 0;
   }
-  /* The drawing reaches a little under the help line: there stand the clients' words. */
+  /* The clients' labels extend a little under the help line. */
   :host([data-shape="wide"]) .picture {
     margin: 108px 0 -12px;
   }
@@ -289,7 +289,7 @@ export const stageStyles = css`
   :host([data-shape="wide"]) .rack-box {
     margin-left: calc(8px * var(--hb-scale, 1));
   }
-  /* Words shrink less than the drawing: the last ones need the room before it. */
+  /* Text shrinks less than the drawing, so the log table needs the gap. */
   :host([data-shape="wide"]) .small .rack-box {
     margin-left: -8px;
   }
@@ -478,7 +478,7 @@ export const stageStyles = css`
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  /* The drawing reaches under it. */
+  /* Keep the link above the drawing, which extends under it. */
   .help-line .link {
     position: relative;
     z-index: 1;
@@ -494,7 +494,7 @@ export const stageStyles = css`
     overflow: auto hidden;
     scrollbar-width: none;
   }
-  /* Four of them stand side by side at 1280 px, and the longest gives way. */
+  /* Four buttons must fit at 1280 px, so long labels are cut. */
   .actions .button {
     flex: none;
     gap: 7px;
@@ -507,7 +507,7 @@ export const stageStyles = css`
   .actions:has(> :nth-child(4)) .button span {
     max-width: 24ch;
   }
-  /* At a violation the others are short, and this one says which rule was off. */
+  /* At a violation the other labels are short, so the fix can be longer. */
   .actions:has(> :nth-child(4)) .bad ~ .button span {
     max-width: 41ch;
   }

@@ -18,7 +18,7 @@ test("a span ends with its own kind, and a new one takes its place", () => {
   ]);
 });
 
-test("a sound disk ends all that was wrong with it but a rotten record", () => {
+test("repairing a disk ends all its faults except a corrupted record", () => {
   const disk = record(
     [1, 0, 9, 3, 0, 1],
     [2, 0, 9, 3, 4, 1],
@@ -32,6 +32,6 @@ test("a sound disk ends all that was wrong with it but a rotten record", () => {
   ]);
 });
 
-test("a clog is seen where nothing arrives", () => {
+test("a clogged link is shown on the receiver's lane", () => {
   expect(record([5, 0, 3, 4, 0, 1])[0]?.lane).toBe(3);
 });

@@ -1,32 +1,31 @@
-// What is wrong with nodes and links over time, for the lanes of the timeline: spans read off the
-// engine's record, and how they are painted. Pure data and drawing.
+// Turns the engine's record of faults on nodes and links into spans, and paints them on the lanes.
 
 import { hatch } from "./lanes.js";
 import type { Palette } from "../../shared/palette.js";
 
 // The layout of `Engine::troubles` in wasm/src.
 const STRIDE = 6;
-const STANDS = 0;
+const SUSPENDED = 0;
 const SLOW = 1;
 const CLOCK = 2;
 const DISK = 3;
 const CLOGGED = 4;
-/** The disk's code for "all is well again". */
+/** The code for the end of all faults of a disk. */
 const SOUND = 6;
-/** The disk's code for a record that rots: that has no end. */
+/** The code for a corrupted record, which is a fault without an end. */
 const ROTS = 5;
 
-/** From one time to another something is wrong in a lane. */
+/** A period during which a fault affects a lane. */
 export interface FaultSpan {
   readonly kind: number;
-  /** Which of its kind: a disk can have several things. */
+  /** Distinguishes faults of the same kind, since a lane can have several at once. */
   readonly which: number;
   readonly lane: number;
   readonly from: number;
   readonly to: number;
 }
 
-/** Spans out of the engine's record; what has no end goes on for ever. */
+/** Reads the spans from the engine's record. A fault that has not ended lasts for ever. */
 export function readFaultSpans(packed: Float64Array): FaultSpan[] {
   const done: FaultSpan[] = [];
   const open = new Map<string, FaultSpan>();
@@ -40,7 +39,7 @@ export function readFaultSpans(packed: Float64Array): FaultSpan[] {
       o,
       o + STRIDE,
     );
-    // A clog is seen where messages fail to come.
+    // A clogged link is shown on the lane of the receiver.
     const lane = kind === CLOGGED ? peer : node;
     const which = kind === CLOGGED ? node : kind === DISK ? sub : 0;
     const key = [kind, lane, which].join();
@@ -54,7 +53,7 @@ export function readFaultSpans(packed: Float64Array): FaultSpan[] {
   return [...done, ...open.values()];
 }
 
-/** Where a trouble is painted. */
+/** Where a span is painted. */
 export interface FaultSpanPlace {
   readonly from: number;
   readonly to: number;
@@ -63,11 +62,9 @@ export interface FaultSpanPlace {
   readonly pitch: number;
 }
 
-/**
- * Paints one span: over the lane what comes from outside (a clog), under it what ails the node:
- * slow is dashed, a clock dotted, a disk a thin double line. A machine that stands is hatched
- * across what the pause is hatched.
- */
+/** Paints one span. A clogged link goes above the lane, and the node's own faults below it: dashed
+ * for a slow node, dotted for its clock, and a double line for its disk. A suspended machine is
+ * hatched in the opposite direction to a paused process. */
 export function drawFaultSpan(
   cx: CanvasRenderingContext2D,
   palette: Palette,
@@ -76,7 +73,7 @@ export function drawFaultSpan(
 ): void {
   if (pitch < 8) return;
   const wide = Math.max(3, to - from);
-  if (trouble.kind === STANDS) {
+  if (trouble.kind === SUSPENDED) {
     const bar = Math.min(9, pitch * 0.7);
     const area = { x: from, y: y - bar / 2, width: wide, height: bar };
     hatch(cx, area, { colour: palette.ink2, alpha: 1, gap: 4, back: true });

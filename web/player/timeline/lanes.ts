@@ -1,10 +1,9 @@
-// How one lane, one operation and one flag of the timeline are painted. Pure drawing: times
-// come in as places.
+// Paints a lane, a client operation and a flag of the timeline.
 
 import { epochColours } from "../../shared/palette.js";
 import type { Palette } from "../../shared/palette.js";
 
-/** From this time on a node is so, until its next span. */
+/** A node's state from this time until its next span. */
 export interface LaneSpan {
   readonly time: number;
   readonly status: number;
@@ -22,12 +21,12 @@ const LEARNS = 3;
 const CLIENT = 4;
 
 const WIDEST_BAR = 9;
-/** Changes nearer to each other than this cannot be told apart and are not painted. */
+/** A span that advances the lane by less than this is not painted. */
 const FINEST_PX = 0.3;
-/** Of narrower bars there can be thousands, and corners take longest to paint. */
+/** Narrower bars get square corners, because there can be thousands and round corners are slow. */
 const LEAST_ROUND_PX = 6;
 
-/** Whether a node leads, as far as anybody sees. */
+/** Whether a node is a leader and is running. */
 export function isLeading({ status, family }: LaneSpan): boolean {
   return status === UP && family === LEADS;
 }
@@ -48,7 +47,7 @@ export interface Lane {
   readonly y: number;
   /** Distance to the next lane. */
   readonly pitch: number;
-  /** Height of a leader's bar, when it is not the timeline's. */
+  /** The height of a leader's bar, if it differs from the timeline's. */
   readonly bar?: number;
 }
 
@@ -106,7 +105,7 @@ function drawSpan(
     cx.setLineDash([]);
     return;
   }
-  // A rectangle is the same picture as a stroke, and painted much sooner.
+  // A filled rectangle looks the same as a stroke, and is much faster to paint.
   const width = Math.min(span.family === LEARNS ? 1.25 : 2.5, bar * 0.6);
   cx.fillStyle = line;
   cx.fillRect(from, y - width / 2, to - from, width);
@@ -167,7 +166,7 @@ export function drawOperation(
   cx.setLineDash([]);
 }
 
-/** Paints a flag over the lanes; its words end before `room`. */
+/** Paints a flag above the lanes. Its label is shortened to end before the x position `room`. */
 export function drawFlag(
   cx: CanvasRenderingContext2D,
   palette: Palette,

@@ -1,5 +1,5 @@
-// The timeline: the space-time diagram in small, on one canvas. Shows what the run was, where
-// the playhead stands and what lies ahead. Reads the run; only the hand on it moves time.
+// The timeline: a small space-time diagram on one canvas, which shows the run so far, the playhead
+// and the faults ahead. It only reads the run.
 
 import * as texts from "#texts";
 import type { FlagView, Watching, Violation } from "../../engine/interface.js";
@@ -14,7 +14,7 @@ import type { FaultSpan } from "./fault-spans.js";
 
 // These strides are those of `Engine::lanes` and `Engine::operation_bars` in wasm/src.
 const LANE_STRIDE = 5;
-/** Between a lane and its name, and the room for one letter of it. */
+/** The gap between a lane and its name, and the width of one letter of the name. */
 const NAME_GAP_PX = 10;
 const NAME_LETTER_PX = 8.5;
 const OPERATION_STRIDE = 3;
@@ -25,25 +25,25 @@ export interface TimelineState {
   readonly head: number;
   readonly end: number | undefined;
   readonly violation: Violation | undefined;
-  /** Where a run and the one that it was forked from part. */
+  /** When the two runs of a comparison diverge. */
   readonly partingUs: number | undefined;
-  /** Whether another instant follows soon. */
+  /** Whether another frame will follow soon. */
   readonly moves: boolean;
-  /** Whether this one is to be left out then. */
+  /** The frame is short of time, so the timeline can skip it if another follows. */
   readonly busy: boolean;
 }
 
-/** Places inside the canvas, CSS px. */
+/** Positions on the canvas, in CSS px. */
 interface Frame {
   readonly left: number;
   readonly right: number;
   readonly top: number;
   readonly pitch: number;
   readonly axis: number;
-  /** Top of the flags, and middle of the playhead's knob. */
+  /** The top of the flags, and the centre of the playhead's knob. */
   readonly flags: number;
   readonly knob: number;
-  /** Room enough for more than what is needed. */
+  /** The canvas is tall enough for the full layout. */
   readonly roomy: boolean;
 }
 
@@ -60,7 +60,7 @@ const AHEAD_ALPHA = 0.35;
 const WIDEST_PITCH = 13;
 const NEAREST_DOTS_PX = 4;
 const ROOMY = { flags: 10, knob: 28, roomy: true };
-/** On a phone. */
+/** The layout for a low canvas, as on a phone. */
 const TIGHT = { flags: 1, knob: 18, roomy: false };
 
 /** The canvas of the dock. */
@@ -72,19 +72,19 @@ export class Timeline {
   #rowOf: readonly number[] = [];
   #lanes: LaneSpan[][] = [];
   #records = 0;
-  /** The state of the text that they belong to. */
+  /** The revision of the scenario that the lanes were read from. */
   #revision = 0;
   #operations: Operation[] = [];
   #flags: readonly FlagView[] = [];
   #troubles: readonly FaultSpan[] = [];
   #size = { width: 1, height: 1 };
   #spanUs = 2_000_000;
-  /** Grows with everything that is drawn but the instant. */
+  /** Incremented whenever anything but the current instant changes the picture. */
   #version = 0;
-  /** What the canvas shows: nothing is painted that could not be told from it. */
+  /** A key for what the canvas shows, so that an identical picture is not painted again. */
   #shown = "";
   #palette: Palette | undefined;
-  /** The browser paints for longer than these lines run. */
+  /** The share is small because the browser's own painting takes longer than this code does. */
   readonly #drawing = new Throttle(0.05);
   #frame: Frame = { left: 36, right: 1, top: 40, pitch: WIDEST_PITCH, axis: 1, ...ROOMY };
 
@@ -92,7 +92,7 @@ export class Timeline {
     this.#canvas = canvas;
   }
 
-  /** Time from the left edge to the right one, virtual µs. */
+  /** The time from the left edge to the right edge, in virtual µs. */
   get spanUs(): number {
     return this.#spanUs;
   }
@@ -102,22 +102,22 @@ export class Timeline {
     return this.#names;
   }
 
-  /** How each node was, from when on. */
+  /** Each node's states over time. */
   get lanes(): readonly (readonly LaneSpan[])[] {
     return this.#lanes;
   }
 
-  /** What clients have asked, by the time of asking. */
+  /** The clients' operations, in order of invocation. */
   get operations(): readonly Operation[] {
     return this.#operations;
   }
 
-  /** What was wrong, and from when until when. */
+  /** The periods of faults. */
   get troubles(): readonly FaultSpan[] {
     return this.#troubles;
   }
 
-  /** Another run: forget everything. */
+  /** Starts from scratch for another run. */
   reset(names: readonly string[]): void {
     this.#names = names;
     this.#rows = names.filter((name) => !isNamedService(name));
@@ -147,7 +147,7 @@ export class Timeline {
     this.#frame = { left, right: width - 20, top, pitch, axis, ...room };
   }
 
-  /** Takes the changes of nodes since the last time; all of them when the text is another. */
+  /** Reads the nodes' new state changes, or all of them after the scenario has been edited. */
   take(engine: Watching, revision: number): void {
     const length = engine.lanes_length();
     if (length < this.#records || revision !== this.#revision) {
@@ -170,7 +170,7 @@ export class Timeline {
     }
   }
 
-  /** Takes operations and flags; they are few, but all of them each time. */
+  /** Reads all operations and flags again. There are few of them. */
   takeRest(engine: Watching): void {
     const bars = engine.operation_bars();
     this.#operations = [];
@@ -182,13 +182,13 @@ export class Timeline {
     this.#version += 1;
   }
 
-  /** Takes what began and ended to be wrong. */
+  /** Reads the periods of faults. */
   takeTroubles(packed: Float64Array): void {
     this.#troubles = readFaultSpans(packed);
     this.#version += 1;
   }
 
-  /** Faults of the text and where they stand. */
+  /** The scenario's faults, with their times. */
   get flags(): readonly FlagView[] {
     return this.#flags;
   }
@@ -197,29 +197,29 @@ export class Timeline {
     return this.#spanUs > 0;
   }
 
-  /** Virtual µs for one px. */
+  /** Virtual µs per px. */
   get pxUs(): number {
     return this.#spanUs / Math.max(1, this.#frame.right - this.#frame.left);
   }
 
-  /** The place of a time in the canvas, px from its left edge. */
+  /** The x position of a time on the canvas. */
   placeOf(timeUs: number): number {
     return this.#x(timeUs);
   }
 
-  /** Whether words beside a time stand better at its left. */
+  /** Whether a time is so near the right edge that its label should go to its left. */
   isRight(timeUs: number): boolean {
     return this.#x(timeUs) > this.#size.width * 0.8;
   }
 
-  /** The time under a place in the canvas. */
+  /** The time at an x position. */
   timeAt(x: number): number {
     const { left, right } = this.#frame;
     const share = Math.min(1, Math.max(0, (x - left) / (right - left)));
     return share * this.#spanUs;
   }
 
-  /** The flag under a place in the canvas. */
+  /** The flag at a position. */
   flagAt(x: number, y: number): FlagView | undefined {
     if (y > this.#frame.top - 8) return undefined;
     return this.#flags.find((flag) => Math.abs(this.#x(flag.time) + 6 - x) <= 12);
@@ -252,14 +252,14 @@ export class Timeline {
     this.#drawPlayhead(cx, palette, state);
   }
 
-  /** Whether it is another picture, to the pixel: in slow motion the playhead stands for many
-   * frames where it stands. */
+  /** Whether the picture would differ by at least a pixel. In slow motion, the playhead stays on
+   * one pixel for many frames. */
   #differs(palette: Palette, state: TimelineState, unit: number): boolean {
     const { now, head, violation, partingUs } = state;
     const places = [now, head, violation?.time, partingUs].map((time) =>
       time === undefined ? "" : Math.round(this.#x(time) * unit),
     );
-    // A violation hatches from its instant on, whatever the pixel.
+    // The hatching begins exactly at the violation, even within one pixel.
     const broken = violation !== undefined && now >= violation.time;
     const wanted = [...places, broken, this.#spanUs, this.#version].join(" ");
     if (wanted === this.#shown && palette === this.#palette) return false;
@@ -281,7 +281,8 @@ export class Timeline {
     return this.#y(Math.max(0, this.#rows.length - 1)) + 7;
   }
 
-  /** The span only ever jumps to the next round number, and never shrinks during a run. */
+  /** The span is the scenario's `end` if it has one. Otherwise it grows in steps and never
+   * shrinks. */
   #fitSpan({ now, head, end, violation }: TimelineState): void {
     const last = Math.max(0, ...this.#flags.map((flag) => flag.time));
     const wanted =
@@ -349,7 +350,7 @@ export class Timeline {
     cx.strokeStyle = palette.line;
     cx.lineWidth = 1;
     cx.setLineDash([1, 4]);
-    // Dots are costly, and nearer to each other they are one grey.
+    // Dotted lines are slow to paint, and blur into grey if the lanes are close together.
     const every = Math.max(1, Math.ceil(NEAREST_DOTS_PX / this.#frame.pitch));
     for (let lane = 0; lane < this.#rows.length; lane += every) {
       cx.beginPath();
@@ -383,7 +384,7 @@ export class Timeline {
         pitch: this.#frame.pitch,
       });
     }
-    // Of many in one pixel the first is enough: a long run has more than can be told apart.
+    // A long run has many operations per pixel, and painting the first is enough.
     const painted = new Map<number, number>();
     for (const { node, invoked, returned } of this.#operations) {
       if (invoked > until) continue;
@@ -401,7 +402,7 @@ export class Timeline {
     }
   }
 
-  /** Stretches in which a partition was in force, read off the lines of the text. */
+  /** The periods in which the network was partitioned, according to the flags. */
   partitions(until: number): [number, number][] {
     const bands: [number, number][] = [];
     let since: number | undefined;
@@ -435,7 +436,7 @@ export class Timeline {
     });
   }
 
-  /** Two lines where two runs part. */
+  /** A double line marks where two runs diverge. */
   #drawParting(cx: CanvasRenderingContext2D, palette: Palette, time: number): void {
     const x = Math.round(this.#x(time)) + 0.5;
     cx.strokeStyle = palette.ink;
@@ -490,12 +491,13 @@ export class Timeline {
     cx.font = `600 12px ${palette.sans}`;
     const { width } = cx.measureText(text);
     const at = this.#x(violation.time);
-    // The playhead never stands before the violation, so the room at its left is free.
+    // The playhead is never before the violation here, so the space to the violation's left is
+    // free.
     const before = at - LABEL_GAP_PX - width;
     const isKnobInTheWay = knobX < at + width + 2 * LABEL_GAP_PX;
     const after = (isKnobInTheWay ? knobX : at) + LABEL_GAP_PX;
     const left = before >= this.#frame.left ? before : after;
-    // The poles of flags end at it.
+    // Clear the background, so that flag poles do not cross the label.
     cx.fillStyle = palette.bg;
     cx.fillRect(left - 3, this.#frame.knob - 4, width + 6, 12);
     cx.fillStyle = palette.bad;
