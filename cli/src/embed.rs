@@ -9,7 +9,7 @@ use crate::markdown::{Fenced, try_blocks};
 use crate::output::{out, out_line};
 use crate::play;
 use crate::status::Status;
-use happens_before::export::{Wrong, block_among, played};
+use happens_before::export::{BlockError, block_among, block_scenario};
 use happens_before::run::Run;
 use happens_before::scenario::{Diagnostic, span_us};
 use std::path::{Path, PathBuf};
@@ -71,7 +71,7 @@ pub fn run(arguments: &Arguments) -> Status {
                 out_line!("{html}");
                 return status;
             }
-            Err(Wrong::Text(wrong)) => input::complain(&wrong, &text, &name),
+            Err(BlockError::Text(wrong)) => input::complain(&wrong, &text, &name),
             Err(wrong) => eprint!("{}", wrong.render(&text, &name)),
         }
     }
@@ -79,7 +79,7 @@ pub fn run(arguments: &Arguments) -> Status {
 }
 
 /// A scenario as HTML, and whether its run gets as far as the picture needs.
-fn html(text: &str, options: &str, lab: &str, name: &str) -> Result<(String, Status), Wrong> {
+fn html(text: &str, options: &str, lab: &str, name: &str) -> Result<(String, Status), BlockError> {
     let html = block_among(text, options, lab, guests::protocols_for(text))?;
     if guests::are_in(text) {
         // The page runs the program. Without scripts, the picture shows idle nodes.
@@ -87,7 +87,7 @@ fn html(text: &str, options: &str, lab: &str, name: &str) -> Result<(String, Sta
     }
     let at = options.split_whitespace().rev().find_map(|word| word.strip_prefix("at="));
     let at_us = at.and_then(|time| span_us(time.trim_matches(['"', '\''])));
-    let mut run = Run::new(&played(text, options)?).map_err(Wrong::Text)?;
+    let mut run = Run::new(&block_scenario(text, options)?).map_err(BlockError::Text)?;
     Ok((html, play::seek(&mut run, at_us, name)))
 }
 
@@ -100,7 +100,7 @@ fn block_html(found: &Fenced, path: &Path, lab: &str) -> Result<(String, Status)
         let (fence, scenario) =
             in_file(path, found, &scenario.text).unwrap_or((*found.lines.start(), scenario));
         match wrong {
-            Wrong::Text(all) => {
+            BlockError::Text(all) => {
                 all.iter().take(ERRORS_MAX).map(|one| placed(one, &scenario, path)).collect()
             }
             wrong => wrong.render("", &place(fence)),

@@ -5,7 +5,7 @@ use crate::input;
 use crate::output::{out, out_line};
 use crate::status::Status;
 use happens_before::explore::exhaust::{
-    Bounds, Count, NoSearch, Outcome, Search, Unfit, begin, retell,
+    Bounds, Count, SearchError, Outcome, Search, Unsupported, begin, counterexample_text,
 };
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::former_check_name;
@@ -158,21 +158,21 @@ pub fn run(file: &Path, check: Option<&str>, limits: &Limits) -> Status {
         }
     }
     let small = match search.outcome() {
-        Outcome::Violated(way) => retell(&text, from_us, way),
+        Outcome::Violated(way) => counterexample_text(&text, from_us, way),
         _ => None,
     };
     tell(search.as_ref(), &text, small, limits.json)
 }
 
-fn refuse(why: &NoSearch, text: &str, file: &Path, check: &str) -> Status {
+fn refuse(why: &SearchError, text: &str, file: &Path, check: &str) -> Status {
     match why {
-        NoSearch::Unreadable(wrong) => {
+        SearchError::Unreadable(wrong) => {
             input::complain(wrong, text, &file.display().to_string());
         }
-        NoSearch::NoCheck => {
+        SearchError::NoCheck => {
             input::complain_of_check(check, input::declaration_of(text).as_slice());
         }
-        NoSearch::Unfit(Unfit(why)) => eprintln!("error: {why}"),
+        SearchError::Unfit(Unsupported(why)) => eprintln!("error: {why}"),
     }
     Status::Unreadable
 }

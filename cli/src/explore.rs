@@ -10,7 +10,7 @@ use crate::progress::Progress;
 use crate::seeds::{Seeds, Source, Wanted, seeds};
 use crate::status::Status;
 use crate::sweep::check_of;
-use happens_before::explore::{Extent, Hit, NoShrink, Proposal, Shrink, judge_run};
+use happens_before::explore::{CrossChecks, Hit, ShrinkError, Proposal, Shrink, judge_run};
 use happens_before::run::{Run, Verdict, why_unjudged};
 use happens_before::scenario::check_called;
 use happens_before_test::{link, link_note, parallel};
@@ -209,7 +209,7 @@ fn cause(text: &str, source: &Source, check: Option<&str>) -> Result<Option<Caus
             Err(Undecided(report.limit))
         };
     }
-    let report = judge_run(text, Extent::default()).map_err(|_| Undecided(None))?;
+    let report = judge_run(text, CrossChecks::default()).map_err(|_| Undecided(None))?;
     let is_clean = report.holds() && report.beyond.is_empty();
     let cause = match check {
         Some(check) => (!is_clean && Shrink::new(text, Some(check)).is_ok())
@@ -240,7 +240,7 @@ fn cause_of_run(run: &Run, mut failing: Vec<Verdict>) -> Option<Cause> {
 ///
 /// # Errors
 /// Why it cannot be shrunk.
-pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, NoShrink> {
+pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, ShrinkError> {
     let mut shrink = Shrink::new(text, check)?;
     while !shrink.progress().over {
         let proposals = shrink.ask(threads);

@@ -6,7 +6,7 @@ use crate::output::{counted, out, warn_ignored};
 use crate::play::print_json;
 use crate::seeds::{Seeds, seeds};
 use crate::status::Status;
-use happens_before::explore::{Kept, Row, SYSTEMS, Survey, Words, system_text};
+use happens_before::explore::{PromiseResult, Row, SYSTEMS, Survey, SystemModel, system_text};
 use happens_before::scenario::Diagnostic;
 use serde::Serialize;
 use std::fmt::Write;
@@ -36,7 +36,7 @@ struct Summary {
     #[serde(serialize_with = "crate::renamed::with_former_names")]
     rows: Vec<Row>,
     /// Pairs of a guarantee and a system model under which no run judged it.
-    not_judged: Vec<(String, Words)>,
+    not_judged: Vec<(String, SystemModel)>,
 }
 
 /// Plays the protocol in every system; fails if something that is promised there was broken.
@@ -93,7 +93,7 @@ fn with_word(line: &str) -> String {
 }
 
 /// As Markdown: a column for each system.
-fn table(rows: &[Row], not_judged: &[(String, Words)]) -> String {
+fn table(rows: &[Row], not_judged: &[(String, SystemModel)]) -> String {
     let mut out = String::from("| guarantee |");
     for system in SYSTEMS {
         let _ = write!(out, " {}, {} |", system.timing, system.failures);
@@ -103,7 +103,7 @@ fn table(rows: &[Row], not_judged: &[(String, Words)]) -> String {
         let _ = write!(out, "| {} |", row.promise);
         for kept in &row.kept {
             let is_it =
-                |(name, system): &(String, Words)| *name == row.promise && *system == kept.system;
+                |(name, system): &(String, SystemModel)| *name == row.promise && *system == kept.system;
             let cell =
                 if not_judged.iter().any(is_it) { "not judged".to_string() } else { cell(kept) };
             let _ = write!(out, " {cell} |");
@@ -113,7 +113,7 @@ fn table(rows: &[Row], not_judged: &[(String, Words)]) -> String {
     out
 }
 
-fn cell(kept: &Kept) -> String {
+fn cell(kept: &PromiseResult) -> String {
     match (kept.promised, kept.seed) {
         (true, None) => "held".to_string(),
         (true, Some(seed)) => format!("BROKEN {}, seed {seed}", counted(kept.broken, "time")),

@@ -69,7 +69,7 @@ pub fn finish(run: &mut Run) -> Report {
         story: Vec::new(),
         without_effect: run.without_effect().into_iter().map(idle).collect(),
         warnings: run.warnings().into_iter().map(idle).collect(),
-        unspoken: run.unspoken(),
+        unspoken: run.pending_captions(),
         switched_off: run.switched_off(),
         goals: run.goals(),
         measurements: Measurements::of(run),

@@ -5,7 +5,7 @@ use crate::input;
 use crate::output::{out, warn_ignored};
 use crate::play;
 use crate::status::Status;
-use happens_before::export::{self, Still, still, telling, telling_instant};
+use happens_before::export::{self, Still, still, describe, key_instant};
 use happens_before::picture;
 use happens_before::run::{Run, seconds};
 use happens_before::scenario::span_us;
@@ -127,7 +127,7 @@ pub fn run(arguments: &Arguments) -> Status {
         }
         if at.is_empty() {
             worst = worst.max(play::seek(&mut run, None, file.display()));
-            telling_instant(&mut run);
+            key_instant(&mut run);
             worst = worst.max(write(&path(""), &drawn(&run, arguments)));
         }
         for instant in at {
@@ -176,7 +176,7 @@ fn drawn(run: &Run, arguments: &Arguments) -> String {
     let view = match arguments.view {
         View::Stage => export::View::Stage,
         View::Spacetime => export::View::Spacetime,
-        View::Words => return telling(run).join("\n\n") + "\n",
+        View::Words => return describe(run).join("\n\n") + "\n",
     };
     let theme = match arguments.theme.unwrap_or(Theme::Auto) {
         Theme::Auto => picture::Theme::Auto,

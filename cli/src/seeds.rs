@@ -5,7 +5,7 @@ use crate::output::warn_ignored;
 use crate::status::Status;
 use happens_before::declare::Declaration;
 use happens_before::explore::{
-    chaos_text, demand_progress, random_scenario_of, random_text_of, some_bugs,
+    chaos_text, demand_progress, random_scenario_of, random_text_of, random_bugs,
 };
 use happens_before::protocols::{DECLARATIONS, find};
 use happens_before::scenario::{Scenario, parse, set_chaos, set_seed, suggest};
@@ -194,7 +194,7 @@ impl Source {
             Source::Random { protocol, bugs, live: true } => {
                 demand_progress(random_scenario_of(protocol, seed, bugs)).to_string()
             }
-            Source::Catalogue { any_rules: true } => chaos_text(seed, &some_bugs(seed)),
+            Source::Catalogue { any_rules: true } => chaos_text(seed, &random_bugs(seed)),
             Source::Catalogue { any_rules: false } => chaos_text(seed, &[]),
             // A text that has been parsed once can be parsed again.
             Source::Text(text) => match parse(text, DECLARATIONS) {

@@ -1,8 +1,9 @@
 //! The story of a run: actions, roles, client replies, membership changes, exits, violations and
 //! captions.
 
+use happens_before::world::jobs::{Explanations, Operations};
 use happens_before::declare::Family;
-use happens_before::run::{Deed, Run};
+use happens_before::run::{AppliedAction, Run};
 use happens_before::view::Status as NodeStatus;
 use happens_before::world::{TraceEvent, TraceEventKind};
 use serde::Serialize;
@@ -56,7 +57,7 @@ pub struct Moment {
 /// In order of time; at one instant what is said comes last.
 pub fn story(run: &Run) -> Vec<Moment> {
     let mut story = roles(run);
-    for Deed { time, action, note } in run.deeds() {
+    for AppliedAction { time, action, note } in run.applied_actions() {
         story.push(Moment { time_us: time, what: Happening::Line { action, note } });
     }
     story.extend(replies(run));

@@ -10,7 +10,7 @@ use crate::progress::Progress;
 use crate::seeds::{ALL, Seeds, Shard, Source, Wanted, seeds, shard};
 use crate::status::Status;
 use happens_before::explore::{
-    Extent, HANGING_DISK, HEADINGS, Report, Tally, ignored_expectations, judge_expectations,
+    CrossChecks, HANGING_DISK, HEADINGS, Report, Tally, ignored_expectations, judge_expectations,
     judge_run,
 };
 use happens_before::protocols::{DECLARATIONS, find};
@@ -294,7 +294,7 @@ fn shrink_some(found: &mut Found, source: &Source, threads: usize) {
 fn play(seed: u64, source: &Source, arguments: &Arguments, found: &mut Found) {
     let text = source.text(seed);
     let judge = if judges_expectations(source, arguments) { judge_expectations } else { judge_run };
-    match judge(&text, Extent::of_seed(seed, source.is_random())) {
+    match judge(&text, CrossChecks::of_seed(seed, source.is_random())) {
         Ok(report) => {
             found.tally.merge(&report.tally);
             let has_random_bugs = matches!(source, Source::Catalogue { any_rules: true });

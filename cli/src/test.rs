@@ -13,7 +13,7 @@ use crate::solutions;
 use crate::sources::{self, Found, collect};
 use crate::status::Status;
 use happens_before::declare::Declaration;
-use happens_before::export::{Wrong, played};
+use happens_before::export::{BlockError, block_scenario};
 use happens_before::run::VerdictStatus;
 use happens_before::run::{Outcome, Run, Verdict};
 use happens_before::scenario::{Diagnostic, RunNote, parse};
@@ -171,14 +171,14 @@ fn test(found: &Found, skips_programs: bool) -> Result {
             return result;
         }
     };
-    let text = match played(&scenario.text, &found.options) {
+    let text = match block_scenario(&scenario.text, &found.options) {
         Ok(text) => text,
-        Err(Wrong::Options(what)) => {
+        Err(BlockError::Options(what)) => {
             result.problems = vec![Problem { line: found.first - 1, what }];
             return result;
         }
         // Said below, with its places.
-        Err(Wrong::Text(_)) => scenario.text.clone(),
+        Err(BlockError::Text(_)) => scenario.text.clone(),
     };
     if guests::are_in(&text) {
         match parse(&text, DECLARATIONS) {

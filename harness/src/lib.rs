@@ -130,7 +130,7 @@ use happens_before::declare::{Argument, CheckInfo, CheckKind, Declaration, Opera
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::process::NodeId;
 use happens_before::protocols::{Registered, find};
-use happens_before::recorded::{Extra, record};
+use happens_before::recorded::{ExternalViolation, record};
 use happens_before::run::{PLAY_US, Run};
 use happens_before::scenario::{Kind, Span, parse, set_seed};
 use happens_before::world::{Processes, Protocol, World};
@@ -203,7 +203,7 @@ pub struct Harness<P: Protocol> {
 impl<P: Protocol> Harness<P> {
     pub(crate) const KNOWN: &'static [Registered] = &[Registered {
         declaration: P::DECLARATION,
-        cast: |setup| Box::new(Processes::<P>::guest(setup, guard::guard)),
+        cast: |setup| Box::new(Processes::<P>::guarded(setup, guard::guard)),
     }];
 
     /// A test with the default settings. `name` appears in reports and in the names of recordings.
@@ -513,7 +513,7 @@ impl<P: Protocol> Harness<P> {
             return Err("the scenario cannot be parsed".to_string());
         };
         // The run does not know the test's own invariants, so add this one to the recording.
-        let extra = (detector == Detector::Test).then_some(Extra { check, statement, time_us });
+        let extra = (detector == Detector::Test).then_some(ExternalViolation { check, statement, time_us });
         let until_us = if time_us > 0 { time_us } else { PLAY_US };
         let until_us = until_us.min(run.end_us().unwrap_or(u64::MAX));
         let mut file = String::new();

@@ -1,6 +1,7 @@
 //! Runs one scenario to its end or its first failure, with the checks of the scenario, the protocol
 //! and the test. It also runs a scenario twice in lockstep, to check determinism.
 
+use happens_before::world::jobs::{Checks};
 use crate::guard::{caught, panic_location};
 use crate::{Harness, Invariant};
 use happens_before::check;

@@ -252,7 +252,7 @@ impl Client {
 
     fn start(&mut self, id: RequestId, request: Rc<Request>, cx: &mut Cx) {
         let config = &self.config;
-        let fresh = u64::from(cx.client_place()) + (id.number - 1) * u64::from(config.clients);
+        let fresh = u64::from(cx.client_index()) + (id.number - 1) * u64::from(config.clients);
         let process = *self.process.get_or_insert(fresh);
         let body = request.body(config.workload, id.number);
         let message = Message { src: cx.id(), kind: Kind::Request, body };

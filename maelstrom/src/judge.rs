@@ -95,7 +95,7 @@ impl Checker<Member> for Invariants {
                     self.enter(id, entry, kernel);
                 }
                 if client.is_done() && self.done.insert(id) && !self.is_finished {
-                    let is_down = |id: NodeId| kernel.node(id).standing() == Status::Down;
+                    let is_down = |id: NodeId| kernel.node(id).effective_status() == Status::Down;
                     let mut clients = kernel.ids().filter(|id| config.is_client(*id));
                     if clients.all(|id| self.done.contains(&id) || is_down(id)) {
                         self.finish(&config, found);
@@ -177,7 +177,7 @@ impl Invariants {
         if kernel.now_us > config.time_limit_us && !self.is_disturbed {
             let mut nodes = kernel.nodes.iter().take(config.nodes.into());
             self.is_disturbed =
-                kernel.links.has_cuts() || nodes.any(|node| node.standing() != Status::Up);
+                kernel.links.has_cuts() || nodes.any(|node| node.effective_status() != Status::Up);
         }
     }
 

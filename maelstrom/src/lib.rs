@@ -48,6 +48,7 @@ pub use sets::SetResults;
 pub use summary::{Counts, Quantiles, Summary};
 pub use tape::{Sandbox, interruptible, set_sandbox};
 
+use happens_before::world::jobs::{Checkpoints};
 use happens_before::declare::Declaration;
 use happens_before::protocols::{self, Registered};
 use happens_before::world::{Processes, World};

@@ -4,6 +4,7 @@
 //! What the processes print is kept in a transcript, so that the run can be played again. The
 //! transcript of a very large test covers only its beginning.
 
+use happens_before::world::jobs::{Checkpoints, Guests};
 use crate::lag::Lag;
 use crate::message::{Mistake, Output};
 use crate::process::{Maelstrom, Member};
@@ -289,7 +290,7 @@ impl Live {
             self.advance(self.now_us + 1);
         }
         let (at_us, state) = (self.now_us + 1, self.world.kernel.node(node));
-        if state.standing() == Status::Down || started(self) != Some(started_us) {
+        if state.effective_status() == Status::Down || started(self) != Some(started_us) {
             return;
         }
         // The timer is still armed if a paused node has not handled its previous output.

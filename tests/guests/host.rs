@@ -187,7 +187,7 @@ impl<G: Guest> Process for Node<G> {
 
     fn on_message(&mut self, from: NodeId, message: &Message<G::Packet>, cx: &mut Context<Self>) {
         match (self, message) {
-            (Node::Client(client), Message::Tell(id, said)) => client.on_said(from, *id, said, cx),
+            (Node::Client(client), Message::Tell(id, said)) => client.on_reply(from, *id, said, cx),
             (Node::Server(server), Message::Ask(id, command)) => {
                 server.ask(*id, command, cx);
                 server.settle(cx);

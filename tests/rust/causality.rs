@@ -6,7 +6,7 @@ use happens_before::draw::{Purpose, below, draw};
 use happens_before::explore::{chaos_text, random_text_of};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
-use happens_before::stamps::{Hop, Relation, StampKind, Stamps, WIDE};
+use happens_before::stamps::{Hop, Relation, StampKind, Stamps, VECTOR_NODES_MAX};
 use happens_before::world::{NONE, TraceEvent, TraceEventKind};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -234,7 +234,7 @@ fn relations_are_what_vectors_say_and_what_happened_before_means() {
         + &(1..=8)
             .map(|c| format!("client c{c} at n{} every 30ms echo\n", 5 * c - 2))
             .collect::<String>();
-    assert!(Run::new(&many).expect("a text").names().len() > WIDE, "vectors are made when asked");
+    assert!(Run::new(&many).expect("a text").names().len() > VECTOR_NODES_MAX, "vectors are made when asked");
     compare(&many, 0, &mut seen);
     let all: BTreeSet<&str> = DECLARATIONS.iter().map(|declaration| declaration.name).collect();
     assert_eq!(seen.protocols, all, "every protocol");
@@ -267,7 +267,7 @@ fn wall_clocks_are_read_as_processes_read_them() {
                 );
                 if begins {
                     let node = run.world().kernel.node(event.node);
-                    let shown = node.wall.show_us(node.clock.local_us(event.time_us));
+                    let shown = node.wall.read_us(node.clock.local_us(event.time_us));
                     assert_eq!(
                         run.stamps().wall_us((from + id) as u32),
                         Some(shown),

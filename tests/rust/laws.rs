@@ -2,10 +2,11 @@
 //! how it came about, and a run at an instant does not depend on the way there. A failure
 //! names its seed and a command that plays the run.
 
+use happens_before::world::jobs::{Pictures};
 use crate::test_seeds::test_seeds;
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::HANGING_DISK;
-use happens_before::explore::{Extent, judge_run, random_text};
+use happens_before::explore::{CrossChecks, judge_run, random_text};
 use happens_before::process::NodeId;
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::{BYTES_MAX, Run, compare};
@@ -283,7 +284,7 @@ fn a_checkpoint_weighs_what_it_allocates() {
             run.seek(case.time());
             let mut copy = None;
             let info = allocation_counter::measure(|| copy = run.world().copy());
-            let weight = copy.expect("Raft can be copied").weight(run.world());
+            let weight = copy.expect("Raft can be copied").heap_size(run.world());
             let allocated = info.bytes_total as usize;
             assert!(weight * 10 >= allocated * 8, "{weight} of {allocated}, {}", case.name());
             assert!(weight <= allocated * 3 + 20_000, "{weight} of {allocated}, {}", case.name());
@@ -321,7 +322,7 @@ fn the_digest_is_that_of_the_text_and_the_seed() {
         let case = Case::new(seed);
         let digest = fresh(&case.text, case.end_us).digest();
         assert_eq!(digest, fresh(&case.text, case.end_us).digest(), "{}", case.name());
-        let swept = judge_run(&case.text, Extent::default()).expect("parses").digest;
+        let swept = judge_run(&case.text, CrossChecks::default()).expect("parses").digest;
         assert_eq!(digest, swept, "{}", case.name());
         let scenario = parse(&case.text, DECLARATIONS).expect("parses");
         let other = set_seed(&case.text, &scenario, seed + 1_000);
@@ -483,7 +484,7 @@ fn log_of(run: &Run, node: usize) -> (Vec<(u64, String, u64)>, usize) {
     let world = run.world();
     let (id, all) = (NodeId(node as u16), usize::MAX);
     let log = world.members.cells(id, all);
-    let log = log.unwrap_or_else(|| world.members.remains(&world.kernel, id, all));
+    let log = log.unwrap_or_else(|| world.members.cells_on_disk(&world.kernel, id, all));
     let synced = log.cells.iter().filter(|cell| cell.safety != Safety::Written).count();
     let entry = |(index, cell): (u64, &Cell)| (cell.epoch, cell.label.clone(), index);
     ((log.first..).zip(&log.cells).map(entry).collect(), synced)

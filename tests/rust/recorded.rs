@@ -6,7 +6,7 @@ use happens_before::diagram::{Band, Chip, Panel};
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::random_text;
 use happens_before::picture::{Picture, Shape, Stage};
-use happens_before::recorded::{Recorded, Value, Wrong, record};
+use happens_before::recorded::{Recorded, Value, ReadError, record};
 use happens_before::run::{PLAY_US, Run};
 use happens_before::view::StageView;
 
@@ -31,7 +31,7 @@ impl Value for Json {
     }
 }
 
-pub fn read(file: &str) -> Result<Recorded, Wrong> {
+pub fn read(file: &str) -> Result<Recorded, ReadError> {
     let parse = |line| serde_json::from_str(line).map(Json).map_err(|wrong| wrong.to_string());
     Recorded::read(file.lines().map(parse))
 }
@@ -84,7 +84,7 @@ fn compare(name: &str, text: &str, seed: u64) {
         }
         assert_eq!(recorded.events(), run.events().len(), "{name} at {at_us} µs");
         assert_eq!(recorded.operations(), run.operations(), "{name} at {at_us} µs");
-        assert_eq!(recorded.beats().0, run.beats().0, "{name} at {at_us} µs");
+        assert_eq!(recorded.captions().0, run.beats().0, "{name} at {at_us} µs");
     }
     // A diagram is recorded at events: it may show a clock, which also runs between them.
     let events = recorded.all_events();

@@ -77,7 +77,7 @@ impl Process for Node {
                 Node::Storage(machine, applied)
             }
             Kind::Client => {
-                Node::Client(Client::new(NodeId(cx.client_place() % cx.servers()), patience))
+                Node::Client(Client::new(NodeId(cx.client_index() % cx.servers()), patience))
             }
         })
     }
@@ -96,7 +96,7 @@ impl Process for Node {
                 let answer = Said::Result(machine.apply(command));
                 cx.send(*client, Message::Back(*id, answer), at);
             }
-            (Node::Client(client), Message::Back(id, said)) => client.on_said(from, *id, said, cx),
+            (Node::Client(client), Message::Back(id, said)) => client.on_reply(from, *id, said, cx),
             _ => {}
         }
     }

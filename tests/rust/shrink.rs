@@ -2,7 +2,7 @@
 //! the same way, of which no line can be left out, and which holds with the mistake mended.
 //! By hand: `cargo run --release -p happens-before-cli -- explore --bug NAME --seeds 0..20000`.
 
-use happens_before::explore::{Extent, Shrink, judge_run, random_text, random_text_of};
+use happens_before::explore::{CrossChecks, Shrink, judge_run, random_text, random_text_of};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 use happens_before::scenario::{Kind, Scenario, parse, remove_bug};
@@ -20,7 +20,7 @@ fn scenario_of(text: &str) -> Scenario {
 fn failing(bug: &str, seed: u64) -> String {
     let bugs = [bug.to_string()];
     let breaks =
-        |text: &String| !judge_run(text, Extent::default()).expect("a text").violations.is_empty();
+        |text: &String| !judge_run(text, CrossChecks::default()).expect("a text").violations.is_empty();
     (seed..seed + SEEDS)
         .map(|seed| random_text(seed, &bugs))
         .find(breaks)
@@ -162,7 +162,7 @@ fn what_is_not_promised_is_not_shrunk_to() {
     assert_eq!(shrink.check(), "Same index, same epoch: same log");
     let small = shrink.text();
     assert!(holds(&small), "{small}");
-    let report = judge_run(&small, Extent::default()).expect("a text");
+    let report = judge_run(&small, CrossChecks::default()).expect("a text");
     let checks = DECLARATIONS.iter().find(|known| known.name == "kafka").unwrap().checks;
     let failed = report.violations.first().map(|violation| checks[usize::from(violation.check)]);
     assert_eq!(failed.map(|check| check.formal), Some("Log matching"), "{small}");

@@ -2,7 +2,7 @@
 //! fast ones, and everything that can happen does. Any number of runs:
 //! `cargo run --release -p happens-before-cli -- sweep --seeds 0..20000`.
 
-use happens_before::explore::{Extent, HEADINGS, Report, Tally, judge_run, random_text};
+use happens_before::explore::{CrossChecks, HEADINGS, Report, Tally, judge_run, random_text};
 use happens_before_test::parallel;
 
 /// Enough for everything to happen.
@@ -23,7 +23,7 @@ pub fn play_all(
     text: impl Fn(u64) -> String + Sync,
 ) -> Vec<(u64, Report)> {
     parallel::map(seeds, parallel::cores(), |seed| {
-        let report = judge_run(&text(seed), Extent::of_seed(seed, true));
+        let report = judge_run(&text(seed), CrossChecks::of_seed(seed, true));
         (seed, report.expect("a random run is a text"))
     })
 }

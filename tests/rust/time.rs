@@ -3,7 +3,7 @@
 //! random runs, and what it does not promise is lost in some.
 
 use happens_before::catalogue::CATALOGUE;
-use happens_before::explore::{Extent, System, Trial, judge_run, random_text_of};
+use happens_before::explore::{CrossChecks, System, Trial, judge_run, random_text_of};
 use happens_before::protocols::{DECLARATIONS, find};
 use happens_before::run::Run;
 use happens_before::scenario::{parse, remove_bug};
@@ -116,7 +116,7 @@ fn what_is_promised_is_kept() {
     for protocol in ["clocks", "lww", "ntp"] {
         for seed in crate::test_seeds::test_seeds(120) {
             let text = random_text_of(protocol, seed, &[]);
-            let report = judge_run(&text, Extent::of_seed(seed, false)).expect("a text");
+            let report = judge_run(&text, CrossChecks::of_seed(seed, false)).expect("a text");
             assert!(report.holds() && !report.unknown, "seed {seed}: {report:?} in\n{text}");
         }
     }

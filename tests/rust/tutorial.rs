@@ -39,7 +39,7 @@ fn the_scenario_fails_with_the_bug_and_holds_without_it() {
     let verdicts = run.verdicts();
     assert!(verdicts.iter().all(|verdict| !verdict.fails), "{verdicts:#?}");
     assert_eq!(run.violations()[0].statement, "ID 1 was handed out twice.");
-    assert!(run.without_effect().is_empty() && run.unspoken().is_empty());
+    assert!(run.without_effect().is_empty() && run.pending_captions().is_empty());
 
     let fixed = finished(&SCENARIO.replace(" with bug reply-before-sync", ""));
     assert_eq!(fixed.violations(), []);

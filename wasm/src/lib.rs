@@ -15,6 +15,7 @@ mod recording;
 mod shown;
 mod tools;
 
+use happens_before::world::jobs::{Operations};
 use happens_before::declare::{Declaration, Family};
 use happens_before::picture::Shape;
 use happens_before::run::{Run, Stop};

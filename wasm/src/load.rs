@@ -1,5 +1,6 @@
 //! What the page needs of a system under load: live parameters, measurements and traces.
 
+use happens_before::world::jobs::{Configuration};
 use super::Engine;
 use crate::objects::object;
 use happens_before::declare::Parameter;

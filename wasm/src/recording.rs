@@ -267,7 +267,7 @@ impl Recording {
     /// Captions.
     #[must_use]
     pub fn beats(&self) -> JsValue {
-        let (spoken, total) = self.recorded.beats();
+        let (spoken, total) = self.recorded.captions();
         object(&Beats { total, position: spoken.len(), spoken })
     }
 
@@ -342,13 +342,13 @@ impl Recording {
     /// An event in one line of plain words.
     #[must_use]
     pub fn event_words(&self, event: u32) -> String {
-        self.recorded.words(event)
+        self.recorded.describe_event(event)
     }
 
     /// What a mark says beyond its name.
     #[must_use]
     pub fn said(&self, event: u32) -> String {
-        self.recorded.said(event).into()
+        self.recorded.event_text(event).into()
     }
 
     /// The first violation up to the cursor.

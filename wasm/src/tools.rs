@@ -4,7 +4,7 @@ use super::{Engine, diagnostics, micros, shape_of};
 use crate::cited;
 use crate::objects::object;
 use crate::protocols::{self, DECLARATIONS, KNOWN};
-use happens_before::export::{self, Still, View, Wrong};
+use happens_before::export::{self, Still, View, BlockError};
 use happens_before::faults::{self, FAULTS, Fault};
 use happens_before::picture::spacetime::{self, Window};
 use happens_before::picture::{Stage, Theme};
@@ -148,12 +148,12 @@ impl Engine {
     /// The run at its cursor in plain sentences, a paragraph for each thing worth knowing.
     #[must_use]
     pub fn telling(&self) -> JsValue {
-        object(&export::telling(&self.run))
+        object(&export::describe(&self.run))
     }
 
     /// Goes to the instant that tells most of the run, and says which: virtual µs.
     pub fn seek_telling(&mut self) -> f64 {
-        export::telling_instant(&mut self.run) as f64
+        export::key_instant(&mut self.run) as f64
     }
 
     /// A scenario as HTML for a page: see `happens_before::export::block`.
@@ -162,8 +162,8 @@ impl Engine {
     /// What is wrong with the options, as a text, or with the scenario, as diagnostics.
     pub fn block(text: &str, options: &str, lab: &str) -> Result<String, JsValue> {
         export::block_among(text, options, lab, KNOWN).map_err(|wrong| match wrong {
-            Wrong::Options(why) => why.into(),
-            Wrong::Text(wrong) => protocols::errors(text, wrong),
+            BlockError::Options(why) => why.into(),
+            BlockError::Text(wrong) => protocols::errors(text, wrong),
         })
     }
 
@@ -222,7 +222,7 @@ impl Engine {
     /// # Errors
     /// What is wrong with the action.
     pub fn ghost(&self, action: &str) -> Result<JsValue, JsValue> {
-        self.run.ghost(action).map(|edit| object(&edit)).map_err(|wrong| diagnostics(&wrong))
+        self.run.preview(action).map(|edit| object(&edit)).map_err(|wrong| diagnostics(&wrong))
     }
 
     /// Another text at the same instant.
@@ -329,13 +329,13 @@ impl Engine {
     /// What is wrong with a node, and what that models.
     #[must_use]
     pub fn ails(&self, node: &str) -> JsValue {
-        object(&self.run.ails(node))
+        object(&self.run.active_faults(node))
     }
 
     /// What an action models; nothing for what is no fault.
     #[must_use]
     pub fn note(&self, action: &str) -> JsValue {
-        self.run.note(action).map_or(JsValue::UNDEFINED, |note| object(&note))
+        self.run.fault_note(action).map_or(JsValue::UNDEFINED, |note| object(&note))
     }
 
     /// What began or ended to be wrong, packed: time, node, peer, kind, which of its kind, begins.

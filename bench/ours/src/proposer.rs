@@ -39,7 +39,7 @@ pub struct Proposer {
 impl Proposer {
     #[inline(always)]
     fn within(&mut self, cx: &mut Context<Self>, act: impl FnOnce(&mut Node, &mut Context<Node>)) {
-        cx.lend(&mut self.effects, |inner| act(&mut self.raft, inner));
+        cx.run_nested(&mut self.effects, |inner| act(&mut self.raft, inner));
         self.hand_on(cx);
     }
 
@@ -81,7 +81,7 @@ impl Process for Proposer {
         disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
     ) -> Result<Self, BootError> {
         let (mut effects, mut raft) = (Vec::new(), Err(BootError("it was not asked")));
-        cx.lend(&mut effects, |inner| raft = Node::boot(inner, config, disk));
+        cx.run_nested(&mut effects, |inner| raft = Node::boot(inner, config, disk));
         let mut booted = Proposer { raft: raft?, effects, leads: false, proposed: 0, answered: 0 };
         booted.hand_on(cx);
         Ok(booted)

@@ -1,5 +1,6 @@
 //! Raft in the world: latency, loss, disks, trace, checks.
 
+use happens_before::world::jobs::{Checks as _};
 use crate::checksum::Checksum;
 use crate::events::verified;
 use crate::proposer::Proposing;

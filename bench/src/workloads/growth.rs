@@ -1,5 +1,6 @@
 //! How the cost of an event grows with the size of a run.
 
+use happens_before::world::jobs::{Checks};
 use super::How;
 use crate::measure::{Contest, Line, Sample, US, cpu_millis};
 use happens_before::protocols::PROTOCOLS;

@@ -1,5 +1,6 @@
 //! Systems under load: how many requests are simulated in a second, and in how much memory.
 
+use happens_before::world::jobs::{Pictures};
 use super::How;
 use crate::measure::{Contest, Line, US, rate};
 use crate::memory::megabytes;

@@ -5,7 +5,7 @@ use crate::clients::Random;
 use crate::measure::{Contest, Line, Sample, US, cpu_millis, millis, rate};
 use crate::memory::megabytes;
 use happens_before::catalogue::CATALOGUE;
-use happens_before::explore::{Extent, judge_run, random_text};
+use happens_before::explore::{CrossChecks, judge_run, random_text};
 use happens_before::run::Run;
 use happens_before_workloads::first_scenario as play;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
@@ -51,7 +51,7 @@ fn judge_all(seeds: u64, threads: usize) -> Sample {
             if seed >= seeds {
                 return;
             }
-            let report = judge_run(&random_text(seed, &[]), Extent::default());
+            let report = judge_run(&random_text(seed, &[]), CrossChecks::default());
             let report = report.unwrap_or_else(|wrong| panic!("seed {seed}: {wrong:?}"));
             assert!(report.holds(), "seed {seed}: {:?}", report.violations);
             steps.fetch_add(report.tally.steps, Relaxed);

@@ -4,7 +4,7 @@ use super::driver::Ended;
 use super::plots::Plots;
 use super::report::Report;
 use super::{Test, edn, faults};
-use happens_before::recorded::{Extra, Line, record_sampled};
+use happens_before::recorded::{ExternalViolation, Line, record_sampled};
 use happens_before::run::seconds;
 use happens_before_maelstrom::{Blame, DECLARATION, Live, Workload, operations};
 use std::fs::{self, File};
@@ -163,7 +163,7 @@ impl Store {
         let sample_us = if world.kernel.events > EXACT_EVENTS_MAX { end_us / SAMPLES } else { 1 };
         let first = world.violations().first();
         // A recording that ends early still shows that the test failed.
-        let extra = first.filter(|it| it.time_us > end_us).map(|it| Extra {
+        let extra = first.filter(|it| it.time_us > end_us).map(|it| ExternalViolation {
             check: DECLARATION.checks[usize::from(it.check)].plain.to_string(),
             statement: format!("After the end of this recording: {}", it.statement),
             time_us: end_us,

@@ -9,7 +9,7 @@ use happens_before::declare::{
     Argument, Bug, CommandArgument, Conditional, Declaration, Parameter, Promise, Symbol, Unit,
     UntoleratedFault,
 };
-use happens_before::export::telling_instant;
+use happens_before::export::key_instant;
 use happens_before::faults::FAULTS;
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::{Run, cite};
@@ -97,7 +97,7 @@ fn run(shown: &Shown, fenced: bool) -> String {
     let Entry { name, title, about, text, .. } = shown.entry;
     if fenced {
         // Opened where most is to be seen.
-        let at_us = Run::new(text).map_or(0, |mut run| telling_instant(&mut run));
+        let at_us = Run::new(text).map_or(0, |mut run| key_instant(&mut run));
         let at = Range { low: at_us, high: at_us };
         format!("{}\n\n```happens-before at={at}\n{}\n```\n", plain(about), text.trim_end())
     } else {

@@ -59,7 +59,7 @@ fn the_buggy_and_the_fixed_run_each_have_their_own_captions() {
         for (run, other) in [(&buggy, Runs::Fixed), (&fixed, Runs::Buggy)] {
             let (captions, total) = run.beats();
             assert!(captions.iter().all(|caption| runs_of(run, caption) != Some(other)), "{name}");
-            assert_eq!(run.unspoken(), [0; 0], "{name}");
+            assert_eq!(run.pending_captions(), [0; 0], "{name}");
             let mut lines: Vec<u32> = captions.iter().map(|caption| caption.line).collect();
             lines.sort_unstable();
             lines.dedup();

@@ -1,6 +1,7 @@
 //! Counts each check's verdicts over many runs. A sweep in which a check was never judged has shown
 //! nothing about it.
 
+use crate::world::jobs::{Configuration};
 use crate::check::Judgement;
 use crate::declare::CheckKind;
 use crate::run::why_unjudged;

@@ -2,6 +2,7 @@
 //! Selectors become node names, rates become faults of single messages, and triggers become `at`
 //! lines where that gives the same run.
 
+use crate::world::jobs::{Configuration, Operations};
 use super::recording::{Recording, affected_nodes, record};
 use crate::declare::Declaration;
 use crate::draw::StableHasher;
@@ -10,7 +11,7 @@ use crate::protocols::{DECLARATIONS, find};
 use crate::run::PLAY_US;
 use crate::scenario::ast::*;
 use crate::scenario::{Diagnostic, expand, parse};
-use crate::world::{EventId, LineClass, Loss, NONE, TraceEvent, TraceEventKind, law_code};
+use crate::world::{EventId, LineClass, Loss, NONE, TraceEvent, TraceEventKind, link_setting_code};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
@@ -59,7 +60,7 @@ pub fn freeze(text: &str) -> Result<Frozen, Vec<Diagnostic>> {
 /// A hash of the trace without the events that freezing may change: losses, duplications, changes
 /// of rate, and the events that record a line being run or skipped.
 pub(super) fn trace_hash(trace: &[TraceEvent]) -> u64 {
-    let rate_codes = [Law::Loss(0), Law::Duplicate(0), Law::Reorder(0)].map(|law| law_code(law).0);
+    let rate_codes = [LinkSetting::Loss(0), LinkSetting::Duplicate(0), LinkSetting::Reorder(0)].map(|law| link_setting_code(law).0);
     let mut hasher = StableHasher::default();
     for event in trace {
         let is_rate = event.what == TraceEventKind::Law && rate_codes.contains(&event.sub);
@@ -118,7 +119,7 @@ pub(super) fn is_rate(kind: &Kind) -> bool {
     else {
         return false;
     };
-    matches!(law, Law::Loss(_) | Law::Duplicate(_) | Law::Reorder(_))
+    matches!(law, LinkSetting::Loss(_) | LinkSetting::Duplicate(_) | LinkSetting::Reorder(_))
 }
 
 /// Replaces the `loss`, `duplicate` and `reorder` lines with one line for each message that they
@@ -331,7 +332,7 @@ pub(super) fn expand_workloads(scenario: &Scenario, recording: &Recording) -> Sc
         // Prefer the operation as it ran. The workload may omit a value, and the generated value
         // would change once other operations are removed.
         let regular = || workload.drawn(&world.kernel, event.time_us).clone();
-        let call = world.members.spelled(event.a).unwrap_or_else(regular);
+        let call = world.members.call_of(event.a).unwrap_or_else(regular);
         requests.push((event.time_us, Action::Request(names[event.node.index()], call)));
     }
     let mut idle = scenario.clone();
@@ -438,7 +439,7 @@ mod tests {
             for (index, operation) in (0..).zip(world.members.history().iter()) {
                 let mut workloads = world.script().workloads.iter();
                 let workload = workloads.find(|workload| workload.client == operation.id.client);
-                let Some(spelled) = world.members.spelled(index) else { continue };
+                let Some(spelled) = world.members.call_of(index) else { continue };
                 if let Some(workload) =
                     workload.filter(|it| operation.invoked_us % it.every_us == 0)
                 {

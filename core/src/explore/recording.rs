@@ -69,7 +69,7 @@ fn reordered_since(first: usize, trace: &[TraceEvent], world: &World) -> Vec<(Ev
         if event.what != TraceEventKind::Send {
             continue;
         }
-        let settings = world.kernel.links.laws_of(event.node, event.peer);
+        let settings = world.kernel.links.settings_of(event.node, event.peer);
         if settings.reorder_ppm == 0 {
             continue;
         }
@@ -78,7 +78,7 @@ fn reordered_since(first: usize, trace: &[TraceEvent], world: &World) -> Vec<(Ev
         };
         let now = trace[..=id].iter().rev().take_while(|e| e.time_us == event.time_us);
         let rank = now.filter(same_link).count() as u64;
-        let by_us = world.kernel.overtaken_us(event.node, event.peer, rank, &settings);
+        let by_us = world.kernel.reorder_delay_us(event.node, event.peer, rank, &settings);
         if by_us > 0 {
             reordered.push((id as EventId, by_us));
         }

@@ -2,6 +2,7 @@
 //! compares whole logs, as the page displays them. It is slow but obviously correct, so the
 //! incremental checkers can be tested against it. It never reads a protocol's own state or records.
 
+use crate::world::jobs::{Pictures};
 use crate::declare::Family;
 use crate::process::NodeId;
 use crate::view::{Safety, Status};
@@ -59,7 +60,7 @@ impl ReferenceChecker {
         let server = id.index();
         let is_down = world.kernel.node(id).status == Status::Down;
         let shown = world.members.cells(id, usize::MAX).filter(|_| !is_down);
-        let (Some(shown), Some(status)) = (shown, world.members.face(id)) else {
+        let (Some(shown), Some(status)) = (shown, world.members.status(id)) else {
             self.reset_server(id);
             return None;
         };

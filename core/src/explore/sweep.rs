@@ -2,6 +2,7 @@
 //! it exercised. Some seeds also get slower cross-checks: a linearizability search over the whole
 //! history, a second run, or the brute-force reference checker.
 
+use crate::world::jobs::{Checks, Configuration};
 use super::live::STILL_HANGS;
 use super::promises::is_promised;
 use super::reference_checker::ReferenceChecker;
@@ -218,7 +219,7 @@ fn play(
 fn has_lost_a_service(world: &World) -> bool {
     let kernel = &world.kernel;
     let mut services = kernel.nodes.iter().skip(kernel.servers.into()).take(kernel.services.into());
-    services.any(|node| node.standing() == Status::Down && !node.disk.rotten.is_empty())
+    services.any(|node| node.effective_status() == Status::Down && !node.disk.rotten.is_empty())
 }
 
 /// How many `expect` lines of a scenario [`judge_run`] ignores.

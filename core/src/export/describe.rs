@@ -2,6 +2,7 @@
 //! roles, the network's faults, the latest actions and the verdicts. It uses the same data as the
 //! picture.
 
+use crate::world::jobs::{Pictures};
 use super::still::title;
 use crate::declare::Family;
 use crate::diagram::{Diagram, Look};
@@ -132,7 +133,7 @@ fn latest(run: &Run) -> String {
         sentences.push(format!("At {}: {}", seconds(caption.time), caption.text));
         sentences.push(caption.under);
     }
-    let actions = run.deeds();
+    let actions = run.applied_actions();
     let recent = actions[actions.len().saturating_sub(ACTIONS_MAX)..].iter().map(|it| {
         let note = if it.note.is_empty() { String::new() } else { format!(" ({})", it.note) };
         format!("{}{note} at {}", it.action, seconds(it.time))

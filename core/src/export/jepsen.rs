@@ -2,10 +2,11 @@
 //! as operations of the nemesis. Key-value operations have Porcupine's form, so that checkers
 //! recognise them: `:f :get :key "x" :value nil`.
 
+use crate::world::jobs::{Operations};
 use super::is_fault;
 use crate::order::CompactSort;
 use crate::run::{FlagView, Run};
-use crate::world::{DISK_WORDS, LAW_WORDS, NO_NODE, Operation, TraceEvent, TraceEventKind};
+use crate::world::{DISK_WORDS, LINK_SETTING_WORDS, NO_NODE, Operation, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -138,7 +139,7 @@ fn nemesis(run: &Run, flags: &[FlagView], event: &TraceEvent) -> String {
         .collect();
     let sub = usize::from(event.sub);
     let function = match event.what {
-        TraceEventKind::Law => String::from(LAW_WORDS[sub]),
+        TraceEventKind::Law => String::from(LINK_SETTING_WORDS[sub]),
         TraceEventKind::Disk if event.b == 0 => format!("stop-disk-{}", DISK_WORDS[sub]),
         TraceEventKind::Disk => format!("disk-{}", DISK_WORDS[sub]),
         kind => String::from(kind.word()),

@@ -2,6 +2,7 @@
 //! diagram. The command, the page and the documentation plug-ins all use this, so a scenario gives
 //! the same bytes everywhere.
 
+use crate::world::jobs::{Operations};
 use super::describe::describe;
 use crate::declare::Family;
 use crate::picture::spacetime::{self, Bar, CutLine, Flying, Scene, Span, Window, troubles};

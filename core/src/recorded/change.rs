@@ -3,7 +3,7 @@
 use super::diagram::DiagramEdit;
 use crate::declare::Family;
 use crate::diagram::Diagram;
-use crate::view::{Ail, Cell, Flight, NodeView, OwnLaw, StageView, Status, TimerView, Votes};
+use crate::view::{NodeFault, Cell, Flight, NodeView, LinkOverride, StageView, Status, TimerView, Votes};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -31,7 +31,7 @@ pub(super) struct Changes {
     pub groups: Option<Vec<Vec<u16>>>,
     pub cuts: Option<Vec<(u16, u16)>>,
     pub clogs: Option<Vec<(u16, u16)>>,
-    pub link_settings: Option<Vec<OwnLaw>>,
+    pub link_settings: Option<Vec<LinkOverride>>,
     pub diagram: Option<DiagramEdit>,
 }
 
@@ -40,7 +40,7 @@ pub(super) struct Changes {
 pub(super) struct NodeChange {
     pub node: u16,
     pub status: Option<Status>,
-    pub faults: Option<Vec<Ail>>,
+    pub faults: Option<Vec<NodeFault>>,
     pub family: Option<Family>,
     pub role: Option<String>,
     pub epoch: Option<(u64, String)>,

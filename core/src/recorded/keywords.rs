@@ -3,7 +3,7 @@
 use crate::declare::{Family, Symbol};
 use crate::run::{LineState, Outcome};
 use crate::view::{Flight, Safety, Status};
-use crate::world::{DISK_WORDS, LAW_WORDS, TraceEventKind};
+use crate::world::{DISK_WORDS, LINK_SETTING_WORDS, TraceEventKind};
 
 pub const STATUSES: [(Status, &str); 3] =
     [(Status::Up, "up"), (Status::Paused, "paused"), (Status::Down, "down")];
@@ -54,7 +54,7 @@ pub const LINE_STATES: [(LineState, &str); 5] = [
 /// The names that tell apart the faults of one kind of event, indexed by the event's `sub`.
 pub fn fault_names(kind: TraceEventKind) -> &'static [&'static str] {
     match kind {
-        TraceEventKind::Law => &LAW_WORDS,
+        TraceEventKind::Law => &LINK_SETTING_WORDS,
         TraceEventKind::Disk => &DISK_WORDS,
         _ => &[],
     }

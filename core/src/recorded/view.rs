@@ -8,7 +8,7 @@ use crate::order::CompactSort;
 use crate::run::{
     Beat, FlagView, LineState, LineView, OperationState, OperationView, Outcome, Verdict,
 };
-use crate::view::{Accused, Flight, MessageView, StageView, lost_lately};
+use crate::view::{Accused, Flight, MessageView, StageView, recent_losses};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -29,7 +29,7 @@ impl Recorded {
             .map(|&(id, copy)| self.message(id, id, copy))
             .collect();
         let happened = self.events[..self.applied].iter();
-        for (id, event) in lost_lately(happened, self.now_us) {
+        for (id, event) in recent_losses(happened, self.now_us) {
             let sent = &self.events[event.cause as usize];
             let planned_us = sent.time_us + u64::from(event.b);
             let copy = InFlight { until_us: event.time_us, planned_us, fate: Flight::Lost };

@@ -1,6 +1,7 @@
 //! Records a run: plays it from the start, and writes each event with its changes to the picture.
 //! Only the run's cursor changes.
 
+use crate::world::jobs::{Explanations, Guests, Operations};
 use super::change::initial_stage;
 use super::diagram::{Json, diff};
 use super::keywords::{FAMILIES, FATES, SAFETIES, STATUSES, fault_names, keyword_of};

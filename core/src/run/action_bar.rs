@@ -1,6 +1,7 @@
 //! Chooses the actions for the bar under the stage. It uses the world and the declared families of
 //! states, and has no code for any one protocol.
 
+use crate::world::jobs::{Operations, Pictures};
 use super::Run;
 use crate::declare::{Argument, Family, Operation, StateKind};
 use crate::process::NodeId;
@@ -54,7 +55,7 @@ impl Run {
         let kernel = &self.world.kernel;
         let name = |id: NodeId| self.names[id.index()].clone();
         let servers = || (0..kernel.servers).map(NodeId);
-        let down = servers().find(|&id| kernel.node(id).standing() == Status::Down);
+        let down = servers().find(|&id| kernel.node(id).effective_status() == Status::Down);
         let paused = servers().find(|&id| kernel.node(id).status == Status::Paused);
         // The scenario's timing and failure models rule out some actions.
         let is_permitted = |action: Action| self.world.permitted(&action).is_ok();
@@ -105,7 +106,7 @@ impl Run {
         let name = |id: NodeId| self.names[id.index()].clone();
         if let Some(leader) = self.selected(&Selector::Leader) {
             let has_two_leaders = self.selected(&Selector::OldLeader).is_some();
-            let epoch = self.world.members.face(leader).map_or(0, |face| face.epoch);
+            let epoch = self.world.members.status(leader).map_or(0, |face| face.epoch);
             // With two leaders, the epoch tells them apart, if the protocol has epochs.
             let word = self.leader_word().filter(|_| !has_two_leaders || self.counts_epochs());
             let Some(word) = word else {

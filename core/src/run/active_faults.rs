@@ -2,18 +2,18 @@
 
 use super::Run;
 use crate::faults::{self, FAULTS};
-use crate::scenario::ast::{Action, DiskFault, Law};
+use crate::scenario::ast::{Action, DiskFault, LinkSetting};
 use crate::scenario::{Shift, Span};
-use crate::view::{Ail, OwnLaw, Status};
+use crate::view::{NodeFault, LinkOverride, Status};
 use crate::world::{Links, Node, WALL_START_US};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 /// The faults in effect on a node, other than simply being paused or down.
-pub(super) fn on_node(node: &Node, now_us: u64) -> Vec<Ail> {
+pub(super) fn on_node(node: &Node, now_us: u64) -> Vec<NodeFault> {
     let mut active = Vec::new();
-    let mut add = |fault: &'static str, words: String| active.push(Ail { fault, words });
+    let mut add = |fault: &'static str, words: String| active.push(NodeFault { fault, words });
     if node.status == Status::Down && !node.parting.is_empty() {
         add("", node.parting.to_string());
     }
@@ -37,7 +37,7 @@ pub(super) fn on_node(node: &Node, now_us: u64) -> Vec<Ail> {
     // knows. It is in whole ms, because a slew changes it continuously.
     let local_us = node.clock.local_us(now_us);
     if node.wall.moved_us(local_us) / 1_000 != 0 {
-        let offset_us = node.wall.show_us(local_us) as i64 - (WALL_START_US + now_us) as i64;
+        let offset_us = node.wall.read_us(local_us) as i64 - (WALL_START_US + now_us) as i64;
         let offset_us = offset_us / 1_000 * 1_000;
         if offset_us != 0 {
             add("step", format!("wall clock {}", Shift(offset_us)));
@@ -65,28 +65,28 @@ pub(super) fn on_node(node: &Node, now_us: u64) -> Vec<Ail> {
 pub(super) fn link_overrides(
     links: &Links,
     declaration: &crate::declare::Declaration,
-) -> Vec<OwnLaw> {
+) -> Vec<LinkOverride> {
     let shared = links.laws.each();
     let mut views = Vec::new();
-    for ((from, to), settings) in links.own() {
+    for ((from, to), settings) in links.overrides() {
         let words: Vec<String> =
             settings.iter().filter(|setting| !shared.contains(setting)).map(short_text).collect();
         if !words.is_empty() {
-            views.push(OwnLaw { from, to, words: words.join(", ") });
+            views.push(LinkOverride { from, to, words: words.join(", ") });
         }
     }
     for &(from, to, kind) in &links.kind_cuts {
         let words = format!("no {}", declaration.messages[usize::from(kind)].name);
         match views.iter_mut().find(|view| (view.from, view.to) == (from, to)) {
             Some(view) => view.words += &format!(", {words}"),
-            None => views.push(OwnLaw { from, to, words }),
+            None => views.push(LinkOverride { from, to, words }),
         }
     }
     views
 }
 
 /// A link setting as a short label, such as "200ms" or "loss 20%".
-fn short_text(setting: &Law) -> String {
+fn short_text(setting: &LinkSetting) -> String {
     let line = Action::Network(None, *setting).to_string();
     match line.strip_prefix("latency ") {
         Some(range) => range.to_string(),
@@ -116,12 +116,12 @@ impl Run {
         let node = &kernel.nodes[index];
         let mut active = on_node(node, kernel.now_us);
         if node.status == Status::Paused && !node.clock.is_stopped() {
-            active.insert(0, Ail { fault: "pause", words: "paused".to_string() });
+            active.insert(0, NodeFault { fault: "pause", words: "paused".to_string() });
         }
-        let note = |Ail { fault, words }: Ail| {
+        let note = |NodeFault { fault, words }: NodeFault| {
             let known = FAULTS.iter().find(|known| known.word == fault);
             let beyond =
-                known.map_or("", |known| faults::beyond(known, self.declaration(), &self.scenario));
+                known.map_or("", |known| faults::why_untolerated(known, self.declaration(), &self.scenario));
             FaultNote { words, models: known.map_or("", |known| known.models), beyond }
         };
         active.into_iter().map(note).collect()
@@ -132,7 +132,7 @@ impl Run {
     pub fn fault_note(&self, action: &str) -> Option<FaultNote> {
         let parsed = crate::scenario::parse_action(action, &self.scenario, self.declaration());
         let fault = faults::of_action(&parsed.ok()?)?;
-        let beyond = faults::beyond(fault, self.declaration(), &self.scenario);
+        let beyond = faults::why_untolerated(fault, self.declaration(), &self.scenario);
         Some(FaultNote { words: action.to_string(), models: fault.models, beyond })
     }
 }

@@ -1,5 +1,6 @@
 //! Builds the world at time 0 from a scenario that has already been validated.
 
+use crate::world::jobs::{Configuration, Guests};
 use crate::declare::{Declaration, Parameter};
 use crate::process::{NodeId, Role};
 use crate::protocols::Registered;
@@ -7,7 +8,7 @@ use crate::scenario::ast::{Name, Scenario};
 use crate::scenario::{Diagnostic, parse};
 use crate::view::Status;
 use crate::world::{
-    Clock, DiskState, Kernel, Links, Model, Node, Script, Setup, Wall, World, find, role_at,
+    Clock, DiskState, Kernel, Links, Model, Node, Script, Setup, WallClock, World, find, role_at,
 };
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -70,7 +71,7 @@ pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
     let links = links_of(scenario, &names);
     let mut kernel = Kernel::new(scenario.seed(), nodes.collect(), servers, links, scenario.disk());
     kernel.services = services;
-    kernel.promise(Model { timing: scenario.timing(), failures: scenario.failures() });
+    kernel.set_model(Model { timing: scenario.timing(), failures: scenario.failures() });
     let script = Script::new(scenario, protocol.declaration, &names);
     let mut logs = Vec::new();
     for index in 0..servers {
@@ -105,7 +106,7 @@ fn fresh_node(name: Name, role: Role) -> Node {
         halted: false,
         incarnation: 0,
         clock: Clock::new(),
-        wall: Wall::default(),
+        wall: WallClock::default(),
         slow: (0, 0),
         busy_until_us: 0,
         parting: "",

@@ -66,7 +66,7 @@ impl Checkpoints {
             .iter()
             .rev()
             .take(SHARE_WITH_MAX)
-            .for_each(|earlier| world.lean_on(&earlier.world));
+            .for_each(|earlier| world.share_with(&earlier.world));
         if let Some(last) = self.kept.last_mut() {
             last.measure(world);
         }
@@ -135,6 +135,6 @@ impl Checkpoints {
 impl Checkpoint {
     fn measure(&mut self, next: &World) {
         self.size_bytes =
-            size_of::<Checkpoint>() + self.judge.heap_size() + self.world.weight(next);
+            size_of::<Checkpoint>() + self.judge.heap_size() + self.world.heap_size(next);
     }
 }

@@ -1,6 +1,7 @@
 //! Counts a run's costs and availability up to the cursor: messages, bytes, syncs, response times
 //! and time without service.
 
+use crate::world::jobs::{Operations};
 use super::Run;
 use crate::declare::Family;
 use crate::process::NodeId;

@@ -77,10 +77,10 @@ impl Run {
         for (id, event, name) in named {
             match name {
                 declare::CUT => record_state(&mut cuts, id, event),
-                declare::LEAVES => {
+                declare::CUT_SEND => {
                     leaves.insert((event.node, event.peer, event.b), id);
                 }
-                declare::TAKEN => taken.push((id, event)),
+                declare::CUT_RECEIVE => taken.push((id, event)),
                 _ => {}
             }
         }

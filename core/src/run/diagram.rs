@@ -3,6 +3,7 @@
 //! The diagram's history is collected from a second copy of the world, which follows the cursor
 //! only on demand. So a run that is never drawn pays nothing.
 
+use crate::world::jobs::{Pictures};
 use super::Run;
 use super::outages::Outages;
 use crate::diagram::{Diagram, History, Panel, Past, RequestTrace};

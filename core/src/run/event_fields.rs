@@ -1,6 +1,7 @@
 //! An event as a scenario sees it: the name that triggers refer to, and the fields that captions
 //! quote.
 
+use crate::world::jobs::{Operations};
 use crate::declare::Field;
 use crate::process::NodeId;
 use crate::scenario::shorten;

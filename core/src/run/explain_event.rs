@@ -1,6 +1,7 @@
 //! Explains why an event happened: the input that its process was handling, the rules that fired,
 //! and the chain of direct causes.
 
+use crate::world::jobs::{Pictures};
 use super::event_fields::{raised_of, value_of};
 use super::{Run, words_of};
 use crate::declare::{EventKind, WORLD_EVENTS};
@@ -187,7 +188,7 @@ impl Run {
 
     /// Which timer fired. The process knows that only until the step, so this replays the run.
     fn timer_of(&self, step: EventId, event: &TraceEvent) -> Option<u64> {
-        self.world_before(step)?.members.timer(event.node, event.sub)
+        self.world_before(step)?.members.timer_variant(event.node, event.sub)
     }
 
     fn fired(&self, id: EventId) -> Option<Fired> {

@@ -1,5 +1,6 @@
 //! Lists a node's state as named fields.
 
+use crate::world::jobs::{Pictures};
 use super::{Run, seconds};
 use crate::process::NodeId;
 use crate::view::Status;
@@ -41,7 +42,7 @@ pub(super) fn fields(world: &World, id: NodeId, now_us: u64) -> Vec<(String, Str
     fields.push(("disk".to_string(), format!("{} records, {} synced", disk.written, disk.durable)));
     let clock_us = node.clock.local_us(now_us);
     fields.push(("clock".to_string(), seconds(clock_us)));
-    fields.push(("wall clock".to_string(), time_of_day(node.wall.show_us(clock_us))));
+    fields.push(("wall clock".to_string(), time_of_day(node.wall.read_us(clock_us))));
     fields.push(("inbox".to_string(), node.inbox.len().to_string()));
     fields
 }

@@ -1,6 +1,7 @@
 //! Tracks what each line of the scenario did: when it was executed, which nodes it affected, or why
 //! it had no effect.
 
+use crate::world::jobs::{Configuration};
 use super::Run;
 use super::caption_pins::Validity;
 use super::trace_index::TraceIndex;
@@ -149,7 +150,7 @@ impl Run {
             };
             if let Some(fault) = faults::of_line(&statement.kind) {
                 view.models = fault.models;
-                view.beyond = faults::beyond(fault, world.members.declaration(), scenario);
+                view.beyond = faults::why_untolerated(fault, world.members.declaration(), scenario);
             }
             let execution = match rank_of(world, line) {
                 Some((class, rank)) => lines.first_execution(class, rank, events),

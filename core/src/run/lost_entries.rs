@@ -4,6 +4,7 @@
 //! They are found on demand, by replaying the step that removed them. So they depend only on the
 //! cursor's time, and a run that is never drawn pays nothing.
 
+use crate::world::jobs::{Pictures};
 use super::Run;
 use crate::declare;
 use crate::process::{Cells, NodeId};
@@ -120,7 +121,7 @@ impl Run {
 /// from its disk.
 pub(super) fn cells_of(world: &World, node: NodeId, cells_max: usize) -> Cells {
     let members = &world.members;
-    let is_down = world.kernel.node(node).standing() == Status::Down;
+    let is_down = world.kernel.node(node).effective_status() == Status::Down;
     let cells = members.cells(node, cells_max).filter(|_| !is_down);
-    cells.unwrap_or_else(|| members.remains(&world.kernel, node, cells_max))
+    cells.unwrap_or_else(|| members.cells_on_disk(&world.kernel, node, cells_max))
 }

@@ -1,5 +1,6 @@
 //! A run's measurements of load, as the command and the page report them.
 
+use crate::world::jobs::{Pictures};
 use super::Run;
 use crate::diagram::duration_text;
 use crate::measure::Measure;

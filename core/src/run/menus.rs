@@ -2,6 +2,7 @@
 //! in tables, and the code picks those that apply at the cursor. It has nothing for any one
 //! protocol.
 
+use crate::world::jobs::{Explanations, Pictures};
 use super::Run;
 use crate::declare::{CommandArgument, Family};
 use crate::faults;
@@ -9,7 +10,7 @@ use crate::process::NodeId;
 use crate::scenario::ast::{Action, Link, Name};
 use crate::scenario::{Span, parse_action};
 use crate::view::Status;
-use crate::world::{Held, Laws};
+use crate::world::{Held, LinkSettings};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -157,7 +158,7 @@ impl Run {
         let fault = faults::of_action(&parsed);
         let models = fault.map_or("", |fault| fault.models);
         let beyond =
-            fault.map_or("", |fault| faults::beyond(fault, self.declaration(), &self.scenario));
+            fault.map_or("", |fault| faults::why_untolerated(fault, self.declaration(), &self.scenario));
         menu.push(Choice { group, label, action, models, beyond });
     }
 
@@ -186,11 +187,11 @@ impl Run {
     fn conditions_of(&self, id: NodeId) -> u16 {
         let kernel = &self.world.kernel;
         let node = kernel.node(id);
-        let is_follower_or_candidate = self.world.members.face(id).is_some_and(|status| {
+        let is_follower_or_candidate = self.world.members.status(id).is_some_and(|status| {
             matches!(self.world.family(status.state), Family::Follows | Family::Seeks)
         });
         let is_server = !kernel.is_client(id);
-        let mut conditions = match node.standing() {
+        let mut conditions = match node.effective_status() {
             Status::Up => UP | RUNNING,
             Status::Paused => UP | PAUSED,
             Status::Down => DOWN,
@@ -245,7 +246,7 @@ impl Run {
             };
             for other in about {
                 let argument = self.node_named(other).map(|other| u64::from(other.0));
-                if self.world.members.ignores_order(id, index, argument.as_slice()).is_some() {
+                if self.world.members.ignores_command(id, index, argument.as_slice()).is_some() {
                     continue;
                 }
                 let label = command.label.replace("{n}", other);
@@ -300,14 +301,14 @@ impl Run {
         link: Option<Link>,
     ) {
         let links = &self.world.kernel.links;
-        let now: Laws = ends.map_or(links.laws, |(from, to)| links.laws_of(from, to));
+        let now: LinkSettings = ends.map_or(links.laws, |(from, to)| links.settings_of(from, to));
         let range = self.scenario.latency();
         let (group, link_suffix) = match link {
             None => ("All links".to_string(), String::new()),
             Some(link) => (format!("{} → {}", link.from, link.to), format!(" {link}")),
         };
         for setting in now.each() {
-            let normal = self.scenario.law_at_start(link, setting);
+            let normal = self.scenario.initial_link_setting(link, setting);
             if normal != setting {
                 let action = Action::Network(link, normal).to_string();
                 let mut word = action.split(' ').next().unwrap_or("").to_string();

@@ -1,5 +1,6 @@
 //! Lists the clients' operations.
 
+use crate::world::jobs::{Operations};
 use super::Run;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -1,5 +1,6 @@
 //! Whether a property such as `leader` or `goodput > 250` holds of the world at one instant.
 
+use crate::world::jobs::{Checks, Configuration, Operations, Pictures};
 use super::inspect::status_word;
 use crate::check::Judgement;
 use crate::declare::Family;
@@ -15,8 +16,8 @@ use alloc::string::{String, ToString};
 /// Whether a property holds now. `progress` counts only what has happened from `since_us` on.
 pub(super) fn holds(property: &Property, since_us: u64, now_us: u64, world: &World) -> bool {
     let leads = |id: NodeId| {
-        let status = world.members.face(id);
-        world.kernel.node(id).standing() != Status::Down
+        let status = world.members.status(id);
+        world.kernel.node(id).effective_status() != Status::Down
             && status.is_some_and(|status| world.family(status.state) == Family::Leads)
     };
     let mut servers = (0..world.kernel.servers).map(NodeId);
@@ -77,7 +78,7 @@ pub(super) fn matches(text: &str, wanted: &str) -> Option<bool> {
 }
 
 fn answered(world: &World) -> u64 {
-    world.members.judged().answers - world.members.refused()
+    world.members.history_status().answers - world.members.refused()
 }
 
 fn sent(count: MessageCount, world: &World) -> u64 {
@@ -127,7 +128,7 @@ pub(super) fn actual_value(property: &Property, now_us: u64, world: &World) -> S
             )
         }
         Some(text) => alloc::format!("the value is {}", shorten(&text, 1_000)),
-        None if world.kernel.node(id).standing() == Status::Down => {
+        None if world.kernel.node(id).effective_status() == Status::Down => {
             alloc::format!("{node} is down")
         }
         None => alloc::format!("{node} has no field called {field}"),

@@ -1,12 +1,13 @@
 //! Builds the stage: the nodes, links and messages as they are at the cursor, ready to be drawn.
 
+use crate::world::jobs::{Checks, Explanations, Operations, Pictures};
 use super::{Run, active_faults, lost_entries};
 use crate::check::Violation;
 use crate::declare::Family;
 use crate::diagram::Diagram;
 use crate::process::{NodeId, Role};
 use crate::view::{
-    Accused, Flight as Fate, MessageView, NodeView, StageView, Status, TimerView, lost_lately,
+    Accused, Flight as Fate, MessageView, NodeView, StageView, Status, TimerView, recent_losses,
 };
 use crate::world::{Cause, Flight, Held, TimerSlot, TraceEvent};
 use alloc::format;
@@ -73,9 +74,9 @@ impl Run {
         let kernel = &self.world.kernel;
         let declaration = self.declaration();
         let node = kernel.node(id);
-        let status = node.standing();
-        let reported = self.world.members.face(id).filter(|_| status != Status::Down);
-        let summary = self.world.members.glance(id).filter(|_| status != Status::Down);
+        let status = node.effective_status();
+        let reported = self.world.members.status(id).filter(|_| status != Status::Down);
+        let summary = self.world.members.summary(id).filter(|_| status != Status::Down);
         let is_client = kernel.is_client(id);
         let resting = match node.role {
             Role::Server => declaration.states[0].family,
@@ -155,7 +156,7 @@ impl Run {
     fn messages(&self) -> Vec<MessageView> {
         let mut views: Vec<MessageView> =
             self.world.kernel.flights().map(|flight| self.message_view(flight)).collect();
-        for (id, event) in lost_lately(self.events().iter(), self.now_us) {
+        for (id, event) in recent_losses(self.events().iter(), self.now_us) {
             views.push(self.lost_view(id, event));
         }
         views.sort_by_key(|view| view.id);

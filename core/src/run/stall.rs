@@ -1,6 +1,7 @@
 //! Explains why an `expect progress` line failed, from the states of the servers in the core (the
 //! group that should make progress) and from the clients that are waiting.
 
+use crate::world::jobs::{Checks, Configuration, Explanations, Pictures};
 use crate::declare::Family;
 use crate::measure::{Measure, Meter};
 use crate::process::NodeId;
@@ -16,7 +17,7 @@ pub fn explain(world: &World) -> String {
     let name = |id: NodeId| world.names()[id.index()].to_string();
     let servers = || (0..kernel.servers).map(NodeId);
     let is_core = |id: &NodeId| kernel.links.groups.get(id.index()).is_none_or(|group| *group == 1);
-    let up = |id: &NodeId| kernel.node(*id).standing() == Status::Up;
+    let up = |id: &NodeId| kernel.node(*id).effective_status() == Status::Up;
     let available: Vec<NodeId> = servers().filter(|id| is_core(id) && up(id)).collect();
     if !world.members.suffices(kernel.servers, &available) {
         let unavailable = servers().filter(|id| !available.contains(id)).map(name);
@@ -29,7 +30,7 @@ pub fn explain(world: &World) -> String {
         return without_success(meter, kernel.now_us);
     }
     let describe = |id: NodeId| {
-        let status = world.members.face(id)?;
+        let status = world.members.status(id)?;
         let state = world.members.declaration().states.get(usize::from(status.state))?;
         let epoch = match world.members.declaration().epoch {
             "" => String::new(),

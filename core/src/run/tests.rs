@@ -1,5 +1,6 @@
 //! Tests of `Run` as a whole: the stage, goals, captions, expectations and the effects of lines.
 
+use crate::world::jobs::{Checks};
 use super::*;
 use crate::world::TraceEventKind;
 use alloc::format;
@@ -22,7 +23,7 @@ fn a_leader_is_elected_dies_and_is_replaced() {
     let failed: Vec<_> = verdicts.iter().filter(|verdict| verdict.fails).collect();
     assert!(failed.is_empty(), "{failed:?}");
     assert!(run.world().members.committed() > 10, "{}", run.world().members.committed());
-    assert!(run.world().members.judged().answers > 10);
+    assert!(run.world().members.history_status().answers > 10);
 }
 
 #[test]

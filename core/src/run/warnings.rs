@@ -2,6 +2,7 @@
 //! the protocol overrules, load without a client, chaos that draws nothing or stops early,
 //! incomplete operations, and hidden captions.
 
+use crate::world::jobs::{Configuration, Operations};
 use super::Run;
 use crate::declare::Unit;
 use crate::faults::{self, FAULTS};

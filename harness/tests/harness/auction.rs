@@ -158,7 +158,7 @@ impl Process for Node {
         match (self, message) {
             // The client calls `cx.reply`. A server only sends messages.
             (Node::Client(client), Message::Reply(id, answer)) => {
-                client.on_said(from, *id, &ClientReply::Result(answer.clone()), cx);
+                client.on_reply(from, *id, &ClientReply::Result(answer.clone()), cx);
             }
             // Bids are idempotent, so the server needs no deduplication.
             (Node::Server(bids), Message::Request(id, command)) => {

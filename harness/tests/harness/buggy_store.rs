@@ -87,7 +87,7 @@ impl Process for Node {
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Self>) {
         match (self, message) {
             (Node::Client(client), Message::Reply(id, answer)) => {
-                client.on_said(from, *id, &ClientReply::Result(answer.clone()), cx);
+                client.on_reply(from, *id, &ClientReply::Result(answer.clone()), cx);
             }
             (Node::Server { store, last, bug, requests }, Message::Request(id, command)) => {
                 *requests += 1;

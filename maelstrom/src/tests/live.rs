@@ -1,5 +1,6 @@
 //! A driver with fake processes, which answer after delays that the world does not know.
 
+use happens_before::world::jobs::{Checks};
 use super::fake::Fake;
 use crate::declare::check;
 use crate::{Command, Distribution, Live, Nemesis, Options, Targets, Workload, history, summary};

@@ -1,5 +1,6 @@
 //! Programs in a sandbox: verdicts, diagnoses, rewinding and shrinking.
 
+use happens_before::world::jobs::{Explanations};
 use super::fake::{run, sandbox};
 use super::{scenario, violations};
 use crate::{PROTOCOLS, summary};

@@ -165,7 +165,7 @@ fn a_step_moves_the_wall_clock_and_no_timer() {
     assert_eq!(strip(&plain), strip(&stepped));
     let wall = |run: &Run, node: usize| {
         let node = &run.world().kernel.nodes[node];
-        node.wall.show_us(node.clock.local_us(run.time_us()))
+        node.wall.read_us(node.clock.local_us(run.time_us()))
     };
     assert_eq!(wall(&plain, 0), WALL_START_US + 1_000_000);
     assert_eq!(wall(&stepped, 0), WALL_START_US - 4_000_000);

@@ -85,7 +85,7 @@ fn a_trigger_fires_before_effects_leave() {
 fn an_event_is_told_when_it_happens_though_it_stops_its_node() {
     for fault in ["crash n1", "kill n1", "pause n1 for 50ms"] {
         let run = befalls_leader(fault);
-        let acted = run.deeds().last().expect("the line acts").time;
+        let acted = run.applied_actions().last().expect("the line acts").time;
         let told: Vec<_> = run.beats().0.into_iter().map(|beat| (beat.time, beat.text)).collect();
         assert_eq!(told, [(acted, "n1 leads term 1".into())], "{fault}");
     }

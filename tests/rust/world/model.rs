@@ -123,10 +123,10 @@ fn a_core_is_whole_and_the_rest_is_left_broken() {
         let member = |id: u16| groups.get(usize::from(id)).is_none_or(|group| *group == 1);
         let core: Vec<u16> = (0..5).filter(|&id| member(id)).collect();
         assert!(core.len() >= 3, "seed {seed}: {groups:?}");
-        assert!(core.iter().all(|&id| kernel.node(NodeId(id)).standing() == Status::Up));
+        assert!(core.iter().all(|&id| kernel.node(NodeId(id)).effective_status() == Status::Up));
         for id in (0..5).filter(|id| !core.contains(id)) {
             rests += 1;
-            broken += usize::from(kernel.node(NodeId(id)).standing() != Status::Up);
+            broken += usize::from(kernel.node(NodeId(id)).effective_status() != Status::Up);
             assert!(core.iter().all(|&member| !kernel.links.connected(NodeId(id), NodeId(member))));
         }
     }

@@ -6,7 +6,7 @@ use happens_before::catalogue::{CATALOGUE, Entry, FILES, File};
 use happens_before::check::Judgement;
 use happens_before::declare::{CheckInfo, CheckKind, Declaration, Given, Unit};
 use happens_before::draw::{Purpose, between, draw};
-use happens_before::explore::{Extent, System, Trial, judge_run, random_text_of};
+use happens_before::explore::{CrossChecks, System, Trial, judge_run, random_text_of};
 use happens_before::faults::FAULTS;
 use happens_before::picture::{Shape, Stage};
 use happens_before::protocols::{DECLARATIONS, FOLDERS, Folder, profile};
@@ -164,7 +164,7 @@ fn scenarios_pass_with_their_digests(folder: &Folder) {
             assert!(!verdict.fails, "{name}: {} {}", verdict.plain, verdict.detail);
         }
         assert_eq!(run.without_effect(), [], "{name}: lines without effect");
-        assert_eq!(run.unspoken(), [0u32; 0], "{name}: captions that are never shown");
+        assert_eq!(run.pending_captions(), [0u32; 0], "{name}: captions that are never shown");
         let (digest, Declaration { name: protocol, version, .. }) =
             (run.digest(), folder.declaration);
         assert!(
@@ -182,7 +182,7 @@ fn scenarios_pass_with_their_digests(folder: &Folder) {
 fn random_runs_hold(folder: &Folder) {
     for seed in test_seeds(180) {
         let text = random_text_of(folder.declaration.name, seed, &[]);
-        let report = judge_run(&text, Extent::of_seed(seed, true));
+        let report = judge_run(&text, CrossChecks::of_seed(seed, true));
         let report = report.unwrap_or_else(|errors| panic!("seed {seed}: {errors:?}"));
         assert!(report.tally.steps > 0, "seed {seed}: nothing ran in\n{text}");
         assert!(report.holds(), "seed {seed}: {:?} in\n{text}", report.violations);

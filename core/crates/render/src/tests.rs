@@ -4,7 +4,7 @@ use super::layout::{Layout, Outline};
 use super::*;
 use crate::declare::{Family, Symbol};
 use crate::view::{
-    Accused, Ail, Cell, Flight, Ghost, Gone, MessageView, MovedNode, NodeView, Safety, StageView,
+    Accused, NodeFault, Cell, Flight, Ghost, Gone, MessageView, MovedNode, NodeView, Safety, StageView,
     Status, TimerView, Votes,
 };
 use alloc::format;
@@ -300,7 +300,7 @@ fn the_key_names_each_sign_once() {
 
 #[test]
 fn what_is_wrong_is_drawn_said_and_in_the_key() {
-    let ail = |fault, words: &str| Ail { fault, words: words.to_string() };
+    let ail = |fault, words: &str| NodeFault { fault, words: words.to_string() };
     let mut view = stage(5, 1);
     let svg = |view: &StageView, key: &str| {
         let groups = groups(view, &declaration(), Shape::Wide);

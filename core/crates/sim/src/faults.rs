@@ -5,7 +5,7 @@
 pub use crate::released::faults::*;
 
 use crate::declare::{Declaration, Given, Unit, UntoleratedFault};
-use crate::scenario::ast::{Action, ChaosKind, DiskFault, Fate, Kind, Law, Scenario, Value};
+use crate::scenario::ast::{Action, ChaosKind, DiskFault, Fate, Kind, LinkSetting, Scenario, Value};
 
 /// One kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -167,15 +167,15 @@ fn named(word: &str) -> Option<&'static Fault> {
 }
 
 /// The name of the fault that a link setting injects, or `None` if the setting switches one off.
-fn setting_name(setting: &Law) -> Option<&'static str> {
+fn setting_name(setting: &LinkSetting) -> Option<&'static str> {
     Some(match setting {
-        Law::Loss(0) | Law::Duplicate(0) | Law::Reorder(0) | Law::Bandwidth(0) => return None,
-        Law::Latency(..) => "latency",
-        Law::Loss(_) => "loss",
-        Law::Duplicate(_) => "duplicate",
-        Law::Reorder(_) => "reorder",
-        Law::Bandwidth(_) => "bandwidth",
-        Law::Fifo(_) => "order",
+        LinkSetting::Loss(0) | LinkSetting::Duplicate(0) | LinkSetting::Reorder(0) | LinkSetting::Bandwidth(0) => return None,
+        LinkSetting::Latency(..) => "latency",
+        LinkSetting::Loss(_) => "loss",
+        LinkSetting::Duplicate(_) => "duplicate",
+        LinkSetting::Reorder(_) => "reorder",
+        LinkSetting::Bandwidth(_) => "bandwidth",
+        LinkSetting::Fifo(_) => "order",
     })
 }
 
@@ -225,7 +225,7 @@ pub fn of_line(kind: &Kind) -> Option<&'static Fault> {
         Kind::At { action, .. } | Kind::When { then: action, .. } => of_action(action),
         Kind::Fate { fate, .. } => named(fate_name(*fate)),
         // The initial latency is not a fault.
-        Kind::Network { law: Law::Latency(..), .. } => None,
+        Kind::Network { law: LinkSetting::Latency(..), .. } => None,
         Kind::Network { law: setting, .. } => named(setting_name(setting)?),
         _ => None,
     }

@@ -1,5 +1,6 @@
 //! Extracts the initial state of a search from a running world.
 
+use crate::world::jobs::{Checkpoints};
 use super::server::{ClientRequest, Environment, Server};
 use super::{Bounds, Explored, MessageOf, ProcessOf, TimerOf, Unsupported};
 use crate::declare::{Argument, Operation};
@@ -91,7 +92,7 @@ pub(super) fn read<P: Explored>(world: &World, bounds: &Bounds) -> Result<Start<
                 }
             }
         }
-        let still = processes.still(id);
+        let still = processes.snapshot(id);
         let armed = |(index, timer): (usize, &TimerOf<P>)| {
             node.timers.get(index).is_some_and(|slot| slot.armed).then_some(*timer)
         };
@@ -130,7 +131,7 @@ pub(super) fn read<P: Explored>(world: &World, bounds: &Bounds) -> Result<Start<
         }
     }
     let origin = Origin { calls, sent, flights: Vec::new(), counts };
-    let checker = processes.check().clone();
+    let checker = processes.checker().clone();
     Ok(Start {
         environment,
         servers: server_states,

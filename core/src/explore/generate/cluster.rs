@@ -17,7 +17,7 @@ pub(super) fn add_cluster(protocol: HintedProtocol, seed: u64, kinds: &mut Vec<K
     let unit_us = *rng.pick(&[1_000, 2_000, 5_000, 10_000, 20_000]);
     kinds.push(Kind::Nodes(nodes as u16));
     let latency = random_latency(&mut rng, unit_us);
-    kinds.push(network(None, Law::Latency(latency, Spread::Uniform)));
+    kinds.push(network(None, LinkSetting::Latency(latency, Spread::Uniform)));
     let mean_us = (latency.low + latency.high) / 2;
     let (low, high) = *rng.pick(&[(5, 20), (10, 100), (10, 100), (50, 300), (100, 600)]);
     let disk = Range { low: unit_us * low / 100, high: unit_us * high / 100 };

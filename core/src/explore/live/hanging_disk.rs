@@ -75,7 +75,7 @@ pub(super) fn demand_progress(random: &Scenario) -> Option<Scenario> {
 /// Whether a line describes the cluster or its work. A latency loses its unbounded tail.
 fn keep_without_faults(kind: &mut Kind) -> bool {
     match kind {
-        Kind::Network { link: None, law: Law::Latency(_, spread) } => {
+        Kind::Network { link: None, law: LinkSetting::Latency(_, spread) } => {
             *spread = Spread::Uniform;
             true
         }

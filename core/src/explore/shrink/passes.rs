@@ -237,7 +237,7 @@ fn class(kind: &Kind) -> Class {
     match kind {
         Kind::At { action: Action::Request(..), .. } => Class::Request,
         Kind::At { .. } | Kind::Fate { .. } | Kind::When { .. } | Kind::Chaos(_) => Class::Fault,
-        Kind::Network { law: Law::Loss(_) | Law::Duplicate(_) | Law::Reorder(_), .. } => {
+        Kind::Network { law: LinkSetting::Loss(_) | LinkSetting::Duplicate(_) | LinkSetting::Reorder(_), .. } => {
             Class::Fault
         }
         Kind::Network { .. }
@@ -447,7 +447,7 @@ fn rounder_value(scenario: &Scenario, position: usize) -> Candidate {
     };
     match &mut kind {
         Kind::Disk(range) | Kind::Set { value: Value::Duration(range), .. } => round_range(range),
-        Kind::Network { law: Law::Latency(range, spread), .. } => {
+        Kind::Network { law: LinkSetting::Latency(range, spread), .. } => {
             *spread = Spread::Uniform;
             round_range(range);
         }

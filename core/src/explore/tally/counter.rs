@@ -1,10 +1,11 @@
 //! Counts what one run exercised, from its trace events and its final state.
 
+use crate::world::jobs::{Checks, Configuration, Operations};
 use super::{STOPPED_AT, Tally};
 use crate::declare::{CheckKind, Declaration};
 use crate::explore::check_counts;
 use crate::explore::sweep::STEPS_MAX;
-use crate::scenario::ast::{Action, DiskFault, Fate, Kind, Law, Scenario};
+use crate::scenario::ast::{Action, DiskFault, Fate, Kind, LinkSetting, Scenario};
 use crate::world::{Limit, Loss, TraceEvent, TraceEventKind, World};
 use alloc::collections::BTreeMap;
 use alloc::string::ToString;
@@ -142,7 +143,7 @@ impl Counter {
         let cuts = |action: &Action| matches!(action, Action::Cut { .. } | Action::Partition(_));
         for (_, kind) in scenario.lines() {
             match kind {
-                Kind::Network { law: Law::Loss(ppm), .. } => {
+                Kind::Network { law: LinkSetting::Loss(ppm), .. } => {
                     possible[Loss::Drawn as usize] |= *ppm > 0 && random;
                 }
                 Kind::At { action, .. } | Kind::When { then: action, .. } => {
@@ -244,14 +245,14 @@ fn disk_fault_name(fault: DiskFault) -> &'static str {
     }
 }
 
-fn link_setting_name(setting: Law) -> &'static str {
+fn link_setting_name(setting: LinkSetting) -> &'static str {
     match setting {
-        Law::Latency(..) => "latency at a time",
-        Law::Loss(_) => "loss at a time",
-        Law::Duplicate(_) => "duplicate at a time",
-        Law::Reorder(_) => "reorder at a time",
-        Law::Bandwidth(_) => "bandwidth at a time",
-        Law::Fifo(_) => "order at a time",
+        LinkSetting::Latency(..) => "latency at a time",
+        LinkSetting::Loss(_) => "loss at a time",
+        LinkSetting::Duplicate(_) => "duplicate at a time",
+        LinkSetting::Reorder(_) => "reorder at a time",
+        LinkSetting::Bandwidth(_) => "bandwidth at a time",
+        LinkSetting::Fifo(_) => "order at a time",
     }
 }
 

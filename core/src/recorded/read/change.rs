@@ -10,7 +10,7 @@ use crate::recorded::Recorded;
 use crate::recorded::change::{Changes, InFlight, NodeChange};
 use crate::recorded::diagram::DiagramEdit;
 use crate::recorded::keywords::{FAMILIES, FATES, SAFETIES, STATUSES};
-use crate::view::{Ail, Cell, OwnLaw, TimerView, Votes};
+use crate::view::{NodeFault, Cell, LinkOverride, TimerView, Votes};
 use crate::world::TraceEventKind;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -50,7 +50,7 @@ pub fn read<V: Value>(
     if now.field("laws").is_some() {
         let settings = items(now, "laws")?;
         let settings = settings.iter().map(|setting| link_setting(recorded, setting));
-        change.link_settings = Some(settings.collect::<Read<Vec<OwnLaw>>>()?);
+        change.link_settings = Some(settings.collect::<Read<Vec<LinkOverride>>>()?);
     }
     Ok(change)
 }
@@ -63,18 +63,18 @@ fn links<V: Value>(recorded: &Recorded, now: &V, name: &str) -> Read<Option<Vec<
     pairs.iter().map(|pair| link(recorded, pair)).collect::<Read<Vec<_>>>().map(Some)
 }
 
-fn link_setting<V: Value>(recorded: &Recorded, value: &V) -> Read<OwnLaw> {
+fn link_setting<V: Value>(recorded: &Recorded, value: &V) -> Read<LinkOverride> {
     let parts = value.items().unwrap_or_default();
     let index = |value: &V| existing_node(recorded, value);
     let setting = match parts.as_slice() {
         [from, to, description] => index(from).zip(index(to)).zip(description.text()),
         _ => None,
     };
-    let setting = setting.map(|((from, to), words)| OwnLaw { from, to, words });
+    let setting = setting.map(|((from, to), words)| LinkOverride { from, to, words });
     setting.ok_or_else(|| "A link setting must be [from, to, description].".to_string())
 }
 
-fn node_fault<V: Value>(value: &V) -> Read<Ail> {
+fn node_fault<V: Value>(value: &V) -> Read<NodeFault> {
     let parts = value.items().unwrap_or_default();
     let [fault, words] = parts.as_slice() else {
         return Err("A node's fault must be [fault, description].".to_string());
@@ -82,7 +82,7 @@ fn node_fault<V: Value>(value: &V) -> Read<Ail> {
     let fault = fault.text().unwrap_or_default();
     // A fault that only a later version knows keeps its description.
     let fault = FAULTS.iter().find(|known| known.word == fault).map_or("", |known| known.word);
-    Ok(Ail { fault, words: words.text().unwrap_or_default() })
+    Ok(NodeFault { fault, words: words.text().unwrap_or_default() })
 }
 
 fn message_copy<V: Value>(value: &V) -> Read<InFlight> {
@@ -167,7 +167,7 @@ fn node_change<V: Value>(recorded: &mut Recorded, value: &V) -> Read<NodeChange>
         None
     };
     let faults = if has("ails") {
-        Some(items(value, "ails")?.iter().map(node_fault).collect::<Read<Vec<Ail>>>()?)
+        Some(items(value, "ails")?.iter().map(node_fault).collect::<Read<Vec<NodeFault>>>()?)
     } else {
         None
     };

@@ -3,6 +3,7 @@
 
 mod report;
 
+use crate::world::jobs::{Pictures};
 use super::event_fields::raised_of;
 use super::properties::{
     actual_value, breaks, field_text, holds, is_comparison, matches, no_verdict, total,

@@ -1,5 +1,6 @@
 //! Turns the judge's decisions and the world's checks into verdicts.
 
+use crate::world::jobs::{Checks};
 use super::{Condition, GoalView, Item, Judge, violated};
 use crate::check::Judgement;
 use crate::declare::CheckKind;

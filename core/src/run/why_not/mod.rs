@@ -1,6 +1,7 @@
 //! Explains why something has not happened yet, such as an election or an answer. The protocol
 //! derives the reasons from the state of all nodes at the cursor.
 
+use crate::world::jobs::{Explanations, Operations, Pictures};
 use super::Run;
 use crate::declare::Family;
 use crate::process::NodeId;
@@ -98,7 +99,7 @@ impl Run {
     fn has_working_leader(&self) -> bool {
         let leads = |id: &NodeId| {
             let status =
-                self.world.members.face(*id).filter(|_| self.world.kernel.node(*id).ready());
+                self.world.members.status(*id).filter(|_| self.world.kernel.node(*id).ready());
             status.is_some_and(|status| self.world.family(status.state) == Family::Leads)
                 && self.reaches_quorum(*id)
         };

@@ -2,6 +2,7 @@
 //! claims about nodes, links and messages independently of the code that wrote it: against the
 //! kernel, and against what happened later.
 
+use crate::world::jobs::{Operations};
 use super::*;
 use crate::catalogue::{CATALOGUE, FILES, FOLDER};
 use crate::explore::random_text_of;
@@ -55,7 +56,7 @@ impl Instant<'_> {
                 _ => continue,
             };
             checked.statuses += 1;
-            self.assert_claim(self.run.world().kernel.node(id).standing() == status, sentence);
+            self.assert_claim(self.run.world().kernel.node(id).effective_status() == status, sentence);
         }
     }
 

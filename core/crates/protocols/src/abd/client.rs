@@ -172,7 +172,7 @@ impl Client {
         let persist = rules.is_on(Rule::PersistNumber);
         let after = if persist { cx.write(Record::Used(number)) } else { WriteId::NONE };
         if let Some(open) = &self.open {
-            cx.placed(tag.number, u64::from(tag.writer), open.id);
+            cx.tagged(tag.number, u64::from(tag.writer), open.id);
         }
         cx.event(Event::Choose).epoch(tag.number).index(u64::from(tag.writer)).emit();
         self.update(tag, Some(value), after, cx);
@@ -194,7 +194,7 @@ impl Client {
             Command::Get(_) => Answer::Value(open.content),
             _ => Answer::Done,
         };
-        cx.placed(open.tag.number, u64::from(open.tag.writer), open.id);
+        cx.tagged(open.tag.number, u64::from(open.tag.writer), open.id);
         cx.event(Event::Complete).epoch(open.tag.number).index(u64::from(open.tag.writer)).emit();
         cx.reply(open.id, answer, WriteId::NONE);
         self.last = Some((open.id, open.command.key().clone(), open.tag));

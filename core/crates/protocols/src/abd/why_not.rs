@@ -10,7 +10,7 @@ use alloc::format;
 pub(super) fn why_not(view: &WorldView<Abd>, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
     let client = match view.process(id.client) {
-        Some(Node::Client(client)) if view.attends(id) => client,
+        Some(Node::Client(client)) if view.has_started(id) => client,
         _ => return view.unanswered(id),
     };
     let (Some(open), Some(votes)) = (&client.open, client.votes()) else {

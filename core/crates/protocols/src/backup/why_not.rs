@@ -20,7 +20,7 @@ pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
 
 /// Servers that can act.
 fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
-    view.servers().filter(|&id| view.runs(id)).filter_map(|id| match view.process(id) {
+    view.servers().filter(|&id| view.is_running(id)).filter_map(|id| match view.process(id) {
         Some(Node::Server(server)) => Some((id, server)),
         _ => None,
     })
@@ -48,11 +48,11 @@ fn no_primary(view: &View) -> Vec<Reason> {
             because.push(Reason::new(sentence, ""));
             let silent = |other: &NodeId| answers.get(other.index()).is_some_and(Option::is_none);
             because.extend(view.servers().filter(silent).map(|other| {
-                let hindrance = view.hindrance(id, other).unwrap_or_else(|| {
+                let hindrance = view.why_unreachable(id, other).unwrap_or_else(|| {
                     let other_name = view.name(other);
-                    if let Some(coming) = view.coming(other, id, &[Kind::Status.index()]) {
+                    if let Some(coming) = view.in_transit(other, id, &[Kind::Status.index()]) {
                         format!("{other_name}'s answer is {coming}")
-                    } else if let Some(coming) = view.coming(id, other, &[Kind::Poll.index()]) {
+                    } else if let Some(coming) = view.in_transit(id, other, &[Kind::Poll.index()]) {
                         format!("The question to {other_name} is {coming}")
                     } else {
                         format!("{other_name} has not answered")
@@ -69,7 +69,7 @@ fn no_primary(view: &View) -> Vec<Reason> {
     }
     // Who was down knows nothing of what happened meanwhile.
     if running(view).all(|(_, server)| !server.in_sync) {
-        let down = view.servers().filter(|&id| !view.runs(id));
+        let down = view.servers().filter(|&id| !view.is_running(id));
         let down = view.list(down);
         let sentence = if down.is_empty() {
             "No running server is in sync, so every server must answer the poll first.".into()
@@ -86,7 +86,7 @@ fn no_primary(view: &View) -> Vec<Reason> {
 
 fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
     let client = match view.process(id.client) {
-        Some(Node::Client(client)) if view.attends(id) => client,
+        Some(Node::Client(client)) if view.has_started(id) => client,
         _ => return view.unanswered(id),
     };
     let Some((leads, of)) = primary(view) else {
@@ -146,11 +146,11 @@ fn unacknowledged(view: &View, leads: NodeId, of: &Server, index: u64) -> Vec<Re
     };
     because.extend(view.servers().filter(lacks).map(|other| {
         let backup = view.name(other);
-        let sentence = if let Some(coming) = view.coming_if(other, leads, &acknowledges) {
+        let sentence = if let Some(coming) = view.in_transit_if(other, leads, &acknowledges) {
             format!("{backup}'s acknowledgement is {coming}.")
-        } else if let Some(hindrance) = view.hindrance(leads, other) {
+        } else if let Some(hindrance) = view.why_unreachable(leads, other) {
             format!("{hindrance}, but {name} is still waiting for {backup}.")
-        } else if let Some(coming) = view.coming_if(leads, other, &carries) {
+        } else if let Some(coming) = view.in_transit_if(leads, other, &carries) {
             format!("It is {coming} to {backup}.")
         } else {
             format!("{backup} has not acknowledged it.")

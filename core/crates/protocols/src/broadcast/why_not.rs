@@ -26,7 +26,7 @@ pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
     let mut because = view.unanswered(id);
     if let Some(Node::Client(client)) = view.process(id.client)
-        && view.attends(id)
+        && view.has_started(id)
         && let Some(server) = server(view, client.target())
         && server.group.waits_for(id)
     {
@@ -43,7 +43,7 @@ pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
 /// Of each process that holds a message back: why not the first of them.
 pub(super) fn waits(view: &View) -> Vec<WhyNot> {
     let of = |id: NodeId| undelivered(view, id, server(view, id)?);
-    view.servers().filter(|&id| view.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
+    view.servers().filter(|&id| view.is_running(id)).filter_map(of).take(QUESTIONS_MAX).collect()
 }
 
 fn undelivered(view: &View, me: NodeId, of: &Server) -> Option<WhyNot> {
@@ -67,10 +67,10 @@ fn undelivered(view: &View, me: NodeId, of: &Server) -> Option<WhyNot> {
             (Message::Item(known, _), _) => *known == number,
             _ => false,
         };
-        let place = view.whereabouts(other, me, &is);
+        let place = view.locate(other, me, &is);
         let where_it_is = if let Some(place) = place {
             place.words().into()
-        } else if let Some(hindrance) = view.hindrance(me, other) {
+        } else if let Some(hindrance) = view.why_unreachable(me, other) {
             match of.config().order {
                 Order::Causal => format!("{hindrance}, so {name} will ask the others to relay it"),
                 _ => hindrance,

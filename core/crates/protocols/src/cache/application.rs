@@ -68,7 +68,7 @@ impl Application {
         let (config, key) = (&self.config, command.key().clone());
         let text = if let Command::Put(_, text) = command { Some(text) } else { None };
         let cache = if config.is_local {
-            config.own_cache(cx.client_place())
+            config.own_cache(cx.client_index())
         } else {
             config.layout.owner(&key)
         };

@@ -51,7 +51,7 @@ impl Actor<Node> for Client {
     ) -> Result<Self, BootError> {
         Ok(Client {
             config: config.clone(),
-            site: config.topology.site_of_client(&config.first_servers, cx.client_place()),
+            site: config.topology.site_of_client(&config.first_servers, cx.client_index()),
             context: Vec::new(),
             queue: Vec::new(),
             tries: 0,

@@ -25,7 +25,7 @@ impl Actor<Node> for Client {
         _: Disk<Record>,
         cx: &mut Context<Node>,
     ) -> Result<Self, BootError> {
-        let named = config.first_servers.get(usize::from(cx.client_place())).copied().flatten();
+        let named = config.first_servers.get(usize::from(cx.client_index())).copied().flatten();
         let coordinator = named.filter(|it| config.is_coordinator(*it)).unwrap_or(NodeId(0));
         Ok(Client { config: config.clone(), coordinator, queue: Vec::new(), tries: 0 })
     }

@@ -107,7 +107,7 @@ impl Protocol for AtomicCommit {
 
     /// A participant may have passed its limit since its last step.
     fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
-        let overdue = |id| match view.process(id).filter(|_| view.runs(id))? {
+        let overdue = |id| match view.process(id).filter(|_| view.is_running(id))? {
             Node::Participant(it) => view.checker().overdue_doubt(id, it, view.now_us()),
             _ => None,
         };

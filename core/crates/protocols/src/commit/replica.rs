@@ -61,7 +61,7 @@ impl Replica {
             Stored::Corrupt => Some(Stored::Corrupt),
         });
         let (mut booted, mut effects) = (Err(BootError("")), Vec::new());
-        cx.lend(&mut effects, |inner| {
+        cx.run_nested(&mut effects, |inner| {
             booted = raft::Server::boot(&raft_config, &mut records, inner);
         });
         let mut replica = Replica { raft: booted?, proposed: 0, committed: Vec::new() };
@@ -76,7 +76,7 @@ impl Replica {
         handler: impl FnOnce(&mut raft::Server, &mut Context<raft::Node>),
     ) {
         let mut effects = Vec::new();
-        cx.lend(&mut effects, |inner| handler(&mut self.raft, inner));
+        cx.run_nested(&mut effects, |inner| handler(&mut self.raft, inner));
         self.carry_out(effects, cx);
     }
 

@@ -79,7 +79,7 @@ fn key_of(request: RequestId) -> (NodeId, u64) {
 /// What is wrong if a node's interval does not contain the true time, which is virtual time.
 fn clock_error(node: NodeId, config: &Config, kernel: &Kernel, now_us: u64) -> Option<Violation> {
     let of = kernel.node(node);
-    let off_us = of.wall.show_us(of.clock.local_us(now_us)).abs_diff(now_us + WALL_START_US);
+    let off_us = of.wall.read_us(of.clock.local_us(now_us)).abs_diff(now_us + WALL_START_US);
     (off_us > config.uncertainty_us).then(|| {
         let (off, bound) = (duration_text(off_us), duration_text(config.uncertainty_us));
         let statement =
@@ -98,7 +98,7 @@ impl Invariants {
         self.lost.ensure_none(check)?;
         let (singular, plural) = match Invariant::at(check) {
             Some(Invariant::Clock) => {
-                let running = view.servers().chain(view.clients()).filter(|&it| view.runs(it));
+                let running = view.servers().chain(view.clients()).filter(|&it| view.is_running(it));
                 let error = |it| clock_error(it, view.config_of(it), view.kernel(), view.now_us());
                 ensure_none(running.filter_map(error), check)?;
                 ("clock reading", "clock readings")

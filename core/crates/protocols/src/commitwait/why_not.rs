@@ -9,11 +9,11 @@ const SOURCE: &str = "Spanner paper, 2012, §4.2.1";
 
 pub(super) fn why_not(view: &WorldView<CommitWait>, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
-    if !view.attends(id) {
+    if !view.has_started(id) {
         return view.unanswered(id);
     }
     let mut because = Vec::new();
-    for server in view.servers().filter(|&server| view.runs(server)) {
+    for server in view.servers().filter(|&server| view.is_running(server)) {
         let Some(Node::Server(of)) = view.process(server) else { continue };
         let (name, due) = (view.name(server), view.due_in(server, Timer::Passed));
         if of.commits.iter().any(|commit| commit.request == id) {

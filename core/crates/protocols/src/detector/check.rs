@@ -57,13 +57,13 @@ impl Invariants {
     pub(super) fn judgement(&self, view: &WorldView<Detector>, check: u8) -> Judgement {
         // A running member, and another of which it has the wrong idea.
         let mistaken = |is_wrong: &dyn Fn(&Member, NodeId) -> bool| {
-            view.servers().filter(|&node| view.runs(node)).find_map(|node| {
+            view.servers().filter(|&node| view.is_running(node)).find_map(|node| {
                 let process = view.process(node)?;
                 let other = view.servers().find(|&other| is_wrong(process, other))?;
                 Some((view.name(node), view.name(other)))
             })
         };
-        let is_up = |other: NodeId| view.kernel().node(other).standing() == Status::Up;
+        let is_up = |other: NodeId| view.kernel().node(other).effective_status() == Status::Up;
         let is_undetected = |other: &NodeId| {
             let mut members = view.servers().filter_map(|node| view.process(node));
             !self.lives[other.index()].up && members.all(|it| trusts(it, other.index()))
@@ -117,7 +117,7 @@ impl Invariants {
         let config = process.config();
         let (n, t) = (node.0 + 1, target.0 + 1);
         let now_us = kernel.now_us;
-        let is_running = kernel.node(target).standing() == Status::Up;
+        let is_running = kernel.node(target).effective_status() == Status::Up;
         let detection_us = config.timeout_us + 3 * config.period_us;
         match what {
             Event::Silent => {
@@ -261,7 +261,7 @@ impl Checker<Member> for Invariants {
         found: &mut Vec<Violation>,
     ) {
         for (member, life) in (0..).map(NodeId).zip(&mut self.lives) {
-            let is_paused = kernel.node(member).standing() == Status::Paused;
+            let is_paused = kernel.node(member).effective_status() == Status::Paused;
             if life.turned || !life.up || is_paused || life.was_paused {
                 life.stopped_us = kernel.now_us;
             }

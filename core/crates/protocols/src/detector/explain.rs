@@ -146,6 +146,7 @@ impl Case<'_> {
 
 #[cfg(test)]
 mod tests {
+use crate::world::jobs::{Explanations};
     use crate::testing::play;
 
     #[test]

@@ -93,8 +93,8 @@ fn is_wrong(view: &View, observer: NodeId, subject: NodeId, belief: Belief) -> b
     let mut own = view.violations().iter().filter(|it| it.nodes.contains(&observer));
     own.any(|violation| {
         let persists = match Invariant::at(violation.check) {
-            Some(Invariant::Completeness) => belief == Belief::Alive && !view.runs(subject),
-            Some(Invariant::Accuracy) => belief != Belief::Alive && view.runs(subject),
+            Some(Invariant::Completeness) => belief == Belief::Alive && !view.is_running(subject),
+            Some(Invariant::Accuracy) => belief != Belief::Alive && view.is_running(subject),
             Some(Invariant::NoResurrection) => belief == Belief::Suspect,
             _ => belief == Belief::Dead,
         };
@@ -137,7 +137,7 @@ fn tally(view: &View) -> Table {
             0 => Chip::plain(0),
             count => belief.chip(count),
         };
-        let note = if view.runs(subject) { "is running" } else { "is not running" };
+        let note = if view.is_running(subject) { "is running" } else { "is not running" };
         let row = || Row::new(view.name(subject)).cells(Belief::DOUBTS.map(cell)).note(note);
         counts[1..].iter().any(|&count| count > 0).then(row)
     };

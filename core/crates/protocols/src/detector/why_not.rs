@@ -13,7 +13,7 @@ const QUESTIONS_MAX: usize = 5;
 pub(super) fn waits(view: &WorldView<Detector>) -> Vec<WhyNot> {
     let of = |down: NodeId| {
         let trusts = |id: NodeId| {
-            let member: &Member = view.process(id).filter(|_| view.runs(id))?;
+            let member: &Member = view.process(id).filter(|_| view.is_running(id))?;
             let belief = member.others.get(down.index())?.view;
             (belief.standing == Standing::Alive).then_some((id, member, belief.silent))
         };
@@ -28,7 +28,7 @@ pub(super) fn waits(view: &WorldView<Detector>) -> Vec<WhyNot> {
             (None, None) => None,
         }
     };
-    view.servers().filter(|&id| !view.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
+    view.servers().filter(|&id| !view.is_running(id)).filter_map(of).take(QUESTIONS_MAX).collect()
 }
 
 /// Nobody of these finds it silent: how long a silence is too long.

@@ -1,7 +1,7 @@
 //! Hints for random scenarios.
 
 use crate::common::random::*;
-use crate::scenario::ast::{Action, OperationCall, OrderCall, OrderWord, Selector};
+use crate::scenario::ast::{Action, OperationCall, CommandCall, CommandValue, Selector};
 
 pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
     operation_steps: |nodes| 3 * nodes.min(4) + 3,
@@ -56,8 +56,8 @@ fn more_keys(round_us: u64, rng: &mut Rng, kinds: &mut Vec<Kind>) {
     let mut at = |rng: &mut Rng, action| {
         kinds.push(Kind::At { time_us: round_us * rng.between(1, 100), action });
     };
-    let arguments = alloc::vec![OrderWord::Number(rng.between(1, 12))];
-    let load = OrderCall { name: "load".into(), arguments };
+    let arguments = alloc::vec![CommandValue::Number(rng.between(1, 12))];
+    let load = CommandCall { name: "load".into(), arguments };
     let whom = if rng.percent(50) { Selector::All } else { Selector::Random };
     at(rng, Action::Tell(whom, load));
     for key in ["u", "v", "w"] {

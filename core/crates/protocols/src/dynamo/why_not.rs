@@ -11,7 +11,7 @@ use alloc::format;
 
 pub(super) fn why_not(view: &WorldView<Dynamo>, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
-    if !view.attends(id) || view.servers().any(|server| answers(view, server, id)) {
+    if !view.has_started(id) || view.servers().any(|server| answers(view, server, id)) {
         return view.unanswered(id);
     }
     // The one that it asked last, if several coordinate it.
@@ -20,7 +20,7 @@ pub(super) fn why_not(view: &WorldView<Dynamo>, question: Question) -> Vec<Reaso
         _ => return view.unanswered(id),
     };
     let coordinates = |node: NodeId| match view.process(node) {
-        Some(Node::Server(server)) if view.runs(node) => {
+        Some(Node::Server(server)) if view.is_running(node) => {
             Some((node, server, server.coordinates(id)?))
         }
         _ => None,
@@ -34,7 +34,7 @@ pub(super) fn why_not(view: &WorldView<Dynamo>, question: Question) -> Vec<Reaso
 
 /// Whether the answer will arrive.
 fn answers(view: &WorldView<Dynamo>, server: NodeId, id: RequestId) -> bool {
-    view.coming(server, id.client, &[Kind::Written.index(), Kind::Found.index()]).is_some()
+    view.in_transit(server, id.client, &[Kind::Written.index(), Kind::Found.index()]).is_some()
 }
 
 fn coordinated(
@@ -54,7 +54,7 @@ fn coordinated(
     let is_sloppy = of.config.quorum == Quorum::Sloppy;
     // Who can still answer in the place of the silent ones, itself among them.
     let spare = view.servers().filter(|other| {
-        is_sloppy && !asked.contains(other) && view.hindrance(me, *other).is_none()
+        is_sloppy && !asked.contains(other) && view.why_unreachable(me, *other).is_none()
     });
     let op = pending.op;
     let exchange = Exchange {

@@ -17,7 +17,7 @@ pub(super) fn waits(view: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
         } else {
             format!("{name} needs every message up to ack {last}, and still lacks {awaited}.")
         };
-        let place = view.whereabouts(other, me, &|messenger: &Messenger| messenger.0 == expected);
+        let place = view.locate(other, me, &|messenger: &Messenger| messenger.0 == expected);
         let sent = view.has_sent(other, me, expected);
         let (whose, place) = (view.name(other), place.map(|place| place.words()));
         let why = match place {

@@ -3,6 +3,7 @@
 
 extern crate std;
 
+use crate::world::jobs::{Checks};
 use super::Gossip;
 use super::declare::{Event, Invariant};
 use super::message::Kind;

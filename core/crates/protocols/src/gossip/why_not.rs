@@ -28,7 +28,7 @@ pub(super) fn waits(view: &WorldView<Gossip>) -> Vec<WhyNot> {
     let question = format!("Why has “{} = {said}” not reached every node?", newest.key);
     let sentence = format!("The update has reached {heard} of {count} nodes.");
     let mut because = alloc::vec![Reason::new(sentence, ""), spreads(view, &newest.key, stamp)];
-    let down = view.servers().filter(|&id| !view.runs(id)).count();
+    let down = view.servers().filter(|&id| !view.is_running(id)).count();
     if down > 0 {
         let verb = if down == 1 { "is" } else { "are" };
         because.push(Reason::new(format!("{down} of {count} nodes {verb} down or paused."), ""));
@@ -38,7 +38,7 @@ pub(super) fn waits(view: &WorldView<Gossip>) -> Vec<WhyNot> {
 
 /// How many still tell it, and when the next of them does; where all ask, who asks next.
 fn spreads(view: &WorldView<Gossip>, key: &str, stamp: Stamp) -> Reason {
-    let of = |id: NodeId| server(view, id).filter(|_| view.runs(id));
+    let of = |id: NodeId| server(view, id).filter(|_| view.is_running(id));
     let tells = |server: &Server| {
         server.find(key).is_some_and(|item| item.hot && item.update.stamp == stamp)
     };
@@ -53,7 +53,7 @@ fn spreads(view: &WorldView<Gossip>, key: &str, stamp: Stamp) -> Reason {
     let turns = if asked { those(&lacks) } else { tell.clone() };
     let next = turns.iter().filter_map(|&id| Some((view.due_us(id, Timer::Round)?, id)));
     let next = next.min_by_key(|(due_us, id)| (*due_us, id.0));
-    let next = next.map(|(due_us, id)| (view.name(id), view.span(due_us)));
+    let next = next.map(|(due_us, id)| (view.name(id), view.time_until(due_us)));
     let many = tell.len();
     let spreaders = if many == 1 { "1 node is".into() } else { format!("{many} nodes are") };
     let sentence = match next {

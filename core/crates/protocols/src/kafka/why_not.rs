@@ -18,14 +18,14 @@ const REPLICATION: &str = "Kafka documentation, Replication";
 
 /// A log's leader in the latest epoch that can act.
 pub(super) fn leader<'a>(view: &'a View, log: LogId) -> Option<(NodeId, &'a Broker)> {
-    let running = view.servers().filter(|&id| view.runs(id));
+    let running = view.servers().filter(|&id| view.is_running(id));
     let brokers = running.filter_map(|id| Some((id, view.process(id)?.broker(log)?)));
     brokers.filter(|(_, broker)| broker.leads()).max_by_key(|(_, broker)| broker.partition.epoch)
 }
 
 fn controller<'a>(view: &'a View, log: LogId) -> Option<&'a Controller> {
     match view.process(CONTROLLER)?.replica_of(log) {
-        Some(Node::Controller(controller)) if view.runs(CONTROLLER) => Some(controller),
+        Some(Node::Controller(controller)) if view.is_running(CONTROLLER) => Some(controller),
         _ => None,
     }
 }
@@ -36,8 +36,8 @@ pub(super) fn no_leader(view: &View, log: LogId) -> Vec<Reason> {
         return Vec::new();
     }
     let Some(controller) = controller(view, log) else {
-        let hindrance = view.hindrance(CONTROLLER, CONTROLLER).unwrap_or_default();
-        let mut because = alloc::vec![Reason::hindered(&hindrance)];
+        let hindrance = view.why_unreachable(CONTROLLER, CONTROLLER).unwrap_or_default();
+        let mut because = alloc::vec![Reason::unreachable(&hindrance)];
         because.push(Reason::new(format!("Only the controller, {name}, can elect a leader."), ""));
         return because;
     };
@@ -50,13 +50,13 @@ pub(super) fn no_leader(view: &View, log: LogId) -> Vec<Reason> {
         return alloc::vec![Reason::new(sentence, REPLICATION)];
     };
     let chosen_name = view.name(chosen);
-    match view.hindrance(CONTROLLER, chosen) {
+    match view.why_unreachable(CONTROLLER, chosen) {
         Some(hindrance) => {
             let sentence = format!(
                 "The controller, {name}, will not replace {chosen_name} until its session has \
                  timed out."
             );
-            alloc::vec![Reason::hindered(&hindrance), Reason::new(sentence, REPLICATION)]
+            alloc::vec![Reason::unreachable(&hindrance), Reason::new(sentence, REPLICATION)]
         }
         None => {
             let sentence =
@@ -148,6 +148,6 @@ pub(super) fn uncommitted(
         answer: &|message: &cluster::Message| matches!(message.about(log), Some(Message::Fetch(fetch)) if fetch.end >= index),
         word: "fetch request",
     };
-    because.extend(view.silences(&others, &exchange));
+    because.extend(view.why_no_replies(&others, &exchange));
     because
 }

@@ -199,7 +199,7 @@ pub enum ClientReply<A> {
 /// in `client c1 at n2`; pass the configuration's [`FirstServers`](super::FirstServers) as `named`.
 /// Otherwise clients are spread round-robin over the servers, except the first `skipped` of them.
 pub fn first_server<P: Process>(cx: &Context<P>, named: &[Option<NodeId>], skipped: u16) -> NodeId {
-    let client = cx.client_place();
+    let client = cx.client_index();
     let named = named.get(usize::from(client)).copied().flatten();
     named.unwrap_or(NodeId(skipped + client % cx.servers().saturating_sub(skipped).max(1)))
 }

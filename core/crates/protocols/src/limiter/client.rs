@@ -33,7 +33,7 @@ pub struct Caller {
 impl Caller {
     /// Requests go to the client's own gateway if it has one, and otherwise to each in turn.
     fn send(&mut self, id: u64, operation: Option<RequestId>, cx: &mut Context<Node>) {
-        let client = cx.client_place();
+        let client = cx.client_index();
         let in_turn = NodeId(((self.sent + u64::from(client)) % u64::from(cx.servers())) as u16);
         let own = self.config.first_servers.get(usize::from(client)).copied().flatten();
         self.sent += 1;

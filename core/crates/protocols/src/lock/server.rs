@@ -101,7 +101,7 @@ impl Server {
             Stored::Corrupt => Some(Stored::Corrupt),
         });
         let (mut booted, mut effects) = (Err(BootError("")), Vec::new());
-        cx.lend(&mut effects, |inner| {
+        cx.run_nested(&mut effects, |inner| {
             booted = raft::Node::boot(inner, &config.raft, &mut of_raft);
         });
         hand_on(effects, cx);
@@ -156,7 +156,7 @@ impl Server {
         act: impl FnOnce(&mut raft::Node, &mut crate::process::Context<raft::Node>),
     ) -> Answers {
         let (raft, mut effects) = (&mut self.raft, Vec::new());
-        cx.lend(&mut effects, |inner| act(raft, inner));
+        cx.run_nested(&mut effects, |inner| act(raft, inner));
         hand_on(effects, cx)
     }
 

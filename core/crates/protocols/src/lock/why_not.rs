@@ -25,7 +25,7 @@ pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
 }
 
 fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
-    view.servers().filter(|&id| view.runs(id)).filter_map(|id| match view.process(id) {
+    view.servers().filter(|&id| view.is_running(id)).filter_map(|id| match view.process(id) {
         Some(Node::Server(server)) => Some((id, &**server)),
         _ => None,
     })
@@ -72,7 +72,7 @@ fn no_leader(view: &View) -> Vec<Reason> {
 
 fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
     let client = match view.process(id.client) {
-        Some(Node::Client(client)) if view.attends(id) => client,
+        Some(Node::Client(client)) if view.has_started(id) => client,
         _ => return view.unanswered(id),
     };
     let (me, name) = (id.client, view.name(id.client));
@@ -121,7 +121,7 @@ fn store(view: &View, me: NodeId) -> Vec<Reason> {
         answer: &|message| matches!(message, Message::Stored(_)),
         word: "reply",
     };
-    view.silences(&view.services().collect::<Vec<_>>(), &exchange)
+    view.why_no_replies(&view.services().collect::<Vec<_>>(), &exchange)
 }
 
 /// What has become of its question to the lock service, or why nobody there can do it.
@@ -132,7 +132,7 @@ fn service(view: &View, me: NodeId, client: &Client) -> Vec<Reason> {
         answer: &|message| matches!(message, Message::Told(_)),
         word: "reply",
     };
-    let mut because = view.silences(&[client.target()], &exchange);
+    let mut because = view.why_no_replies(&[client.target()], &exchange);
     match leader(view) {
         None => {
             because.push(Reason::new("The lock service has no leader.".into(), "Raft §5.2"));
@@ -157,7 +157,7 @@ fn acquiring(view: &View, me: NodeId, client: &Client) -> Vec<Reason> {
     let Some((leads, server)) = leader(view) else { return service(view, me, client) };
     let keeper = view.name(leads);
     let holder = server.holding(lock).owner;
-    let granted = view.coming(leads, me, &[Kind::Grant.index_after_raft()]);
+    let granted = view.in_transit(leads, me, &[Kind::Grant.index_after_raft()]);
     let sentence = match holder {
         Some(owner) if owner == (me, turn) => match granted {
             Some(coming) => {
@@ -210,7 +210,7 @@ fn gone(view: &View, holder: NodeId, turn: Turn) -> Option<Reason> {
     let name = view.name(holder);
     let sentence = match view.process(holder) {
         None => format!("{name} is down, so it cannot release the lock."),
-        Some(_) if !view.runs(holder) => format!("{name} is paused."),
+        Some(_) if !view.is_running(holder) => format!("{name} is paused."),
         Some(Node::Client(client)) => {
             let operation = client.operation().map(|id| id.number);
             if operation == Some(turn.operation) {

@@ -28,7 +28,7 @@ fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
 /// Servers that can act, and how many each can speak to, itself among them.
 fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server, usize)> {
     let reached = |id: NodeId| view.servers().filter(|&other| view.reaches(id, other)).count();
-    let runs = view.servers().filter(|&id| view.runs(id));
+    let runs = view.servers().filter(|&id| view.is_running(id));
     runs.filter_map(move |id| Some((id, server(view, id)?, reached(id))))
 }
 
@@ -97,18 +97,18 @@ fn prepares(view: &View, id: NodeId, of: &Server, preparing: &Preparing) -> Vec<
         let (sentence, source) = if other == id {
             (format!("{name}'s own promise is not on its disk yet."), "Paxos Made Simple §2.5")
         } else if let Some(coming) =
-            view.coming(other, id, &[Kind::Promise.index(), Kind::Nack.index()])
+            view.in_transit(other, id, &[Kind::Promise.index(), Kind::Nack.index()])
         {
             (format!("{acceptor}'s answer is {coming}."), "")
-        } else if let Some(hindrance) = view.hindrance(id, other) {
-            because.push(Reason::hindered(&hindrance));
+        } else if let Some(hindrance) = view.why_unreachable(id, other) {
+            because.push(Reason::unreachable(&hindrance));
             continue;
         } else if of.promise_write > view.durable(id) {
             (
                 format!("{acceptor} will be asked when {name}'s own promise is on its disk."),
                 "Paxos Made Simple §2.5",
             )
-        } else if let Some(coming) = view.coming(id, other, &[Kind::Prepare.index()]) {
+        } else if let Some(coming) = view.in_transit(id, other, &[Kind::Prepare.index()]) {
             (format!("The request to {acceptor} is {coming}."), "")
         } else if let Some(higher) = promised.filter(|&promised| promised > ballot) {
             (
@@ -135,7 +135,7 @@ fn prepares(view: &View, id: NodeId, of: &Server, preparing: &Preparing) -> Vec<
 
 fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
     let client = match view.process(id.client) {
-        Some(Node::Client(client)) if view.attends(id) => client,
+        Some(Node::Client(client)) if view.has_started(id) => client,
         _ => return view.unanswered(id),
     };
     let Some((leads, of)) = leader(view) else {
@@ -206,10 +206,10 @@ fn proposed(
             let (_, value) = kept.accepted.as_ref()?;
             (*value == proposal.value).then_some(kept.write)
         });
-        let (sentence, source) = if let Some(coming) = view.coming_if(other, leads, &answers) {
+        let (sentence, source) = if let Some(coming) = view.in_transit_if(other, leads, &answers) {
             (format!("{acceptor}'s answer is {coming}."), "")
-        } else if let Some(hindrance) = view.hindrance(leads, other) {
-            because.push(Reason::hindered(&hindrance));
+        } else if let Some(hindrance) = view.why_unreachable(leads, other) {
+            because.push(Reason::unreachable(&hindrance));
             continue;
         } else if has.is_some_and(|write| write > view.durable(other)) {
             (
@@ -218,7 +218,7 @@ fn proposed(
             )
         } else if has.is_some() {
             (format!("{acceptor} has accepted it, but {name} has not received the reply."), "")
-        } else if let Some(coming) = view.coming_if(leads, other, &carries) {
+        } else if let Some(coming) = view.in_transit_if(leads, other, &carries) {
             (format!("It is {coming} to {acceptor}."), "")
         } else {
             (format!("{acceptor} has not accepted it, and it is not on its way."), "")

@@ -25,10 +25,10 @@ fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
 pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
     let target = match view.process(id.client) {
-        Some(Node::Client(client)) if view.attends(id) => client.target(),
+        Some(Node::Client(client)) if view.has_started(id) => client.target(),
         _ => return view.unanswered(id),
     };
-    let waits = server(view, target).filter(|server| view.runs(target) && server.serves(id));
+    let waits = server(view, target).filter(|server| view.is_running(target) && server.serves(id));
     match waits.map(|server| (server, server.want)) {
         Some((server, Want::Waiting(_))) => not_inside(view, target, server),
         Some((_, Want::Inside(_))) => {
@@ -54,7 +54,7 @@ pub(super) fn waits(view: &View) -> Vec<WhyNot> {
 fn not_inside(view: &View, me: NodeId, of: &Server) -> Vec<Reason> {
     let Some(mine) = of.want.stamp() else { return Vec::new() };
     let name = view.name(me);
-    if !view.runs(me) {
+    if !view.is_running(me) {
         return alloc::vec![Reason::new(format!("{name} is paused."), "")];
     }
     let (heard, others) = (of.heard_from(), of.others());
@@ -109,6 +109,6 @@ fn not_inside(view: &View, me: NodeId, of: &Server) -> Vec<Reason> {
         answer: &|message| matches!(message, Message::Channel(..)),
         word: "answer",
     };
-    because.extend(view.silences(&silent, &exchange));
+    because.extend(view.why_no_replies(&silent, &exchange));
     because
 }

@@ -28,7 +28,7 @@ impl Shown {
         Shown {
             true_us: kernel.now_us as i64,
             monotonic_us: local_us as i64,
-            wall_us: clocks.wall.show_us(local_us) as i64,
+            wall_us: clocks.wall.read_us(local_us) as i64,
             left_us: clocks.wall.left_us(local_us),
         }
     }

@@ -46,10 +46,10 @@ pub(super) fn waits(view: &WorldView<NetworkTime>) -> Vec<WhyNot> {
             answer: &|message| matches!(message, Message::Stamps { .. }),
             word: "answer",
         };
-        because.extend(view.silences(&silent, &exchange));
+        because.extend(view.why_no_replies(&silent, &exchange));
         let due = view.due_in(me, Timer::Poll);
         because.push(Reason::new(format!("{name} polls all of them again {due}."), ""));
         Some(WhyNot { question, because })
     };
-    view.servers().filter(|&id| view.runs(id)).filter_map(of).take(QUESTIONS_MAX).collect()
+    view.servers().filter(|&id| view.is_running(id)).filter_map(of).take(QUESTIONS_MAX).collect()
 }

@@ -80,7 +80,7 @@ impl Actor<Node> for Client {
 
 impl Client {
     fn number(&self, id: RequestId, cx: &Context<Node>) -> u32 {
-        message_number(cx.client_place(), self.config.nodes.clients, id.number)
+        message_number(cx.client_index(), self.config.nodes.clients, id.number)
     }
 
     fn send_next(&self, cx: &mut Context<Node>) {
@@ -96,7 +96,7 @@ impl Client {
             return cx.send(self.config.nodes.consumer, query, WriteId::NONE);
         };
         if let Action::Register(owner) = &mut action {
-            *owner = format!("c{}", cx.client_place() + 1).into();
+            *owner = format!("c{}", cx.client_index() + 1).into();
         }
         let service = first_server(cx, &self.config.first_servers, 0);
         cx.send(service, Message::Request(Change { number, key, action }), WriteId::NONE);

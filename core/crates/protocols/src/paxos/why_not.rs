@@ -22,7 +22,7 @@ pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
 
 /// Servers that can act.
 fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
-    view.servers().filter(|&id| view.runs(id)).filter_map(|id| match view.process(id) {
+    view.servers().filter(|&id| view.is_running(id)).filter_map(|id| match view.process(id) {
         Some(Node::Server(server)) => Some((id, server)),
         _ => None,
     })
@@ -30,7 +30,7 @@ fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
 
 fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
     let client = match view.process(id.client) {
-        Some(Node::Client(client)) if view.attends(id) => client,
+        Some(Node::Client(client)) if view.has_started(id) => client,
         _ => return view.unanswered(id),
     };
     let proposers: Vec<(NodeId, &Server)> = running(view)
@@ -43,7 +43,7 @@ fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
     }
     let target = client.target();
     let knows = |server: &NodeId| matches!(view.process(*server), Some(Node::Server(s)) if s.chosen.is_some());
-    if knows(&target) && view.whereabouts(id.client, target, &|m| asks(m, id)).is_none() {
+    if knows(&target) && view.locate(id.client, target, &|m| asks(m, id)).is_none() {
         return waiting::answer_is_lost(view, client, id, target, Kind::Reply.index());
     }
     Asking {

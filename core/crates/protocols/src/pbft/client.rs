@@ -29,7 +29,7 @@ impl Actor<Node> for Client {
         _: Disk<Record>,
         cx: &mut Context<Node>,
     ) -> Result<Self, BootError> {
-        let named = config.first_servers.get(usize::from(cx.client_place())).copied().flatten();
+        let named = config.first_servers.get(usize::from(cx.client_index())).copied().flatten();
         let primary = named.unwrap_or(config.primary(1));
         let (requests, replies) = (Vec::new(), Vec::new());
         Ok(Client { config: config.clone(), primary, requests, tries: 0, replies })

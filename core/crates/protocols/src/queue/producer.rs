@@ -141,7 +141,7 @@ impl Producer {
 
     fn publish(&mut self, key: Text, request: Option<RequestId>, cx: &mut Context<Node>) {
         self.used += 1;
-        let number = message_number(cx.client_place(), self.config.producers.0, self.used);
+        let number = message_number(cx.client_index(), self.config.producers.0, self.used);
         cx.event(Event::Publish).index(number.into()).emit();
         self.send(Message::Publish(Envelope { number, key }), request, 1, cx);
         self.reserve_numbers(cx);

@@ -2,7 +2,7 @@
 
 use super::declare::Admin;
 use crate::common::random::*;
-use crate::scenario::ast::{OrderCall, OrderWord, Selector, Timing};
+use crate::scenario::ast::{CommandCall, CommandValue, Selector, Timing};
 use alloc::string::ToString;
 
 pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
@@ -70,13 +70,13 @@ fn features(pace: &Pace, rng: &mut Rng, kinds: &mut Vec<Kind>) {
 }
 
 /// What an operator tells Raft's leader, or whoever is asked by mistake.
-fn command(rng: &mut Rng, nodes: u64) -> Option<(Selector, OrderCall)> {
+fn command(rng: &mut Rng, nodes: u64) -> Option<(Selector, CommandCall)> {
     let whom = if rng.percent(80) {
         Selector::Leader
     } else {
         Selector::Names(alloc::vec![server(rng.between(1, nodes))])
     };
-    let one = |rng: &mut Rng| OrderWord::Node(server(rng.between(1, nodes)));
+    let one = |rng: &mut Rng| CommandValue::Node(server(rng.between(1, nodes)));
     let (command, arguments) = match rng.between(0, 9) {
         0 | 1 => (Admin::Snapshot, Vec::new()),
         2 | 3 => (Admin::Transfer, alloc::vec![one(rng)]),
@@ -85,9 +85,9 @@ fn command(rng: &mut Rng, nodes: u64) -> Option<(Selector, OrderCall)> {
         7 => (Admin::Learner, alloc::vec![one(rng)]),
         _ => {
             let members = (1..=nodes).filter(|_| rng.percent(60)).map(server);
-            let members: Vec<OrderWord> = members.map(OrderWord::Node).collect();
+            let members: Vec<CommandValue> = members.map(CommandValue::Node).collect();
             (Admin::Members, if members.is_empty() { alloc::vec![one(rng)] } else { members })
         }
     };
-    Some((whom, OrderCall { name: command.row().name.to_string(), arguments }))
+    Some((whom, CommandCall { name: command.row().name.to_string(), arguments }))
 }

@@ -15,7 +15,7 @@ const SOURCE: &str = "Distributed Locks with Redis";
 pub(super) fn why_not(view: &WorldView<Redlock>, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
     let client = match view.process(id.client) {
-        Some(Node::Client(client)) if view.attends(id) => client,
+        Some(Node::Client(client)) if view.has_started(id) => client,
         _ => return view.unanswered(id),
     };
     let (me, name) = (id.client, view.name(id.client));
@@ -43,7 +43,7 @@ pub(super) fn why_not(view: &WorldView<Redlock>, question: Question) -> Vec<Reas
             answer: &|message| matches!(message, Message::Stored(_)),
             word: "reply",
         };
-        because.extend(view.silences(&view.services().collect::<Vec<_>>(), &exchange));
+        because.extend(view.why_no_replies(&view.services().collect::<Vec<_>>(), &exchange));
     }
     because
 }

@@ -1,5 +1,6 @@
 //! MongoDB's table of read and write concerns, and the ladder of consistency models.
 
+use crate::world::jobs::{Operations};
 use super::declare::Rule;
 use crate::common::testing::pictures::{diagram_at, rows};
 use crate::testing::{play, random_runs_find, violated};

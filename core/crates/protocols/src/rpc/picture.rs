@@ -80,7 +80,7 @@ fn failure(view: &View, id: NodeId, events: &[TraceEvent]) -> Option<String> {
     if view.process(server).is_none() {
         return Some("server crashed".to_string());
     }
-    if view.kernel().node(server).standing() == crate::view::Status::Paused {
+    if view.kernel().node(server).effective_status() == crate::view::Status::Paused {
         return Some("server paused".to_string());
     }
     let noun = |sender: NodeId| if sender == id { "request" } else { "reply" };

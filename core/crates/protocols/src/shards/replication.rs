@@ -115,12 +115,12 @@ impl Server {
         let is_committed =
             |(it, _, number): &mut (Key, _, u64)| *it == key && Some(*number) <= version;
         for (_, write, version) in self.primary.uncommitted.extract_if(.., is_committed) {
-            cx.placed(version, 0, write);
+            cx.tagged(version, 0, write);
         }
         if id.is_load {
             cx.measure(Observation::Served);
         } else if written.is_none() {
-            cx.placed(version.unwrap_or(0), 0, RequestId { client: id.client, number: id.number });
+            cx.tagged(version.unwrap_or(0), 0, RequestId { client: id.client, number: id.number });
         }
         cx.send(id.client, Message::Reply { ticket, key, value, version }, cx.written());
     }

@@ -149,11 +149,11 @@ impl Server {
         } else if let Some(value) = &written {
             let mut entry = stored.cloned().unwrap_or_default();
             if entry.write(id, value) {
-                cx.placed(entry.version, 0, id);
+                cx.tagged(entry.version, 0, id);
                 self.log(Record::Insert([(key.clone(), entry)].into()), cx);
             }
         } else {
-            cx.placed(stored.map_or(0, |entry| entry.version), 0, id);
+            cx.tagged(stored.map_or(0, |entry| entry.version), 0, id);
         }
         let entry = self.store.get(&key);
         let (value, version) = (entry.and_then(|it| it.value.clone()), entry.map(|it| it.version));

@@ -2,7 +2,7 @@
 
 use super::message::Kind;
 use super::{Rule, Rules};
-use crate::declare::{CUT, LEAVES, TAKEN};
+use crate::declare::{CUT, CUT_SEND, CUT_RECEIVE};
 use crate::kit::Field::{From, Index, Node, To, Value};
 use crate::kit::*;
 
@@ -61,8 +61,8 @@ events! {
         Total = event("total", &[Node, Index, Value],
             "The initiator has collected all parts of the snapshot.",
             "Chandy and Lamport 1985, §3.3"),
-        Transfer = event(LEAVES, &[Node, To, Index, Value], "A branch sends money.", ""),
-        Receive = event(TAKEN, &[Node, From, Index, Value], "A branch receives money.", ""),
+        Transfer = event(CUT_SEND, &[Node, To, Index, Value], "A branch sends money.", ""),
+        Receive = event(CUT_RECEIVE, &[Node, From, Index, Value], "A branch receives money.", ""),
         Checkpoint = event("checkpoint", &[Node, Index, Value], "A branch begins a checkpoint.", ""),
         Save = event("save", &[Node, Index, Value],
             "A branch writes its part of a checkpoint to disk.", ""),

@@ -38,7 +38,7 @@ pub(super) fn waits(view: &WorldView<Snapshot>) -> Vec<WhyNot> {
             answer: &|message| is_marker(message, snapshot),
             word: "marker",
         };
-        because.extend(view.silences(&silent, &exchange));
+        because.extend(view.why_no_replies(&silent, &exchange));
         Some(WhyNot { question, because })
     };
     view.servers().filter_map(of).take(QUESTIONS_MAX).collect()

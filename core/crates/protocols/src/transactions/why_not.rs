@@ -6,7 +6,7 @@ use crate::kit::*;
 use alloc::format;
 
 pub fn answer(view: &View, id: RequestId) -> Vec<Reason> {
-    let sentence = sentence(view, id).filter(|_| view.attends(id));
+    let sentence = sentence(view, id).filter(|_| view.has_started(id));
     sentence.map_or_else(|| view.unanswered(id), |it| alloc::vec![Reason::new(it, "")])
 }
 

@@ -72,7 +72,7 @@ impl ClientProtocol for Node {
     const CLIENT_STATUS: NodeStatus = State::Client.status();
 
     fn client(config: &Config, cx: &Context<Node>) -> Client<Node> {
-        Client::sticky(config.server_of(cx.client_place()), config.retry)
+        Client::sticky(config.server_of(cx.client_index()), config.retry)
     }
 
     fn request(id: RequestId, call: &Call) -> Message {

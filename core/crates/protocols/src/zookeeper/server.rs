@@ -54,7 +54,7 @@ impl Actor<Node> for Server {
             Stored::Corrupt => Some(Stored::Corrupt),
         });
         let (mut effects, mut zab) = (Vec::new(), Err(BootError("Zab did not start")));
-        cx.lend(&mut effects, |cx| zab = zab::Server::boot(&config.zab, &mut records, cx));
+        cx.run_nested(&mut effects, |cx| zab = zab::Server::boot(&config.zab, &mut records, cx));
         let (config, zab) = (config.clone(), zab?);
         pass_on(effects, cx);
         cx.set_timer(Timer::Tick, config.zab.heartbeat_us);
@@ -140,7 +140,7 @@ impl Server {
     /// Runs one step of Zab, and then tells the sessions what it has changed.
     fn run_zab(&mut self, step: ZabStep, cx: &mut Context) {
         let mut effects = Vec::new();
-        cx.lend(&mut effects, |cx| step(&mut self.zab, cx));
+        cx.run_nested(&mut effects, |cx| step(&mut self.zab, cx));
         pass_on(effects, cx);
         if !self.zab.is_leader() {
             self.deadlines_us.clear();

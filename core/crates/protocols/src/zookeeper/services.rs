@@ -20,7 +20,7 @@ pub struct Worker {
 
 impl Actor<Node> for Worker {
     fn runs_on(config: &Config, cx: &Context<Node>) -> bool {
-        config.services.place(WORKER, cx.id()).is_some()
+        config.services.index_of(WORKER, cx.id()).is_some()
     }
 
     fn boot(
@@ -119,7 +119,7 @@ pub struct Store {
 
 impl Actor<Node> for Store {
     fn runs_on(config: &Config, cx: &Context<Node>) -> bool {
-        config.services.place(STORE, cx.id()).is_some()
+        config.services.index_of(STORE, cx.id()).is_some()
     }
 
     fn boot(

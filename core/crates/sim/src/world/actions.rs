@@ -17,7 +17,7 @@ use crate::declare::Family;
 use crate::draw::{Purpose, below, draw};
 use crate::process::NodeId;
 use crate::quorum::majority;
-use crate::scenario::ast::{Action, CommandCall, DiskFault, Name, OrderWord, Selector};
+use crate::scenario::ast::{Action, CommandCall, DiskFault, Name, CommandValue, Selector};
 use crate::view::Status;
 use crate::world::jobs::{Configuration, Explanations, Operations, Pictures};
 use alloc::rc::Rc;
@@ -153,9 +153,9 @@ impl World {
         let command = declared.iter().position(|command| command.name == call.name);
         let command = command.ok_or((Skip::Nobody, None))? as u8;
         let names = self.names.clone();
-        let value = |word: &OrderWord| match word {
-            OrderWord::Number(number) => Some(*number),
-            OrderWord::Node(name) => find(&names, *name).map(|id| u64::from(id.0)),
+        let value = |word: &CommandValue| match word {
+            CommandValue::Number(number) => Some(*number),
+            CommandValue::Node(name) => find(&names, *name).map(|id| u64::from(id.0)),
         };
         let arguments: Option<Rc<[u64]>> = call.arguments.iter().map(value).collect();
         let arguments = arguments.ok_or((Skip::Nobody, None))?;

@@ -15,7 +15,7 @@ use super::{
 use crate::draw::{Purpose, draw};
 use crate::measure::Meter;
 use crate::process::NodeId;
-use crate::scenario::ast::{Action, DiskFault, Failures, Fate, Law, Timing};
+use crate::scenario::ast::{Action, DiskFault, Failures, Fate, LinkSetting, Timing};
 use crate::view::Status;
 use crate::world::jobs::{Explanations, Operations, Pictures};
 use alloc::rc::Rc;
@@ -67,7 +67,7 @@ impl Model {
             | Action::Fate(Fate::Drop | Fate::Hold, _)
             | Action::Disk(_, DiskFault::Slow(_), _) => true,
             Action::Slow(_, by_us, _) => *by_us > 0,
-            Action::Network(_, Law::Loss(ppm)) => *ppm > 0,
+            Action::Network(_, LinkSetting::Loss(ppm)) => *ppm > 0,
             _ => false,
         };
         breaks_bound.then_some(Skip::IsSynchronous)

@@ -4,7 +4,7 @@
 //! the rule that a send precedes its receive. Nothing in the trace affects the rest of the run.
 
 use crate::process::NodeId;
-use crate::scenario::ast::{DiskFault, Law, Range, Spread};
+use crate::scenario::ast::{DiskFault, LinkSetting, Range, Spread};
 
 /// An event's index in the trace.
 pub type EventId = u32;
@@ -237,14 +237,14 @@ pub fn disk_code(fault: DiskFault) -> (u8, u32) {
 }
 
 /// Encodes a link setting for the trace, as a code and a parameter.
-pub fn link_setting_code(setting: Law) -> (u8, u32) {
+pub fn link_setting_code(setting: LinkSetting) -> (u8, u32) {
     match setting {
-        Law::Latency(range, _) => (0, range.high as u32),
-        Law::Loss(ppm) => (1, ppm),
-        Law::Duplicate(ppm) => (2, ppm),
-        Law::Reorder(ppm) => (3, ppm),
-        Law::Bandwidth(bytes) => (4, bytes as u32),
-        Law::Fifo(fifo) => (5, u32::from(fifo)),
+        LinkSetting::Latency(range, _) => (0, range.high as u32),
+        LinkSetting::Loss(ppm) => (1, ppm),
+        LinkSetting::Duplicate(ppm) => (2, ppm),
+        LinkSetting::Reorder(ppm) => (3, ppm),
+        LinkSetting::Bandwidth(bytes) => (4, bytes as u32),
+        LinkSetting::Fifo(fifo) => (5, u32::from(fifo)),
     }
 }
 
@@ -258,11 +258,11 @@ pub const LINK_SETTING_WORDS: [&str; 6] =
 const SPREADS: [Spread; 3] = [Spread::Uniform, Spread::Normal, Spread::Heavy];
 
 /// Stores a link setting in an event, so that [`TraceEvent::link_setting`] can read it back.
-pub(super) fn with_link_setting(event: TraceEvent, setting: Law) -> TraceEvent {
+pub(super) fn with_link_setting(event: TraceEvent, setting: LinkSetting) -> TraceEvent {
     let (sub, a) = link_setting_code(setting);
     let (b, c) = match setting {
-        Law::Latency(range, spread) => (range.low as u32, spread as u32),
-        Law::Bandwidth(bytes) => ((bytes >> 32) as u32, 0),
+        LinkSetting::Latency(range, spread) => (range.low as u32, spread as u32),
+        LinkSetting::Bandwidth(bytes) => ((bytes >> 32) as u32, 0),
         _ => (0, 0),
     };
     TraceEvent { sub, a, b, c, ..event }
@@ -271,15 +271,15 @@ pub(super) fn with_link_setting(event: TraceEvent, setting: Law) -> TraceEvent {
 impl TraceEvent {
     /// The link setting of a `Law` event. Older recordings do not say which it was.
     #[doc(hidden)]
-    pub fn link_setting(&self) -> Option<Law> {
+    pub fn link_setting(&self) -> Option<LinkSetting> {
         let (a, b) = (u64::from(self.a), u64::from(self.b));
         Some(match self.sub {
-            0 => Law::Latency(Range { low: b, high: a }, *SPREADS.get(self.c as usize)?),
-            1 => Law::Loss(self.a),
-            2 => Law::Duplicate(self.a),
-            3 => Law::Reorder(self.a),
-            4 => Law::Bandwidth(b << 32 | a),
-            5 => Law::Fifo(a == 1),
+            0 => LinkSetting::Latency(Range { low: b, high: a }, *SPREADS.get(self.c as usize)?),
+            1 => LinkSetting::Loss(self.a),
+            2 => LinkSetting::Duplicate(self.a),
+            3 => LinkSetting::Reorder(self.a),
+            4 => LinkSetting::Bandwidth(b << 32 | a),
+            5 => LinkSetting::Fifo(a == 1),
             _ => return None,
         })
     }

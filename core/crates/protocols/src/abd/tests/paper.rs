@@ -1,5 +1,6 @@
 //! What the papers say, step by step.
 
+use crate::world::jobs::{Operations};
 use super::{play, violated};
 use alloc::string::String;
 

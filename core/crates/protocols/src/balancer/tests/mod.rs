@@ -4,6 +4,7 @@ mod deployment;
 mod queueing;
 mod simulator;
 
+use crate::world::jobs::{Pictures};
 use super::LoadBalancing;
 use crate::kit::*;
 use crate::testing::{field, play, random_runs_find, violated};

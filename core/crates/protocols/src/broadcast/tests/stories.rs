@@ -1,5 +1,6 @@
 //! What a group does, and what it cannot do with a process down.
 
+use crate::world::jobs::{Checks};
 use super::play;
 use crate::process::NodeId;
 use crate::testing::field;
@@ -43,7 +44,7 @@ fn total_order_waits_for_who_is_down_and_the_others_do_not() {
         );
         let mut run = Run::new(&text).expect("a text");
         run.seek(2_900_000);
-        assert_eq!(run.world().kernel.node(NodeId(2)).standing(), Status::Down);
+        assert_eq!(run.world().kernel.node(NodeId(2)).effective_status(), Status::Down);
         assert_eq!(field(&run, "n1", "count"), expected, "{order}");
         assert_eq!(field(&run, "n2", "count"), expected, "{order}");
         run.finish();
@@ -80,7 +81,7 @@ fn a_client_that_asks_again_is_heard_once() {
              client c1 at n1\nat 100ms c1 post a\nat 102ms kill n1\nat 150ms restart n1\nend 2s\n"
         ));
         assert_eq!(field(&run, "n3", "delivered"), "a", "{order}");
-        assert_eq!(run.world().members.judged().answers, 1, "{order}");
+        assert_eq!(run.world().members.history_status().answers, 1, "{order}");
         assert!(run.violations().is_empty());
     }
 }

@@ -50,9 +50,9 @@ pub(super) fn may_arrive(view: &WorldView<Caching>, key: &Text, value: &Value) -
     let is_at_database = match view.process(id) {
         // A paused database may have it among the messages that it has not read.
         Some(Node::Database(database)) => {
-            !view.runs(id) || database.pool.jobs().any(|(_, message)| carries_it(message))
+            !view.is_running(id) || database.pool.jobs().any(|(_, message)| carries_it(message))
         }
         _ => false,
     };
-    is_at_database || view.servers().any(|cache| view.coming_if(cache, id, &carries_it).is_some())
+    is_at_database || view.servers().any(|cache| view.in_transit_if(cache, id, &carries_it).is_some())
 }

@@ -1,5 +1,6 @@
 //! The paper's examples, the classic histories, and convergence after faults.
 
+use crate::world::jobs::{Operations};
 use super::declare::Rule;
 use crate::common::testing::pictures::{diagram_at, rows};
 use crate::test_seeds::test_seeds;

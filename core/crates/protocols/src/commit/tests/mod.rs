@@ -3,6 +3,7 @@
 mod exhaustive;
 mod specification;
 
+use crate::world::jobs::{Operations};
 use super::ledger::{Entry, Ledger, Phase, Transaction};
 use super::message::Group;
 use crate::common::testing::pictures::{diagram_at, rows};

@@ -2,7 +2,7 @@
 
 use crate::commitwait::Rule;
 use alloc::string::ToString;
-use happens_before::explore::{Extent, judge_run, random_text_of};
+use happens_before::explore::{CrossChecks, judge_run, random_text_of};
 
 /// Each bug, and the check that catches it.
 const CAUGHT_BY: &[(&str, &str)] = &[
@@ -29,7 +29,7 @@ fn random_runs_find_each_mistake() {
         let bugs = [bug.to_string()];
         let caught = SEEDS.into_iter().any(|seed| {
             let text = random_text_of("commit-wait", seed, &bugs);
-            let report = judge_run(&text, Extent::default()).expect("parses");
+            let report = judge_run(&text, CrossChecks::default()).expect("parses");
             let formal = |place: u8| checks[usize::from(place)].formal;
             report.violations.iter().any(|violation| formal(violation.check) == *check)
         });

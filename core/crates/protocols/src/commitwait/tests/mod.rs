@@ -6,6 +6,7 @@ mod clocks;
 mod paper;
 mod random;
 
+use crate::world::jobs::{Operations};
 use crate::testing::{play, violated};
 use alloc::string::String;
 use alloc::vec::Vec;

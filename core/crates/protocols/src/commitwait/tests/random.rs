@@ -1,13 +1,13 @@
 //! Random runs: what is promised holds, in those that say nothing of time what needs none.
 
-use happens_before::explore::{Extent, Tally, judge_run, random_text_of, survey};
+use happens_before::explore::{CrossChecks, Tally, judge_run, random_text_of, survey};
 
 fn sweep(seeds: core::ops::Range<u64>) -> (Tally, usize) {
     let mut all = Tally::default();
     let mut beyond = 0;
     for seed in seeds {
         let text = random_text_of("commit-wait", seed, &[]);
-        let report = judge_run(&text, Extent::of_seed(seed, true)).expect("parses");
+        let report = judge_run(&text, CrossChecks::of_seed(seed, true)).expect("parses");
         assert!(report.holds() && !report.unknown, "seed {seed}: {report:?}\n{text}");
         let promised = !text.contains("timing asynchronous");
         assert!(!promised || report.beyond.is_empty(), "seed {seed}: {report:?}\n{text}");

@@ -3,7 +3,7 @@
 
 use crate::kit::client::{Client, Served};
 use crate::process::{NodeId, RequestId};
-use crate::world::{Exchange, Protocol, Reason, Silence, WorldView};
+use crate::world::{Exchange, Protocol, Reason, NoReply, WorldView};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 /// `what` says what is needed: "A leader needs promises of 3 servers".
 pub fn too_few<P: Protocol>(view: &WorldView<P>, what: &str, source: &'static str) -> Vec<Reason> {
     let group = |id: NodeId| view.servers().filter(move |&other| view.reaches(id, other));
-    let runs = view.servers().filter(|&id| view.runs(id));
+    let runs = view.servers().filter(|&id| view.is_running(id));
     // Of groups of one size that of the first server.
     let Some(id) = runs.max_by_key(|&id| (group(id).count(), core::cmp::Reverse(id))) else {
         return alloc::vec![Reason::new("No server is running.".into(), "")];
@@ -21,8 +21,8 @@ pub fn too_few<P: Protocol>(view: &WorldView<P>, what: &str, source: &'static st
     let group = "the largest group of running servers that can reach each other";
     let sentence = format!("{what}, but {group} is {reached}.");
     let mut because = alloc::vec![Reason::new(sentence, source)];
-    let hindered = view.servers().filter_map(|other| view.hindrance(id, other));
-    because.extend(hindered.map(|hindrance| Reason::hindered(&hindrance)));
+    let hindered = view.servers().filter_map(|other| view.why_unreachable(id, other));
+    because.extend(hindered.map(|hindrance| Reason::unreachable(&hindrance)));
     because
 }
 
@@ -55,7 +55,7 @@ pub fn answer_is_lost<P: Protocol<Process: Served>>(
     reply: u8,
 ) -> Vec<Reason> {
     let (name, server) = (view.name(id.client), view.name(done_by));
-    let answers = |s| Some((view.name(s), view.coming_about(id, s, id.client, &[reply])?));
+    let answers = |s| Some((view.name(s), view.in_transit_for(id, s, id.client, &[reply])?));
     let sentence = match view.servers().find_map(answers) {
         Some((from, coming)) => format!("The operation is done, and {from}'s answer is {coming}."),
         None => {
@@ -104,7 +104,7 @@ impl Asking {
     ) -> Vec<Reason> {
         let (me, asked) = (self.id.client, client.target());
         let (name, target, leads) = (view.name(me), view.name(asked), view.name(self.leads));
-        let about = |from, to, kinds: &[u8]| view.coming_about(self.id, from, to, kinds);
+        let about = |from, to, kinds: &[u8]| view.in_transit_for(self.id, from, to, kinds);
         let under_way = view.servers().find_map(|s| Some((s, about(me, s, &[self.ask])?)));
         let answering = |kind| view.servers().find_map(|s| Some((s, about(s, me, &[kind])?)));
         let elsewhere = if asked == self.leads {
@@ -114,7 +114,7 @@ impl Asking {
         };
         let sentence = if let Some((from, coming)) = answering(self.reply) {
             format!("{}'s answer is {coming}.", view.name(from))
-        } else if let Some(hindrance) = view.hindrance(me, asked) {
+        } else if let Some(hindrance) = view.why_unreachable(me, asked) {
             format!("{name} is trying {target}, but {hindrance}; {}.", again(view, client, self.id))
         } else if let Some((to, coming)) = under_way {
             let to_name = view.name(to);
@@ -163,13 +163,13 @@ impl Asked<'_> {
         let sentence = format!("{what}, and has {have} of the {need} answers that it needs.");
         let mut because = alloc::vec![Reason::new(sentence, source)];
         let can_come =
-            |other: &&NodeId| !matches!(view.silence(**other, exchange), Silence::Hindered(_));
+            |other: &&NodeId| !matches!(view.why_no_reply(**other, exchange), NoReply::Hindered(_));
         if have + sure + silent.iter().filter(can_come).count() < need {
             let sentence =
                 "It cannot get that many while these nodes and links stay as they are.".into();
             because.push(Reason::new(sentence, source));
         }
-        because.extend(view.silences(silent, exchange));
+        because.extend(view.why_no_replies(silent, exchange));
         because
     }
 }

@@ -1,5 +1,6 @@
 //! Test helpers that the lock service and Redlock share.
 
+use crate::world::jobs::{Checks};
 use crate::declare::CheckKind;
 use crate::testing::{play, violated};
 use alloc::vec::Vec;
@@ -16,7 +17,7 @@ pub(crate) fn tries(protocol: &str, lines: &str, system: System, seeds: u64) -> 
         let promised = |check| is_promised(run.scenario(), run.declaration(), usize::from(check));
         let broken = run.violations().iter().find(|violation| promised(violation.check));
         assert_eq!(broken, None, "in\n{text}");
-        answers += run.world().members.judged().answers as usize;
+        answers += run.world().members.history_status().answers as usize;
     }
     answers
 }

@@ -1,5 +1,6 @@
 //! Availability, retries, recovery and convergence.
 
+use crate::world::jobs::{Operations};
 use super::super::rules::Rule;
 use super::passes;
 use crate::check::tallies::{self, Add, Outcome};

@@ -77,7 +77,7 @@ impl Server {
         let dot = version.dot();
         if self.config.last_write_wins {
             let (stamp_us, writer) = tag(&version);
-            cx.placed(stamp_us, writer, id);
+            cx.tagged(stamp_us, writer, id);
         }
         let blindly = !rules.is_on(Rule::OnlyWhatWasSeen);
         object.add(version, blindly, rules.is_on(Rule::TotalOrder));
@@ -230,7 +230,7 @@ impl Server {
             let id = pending.id;
             if last {
                 let (stamp_us, writer) = merged.versions().next().map_or((0, 0), tag);
-                cx.placed(stamp_us, writer, id);
+                cx.tagged(stamp_us, writer, id);
             }
             cx.event(Event::Read).peer(id.client).index(merged.count()).emit();
             cx.send(id.client, Message::Found(id, merged).into(), WriteId::NONE);

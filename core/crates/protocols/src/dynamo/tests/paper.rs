@@ -1,5 +1,6 @@
 //! What the paper says, step by step; and what R + W > N does not give.
 
+use crate::world::jobs::{Operations};
 use super::super::object::{Dot, Object, Seen, Version};
 use super::{play, violated};
 use crate::process::{NodeId, RequestId};

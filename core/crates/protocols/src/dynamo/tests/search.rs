@@ -1,12 +1,13 @@
 //! What nobody has scripted: a search over seeds finds that overlapping quorums are not one copy,
 //! and that replicas whose faults are over become the same.
 
+use crate::world::jobs::{Operations};
 use super::{play, violated};
 use crate::dynamo::declare::Invariant;
 use crate::scenario::{Action, Kind, parse};
 use alloc::string::String;
 use alloc::vec::Vec;
-use happens_before::explore::{Extent, Shrink, judge_run, random_text_of};
+use happens_before::explore::{CrossChecks, Shrink, judge_run, random_text_of};
 use happens_before::run::Run;
 
 const ONE_COPY: &str = "clients see one copy";
@@ -131,7 +132,7 @@ fn random_runs_find_each_mistake() {
     for bug in crate::dynamo::Rule::TABLE {
         let fails = |seed: &u64| {
             let text = random_text_of("dynamo", *seed, &[bug.name.into()]);
-            judge_run(&text, Extent::default()).is_ok_and(|report| !report.violations.is_empty())
+            judge_run(&text, CrossChecks::default()).is_ok_and(|report| !report.violations.is_empty())
         };
         assert!((0..200).any(|seed| fails(&seed)), "{}", bug.name);
     }

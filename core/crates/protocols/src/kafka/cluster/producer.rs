@@ -235,6 +235,6 @@ impl Producer {
 /// Answers a `send`. Its tag says that it has not touched the key-value store, which spares the
 /// simulator a search for a linearization.
 fn finish(id: RequestId, answer: Answer, cx: &mut Context) {
-    cx.placed(0, 0, id);
+    cx.tagged(0, 0, id);
     cx.reply(id, answer, WriteId::NONE);
 }

@@ -161,7 +161,7 @@ impl Server {
             }
             let (mut booted, mut effects) = (Err(BootError("")), Vec::new());
             let config = &self.config.replication;
-            cx.lend(&mut effects, |inner| {
+            cx.run_nested(&mut effects, |inner| {
                 booted = if inner.id() == CONTROLLER {
                     let preferred = log.preferred_leader(inner.servers());
                     Controller::boot_preferring(preferred, config, &mut records, inner)
@@ -178,7 +178,7 @@ impl Server {
 
     fn drive(&mut self, place: usize, cx: &mut Context, step: Step) {
         let (replica, mut effects) = (&mut self.replicas[place], Vec::new());
-        cx.lend(&mut effects, |inner| step(&mut replica.node, inner));
+        cx.run_nested(&mut effects, |inner| step(&mut replica.node, inner));
         let leading = replica.broker().filter(|broker| broker.leads());
         if leading.map(|it| it.partition.epoch) != replica.leader.as_ref().map(|it| it.epoch) {
             replica.leader =

@@ -9,7 +9,7 @@ use alloc::format;
 
 /// Why a client has no answer to an operation.
 pub fn no_answer(view: &WorldView<Kafka>, id: RequestId) -> Vec<Reason> {
-    let Some(Node::Producer(producer)) = view.process(id.client).filter(|_| view.attends(id))
+    let Some(Node::Producer(producer)) = view.process(id.client).filter(|_| view.has_started(id))
     else {
         return view.unanswered(id);
     };
@@ -56,7 +56,7 @@ fn unacknowledged(
     if producer.routes.leader(log) != Some(leader) {
         sentences.push(format!("{name} has not yet learned that {leader_name} leads {log}."));
     }
-    let hindrance = view.hindrance(client, leader).map(|it| Reason::hindered(&it));
+    let hindrance = view.why_unreachable(client, leader).map(|it| Reason::unreachable(&it));
     sentences.into_iter().map(|sentence| Reason::new(sentence, "")).chain(hindrance).collect()
 }
 
@@ -78,7 +78,7 @@ pub fn rebalance(view: &WorldView<Kafka>) -> Option<WhyNot> {
         format!("for {} {deed}", view.list(awaited.iter().copied()))
     };
     let first = Reason::new(format!("The coordinator, {}, is waiting {whom}.", view.name(id)), "");
-    let hindrances = awaited.iter().filter_map(|member| view.hindrance(id, *member));
-    let because = [first].into_iter().chain(hindrances.map(|it| Reason::hindered(&it))).collect();
+    let hindrances = awaited.iter().filter_map(|member| view.why_unreachable(id, *member));
+    let because = [first].into_iter().chain(hindrances.map(|it| Reason::unreachable(&it))).collect();
     Some(WhyNot { question: "Why is the consumer group still rebalancing?".to_string(), because })
 }

@@ -1,5 +1,6 @@
 //! What is promised, under faults.
 
+use crate::world::jobs::{Checks};
 use super::{catalogue, play};
 use crate::common::testing::locks::{assert_every_check_fails_in_a_scenario, tries};
 use happens_before::explore::System;
@@ -35,9 +36,9 @@ fn every_check_can_fail() {
 #[test]
 fn a_lease_outlives_nobody() {
     let without = catalogue("lock-of-the-dead");
-    assert_eq!(play(without).world().members.judged().answers, 0);
+    assert_eq!(play(without).world().members.history_status().answers, 0);
     let with = without.replace("set leases off\n", "");
-    assert_eq!(play(&with).world().members.judged().answers, 1);
+    assert_eq!(play(&with).world().members.history_status().answers, 1);
 }
 
 /// Two clients that take locks in one order never deadlock; in two orders without detection they
@@ -45,9 +46,9 @@ fn a_lease_outlives_nobody() {
 #[test]
 fn a_cycle_is_broken_or_stays() {
     let text = catalogue("deadlock");
-    assert_eq!(play(text).world().members.judged().answers, 2);
+    assert_eq!(play(text).world().members.history_status().answers, 2);
     let ignored = text.replace("set lease 10s", "set leases off\nset deadlocks ignore");
-    assert_eq!(play(&ignored).world().members.judged().answers, 0);
+    assert_eq!(play(&ignored).world().members.history_status().answers, 0);
     let ordered = ignored.replace("both b a two", "both a b two");
-    assert_eq!(play(&ordered).world().members.judged().answers, 2);
+    assert_eq!(play(&ordered).world().members.history_status().answers, 2);
 }

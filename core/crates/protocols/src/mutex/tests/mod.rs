@@ -3,6 +3,7 @@
 mod picture;
 mod random;
 
+use crate::world::jobs::{Checks};
 use super::declare::Event;
 use crate::kit::TraceEvent;
 use crate::testing::{play, random_runs_find, violated};
@@ -77,7 +78,7 @@ fn a_crash_of_anybody_stops_everybody() {
         ));
         assert!(entries(&run).is_empty());
         assert!(violated(&run).is_empty());
-        assert_eq!(run.world().members.judged().answers, 0);
+        assert_eq!(run.world().members.history_status().answers, 0);
     }
 }
 
@@ -92,7 +93,7 @@ fn a_question_that_comes_late_is_not_done_again() {
         ));
         assert!(run.without_effect().is_empty(), "{algorithm}");
         assert_eq!(entries(&run).len(), 2, "{algorithm}");
-        assert_eq!(run.world().members.judged().answers, 2);
+        assert_eq!(run.world().members.history_status().answers, 2);
     }
 }
 
@@ -104,7 +105,7 @@ fn a_client_that_asks_again_enters_once() {
              client c1 at n1\nat 100ms c1 enter\nend 3s\n"
         ));
         assert_eq!(entries(&run).len(), 1);
-        assert_eq!(run.world().members.judged().answers, 1);
+        assert_eq!(run.world().members.history_status().answers, 1);
     }
 }
 

@@ -18,7 +18,7 @@ use happens_before::run::{Run, words_of};
 /// What a node's wall clock really shows, µs.
 fn wall_us(run: &Run, node: usize) -> i64 {
     let node = &run.world().kernel.nodes[node];
-    node.wall.show_us(node.clock.local_us(run.time_us())) as i64
+    node.wall.read_us(node.clock.local_us(run.time_us())) as i64
 }
 
 /// By how much it is wrong, µs.

@@ -1,5 +1,6 @@
 //! Topic routing and Little's law against published values, and the checker against `total_queue`.
 
+use crate::world::jobs::{Operations};
 use super::declare::{Event, Rule};
 use super::message::{Envelope, Record};
 use super::routing::{matches, normalised};

@@ -6,7 +6,7 @@ use crate::draw::Purpose;
 use crate::rng::Rng;
 use alloc::format;
 use alloc::string::String;
-use happens_before::explore::{Extent, Tally, judge_run};
+use happens_before::explore::{CrossChecks, Tally, judge_run};
 
 /// The text of the random run of this seed.
 fn churning_text(seed: u64) -> String {
@@ -73,7 +73,7 @@ fn judge(seeds: core::ops::Range<u64>) {
     for seed in seeds {
         let text = churning_text(seed);
         let some = seed.is_multiple_of(8);
-        let extent = Extent { search: some, twin: some, twice: some, ..Extent::default() };
+        let extent = CrossChecks { search: some, twin: some, twice: some, ..CrossChecks::default() };
         let report = judge_run(&text, extent)
             .unwrap_or_else(|wrong| panic!("seed {seed}: {wrong:#?} in\n{text}"));
         assert!(report.holds(), "seed {seed}: {report:#?} in\n{text}");

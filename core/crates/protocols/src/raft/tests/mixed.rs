@@ -6,7 +6,7 @@ use crate::draw::Purpose;
 use crate::rng::Rng;
 use alloc::format;
 use alloc::string::String;
-use happens_before::explore::{Extent, judge_run};
+use happens_before::explore::{CrossChecks, judge_run};
 
 /// The text of the random run of this seed, perhaps with a mistake about reads, which are then
 /// answered in one of these ways.
@@ -119,7 +119,7 @@ fn judge(seeds: core::ops::Range<u64>) {
     let mut reads = 0;
     for seed in seeds {
         let text = mixed_text(seed, None);
-        let extent = Extent { search: seed.is_multiple_of(8), ..Extent::default() };
+        let extent = CrossChecks { search: seed.is_multiple_of(8), ..CrossChecks::default() };
         let report = judge_run(&text, extent)
             .unwrap_or_else(|wrong| panic!("seed {seed}: {wrong:#?} in\n{text}"));
         assert!(report.holds(), "seed {seed}: {report:#?} in\n{text}");
@@ -151,7 +151,7 @@ fn chance_finds_the_coarse_mistakes_about_reads() {
     for &mistake in MISTAKES {
         let caught = |seed: u64| {
             let text = mixed_text(seed, Some(mistake));
-            judge_run(&text, Extent::default()).is_ok_and(|report| !report.violations.is_empty())
+            judge_run(&text, CrossChecks::default()).is_ok_and(|report| !report.violations.is_empty())
         };
         assert!((0..60).any(caught), "{mistake:?}");
     }

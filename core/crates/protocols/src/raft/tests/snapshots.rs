@@ -5,7 +5,7 @@ use super::stories::violated;
 use super::*;
 use crate::process::Stored;
 use alloc::boxed::Box;
-use happens_before::explore::{Extent, judge_run};
+use happens_before::explore::{CrossChecks, judge_run};
 use happens_before::run::Run;
 
 fn item(key: &str, value: &str) -> Item {
@@ -360,7 +360,7 @@ fn an_old_snapshot_that_takes_back_what_was_committed_is_caught() {
     let story =
         happens_before::catalogue::find("snapshot-goes-back").expect("in the catalogue").text;
     let text = story.replace("bug snapshot", "bug snapshot-drops-log, snapshot");
-    let extent = Extent { twin: true, ..Extent::default() };
+    let extent = CrossChecks { twin: true, ..CrossChecks::default() };
     let report = judge_run(&text, extent).expect("a text");
     assert!(report.disagreements.is_empty(), "{report:?}");
     let mut run = Run::new(&text).expect("a text");

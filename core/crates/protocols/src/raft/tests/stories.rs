@@ -1,5 +1,6 @@
 //! Raft in the world: cases R13, R15, R16 and R21 as texts that anyone can play.
 
+use crate::world::jobs::{Pictures};
 use super::Event;
 use crate::process::NodeId;
 pub(super) use crate::testing::{field, violated};

@@ -7,7 +7,7 @@ use crate::process::{NodeId, RequestId};
 use crate::raft::message::{Message, Outcome};
 use crate::raft::server::Role;
 use crate::raft::{Kind, Node, Rule, Server, Timer};
-use crate::world::{Coming, Place, Reason};
+use crate::world::{Transit, Location, Reason};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 /// Nothing if it has its answer.
 pub fn why_none(view: &View, id: RequestId) -> Vec<Reason> {
     let client = match view.process(id.client) {
-        Some(Node::Client(client)) if view.attends(id) => client,
+        Some(Node::Client(client)) if view.has_started(id) => client,
         _ => return view.unanswered(id),
     };
     let Some((leads, of)) = leader(view) else {
@@ -221,7 +221,7 @@ impl Entry<'_> {
     }
 
     /// How far the entry itself is, if it will come to a voter.
-    fn coming(&self, id: NodeId) -> Option<Coming> {
+    fn coming(&self, id: NodeId) -> Option<Transit> {
         let carries = |message: &Message| match message {
             Message::AppendEntries(append) => {
                 let last = append.prev_index + append.entries.len() as u64;
@@ -229,10 +229,10 @@ impl Entry<'_> {
             }
             _ => false,
         };
-        match self.view.whereabouts(self.leads, id, &carries)? {
-            Place::Inbox | Place::Link | Place::Held => Some(Coming::Sent),
-            Place::Sender | Place::Disk => Some(Coming::Unsent),
-            Place::Lost | Place::Gone => None,
+        match self.view.locate(self.leads, id, &carries)? {
+            Location::Inbox | Location::Link | Location::Held => Some(Transit::Sent),
+            Location::Sender | Location::Disk => Some(Transit::Unsent),
+            Location::Lost | Location::Gone => None,
         }
     }
 
@@ -242,7 +242,7 @@ impl Entry<'_> {
         if self.is_acknowledged(id) || id == *leads && self.is_stored(id) {
             return None;
         }
-        let hindrance = view.hindrance(*leads, id);
+        let hindrance = view.why_unreachable(*leads, id);
         if self.is_stored(id) {
             let is = |message: &Message| match message {
                 Message::Appended(it) => {
@@ -251,14 +251,14 @@ impl Entry<'_> {
                 Message::Installed(it) => it.done && it.last_index >= *index,
                 _ => false,
             };
-            if let Some(coming) = view.coming_if(id, *leads, &is) {
+            if let Some(coming) = view.in_transit_if(id, *leads, &is) {
                 return Some(Lack::Answers(coming));
             }
             return Some(match hindrance {
                 Some(hindrance) => Lack::StoredBut(hindrance),
                 // A busy voter has still to hear that its disk is done.
-                None if view.whereabouts(id, *leads, &is) == Some(Place::Disk) => {
-                    Lack::Answers(Coming::Unsent)
+                None if view.locate(id, *leads, &is) == Some(Location::Disk) => {
+                    Lack::Answers(Transit::Unsent)
                 }
                 None if self.is_probing(id) => Lack::Probing,
                 None => Lack::NoWord,
@@ -285,7 +285,7 @@ impl Entry<'_> {
             if is_full { Lack::Window(progress.matched) } else { Lack::Gathers }
         } else if let Some(coming) = self.coming(id) {
             Lack::Comes(coming)
-        } else if view.coming(id, *leads, &[Kind::Refused.index()]).is_some() {
+        } else if view.in_transit(id, *leads, &[Kind::Refused.index()]).is_some() {
             Lack::Refused
         } else {
             Lack::Lost
@@ -297,10 +297,10 @@ impl Entry<'_> {
         let (names, leads_name) = (view.list(voters.iter().copied()), view.name(*leads));
         let many = voters.len() > 1;
         let (sentence, source) = match lack {
-            Lack::Answers(Coming::Unsent) if many => {
+            Lack::Answers(Transit::Unsent) if many => {
                 (format!("{names} have not sent their acknowledgements yet."), "Raft §5.3")
             }
-            Lack::Answers(Coming::Sent) if many => {
+            Lack::Answers(Transit::Sent) if many => {
                 (format!("The acknowledgements from {names} are on their way."), "Raft §5.3")
             }
             Lack::Answers(coming) => {
@@ -314,7 +314,7 @@ impl Entry<'_> {
                 );
                 (sentence, "Raft §5.3")
             }
-            Lack::Hindered(hindrance) => return Reason::hindered(hindrance),
+            Lack::Hindered(hindrance) => return Reason::unreachable(hindrance),
             Lack::Forgotten => {
                 let have = if many { "have" } else { "has" };
                 let sentence = format!(
@@ -374,7 +374,7 @@ impl Entry<'_> {
 #[derive(PartialEq)]
 enum Lack {
     /// It is stored, and the acknowledgement will arrive.
-    Answers(Coming),
+    Answers(Transit),
     /// It is stored, but the two cannot speak to each other.
     StoredBut(String),
     /// It is stored, and no acknowledgement is on its way.
@@ -394,7 +394,7 @@ enum Lack {
     /// Too few have gathered behind what is on its way to it.
     Gathers,
     /// It will arrive.
-    Comes(Coming),
+    Comes(Transit),
     /// It came before an entry that belongs before it, and was refused.
     Refused,
     /// It was lost on its way.

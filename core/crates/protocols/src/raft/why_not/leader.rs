@@ -6,7 +6,7 @@ use crate::process::{NodeId, Wire};
 use crate::raft::message::Message;
 use crate::raft::server::Role;
 use crate::raft::{Event, Kind, ReadMode, Rule, Server, Timer};
-use crate::world::{Coming, Place, Reason};
+use crate::world::{Transit, Location, Reason};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -36,7 +36,7 @@ fn helpless(view: &View) -> Vec<Reason> {
     let leads = |id: &NodeId| server(view, *id).is_some_and(Server::leads);
     let stands = view.servers().filter(leads).filter_map(|id| {
         let (name, term) = (view.name(id), server(view, id)?.current_term);
-        let why = if view.runs(id) { "cannot reach a majority" } else { "is paused" };
+        let why = if view.is_running(id) { "cannot reach a majority" } else { "is paused" };
         let sentence = format!("{name} still leads term {term}, but {why}.");
         Some(Reason::new(sentence, ""))
     });
@@ -74,8 +74,8 @@ fn no_majority(view: &View) -> Vec<Reason> {
     let everyone = configuration.everyone();
     let lacking = everyone.iter().filter(|&&other| configuration.votes(other));
     because.extend(lacking.filter_map(|&other| {
-        let hindrance = view.hindrance(id, other)?;
-        Some(Reason::hindered(&hindrance))
+        let hindrance = view.why_unreachable(id, other)?;
+        Some(Reason::unreachable(&hindrance))
     }));
     because
 }
@@ -139,7 +139,7 @@ fn waits(view: &View, able: &[(NodeId, &Server)], term: u64, first: bool) -> Vec
     let mut because = Vec::new();
     // Heartbeats wind up the timer of who still hears a leader.
     let hears = |id: NodeId, server: &Server| {
-        server.leader.is_some_and(|leader| view.hindrance(id, leader).is_none())
+        server.leader.is_some_and(|leader| view.why_unreachable(id, leader).is_none())
     };
     let next = able
         .iter()
@@ -164,7 +164,7 @@ fn waits(view: &View, able: &[(NodeId, &Server)], term: u64, first: bool) -> Vec
     let follows = able.iter().filter(|(_, server)| server.current_term == term);
     let cut_off: Vec<(NodeId, (NodeId, String))> = follows
         .filter_map(|(id, server)| Some((*id, server.leader?)))
-        .filter_map(|(id, leader)| Some((id, (leader, view.hindrance(id, leader)?))))
+        .filter_map(|(id, leader)| Some((id, (leader, view.why_unreachable(id, leader)?))))
         .collect();
     because.extend(Reason::grouped(&cut_off, |(leader, hindrance), who| {
         let follow = if who.len() == 1 { "follows" } else { "follow" };
@@ -282,7 +282,7 @@ impl Asked<'_> {
                 );
                 (sentence, "Raft dissertation §4.2.3")
             }
-            Silence::Hindered(hindrance) => return Reason::hindered(hindrance),
+            Silence::Hindered(hindrance) => return Reason::unreachable(hindrance),
             Silence::Lost((_, what)) if many => {
                 (format!("The {what} {names} were lost on their way."), "")
             }
@@ -335,22 +335,22 @@ impl Asked<'_> {
         };
         let is_at = |place, from, to, kinds: &[u8]| {
             let is = |message: &Message| kinds.contains(&message.kind());
-            view.whereabouts(from, to, &is) == Some(place)
+            view.locate(from, to, &is) == Some(place)
         };
-        if let Some(coming) = view.coming(id, self.id, &answers) {
-            let busy = coming == Coming::Unsent;
+        if let Some(coming) = view.in_transit(id, self.id, &answers) {
+            let busy = coming == Transit::Unsent;
             return Some(if busy { Silence::Answering } else { Silence::Answers });
         }
-        if let Some(hindrance) = view.hindrance(self.id, id) {
+        if let Some(hindrance) = view.why_unreachable(self.id, id) {
             return Some(Silence::Hindered(hindrance));
         }
         // What waited for a disk leaves when a busy node comes to hear that it is done.
-        let waits = |from, to, kinds: &[u8]| is_at(Place::Disk, from, to, kinds);
+        let waits = |from, to, kinds: &[u8]| is_at(Location::Disk, from, to, kinds);
         if !sent || waits(self.id, id, &[ask]) {
             return Some(Silence::NotSent);
         }
-        if let Some(coming) = view.coming(self.id, id, &[ask]) {
-            let busy = coming == Coming::Unsent;
+        if let Some(coming) = view.in_transit(self.id, id, &[ask]) {
+            let busy = coming == Transit::Unsent;
             return Some(if busy { Silence::Asking } else { Silence::Asked });
         }
         let voter = server(view, id)?;
@@ -363,7 +363,7 @@ impl Asked<'_> {
                 "requests to or answers from",
             )));
         }
-        if view.has_marked((id, Event::Ignore.index()), (self.id, Event::Election.index())) {
+        if view.has_responded((id, Event::Ignore.index()), (self.id, Event::Election.index())) {
             return Some(Silence::Ignored);
         }
         if voter.current_term < candidate.current_term {

@@ -30,7 +30,7 @@ fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
 
 /// Servers that can act.
 fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
-    view.servers().filter(|&id| view.runs(id)).filter_map(|id| Some((id, server(view, id)?)))
+    view.servers().filter(|&id| view.is_running(id)).filter_map(|id| Some((id, server(view, id)?)))
 }
 
 /// What two joint configurations ask for; nothing where one majority decides (dissertation §4.3).

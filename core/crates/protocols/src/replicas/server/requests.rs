@@ -94,7 +94,7 @@ impl Server {
         let answer = Answer::Value(write.map(|(_, value)| value.clone()));
         let (id, version) = (request.id, write.map(|(writer, _)| Version { position, writer }));
         cx.event(Event::Read).peer(id.client).epoch(self.term).index(snapshot.index).emit();
-        cx.placed(position.term, position.index, id);
+        cx.tagged(position.term, position.index, id);
         send(id.client, Message::Reply { id, answer, version }, cx);
         Ok(())
     }
@@ -142,7 +142,7 @@ impl Server {
         self.push(Entry { epoch: self.term, command }, cx);
         let index = self.log.last_index();
         cx.event(Event::Write).peer(request.id.client).epoch(self.term).index(index).emit();
-        cx.placed(self.term, index, request.id);
+        cx.tagged(self.term, index, request.id);
         self.replicate(cx);
         Ok(index)
     }

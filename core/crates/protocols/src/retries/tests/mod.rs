@@ -95,11 +95,11 @@ fn recovery_holds_only_after_an_overload_has_ended() {
 
 #[test]
 fn runs_that_demand_progress_end_their_own_faults_first() {
-    use happens_before::explore::{Extent, demand_progress, judge_run, random_scenario_of};
+    use happens_before::explore::{CrossChecks, demand_progress, judge_run, random_scenario_of};
     // Seed 22 sets an error rate of 100%.
     for seed in 22..28 {
         let text = demand_progress(random_scenario_of("retries", seed, &[])).to_string();
-        let report = judge_run(&text, Extent::default()).expect("it parses");
+        let report = judge_run(&text, CrossChecks::default()).expect("it parses");
         assert!(report.holds(), "seed {seed}: {:?}", report.broken);
     }
 }

@@ -1,5 +1,6 @@
 //! Replication, failover and catching up. n1 is the primary of user3.
 
+use crate::world::jobs::{Operations};
 use super::{keys, number};
 use crate::common::testing::pictures::{diagram_at, rows};
 use crate::kit::*;

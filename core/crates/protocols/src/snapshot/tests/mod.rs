@@ -4,6 +4,7 @@ mod cuts;
 mod picture;
 mod rollback;
 
+use crate::world::jobs::{Checks};
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;
 use alloc::vec::Vec;

@@ -1,3 +1,4 @@
+use crate::world::jobs::{Operations};
 use super::{answers, count, scenario, statements};
 use crate::kit::*;
 use crate::testing::{process, world};

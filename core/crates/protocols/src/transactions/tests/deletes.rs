@@ -1,5 +1,6 @@
 //! Deletes and write predicates under every concurrency control.
 
+use crate::world::jobs::{Checks};
 use super::{answers, scenario, statements};
 use crate::common::testing::pictures::{diagram_at, rows};
 use crate::test_seeds::test_seeds;

@@ -6,6 +6,7 @@ mod picture;
 mod recovery;
 mod workloads;
 
+use crate::world::jobs::{Operations};
 use crate::kit::*;
 use crate::testing::play;
 use alloc::format;

@@ -1,3 +1,4 @@
+use crate::world::jobs::{Operations};
 use super::{count, scenario, statements};
 use crate::check::transactions::{History, Model, Op, Outcome, Transaction, check};
 use crate::kit::*;

@@ -1,5 +1,6 @@
 //! Checksums, throughput, and crashes at every moment of a run.
 
+use crate::world::jobs::{Checks};
 use super::record::{Content, Record, crc32c};
 use super::store::{Entry, Store};
 use crate::kit::*;

@@ -1,7 +1,7 @@
 //! The state of the links: their settings, and which of them are cut, clogged or partitioned.
 
 use crate::process::NodeId;
-use crate::scenario::ast::{Law, Range, Spread};
+use crate::scenario::ast::{LinkSetting, Range, Spread};
 use crate::world::guests;
 use alloc::vec::Vec;
 use litemap::LiteMap;
@@ -25,25 +25,25 @@ pub struct LinkSettings {
 
 impl LinkSettings {
     /// All six settings, in the form that scenarios use.
-    pub fn each(&self) -> [Law; 6] {
+    pub fn each(&self) -> [LinkSetting; 6] {
         [
-            Law::Latency(self.latency.0, self.latency.1),
-            Law::Loss(self.loss_ppm),
-            Law::Duplicate(self.duplicate_ppm),
-            Law::Reorder(self.reorder_ppm),
-            Law::Bandwidth(self.bandwidth),
-            Law::Fifo(self.fifo),
+            LinkSetting::Latency(self.latency.0, self.latency.1),
+            LinkSetting::Loss(self.loss_ppm),
+            LinkSetting::Duplicate(self.duplicate_ppm),
+            LinkSetting::Reorder(self.reorder_ppm),
+            LinkSetting::Bandwidth(self.bandwidth),
+            LinkSetting::Fifo(self.fifo),
         ]
     }
 
-    fn set(&mut self, setting: Law) {
+    fn set(&mut self, setting: LinkSetting) {
         match setting {
-            Law::Latency(range, spread) => self.latency = (range, spread),
-            Law::Loss(ppm) => self.loss_ppm = ppm,
-            Law::Duplicate(ppm) => self.duplicate_ppm = ppm,
-            Law::Reorder(ppm) => self.reorder_ppm = ppm,
-            Law::Bandwidth(bytes) => self.bandwidth = bytes,
-            Law::Fifo(fifo) => self.fifo = fifo,
+            LinkSetting::Latency(range, spread) => self.latency = (range, spread),
+            LinkSetting::Loss(ppm) => self.loss_ppm = ppm,
+            LinkSetting::Duplicate(ppm) => self.duplicate_ppm = ppm,
+            LinkSetting::Reorder(ppm) => self.reorder_ppm = ppm,
+            LinkSetting::Bandwidth(bytes) => self.bandwidth = bytes,
+            LinkSetting::Fifo(fifo) => self.fifo = fifo,
         }
     }
 }
@@ -54,7 +54,7 @@ pub struct Links {
     /// The default settings, which apply unless a link overrides them.
     pub laws: LinkSettings,
     /// The overrides by sender and receiver, with at most one setting of each kind for a link.
-    pub(super) overrides: LiteMap<(u16, u16), Vec<Law>>,
+    pub(super) overrides: LiteMap<(u16, u16), Vec<LinkSetting>>,
     /// The clogged links: sender, receiver, and the id of the expiry that ends the clog (0 if
     /// none).
     pub clogs: Vec<(u16, u16, u32)>,
@@ -98,7 +98,7 @@ impl Links {
     /// Estimates the bytes that the links own on the heap.
     pub fn heap_size(&self) -> usize {
         let overrides = self.overrides.iter().map(|(_, settings)| size_of_val(&**settings));
-        self.overrides.len() * size_of::<((u16, u16), Vec<Law>)>()
+        self.overrides.len() * size_of::<((u16, u16), Vec<LinkSetting>)>()
             + overrides.sum::<usize>()
             + size_of_val(&*self.clogs)
             + size_of_val(&*self.cuts)
@@ -107,7 +107,7 @@ impl Links {
     }
 
     /// Changes one setting, either for one direction of a link or, with `None`, as the default.
-    pub fn set(&mut self, link: Option<(NodeId, NodeId)>, setting: Law) {
+    pub fn set(&mut self, link: Option<(NodeId, NodeId)>, setting: LinkSetting) {
         let Some((from, to)) = link else {
             self.laws.set(setting);
             return;
@@ -115,7 +115,7 @@ impl Links {
         let pair = (from.0, to.0);
         let mut overrides = self.overrides.remove(&pair).unwrap_or_default();
         let same_kind =
-            |other: &Law| core::mem::discriminant(other) == core::mem::discriminant(&setting);
+            |other: &LinkSetting| core::mem::discriminant(other) == core::mem::discriminant(&setting);
         overrides.retain(|other| !same_kind(other));
         overrides.push(setting);
         self.overrides.insert(pair, overrides);
@@ -163,7 +163,7 @@ impl Links {
     }
 
     /// The links that override the default settings, each with its overrides.
-    pub fn overrides(&self) -> impl Iterator<Item = ((u16, u16), &[Law])> {
+    pub fn overrides(&self) -> impl Iterator<Item = ((u16, u16), &[LinkSetting])> {
         self.overrides.iter().map(|(link, settings)| (*link, settings.as_slice()))
     }
 
