@@ -241,8 +241,8 @@ impl Invariants {
         found.push(at_entry(Invariant::Survives.violated_at(node, statement), index, epoch));
     }
 
-    /// When a primary acknowledges an entry, it is on the disks that the mode requires, no different
-    /// entry has been acknowledged at its index, and no later primary lacks it.
+    /// When a primary acknowledges an entry, it is on the disks that the mode requires, no
+    /// different entry has been acknowledged at its index, and no later primary lacks it.
     fn check_acknowledged(
         &mut self,
         node: NodeId,

@@ -1,4 +1,4 @@
-//! Tests the stock client step by step (retries, redirects and giving up), and Echo in the simulator.
+//! Tests the stock client step by step (retries, redirects, giving up), and Echo in the simulator.
 
 use super::*;
 use happens_before::host::Host;

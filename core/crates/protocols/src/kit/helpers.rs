@@ -153,9 +153,9 @@ pub fn server_name(server: NodeId) -> String {
     alloc::format!("n{}", server.0 + 1)
 }
 
-/// Recovers a node's state in [`Actor::boot`](super::Actor::boot). It passes each record to `apply`,
-/// oldest first, with the record's [`WriteId`], and returns the last of those IDs. The IDs are
-/// right only for a disk that was never compacted.
+/// Recovers a node's state in [`Actor::boot`](super::Actor::boot). It passes each record to
+/// `apply`, oldest first, with the record's [`WriteId`], and returns the last of those IDs. The IDs
+/// are right only for a disk that was never compacted.
 ///
 /// A torn last record is ignored: it was never synced, so nothing depends on it.
 ///

@@ -1,7 +1,7 @@
 //! What the traitors of all protocols share: their behaviours, their lies and their picture.
 //!
-//! A traitor runs the protocol's ordinary code and changes what it sends. It writes its behaviour to
-//! disk and sends through [`send`], so a node that has told a lie is still a traitor after a
+//! A traitor runs the protocol's ordinary code and changes what it sends. It writes its behaviour
+//! to disk and sends through [`send`], so a node that has told a lie is still a traitor after a
 //! restart. Traitors collude by following the same rules: they deceive the same peers, and they
 //! alter a value in the same way.
 
