@@ -5,7 +5,7 @@ use crate::input;
 use crate::output::{out, out_line};
 use crate::status::Status;
 use happens_before::explore::exhaust::{
-    Bounds, Count, SearchError, Outcome, Search, Unsupported, begin, counterexample_text,
+    Bounds, Count, Outcome, Search, SearchError, Unsupported, begin, counterexample_text,
 };
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::former_check_name;

@@ -10,7 +10,7 @@ use crate::progress::Progress;
 use crate::seeds::{Seeds, Source, Wanted, seeds};
 use crate::status::Status;
 use crate::sweep::check_of;
-use happens_before::explore::{CrossChecks, Hit, ShrinkError, Proposal, Shrink, judge_run};
+use happens_before::explore::{CrossChecks, Hit, Proposal, Shrink, ShrinkError, judge_run};
 use happens_before::run::{Run, Verdict, why_unjudged};
 use happens_before::scenario::check_called;
 use happens_before_test::{link, link_note, parallel};

@@ -102,8 +102,9 @@ fn table(rows: &[Row], not_judged: &[(String, SystemModel)]) -> String {
     for row in rows {
         let _ = write!(out, "| {} |", row.promise);
         for kept in &row.kept {
-            let is_it =
-                |(name, system): &(String, SystemModel)| *name == row.promise && *system == kept.system;
+            let is_it = |(name, system): &(String, SystemModel)| {
+                *name == row.promise && *system == kept.system
+            };
             let cell =
                 if not_judged.iter().any(is_it) { "not judged".to_string() } else { cell(kept) };
             let _ = write!(out, " {cell} |");

@@ -5,7 +5,7 @@ use crate::input;
 use crate::output::{out, warn_ignored};
 use crate::play;
 use crate::status::Status;
-use happens_before::export::{self, Still, still, describe, key_instant};
+use happens_before::export::{self, Still, describe, key_instant, still};
 use happens_before::picture;
 use happens_before::run::{Run, seconds};
 use happens_before::scenario::span_us;

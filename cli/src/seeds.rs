@@ -5,7 +5,7 @@ use crate::output::warn_ignored;
 use crate::status::Status;
 use happens_before::declare::Declaration;
 use happens_before::explore::{
-    chaos_text, demand_progress, random_scenario_of, random_text_of, random_bugs,
+    chaos_text, demand_progress, random_bugs, random_scenario_of, random_text_of,
 };
 use happens_before::protocols::{DECLARATIONS, find};
 use happens_before::scenario::{Scenario, parse, set_chaos, set_seed, suggest};

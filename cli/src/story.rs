@@ -1,10 +1,10 @@
 //! The story of a run: actions, roles, client replies, membership changes, exits, violations and
 //! captions.
 
-use happens_before::world::jobs::{Explanations, Operations};
 use happens_before::declare::Family;
 use happens_before::run::{AppliedAction, Run};
 use happens_before::view::Status as NodeStatus;
+use happens_before::world::jobs::{Explanations, Operations};
 use happens_before::world::{TraceEvent, TraceEventKind};
 use serde::Serialize;
 

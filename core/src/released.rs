@@ -20,11 +20,14 @@ pub(crate) mod exhaust {
     pub use crate::explore::exhaust::{SearchError as NoSearch, Unsupported as Unfit};
     use alloc::string::String;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `StartResult`")]
     pub type Begun = StartResult;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `Counterexample`")]
     pub type Way = Counterexample;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `counterexample_text`")]
     pub fn retell(text: &str, from_us: u64, way: &Counterexample) -> Option<String> {
         counterexample_text(text, from_us, way)
@@ -37,15 +40,20 @@ pub(crate) mod explore {
     use alloc::string::String;
     use alloc::vec::Vec;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `CrossChecks`")]
     pub type Extent = CrossChecks;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `PromiseResult`")]
     pub type Kept = PromiseResult;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `ReferenceChecker`")]
     pub type Twin = ReferenceChecker;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `SystemModel`")]
     pub type Words = SystemModel;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `random_bugs`")]
     pub fn some_bugs(seed: u64) -> Vec<String> {
         random_bugs(seed)
@@ -59,16 +67,19 @@ pub(crate) mod export {
     use alloc::string::String;
     use alloc::vec::Vec;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `block_scenario`")]
     pub fn played(text: &str, options: &str) -> Result<String, BlockError> {
         block_scenario(text, options)
     }
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `describe`")]
     pub fn telling(run: &Run) -> Vec<String> {
         describe(run)
     }
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `key_instant`")]
     pub fn telling_instant(run: &mut Run) -> u64 {
         key_instant(run)
@@ -78,8 +89,10 @@ pub(crate) mod export {
 pub(crate) mod recorded {
 
     #[cfg(feature = "serde")]
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `ExternalViolation`")]
     pub type Extra = crate::recorded::ExternalViolation;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `ReadError`")]
     pub type Wrong = crate::recorded::ReadError;
 }
@@ -87,10 +100,13 @@ pub(crate) mod recorded {
 pub(crate) mod run {
     use crate::run::{AppliedAction, Divergence, FaultNote};
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `FaultNote`")]
     pub type AilNote = FaultNote;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `AppliedAction`")]
     pub type Deed = AppliedAction;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `Divergence`")]
     pub type Parting = Divergence;
 }

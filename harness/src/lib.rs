@@ -513,7 +513,8 @@ impl<P: Protocol> Harness<P> {
             return Err("the scenario cannot be parsed".to_string());
         };
         // The run does not know the test's own invariants, so add this one to the recording.
-        let extra = (detector == Detector::Test).then_some(ExternalViolation { check, statement, time_us });
+        let extra =
+            (detector == Detector::Test).then_some(ExternalViolation { check, statement, time_us });
         let until_us = if time_us > 0 { time_us } else { PLAY_US };
         let until_us = until_us.min(run.end_us().unwrap_or(u64::MAX));
         let mut file = String::new();

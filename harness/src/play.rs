@@ -1,7 +1,6 @@
 //! Runs one scenario to its end or its first failure, with the checks of the scenario, the protocol
 //! and the test. It also runs a scenario twice in lockstep, to check determinism.
 
-use happens_before::world::jobs::{Checks};
 use crate::guard::{caught, panic_location};
 use crate::{Harness, Invariant};
 use happens_before::check;
@@ -9,6 +8,7 @@ use happens_before::declare::CheckKind;
 use happens_before::explore::{Counter, Tally};
 use happens_before::run::{Outcome, PLAY_US, Run, seconds, words_of};
 use happens_before::scenario::Diagnostic;
+use happens_before::world::jobs::Checks;
 use happens_before::world::{Limit, Protocol};
 
 /// How many state machine steps the search of a whole history may take.

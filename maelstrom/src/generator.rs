@@ -102,7 +102,8 @@ impl Generator {
 
     /// The test starts when every node that is running has answered its setup messages.
     fn try_to_start(&mut self, config: &Config, kernel: &mut Kernel) {
-        let is_awaited = |id| !self.ready.contains(&id) && kernel.node(id).effective_status() == Status::Up;
+        let is_awaited =
+            |id| !self.ready.contains(&id) && kernel.node(id).effective_status() == Status::Up;
         self.has_started = !(0..config.nodes).map(NodeId).any(is_awaited);
         if self.has_started {
             kernel.links.make_direct_from(config.first_client());

@@ -48,9 +48,9 @@ pub use sets::SetResults;
 pub use summary::{Counts, Quantiles, Summary};
 pub use tape::{Sandbox, interruptible, set_sandbox};
 
-use happens_before::world::jobs::{Checkpoints};
 use happens_before::declare::Declaration;
 use happens_before::protocols::{self, Registered};
+use happens_before::world::jobs::Checkpoints;
 use happens_before::world::{Processes, World};
 use happens_before_histories::Report;
 use process::Maelstrom;

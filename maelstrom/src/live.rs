@@ -4,7 +4,6 @@
 //! What the processes print is kept in a transcript, so that the run can be played again. The
 //! transcript of a very large test covers only its beginning.
 
-use happens_before::world::jobs::{Checkpoints, Guests};
 use crate::lag::Lag;
 use crate::message::{Mistake, Output};
 use crate::process::{Maelstrom, Member};
@@ -15,6 +14,7 @@ use happens_before::process::NodeId;
 use happens_before::run::{Run, world_among};
 use happens_before::scenario::Diagnostic;
 use happens_before::view::Status;
+use happens_before::world::jobs::{Checkpoints, Guests};
 use happens_before::world::{Loss, Processes, TraceEvent, TraceEventKind, World};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -234,7 +234,10 @@ fn relations_are_what_vectors_say_and_what_happened_before_means() {
         + &(1..=8)
             .map(|c| format!("client c{c} at n{} every 30ms echo\n", 5 * c - 2))
             .collect::<String>();
-    assert!(Run::new(&many).expect("a text").names().len() > VECTOR_NODES_MAX, "vectors are made when asked");
+    assert!(
+        Run::new(&many).expect("a text").names().len() > VECTOR_NODES_MAX,
+        "vectors are made when asked"
+    );
     compare(&many, 0, &mut seen);
     let all: BTreeSet<&str> = DECLARATIONS.iter().map(|declaration| declaration.name).collect();
     assert_eq!(seen.protocols, all, "every protocol");

@@ -2,7 +2,6 @@
 //! how it came about, and a run at an instant does not depend on the way there. A failure
 //! names its seed and a command that plays the run.
 
-use happens_before::world::jobs::{Pictures};
 use crate::test_seeds::test_seeds;
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::HANGING_DISK;
@@ -12,6 +11,7 @@ use happens_before::protocols::DECLARATIONS;
 use happens_before::run::{BYTES_MAX, Run, compare};
 use happens_before::scenario::{insert_action, parse, parse_action, set_seed};
 use happens_before::view::{Cell, Safety, Status};
+use happens_before::world::jobs::Pictures;
 use happens_before::world::{Clock, DiskState, Loss, TimerSlot, TraceEvent, TraceEventKind};
 use std::collections::BTreeMap;
 

@@ -104,5 +104,8 @@ fn it_plays_to_its_end_and_each_mark_has_its_text() {
     assert!(marks.iter().all(|(_, id)| recording.event_text(*id).starts_with("event ")));
     let fields = recording.inspect("h0").unwrap();
     assert_eq!(fields[0].0, "event");
-    assert_eq!(recording.describe_event(marks[0].1), format!("{}: {}", &marks[0].0[..2], "event 0"));
+    assert_eq!(
+        recording.describe_event(marks[0].1),
+        format!("{}: {}", &marks[0].0[..2], "event 0")
+    );
 }

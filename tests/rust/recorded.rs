@@ -6,7 +6,7 @@ use happens_before::diagram::{Band, Chip, Panel};
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::random_text;
 use happens_before::picture::{Picture, Shape, Stage};
-use happens_before::recorded::{Recorded, Value, ReadError, record};
+use happens_before::recorded::{ReadError, Recorded, Value, record};
 use happens_before::run::{PLAY_US, Run};
 use happens_before::view::StageView;
 

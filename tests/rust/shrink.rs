@@ -19,8 +19,9 @@ fn scenario_of(text: &str) -> Scenario {
 /// The first random run from this seed on that breaks a check.
 fn failing(bug: &str, seed: u64) -> String {
     let bugs = [bug.to_string()];
-    let breaks =
-        |text: &String| !judge_run(text, CrossChecks::default()).expect("a text").violations.is_empty();
+    let breaks = |text: &String| {
+        !judge_run(text, CrossChecks::default()).expect("a text").violations.is_empty()
+    };
     (seed..seed + SEEDS)
         .map(|seed| random_text(seed, &bugs))
         .find(breaks)

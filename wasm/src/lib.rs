@@ -15,13 +15,13 @@ mod recording;
 mod shown;
 mod tools;
 
-use happens_before::world::jobs::{Operations};
 use happens_before::declare::{Declaration, Family};
 use happens_before::picture::Shape;
 use happens_before::run::{Run, Stop};
 use happens_before::scenario::Diagnostic;
 use happens_before::view::{MovedNode, StageView, Status};
 use happens_before::world::TraceEvent;
+use happens_before::world::jobs::Operations;
 use js_sys::{Float64Array, Reflect};
 use objects::{Beats, CheckView, Description, ViolationView, object};
 use shown::{Instant, Shown};

@@ -1,12 +1,12 @@
 //! What the page needs of a system under load: live parameters, measurements and traces.
 
-use happens_before::world::jobs::{Configuration};
 use super::Engine;
 use crate::objects::object;
 use happens_before::declare::Parameter;
 use happens_before::picture::request_trace;
 use happens_before::process::NodeId;
 use happens_before::run::Measurements;
+use happens_before::world::jobs::Configuration;
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 

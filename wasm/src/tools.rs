@@ -4,7 +4,7 @@ use super::{Engine, diagnostics, micros, shape_of};
 use crate::cited;
 use crate::objects::object;
 use crate::protocols::{self, DECLARATIONS, KNOWN};
-use happens_before::export::{self, Still, View, BlockError};
+use happens_before::export::{self, BlockError, Still, View};
 use happens_before::faults::{self, FAULTS, Fault};
 use happens_before::picture::spacetime::{self, Window};
 use happens_before::picture::{Stage, Theme};

@@ -1,10 +1,10 @@
 //! How the cost of an event grows with the size of a run.
 
-use happens_before::world::jobs::{Checks};
 use super::How;
 use crate::measure::{Contest, Line, Sample, US, cpu_millis};
 use happens_before::protocols::PROTOCOLS;
 use happens_before::run::world_among;
+use happens_before::world::jobs::Checks;
 
 /// Plays until so many events have happened: ns for each.
 fn cost(text: &str, events: u32) -> Sample {

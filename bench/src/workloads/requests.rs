@@ -1,6 +1,5 @@
 //! Systems under load: how many requests are simulated in a second, and in how much memory.
 
-use happens_before::world::jobs::{Pictures};
 use super::How;
 use crate::measure::{Contest, Line, US, rate};
 use crate::memory::megabytes;
@@ -8,6 +7,7 @@ use happens_before::measure::Measure;
 use happens_before::protocols::PROTOCOLS;
 use happens_before::run::{Run, world_among};
 use happens_before::world::World;
+use happens_before::world::jobs::Pictures;
 use happens_before_workloads::Done;
 
 const WORKLOAD: &str = "requests";

@@ -1,12 +1,12 @@
 //! Counts each check's verdicts over many runs. A sweep in which a check was never judged has shown
 //! nothing about it.
 
-use crate::world::jobs::{Configuration};
 use crate::check::Judgement;
 use crate::declare::CheckKind;
 use crate::run::why_unjudged;
 use crate::scenario::ast::Scenario;
 use crate::world::World;
+use crate::world::jobs::Configuration;
 use alloc::string::{String, ToString};
 
 /// In how many runs a check had each verdict.

@@ -2,7 +2,6 @@
 //! Selectors become node names, rates become faults of single messages, and triggers become `at`
 //! lines where that gives the same run.
 
-use crate::world::jobs::{Configuration, Operations};
 use super::recording::{Recording, affected_nodes, record};
 use crate::declare::Declaration;
 use crate::draw::StableHasher;
@@ -11,10 +10,12 @@ use crate::protocols::{DECLARATIONS, find};
 use crate::run::PLAY_US;
 use crate::scenario::ast::*;
 use crate::scenario::{Diagnostic, expand, parse};
+use crate::world::jobs::{Configuration, Operations};
 use crate::world::{EventId, LineClass, Loss, NONE, TraceEvent, TraceEventKind, link_setting_code};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
+use happens_before_primitives::order::CompactSort;
 
 /// The result of [`freeze`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +61,8 @@ pub fn freeze(text: &str) -> Result<Frozen, Vec<Diagnostic>> {
 /// A hash of the trace without the events that freezing may change: losses, duplications, changes
 /// of rate, and the events that record a line being run or skipped.
 pub(super) fn trace_hash(trace: &[TraceEvent]) -> u64 {
-    let rate_codes = [LinkSetting::Loss(0), LinkSetting::Duplicate(0), LinkSetting::Reorder(0)].map(|law| link_setting_code(law).0);
+    let rate_codes = [LinkSetting::Loss(0), LinkSetting::Duplicate(0), LinkSetting::Reorder(0)]
+        .map(|law| link_setting_code(law).0);
     let mut hasher = StableHasher::default();
     for event in trace {
         let is_rate = event.what == TraceEventKind::Law && rate_codes.contains(&event.sub);
@@ -196,7 +198,7 @@ pub(super) fn with_timed_lines(scenario: &Scenario, added: Vec<(u64, Action)>) -
         (time_us, Statement { kind: Kind::At { time_us, action }, comment: None })
     };
     timed.extend(added.into_iter().map(new));
-    timed.sort_by_key(|&(time_us, _)| time_us);
+    timed.order_by_key(|&(time_us, _)| time_us);
     let at = at.min(rest.len());
     rest.splice(at..at, timed.into_iter().map(|(_, statement)| statement));
     Scenario { statements: rest }

@@ -30,6 +30,7 @@ use alloc::vec::Vec;
 use cluster::add_cluster;
 use faults::{add_chaos, add_faults};
 use hanging_disk::add_hanging_disk;
+use happens_before_primitives::order::CompactSort;
 use messages::add_message_faults;
 use network::add_link_settings;
 use trial::generic_scenario;
@@ -139,7 +140,7 @@ fn hinted_scenario(protocol: HintedProtocol, seed: u64, bugs: &[String]) -> Scen
         timed.retain(|(_, action)| !matches!(action, Action::Drift(..)));
     }
     timed.retain(|&(time_us, _)| time_us < shape.end_us);
-    timed.sort_by_key(|&(time_us, _)| time_us);
+    timed.order_by_key(|&(time_us, _)| time_us);
     kinds.extend(timed.into_iter().map(|(time_us, action)| Kind::At { time_us, action }));
     kinds.push(Kind::End(shape.end_us));
     let statements = kinds.into_iter().map(|kind| Statement { kind, comment: None }).collect();

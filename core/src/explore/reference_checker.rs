@@ -2,11 +2,11 @@
 //! compares whole logs, as the page displays them. It is slow but obviously correct, so the
 //! incremental checkers can be tested against it. It never reads a protocol's own state or records.
 
-use crate::world::jobs::{Pictures};
 use crate::declare::Family;
 use crate::process::NodeId;
 use crate::view::{Safety, Status};
 use crate::world::World;
+use crate::world::jobs::Pictures;
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;

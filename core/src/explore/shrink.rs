@@ -17,6 +17,7 @@ use crate::scenario::{Diagnostic, check_called, check_words, parse};
 use crate::world::World;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 use passes::{Best, Cursor, PHASES, Pass, fault_lines, next_candidate, with_seed};
 use reproduce::{Failure, Limit, reproduce};
 
@@ -276,7 +277,7 @@ impl Shrink {
         let checks = self.protocol.declaration.checks;
         // List every check that is violated by the end, starting with the one being shrunk.
         let mut violated: Vec<u8> = world.violations().iter().map(|v| v.check).collect();
-        violated.sort_by_key(|&check| check != self.failure.check);
+        violated.order_by_key(|&check| check != self.failure.check);
         let end = scenario.statements.iter().position(|s| matches!(s.kind, Kind::End(_)));
         let at = end.unwrap_or(scenario.statements.len());
         for check in violated.into_iter().rev() {

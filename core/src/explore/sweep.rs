@@ -2,7 +2,6 @@
 //! it exercised. Some seeds also get slower cross-checks: a linearizability search over the whole
 //! history, a second run, or the brute-force reference checker.
 
-use crate::world::jobs::{Checks, Configuration};
 use super::live::STILL_HANGS;
 use super::promises::is_promised;
 use super::reference_checker::ReferenceChecker;
@@ -14,6 +13,7 @@ use crate::run::{Judge, Outcome, PLAY_US, VerdictStatus, world_of};
 use crate::scenario::ast::{Expectation, Kind, Property, Scenario};
 use crate::scenario::{Diagnostic, parse};
 use crate::view::Status;
+use crate::world::jobs::{Checks, Configuration};
 use crate::world::{LineClass, TraceEvent, TraceEventKind, World};
 use alloc::format;
 use alloc::string::{String, ToString};

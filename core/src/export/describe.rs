@@ -2,13 +2,13 @@
 //! roles, the network's faults, the latest actions and the verdicts. It uses the same data as the
 //! picture.
 
-use crate::world::jobs::{Pictures};
 use super::still::title;
 use crate::declare::Family;
 use crate::diagram::{Diagram, Look};
 use crate::picture::{Shape, Stage};
 use crate::run::{Run, VerdictStatus, seconds};
 use crate::view::{NodeView, StageView, Status};
+use crate::world::jobs::Pictures;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

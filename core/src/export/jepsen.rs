@@ -2,11 +2,13 @@
 //! as operations of the nemesis. Key-value operations have Porcupine's form, so that checkers
 //! recognise them: `:f :get :key "x" :value nil`.
 
-use crate::world::jobs::{Operations};
 use super::is_fault;
 use crate::order::CompactSort;
 use crate::run::{FlagView, Run};
-use crate::world::{DISK_WORDS, LINK_SETTING_WORDS, NO_NODE, Operation, TraceEvent, TraceEventKind};
+use crate::world::jobs::Operations;
+use crate::world::{
+    DISK_WORDS, LINK_SETTING_WORDS, NO_NODE, Operation, TraceEvent, TraceEventKind,
+};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -2,7 +2,6 @@
 //! diagram. The command, the page and the documentation plug-ins all use this, so a scenario gives
 //! the same bytes everywhere.
 
-use crate::world::jobs::{Operations};
 use super::describe::describe;
 use crate::declare::Family;
 use crate::picture::spacetime::{self, Bar, CutLine, Flying, Scene, Span, Window, troubles};
@@ -10,6 +9,7 @@ use crate::picture::{self, Shape, Theme, Words};
 use crate::run::{PLAY_US, Run, seconds};
 use crate::view::{Flight, MovedNode, StageView, Status};
 use crate::world::TraceEventKind;
+use crate::world::jobs::Operations;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -3,7 +3,9 @@
 use super::diagram::DiagramEdit;
 use crate::declare::Family;
 use crate::diagram::Diagram;
-use crate::view::{NodeFault, Cell, Flight, NodeView, LinkOverride, StageView, Status, TimerView, Votes};
+use crate::view::{
+    Cell, Flight, LinkOverride, NodeFault, NodeView, StageView, Status, TimerView, Votes,
+};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 

@@ -1,7 +1,6 @@
 //! Records a run: plays it from the start, and writes each event with its changes to the picture.
 //! Only the run's cursor changes.
 
-use crate::world::jobs::{Explanations, Guests, Operations};
 use super::change::initial_stage;
 use super::diagram::{Json, diff};
 use super::keywords::{FAMILIES, FATES, SAFETIES, STATUSES, fault_names, keyword_of};
@@ -10,6 +9,7 @@ use super::{FORMAT, VERSION};
 use crate::diagram::Diagram;
 use crate::run::Run;
 use crate::view::{Flight, MessageView, NodeView, StageView};
+use crate::world::jobs::{Explanations, Guests, Operations};
 use crate::world::{NO_NODE, NONE, TraceEvent, TraceEventKind};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};

@@ -1,13 +1,13 @@
 //! Chooses the actions for the bar under the stage. It uses the world and the declared families of
 //! states, and has no code for any one protocol.
 
-use crate::world::jobs::{Operations, Pictures};
 use super::Run;
 use crate::declare::{Argument, Family, Operation, StateKind};
 use crate::process::NodeId;
 use crate::scenario::ast::{Action, Kind, Selector};
 use crate::view::Status;
 use crate::world::LineClass;
+use crate::world::jobs::{Operations, Pictures};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -4,7 +4,7 @@ use super::Run;
 use crate::faults::{self, FAULTS};
 use crate::scenario::ast::{Action, DiskFault, LinkSetting};
 use crate::scenario::{Shift, Span};
-use crate::view::{NodeFault, LinkOverride, Status};
+use crate::view::{LinkOverride, NodeFault, Status};
 use crate::world::{Links, Node, WALL_START_US};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -120,8 +120,9 @@ impl Run {
         }
         let note = |NodeFault { fault, words }: NodeFault| {
             let known = FAULTS.iter().find(|known| known.word == fault);
-            let beyond =
-                known.map_or("", |known| faults::why_untolerated(known, self.declaration(), &self.scenario));
+            let beyond = known.map_or("", |known| {
+                faults::why_untolerated(known, self.declaration(), &self.scenario)
+            });
             FaultNote { words, models: known.map_or("", |known| known.models), beyond }
         };
         active.into_iter().map(note).collect()

@@ -1,12 +1,12 @@
 //! Builds the world at time 0 from a scenario that has already been validated.
 
-use crate::world::jobs::{Configuration, Guests};
 use crate::declare::{Declaration, Parameter};
 use crate::process::{NodeId, Role};
 use crate::protocols::Registered;
 use crate::scenario::ast::{Name, Scenario};
 use crate::scenario::{Diagnostic, parse};
 use crate::view::Status;
+use crate::world::jobs::{Configuration, Guests};
 use crate::world::{
     Clock, DiskState, Kernel, Links, Model, Node, Script, Setup, WallClock, World, find, role_at,
 };

@@ -10,6 +10,7 @@ use crate::scenario::ast::{Action, Caption, Kind, Scenario};
 use crate::world::{Raised, TraceEvent, TraceEventKind, World, find, raised_by};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// A caption that has been shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -200,7 +201,7 @@ impl Captions {
                 beats.push(caption.beat(time, 0, str::to_string));
             }
         }
-        beats.sort_by_key(|beat| (beat.time, beat.line));
+        beats.order_by_key(|beat| (beat.time, beat.line));
         if let Some((index, notice)) = self.edit_notice(&beats, now_us) {
             beats.insert(index, notice);
         }

@@ -1,10 +1,10 @@
 //! Counts a run's costs and availability up to the cursor: messages, bytes, syncs, response times
 //! and time without service.
 
-use crate::world::jobs::{Operations};
 use super::Run;
 use crate::declare::Family;
 use crate::process::NodeId;
+use crate::world::jobs::Operations;
 use crate::world::{EventId, NONE, TraceEvent, TraceEventKind};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -139,9 +139,9 @@ impl Run {
             if self.trace.get(first + k) != Some(&event) {
                 if first + k < self.trace.len() {
                     self.diagram_cache.take();
+                    self.stamps.take();
+                    self.trace.truncate(first + k);
                 }
-                self.trace.truncate(first + k);
-                self.stamps.take();
                 self.trace.push(event);
             }
         }

@@ -60,8 +60,8 @@ impl Run {
     /// The snapshots' cuts up to the cursor, in the order in which they began. It is empty unless
     /// the protocol declares a [`declare::CUT`] event.
     ///
-    /// A message is in flight from its sender's [`declare::LEAVES`] event to its receiver's
-    /// [`declare::TAKEN`] event. So one that the receiver buffers behind an earlier message is
+    /// A message is in flight from its sender's [`declare::CUT_SEND`] event to its receiver's
+    /// [`declare::CUT_RECEIVE`] event. So one that the receiver buffers behind an earlier message is
     /// still in flight, and markers do not count.
     pub fn cuts(&self) -> Vec<Cut> {
         let events = self.events();

@@ -1,11 +1,11 @@
 //! Describes an event in one line of plain words, for reports and transcripts.
 
-use crate::world::jobs::{Guests};
 use super::Run;
 use crate::declare::Declaration;
 use crate::process::NodeId;
 use crate::scenario::ast::Action;
 use crate::scenario::{Shift, Span};
+use crate::world::jobs::Guests;
 use crate::world::{DISK_WORDS, NO_NODE, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
@@ -68,7 +68,8 @@ pub fn words(event: &TraceEvent, names: &[String], declaration: &Declaration) ->
         }
         TraceEventKind::Lost => format!("{node}: a message to {peer} is lost"),
         TraceEventKind::Law => {
-            let setting = event.link_setting().map(|setting| format!("{}", Action::Network(None, setting)));
+            let setting =
+                event.link_setting().map(|setting| format!("{}", Action::Network(None, setting)));
             let setting = setting.as_deref().unwrap_or("a link setting changes");
             match event.peer {
                 NO_NODE => format!("{node}: {setting}"),

@@ -3,10 +3,10 @@
 //! The diagram's history is collected from a second copy of the world, which follows the cursor
 //! only on demand. So a run that is never drawn pays nothing.
 
-use crate::world::jobs::{Pictures};
 use super::Run;
 use super::outages::Outages;
 use crate::diagram::{Diagram, History, Panel, Past, RequestTrace};
+use crate::world::jobs::Pictures;
 use crate::world::{TraceEventKind, World};
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;

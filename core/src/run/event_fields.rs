@@ -1,10 +1,10 @@
 //! An event as a scenario sees it: the name that triggers refer to, and the fields that captions
 //! quote.
 
-use crate::world::jobs::{Operations};
 use crate::declare::Field;
 use crate::process::NodeId;
 use crate::scenario::shorten;
+use crate::world::jobs::Operations;
 use crate::world::{self, Raised, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
 

@@ -1,10 +1,10 @@
 //! Explains why an event happened: the input that its process was handling, the rules that fired,
 //! and the chain of direct causes.
 
-use crate::world::jobs::{Pictures};
 use super::event_fields::{raised_of, value_of};
 use super::{Run, words_of};
 use crate::declare::{EventKind, WORLD_EVENTS};
+use crate::world::jobs::Pictures;
 use crate::world::{EventId, NONE, Raised, TraceEvent, TraceEventKind};
 use alloc::string::String;
 use alloc::vec::Vec;

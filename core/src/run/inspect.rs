@@ -1,9 +1,9 @@
 //! Lists a node's state as named fields.
 
-use crate::world::jobs::{Pictures};
 use super::{Run, seconds};
 use crate::process::NodeId;
 use crate::view::Status;
+use crate::world::jobs::Pictures;
 use crate::world::{Node, World};
 use alloc::format;
 use alloc::string::{String, ToString};

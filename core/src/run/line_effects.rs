@@ -1,16 +1,17 @@
 //! Tracks what each line of the scenario did: when it was executed, which nodes it affected, or why
 //! it had no effect.
 
-use crate::world::jobs::{Configuration};
 use super::Run;
 use super::caption_pins::Validity;
 use super::trace_index::TraceIndex;
 use crate::faults;
 use crate::process::NodeId;
 use crate::scenario::ast::{Action, Kind, Scenario};
+use crate::world::jobs::Configuration;
 use crate::world::{LineClass, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// The state of a scenario line at the cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -343,7 +344,7 @@ impl LineEffects {
                 _ => {}
             }
         }
-        flags.sort_by_key(|flag| (flag.time, flag.line));
+        flags.order_by_key(|flag| (flag.time, flag.line));
         flags
     }
 }

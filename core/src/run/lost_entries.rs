@@ -4,11 +4,11 @@
 //! They are found on demand, by replaying the step that removed them. So they depend only on the
 //! cursor's time, and a run that is never drawn pays nothing.
 
-use crate::world::jobs::{Pictures};
 use super::Run;
 use crate::declare;
 use crate::process::{Cells, NodeId};
 use crate::view::{Cell, Ghost, Gone, Status};
+use crate::world::jobs::Pictures;
 use crate::world::{EventId, TraceEvent, TraceEventKind, World};
 use alloc::vec::Vec;
 use core::cell::RefCell;

@@ -1,9 +1,9 @@
 //! A run's measurements of load, as the command and the page report them.
 
-use crate::world::jobs::{Pictures};
 use super::Run;
 use crate::diagram::duration_text;
 use crate::measure::Measure;
+use crate::world::jobs::Pictures;
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;

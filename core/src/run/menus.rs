@@ -2,7 +2,6 @@
 //! in tables, and the code picks those that apply at the cursor. It has nothing for any one
 //! protocol.
 
-use crate::world::jobs::{Explanations, Pictures};
 use super::Run;
 use crate::declare::{CommandArgument, Family};
 use crate::faults;
@@ -10,6 +9,7 @@ use crate::process::NodeId;
 use crate::scenario::ast::{Action, Link, Name};
 use crate::scenario::{Span, parse_action};
 use crate::view::Status;
+use crate::world::jobs::{Explanations, Pictures};
 use crate::world::{Held, LinkSettings};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -157,8 +157,8 @@ impl Run {
         let Some(parsed) = self.allowed(&action) else { return };
         let fault = faults::of_action(&parsed);
         let models = fault.map_or("", |fault| fault.models);
-        let beyond =
-            fault.map_or("", |fault| faults::why_untolerated(fault, self.declaration(), &self.scenario));
+        let beyond = fault
+            .map_or("", |fault| faults::why_untolerated(fault, self.declaration(), &self.scenario));
         menu.push(Choice { group, label, action, models, beyond });
     }
 

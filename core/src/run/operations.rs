@@ -1,7 +1,7 @@
 //! Lists the clients' operations.
 
-use crate::world::jobs::{Operations};
 use super::Run;
+use crate::world::jobs::Operations;
 use alloc::string::String;
 use alloc::vec::Vec;
 

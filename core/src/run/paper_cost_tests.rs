@@ -2,11 +2,11 @@
 //! ms, so a duration reveals how many of each happened in sequence. Where our figure differs from
 //! the paper's, the test says why.
 
-use crate::world::jobs::{Operations};
 use super::counts::Counts;
 use super::{Path, Run};
 use crate::declare::Family;
 use crate::world::TraceEventKind;
+use crate::world::jobs::Operations;
 use alloc::format;
 use alloc::vec::Vec;
 

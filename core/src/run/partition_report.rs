@@ -1,9 +1,9 @@
 //! What a partition costs each of its sides, in the terms of the CAP theorem. It judges `put` and
 //! `get` from the clients' history, and reads a replica's value from its field of the key's name.
 
-use crate::world::jobs::{Operations, Pictures};
 use super::Run;
 use crate::process::NodeId;
+use crate::world::jobs::{Operations, Pictures};
 use crate::world::{Operation, TraceEventKind};
 use alloc::format;
 use alloc::string::String;

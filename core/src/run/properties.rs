@@ -1,6 +1,5 @@
 //! Whether a property such as `leader` or `goodput > 250` holds of the world at one instant.
 
-use crate::world::jobs::{Checks, Configuration, Operations, Pictures};
 use super::inspect::status_word;
 use crate::check::Judgement;
 use crate::declare::Family;
@@ -10,6 +9,7 @@ use crate::scenario::{
     Comparison, MessageCount, Total, check_index, is_same_time, is_value, shorten,
 };
 use crate::view::Status;
+use crate::world::jobs::{Checks, Configuration, Operations, Pictures};
 use crate::world::{World, find};
 use alloc::string::{String, ToString};
 

@@ -1,6 +1,5 @@
 //! Builds the stage: the nodes, links and messages as they are at the cursor, ready to be drawn.
 
-use crate::world::jobs::{Checks, Explanations, Operations, Pictures};
 use super::{Run, active_faults, lost_entries};
 use crate::check::Violation;
 use crate::declare::Family;
@@ -9,10 +8,12 @@ use crate::process::{NodeId, Role};
 use crate::view::{
     Accused, Flight as Fate, MessageView, NodeView, StageView, Status, TimerView, recent_losses,
 };
+use crate::world::jobs::{Checks, Explanations, Operations, Pictures};
 use crate::world::{Cause, Flight, Held, TimerSlot, TraceEvent};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// No log table shows more than this many entries from the end of a log.
 const SHOWN_CELLS_MAX: usize = 64;
@@ -159,7 +160,7 @@ impl Run {
         for (id, event) in recent_losses(self.events().iter(), self.now_us) {
             views.push(self.lost_view(id, event));
         }
-        views.sort_by_key(|view| view.id);
+        views.order_by_key(|view| view.id);
         views
     }
 

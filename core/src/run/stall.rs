@@ -1,12 +1,12 @@
 //! Explains why an `expect progress` line failed, from the states of the servers in the core (the
 //! group that should make progress) and from the clients that are waiting.
 
-use crate::world::jobs::{Checks, Configuration, Explanations, Pictures};
 use crate::declare::Family;
 use crate::measure::{Measure, Meter};
 use crate::process::NodeId;
 use crate::view::Status;
 use crate::world::World;
+use crate::world::jobs::{Checks, Configuration, Explanations, Pictures};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -1,8 +1,8 @@
 //! Tests of `Run` as a whole: the stage, goals, captions, expectations and the effects of lines.
 
-use crate::world::jobs::{Checks};
 use super::*;
 use crate::world::TraceEventKind;
+use crate::world::jobs::Checks;
 use alloc::format;
 
 const SCENARIO: &str = "scenario \"smoke\"\nprotocol raft\nnodes 5\nseed 7\n\

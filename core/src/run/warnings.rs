@@ -2,7 +2,6 @@
 //! the protocol overrules, load without a client, chaos that draws nothing or stops early,
 //! incomplete operations, and hidden captions.
 
-use crate::world::jobs::{Configuration, Operations};
 use super::Run;
 use crate::declare::Unit;
 use crate::faults::{self, FAULTS};
@@ -10,10 +9,12 @@ use crate::scenario::ast::{Action, Chaos, ChaosKind, Kind, Name, OperationCall, 
 use crate::scenario::{
     CAPTIONS_MAX, CHAOS, CHAOS_ACTIONS_MAX, RUN_WORDS, RunNote, split_parameter,
 };
+use crate::world::jobs::{Configuration, Operations};
 use crate::world::{Command, LineClass, find};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 use litemap::LiteMap;
 
 impl Run {
@@ -53,7 +54,7 @@ impl Run {
                 warnings.push((line, format!("“run:” is ignored here; it needs one of {words}")));
             }
         }
-        warnings.sort_by_key(|(line, _)| *line);
+        warnings.order_by_key(|(line, _)| *line);
         warnings
     }
 

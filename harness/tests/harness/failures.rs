@@ -168,7 +168,7 @@ fn a_test_that_tested_nothing_fails() {
         test.line("expect progress within 1s of core").try_run().expect_err("there is no progress");
     let report = &failure.statement;
     assert!(
-        report.contains("c1 has been waiting for “") && report.ends_with("n1 is server"),
+        report.contains("c1 has been waiting for “") && report.ends_with("n1 is in state “server”"),
         "{report}"
     );
 }

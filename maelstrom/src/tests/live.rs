@@ -1,12 +1,12 @@
 //! A driver with fake processes, which answer after delays that the world does not know.
 
-use happens_before::world::jobs::{Checks};
 use super::fake::Fake;
 use crate::declare::check;
 use crate::{Command, Distribution, Live, Nemesis, Options, Targets, Workload, history, summary};
 use happens_before::draw::Purpose;
 use happens_before::recorded::record;
 use happens_before::rng::Rng;
+use happens_before::world::jobs::Checks;
 use std::collections::{BTreeMap, VecDeque};
 
 /// Runs a test until its clients have finished, and counts the processes that it starts.

@@ -3,11 +3,11 @@
 //! `Run` comes from the crate `happens-before`, which is built against the ordinary build of this
 //! one. To look inside a process, start from [`world`], which uses the test build's types.
 
-use crate::world::jobs::{Explanations};
 use crate::check::{Checker, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Bug;
 use crate::process::{EffectOf, NodeId};
+use crate::world::jobs::Explanations;
 use crate::world::{Protocol, Registered, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -4,8 +4,8 @@ use super::layout::{Layout, Outline};
 use super::*;
 use crate::declare::{Family, Symbol};
 use crate::view::{
-    Accused, NodeFault, Cell, Flight, Ghost, Gone, MessageView, MovedNode, NodeView, Safety, StageView,
-    Status, TimerView, Votes,
+    Accused, Cell, Flight, Ghost, Gone, MessageView, MovedNode, NodeFault, NodeView, Safety,
+    StageView, Status, TimerView, Votes,
 };
 use alloc::format;
 use alloc::string::ToString;

@@ -5,7 +5,9 @@
 pub use crate::released::faults::*;
 
 use crate::declare::{Declaration, Given, Unit, UntoleratedFault};
-use crate::scenario::ast::{Action, ChaosKind, DiskFault, Fate, Kind, LinkSetting, Scenario, Value};
+use crate::scenario::ast::{
+    Action, ChaosKind, DiskFault, Fate, Kind, LinkSetting, Scenario, Value,
+};
 
 /// One kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -169,7 +171,10 @@ fn named(word: &str) -> Option<&'static Fault> {
 /// The name of the fault that a link setting injects, or `None` if the setting switches one off.
 fn setting_name(setting: &LinkSetting) -> Option<&'static str> {
     Some(match setting {
-        LinkSetting::Loss(0) | LinkSetting::Duplicate(0) | LinkSetting::Reorder(0) | LinkSetting::Bandwidth(0) => return None,
+        LinkSetting::Loss(0)
+        | LinkSetting::Duplicate(0)
+        | LinkSetting::Reorder(0)
+        | LinkSetting::Bandwidth(0) => return None,
         LinkSetting::Latency(..) => "latency",
         LinkSetting::Loss(_) => "loss",
         LinkSetting::Duplicate(_) => "duplicate",

@@ -23,6 +23,7 @@ pub(crate) mod ast {
     use crate::scenario::ast::CommandCall;
     pub use crate::scenario::ast::{CommandValue as OrderWord, LinkSetting as Law};
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `CommandCall`")]
     pub type OrderCall = CommandCall;
 }
@@ -38,30 +39,40 @@ pub(crate) mod declare {
     };
     pub use crate::declare::{CommandArgument as OrderArgument, Symbol as Sign};
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `UntoleratedFault`")]
     pub type Beyond = UntoleratedFault;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `CheckInfo`")]
     pub type Check = CheckInfo;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `AdminCommand`")]
     pub type Order = AdminCommand;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `NodeKind`")]
     pub type Role = NodeKind;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `StateKind`")]
     pub type State = StateKind;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `LOST_DISKS`")]
     pub const COMMON_BEYOND: &[UntoleratedFault] = LOST_DISKS;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `untolerated`")]
     pub const fn beyond(fault: &'static str, because: &'static str) -> UntoleratedFault {
         untolerated(fault, because)
     }
 
+    #[doc(hidden)]
     #[deprecated(note = "write the text itself")]
     pub const fn prose(text: &'static str) -> &'static str {
         text
     }
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `CUT_SEND`")]
     pub const LEAVES: &str = CUT_SEND;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `CUT_RECEIVE`")]
     pub const TAKEN: &str = CUT_RECEIVE;
 }
@@ -71,6 +82,7 @@ pub(crate) mod faults {
     use crate::faults::{Fault, why_untolerated};
     use crate::scenario::ast::Scenario;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `why_untolerated`")]
     pub fn beyond(fault: &Fault, declaration: &Declaration, scenario: &Scenario) -> &'static str {
         why_untolerated(fault, declaration, scenario)
@@ -81,6 +93,7 @@ pub(crate) mod process {
     pub use crate::process::BootError as Refusal;
     use crate::process::NodeStatus;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `NodeStatus`")]
     pub type Face = NodeStatus;
 }
@@ -88,14 +101,19 @@ pub(crate) mod process {
 pub(crate) mod scenario {
     use crate::scenario::{CAPTIONS_MAX, DisabledLine, LINE_BYTES_MAX, LINES_MAX, TEXT_BYTES_MAX};
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `LINE_BYTES_MAX`")]
     pub const LINE_BYTES_MOST: usize = LINE_BYTES_MAX;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `LINES_MAX`")]
     pub const LINES_MOST: usize = LINES_MAX;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `CAPTIONS_MAX`")]
     pub const SPOKEN_MOST: usize = CAPTIONS_MAX;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `TEXT_BYTES_MAX`")]
     pub const TEXT_BYTES_MOST: usize = TEXT_BYTES_MAX;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `DisabledLine`")]
     pub type Aside = DisabledLine;
 }
@@ -103,6 +121,7 @@ pub(crate) mod scenario {
 pub(crate) mod stamps {
     use crate::stamps::VECTOR_NODES_MAX;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `VECTOR_NODES_MAX`")]
     pub const WIDE: usize = VECTOR_NODES_MAX;
 }
@@ -111,11 +130,14 @@ pub(crate) mod view {
     use crate::view::{LinkOverride, NodeFault, recent_losses};
     use crate::world::TraceEvent;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `NodeFault`")]
     pub type Ail = NodeFault;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `LinkOverride`")]
     pub type OwnLaw = LinkOverride;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `recent_losses`")]
     pub fn lost_lately<'a>(
         events: impl DoubleEndedIterator<Item = &'a TraceEvent> + ExactSizeIterator,
@@ -135,29 +157,41 @@ pub(crate) mod world {
         Location as Place, NoReply as Silence, TraceEventKind as What, Transit as Coming,
     };
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `HistoryStatus`")]
     pub type Judged = HistoryStatus;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `NodeInspection`")]
     pub type Seen = NodeInspection;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `Reason`")]
     pub type Because = Reason;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `Processes`")]
     pub type Cast<P> = Processes<P>;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `TraceEvent`")]
     pub type Event = TraceEvent;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `WorldView`")]
     pub type Scene<'a, P> = WorldView<'a, P>;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `MessageHeader`")]
     pub type FlightFace = MessageHeader;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `LinkSettings`")]
     pub type Laws = LinkSettings;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `OutgoingHeader`")]
     pub type Printed = OutgoingHeader;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `WallClock`")]
     pub type Wall = WallClock;
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `LINK_SETTING_WORDS`")]
     pub const LAW_WORDS: [&str; 6] = LINK_SETTING_WORDS;
 
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `link_setting_code`")]
     pub fn law_code(setting: Law) -> (u8, u32) {
         link_setting_code(setting)

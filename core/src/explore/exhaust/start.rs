@@ -1,12 +1,12 @@
 //! Extracts the initial state of a search from a running world.
 
-use crate::world::jobs::{Checkpoints};
 use super::server::{ClientRequest, Environment, Server};
 use super::{Bounds, Explored, MessageOf, ProcessOf, TimerOf, Unsupported};
 use crate::declare::{Argument, Operation};
 use crate::process::{EffectOf, NodeId};
 use crate::scenario::ast::{DiskFault, OperationCall};
 use crate::view::Status;
+use crate::world::jobs::Checkpoints;
 use crate::world::{Input, Processes, World};
 use alloc::string::ToString;
 use alloc::vec::Vec;

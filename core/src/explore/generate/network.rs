@@ -31,7 +31,10 @@ pub(super) fn add_link_rates(rng: &mut Rng, nodes: u64, unit_us: u64, kinds: &mu
     }
     let (a, b) = distinct_pair(rng, nodes);
     let link = Some(Link { from: server(a), to: server(b) });
-    kinds.push(network(link, LinkSetting::Latency(random_latency(rng, 2 * unit_us), Spread::Uniform)));
+    kinds.push(network(
+        link,
+        LinkSetting::Latency(random_latency(rng, 2 * unit_us), Spread::Uniform),
+    ));
     let ppm = rng.small(300_000) as u32;
     kinds.push(network(link, LinkSetting::Loss(ppm)));
     let ppm = rng.small(300_000) as u32;

@@ -237,9 +237,10 @@ fn class(kind: &Kind) -> Class {
     match kind {
         Kind::At { action: Action::Request(..), .. } => Class::Request,
         Kind::At { .. } | Kind::Fate { .. } | Kind::When { .. } | Kind::Chaos(_) => Class::Fault,
-        Kind::Network { law: LinkSetting::Loss(_) | LinkSetting::Duplicate(_) | LinkSetting::Reorder(_), .. } => {
-            Class::Fault
-        }
+        Kind::Network {
+            law: LinkSetting::Loss(_) | LinkSetting::Duplicate(_) | LinkSetting::Reorder(_),
+            ..
+        } => Class::Fault,
         Kind::Network { .. }
         | Kind::Disk(_)
         | Kind::Timing(_)

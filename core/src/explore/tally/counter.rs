@@ -1,11 +1,11 @@
 //! Counts what one run exercised, from its trace events and its final state.
 
-use crate::world::jobs::{Checks, Configuration, Operations};
 use super::{STOPPED_AT, Tally};
 use crate::declare::{CheckKind, Declaration};
 use crate::explore::check_counts;
 use crate::explore::sweep::STEPS_MAX;
 use crate::scenario::ast::{Action, DiskFault, Fate, Kind, LinkSetting, Scenario};
+use crate::world::jobs::{Checks, Configuration, Operations};
 use crate::world::{Limit, Loss, TraceEvent, TraceEventKind, World};
 use alloc::collections::BTreeMap;
 use alloc::string::ToString;

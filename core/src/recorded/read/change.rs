@@ -10,7 +10,7 @@ use crate::recorded::Recorded;
 use crate::recorded::change::{Changes, InFlight, NodeChange};
 use crate::recorded::diagram::DiagramEdit;
 use crate::recorded::keywords::{FAMILIES, FATES, SAFETIES, STATUSES};
-use crate::view::{NodeFault, Cell, LinkOverride, TimerView, Votes};
+use crate::view::{Cell, LinkOverride, NodeFault, TimerView, Votes};
 use crate::world::TraceEventKind;
 use alloc::format;
 use alloc::string::{String, ToString};

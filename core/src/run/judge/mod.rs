@@ -3,7 +3,6 @@
 
 mod report;
 
-use crate::world::jobs::{Pictures};
 use super::event_fields::raised_of;
 use super::properties::{
     actual_value, breaks, field_text, holds, is_comparison, matches, no_verdict, total,
@@ -15,6 +14,7 @@ use crate::measure::{INTERVALS, SAMPLE_US};
 use crate::process::NodeId;
 use crate::scenario::ast::{Expectation, Kind, Name, Property, Reached, Scenario};
 use crate::scenario::{Total, check_index};
+use crate::world::jobs::Pictures;
 use crate::world::{Raised, TraceEvent, World, find, raised_by};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -1,6 +1,5 @@
 //! Turns the judge's decisions and the world's checks into verdicts.
 
-use crate::world::jobs::{Checks};
 use super::{Condition, GoalView, Item, Judge, violated};
 use crate::check::Judgement;
 use crate::declare::CheckKind;
@@ -11,6 +10,7 @@ use crate::run::verdict::{Outcome, Verdict, describe};
 use crate::scenario::ast::Property;
 use crate::scenario::check_index;
 use crate::world::World;
+use crate::world::jobs::Checks;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 

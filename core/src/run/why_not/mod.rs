@@ -1,14 +1,15 @@
 //! Explains why something has not happened yet, such as an election or an answer. The protocol
 //! derives the reasons from the state of all nodes at the cursor.
 
-use crate::world::jobs::{Explanations, Operations, Pictures};
 use super::Run;
 use crate::declare::Family;
 use crate::process::NodeId;
+use crate::world::jobs::{Explanations, Operations, Pictures};
 use crate::world::{Held, Operation, Question, Reason, TraceEvent, TraceEventKind, WhyNot};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// The most clients to explain a wait for. For each, the oldest open operation is chosen.
 const CLIENTS_MAX: usize = 5;
@@ -63,7 +64,7 @@ impl Run {
                 None => links.push((link, 1)),
             }
         }
-        links.sort_by_key(|((_, from, to), _)| (from.0, to.0));
+        links.order_by_key(|((_, from, to), _)| (from.0, to.0));
         let name = |id: NodeId| &self.names[id.index()];
         let reasons = links.iter().map(|&((why, from, to), count)| {
             let (from, to) = (name(from), name(to));

@@ -2,12 +2,12 @@
 //! claims about nodes, links and messages independently of the code that wrote it: against the
 //! kernel, and against what happened later.
 
-use crate::world::jobs::{Operations};
 use super::*;
 use crate::catalogue::{CATALOGUE, FILES, FOLDER};
 use crate::explore::random_text_of;
 use crate::protocols::{FOLDERS, Folder};
 use crate::view::Status;
+use crate::world::jobs::Operations;
 use crate::world::{EventId, Reason};
 use alloc::vec;
 
@@ -56,7 +56,10 @@ impl Instant<'_> {
                 _ => continue,
             };
             checked.statuses += 1;
-            self.assert_claim(self.run.world().kernel.node(id).effective_status() == status, sentence);
+            self.assert_claim(
+                self.run.world().kernel.node(id).effective_status() == status,
+                sentence,
+            );
         }
     }
 

@@ -3,6 +3,7 @@
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
+use happens_before_primitives::order::CompactSort;
 
 /// How many servers each version should have when the limit of replicas plus surge changes from
 /// `most_before` to `most`. The largest version comes first, and absorbs what rounding leaves over.
@@ -19,7 +20,7 @@ pub fn proportions(
     if is_growing {
         targets.reverse();
     }
-    targets.sort_by_key(|&(_, size)| Reverse(size));
+    targets.order_by_key(|&(_, size)| Reverse(size));
     for (_, size) in &mut targets {
         if left == 0 {
             break;

@@ -9,6 +9,7 @@ use super::server::Phase;
 use super::{Config, Node};
 use crate::kit::*;
 use alloc::collections::BTreeMap;
+use happens_before_primitives::order::CompactSort;
 
 /// A server that has missed so many polls in a row does not count as ready.
 const MISSED_POLLS_MAX: u32 = 3;
@@ -141,7 +142,7 @@ impl Controller {
         let (slots, seen) = (&self.plan.slots, &self.seen);
         let mut servers: Vec<usize> =
             (0..slots.len()).filter(|&it| matches(&slots[it], &seen[it])).collect();
-        servers.sort_by_key(|&it| (slots[it].stage == Stage::Serving, seen[it].is_ready()));
+        servers.order_by_key(|&it| (slots[it].stage == Stage::Serving, seen[it].is_ready()));
         servers
     }
 

@@ -2,6 +2,7 @@
 
 use crate::common::parts::placement::hash;
 use crate::kit::*;
+use happens_before_primitives::order::CompactSort;
 
 /// A position on the circle.
 pub type Id = u32;
@@ -72,7 +73,7 @@ impl Circle {
             .iter()
             .map(|&it| self.distance(id, self.id(it)) << 8 | u32::from(it.0))
             .collect();
-        keyed.sort_unstable();
+        keyed.order();
         keyed.into_iter().map(|keyed| NodeId((keyed & 0xFF) as u16)).collect()
     }
 

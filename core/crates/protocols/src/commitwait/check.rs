@@ -98,7 +98,8 @@ impl Invariants {
         self.lost.ensure_none(check)?;
         let (singular, plural) = match Invariant::at(check) {
             Some(Invariant::Clock) => {
-                let running = view.servers().chain(view.clients()).filter(|&it| view.is_running(it));
+                let running =
+                    view.servers().chain(view.clients()).filter(|&it| view.is_running(it));
                 let error = |it| clock_error(it, view.config_of(it), view.kernel(), view.now_us());
                 ensure_none(running.filter_map(error), check)?;
                 ("clock reading", "clock readings")

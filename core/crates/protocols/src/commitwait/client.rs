@@ -5,6 +5,7 @@ use super::declare::{Event, State};
 use super::message::{Answer, Found, Message, Transaction, Wish, now, shown, since_start_us, span};
 use super::{Config, Node, Record, Timer, owner};
 use crate::kit::*;
+use happens_before_primitives::order::CompactSort;
 
 /// A transaction on its way.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -158,7 +159,7 @@ impl Client {
                 }
                 // In the order in which they were asked for.
                 let place = |key: &Text| keys.iter().position(|of| of == key).unwrap_or(0) as u64;
-                open.found.sort_by_key(|(key, _)| place(key));
+                open.found.order_by_key(|(key, _)| place(key));
                 self.read = open.found.clone();
                 Answer::Values(open.at, open.found.clone())
             }

@@ -7,6 +7,7 @@ use super::{CommitWait, Node, Server, Wish};
 use crate::kit::*;
 use crate::world::WALL_START_US;
 use alloc::format;
+use happens_before_primitives::order::CompactSort;
 
 type View<'a> = WorldView<'a, CommitWait>;
 
@@ -124,7 +125,7 @@ fn stamped(view: &View, past: &Past) -> Vec<Stamped> {
         let stamp = past.samples(LATEST_READ, node).last()?.1 as u64;
         Some(Stamped { node, stamp, values: past.state(LATEST_READ, node)? })
     }));
-    all.sort_by_key(|it| it.stamp);
+    all.order_by_key(|it| it.stamp);
     all.split_off(all.len().saturating_sub(ROWS_MAX))
 }
 

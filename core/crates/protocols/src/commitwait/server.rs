@@ -7,6 +7,7 @@ use super::message::{Found, Message, Record, now, shown, since_start_us, span};
 use super::{Config, Node, Rule, Timer};
 use crate::kit::*;
 use happens_before_primitives::clocks::Interval;
+use happens_before_primitives::order::CompactSort;
 use litemap::LiteMap;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
@@ -114,7 +115,7 @@ impl Actor<Node> for Server {
         for (key, list) in self.versions.iter() {
             all.extend(list[list.len().saturating_sub(most)..].iter().map(|it| (key, it)));
         }
-        all.sort_by_key(|(_, version)| version.stamp);
+        all.order_by_key(|(_, version)| version.stamp);
         let first = all.len().saturating_sub(most);
         let cell = |(key, version): &(&Text, &Version)| Cell {
             epoch: 0,

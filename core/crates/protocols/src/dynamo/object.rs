@@ -8,6 +8,7 @@ use crate::process::{NodeId, RequestId};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_primitives::clocks::{DottedVersion, Siblings, VersionVector};
+use happens_before_primitives::order::CompactSort;
 
 /// How many writes of each server are known: the first so many (§4.4: "a list of (node, counter)
 /// pairs").
@@ -167,7 +168,7 @@ impl Object {
     /// What a client is told: the value, or all of them, in order.
     pub fn answer(&self) -> Option<Text> {
         let mut texts: Vec<&str> = self.versions().map(|version| &*version.text).collect();
-        texts.sort_unstable();
+        texts.order();
         texts.dedup();
         (!texts.is_empty()).then(|| texts.join(" | ").into())
     }

@@ -3,7 +3,6 @@
 
 extern crate std;
 
-use crate::world::jobs::{Checks};
 use super::Gossip;
 use super::declare::{Event, Invariant};
 use super::message::Kind;
@@ -11,6 +10,7 @@ use crate::kit::TraceEvent;
 use crate::process::NodeId;
 use crate::testing::{self, Witness, play};
 use crate::world::TraceEventKind;
+use crate::world::jobs::Checks;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

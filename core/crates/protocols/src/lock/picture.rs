@@ -7,6 +7,7 @@ use crate::common::files::picture::{self as files, BELIEF, Checks, Decision, Sto
 use crate::fencing::Token;
 use crate::kit::*;
 use alloc::format;
+use happens_before_primitives::order::CompactSort;
 
 /// The holder of a lock or the owner of a name, as the newest leader sees it.
 const LEASE: &str = "lease";
@@ -48,7 +49,7 @@ fn store<'a>(view: &'a View) -> Store<'a> {
 fn leaders<'a>(view: &'a View) -> Vec<(NodeId, &'a Server)> {
     let servers = view.servers().filter_map(|id| Some((id, server(view, id)?)));
     let mut leaders: Vec<_> = servers.filter(|(_, server)| server.term() > 0).collect();
-    leaders.sort_by_key(|(_, server)| core::cmp::Reverse(server.term()));
+    leaders.order_by_key(|(_, server)| core::cmp::Reverse(server.term()));
     leaders
 }
 

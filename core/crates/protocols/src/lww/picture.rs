@@ -8,6 +8,7 @@ use crate::kit::*;
 use crate::world::WALL_START_US;
 use alloc::{format, vec};
 use happens_before_primitives::clocks::Hlc;
+use happens_before_primitives::order::CompactSort;
 
 type View<'a> = WorldView<'a, LastWriteWins>;
 
@@ -145,7 +146,7 @@ fn space_time(view: &View, past: &Past) -> Lanes {
     });
     let of_clients = view.clients().map(rank).zip(history.lanes);
     let mut lanes: Vec<_> = view.servers().map(of_replica).chain(of_clients).collect();
-    lanes.sort_by_key(|(rank, _)| *rank);
+    lanes.order_by_key(|(rank, _)| *rank);
     Lanes::new("Requests and stored values", "")
         .lanes(lanes.into_iter().map(|(_, lane)| lane))
         .messages((0..MessageKind::TABLE.len()).map(|kind| kind as u8))

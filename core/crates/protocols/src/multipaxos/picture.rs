@@ -5,6 +5,7 @@ use super::{Message, MultiPaxos, Node, Role, Server};
 use crate::common::pictures::log_table::{self, LogRow, LogTable, ShownLog};
 use crate::kit::*;
 use alloc::format;
+use happens_before_primitives::order::CompactSort;
 
 /// The lease that a leader counts on, and the one that an acceptor has granted. A note's text is
 /// the virtual time at which the lease ends, because no event marks that moment.
@@ -69,7 +70,7 @@ fn held_lease(view: &WorldView<MultiPaxos>, server: &Server) -> Option<(u64, u64
     // It lasts while every phase-1 quorum has a member whose grant has not run out.
     let promises = view.config().quorums(view.kernel().servers).0;
     let mut ends_us = leading.leases_us.clone();
-    ends_us.sort_unstable();
+    ends_us.order();
     Some((leading.ballot.0, *ends_us.get(usize::from(promises).checked_sub(1)?)?))
 }
 
@@ -118,7 +119,7 @@ fn lease_lane(view: &WorldView<MultiPaxos>, past: &Past, id: NodeId) -> Lane {
             }
         }
     }
-    bars.sort_by_key(|bar| bar.from_us);
+    bars.order_by_key(|bar| bar.from_us);
     Lane::of(view, id).spans(bars)
 }
 

@@ -8,6 +8,7 @@ use crate::kit::*;
 use crate::stamps::wall_text;
 use crate::world::WALL_START_US;
 use alloc::{format, vec};
+use happens_before_primitives::order::CompactSort;
 
 type View<'a> = WorldView<'a, NetworkTime>;
 
@@ -131,7 +132,7 @@ fn lane(view: &View, past: &Past, id: NodeId) -> Lane {
         .unwrap_or(points.len().saturating_sub(2));
     points[..first_labelled].iter_mut().for_each(|point| point.labels.clear());
     points.extend(past.points(INCIDENTS, id));
-    points.sort_by_key(|point| point.time_us);
+    points.order_by_key(|point| point.time_us);
     Lane::of(view, id).spans(past.spans(TASK, id)).points(points)
 }
 

@@ -8,6 +8,7 @@ use crate::kit::*;
 use crate::scenario::ast::Adversary;
 use crate::world::Flight;
 use alloc::format;
+use happens_before_primitives::order::CompactSort;
 
 /// What a proposer is doing.
 const PHASE: &str = "phase";
@@ -155,7 +156,7 @@ fn held_messages<'a>(view: &WorldView<'a, Paxos>) -> Vec<(&'a Flight, Chip)> {
         Some((flight, Chip::pending(label.text).colour(label.colour)))
     });
     let mut held: Vec<_> = labelled.collect();
-    held.sort_by_key(|(flight, _)| flight.face.send);
+    held.order_by_key(|(flight, _)| flight.face.send);
     held
 }
 

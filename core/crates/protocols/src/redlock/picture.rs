@@ -7,6 +7,7 @@ use crate::common::files::picture::{self as files, BELIEF, Checks, Decision, Sto
 use crate::fencing::Token;
 use crate::kit::*;
 use alloc::format;
+use happens_before_primitives::order::CompactSort;
 
 /// The client whose key a majority of the instances has. Keys expire without an event, so in place
 /// of a colour each note has the time at which the majority will end.
@@ -57,7 +58,7 @@ fn majority_holder(view: &View, lock: &str) -> Option<(NodeId, u64)> {
         Some((holder, view.kernel().node(id).clock.due_us(local_us)))
     };
     let mut keys: Vec<(NodeId, u64)> = view.servers().filter_map(valid).collect();
-    keys.sort_unstable();
+    keys.order();
     let needed = usize::from(majority(view.kernel().servers));
     keys.windows(needed).rfind(|keys| keys[0].0 == keys[needed - 1].0).map(|keys| keys[0])
 }

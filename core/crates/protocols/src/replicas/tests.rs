@@ -1,9 +1,9 @@
 //! MongoDB's table of read and write concerns, and the ladder of consistency models.
 
-use crate::world::jobs::{Operations};
 use super::declare::Rule;
 use crate::common::testing::pictures::{diagram_at, rows};
 use crate::testing::{play, random_runs_find, violated};
+use crate::world::jobs::Operations;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -7,6 +7,7 @@ use super::replica_picture::{keys_by_running_replicas, replicas_by_arc};
 use crate::common::parts::placement::SLOTS;
 use crate::kit::*;
 use alloc::format;
+use happens_before_primitives::order::CompactSort;
 
 /// Modulo and jump hash scatter neighbouring hashes, so the ring shows only the first few.
 const SAMPLED_HASHES: u32 = 40;
@@ -38,7 +39,7 @@ fn ring(view: &View, map: &Map) -> KeyRing {
     let mut ends = [from.boundaries(), to.boundaries()].concat();
     let is_sampled = ends.is_empty();
     ends.extend((0..SAMPLED_HASHES).filter(|_| is_sampled));
-    ends.sort_unstable();
+    ends.order();
     ends.dedup();
 
     let mut ring = KeyRing::new(title, subtitle);

@@ -2,6 +2,7 @@
 
 use crate::common::traffic::service::Outcome;
 use crate::kit::*;
+use happens_before_primitives::order::CompactSort;
 
 /// A node's work on a request, or one attempt at a call to another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -33,7 +34,7 @@ pub fn arrange(spans: &[Span], corrects_skew: bool) -> Vec<(u8, Span)> {
     // Each entry also has the correction for its node's clock.
     let mut stack: Vec<(u8, Span, i64)> =
         spans.iter().filter(is_top).map(|it| (0, *it, 0)).collect();
-    stack.sort_by_key(|(_, span, _)| (span.parent.is_some(), span.start_us));
+    stack.order_by_key(|(_, span, _)| (span.parent.is_some(), span.start_us));
     stack.reverse();
     let mut rows = Vec::new();
     while let Some((depth, parent, parent_shift_us)) = stack.pop() {
@@ -48,7 +49,7 @@ pub fn arrange(spans: &[Span], corrects_skew: bool) -> Vec<(u8, Span)> {
                 shift_us,
             ));
         }
-        stack[first..].sort_by_key(|(_, span, _)| (true, -span.start_us));
+        stack[first..].order_by_key(|(_, span, _)| (true, -span.start_us));
     }
     rows
 }

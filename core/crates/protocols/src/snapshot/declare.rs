@@ -2,7 +2,7 @@
 
 use super::message::Kind;
 use super::{Rule, Rules};
-use crate::declare::{CUT, CUT_SEND, CUT_RECEIVE};
+use crate::declare::{CUT, CUT_RECEIVE, CUT_SEND};
 use crate::kit::Field::{From, Index, Node, To, Value};
 use crate::kit::*;
 

@@ -17,6 +17,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::cell::RefCell;
 use core::hash::{Hash, Hasher};
+use happens_before_primitives::order::CompactSort;
 use litemap::LiteMap;
 
 /// The result of a search for a linearization.
@@ -87,7 +88,7 @@ pub(crate) fn conflict<M: Machine>(
     let (_, ops) = parts.iter().next()?;
     let is_other = |k: &usize| ops[*k].answer.is_some() && ops[*k].index != index;
     let mut returned: Vec<usize> = (0..ops.len()).filter(is_other).collect();
-    returned.sort_by_key(|&k| ops[k].return_us);
+    returned.order_by_key(|&k| ops[k].return_us);
     // Whether it is still a violation if only the first `kept` of the others have returned.
     let violated = |kept: usize| {
         let mut relaxed = ops.clone();

@@ -11,6 +11,7 @@ use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::cell::OnceCell;
+use happens_before_primitives::order::CompactSort;
 
 /// The most intervals or events that a track yields. They are its latest ones.
 const ITEMS_MAX: usize = 60;
@@ -92,7 +93,7 @@ impl History {
         if is_first {
             nodes.extend(kernel.ids());
         }
-        nodes.sort_unstable();
+        nodes.order();
         nodes.dedup();
         for node in nodes {
             let fault = match kernel.node(node).effective_status() {
@@ -233,7 +234,7 @@ impl<'a> Past<'a> {
             arrow(flight.face.send, Some(flight.planned_us.max(half_way_us)), 0, None)
         });
         let mut arrows: Vec<_> = flying.take(ITEMS_MAX).chain(ended.take(2 * ITEMS_MAX)).collect();
-        arrows.sort_by_key(|(send, _)| *send);
+        arrows.order_by_key(|(send, _)| *send);
         arrows.into_iter().map(|(_, arrow)| arrow).collect()
     }
 }

@@ -13,6 +13,7 @@ use crate::faults;
 use crate::rng::Rng;
 use alloc::vec;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// When the faults stop if the scenario has neither `until` nor `end`.
 const DEFAULT_UNTIL_US: u64 = 60_000_000;
@@ -82,7 +83,7 @@ pub fn expand(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, Actio
             round_to_ms(generator.rng.between(generator.quiet_us / 4, generator.quiet_us * 7 / 4));
         generator.next_us = from_us + duration_us + quiet_us;
     }
-    plan.actions.sort_by_key(|(time_us, _)| *time_us);
+    plan.actions.order_by_key(|(time_us, _)| *time_us);
     plan.actions
 }
 
@@ -238,7 +239,7 @@ impl Plan<'_> {
             15..=30 if second != first => vec![first, second],
             _ => vec![first],
         };
-        numbers.sort_unstable();
+        numbers.order();
         numbers.into_iter().map(|number| self.node(number)).collect()
     }
 

@@ -10,6 +10,7 @@ use super::words::{self, CHAOS};
 use alloc::format;
 use alloc::string::ToString;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// The highest bandwidth of a link, in bytes per second.
 pub(super) const BYTES_PER_SECOND_MAX: u64 = 1_000_000_000_000;
@@ -146,6 +147,6 @@ pub(super) fn chaos(cursor: &mut Cursor) -> ParseResult<Chaos> {
         let hint = format!("Use a time after {from}.");
         return Err(cursor.error(end, message, hint));
     }
-    chaos.kinds.sort_unstable();
+    chaos.kinds.order();
     Ok(chaos)
 }

@@ -20,6 +20,7 @@ use crate::declare::Declaration;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// The maximum number of lines in a scenario.
 pub const LINES_MAX: usize = 10_000;
@@ -81,7 +82,7 @@ pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Dia
         let statements = lines.into_iter().map(|line| line.statement).collect();
         return Ok(Scenario { statements });
     }
-    errors.sort_by_key(|d| (d.line, d.column));
+    errors.order_by_key(|d| (d.line, d.column));
     Err(errors)
 }
 

@@ -17,7 +17,7 @@ use crate::declare::Family;
 use crate::draw::{Purpose, below, draw};
 use crate::process::NodeId;
 use crate::quorum::majority;
-use crate::scenario::ast::{Action, CommandCall, DiskFault, Name, CommandValue, Selector};
+use crate::scenario::ast::{Action, CommandCall, CommandValue, DiskFault, Name, Selector};
 use crate::view::Status;
 use crate::world::jobs::{Configuration, Explanations, Operations, Pictures};
 use alloc::rc::Rc;

@@ -20,6 +20,7 @@ use crate::view::Status;
 use crate::world::jobs::{Explanations, Operations, Pictures};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// The system model: what a protocol may assume about timing and failures.
 #[derive(Clone, Copy, Debug, Default)]
@@ -153,7 +154,7 @@ impl World {
         let random_key = |id: &NodeId| {
             draw(self.kernel.seed, Purpose::Selector, &[key[0], key[1], key[2], u64::from(id.0)])
         };
-        candidates.sort_by_key(random_key);
+        candidates.order_by_key(random_key);
         let mut core: Vec<NodeId> = Vec::new();
         for id in candidates {
             if self.members.suffices(servers, &core) {

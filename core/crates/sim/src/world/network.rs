@@ -14,6 +14,7 @@ use super::kernel::{Kernel, Pending, Raised};
 use super::trace::{EventId, Loss, TraceEvent, TraceEventKind};
 use crate::process::NodeId;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// What the simulator knows about a message in flight, without reading its payload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -92,7 +93,7 @@ impl Kernel {
     pub fn release_flights(&mut self, matches: impl Fn(&Flight) -> bool) {
         let mut slots = self.find_flights(matches);
         let send = |slot: &u32| self.flight(*slot).map_or(0, |flight| flight.face.send);
-        slots.sort_by_key(|slot| (send(slot), *slot));
+        slots.order_by_key(|slot| (send(slot), *slot));
         for slot in slots {
             self.reschedule(slot, self.now_us);
         }

@@ -11,6 +11,7 @@ use crate::process::NodeId;
 use crate::scenario::ast::{Action, Fate, Kind, MessageName, Name, OperationCall, Scenario};
 use crate::scenario::expand;
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 /// An `at` line.
 #[derive(Clone, Debug)]
@@ -133,7 +134,7 @@ impl Script {
             let at = |(time_us, action)| AtLine { time_us, action, line };
             script.at.extend(drawn.into_iter().map(at));
         }
-        script.at.sort_by_key(|line| (line.time_us, line.line));
+        script.at.order_by_key(|line| (line.time_us, line.line));
         script
     }
 }

@@ -1,7 +1,7 @@
 //! What the papers say, step by step.
 
-use crate::world::jobs::{Operations};
 use super::{play, violated};
+use crate::world::jobs::Operations;
 use alloc::string::String;
 
 const CALM: &str = "latency 10ms\ndisk 1ms\nset client-timeout 60s\n";

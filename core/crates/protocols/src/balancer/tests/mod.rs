@@ -4,10 +4,10 @@ mod deployment;
 mod queueing;
 mod simulator;
 
-use crate::world::jobs::{Pictures};
 use super::LoadBalancing;
 use crate::kit::*;
 use crate::testing::{field, play, random_runs_find, violated};
+use crate::world::jobs::Pictures;
 use alloc::format;
 use happens_before::run::Run;
 

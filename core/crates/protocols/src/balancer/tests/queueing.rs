@@ -1,11 +1,11 @@
 //! Simulated latencies against the values of queueing theory. Each tolerance is about three
 //! standard errors. The runs are so long that the empty start does not matter.
 
-use crate::world::jobs::{Pictures};
 use super::super::{LoadBalancing, Node};
 use crate::kit::*;
 use crate::testing::{assert_within_percent, process, world};
 use crate::world::World;
+use crate::world::jobs::Pictures;
 use alloc::format;
 
 /// Runs an open loop with next to no network delay, until so many requests are done.

@@ -1,10 +1,10 @@
 //! What a group does, and what it cannot do with a process down.
 
-use crate::world::jobs::{Checks};
 use super::play;
 use crate::process::NodeId;
 use crate::testing::field;
 use crate::view::Status;
+use crate::world::jobs::Checks;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

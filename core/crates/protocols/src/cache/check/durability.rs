@@ -54,5 +54,6 @@ pub(super) fn may_arrive(view: &WorldView<Caching>, key: &Text, value: &Value) -
         }
         _ => false,
     };
-    is_at_database || view.servers().any(|cache| view.in_transit_if(cache, id, &carries_it).is_some())
+    is_at_database
+        || view.servers().any(|cache| view.in_transit_if(cache, id, &carries_it).is_some())
 }

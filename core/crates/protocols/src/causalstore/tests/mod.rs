@@ -1,10 +1,10 @@
 //! The paper's examples, the classic histories, and convergence after faults.
 
-use crate::world::jobs::{Operations};
 use super::declare::Rule;
 use crate::common::testing::pictures::{diagram_at, rows};
 use crate::test_seeds::test_seeds;
 use crate::testing::{field, play, random_runs_find, violated};
+use crate::world::jobs::Operations;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

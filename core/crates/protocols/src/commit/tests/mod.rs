@@ -3,12 +3,12 @@
 mod exhaustive;
 mod specification;
 
-use crate::world::jobs::{Operations};
 use super::ledger::{Entry, Ledger, Phase, Transaction};
 use super::message::Group;
 use crate::common::testing::pictures::{diagram_at, rows};
 use crate::kit::*;
 use crate::testing::{field, play, violated};
+use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::run::Run;
 

@@ -6,8 +6,8 @@ mod clocks;
 mod paper;
 mod random;
 
-use crate::world::jobs::{Operations};
 use crate::testing::{play, violated};
+use crate::world::jobs::Operations;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::run::Run;

@@ -31,7 +31,8 @@ pub(crate) fn confirm_loss<P: Protocol>(
         let has_outlived_sender = view.process(flight.from).is_none() && sign != Symbol::Pulse;
         flight.lost.is_none() && is_from_server && (sign == Symbol::Carry || has_outlived_sender)
     });
-    let may_have_unread = view.servers().any(|it| view.process(it).is_some() && !view.is_running(it));
+    let may_have_unread =
+        view.servers().any(|it| view.process(it).is_some() && !view.is_running(it));
     if may_carry_write || may_have_unread { Ok(only_in_transit()) } else { Err(loss) }
 }
 

@@ -3,7 +3,7 @@
 
 use crate::kit::client::{Client, Served};
 use crate::process::{NodeId, RequestId};
-use crate::world::{Exchange, Protocol, Reason, NoReply, WorldView};
+use crate::world::{Exchange, NoReply, Protocol, Reason, WorldView};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

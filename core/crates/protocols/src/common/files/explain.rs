@@ -4,6 +4,7 @@
 use crate::common::explain::evidence::{Evidence, since, time};
 use crate::kit::*;
 use alloc::format;
+use happens_before_primitives::order::CompactSort;
 
 impl Evidence<'_> {
     /// The position at which the latest message that a node received was sent.
@@ -25,7 +26,7 @@ impl Evidence<'_> {
     /// The distinct nodes in order, such as "n1, n2 and n3", unless there are none.
     pub fn list(&self, nodes: impl Iterator<Item = NodeId>) -> Option<String> {
         let mut nodes: Vec<NodeId> = nodes.collect();
-        nodes.sort_unstable();
+        nodes.order();
         nodes.dedup();
         let names: Vec<&str> = nodes.into_iter().map(|node| self.name(node)).collect();
         Some(match names.split_last()? {
@@ -92,7 +93,7 @@ impl Evidence<'_> {
     ) -> Option<Cause> {
         let hold_of = |client: &NodeId| self.locate(|it| it.node == *client && is_hold(it));
         let mut holds: Vec<_> = violation.nodes.iter().filter_map(hold_of).collect();
-        holds.sort_unstable_by_key(|(position, _)| *position);
+        holds.order_by_key(|(position, _)| *position);
         let [(start, first), (end, second)] = holds[..] else { return None };
         let later = &self.events[start..];
         let ended = later.iter().find_map(|event| ending(event, first.node));

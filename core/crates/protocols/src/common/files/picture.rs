@@ -4,6 +4,7 @@ use super::{Ask, Storage, Told};
 use crate::fencing::Token;
 use crate::kit::*;
 use alloc::format;
+use happens_before_primitives::order::CompactSort;
 
 /// What a client believes.
 pub(crate) const BELIEF: &str = "belief";
@@ -44,7 +45,7 @@ impl<'a> Subjects<'a> {
             }
         }
         for list in [&mut subjects.files, &mut subjects.names] {
-            list.sort_unstable();
+            list.order();
             list.dedup();
         }
         subjects
@@ -117,7 +118,7 @@ pub(crate) fn idle<P: Protocol>(view: &WorldView<P>, id: NodeId) -> Look {
 
 /// Notes whether two clients think that they hold the same lock, given every client's locks.
 pub(crate) fn observe_overlap(history: &mut History, mut locks: Vec<Text>) {
-    locks.sort_unstable();
+    locks.order();
     let overlaps = locks.windows(2).any(|pair| pair[0] == pair[1]);
     history.state(OVERLAP.0, OVERLAP.1, overlaps.then(|| Chip::plain("both think they hold it")));
 }

@@ -1,8 +1,8 @@
 //! Test helpers that the lock service and Redlock share.
 
-use crate::world::jobs::{Checks};
 use crate::declare::CheckKind;
 use crate::testing::{play, violated};
+use crate::world::jobs::Checks;
 use alloc::vec::Vec;
 use happens_before::catalogue::{CATALOGUE, FILES};
 use happens_before::explore::{System, Trial, is_promised};

@@ -1,12 +1,12 @@
 //! Availability, retries, recovery and convergence.
 
-use crate::world::jobs::{Operations};
 use super::super::rules::Rule;
 use super::passes;
 use crate::check::tallies::{self, Add, Outcome};
 use crate::common::testing::pictures::{diagram_at, rows};
 use crate::test_seeds::test_seeds;
 use crate::testing::{field, play, random_runs_find, violated};
+use crate::world::jobs::Operations;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -1,9 +1,9 @@
 //! What the paper says, step by step; and what R + W > N does not give.
 
-use crate::world::jobs::{Operations};
 use super::super::object::{Dot, Object, Seen, Version};
 use super::{play, violated};
 use crate::process::{NodeId, RequestId};
+use crate::world::jobs::Operations;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::run::Run;

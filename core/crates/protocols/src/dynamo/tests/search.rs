@@ -1,10 +1,10 @@
 //! What nobody has scripted: a search over seeds finds that overlapping quorums are not one copy,
 //! and that replicas whose faults are over become the same.
 
-use crate::world::jobs::{Operations};
 use super::{play, violated};
 use crate::dynamo::declare::Invariant;
 use crate::scenario::{Action, Kind, parse};
+use crate::world::jobs::Operations;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::explore::{CrossChecks, Shrink, judge_run, random_text_of};
@@ -132,7 +132,8 @@ fn random_runs_find_each_mistake() {
     for bug in crate::dynamo::Rule::TABLE {
         let fails = |seed: &u64| {
             let text = random_text_of("dynamo", *seed, &[bug.name.into()]);
-            judge_run(&text, CrossChecks::default()).is_ok_and(|report| !report.violations.is_empty())
+            judge_run(&text, CrossChecks::default())
+                .is_ok_and(|report| !report.violations.is_empty())
         };
         assert!((0..200).any(|seed| fails(&seed)), "{}", bug.name);
     }

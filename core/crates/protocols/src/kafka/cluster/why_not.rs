@@ -79,6 +79,7 @@ pub fn rebalance(view: &WorldView<Kafka>) -> Option<WhyNot> {
     };
     let first = Reason::new(format!("The coordinator, {}, is waiting {whom}.", view.name(id)), "");
     let hindrances = awaited.iter().filter_map(|member| view.why_unreachable(id, *member));
-    let because = [first].into_iter().chain(hindrances.map(|it| Reason::unreachable(&it))).collect();
+    let because =
+        [first].into_iter().chain(hindrances.map(|it| Reason::unreachable(&it))).collect();
     Some(WhyNot { question: "Why is the consumer group still rebalancing?".to_string(), because })
 }

@@ -1,8 +1,8 @@
 //! What is promised, under faults.
 
-use crate::world::jobs::{Checks};
 use super::{catalogue, play};
 use crate::common::testing::locks::{assert_every_check_fails_in_a_scenario, tries};
+use crate::world::jobs::Checks;
 use happens_before::explore::System;
 
 #[test]

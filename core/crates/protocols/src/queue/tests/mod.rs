@@ -1,6 +1,5 @@
 //! Topic routing and Little's law against published values, and the checker against `total_queue`.
 
-use crate::world::jobs::{Operations};
 use super::declare::{Event, Rule};
 use super::message::{Envelope, Record};
 use super::routing::{matches, normalised};
@@ -9,6 +8,7 @@ use crate::check::tallies::{Add, Outcome, total_queue};
 use crate::kit::*;
 use crate::process::Mark;
 use crate::testing::{Witness, field, play, process, random_runs_find, violated, world};
+use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::run::Run;
 

@@ -73,7 +73,8 @@ fn judge(seeds: core::ops::Range<u64>) {
     for seed in seeds {
         let text = churning_text(seed);
         let some = seed.is_multiple_of(8);
-        let extent = CrossChecks { search: some, twin: some, twice: some, ..CrossChecks::default() };
+        let extent =
+            CrossChecks { search: some, twin: some, twice: some, ..CrossChecks::default() };
         let report = judge_run(&text, extent)
             .unwrap_or_else(|wrong| panic!("seed {seed}: {wrong:#?} in\n{text}"));
         assert!(report.holds(), "seed {seed}: {report:#?} in\n{text}");

@@ -151,7 +151,8 @@ fn chance_finds_the_coarse_mistakes_about_reads() {
     for &mistake in MISTAKES {
         let caught = |seed: u64| {
             let text = mixed_text(seed, Some(mistake));
-            judge_run(&text, CrossChecks::default()).is_ok_and(|report| !report.violations.is_empty())
+            judge_run(&text, CrossChecks::default())
+                .is_ok_and(|report| !report.violations.is_empty())
         };
         assert!((0..60).any(caught), "{mistake:?}");
     }

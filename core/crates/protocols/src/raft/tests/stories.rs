@@ -1,9 +1,9 @@
 //! Raft in the world: cases R13, R15, R16 and R21 as texts that anyone can play.
 
-use crate::world::jobs::{Pictures};
 use super::Event;
 use crate::process::NodeId;
 pub(super) use crate::testing::{field, violated};
+use crate::world::jobs::Pictures;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use happens_before::run::Run;

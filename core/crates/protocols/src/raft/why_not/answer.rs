@@ -7,7 +7,7 @@ use crate::process::{NodeId, RequestId};
 use crate::raft::message::{Message, Outcome};
 use crate::raft::server::Role;
 use crate::raft::{Kind, Node, Rule, Server, Timer};
-use crate::world::{Transit, Location, Reason};
+use crate::world::{Location, Reason, Transit};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -6,7 +6,7 @@ use crate::process::{NodeId, Wire};
 use crate::raft::message::Message;
 use crate::raft::server::Role;
 use crate::raft::{Event, Kind, ReadMode, Rule, Server, Timer};
-use crate::world::{Transit, Location, Reason};
+use crate::world::{Location, Reason, Transit};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

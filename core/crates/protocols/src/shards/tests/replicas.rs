@@ -1,11 +1,11 @@
 //! Replication, failover and catching up. n1 is the primary of user3.
 
-use crate::world::jobs::{Operations};
 use super::{keys, number};
 use crate::common::testing::pictures::{diagram_at, rows};
 use crate::kit::*;
 use crate::test_seeds::test_seeds;
 use crate::testing::{field, play, violated};
+use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::run::Run;
 

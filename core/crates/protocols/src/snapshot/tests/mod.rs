@@ -4,8 +4,8 @@ mod cuts;
 mod picture;
 mod rollback;
 
-use crate::world::jobs::{Checks};
 use crate::testing::{field, play, random_runs_find, violated};
+use crate::world::jobs::Checks;
 use alloc::format;
 use alloc::vec::Vec;
 

@@ -1,11 +1,11 @@
 //! Deletes and write predicates under every concurrency control.
 
-use crate::world::jobs::{Checks};
 use super::{answers, scenario, statements};
 use crate::common::testing::pictures::{diagram_at, rows};
 use crate::test_seeds::test_seeds;
 use crate::testing::field;
 use crate::transactions::declare::Control;
+use crate::world::jobs::Checks;
 use alloc::format;
 use happens_before::explore::is_promised;
 

@@ -5,10 +5,10 @@
 //! before its first step, which is when PostgreSQL and FoundationDB take their snapshots.
 //! Hermitage's predicates are on a column without an index, so they are scans of the whole table.
 
-use crate::world::jobs::{Operations};
 use super::{answers, statements};
 use crate::kit::*;
 use crate::testing::play;
+use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::explore::is_promised;
 use happens_before::run::Run;

@@ -6,9 +6,9 @@ mod picture;
 mod recovery;
 mod workloads;
 
-use crate::world::jobs::{Operations};
 use crate::kit::*;
 use crate::testing::play;
+use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::run::Run;
 

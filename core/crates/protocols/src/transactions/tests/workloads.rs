@@ -1,9 +1,9 @@
-use crate::world::jobs::{Operations};
 use super::{count, scenario, statements};
 use crate::check::transactions::{History, Model, Op, Outcome, Transaction, check};
 use crate::kit::*;
 use crate::test_seeds::test_seeds;
 use crate::transactions::declare::Control;
+use crate::world::jobs::Operations;
 use alloc::format;
 use happens_before::run::Run;
 use std::println;

@@ -1,11 +1,11 @@
 //! Checksums, throughput, and crashes at every moment of a run.
 
-use crate::world::jobs::{Checks};
 use super::record::{Content, Record, crc32c};
 use super::store::{Entry, Store};
 use crate::kit::*;
 use crate::machine::Command;
 use crate::testing::{diagram_after, field, play, random_runs_find, table_text, violated};
+use crate::world::jobs::Checks;
 use alloc::format;
 
 fn entry(lsn: u64, command: Command) -> Entry {

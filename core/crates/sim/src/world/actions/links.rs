@@ -2,7 +2,7 @@
 
 use super::{LineId, Outcome};
 use crate::process::NodeId;
-use crate::scenario::ast::{LinkSetting, Link, MessageName, Name, Selector};
+use crate::scenario::ast::{Link, LinkSetting, MessageName, Name, Selector};
 use crate::world::trace::with_link_setting;
 use crate::world::{
     CLOG, CUT, HEAL, Held, Loss, NO_NODE, PARTITION, Skip, TraceEvent, TraceEventKind, World, find,
@@ -46,7 +46,11 @@ impl World {
     }
 
     /// Changes a link setting for the messages that are sent from now on.
-    pub(super) fn change_link_setting(&mut self, link: Option<Link>, setting: LinkSetting) -> Outcome {
+    pub(super) fn change_link_setting(
+        &mut self,
+        link: Option<Link>,
+        setting: LinkSetting,
+    ) -> Outcome {
         let mut event = with_link_setting(self.kernel.event(TraceEventKind::Law, NO_NODE), setting);
         let endpoints = match link {
             None => None,

@@ -114,8 +114,9 @@ impl Links {
         };
         let pair = (from.0, to.0);
         let mut overrides = self.overrides.remove(&pair).unwrap_or_default();
-        let same_kind =
-            |other: &LinkSetting| core::mem::discriminant(other) == core::mem::discriminant(&setting);
+        let same_kind = |other: &LinkSetting| {
+            core::mem::discriminant(other) == core::mem::discriminant(&setting)
+        };
         overrides.retain(|other| !same_kind(other));
         overrides.push(setting);
         self.overrides.insert(pair, overrides);
