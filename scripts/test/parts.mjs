@@ -93,6 +93,7 @@ export const SHORT_PARTS = [
         },
       },
       cargo("Rust tests", "test --no-fail-fast --tests"),
+      cargo("examples in the Rust documentation", "test --no-fail-fast --doc"),
       cargo(
         "scenarios of the documentation",
         `run --quiet --bin happens-before -- test --skip-programs docs README.md ${ofEachProtocol("README.md").join(" ")}`,
@@ -146,7 +147,6 @@ export const LONG_PARTS = [
       // Exhaustive exploration, Raft's features mixed, members that come and go, a million broken files.
       cargo("long tests", `test --no-fail-fast --release ${LIBRARIES} --lib -- --ignored`),
       cargo("long integration tests", "test --no-fail-fast --test * --bins -- --ignored"),
-      cargo("examples in the Rust documentation", "test --no-fail-fast --doc"),
       cargo("Rust documentation", "doc --no-deps", { RUSTDOCFLAGS: "--deny warnings" }),
       // For a target without std, which proves that the core needs none.
       cargo(

@@ -14,8 +14,10 @@ use core::hash::{Hash, Hasher};
 
 type Chunk<T> = Rc<Vec<T>>;
 
-/// See the file's head. `CHUNK` items are a chunk, and as many chunks a block: the larger they are
-/// the more is copied, and the sooner an item is found, for most stand in the tail.
+/// A vector that is cheap to clone, for data that grows during a run, such as a log.
+///
+/// `CHUNK` items make a chunk, and as many chunks make a block. Clones share full chunks and blocks.
+/// With a larger `CHUNK` a clone copies more, but recent items are found faster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chunked<T, const CHUNK: usize = 32> {
     blocks: Vec<Rc<Vec<Chunk<T>>>>,
