@@ -2,7 +2,7 @@
 //! line came from. Knows mdBook's `{{#include}}`, MkDocs' `--8<--` and VitePress' `<!--@include:-->`.
 
 use crate::file::{Limit, TextFile};
-use happens_before::scenario::LINES_MAX;
+use happens_before::scenario::SCENARIO_LINES_MAX;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
@@ -55,7 +55,8 @@ impl Expanded {
 pub fn expand(text: &str, page: &Path, first: u32) -> Result<Expanded, Unresolved> {
     let mut expander =
         Expander { out: Expanded::plain(String::new(), first), includes: 0, bytes: 0 };
-    let lines: Vec<(u32, &str)> = (first..).zip(text.lines()).take(LINES_MAX + 1).collect();
+    let lines: Vec<(u32, &str)> =
+        (first..).zip(text.lines()).take(SCENARIO_LINES_MAX + 1).collect();
     expander.add(&lines, page, None, 0)?;
     Ok(if expander.includes == 0 { Expanded::plain(text.into(), first) } else { expander.out })
 }
@@ -189,7 +190,7 @@ impl<'a> Include<'a> {
     /// The numbered lines that are included; none if the file has no such part.
     fn select<'t>(&self, text: &'t str) -> Option<Vec<(u32, &'t str)>> {
         let mut lines = (1u32..).zip(text.lines());
-        let most = LINES_MAX + 1;
+        let most = SCENARIO_LINES_MAX + 1;
         if self.part.contains(char::is_alphabetic) {
             let (start, end) = self.section_markers();
             let has = |line: &str, marker: &str| {

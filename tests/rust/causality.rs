@@ -319,3 +319,22 @@ fn a_hundred_thousand_events_are_stamped() {
     let last = (0..events as u32).rev().find(|&event| run.stamps().has(event)).expect("one");
     assert!(matches!(run.relation(0, last), Some(Relation::Before(_))));
 }
+
+#[test]
+fn timestamps_that_are_read_after_every_step_equal_those_read_at_the_end() {
+    let scenario =
+        "protocol raft\nnodes 3\nclient c1 every 50ms put x\nat 500ms crash leader\nend 1s";
+    let [mut stepped, mut whole] = [(); 2].map(|()| Run::new(scenario).expect("a valid scenario"));
+    while stepped.step() {
+        assert_eq!(stepped.stamps().known(), stepped.all_events().len());
+    }
+    whole.finish();
+    assert!(whole.all_events().len() > 300);
+    for event in 0..whole.all_events().len() as u32 {
+        let [a, b] = [&stepped, &whole].map(|run| {
+            let stamps = run.stamps();
+            (stamps.lamport(event), stamps.vector(event), stamps.hlc(event))
+        });
+        assert_eq!(a, b, "event {event}");
+    }
+}

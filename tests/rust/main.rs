@@ -20,6 +20,7 @@ mod models;
 mod promises;
 mod recorded;
 mod reference;
+mod released_methods;
 mod released_paths;
 mod services;
 mod shrink;

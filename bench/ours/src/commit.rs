@@ -3,7 +3,7 @@
 //! resource managers. What one may do of its own accord is a message to itself, so that there is one
 //! state here for each of the specification's.
 
-use happens_before::check::{Check, Violation};
+use happens_before::check::{Checker, Violation};
 use happens_before::declare::{self, Declaration, MessageKind, Symbol};
 use happens_before::explore::exhaust::{Ends, Explored};
 use happens_before::machine::{Answer, Command, KeyValue};
@@ -113,7 +113,7 @@ impl Process for Node {
 #[derive(Clone, Hash)]
 pub struct Consistent(Option<Decision>);
 
-impl Check<Node> for Consistent {
+impl Checker<Node> for Consistent {
     fn new(_: u16) -> Consistent {
         Consistent(None)
     }

@@ -3,7 +3,7 @@
 
 use crate::checksum::{Applied, Checksum, Payload};
 use crate::events::COMMAND_US;
-use happens_before::check::{Check, Violation};
+use happens_before::check::{Checker, Violation};
 use happens_before::chunks::Chunked;
 use happens_before::declare::Declaration;
 use happens_before::process::{
@@ -116,7 +116,7 @@ impl Process for Proposer {
 #[derive(Clone)]
 pub struct Within<C>(C);
 
-impl<C: Check<Node>> Check<Proposer> for Within<C> {
+impl<C: Checker<Node>> Check<Proposer> for Within<C> {
     fn new(servers: u16) -> Self {
         Within(C::new(servers))
     }
@@ -158,7 +158,7 @@ impl<C: Check<Node>> Check<Proposer> for Within<C> {
 /// The protocol, watched by `C`.
 pub struct Proposing<C>(PhantomData<C>);
 
-impl<C: Check<Node> + 'static> Protocol for Proposing<C> {
+impl<C: Checker<Node> + 'static> Protocol for Proposing<C> {
     type Process = Proposer;
     type Machine = Checksum;
     type Check = Within<C>;

@@ -29,7 +29,7 @@ pub enum Order {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Link {
-    /// The order.
+    /// How the two events are related by happens-before.
     pub word: Order,
     /// The same in a sentence.
     pub sentence: String,

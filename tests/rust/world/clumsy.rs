@@ -96,6 +96,15 @@ fn timers_may_have_any_number_of_names_but_not_all_at_once() {
 }
 
 #[test]
+fn suspending_a_node_with_all_256_timer_slots_delays_its_timers() {
+    let (run, wrong) = play("at 300500us suspend n1 for 50ms\nend 390ms\n");
+    assert_eq!(wrong, "");
+    let timers = run.events().iter().filter(|event| event.what == TraceEventKind::Timer);
+    let times_us: std::vec::Vec<u64> = timers.map(|event| event.time_us).collect();
+    assert_eq!(times_us[299..302], [300_000, 351_000, 352_000]);
+}
+
+#[test]
 fn a_message_to_nobody_is_a_broken_assumption() {
     let (_, wrong) = play("client c1 every 10ms put nobody\nend 100ms\n");
     assert!(wrong.contains("it sends to node 77, which does not exist"), "{wrong}");

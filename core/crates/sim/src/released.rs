@@ -1,5 +1,5 @@
-//! The names that earlier releases used, so that programs written against them still compile.
-//! Nothing else in this repository uses them, except through the functions in [`forward`].
+//! The names that earlier releases used, so that programs written against them still compile. The
+//! rest of the repository uses only the type `Members` and the functions in [`forward`].
 //!
 //! Each module here is re-exported by the module of the same name. Traits, enums and tuple structs
 //! keep their old names by `pub use`, which cannot warn: a type alias would lose their variants and
@@ -99,14 +99,16 @@ pub(crate) mod process {
 }
 
 pub(crate) mod scenario {
-    use crate::scenario::{CAPTIONS_MAX, DisabledLine, LINE_BYTES_MAX, LINES_MAX, TEXT_BYTES_MAX};
+    use crate::scenario::{
+        CAPTIONS_MAX, DisabledLine, LINE_BYTES_MAX, SCENARIO_LINES_MAX, TEXT_BYTES_MAX,
+    };
 
     #[doc(hidden)]
     #[deprecated(note = "renamed to `LINE_BYTES_MAX`")]
     pub const LINE_BYTES_MOST: usize = LINE_BYTES_MAX;
     #[doc(hidden)]
-    #[deprecated(note = "renamed to `LINES_MAX`")]
-    pub const LINES_MOST: usize = LINES_MAX;
+    #[deprecated(note = "renamed to `SCENARIO_LINES_MAX`")]
+    pub const LINES_MOST: usize = SCENARIO_LINES_MAX;
     #[doc(hidden)]
     #[deprecated(note = "renamed to `CAPTIONS_MAX`")]
     pub const SPOKEN_MOST: usize = CAPTIONS_MAX;

@@ -3,7 +3,9 @@
 use super::action::DRIFT_MAX_PPM;
 use super::cursor::{NUMBER_MAX, TIME_MAX_US};
 use super::network::BYTES_PER_SECOND_MAX;
-use super::parse::{CAPTIONS_MAX, CLIENT_INTERVAL_MIN_US, LINES_MAX, LOG_ENTRIES_MAX, NODES_MAX};
+use super::parse::{
+    CAPTIONS_MAX, CLIENT_INTERVAL_MIN_US, LOG_ENTRIES_MAX, NODES_MAX, SCENARIO_LINES_MAX,
+};
 use super::print::Span;
 use super::validate::CLIENTS_MAX;
 use alloc::format;
@@ -53,7 +55,7 @@ pub fn limits() -> Vec<Limit> {
         limit("entries in an initial log", "`log n1 1 1 4`", &1, &LOG_ENTRIES_MAX),
         limit("counts, terms, indexes", "`#4`, `committed 5`", &0, &NUMBER_MAX),
         limit("the intensity of chaos", "`intensity=5`", &1, &10),
-        limit("lines in a scenario", "", &1, &LINES_MAX),
+        limit("lines in a scenario", "", &1, &SCENARIO_LINES_MAX),
         limit("bytes in a scenario", "", &1, &super::TEXT_BYTES_MAX),
         limit("bytes in a line", "", &0, &super::LINE_BYTES_MAX),
         limit("captions triggered by events in one run", "", &0, &CAPTIONS_MAX),

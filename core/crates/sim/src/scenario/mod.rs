@@ -99,7 +99,7 @@ pub use edit::{
     comment_out, freeze_chaos, insert_action, parse_action, remove_bug, set_chaos, set_seed,
 };
 pub use lex::LINE_BYTES_MAX;
-pub use parse::{CAPTIONS_MAX, LINES_MAX, TEXT_BYTES_MAX, parse};
+pub use parse::{CAPTIONS_MAX, SCENARIO_LINES_MAX, TEXT_BYTES_MAX, parse};
 pub use print::{Shift, Span};
 pub use program::set_program;
 pub use protocol_names::{Mode, other_names, protocol_of_alias, suggest_protocol};

@@ -23,7 +23,7 @@ use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 
 /// The maximum number of lines in a scenario.
-pub const LINES_MAX: usize = 10_000;
+pub const SCENARIO_LINES_MAX: usize = 10_000;
 /// The maximum size of a scenario's source, in bytes.
 pub const TEXT_BYTES_MAX: usize = 4_000_000;
 /// The most bugs that one line can name.
@@ -56,9 +56,9 @@ pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Dia
     let mut errors = Vec::new();
     for (k, source) in text.lines().enumerate() {
         let number = k as u32 + 1;
-        if k >= LINES_MAX {
+        if k >= SCENARIO_LINES_MAX {
             let location = Location { column: 1, length: 1 };
-            let message = format!("a scenario can have at most {LINES_MAX} lines.");
+            let message = format!("a scenario can have at most {SCENARIO_LINES_MAX} lines.");
             errors.push(Diagnostic::new(
                 number,
                 location,
@@ -74,7 +74,7 @@ pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Dia
     }
     let declaration = resolve_protocol(&mut lines, protocols);
     if !errors.is_empty() {
-        let sources: Vec<&str> = text.lines().take(LINES_MAX).collect();
+        let sources: Vec<&str> = text.lines().take(SCENARIO_LINES_MAX).collect();
         hints::improve(&mut errors, &sources, declaration);
     }
     errors.extend(validate::scenario(&lines, declaration, protocols));

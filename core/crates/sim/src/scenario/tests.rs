@@ -201,7 +201,7 @@ fn features_that_a_protocol_lacks_are_errors() {
 
 #[test]
 fn oversized_scenarios_are_rejected() {
-    let text = format!("protocol raft\n{}", "at 1s heal\n".repeat(LINES_MAX - 1));
+    let text = format!("protocol raft\n{}", "at 1s heal\n".repeat(SCENARIO_LINES_MAX - 1));
     assert!(read(&text).is_ok());
     assert_eq!(
         errors_of(&format!("{text}# one more\n\n")),

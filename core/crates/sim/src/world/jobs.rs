@@ -59,7 +59,7 @@ pub trait Stepping {
     fn wipe(&mut self, node: NodeId);
     /// Counts one more copy of a message in flight.
     fn duplicate_message(&mut self, payload: u32);
-    /// Counts one copy fewer. The content is freed with the last.
+    /// Removes one copy of a message, and drops its content when none is left.
     fn drop_message(&mut self, payload: u32);
     /// Answers a message to a dead process with [`Protocol::connection_refused`], if there is one.
     fn refuse_connection(&mut self, kernel: &mut Kernel, from: NodeId, to: NodeId, payload: u32);
@@ -120,8 +120,9 @@ pub trait Operations {
     /// A call that a scenario can use to invoke exactly the operation at this index of the history,
     /// if the operation prints as one.
     fn call_of(&self, index: u32) -> Option<OperationCall>;
-    /// Whether the history keeps only the beginning and end of this operation's answer, which
-    /// happens once long answers have filled [`ANSWER_BYTES_MAX`](super::ANSWER_BYTES_MAX).
+    /// Whether this operation's answer has been dropped. That happens once long answers have filled
+    /// [`ANSWER_BYTES_MAX`](super::ANSWER_BYTES_MAX), and the history then keeps only the beginning
+    /// and end of its text. With guest nodes, only the text of any answer is kept.
     fn is_abridged(&self, index: usize) -> bool;
 }
 

@@ -74,7 +74,7 @@ pub struct Kernel {
     /// The first limit that the run has reached.
     pub(super) limit: Option<super::Limit>,
     pub(super) guest_work: u64,
-    /// Every command given so far: its index in the declaration, and its arguments.
+    /// Every command and parameter change so far: its index in the declaration, and its arguments.
     pub orders: Vec<(u8, Rc<[u64]>)>,
     /// How many expiries have been scheduled.
     expiries: u32,

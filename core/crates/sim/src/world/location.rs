@@ -66,8 +66,8 @@ impl core::fmt::Display for Transit {
 }
 
 impl UntypedView<'_> {
-    /// The closest message on a link whose payload matches. `unsent` is where the closest one is
-    /// that has not left its sender.
+    /// Locates the matching message that is closest to being handled. `unsent` is the location of
+    /// the closest match that is still at its sender.
     pub fn locate(
         &self,
         (from, to): (NodeId, NodeId),

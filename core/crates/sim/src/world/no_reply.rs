@@ -11,11 +11,11 @@ use alloc::vec::Vec;
 /// Why a node has no reply from a peer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoReply {
-    /// The reply exists, and is here.
+    /// The reply was produced but not handled. The field says where it is.
     Answer(Location),
     /// The two cannot talk. See [`why_unreachable`](super::WorldView::why_unreachable).
     Hindered(String),
-    /// The request has not been handled, and is here.
+    /// The request has not been handled. The field says where it is.
     Question(Location),
     /// The peer has handled the request, but has not replied.
     Has,

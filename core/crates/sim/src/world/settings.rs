@@ -56,19 +56,19 @@ impl World {
     ) -> Result<(), Skipped> {
         const NOBODY: Skipped = (Skip::Nobody, None);
         let declaration = self.members.declaration();
-        let order = declaration.orders.iter().position(|it| it.is_setting() && it.name == name);
-        let place = declaration.parameters.iter().position(|it| it.name == name);
-        let (order, place) = order.zip(place).ok_or(NOBODY)?;
+        let command = declaration.orders.iter().position(|it| it.is_setting() && it.name == name);
+        let parameter = declaration.parameters.iter().position(|it| it.name == name);
+        let (command, parameter) = command.zip(parameter).ok_or(NOBODY)?;
         let node = node.map(|name| find(self.names(), name).ok_or(NOBODY)).transpose()?;
-        let (low, high) = value.numbers(&declaration.parameters[place]);
-        self.members.set_parameter(node, place, (low, high));
+        let (low, high) = value.numbers(&declaration.parameters[parameter]);
+        self.members.set_parameter(node, parameter, (low, high));
         let arguments: Rc<[u64]> = Rc::new([low, high]);
         let cause = self.kernel.cause;
         for id in self.kernel.ids().filter(|id| node.is_none_or(|node| node == *id)) {
             if self.kernel.node(id).effective_status() != Status::Down {
                 self.kernel.cause = cause;
                 let input = Input::Order { place: self.kernel.orders.len() as u32 };
-                self.kernel.orders.push((order as u8, arguments.clone()));
+                self.kernel.orders.push((command as u8, arguments.clone()));
                 self.commands.push(super::Command { line, node: id, ignored: None });
                 self.arrive(id, input);
             }

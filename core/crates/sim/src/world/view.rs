@@ -123,12 +123,13 @@ impl<P: Protocol> WorldView<'_, P> {
         self.untyped.clocks_us(id)
     }
 
-    /// The virtual time at which a node's timer fires, or `None` if it is not running.
+    /// The virtual time at which a node's timer fires. `None` if it is not set or the clock is
+    /// stopped.
     pub fn due_us(&self, id: NodeId, timer: TimerOf<P>) -> Option<u64> {
         self.untyped.due_us(id, usize::from(self.processes.timer_slot(id, timer)?))
     }
 
-    /// When a node's timer fires, for a sentence: "in 43 ms". Empty if it is not running.
+    /// The same for a sentence: "in 43 ms". Empty if the timer is not going to fire.
     pub fn due_in(&self, id: NodeId, timer: TimerOf<P>) -> String {
         self.due_us(id, timer).map_or(String::new(), |due_us| self.time_until(due_us))
     }

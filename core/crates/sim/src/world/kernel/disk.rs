@@ -34,8 +34,8 @@ pub struct DiskState {
     pub syncing: Option<u64>,
     /// Rises at each boot, so that a sync from before it is ignored.
     pub session: u32,
-    /// The events that wrote the last record, and the last record being synced. The latter is the
-    /// cause of the sync's completion.
+    /// The event that wrote the newest record, and the event that wrote the last record of the
+    /// current sync. The second is the cause of that sync's completion.
     pub writers: (Option<EventId>, Option<EventId>),
 }
 
@@ -120,7 +120,7 @@ impl DiskState {
     /// The process stops, and only the first `kept` of the unsynced records survive.
     pub(in crate::world) fn lose_unsynced(&mut self, kept: u64) {
         self.written = self.safe + kept;
-        // Holes at the end were never there. Holes before a surviving record read as corrupt.
+        // Trailing records that a failed sync lost simply vanish. Earlier ones read as corrupt.
         while self.written > self.safe && self.holes.contains(&self.written) {
             self.written -= 1;
         }

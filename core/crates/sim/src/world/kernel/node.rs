@@ -18,7 +18,8 @@ pub struct Node {
     pub role: Role,
     /// Whether it is up, paused or down. See also [`effective_status`](Node::effective_status).
     pub status: Status,
-    /// Its process has panicked or failed an assertion, and handles nothing more.
+    /// Its process has panicked, failed an assertion, or done something that its protocol does not
+    /// declare. It handles nothing more.
     pub halted: bool,
     /// Its process's status after the last handler, or `None` while there is no process.
     pub face: Option<NodeStatus>,

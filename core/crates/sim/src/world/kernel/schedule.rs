@@ -52,7 +52,7 @@ pub enum Pending {
     /// The global stabilisation time.
     #[default]
     Stable,
-    /// Faults that a line injected for a limited time end.
+    /// A timed fault expires.
     Lapse {
         /// The number of this expiry.
         lapse: u32,

@@ -11,7 +11,7 @@ use crate::world::{SLEW, STEP, TraceEvent, TraceEventKind};
 pub struct TimerSlot {
     /// It is set and has not fired.
     pub armed: bool,
-    /// How many times it has been set.
+    /// Rises each time the timer is set or rescheduled.
     pub generation: u32,
     /// When it fires, by the node's monotonic clock.
     pub deadline_us: u64,
@@ -120,8 +120,7 @@ impl Kernel {
     }
 
     fn reschedule_timers(&mut self, id: NodeId) {
-        let node = self.node(id);
-        for slot in 0..node.timers.len() as u8 {
+        for slot in (0..=u8::MAX).take(self.node(id).timers.len()) {
             let timer = &mut self.node_mut(id).timers[usize::from(slot)];
             if timer.armed {
                 timer.generation += 1;

@@ -1,5 +1,5 @@
-//! Carries out a handler's effects. Each enters the digest as its derived `Hash` would write it:
-//! first its variant, then its fields.
+//! Carries out a handler's effects. Each enters the digest as its derived `Hash` would write it,
+//! first its variant and then its fields, except that a message enters by its hash.
 
 use super::Processes;
 use super::runtime::{Failure, Runtime};
@@ -26,7 +26,7 @@ impl<P: Protocol> Processes<P> {
                 self.apply(kernel, id, effect);
             }
         }
-        // Keep the buffer. Its stand-in never allocated, so dropping that would only cost a call.
+        // Put the buffer back to reuse it. The empty placeholder owns no memory, so skip its drop.
         core::mem::forget(core::mem::replace(&mut self.nodes[id.index()].effects, effects));
     }
 

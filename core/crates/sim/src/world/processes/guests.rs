@@ -28,7 +28,7 @@ pub struct Activity<P: Protocol> {
     pub hash: u64,
     /// The program's counted work.
     pub work: u64,
-    /// The work that was really done now, which is none where a tape had the answer.
+    /// The work executed in this handler: 0 if its output was replayed from a tape.
     pub work_done: u64,
     /// The bytes of output that have to be kept in memory.
     pub bytes: u64,

@@ -57,11 +57,13 @@ impl<P: Protocol> Processes<P> {
     pub(super) fn handle_input(&mut self, kernel: &mut Kernel, id: NodeId, input: &Input) {
         let mut panic = None;
         match self.runtime.guard {
-            None => self.dispatch(kernel, id, input),
+            None => {
+                self.dispatch(kernel, id, input);
+                if const { P::DECLARATION.has_guests() } {
+                    self.collect_guest_activity(kernel, id);
+                }
+            }
             guard => panic = guarded(guard, &mut || self.dispatch(kernel, id, input)),
-        }
-        if const { P::DECLARATION.has_guests() } {
-            self.collect_guest_activity(kernel, id);
         }
         self.review_handler(kernel, id, panic);
         self.check_handler(kernel, id);
@@ -179,7 +181,7 @@ impl<P: Protocol> Processes<P> {
     /// Halts a node and discards its last handler's effects.
     #[cold]
     pub(super) fn halt(&mut self, kernel: &mut Kernel, id: NodeId, failure: Failure) {
-        // Every protocol needs a check for this to violate, or it does not compile.
+        // Fails to compile if the protocol declares no check for its assertions.
         const { P::DECLARATION.assertions() };
         self.nodes[id.index()].effects.clear();
         self.runtime.halt(kernel, id, failure);

@@ -105,7 +105,7 @@ impl History {
         self.clients[client.index()].outstanding = 0;
     }
 
-    /// A value that no earlier call has got. It is never 0.
+    /// Returns a new unique value, which is never 0.
     pub(super) fn fresh_value(&mut self) -> u64 {
         self.last_fresh_value += 1;
         self.last_fresh_value

@@ -136,7 +136,7 @@ impl<M: Machine> LinearizabilityChecker<M> {
         };
         // A machine without state gives the same answer in every order.
         let (mut machine, is_stateless) = (M::default(), size_of::<M>() == 0);
-        // The witness remembers each part that it fails to explain, so name one only if it matters.
+        // The witness remembers each part that it fails to explain. A stateless machine has none.
         let part = if is_stateless { "" } else { machine.part(command) };
         let by_order = self.witness.returned_in(part, operation.id, answer);
         let by_tags = self.tags.returned(operation.id, answer, index, &clients.commands);

@@ -38,7 +38,7 @@ impl<T> Slab<T> {
         }
     }
 
-    /// Counts one copy fewer, and drops the item with the last.
+    /// Removes one copy, and drops the item when none is left.
     pub fn free(&mut self, handle: u32) {
         let slot = handle as usize;
         let Some(Some((_, copies))) = self.items.get_mut(slot) else { return };
@@ -76,7 +76,7 @@ struct Slots {
 }
 
 impl Slots {
-    /// Takes the lowest free slot of a slab that has `len` so far. That is `len` if it is full.
+    /// Takes the lowest free slot. Returns `len` if all `len` slots are taken.
     fn take(&mut self, len: usize) -> usize {
         while self.taken.get(self.lowest_word) == Some(&u64::MAX) {
             self.lowest_word += 1;
