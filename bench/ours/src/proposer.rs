@@ -116,7 +116,7 @@ impl Process for Proposer {
 #[derive(Clone)]
 pub struct Within<C>(C);
 
-impl<C: Checker<Node>> Check<Proposer> for Within<C> {
+impl<C: Checker<Node>> Checker<Proposer> for Within<C> {
     fn new(servers: u16) -> Self {
         Within(C::new(servers))
     }

@@ -80,7 +80,7 @@ fn is_stale(read: &Operation, writes: &[Write]) -> bool {
 }
 
 impl Run {
-    /// What the first partition has cost. None without one, or if it has no client on any side.
+    /// The cost of the first partition, or `None` if there was none or no side had a client.
     pub fn partition_report(&self) -> Option<PartitionReport> {
         let mut changes =
             self.events().iter().skip_while(|event| event.what != TraceEventKind::Partition);
