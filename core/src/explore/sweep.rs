@@ -151,7 +151,7 @@ fn play(
     let (mut broken, mut has_ended) = (false, false);
     let hit_limit = loop {
         events.clear();
-        events.append(&mut world.kernel.out);
+        core::mem::swap(&mut events, &mut world.kernel.out);
         events.iter().for_each(|event| counter.take(event));
         if !judge.is_empty() {
             judge.after(&events, &world);

@@ -234,7 +234,8 @@ impl<T: Debug> Debug for HashedOnce<T> {
     }
 }
 
-/// The hash by `StableHasher`.
+/// The hash of a value by [`StableHasher`].
+#[inline]
 pub fn hash_of(content: &impl Hash) -> u64 {
     let mut hasher = StableHasher::default();
     content.hash(&mut hasher);

@@ -4,7 +4,8 @@
 //!
 //! Generic code here is compiled again for every protocol, so it only moves typed values around.
 //! Logic that needs no types is in [`Runtime`] or the [`Kernel`](super::Kernel), and logic that needs
-//! only the protocol's state machine is in [`Clients`] and [`LinearizabilityChecker`].
+//! only the protocol's state machine is in [`Clients`] and [`LinearizabilityChecker`]. A few functions
+//! that run at every step are inlined all the same, except in WebAssembly, where size counts more.
 
 mod boot;
 mod checkpoints;

@@ -165,6 +165,7 @@ impl Runtime {
 }
 
 /// Puts a message on the network, and returns how many copies of it travel.
+#[cfg_attr(not(any(debug_assertions, target_family = "wasm")), inline(always))]
 fn transmit(
     kernel: &mut Kernel,
     (from, to): (NodeId, NodeId),

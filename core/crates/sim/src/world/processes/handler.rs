@@ -25,6 +25,7 @@ impl Kernel {
         Context { meter: Some((meter, self.now_us)), ..Context::new(host, effects) }
     }
 
+    #[cfg_attr(not(any(debug_assertions, target_family = "wasm")), inline(always))]
     fn update_host(&self, host: &mut Host) {
         let node = self.node(host.id);
         host.monotonic_us = node.clock.local_us(self.now_us);
@@ -33,6 +34,7 @@ impl Kernel {
     }
 
     /// Adds a node's input to the digest, unless the input has the protocol's types.
+    #[cfg_attr(not(any(debug_assertions, target_family = "wasm")), inline(always))]
     fn digest_input(&mut self, id: NodeId, input: &Input) {
         match *input {
             Input::Message { from, hash, .. } => self.digest(&(id, from, hash)),
@@ -116,6 +118,7 @@ impl<P: Protocol> Processes<P> {
 
     /// Notes the process's status and the events that its handler emitted. Halts the node if the
     /// handler has panicked, failed an assertion or done something that is not declared.
+    #[cfg_attr(not(any(debug_assertions, target_family = "wasm")), inline(always))]
     pub(super) fn review_handler(
         &mut self,
         kernel: &mut Kernel,
@@ -159,7 +162,7 @@ impl<P: Protocol> Processes<P> {
     }
 
     /// Shows the checker what the node's last handler did.
-    #[inline]
+    #[cfg_attr(not(any(debug_assertions, target_family = "wasm")), inline(always))]
     pub(super) fn check_handler(&mut self, kernel: &mut Kernel, id: NodeId) {
         match self.runtime.guard {
             None => self.run_checker(kernel, id),
@@ -171,6 +174,7 @@ impl<P: Protocol> Processes<P> {
         }
     }
 
+    #[cfg_attr(not(any(debug_assertions, target_family = "wasm")), inline(always))]
     fn run_checker(&mut self, kernel: &mut Kernel, id: NodeId) {
         let node = &self.nodes[id.index()];
         let Some(process) = &node.process else { return };
