@@ -54,7 +54,7 @@ pub(super) fn add_cluster(protocol: HintedProtocol, seed: u64, kinds: &mut Vec<K
         + steps_per_heartbeat * 1_000_000 / heartbeat_us;
     let end_us = (steps * 1_000_000 / steps_per_second.max(1)).max(200 * cycle_us / clients);
     Shape {
-        protocol: protocol,
+        protocol,
         nodes: nodes as u16,
         clients: clients as u16,
         latency_us: mean_us,

@@ -133,10 +133,10 @@ impl<P: Protocol> Processes<P> {
                 Effect::Send { to, .. } if to.index() >= self.nodes.len() => {
                     fail(Failure::UnknownReceiver(*to));
                 }
-                Effect::Send { message, .. } => {
-                    if usize::from(message.kind()) >= const { P::DECLARATION.messages.len() } {
-                        fail(Failure::Undeclared("message kind", message.kind()));
-                    }
+                Effect::Send { message, .. }
+                    if usize::from(message.kind()) >= const { P::DECLARATION.messages.len() } =>
+                {
+                    fail(Failure::Undeclared("message kind", message.kind()));
                 }
                 Effect::Mark(mark) => {
                     kernel.raised.push((Raised::Mark(mark.event), id));
