@@ -323,7 +323,7 @@ fn a_hundred_thousand_events_are_stamped() {
 #[test]
 fn timestamps_that_are_read_after_every_step_equal_those_read_at_the_end() {
     let scenario =
-        "protocol raft\nnodes 3\nclient c1 every 50ms put x\nat 500ms crash leader\nend 1s";
+        "protocol raft\nnodes 3\nclient c1 every 50ms put x\nat 500ms crash leader\nend 3s";
     let [mut stepped, mut whole] = [(); 2].map(|()| Run::new(scenario).expect("a valid scenario"));
     while stepped.step() {
         assert_eq!(stepped.stamps().known(), stepped.all_events().len());
