@@ -21,7 +21,7 @@ pub struct Dot<R> {
 /// of a replica may well be the one that makes its write 4.
 ///
 /// ```
-/// use happens_before::clocks::{Dot, DottedVersion, VersionVector};
+/// use happens_before_primitives::clocks::{Dot, DottedVersion, VersionVector};
 ///
 /// // Two clients write through r; neither has seen the other's value.
 /// let first = DottedVersion::new(Dot { replica: "r", count: 1 }, VersionVector::new());
@@ -67,7 +67,7 @@ impl<R: Ord + Clone> PartialOrd for DottedVersion<R> {
 /// gives the context back when it writes: that says what its write replaces.
 ///
 /// ```
-/// use happens_before::clocks::{Siblings, VersionVector};
+/// use happens_before_primitives::clocks::{Siblings, VersionVector};
 ///
 /// let mut cart = Siblings::new();
 /// cart.write("n1", &VersionVector::new(), "milk");

@@ -9,7 +9,7 @@
 /// l − pt ≤ ε; and c is at most the number of events before f that have the same l.
 ///
 /// ```
-/// use happens_before::clocks::Hlc;
+/// use happens_before_primitives::clocks::Hlc;
 ///
 /// let (mut fast, mut slow) = (Hlc::default(), Hlc::default());
 /// let sent = fast.tick(1_010); // its wall clock shows 1,010

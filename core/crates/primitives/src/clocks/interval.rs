@@ -4,7 +4,7 @@
 /// A reading with its uncertainty: true time lies between the two, ends included.
 ///
 /// ```
-/// use happens_before::clocks::Interval;
+/// use happens_before_primitives::clocks::Interval;
 ///
 /// let commit = Interval::around(1_000, 7).latest; // s: no earlier than any true time now
 /// assert_eq!(commit, 1_007);
@@ -58,7 +58,7 @@ impl Interval {
     /// drifts by at most `ppm` parts per million. In all three the same unit of time.
     ///
     /// ```
-    /// use happens_before::clocks::Interval;
+    /// use happens_before_primitives::clocks::Interval;
     ///
     /// // Spanner: 200 µs/s and a poll every 30 s, on top of 1 ms: ε is a sawtooth from 1 to 7 ms.
     /// assert_eq!(Interval::drifted(1_000, 30_000_000, 200), 7_000);

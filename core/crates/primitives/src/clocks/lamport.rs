@@ -7,7 +7,7 @@
 /// hold: of two events with ordered numbers neither need have caused the other.
 ///
 /// ```
-/// use happens_before::clocks::Lamport;
+/// use happens_before_primitives::clocks::Lamport;
 ///
 /// let (mut a, mut b) = (Lamport::new(), Lamport::new());
 /// b.tick();
@@ -62,7 +62,7 @@ impl Lamport {
 /// happened-before to all events; what it adds to it means nothing but that all agree.
 ///
 /// ```
-/// use happens_before::clocks::Stamp;
+/// use happens_before_primitives::clocks::Stamp;
 ///
 /// let (a, b) = (Stamp { number: 3, process: 2 }, Stamp { number: 3, process: 7 });
 /// assert!(a < b && b < Stamp { number: 4, process: 1 });

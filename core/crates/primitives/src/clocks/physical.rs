@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 /// The four readings of one exchange with a time server, in any unit.
 ///
 /// ```
-/// use happens_before::clocks::Exchange;
+/// use happens_before_primitives::clocks::Exchange;
 ///
 /// let exchange = Exchange { t1: 100, t2: 160, t3: 165, t4: 125 };
 /// assert_eq!((exchange.offset(), exchange.delay(), exchange.error()), (50, 20, 10));
@@ -49,7 +49,7 @@ impl Exchange {
 /// as many of these as any: in how many, from where, to where. None without sources.
 ///
 /// ```
-/// use happens_before::clocks::marzullo;
+/// use happens_before_primitives::clocks::marzullo;
 ///
 /// // Two of three agree; the third cannot be right, if more than half of them are.
 /// assert_eq!(marzullo(&[(8, 12), (11, 13), (14, 15)]), Some((2, 11, 12)));
@@ -84,7 +84,7 @@ pub struct Reading {
 /// exchange is not counted.
 ///
 /// ```
-/// use happens_before::clocks::cristian;
+/// use happens_before_primitives::clocks::cristian;
 ///
 /// assert_eq!(cristian(1_000, 20, 0).error, 10);
 /// assert_eq!(cristian(1_000, 20, 4).error, 6);
@@ -101,7 +101,7 @@ pub const fn cristian(time: i64, round: i64, least: i64) -> Reading {
 /// are taken at one instant (the master has already taken off the delays), the master's first.
 ///
 /// ```
-/// use happens_before::clocks::berkeley;
+/// use happens_before_primitives::clocks::berkeley;
 ///
 /// // 3:00, 3:25 and 2:50, in minutes.
 /// assert_eq!(berkeley(&[180, 205, 170], 60), [5, -20, 15]);

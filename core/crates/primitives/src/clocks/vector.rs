@@ -12,7 +12,7 @@ use core::cmp::Ordering;
 /// two are concurrent exactly if neither is (`partial_cmp` gives `None`).
 ///
 /// ```
-/// use happens_before::clocks::VectorClock;
+/// use happens_before_primitives::clocks::VectorClock;
 ///
 /// let (mut a, mut b) = (VectorClock::new(), VectorClock::new());
 /// a.tick("a");

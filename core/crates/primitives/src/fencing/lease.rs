@@ -36,7 +36,7 @@ impl Rates {
 /// store has to look at tokens.
 ///
 /// ```
-/// use happens_before::fencing::{Lease, Rates};
+/// use happens_before_primitives::fencing::{Lease, Rates};
 ///
 /// // Asked at 5 s for a lease of 2 s; clocks may differ by 1 %.
 /// let lease = Lease::asked_at(5_000_000, 2_000_000, Rates { bound_ppm: 10_000 });
@@ -88,7 +88,7 @@ pub struct NotHeld;
 /// ended is over without anybody saying so; a token is never given twice.
 ///
 /// ```
-/// use happens_before::fencing::{Lock, Token};
+/// use happens_before_primitives::fencing::{Lock, Token};
 ///
 /// let mut lock = Lock::first_token(1);
 /// let token = lock.acquire("ann", 0, 100).unwrap();

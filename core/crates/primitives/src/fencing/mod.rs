@@ -7,7 +7,7 @@
 //! Figure 8-5, as it is drawn there:
 //!
 //! ```
-//! use happens_before::fencing::{Lease, Lock, Rates, Store, Token};
+//! use happens_before_primitives::fencing::{Lease, Lock, Rates, Store, Token};
 //!
 //! let mut lock = Lock::first_token(33);
 //! let mut file = Store::new("");

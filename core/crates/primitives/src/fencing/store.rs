@@ -22,7 +22,7 @@ pub struct Stale {
 /// welcomes everybody.
 ///
 /// ```
-/// use happens_before::fencing::{Store, Token};
+/// use happens_before_primitives::fencing::{Store, Token};
 ///
 /// let mut store = Store::new(0);
 /// assert!(store.write(Token(34), 1).is_ok());

@@ -28,7 +28,7 @@ impl fmt::Display for Token {
 /// or in a replicated log. One who forgets it is neither unique nor monotonic any more.
 ///
 /// ```
-/// use happens_before::fencing::{Token, Tokens};
+/// use happens_before_primitives::fencing::{Token, Tokens};
 ///
 /// let mut tokens = Tokens::default();
 /// assert_eq!(tokens.issue(), Token(1));

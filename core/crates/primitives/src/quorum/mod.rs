@@ -4,7 +4,7 @@
 //! and Spiegelman 2016), and N, R and W (DeCandia et al. 2007). Knows no protocol and no world.
 //!
 //! ```
-//! use happens_before::quorum::{Members, Quorums};
+//! use happens_before_primitives::quorum::{Members, Quorums};
 //!
 //! let majority = Quorums::majority(5);
 //! assert!(majority.suffices([0, 2, 4].into()));
@@ -32,7 +32,7 @@ use alloc::vec::Vec;
 /// More than half of so many.
 ///
 /// ```
-/// use happens_before::quorum::majority;
+/// use happens_before_primitives::quorum::majority;
 /// assert_eq!([majority(3), majority(4), majority(5)], [2, 3, 3]);
 /// ```
 pub const fn majority(of: u16) -> u16 {
@@ -42,7 +42,7 @@ pub const fn majority(of: u16) -> u16 {
 /// Whether any `a` of `of` members and any `b` of them must have a member in common.
 ///
 /// ```
-/// use happens_before::quorum::overlap;
+/// use happens_before_primitives::quorum::overlap;
 /// assert!(overlap(2, 4, 5) && !overlap(2, 3, 5));
 /// ```
 pub const fn overlap(a: u16, b: u16, of: u16) -> bool {
@@ -52,7 +52,7 @@ pub const fn overlap(a: u16, b: u16, of: u16) -> bool {
 /// The fewest of `of` members that meet any `other` of them.
 ///
 /// ```
-/// use happens_before::quorum::fewest_that_meet;
+/// use happens_before_primitives::quorum::fewest_that_meet;
 /// assert_eq!(fewest_that_meet(2, 5), 4);
 /// ```
 pub const fn fewest_that_meet(other: u16, of: u16) -> u16 {
@@ -118,7 +118,7 @@ impl Quorums {
     /// More than half of all votes.
     ///
     /// ```
-    /// use happens_before::quorum::Quorums;
+    /// use happens_before_primitives::quorum::Quorums;
     /// // The first has three votes of five: it decides alone, and nobody without it.
     /// let weighted = Quorums::most_votes(&[3, 1, 1]);
     /// assert!(weighted.suffices([0].into()) && !weighted.suffices([1, 2].into()));
@@ -131,7 +131,7 @@ impl Quorums {
     /// Part of a grid.
     ///
     /// ```
-    /// use happens_before::quorum::{Quorums, Take};
+    /// use happens_before_primitives::quorum::{Quorums, Take};
     /// let (read, write) =
     ///     (Quorums::grid(3, 3, Take::Cover), Quorums::grid(3, 3, Take::CoverAndColumn));
     /// assert_eq!((read.smallest(), write.smallest()), (Some(3), Some(5)));
@@ -168,7 +168,7 @@ impl Quorums {
     /// many: of 64 members, more than fit into any memory. Meant for up to some twenty.
     ///
     /// ```
-    /// use happens_before::quorum::Quorums;
+    /// use happens_before_primitives::quorum::Quorums;
     /// assert_eq!(Quorums::majority(5).minimal().len(), 10);
     /// ```
     pub fn minimal(&self) -> Vec<Members> {
@@ -226,7 +226,7 @@ impl Quorums {
     /// even all of them suffice.
     ///
     /// ```
-    /// use happens_before::quorum::{Quorums, Take};
+    /// use happens_before_primitives::quorum::{Quorums, Take};
     /// assert_eq!(Quorums::majority(4).tolerates(), Some(1), "no more than three do");
     /// assert_eq!(Quorums::grid(3, 3, Take::Row).tolerates(), Some(2));
     /// ```

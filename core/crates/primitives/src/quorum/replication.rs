@@ -7,7 +7,7 @@ use super::{Quorums, fewest_that_meet, majority, overlap};
 /// phase need not (Howard, Malkhi and Spiegelman, "Flexible Paxos", 2016).
 ///
 /// ```
-/// use happens_before::quorum::{Phases, Quorums, Take};
+/// use happens_before_primitives::quorum::{Phases, Quorums, Take};
 ///
 /// // Ten acceptors: a new leader asks eight, and each command then takes three.
 /// let by_count = Phases { first: Quorums::any(8, 10), second: Quorums::any(3, 10) };
@@ -41,7 +41,7 @@ impl Phases {
 /// 2007, §4.5).
 ///
 /// ```
-/// use happens_before::quorum::Replication;
+/// use happens_before_primitives::quorum::Replication;
 ///
 /// let usual = Replication::new(3, 2, 2).expect("R and W of 1 to N");
 /// assert!(usual.reads_meet_writes() && usual.writes_meet());
