@@ -245,9 +245,9 @@ export const dockStyles = css`
     flex: 1;
     align-self: stretch;
     align-items: center;
-    gap: 12px;
+    gap: 8px;
     min-width: 0;
-    padding: 0 16px;
+    padding: 0 12px 0 16px;
     font-size: 13px;
     text-align: left;
     outline-offset: -2px;
