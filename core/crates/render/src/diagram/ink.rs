@@ -21,6 +21,8 @@ pub(super) struct Ink {
     pub bounds: Area,
     /// What text must keep clear of.
     pub taken: Vec<Area>,
+    /// The chips that have been drawn, so that a figure's notes can point at them.
+    pub chips: Vec<(Chip, Area)>,
 }
 
 /// The area of this size around a centre.
@@ -56,7 +58,7 @@ pub(super) fn chips_width(chips: &[Chip]) -> f64 {
 
 impl Ink {
     pub fn new(bounds: Area) -> Ink {
-        Ink { pen: Pen::default(), bounds, taken: Vec::new() }
+        Ink { pen: Pen::default(), bounds, taken: Vec::new(), chips: Vec::new() }
     }
 
     pub fn is_free(&self, area: Area) -> bool {
@@ -109,6 +111,7 @@ impl Ink {
 
     /// The same with other corners, and outlined if the chip is plain.
     pub fn cell(&mut self, chip: &Chip, area: Area, radius: f64) {
+        self.chips.push((chip.clone(), area));
         let (at, size) = (centre(area), (area[2] - area[0], area[3] - area[1]));
         let class = match chip.fill {
             Fill::Pending => "hb-chip hb-fs hb-dashed",
