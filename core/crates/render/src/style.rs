@@ -102,6 +102,7 @@ const CLASSES: &str = r#"
 .hb-edge{fill:none;stroke:var(--hb-l);stroke-width:1.4px}.hb-marked{stroke-width:2.4px}
 .hb-picture .hb-flow{stroke-linecap:butt}.hb-fine .hb-dashed{stroke-dasharray:2 1.6;stroke-width:1px}.hb-dotted{stroke-dasharray:1 4}.hb-under{fill:var(--hb-f);opacity:.16}
 .hb-shade{fill:var(--hb-line);opacity:.45}.hb-wrong{fill:var(--hb-bad-tint)}.hb-plate{fill:var(--hb-stage);opacity:.85}
+.hb-name,.hb-sub,.hb-role,.hb-title,.hb-note{font-variant-numeric:normal}.hb-firm{stroke-width:1.8px}
 "#;
 
 /// What only a picture that plays needs. Print must not catch a colour on its way; and Chromium prints

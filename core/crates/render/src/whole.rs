@@ -31,9 +31,35 @@ impl<'a> Stage<'a> {
         diagram: Option<&'a Diagram>,
         shape: Shape,
     ) -> Stage<'a> {
+        Stage::laid_out(view, declaration, diagram, shape, diagram::usual_size(shape))
+    }
+
+    /// Like [`new`](Stage::new), for a room of this size in px.
+    ///
+    /// Below 700 px of width the nodes are above the panels, and the drawing is as wide as the
+    /// room, from 320 px up. A wider room gets one drawing, which is up to 1.3 times smaller than a
+    /// large room, so that scaling it to the room's width enlarges its text. A length that is not
+    /// positive counts as unknown. The ring and log table keep their sizes.
+    pub fn sized(
+        view: &'a StageView,
+        declaration: &'a Declaration,
+        diagram: Option<&'a Diagram>,
+        room: Size,
+    ) -> Stage<'a> {
+        let (shape, size) = diagram::fitted(room);
+        Stage::laid_out(view, declaration, diagram, shape, size)
+    }
+
+    fn laid_out(
+        view: &'a StageView,
+        declaration: &'a Declaration,
+        diagram: Option<&'a Diagram>,
+        shape: Shape,
+        size: Size,
+    ) -> Stage<'a> {
         let (placed, layout) = match diagram.filter(|it| it.arrangement != Arrangement::Logs) {
             Some(diagram) => {
-                let (placed, layout) = Placed::new(view, diagram, shape);
+                let (placed, layout) = Placed::new(view, diagram, shape, size);
                 (Some(placed), layout)
             }
             None => (None, Layout::new(view, shape)),
@@ -112,6 +138,9 @@ impl<'a> Stage<'a> {
         }
         let before = before.map(|(view, _)| view);
         let mut groups = stage::groups(self.view, &self.layout, before);
+        if let Some(diagram) = self.diagram {
+            diagram::name_nodes(&mut groups, self.view, diagram);
+        }
         groups.extend(rack::groups(
             self.view,
             self.declaration,
