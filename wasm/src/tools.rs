@@ -246,6 +246,18 @@ impl Engine {
         self.run.without_bug(bug)
     }
 
+    /// The scenario with this lead figure chosen.
+    #[must_use]
+    pub fn with_figure(&self, name: &str) -> String {
+        self.run.text_with_figure(name)
+    }
+
+    /// The scenario after the button whose action is `!edit N`; undefined if there is none.
+    #[must_use]
+    pub fn button_text(&self, number: usize) -> Option<String> {
+        self.run.button_text(number)
+    }
+
     /// A scenario under another protocol, and which of its lines are comments there and why:
     /// `{ text, aside: [{ line, why }] }`.
     ///
