@@ -131,11 +131,6 @@ impl Ink {
         }
     }
 
-    /// Writes a chip's text around a point.
-    pub fn chip_text(&mut self, chip: &Chip, at: Point, text: &str) {
-        self.scaled_chip_text(chip, at, text, 1.0);
-    }
-
     /// The same, so many times as large.
     pub fn scaled_chip_text(&mut self, chip: &Chip, at: Point, text: &str, zoom: f64) {
         let style = chip_style(chip).scaled(zoom);
@@ -161,11 +156,6 @@ impl Ink {
         let room = area[2] - area[0] - if chip.fill == Fill::Plain { 0.0 } else { 4.0 };
         let text: String = shorten(chip_style(chip).scaled(zoom), &chip.text, room + 0.5);
         self.scaled_chip_text(chip, centre(area), &text, zoom);
-    }
-
-    /// Draws chips in a row from the left of an area.
-    pub fn chips(&mut self, chips: &[Chip], area: Area) {
-        self.scaled_chips(chips, area, 1.0);
     }
 
     /// The same, so many times as wide.

@@ -4,6 +4,7 @@ mod arrange;
 mod axis;
 mod bars;
 mod columns;
+mod figure;
 mod flows;
 mod gauge;
 mod graph;
@@ -29,6 +30,7 @@ mod text;
 mod waterfall;
 
 pub(crate) use axis::Axis;
+pub(crate) use figure::Scene;
 pub(crate) use plan::{fitted, usual_size};
 
 use crate::declare::{Declaration, Family};
@@ -237,7 +239,7 @@ impl<'a> Placed<'a> {
 
         for &(position, drawing, area) in &self.plan.panels {
             let panel = &self.diagram.panels[position];
-            let mut ink = self.panel(panel, area);
+            let mut ink = draw_panel(self.diagram, panel, area, view.time_us);
             let name = position.to_string();
             let label = speech::panel(panel, self.diagram.plots_load());
             groups.push(Group::of(drawing, "panel:", &name, &mut ink.pen, label));
@@ -250,38 +252,39 @@ impl<'a> Placed<'a> {
         }
         groups
     }
+}
 
-    fn panel(&self, panel: &Panel, area: Area) -> Ink {
-        let [left, top, right, bottom] = area;
-        let mut ink = Ink::new(area);
-        heading(&mut ink, panel);
-        let (body, now_us) = ([left, top + HEADING, right, bottom], self.view.time_us);
-        match panel {
-            Panel::Table(table) => table::draw(&mut ink, table, body),
-            Panel::Lanes(lanes) => {
-                let grid = Grid::new(lanes, self.diagram, now_us, body, false);
-                lanes::draw(&mut ink, lanes, &grid, now_us, false);
-            }
-            Panel::Graph(graph) => graph::draw(&mut ink, graph, body),
-            Panel::Gauge(gauge) => gauge::draw(&mut ink, gauge, body),
-            Panel::Queues(queues) => queues::draw(&mut ink, queues, body),
-            Panel::Bars(bars) => bars::draw(&mut ink, bars, body),
-            Panel::KeyRing(ring) => key_ring::draw(&mut ink, ring, body),
-            Panel::Waterfall(own) => {
-                let all = self.diagram.panels.iter().filter_map(|panel| match panel {
-                    Panel::Waterfall(waterfall) => Some(waterfall),
-                    _ => None,
-                });
-                waterfall::draw(&mut ink, own, &all.collect::<Vec<_>>(), body);
-            }
-            Panel::Plot(plot) if self.diagram.plots_load() => {
-                load_plot::draw(&mut ink, plot, self.diagram, now_us, body);
-            }
-            Panel::Plot(plot) => plot::draw(&mut ink, plot, self.diagram, now_us, body),
-            _ => {}
+/// Draws a panel with its heading.
+fn draw_panel(diagram: &Diagram, panel: &Panel, area: Area, now_us: u64) -> Ink {
+    let [left, top, right, bottom] = area;
+    let mut ink = Ink::new(area);
+    heading(&mut ink, panel);
+    let body = [left, top + HEADING, right, bottom];
+    match panel {
+        Panel::Table(table) => table::draw(&mut ink, table, body),
+        Panel::Lanes(lanes) => {
+            let grid = Grid::new(lanes, diagram, now_us, body, false);
+            lanes::draw(&mut ink, lanes, &grid, now_us, false);
         }
-        ink
+        Panel::Graph(graph) => graph::draw(&mut ink, graph, body),
+        Panel::Gauge(gauge) => gauge::draw(&mut ink, gauge, body),
+        Panel::Queues(queues) => queues::draw(&mut ink, queues, body),
+        Panel::Bars(bars) => bars::draw(&mut ink, bars, body),
+        Panel::KeyRing(ring) => key_ring::draw(&mut ink, ring, body),
+        Panel::Waterfall(own) => {
+            let all = diagram.panels.iter().filter_map(|panel| match panel {
+                Panel::Waterfall(waterfall) => Some(waterfall),
+                _ => None,
+            });
+            waterfall::draw(&mut ink, own, &all.collect::<Vec<_>>(), body);
+        }
+        Panel::Plot(plot) if diagram.plots_load() => {
+            load_plot::draw(&mut ink, plot, diagram, now_us, body);
+        }
+        Panel::Plot(plot) => plot::draw(&mut ink, plot, diagram, now_us, body),
+        _ => {}
     }
+    ink
 }
 
 /// Writes a panel's title and subtitle at the top of the ink's bounds.

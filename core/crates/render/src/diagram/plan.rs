@@ -77,7 +77,7 @@ pub(super) enum Form {
 }
 
 /// A panel's least and comfortable height, with its heading.
-fn height(panel: &Panel, width: f64) -> (f64, f64) {
+pub(super) fn height(panel: &Panel, width: f64) -> (f64, f64) {
     let (least, wanted) = match panel {
         Panel::Table(table) => table::height(table, width),
         Panel::Lanes(lanes) => lanes::height(lanes),

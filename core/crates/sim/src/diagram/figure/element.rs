@@ -102,7 +102,7 @@ pub struct Element {
     pub direction: Direction,
     /// How large it is.
     pub scale: Scale,
-    /// Where a round node's words are.
+    /// Where a round node's words are. A strip with [`Side::Right`] is filled from its end.
     pub side: Side,
     /// The parts in each line of a grid or sequence, the slots of a strip, a meter's or switch's
     /// position in thousandths, or a panel's position in the diagram.

@@ -90,7 +90,8 @@ impl Part {
     }
 
     /// Lanes that pass through phases, from left to right or, on a phone, downwards. Add one
-    /// [`lane`](Part::lane) for each node. A lane has one part for each heading.
+    /// [`lane`](Part::lane) for each node. A lane has one part for each heading. A phase is shaded
+    /// if its heading's chip has a fill.
     pub fn sequence(headings: impl IntoIterator<Item = Part>) -> Part {
         let headings: Vec<Part> = headings.into_iter().collect();
         let sequence = Part::new(ElementKind::Sequence).direction(Direction::Flow).keep_order();
@@ -214,6 +215,11 @@ impl Part {
     /// Gives a strip room for this many cells, so that it keeps its size as it fills.
     pub fn slots(self, cells: usize) -> Part {
         self.count(cells)
+    }
+
+    /// Puts a strip's cells at its right or lower end, as in a queue whose head is there.
+    pub fn filled_from_end(self) -> Part {
+        self.words(Side::Right)
     }
 
     /// Leaves room between its children for a message with a label like this one.
