@@ -35,8 +35,6 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   parting: () => undefined,
   with_seed: () => undefined,
   without_bug: refuse,
-  button_text: refuse,
-  with_figure: refuse,
   menu: () => [],
   link_menu: () => [],
   message_menu: () => [],

@@ -14,18 +14,12 @@ export interface MenuTemplateDeps {
   readonly menus: Menus;
 }
 
-const CLASSES: Record<MenuState["kind"], string> = {
-  actions: "",
-  catalogue: "list",
-  more: "columns",
-};
-
 /** The menu, over a veil that closes it when pressed. */
 export function menuTemplate(deps: MenuTemplateDeps, menu: MenuState): TemplateResult {
   const hasDescriptions = menu.entries.some(({ about }) => about !== undefined && about !== "");
   return html`<div class="veil" @pointerdown=${() => deps.menus.close()}></div>
     <div
-      class="menu ${CLASSES[menu.kind]}"
+      class="menu ${menu.kind === "catalogue" ? "list" : ""}"
       role="menu"
       tabindex="-1"
       aria-label=${menu.title}
@@ -44,19 +38,11 @@ export function menuTemplate(deps: MenuTemplateDeps, menu: MenuState): TemplateR
 
 function entryTemplate(deps: MenuTemplateDeps, entry: Entry): TemplateResult {
   const about = entry.about ?? "";
-  const heading =
-    entry.heading === undefined
-      ? nothing
-      : html`<div class="menu-heading" role="presentation">${entry.heading}</div>`;
-  if (entry.href !== undefined)
-    return html`${heading}<a
-        role="menuitem"
-        tabindex="-1"
-        href=${entry.href}
-        @click=${() => choose(deps, entry)}
-        ><span class="label">${entry.label}</span></a
-      >`;
-  return html`${heading}<button
+  return html`${
+      entry.heading === undefined
+        ? nothing
+        : html`<div class="menu-heading" role="presentation">${entry.heading}</div>`
+    }<button
       role="menuitem"
       tabindex="-1"
       aria-haspopup=${entry.steps === undefined ? nothing : "menu"}
@@ -91,9 +77,9 @@ export function placeMenu(root: ShadowRoot, menu: MenuState, phone: boolean): vo
   if (element === null) return;
   if (!phone) {
     const { width, height } = element.getBoundingClientRect();
-    const [left, top] = menu.opensUpward ? [menu.x - width, menu.y - height] : [menu.x, menu.y];
-    const x = Math.max(8, Math.min(left, window.innerWidth - width - 8));
-    const y = Math.max(8, Math.min(top, window.innerHeight - height - 8));
+    const x = Math.max(8, Math.min(menu.x, window.innerWidth - width - 8));
+    const below = menu.y + height + 8 <= window.innerHeight;
+    const y = below ? menu.y : Math.max(8, window.innerHeight - height - 8);
     element.style.left = `${x}px`;
     element.style.top = `${y}px`;
   }

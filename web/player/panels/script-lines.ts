@@ -2,7 +2,6 @@
 // parse.
 
 import type { LineView } from "../../engine/interface.js";
-import { withoutPinnedNote } from "../../shared/fingerprints.js";
 import { withoutTaskNote } from "./tasks.js";
 
 const HEAD = /^(\s*)(at\s+\S+|\S+)?/;
@@ -16,7 +15,9 @@ export function keywordOf(line: string): { start: number; end: number } {
 
 /** A line as it is displayed: without a quiz's answer, a caption's pins, or a goal's solution. */
 export function withoutSpoilers(line: string): string {
-  return withoutPinnedNote(withoutTaskNote(line)).replace(/"\s+bears out\s+"(?:[^"\\]|\\.)*"/, '"');
+  return withoutTaskNote(line)
+    .replace(/\s*#\s*run:[\w\s]*$/, "")
+    .replace(/"\s+bears out\s+"(?:[^"\\]|\\.)*"/, '"');
 }
 
 /** The index of the line that follows the playhead. */

@@ -29,7 +29,6 @@ export async function playlistVisit(
   const guide: Guide = {
     label: texts.playlistTab,
     summary: `${title} · ${position}`,
-    opensPanel: true,
     place: position,
     previous: links[place - 1],
     next: links[place + 1],
