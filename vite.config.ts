@@ -28,8 +28,7 @@ function posterPlugin(): Plugin {
     name: "poster",
     async transformIndexHtml(html) {
       if (!html.includes("<!--poster wide-->")) return html;
-      const { wide, phone, actions, caption, under, title, protocol, events, timeUs } =
-        await poster();
+      const { wide, phone, actions, caption, under, title, events, timeUs } = await poster();
       return html
         .replace('data-time="0"', `data-time="${timeUs}"`)
         .replace("<!--poster wide-->", () => wide)
@@ -38,7 +37,6 @@ function posterPlugin(): Plugin {
         .replace("<!--caption-->", () => caption)
         .replace("<!--under-->", () => under)
         .replace("<!--title-->", () => title)
-        .replace("<!--protocol-->", () => protocol)
         .replace("<!--events-->", () => events);
     },
   };

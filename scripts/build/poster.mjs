@@ -6,6 +6,30 @@ import { HORIZON_US, readCatalogue } from "../lib/engine.mjs";
 
 const STYLE = new URL("../../web/generated/picture.css", import.meta.url);
 
+/** The player's own limits, in web/player/input/main-actions.ts and web/player/stage/surface.ts. */
+const BUTTONS = 3;
+const LARGEST_SCALE = 1.6;
+const BETWEEN_DRAWINGS = 8;
+
+/** Sizes a picture's drawings so that together they fill their box, as the player does.
+ * @param {string} markup @param {"row" | "column"} direction */
+function scaled(markup, direction) {
+  const root = /<svg (?=[^>]*data-drawing)(?=[^>]*viewBox="0 0 ([\d.]+) ([\d.]+)")/g;
+  const sizes = [...markup.matchAll(root)].map(([, w, h]) => ({ w: Number(w), h: Number(h) }));
+  if (sizes.length === 0) throw new Error("the poster has no drawing with a viewBox");
+  const isRow = direction === "row";
+  const gap = isRow ? BETWEEN_DRAWINGS : 0;
+  const along = sizes.reduce((sum, { w, h }) => sum + (isRow ? w : h) + gap, -gap);
+  const across = Math.max(...sizes.map(({ w, h }) => (isRow ? h : w)));
+  const [width, height] = isRow ? [along, across] : [across, along];
+  const unit = `min(100cqw / ${width}, 100cqh / ${height}, ${LARGEST_SCALE}px)`;
+  const drawings = markup.replaceAll(
+    root,
+    (_, w, h) => `<svg style="width:calc(${w} * var(--unit));height:calc(${h} * var(--unit))" `,
+  );
+  return `<div style="--unit:${unit};flex-direction:${direction};gap:calc(${gap} * var(--unit))">${drawings}</div>`;
+}
+
 /** @param {string} text */
 const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
 
@@ -25,14 +49,16 @@ export async function poster() {
   return {
     timeUs,
     title: escaped(hero.title),
-    protocol: escaped(engine.describe().protocol.title),
     caption: escaped(caption),
     under: escaped(under),
-    actions: actions.map(({ label }) => `<span>${escaped(label)}</span>`).join(""),
+    actions: actions
+      .slice(0, BUTTONS)
+      .map(({ label }) => `<p class="still-button">${escaped(label)}</p>`)
+      .join(""),
     events: spoken
       .map(({ time, text }) => `<li>${(time / 1e6).toFixed(3)} s: ${escaped(text)}</li>`)
       .join(""),
-    wide: `<style>${readFileSync(STYLE, "utf8")}</style>${Engine.poster(hero.text, timeUs, "wide")}`,
-    phone: Engine.poster(hero.text, timeUs, "phone"),
+    wide: `<style>${readFileSync(STYLE, "utf8")}</style>${scaled(Engine.poster(hero.text, timeUs, "wide"), "row")}`,
+    phone: scaled(Engine.poster(hero.text, timeUs, "phone"), "column"),
   };
 }

@@ -36,7 +36,17 @@ const SIGHTS: readonly Sight[] = [
   key("palette", "Control+k"),
   key("cut the network", "x"),
   key("clients", "k"),
-  key("settings", "s"),
+  {
+    name: "settings",
+    go: async (page) => {
+      await page.keyboard.press("s");
+      await expect(page.getByLabel("Seed", { exact: true })).toBeVisible();
+    },
+  },
+  {
+    name: "more",
+    go: (page) => page.getByRole("button", { name: "More", exact: true }).click(),
+  },
   key("links", "l"),
   key("messages", "m"),
   key("network", "n"),

@@ -45,7 +45,11 @@ test("a lesson is read, predicted and tried, and progress is kept until it is re
   await expect(lesson).toContainText("Watch the leader crash.");
   await playTo(page, 5_000_000);
   await expect(lesson).toContainText("Lesson complete");
-  await expect(page.locator(".stage").getByRole("link")).toHaveText("Next: Two primaries");
+  // The stage offers what is next only while the lesson, which has the same link, is out of view.
+  const offer = page.locator(".stage").getByRole("link");
+  await expect(offer).toHaveCount(0);
+  await page.getByRole("tab", { name: "Lesson" }).click();
+  await expect(offer).toHaveAccessibleName("Next: Two primaries");
 
   await page.reload();
   const outline = page.getByRole("navigation", { name: "Course outline" });
@@ -81,7 +85,7 @@ test("on a phone, a challenge gives hints and a solution, and its violation is a
 test("a scenario outside the course has hints too, and its source gives nothing away", async ({
   page,
 }) => {
-  await openPage(page, "./");
+  await openPage(page, "./#leader-dies");
   await player(page).evaluate((element: Player) => {
     element.scenario = `protocol raft
 when leader say "Who leads?" ask "Who?" "n1" "n2" # run: any
@@ -89,12 +93,13 @@ when crash say "Gone." bears out "n1" # run: any
 goal "Crash a server." answered 0 after 1 crash
 # hint: Click one.`;
   });
+  await button(page, "Show the goal").click();
   await button(page, "Show a hint").click();
   await expect(page.getByRole("region", { name: "Goals" })).toContainText("Click one.");
   await page.getByRole("tab", { name: "Overview" }).press("ArrowRight");
   const source = page.getByRole("tabpanel", { name: "Scenario" });
   await expect(source).toContainText('"Gone."');
-  await expect(source).not.toContainText(/bears out|# run|# hint/);
+  await expect(source).not.toContainText(/bears out|# hint/);
   await page.keyboard.press("t");
   await expect(source.getByRole("textbox")).toContainText('bears out "n1" # run: any');
 });

@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
 import type { Beats, Picture } from "../../web/engine/interface.js";
 import { sample } from "../sample.js";
-import { openPage, type Player } from "./player.js";
+import { chooseFromMore, openPage, type Player } from "./player.js";
 
 interface Drawing {
   /** The scenario, instant and shape, for the message of a failure. */
@@ -129,6 +129,6 @@ test("screen readers reach the panels, and dragging across one does nothing", as
 
   await page.setViewportSize({ width: 390, height: 667 });
   await expect(page.getByRole("group", { name: "Panels" }).getByRole("img")).toHaveCount(3);
-  await page.getByRole("button", { name: "Legend", exact: true }).click();
+  await chooseFromMore(page, "Legend");
   await expect(page.locator(".key-picture")).toBeVisible();
 });

@@ -3,7 +3,7 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import { expect, test, type Page } from "@playwright/test";
 import { loadEngine } from "../../scripts/lib/engine.mjs";
-import { openPage, PHONE, type Player } from "./player.js";
+import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
 
 const Engine = await loadEngine();
 const TEXT = `protocol raft
@@ -42,7 +42,7 @@ test("an event says its rule, its handler's source, what it changed and what led
   page,
 }) => {
   await openAt(page, markOf("vote").timeUs);
-  await page.getByRole("button", { name: "Space-time" }).click();
+  await chooseFromMore(page, "View: Space-time");
   const diagram = page.getByRole("application", { name: "Space-time diagram" });
   await diagram.focus();
   await page.keyboard.press("Enter");

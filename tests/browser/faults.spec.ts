@@ -221,7 +221,7 @@ test("a flag of the timeline tells what its fault models", async ({ page }) => {
   const line = await page.locator(".timeline").boundingBox();
   if (!line) throw new Error("there is no timeline");
   // The flag of "crash leader" at 900 ms of 2 s.
-  const x = line.x + 36 + (line.width - 56) * 0.45 + 6;
+  const x = line.x + 10 + (line.width - 20) * 0.45 + 6;
   await page.mouse.move(x, line.y + 17);
   await expect(page.locator(".help-line")).toContainText("crash leader: The machine loses power");
   await page.mouse.move(x, line.y - 100);

@@ -1,7 +1,7 @@
 // What a hand does becomes a line of the text, by pointer and by keyboard alike; undo takes the
 // line back; the clock holds meanwhile.
 import { expect, test, type Page } from "@playwright/test";
-import { openPage, PHONE, type Player } from "./player.js";
+import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
@@ -362,7 +362,7 @@ test("the signs are explained, on a phone too", async ({ browser }) => {
   const page = await context.newPage();
   await openAt(page, 660_000);
   await expect(page.getByText("Tap a node").filter({ visible: true })).toHaveCount(1);
-  await page.getByRole("button", { name: "Legend" }).tap();
+  await chooseFromMore(page, "Legend");
   const dialog = page.getByRole("dialog", { name: "Legend" });
   for (const word of ["committed", "on disk", "heartbeat", "RequestVote"])
     await expect(dialog.locator("svg text", { hasText: word }).first()).toBeVisible();

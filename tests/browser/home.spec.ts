@@ -31,10 +31,7 @@ test("a reload finds text, instant, pace and view again, at rest", async ({ page
   await page.getByRole("button", { name: "Pause", exact: true }).click();
   await page.getByRole("combobox", { name: "Playback speed" }).selectOption("100000");
   await page.keyboard.press("v");
-  await expect(page.getByRole("button", { name: "Space-time" })).toHaveAttribute(
-    "aria-pressed",
-    "true",
-  );
+  await expect(page.getByRole("application", { name: "Space-time diagram" })).toBeVisible();
   await kept(page);
   const before = await state(page);
   expect(before.scenario).toMatch(/^at (?!900ms)\d+ms crash leader$/m);
@@ -42,10 +39,7 @@ test("a reload finds text, instant, pace and view again, at rest", async ({ page
   await expect(page.getByRole("button", { name: "Play from here" })).toBeVisible();
   expect(await state(page)).toEqual(before);
   await expect(page.getByRole("combobox", { name: "Playback speed" })).toHaveValue("100000");
-  await expect(page.getByRole("button", { name: "Space-time" })).toHaveAttribute(
-    "aria-pressed",
-    "true",
-  );
+  await expect(page.getByRole("application", { name: "Space-time diagram" })).toBeVisible();
   await expect(page).toHaveURL(/#1=/);
 });
 

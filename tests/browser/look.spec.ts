@@ -2,7 +2,7 @@
 // that scrolls sideways, nothing that moves when nothing should.
 import { expect, test, type Page } from "@playwright/test";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
-import { idle, openPage, PHONE, share, WIDE, type Player } from "./player.js";
+import { chooseFromMore, idle, openPage, PHONE, share, WIDE, type Player } from "./player.js";
 import { sample } from "../sample.js";
 
 const SMALLEST_TEXT_PX = 12;
@@ -200,8 +200,12 @@ test("the panel stands beside the stage from 1100 px on, below that it is a draw
 }) => {
   await page.setViewportSize({ width: 1100, height: 800 });
   await openPage(page);
+  const stageWidth = async () => (await page.locator(".stage").boundingBox())?.width;
   await expect(page.locator(".panel")).toBeVisible();
+  expect(await stageWidth()).toBe(1100 - 396);
   await page.setViewportSize({ width: 1099, height: 800 });
+  await expect.poll(stageWidth).toBe(1099);
+  await page.keyboard.press("Escape");
   await expect(page.locator(".panel")).toBeHidden();
   await expect(page.locator(".peek")).toBeVisible();
 });
@@ -212,7 +216,7 @@ test("a phone's first screen says what it is, what just happened and what can be
   await page.setViewportSize(PHONE);
   await openPage(page, "./");
   await expect(page.getByRole("link", { name: "Happens-Before" })).toBeInViewport();
-  await expect(page.locator(".protocol-name")).toHaveText("Raft");
+  await expect(page.locator(".caption")).toContainText("Raft");
   await expect(page.locator(".peek")).toContainText("Learn distributed systems");
   await expect(page.locator(".caption")).not.toBeEmpty();
   await expect(page.locator(".under")).not.toBeEmpty();
@@ -232,6 +236,7 @@ test("a message covers nothing that is said on the stage, and no button", async 
     player.time = 120_000;
     player.apply("crash n3");
   });
+  await page.getByRole("tab", { name: "Scenario" }).click();
   const toast = page.locator(".toast");
   await expect(toast).toContainText("crash n3");
   for (const viewport of [
@@ -248,7 +253,7 @@ test("a message covers nothing that is said on the stage, and no button", async 
       const root = message.getRootNode();
       const others =
         root instanceof ShadowRoot
-          ? root.querySelectorAll(".ring text, .rack text, .actions *")
+          ? root.querySelectorAll(".caption, .under, .ring text, .rack text, .actions *")
           : [];
       return [...others].flatMap((other) => {
         const { left, right, top, bottom } = other.getBoundingClientRect();
@@ -293,6 +298,7 @@ test("on a phone, every caption of the catalogue fits above the picture", async 
         violated.className = "violated-word";
         violated.textContent = word;
         return texts.filter((text) => {
+          shown.classList.toggle("long", word.length + text.length > 72);
           shown.replaceChildren(...(word === "" ? [] : [violated, " "]), text);
           const line = Number.parseFloat(getComputedStyle(shown).lineHeight);
           return shown.getBoundingClientRect().height > (most + 0.5) * line;
@@ -314,6 +320,7 @@ test("on a phone, every caption of the catalogue fits above the picture", async 
     const fill = (part: string, markup: string) =>
       page.locator(part).evaluate((shown, html) => {
         shown.innerHTML = html;
+        shown.classList.toggle("long", html.includes("violated-word"));
         return shown.getBoundingClientRect().bottom;
       }, markup);
     await fill(".caption", caption);
@@ -343,7 +350,7 @@ test("what can be done now is offered in whole words, side by side", async ({ pa
   await openPage(page);
   for (const [name, us, label] of [
     ["set-in-between", 140_000, "Fix it: time the round trip with the monotonic clock"],
-    ["kip-101-mended", 727_000, "Append 400 to log"],
+    ["kip-101-mended", 727_000, "Partition the network"],
   ] as const) {
     const { text } = CATALOGUE.find((entry) => entry.name === name) ?? { text: "" };
     await page.locator("happens-before").evaluate(
@@ -357,7 +364,16 @@ test("what can be done now is offered in whole words, side by side", async ({ pa
     await expect(page.locator(".actions .button span").filter({ hasText: label })).toBeVisible();
     const cut = page
       .locator(".actions, .actions .button span")
-      .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).length);
+      .evaluateAll(
+        (all) =>
+          all.filter(
+            (one) =>
+              one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 1,
+          ).length,
+      );
     expect(await cut, name).toBe(0);
   }
+  // What has no room for a button is in the menu.
+  await chooseFromMore(page, "Append 400 to log");
+  await expect(page.locator(".toast")).toContainText("append");
 });

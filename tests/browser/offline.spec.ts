@@ -1,7 +1,7 @@
 // The site below a folder, kept by its service worker: from the second visit on it needs no
 // network, and a newer build does not take the place of one that runs.
 import { expect, test } from "@playwright/test";
-import { openPage } from "./player.js";
+import { chooseFromMore, openPage } from "./player.js";
 
 interface Manifest {
   icons: { src: string; sizes: string; type: string }[];
@@ -27,7 +27,7 @@ test("the second visit works without a network: runs, views, gallery", async ({
   await page.close();
   const again = await context.newPage();
   await openPage(again);
-  await again.getByRole("button", { name: "Space-time" }).click();
+  await chooseFromMore(again, "View: Space-time");
   await expect(again.locator(".space-time canvas").first()).toBeVisible();
   await again.getByRole("navigation").getByRole("link", { name: "All scenarios" }).click();
   await again.getByRole("searchbox").fill("fencing token");

@@ -3,7 +3,7 @@ import { pathToFileURL } from "node:url";
 import { AxeBuilder } from "@axe-core/playwright";
 import { expect, test, type Page } from "@playwright/test";
 import { END_US, GOSSIP, PORTABLE_RUNS, scenarioWith, underNode } from "../own-node.mjs";
-import { openPage, type Player } from "./player.js";
+import { chooseFromMore, openPage, type Player } from "./player.js";
 import { digestOf, openHost, tagOf, timeOf } from "./tag.js";
 
 const editor = (page: Page) => page.getByRole("textbox", { name: "The node's JavaScript" });
@@ -37,7 +37,7 @@ test("a user picks a workload, fails with the starter code, and passes with thei
   const fetched: string[] = [];
   page.on("request", (request) => fetched.push(request.url()));
   await openPage(page);
-  await button(page, "New scenario").click();
+  await chooseFromMore(page, "New scenario");
   await expect(page.getByRole("dialog")).toContainText("Write your own node");
   expect(fetched.filter((url) => /quickjs|nodes_engine/.test(url))).toEqual([]);
   await button(page, /^Write your own node/).click();

@@ -13,6 +13,7 @@ test("the first screen opens at the first caption and fetches nothing else", asy
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openPage(page, "./");
   await expect(page.locator(".story")).toContainText(/^\s*1 of/);
+  await page.getByRole("button", { name: "New here?" }).click();
   await expect(page.getByRole("link", { name: "Start the course" })).toBeVisible();
   await expect(page.locator(".rows")).toBeHidden();
   expect(fetched.filter((url) => /course|catalogue|search/.test(url))).toEqual([]);
@@ -57,6 +58,7 @@ test("a page that could not be loaded can be tried again", async ({ page }) => {
 test("a playlist with an edited scenario is shared and presented", async ({ page }) => {
   await openPage(page, "./#leader-dies");
   await player(page).evaluate((element: Player) => element.apply("crash n5"));
+  await page.getByRole("tab", { name: "Overview" }).click();
   await page.getByRole("button", { name: "Add to my playlist" }).click();
   await expect(page.locator(".toast")).toContainText("as number 1");
   await page.getByRole("link", { name: "Open my playlist" }).click();

@@ -1,7 +1,7 @@
 // On a phone there is one view at a time: a swipe or a dot turns from the cluster to its logs
 // where both do not fit, and the space-time diagram is left as it was entered.
 import { expect, test } from "@playwright/test";
-import { openPage, PHONE, type Player } from "./player.js";
+import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
 
 const SHORT = { width: 390, height: 664 };
 
@@ -30,13 +30,13 @@ test("a swipe turns from the cluster to its logs, and a dot turns back", async (
   await context.close();
 });
 
-test("one press leads into the space-time diagram and back", async ({ browser }) => {
+test("the menu leads into the space-time diagram, and one press back", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openPage(page);
-  await page.getByRole("button", { name: "Space-time" }).tap();
+  await chooseFromMore(page, "View: Space-time");
   await expect(page.locator(".space-time canvas").first()).toBeVisible();
-  await page.getByRole("button", { name: "Stage", exact: true }).tap();
+  await page.getByRole("button", { name: "Back to the stage" }).tap();
   await expect(page.locator(".space-time")).toBeHidden();
   await expect(page.getByRole("group", { name: "Cluster" })).toBeVisible();
   await context.close();
@@ -46,13 +46,11 @@ test("nothing is written over a node", async ({ page }) => {
   await page.setViewportSize(PHONE);
   for (const run of ["leader-dies", "three-for-three"]) {
     await openPage(page, `./#${run}`);
-    const covered = await page.locator(".touch-hints").evaluate((hints) => {
-      const words = [...hints.querySelectorAll("button")].map((button) => {
-        const text = document.createRange();
-        text.selectNodeContents(button);
-        return text.getBoundingClientRect();
-      });
-      const nodes = hints.parentElement?.querySelectorAll(".node .target") ?? [];
+    const covered = await page.locator(".stage").evaluate((stage) => {
+      const words = [...stage.querySelectorAll(".caption, .under, .story, .touch-hint")].map(
+        (part) => part.getBoundingClientRect(),
+      );
+      const nodes = stage.querySelectorAll(".node .target");
       return [...nodes].filter((node) => {
         const { left, right, top, bottom } = node.getBoundingClientRect();
         return words.some(

@@ -2,7 +2,7 @@
 // excluded: they differ in fewer than one of 200 pixels, and nearly all ink of the one has ink of the
 // other beside it, however empty the picture is.
 import { expect, test, type Page } from "@playwright/test";
-import { openPage, share, type Player } from "./player.js";
+import { chooseFromMore, openPage, share, type Player } from "./player.js";
 
 /** What these tests ask of the engine itself. */
 interface Asked extends Player {
@@ -132,10 +132,7 @@ for (const [name, timeUs] of share(MOMENTS)) {
 
   test(`${name} at ${timeUs / 1000} ms: the space-time diagram`, async ({ page }) => {
     await openAt(page, name, timeUs);
-    await page
-      .getByRole("group", { name: "View" })
-      .getByRole("button", { name: "Space-time" })
-      .click();
+    await chooseFromMore(page, "View: Space-time");
     const canvas = page.getByRole("application", { name: "Space-time diagram" });
     const { width, height } = (await canvas.boundingBox()) ?? { width: 0, height: 0 };
     const file = await page.locator("happens-before").evaluate(

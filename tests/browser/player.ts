@@ -1,5 +1,5 @@
 // What the browser tests share: the element as others may rely on it, and opening the page.
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 
 /** The properties of `<happens-before>` that are promised to others. */
 export interface Player extends HTMLElement {
@@ -16,14 +16,35 @@ export interface Player extends HTMLElement {
 
 type Tab = "guide" | "scenario" | "checks";
 
+interface WithPanel extends Player {
+  readonly hasRoomForPanel: boolean;
+  showTab(tab: Tab): void;
+  togglePanel(open: boolean): void;
+}
+
 /** An instant at which the first scenario's cluster has a leader and a write under way, µs. */
 const WITH_LEADER_US = 425_000;
 
-/** Selects a tab of the side panel without moving the focus. */
+/** Selects a tab of the side panel without moving the focus, and opens the panel if it fits beside
+ * the picture. Resolves once the picture has been laid out for the room that is left. */
 export const showTab = (page: Page, tab: Tab) =>
-  page
-    .locator("happens-before:not(.twin)")
-    .evaluate((player: Player & { showTab(tab: Tab): void }, name) => player.showTab(name), tab);
+  page.locator("happens-before:not(.twin)").evaluate(async (player: WithPanel, name) => {
+    player.showTab(name);
+    if (player.hasRoomForPanel) player.togglePanel(true);
+    await new Promise<void>((resolve) => {
+      const observer = new ResizeObserver(() => {
+        observer.disconnect();
+        resolve();
+      });
+      observer.observe(player);
+    });
+  }, tab);
+
+/** Chooses an entry of the "More" menu by the start of its name. */
+export async function chooseFromMore(within: Page | Locator, name: string) {
+  await within.getByRole("button", { name: "More", exact: true }).click();
+  await within.getByRole("menuitem", { name: new RegExp(`^${name}`) }).click();
+}
 
 /** Opens the page and waits until a run is on stage. Without an address it prepares the first
  * scenario for a test of the player: the cluster has a leader, and the source is shown. */

@@ -1,6 +1,6 @@
 // The playground without typing: a new scenario, its settings, and the protocol's own operations.
 import { expect, test, type Page } from "@playwright/test";
-import { openPage, PHONE, type Player } from "./player.js";
+import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
@@ -31,7 +31,7 @@ test("a new scenario has a working client, and the address follows its edits", a
   context,
 }) => {
   await openAt(page, RAFT, 0);
-  await button(page, "New scenario").click();
+  await chooseFromMore(page, "New scenario");
   const search = page.getByRole("searchbox", { name: "Search the protocols" });
   await expect(search).toBeFocused();
   await search.fill("no such protocol");
@@ -41,7 +41,7 @@ test("a new scenario has a working client, and the address follows its edits", a
   await expect.poll(() => scenario(page)).toContain("protocol paxos\n");
   await player(page).evaluate((element: Player) => (element.time = 1_000_000));
 
-  await button(page, "Operations").click();
+  await chooseFromMore(page, "Operations");
   await page.getByRole("menuitem", { name: /^Propose/ }).click();
   const dialog = page.getByRole("dialog", { name: "Operations and commands" });
   await expect(dialog.getByRole("row").last()).toContainText("after");
@@ -64,14 +64,14 @@ test("a new scenario has a working client, and the address follows its edits", a
 
 test("settings write lines, keep the time, and can be undone", async ({ page }) => {
   await openAt(page, RAFT, 700_000);
-  await button(page, "Settings").click();
-  const dialog = page.getByRole("dialog", { name: "Settings" });
+  await page.getByRole("tab", { name: "Settings" }).click();
+  const form = page.getByRole("tabpanel", { name: "Settings" });
   const enter = async (name: string, value: string) => {
-    await dialog.getByLabel(name, { exact: true }).fill(value);
+    await form.getByLabel(name, { exact: true }).fill(value);
     await page.keyboard.press("Enter");
   };
   await button(page, "Nodes: one fewer").click();
-  await expect(dialog.getByRole("status")).toContainText(
+  await expect(form.getByRole("status")).toContainText(
     "taken out of 1 line. 1 line that needed a removed node is now a comment.",
   );
   await expect(page.locator(`[data-node="n5"]`)).toHaveCount(0);
@@ -80,8 +80,8 @@ test("settings write lines, keep the time, and can be undone", async ({ page }) 
   await enter("Message loss in percent", "2.5");
   await enter("election-timeout, maximum in ms", "400");
   await enter("heartbeat in ms", "0");
-  await dialog.getByRole("combobox", { name: "pre-vote" }).selectOption("on");
-  await dialog.getByRole("checkbox", { name: "forget-vote", exact: true }).check();
+  await form.getByRole("combobox", { name: "pre-vote" }).selectOption("on");
+  await form.getByRole("checkbox", { name: "forget-vote", exact: true }).check();
   expect((await scenario(page)).split("\n").slice(0, 7)).toEqual([
     "protocol raft with bug forget-vote",
     "nodes 4",
@@ -96,9 +96,9 @@ test("settings write lines, keep the time, and can be undone", async ({ page }) 
   expect(await time(page)).toBe(0);
 
   for (let change = 0; change < 7; change += 1)
-    await dialog.getByRole("button", { name: "Undo" }).click();
+    await form.getByRole("button", { name: "Undo" }).click();
   expect(await scenario(page)).toBe(RAFT);
-  await expect(dialog.getByLabel("Nodes", { exact: true })).toHaveValue("5");
+  await expect(form.getByLabel("Nodes", { exact: true })).toHaveValue("5");
 });
 
 test("undoing every edit brings the scenario's own address back", async ({ page }) => {
@@ -122,7 +122,10 @@ test("a phone reaches commands, a client's operations and the settings", async (
   await page.getByRole("menuitem", { name: /^Snapshot…/ }).click();
   await button(page, "Send").click();
   expect(await scenario(page)).toContain("c1 snapshot");
-  await expect(button(page, "Settings")).toBeInViewport({ ratio: 1 });
+  await chooseFromMore(page, "Settings");
+  await expect(
+    page.getByRole("dialog", { name: "Settings" }).getByLabel("Seed", { exact: true }),
+  ).toBeInViewport();
 });
 
 test("the list of sides can cut off a client", async ({ page }) => {

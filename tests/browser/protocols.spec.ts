@@ -1,7 +1,7 @@
 // A run under another protocol: what each costs side by side, the switch as a change of the text,
 // and the way back.
 import { expect, test, type Page } from "@playwright/test";
-import { openPage, PHONE, type Player } from "./player.js";
+import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
@@ -12,7 +12,7 @@ async function openComparison(page: Page) {
     element.pause();
     element.time = 1_900_000;
   });
-  await page.getByRole("button", { name: "Compare", exact: true }).click();
+  await chooseFromMore(page, "Compare");
   const dialog = page.getByRole("dialog", { name: "Compare" });
   await expect(dialog).toBeVisible();
   await expect(dialog.getByRole("status")).not.toHaveText("Running the other protocols…");
@@ -59,7 +59,7 @@ test("the comparison fits a phone", async ({ browser }) => {
 
 test("a partition's cost is shown for each protocol and side", async ({ page }) => {
   await openPage(page, "./#cap-side-by-side");
-  await page.getByRole("button", { name: "Compare", exact: true }).click();
+  await chooseFromMore(page, "Compare");
   const table = page.getByRole("region", { name: "During the partition" });
   await expect(table.getByRole("columnheader", { name: /^Side with/ })).toHaveText([
     /n1.*n2.*n3/,

@@ -2,7 +2,7 @@
 // happened before what in words, stamps; and that it costs nothing before it is opened.
 import { AxeBuilder } from "@axe-core/playwright";
 import { expect, test, type Page } from "@playwright/test";
-import { LOOKS, openPage, share, type Player } from "./player.js";
+import { chooseFromMore, LOOKS, openPage, share, type Player } from "./player.js";
 
 /** What these tests ask of the engine itself. */
 interface Asked extends Player {
@@ -38,10 +38,9 @@ async function openAt(page: Page, name: string, timeUs: number) {
   await expect(diagram(page)).toBeVisible();
 }
 
-const switchTo = (page: Page, view: string) =>
-  page.getByRole("group", { name: "View" }).getByRole("button", { name: view }).click();
+const switchTo = (page: Page, view: string) => chooseFromMore(page, `View: ${view}`);
 
-test("one press shows the diagram of the same instant, another the stage", async ({ page }) => {
+test("the menu shows the diagram of the same instant, and a key the stage", async ({ page }) => {
   await openPage(page);
   await player(page).evaluate((element: Asked) => element.pause());
   const before = await time(page);

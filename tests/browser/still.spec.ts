@@ -105,7 +105,7 @@ test("the stage takes over from the still without a jump", async ({ page, browse
     .first()
     .boundingBox();
   await context.close();
-  await openPage(page);
+  await openPage(page, "./");
   const live = await page.locator(`[data-node="n1"] .body circle`).first().boundingBox();
   expect(Math.abs((box?.x ?? 0) - (live?.x ?? 99))).toBeLessThan(2);
   expect(Math.abs((box?.y ?? 0) - (live?.y ?? 99))).toBeLessThan(2);

@@ -1,5 +1,6 @@
 // `<happens-before>` on other people's pages, loaded by embed.js.
 import { expect, type Page, type Route, test } from "@playwright/test";
+import { chooseFromMore } from "./player.js";
 import { CATALOGUE, digest } from "../../scripts/lib/engine.mjs";
 import { digestOf, FALLBACK, openHost, RAFT, type Tag, tagOf, timeOf } from "./tag.js";
 
@@ -296,7 +297,7 @@ test("with all controls, a press writes into the text, where that is asked for",
   await tagOf(page).evaluate((element) => element.setAttribute("view", "stage"));
   await expect(text).toHaveCount(0);
   // A second run needs no side panel.
-  await tagOf(page).getByRole("button", { name: "Compare", exact: true }).click();
+  await chooseFromMore(tagOf(page), "Compare");
   await tagOf(page).getByRole("button", { name: "Side by side", exact: true }).click();
   await expect(tagOf(page).locator(`.twin [data-node="n1"]`)).toBeVisible();
 });

@@ -423,3 +423,24 @@ fn the_recordings_of_5bf15d32_open_with_all_their_events_and_diagrams() {
         assert_eq!(verdicts, end["verdicts"], "{title}");
     }
 }
+
+#[test]
+fn a_recording_keeps_names_and_highlights() {
+    let text = "protocol raft\nnodes 3\n# name: n1 Orders\nat 20ms timeout n1\n\
+                when leader say \"Won.\" # point: {node}\n\
+                at 1000001us say \"Look.\" # point: log\nend 2s\n";
+    let (mut run, file) = written(text);
+    let mut recorded = read(&file).expect("a recording");
+    let won_us = run.caption_points()[0].time;
+    // The second highlight begins and ends between events.
+    let instants =
+        [(1_000_001, "log"), (won_us, "n1"), (1_000_000, ""), (1_400_001, ""), (won_us - 1, "")];
+    for (at_us, names) in instants {
+        run.seek(at_us);
+        recorded.seek(at_us);
+        let diagram = recorded.diagram().expect("a diagram");
+        assert_eq!(diagram.highlights.concat(), names, "at {at_us} µs");
+        assert_eq!(diagram.highlights, run.diagram().highlights, "at {at_us} µs");
+        assert_eq!(diagram.names, [(0, "Orders".to_string())]);
+    }
+}

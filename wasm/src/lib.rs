@@ -16,7 +16,7 @@ mod shown;
 mod tools;
 
 use happens_before::declare::{Declaration, Family};
-use happens_before::picture::Shape;
+use happens_before::picture::{Shape, Size};
 use happens_before::run::{Run, Stop};
 use happens_before::scenario::Diagnostic;
 use happens_before::view::{MovedNode, StageView, Status};
@@ -24,7 +24,7 @@ use happens_before::world::TraceEvent;
 use happens_before::world::jobs::Operations;
 use js_sys::{Float64Array, Reflect};
 use objects::{Beats, CheckView, Description, ViolationView, object};
-use shown::{Instant, Shown};
+use shown::{Instant, Room, Shown};
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 use web_sys::Performance;
 
@@ -39,7 +39,6 @@ const FIRST_STRIDE_US: u64 = 10_000;
 #[wasm_bindgen]
 pub struct Engine {
     run: Run,
-    shape: Shape,
     shown: Shown,
     /// Nodes that a hand has put somewhere else.
     moved: Vec<MovedNode>,
@@ -47,10 +46,6 @@ pub struct Engine {
 
 fn diagnostics(wrong: &Vec<Diagnostic>) -> JsValue {
     object(wrong)
-}
-
-fn shape_of(name: &str) -> Shape {
-    if name == "phone" { Shape::Phone } else { Shape::Wide }
 }
 
 fn micros(time: f64) -> u64 {
@@ -93,7 +88,7 @@ impl Engine {
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str) -> Result<Engine, JsValue> {
         let run = protocols::run(text)?;
-        Ok(Engine { run, shape: Shape::Wide, shown: Shown::default(), moved: Vec::new() })
+        Ok(Engine { run, shown: Shown::default(), moved: Vec::new() })
     }
 
     /// The text.
@@ -268,8 +263,13 @@ impl Engine {
     /// Layout and all groups of the picture.
     #[must_use]
     pub fn picture(&mut self, shape: &str) -> JsValue {
-        self.shape = shape_of(shape);
-        self.shown.picture(self.instant(), self.shape)
+        self.shown.picture(self.instant(), Room::Usual(Shape::named(shape)))
+    }
+
+    /// Like `picture`, laid out for a room of this size in px.
+    #[must_use]
+    pub fn picture_for(&mut self, width: f64, height: f64) -> JsValue {
+        self.shown.picture(self.instant(), Room::Measured(Size { width, height }))
     }
 
     /// Whether `changed_groups` has found another arrangement than the last `picture` had.
@@ -281,7 +281,7 @@ impl Engine {
     /// Groups that are not what the page has of them.
     #[must_use]
     pub fn changed_groups(&mut self) -> JsValue {
-        self.shown.changes(self.instant(), self.shape)
+        self.shown.changes(self.instant())
     }
 
     /// Messages and timers as `picture` or `changed_groups` drew the stage last, packed: see

@@ -1,12 +1,12 @@
 //! A recorded run as the page plays it: the same questions as to the engine, answered from a
 //! file. Nothing is executed; what would change the run the page itself refuses.
 
-use super::{diagnostics, micros, pack_lanes, shape_of};
+use super::{diagnostics, micros, pack_lanes};
 use crate::objects::{CheckView, object};
-use crate::shown::{Instant, Shown};
+use crate::shown::{Instant, Room, Shown};
 use crate::tools::place_node;
 use happens_before::declare::Declaration;
-use happens_before::picture::{Shape, spacetime};
+use happens_before::picture::{Shape, Size, spacetime};
 use happens_before::recorded::{Recorded, Value, Violated};
 use happens_before::run::{ActionView, Beat, Stop, former_check_name};
 use happens_before::scenario::Diagnostic;
@@ -102,7 +102,6 @@ fn action(label: &str, writes: &str, key: &str) -> ActionView {
 #[wasm_bindgen]
 pub struct Recording {
     recorded: Recorded,
-    shape: Shape,
     /// Nodes that a hand has put somewhere else.
     moved: Vec<MovedNode>,
     shown: Shown,
@@ -118,7 +117,7 @@ impl Recording {
     pub fn new(file: &str) -> Result<Recording, JsValue> {
         let recorded = Recorded::read(file.lines().map(parse))
             .map_err(|wrong| complaint(wrong.line, wrong.message))?;
-        Ok(Recording { recorded, shape: Shape::Wide, shown: Shown::default(), moved: Vec::new() })
+        Ok(Recording { recorded, shown: Shown::default(), moved: Vec::new() })
     }
 
     /// The text that was played.
@@ -373,8 +372,13 @@ impl Recording {
     /// Layout and all groups of the picture.
     #[must_use]
     pub fn picture(&mut self, shape: &str) -> JsValue {
-        self.shape = shape_of(shape);
-        self.shown.picture(self.instant(), self.shape)
+        self.shown.picture(self.instant(), Room::Usual(Shape::named(shape)))
+    }
+
+    /// Like `picture`, laid out for a room of this size in px.
+    #[must_use]
+    pub fn picture_for(&mut self, width: f64, height: f64) -> JsValue {
+        self.shown.picture(self.instant(), Room::Measured(Size { width, height }))
     }
 
     /// Puts a node somewhere else on the stage: thousandths of the drawing's width and height.
@@ -396,7 +400,7 @@ impl Recording {
     /// Groups that are not what the page has of them.
     #[must_use]
     pub fn changed_groups(&mut self) -> JsValue {
-        self.shown.changes(self.instant(), self.shape)
+        self.shown.changes(self.instant())
     }
 
     /// The legend's markup and size.

@@ -4,7 +4,7 @@ use crate::objects::object;
 use happens_before::declare::Declaration;
 use happens_before::diagram::Diagram;
 use happens_before::draw::StableHasher;
-use happens_before::picture::{Group, Picture, Places, Shape, Stage, StageLayout};
+use happens_before::picture::{Group, Picture, Places, Shape, Size, Stage, StageLayout};
 use happens_before::view::StageView;
 use js_sys::Float64Array;
 use serde::Serialize;
@@ -32,6 +32,31 @@ struct WholePicture<'a> {
 struct DiagramView {
     area: [f64; 4],
     is_space_time: bool,
+    /// The name of the lead figure. It is empty if the diagram has none.
+    figure: String,
+    /// The figures that a scenario can choose from, if there are several.
+    figures: Vec<String>,
+    /// The nodes that are drawn as boxes.
+    boxes: Vec<NodeBox>,
+}
+
+#[derive(Serialize)]
+struct NodeBox {
+    name: String,
+    area: [f64; 4],
+}
+
+/// What a picture is laid out for.
+#[derive(Clone, Copy)]
+pub enum Room {
+    Usual(Shape),
+    Measured(Size),
+}
+
+impl Default for Room {
+    fn default() -> Room {
+        Room::Usual(Shape::Wide)
+    }
 }
 
 #[derive(Serialize)]
@@ -42,13 +67,31 @@ struct Legend {
 }
 
 impl Instant {
-    pub fn stage(&self, shape: Shape) -> Stage<'_> {
-        Stage::new(&self.view, self.declaration, self.diagram.as_ref(), shape)
+    fn stage(&self, room: Room) -> Stage<'_> {
+        let diagram = self.diagram.as_ref();
+        match room {
+            Room::Usual(shape) => Stage::new(&self.view, self.declaration, diagram, shape),
+            Room::Measured(size) => Stage::sized(&self.view, self.declaration, diagram, size),
+        }
+    }
+
+    /// None for the ring and log table.
+    fn diagram_view(&self, stage: &Stage) -> Option<DiagramView> {
+        let diagram = self.diagram.as_ref()?;
+        let named =
+            |(node, area): (usize, _)| NodeBox { name: self.view.nodes[node].name.clone(), area };
+        Some(DiagramView {
+            area: stage.nodes_area()?,
+            is_space_time: stage.is_space_time(),
+            figure: diagram.figure.name.clone(),
+            figures: diagram.figures.clone(),
+            boxes: stage.node_boxes().into_iter().map(named).collect(),
+        })
     }
 
     /// The legend's markup and size.
     pub fn legend(&self) -> JsValue {
-        let (svg, size) = self.stage(Shape::Phone).legend();
+        let (svg, size) = self.stage(Room::Usual(Shape::Phone)).legend();
         object(&Legend { svg, width: size.width, height: size.height })
     }
 }
@@ -56,6 +99,7 @@ impl Instant {
 /// What the page has of the picture.
 #[derive(Default)]
 pub struct Shown {
+    room: Room,
     /// The instant that was drawn last.
     last: Option<(Instant, StageLayout)>,
     /// The hash of each group, by drawing and key.
@@ -70,11 +114,10 @@ pub struct Shown {
 
 impl Shown {
     /// A whole picture, which replaces everything that the page has.
-    pub fn picture(&mut self, instant: Instant, shape: Shape) -> JsValue {
-        let stage = instant.stage(shape);
-        let picture = stage.picture();
-        let is_space_time = stage.is_space_time();
-        let diagram = stage.nodes_area().map(|area| DiagramView { area, is_space_time });
+    pub fn picture(&mut self, instant: Instant, room: Room) -> JsValue {
+        self.room = room;
+        let stage = instant.stage(room);
+        let (picture, diagram) = (stage.picture(), instant.diagram_view(&stage));
         self.hashes = picture.groups.iter().map(|group| (key(group), hash(group))).collect();
         self.arrangement = Some((stage.places(), panels(&picture.groups)));
         self.is_rearranged = false;
@@ -86,8 +129,8 @@ impl Shown {
     }
 
     /// The groups that differ from what the page has.
-    pub fn changes(&mut self, instant: Instant, shape: Shape) -> JsValue {
-        let stage = instant.stage(shape);
+    pub fn changes(&mut self, instant: Instant) -> JsValue {
+        let stage = instant.stage(self.room);
         let mut groups = match &self.last {
             Some((last, layout)) => stage.changes_since(&last.view, last.diagram.as_ref(), layout),
             None => stage.groups(),
@@ -103,7 +146,7 @@ impl Shown {
         object(&groups)
     }
 
-    /// Whether nodes have moved, a drawing has changed its size, or a panel has come or gone since
+    /// Whether nodes have moved, a drawing has changed its size, or a panel or part has come or gone since
     /// the last whole picture.
     pub fn is_rearranged(&self) -> bool {
         self.is_rearranged
@@ -126,9 +169,10 @@ fn key(group: &Group) -> (&'static str, String) {
     (group.drawing, group.key.clone())
 }
 
-/// The keys of the panels. A stage draws every panel each time, changed or not.
+/// The keys of the panels and parts. A stage draws each of them every time, changed or not.
 fn panels(groups: &[Group]) -> Vec<(&'static str, String)> {
-    groups.iter().filter(|group| group.key.starts_with("panel:")).map(key).collect()
+    let is_panel = |it: &&Group| it.key.starts_with("panel:") || it.key.starts_with("part:");
+    groups.iter().filter(is_panel).map(key).collect()
 }
 
 fn hash(group: &Group) -> u64 {

@@ -1,13 +1,13 @@
 //! The engine's tools for the user: editing the scenario, menus, explanations and exports.
 
-use super::{Engine, diagnostics, micros, shape_of};
+use super::{Engine, diagnostics, micros};
 use crate::cited;
 use crate::objects::object;
 use crate::protocols::{self, DECLARATIONS, KNOWN};
 use happens_before::export::{self, BlockError, Still, View};
 use happens_before::faults::{self, FAULTS, Fault};
 use happens_before::picture::spacetime::{self, Window};
-use happens_before::picture::{Stage, Theme};
+use happens_before::picture::{Shape, Stage, Theme};
 use happens_before::recorded::record;
 use happens_before::run::{Edit, PLAY_US, Run, compare, words_of};
 use happens_before::scenario::ast::ChaosKind;
@@ -104,7 +104,7 @@ impl Engine {
         let mut run = protocols::run(text)?;
         run.seek(micros(time));
         let (view, diagram) = (run.stage(), run.diagram());
-        Ok(Stage::new(&view, run.declaration(), Some(&diagram), shape_of(shape)).poster())
+        Ok(Stage::new(&view, run.declaration(), Some(&diagram), Shape::named(shape)).poster())
     }
 
     /// The run at its cursor as a picture that stands alone, in SVG. `view` is "stage" or
@@ -244,6 +244,18 @@ impl Engine {
     #[must_use]
     pub fn without_bug(&self, bug: &str) -> String {
         self.run.without_bug(bug)
+    }
+
+    /// The scenario with this lead figure chosen.
+    #[must_use]
+    pub fn with_figure(&self, name: &str) -> String {
+        self.run.text_with_figure(name)
+    }
+
+    /// The scenario after the button whose action is `!edit N`; undefined if there is none.
+    #[must_use]
+    pub fn button_text(&self, number: usize) -> Option<String> {
+        self.run.button_text(number)
     }
 
     /// A scenario under another protocol, and which of its lines are comments there and why:

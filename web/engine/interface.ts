@@ -104,6 +104,10 @@ export interface Engine extends Watching {
   without_line(line: number): string;
   with_seed(seed: string): string | undefined;
   without_bug(bug: string): string;
+  /** The whole scenario after the action `!edit N`, which is one of the scenario's own buttons. */
+  button_text(button: number): string | undefined;
+  /** The scenario with another lead figure, which is one of `Picture.diagram.figures`. */
+  with_figure(name: string): string | undefined;
   menu(node: string): Choice[];
   link_menu(a: string, b: string): Choice[];
   message_menu(id: number): Choice[];
@@ -537,7 +541,7 @@ export interface Beats {
 }
 export interface ActionView {
   label: string;
-  action: string /* what it writes, without the time: "crash n3"; "!partition" opens the cut tool, "!why", "!first-cause", "!play-on", "!repair NAME", "!text …" are the page's */;
+  action: string /* what it writes, without the time: "crash n3"; "!partition" opens the cut tool, "!why", "!first-cause", "!play-on", "!repair NAME", "!edit N", "!text …" are the page's */;
   key: string;
   resolved: string;
 }
@@ -627,6 +631,9 @@ export interface Picture {
     area: [left: number, top: number, right: number, bottom: number];
     /** The nodes are at the starts of lanes, and cannot be moved. */
     is_space_time: boolean;
+    /** The names of the figures that can lead, such as "merkle-tree", and the one that does. */
+    figures?: string[];
+    figure?: string | undefined;
   };
 }
 export interface Group {

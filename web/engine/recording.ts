@@ -35,6 +35,8 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   parting: () => undefined,
   with_seed: () => undefined,
   without_bug: refuse,
+  button_text: refuse,
+  with_figure: refuse,
   menu: () => [],
   link_menu: () => [],
   message_menu: () => [],

@@ -58,6 +58,8 @@ export class EngineLoader {
       this.#failure = this.#mayRetry ? texts.engineUnavailable : texts.stillOnly;
     }
     this.#isLoading = false;
+    // The poster then tells the rest of the story in words.
+    this.#shell.element.toggleAttribute("data-no-engine", this.#failure !== "");
     this.#shell.requestUpdate();
     if (this.#failure !== "") return;
     await this.#shell.element.updateComplete;

@@ -32,6 +32,10 @@ export interface Guide {
   readonly label: string;
   /** The line that stands in for the panel on a narrow screen, unless a goal is open. */
   readonly summary: string;
+  /** The run makes little sense without it, so the panel opens where it fits beside the picture. */
+  readonly opensPanel?: boolean;
+  /** The label of a button beside the caption that leads to it while the panel is closed. */
+  readonly invitation?: string;
   readonly next: Link | undefined;
   /** The content links to what is next, so the pane needs no button for it. */
   readonly hasOwnNext?: boolean;

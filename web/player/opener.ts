@@ -61,9 +61,7 @@ export class Opener {
     // The event comes first, so that the page can save the run that is being replaced.
     this.#deps.shell.emit("choose", { name });
     this.open(text, { playing: !runsProgram(text) });
-    if (!runsProgram(text)) return;
-    this.#deps.panel.selectTab("code");
-    this.#deps.panel.toggle(true);
+    if (runsProgram(text)) this.#deps.panel.open("code");
   }
 
   async openFile(file: File, opening: Opening = { playing: true }): Promise<void> {

@@ -1,7 +1,7 @@
 // Creates the parts of one player and connects them. Each part is given the objects that its `Deps`
 // interface names. Where a part must reach one that is created after it, it is given a callback.
 
-import { html } from "lit";
+import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Engine } from "../engine/interface.js";
 import type { LiveSession } from "../engine/live-session.js";
@@ -21,6 +21,7 @@ import { FocusReturn } from "./dialogs/focus-return.js";
 import { generalDialogs } from "./dialogs/general.js";
 import { headerTemplate } from "./dialogs/header.js";
 import { Menus } from "./dialogs/menus.js";
+import { moreButton } from "./dialogs/more-menu.js";
 import { Toast } from "./dialogs/toast.js";
 import { EngineLoader } from "./engine-loader.js";
 import { frameTemplate } from "./frame.js";
@@ -196,7 +197,7 @@ export function createParts(shell: Shell): Parts {
     actions,
     tools,
   });
-  const bar = new ActionBar({ shell, run, preview, dialogs, menus, actions });
+  const bar = new ActionBar({ shell, run, preview, playback, opener, views, actions });
   const goals = new Goals({ shell, run, toast, panel, playback, edits, actions });
   const script = new ScriptPane({
     shell,
@@ -287,36 +288,49 @@ export function createParts(shell: Shell): Parts {
     pointer,
     grabber,
   });
+  const more = (): TemplateResult =>
+    moreButton({
+      shell,
+      run,
+      panel,
+      drawings,
+      preferences,
+      dialogs,
+      menus,
+      contextMenus,
+      opener,
+      edits,
+      views,
+      fork,
+      actions,
+      bar,
+    });
   const regions: Regions = {
-    header: () =>
-      headerTemplate({
-        shell,
-        run,
-        preferences,
-        dialogs,
-        menus,
-        contextMenus,
-        opener,
-        edits,
-        views,
-        actions,
-      }),
+    header: () => headerTemplate({ shell, run, panel, dialogs, opener, edits, actions }, more()),
     stage: () =>
       stageTemplate(
-        { shell, run, drawings, dialogs, playback, opener, views, actions },
-        stageState({ shell, run, panel, preview, playback, opener, goals, pointer, tools, bar }),
+        { shell, run, drawings, menus, playback, opener, views, actions },
+        stageState({ shell, run, panel, preview, playback, opener, goals, pointer, tools }),
       ),
     comparison: () => fork.template(),
     panel: () => panes.template(),
     dock: () =>
-      dockTemplate({ run, panel, drawings, preview, dialogs, playback, actions }, flags.template()),
+      dockTemplate(
+        { run, drawings, preview, preferences, playback },
+        {
+          flags: flags.template(),
+          actions: bar.template(),
+          more: shell.phone && shell.lab ? nothing : more(),
+        },
+      ),
     toast: () => toast.template(() => edits.undo()),
     overlays: () =>
       html`${projector.template(goals.isWon)} ${menus.template()} ${dialogs.template()}`,
   };
 
   function render(): TemplateResult {
-    const content = loader.placeholder() ?? frameTemplate({ shell, panel, goals }, regions);
+    const content =
+      loader.placeholder() ?? frameTemplate({ shell, panel, goals, preferences }, regions);
     return html`${content}${loader.progress()}`;
   }
 
@@ -328,6 +342,7 @@ export function createParts(shell: Shell): Parts {
   acceptDrops(element, (file) => void opener.openFile(file));
   element.addController({
     hostConnected: () => {
+      shell.measure();
       preferences.applyTheme();
       surroundings.connect();
       surroundings.observe(drawings.surface?.sized ?? []);

@@ -12,7 +12,7 @@ import type { Moved } from "../engine/places.js";
 import type { View } from "../engine/view.js";
 import { speakAs } from "../texts/speech.js";
 import type { Controller } from "./controller.js";
-import type { Guide } from "./guide.js";
+import type { Guide, Link } from "./guide.js";
 import type { Tab } from "./panels/side-panel.js";
 import { createParts } from "./parts.js";
 import type { Parts } from "./parts.js";
@@ -26,14 +26,15 @@ export class HappensBefore extends LitElement {
   static override styles = styles;
   static override properties = {
     lab: { type: Boolean, reflect: true },
-    site: { type: Boolean, reflect: true },
+    siteLinks: { attribute: false },
     panel: { type: Boolean, reflect: true },
     scenario: { attribute: false, noAccessor: true },
   };
 
   declare lab: boolean;
-  declare site: boolean;
-  /** Shows the scenario, goals and checks beside the run. The playground always shows them. */
+  /** The pages of the site around the playground. The header has the first two, and the menu all. */
+  declare siteLinks: readonly Link[];
+  /** Shows the scenario, goals and checks beside the run. The playground has them on demand. */
   declare panel: boolean;
 
   readonly #shell: Shell = new Shell(this, () => this.performUpdate());
@@ -43,7 +44,7 @@ export class HappensBefore extends LitElement {
   constructor() {
     super();
     this.lab = false;
-    this.site = false;
+    this.siteLinks = [];
     this.panel = false;
   }
 
@@ -186,12 +187,23 @@ export class HappensBefore extends LitElement {
     this.#parts.panel.setGuide(guide);
   }
 
+  /** Selects a tab of the side panel, without opening the panel. */
   showTab(tab: Tab): void {
     this.#parts.panel.selectTab(tab);
   }
 
   togglePanel(open?: boolean): void {
     this.#parts.panel.toggle(open);
+  }
+
+  /** Whether the side panel fits beside the picture. Otherwise it covers the picture when open. */
+  get hasRoomForPanel(): boolean {
+    return this.#shell.hasRoomForPanel;
+  }
+
+  /** Closes the side panel if it covers the picture. */
+  uncoverPicture(): void {
+    this.#parts.panel.uncoverPicture();
   }
 
   toggleProjector(): void {

@@ -1,4 +1,5 @@
-// The choices that the browser remembers for the user: the theme, and single-letter shortcuts.
+// The choices that the browser remembers for the user: the theme, the form of the timeline, and
+// single-letter shortcuts.
 
 import * as texts from "#texts";
 import { recall, remember, ThemeChoice } from "../shared/theme-choice.js";
@@ -15,6 +16,7 @@ export class Preferences {
   readonly #deps: PreferencesDeps;
   readonly #theme = new ThemeChoice();
   #keysOn = recall("keys") !== "off";
+  #showsLanes = recall("timeline") === "full";
 
   constructor(deps: PreferencesDeps) {
     this.#deps = deps;
@@ -28,6 +30,17 @@ export class Preferences {
   setKeys(on: boolean): void {
     this.#keysOn = on;
     remember("keys", on ? "on" : "off");
+    this.#deps.shell.requestUpdate();
+  }
+
+  /** Whether the timeline has a lane for each node. Otherwise it is a slider. */
+  get showsLanes(): boolean {
+    return this.#showsLanes;
+  }
+
+  toggleLanes(): void {
+    this.#showsLanes = !this.#showsLanes;
+    remember("timeline", this.#showsLanes ? "full" : "slider");
     this.#deps.shell.requestUpdate();
   }
 

@@ -83,7 +83,7 @@ export class Projector {
     root.adoptedStyleSheets = [...root.adoptedStyleSheets, ...this.#sheets];
     element.setAttribute(PROJECTOR, "");
     views.show("stage");
-    panel.toggle(false);
+    panel.uncoverPicture();
     element.addEventListener("keydown", this.#onKey, { capture: true });
     element.addEventListener("pointermove", this.#onMove);
     document.addEventListener("fullscreenchange", this.#onFullscreenChange);

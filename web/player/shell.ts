@@ -1,13 +1,16 @@
 // The player's element as its parts see it: attributes, the shadow root, rendering and DOM events.
 
 import type { CSSResult, LitElement } from "lit";
+import type { Link } from "./guide.js";
 
 /** A narrower player uses the phone layout. */
 const WIDE_PX = 700;
+/** In a narrower player the side panel covers the picture. The styles have the same limit. */
+const PANEL_BESIDE_PX = 1100;
 
 export interface PlayerElement extends LitElement {
   readonly lab: boolean;
-  readonly site: boolean;
+  readonly siteLinks: readonly Link[];
   readonly panel: boolean;
   readonly root: ShadowRoot;
 }
@@ -18,6 +21,8 @@ export class Shell {
   readonly renderNow: () => void;
   /** Whether the player was narrow when `measure` was last called. */
   phone = false;
+  /** The width that the main actions had then, in px. */
+  actionsPx = 0;
 
   constructor(element: PlayerElement, renderNow: () => void) {
     this.element = element;
@@ -33,9 +38,9 @@ export class Shell {
     return this.element.lab;
   }
 
-  /** The page has its own header above the player, with the product's name and the theme button. */
-  get site(): boolean {
-    return this.element.site;
+  /** Whether the side panel fits beside the picture. */
+  get hasRoomForPanel(): boolean {
+    return this.element.clientWidth >= PANEL_BESIDE_PX;
   }
 
   /** The player shows the second run of a comparison, inside another player. */
@@ -45,6 +50,7 @@ export class Shell {
 
   measure(): void {
     this.phone = this.element.clientWidth < WIDE_PX;
+    this.actionsPx = this.element.shadowRoot?.querySelector(".action-box")?.clientWidth ?? 0;
   }
 
   requestUpdate(): void {

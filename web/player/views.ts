@@ -2,8 +2,6 @@
 // The space-time view loads on demand.
 
 import * as texts from "#texts";
-import { html, nothing } from "lit";
-import type { TemplateResult } from "lit";
 import { defaultPace, REAL_TIME } from "../shared/format.js";
 import type { CurrentRun } from "./current-run.js";
 import type { Dialogs } from "./dialogs/dialogs.js";
@@ -165,22 +163,6 @@ function spaceTimeHost(deps: ViewsDeps): SpaceTimeHost {
       showOperation: (operation) => checkClientHistory(deps, operation),
     },
   };
-}
-
-/** The switch in the header. */
-export function viewSwitch(views: Views): TemplateResult {
-  return html`<div class="views wide-only" role="group" aria-label=${texts.viewHeading}>
-    ${names().map(
-      ([mode, name]) =>
-        html`<button
-          aria-pressed=${views.mode === mode}
-          title=${mode === views.mode ? nothing : "V"}
-          @click=${() => views.show(mode)}
-        >
-          ${name}
-        </button>`,
-    )}
-  </div>`;
 }
 
 /** The view that is not shown. */

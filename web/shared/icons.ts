@@ -29,18 +29,14 @@ export const left = icon(14, stroke("M10 3.5L5.5 8L10 12.5"));
 export const right = icon(14, stroke("M6 3.5L10.5 8L6 12.5"));
 export const again = icon(14, stroke("M12.8 6.2A5.2 5.2 0 1 0 13 9.5M13 2.8V6.4H9.4"));
 export const close = icon(14, stroke("M4 4L12 12M12 4L4 12"));
-export const sliders = icon(14, stroke("M2 4.5H14M2 11.5H14M6 2.2V6.8M10.5 9.2V13.8"));
-export const columns = icon(14, stroke("M2 3H14V13H2ZM8 3V13"));
+export const sidePanel = icon(16, stroke("M1.5 3H14.5V13H1.5ZM10 3V13"));
+export const menu = icon(20, stroke("M1.5 3.5H14.5M1.5 8H14.5M1.5 12.5H14.5"));
 export const pencil = icon(14, stroke("M2.5 13.5L3.2 10.2L11 2.4L13.6 5L5.8 12.8Z"));
 export const more = icon(
   16,
   solid(
     "M3 6.6A1.4 1.4 0 1 1 3 9.4A1.4 1.4 0 1 1 3 6.6ZM8 6.6A1.4 1.4 0 1 1 8 9.4A1.4 1.4 0 1 1 8 6.6ZM13 6.6A1.4 1.4 0 1 1 13 9.4A1.4 1.4 0 1 1 13 6.6Z",
   ),
-);
-export const theme = icon(
-  18,
-  svg`<circle cx="8" cy="8" r="6" fill="none" stroke="currentColor" stroke-width="1.8" /><path d="M8 2A6 6 0 0 1 8 14Z" fill="currentColor" />`,
 );
 export const tick = icon(16, stroke("M3 8.5L6.5 12L13 4.5"));
 export const octagon = svg`<svg class="icon bad" width="18" height="18" viewBox="-10 -10 20 20" aria-hidden="true">

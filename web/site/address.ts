@@ -53,7 +53,6 @@ export async function openAddress(
   if (!navigation.isCurrent()) return;
   navigation.showPlayer();
   lab.guide = guide;
-  if (route.kind !== "lesson") lab.togglePanel(false);
   if (typeof scenario === "string") lab.open(scenario, opening);
   else await lab.openFile(scenario, opening);
   if (!navigation.isCurrent()) return;
@@ -105,10 +104,13 @@ async function resumed(visit: Visit, kept: Kept): Promise<Visit> {
   return { ...visit, scenario, opening, notice: "" };
 }
 
-/** A scenario from outside the catalogue has no summary, so its overview has little to show. */
+/** A scenario from outside the catalogue has no summary, so its overview has little to show unless it
+ * has goals. Goals and a program are the point of such a scenario, so they open the panel. */
 export function showSourceUnlessGoals(lab: HappensBefore): void {
-  if (!/^\s*goal\s/m.test(lab.scenario))
-    lab.showTab(runsProgram(lab.scenario) ? "code" : "scenario");
+  const hasGoals = /^\s*goal\s/m.test(lab.scenario);
+  const hasProgram = runsProgram(lab.scenario);
+  lab.showTab(hasGoals ? "guide" : hasProgram ? "code" : "scenario");
+  if ((hasGoals || hasProgram) && lab.hasRoomForPanel) lab.togglePanel(true);
 }
 
 function ownVisit(lab: HappensBefore, scenario: string | File, opening: Opening): Visit {

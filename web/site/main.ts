@@ -7,7 +7,7 @@ import { adopt } from "../widget/sheets.js";
 import { BrowserHistory } from "./browser-history.js";
 import { Destinations } from "./destinations.js";
 import GUIDE_STYLE from "./guides/guide.css?inline";
-import { markSection } from "./header.js";
+import { headerLinks, markSection } from "./header.js";
 import type { Checked } from "./history.js";
 import { keepForOffline } from "./offline.js";
 import { Pages } from "./pages.js";
@@ -34,6 +34,7 @@ function start(lab: HappensBefore): void {
   });
   const destinations = new Destinations(lab, pages, router);
   adopt(lab.root, GUIDE_STYLE);
+  lab.siteLinks = headerLinks();
 
   lab.addEventListener("choose", (event) => destinations.scenarioChosen(nameOf(event)));
   lab.addEventListener("history", (event) => destinations.openChecker(checkedOf(event)));

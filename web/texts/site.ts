@@ -16,6 +16,7 @@ export const pageTitle = (title: string) => `${title} · Happens-Before`;
 export const untitledScenario = "Untitled scenario";
 
 export const overviewTab = "Overview";
+export const welcomeInvitation = "New here? Read the overview";
 export const welcomeHeading = "This is a live Raft cluster";
 export const welcomeText =
   "Five servers are running the Raft consensus protocol in your browser. Click one to crash it, or drag a line between them to partition the network, and watch how the others react.";

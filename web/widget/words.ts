@@ -4,6 +4,7 @@
 import { html, nothing, render } from "lit/html.js";
 import type { TemplateResult } from "lit/html.js";
 import * as texts from "#texts";
+import { withoutFingerprints } from "../shared/fingerprints.js";
 import { clockText } from "../shared/format.js";
 import type { Diagnostic } from "../engine/interface.js";
 import { keywordOf, playheadLine } from "../player/panels/script-lines.js";
@@ -45,7 +46,7 @@ function storyTemplate(moment: Moment, seek: (timeUs: number) => void): Template
 
 function scriptTemplate(moment: Moment, nowUs: number): TemplateResult {
   const head = playheadLine(moment.lines, nowUs);
-  const lines = moment.text.replace(/\n$/, "").split("\n");
+  const lines = withoutFingerprints(moment.text).replace(/\n$/, "").split("\n");
   return html`<pre class="script" tabindex="0" aria-label=${texts.scenarioSource}>
 ${lines.map((line, k) => lineTemplate(line, moment.lines[k]?.violated ?? false, k >= head))}</pre>`;
 }
@@ -70,7 +71,7 @@ function refusalTemplate(
 ): TemplateResult {
   if (wrong.length === 0)
     return html`<div class="refusal" role="alert"><p>${texts.engineStoppedBy(stopped)}</p></div>`;
-  const lines = text.split("\n");
+  const lines = withoutFingerprints(text).split("\n");
   return html`<div class="refusal" role="alert">
     ${wrong
       .slice(0, MOST_MISTAKES)

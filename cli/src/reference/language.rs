@@ -4,19 +4,20 @@ use super::table::{code, plain, table};
 use happens_before::declare::{EventKind, WORLD_EVENTS};
 use happens_before::faults::{FAULTS, Fault};
 use happens_before::scenario::reference::{
-    ACTIONS, Limit, Meaning, PROPERTIES, SELECTORS, STATEMENTS, limits,
+    ACTIONS, Limit, Meaning, PICTURE_NOTES, PROPERTIES, SELECTORS, STATEMENTS, limits,
 };
 use happens_before::scenario::{CHAOS, NEVER_DRAWN, RUN_WORDS};
 use serde::Serialize;
 
 /// Names of the tables with their headings, in the order of the terminal.
-const TABLES: [(&str, &str); 9] = [
+const TABLES: [(&str, &str); 10] = [
     ("values", "Values"),
     ("statements", "Lines"),
     ("actions", "Actions"),
     ("selectors", "Node selectors"),
     ("events", "Events of every protocol"),
     ("runs", "Which runs a caption is for"),
+    ("picture", "The picture"),
     ("properties", "Properties"),
     ("chaos", "Kinds of chaos"),
     ("faults", "What the faults model"),
@@ -86,6 +87,7 @@ pub fn named(name: &str) -> Option<String> {
             ["Comment", "The caption is true of"],
             RUN_WORDS.map(|(word, _, about)| [code(&format!("# run: {word}")), about.into()]),
         ),
+        "picture" => meanings("Comment", PICTURE_NOTES),
         "chaos" => chaos(),
         "faults" => table(
             ["Fault", "What it models"],

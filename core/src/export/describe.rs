@@ -23,12 +23,24 @@ pub fn describe(run: &Run) -> Vec<String> {
     let stage = run.stage();
     let heading = format!("{}: {}, at {}.", title(run), run.subtitle(), seconds(run.time_us()));
     let diagram = run.diagram();
-    let mut paragraphs =
-        Vec::from([heading, roles(run, &stage), looks(&diagram, &stage), network(&stage)]);
+    let mut paragraphs = Vec::from([
+        heading,
+        names(run, &diagram),
+        roles(run, &stage),
+        looks(&diagram, &stage),
+        network(&stage),
+    ]);
     paragraphs
         .extend(Stage::new(&stage, run.declaration(), Some(&diagram), Shape::Wide).describe());
     paragraphs.extend([latest(run), verdicts(run)]);
     paragraphs.into_iter().filter(|paragraph| !paragraph.is_empty()).collect()
+}
+
+/// The names that the scenario gives to nodes: "n1 is “Orders database”."
+fn names(run: &Run, diagram: &Diagram) -> String {
+    let sentence =
+        |(node, name): &(u16, String)| format!("{} is “{name}”.", run.names()[usize::from(*node)]);
+    diagram.names.iter().map(sentence).collect::<Vec<String>>().join(" ")
 }
 
 /// What the diagram writes on and beside the nodes: "n1: X, proposer, ballot 3."

@@ -16,7 +16,7 @@ pub use describe::describe;
 pub use jepsen::jepsen;
 pub use mermaid::{LINES_MAX, mermaid};
 pub use shiviz::{SHIVIZ_BYTES_MAX, shiviz, shiviz_within};
-pub use still::{Still, View, key_instant, still};
+pub use still::{Still, View, key_instant, still, still_in};
 
 use crate::world::TraceEventKind;
 

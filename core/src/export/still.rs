@@ -5,7 +5,7 @@
 use super::describe::describe;
 use crate::declare::Family;
 use crate::picture::spacetime::{self, Bar, CutLine, Flying, Scene, Span, Window, troubles};
-use crate::picture::{self, Shape, Theme, Words};
+use crate::picture::{Shape, Size, Stage, Theme, Words};
 use crate::run::{PLAY_US, Run, seconds};
 use crate::view::{Flight, MovedNode, StageView, Status};
 use crate::world::TraceEventKind;
@@ -57,6 +57,12 @@ pub struct Still {
 
 /// The picture of a run at its cursor, as an SVG file.
 pub fn still(run: &Run, still: &Still) -> String {
+    still_in(run, still, None)
+}
+
+/// Like [`still`], with the stage laid out for a room of this size in px, as the page does. That
+/// overrides [`Still::narrow`].
+pub fn still_in(run: &Run, still: &Still, room: Option<Size>) -> String {
     let words = Words {
         title: format!("{} at {}", title(run), seconds(run.time_us())),
         description: describe(run).join(" "),
@@ -69,7 +75,10 @@ pub fn still(run: &Run, still: &Still) -> String {
         View::Stage => {
             let shape = if still.narrow { Shape::Phone } else { Shape::Wide };
             let diagram = run.diagram();
-            let drawn = picture::Stage::new(&stage, run.declaration(), Some(&diagram), shape);
+            let drawn = match room {
+                Some(room) => Stage::sized(&stage, run.declaration(), Some(&diagram), room),
+                None => Stage::new(&stage, run.declaration(), Some(&diagram), shape),
+            };
             drawn.document(&words, still.theme)
         }
         View::Spacetime => {

@@ -3,7 +3,7 @@
 
 use super::diagram::Json;
 use crate::declare::Declaration;
-use crate::run::{Beat, FlagView, LineView, Verdict};
+use crate::run::{Beat, CaptionPoint, FlagView, LineView, Verdict};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::Serialize;
@@ -218,6 +218,10 @@ pub struct End {
     pub captions: Vec<Beat>,
     /// How many captions the scenario has.
     pub captions_total: usize,
+    /// The parts that captions point at. They are not among the events' changes, because a
+    /// highlight can begin and end between two events.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub points: Vec<CaptionPoint>,
     /// The faults to mark on the timeline.
     pub flags: Vec<FlagView>,
     /// The status of each line of the scenario.

@@ -3,8 +3,9 @@
 use super::change::Snapshot;
 use super::recording::Recorded;
 use crate::declare::Symbol;
-use crate::run::Stop;
+use crate::run::{Beat, Stop};
 use crate::world::{TraceEvent, TraceEventKind};
+use alloc::vec::Vec;
 
 impl Recorded {
     /// The time of the next event, in virtual µs.
@@ -21,12 +22,14 @@ impl Recorded {
         let until_us = until_us.min(self.end_us);
         while self.next_time().is_some_and(|next_us| next_us <= until_us) {
             let event = self.applied as u32;
-            self.step();
+            self.apply_next();
             if stop_at_violation && self.violations.iter().any(|v| v.event == event) {
+                self.update_highlights();
                 return Stop::Violated;
             }
         }
         self.now_us = self.now_us.max(until_us);
+        self.update_highlights();
         if self.now_us >= self.end_us { Stop::Ended } else { Stop::Reached }
     }
 
@@ -40,6 +43,26 @@ impl Recorded {
 
     /// Plays the next event. Returns false if there is none.
     pub fn step(&mut self) -> bool {
+        let has_moved = self.apply_next();
+        self.update_highlights();
+        has_moved
+    }
+
+    /// Highlights what the latest caption points at, while it is recent.
+    fn update_highlights(&mut self) {
+        let Some(diagram) = self.snapshot.diagram.as_mut().filter(|_| !self.points.is_empty())
+        else {
+            return;
+        };
+        let is_shown = |it: &&Beat| it.time <= self.now_us && (it.event as usize) < self.applied;
+        let point = self.captions.iter().rfind(is_shown).and_then(|caption| {
+            self.points.iter().find(|it| (it.line, it.event) == (caption.line, caption.event))
+        });
+        let point = point.filter(|point| self.now_us < point.until);
+        diagram.highlights = point.map_or_else(Vec::new, |point| point.names.clone());
+    }
+
+    fn apply_next(&mut self) -> bool {
         let Some(event) = self.events.get(self.applied) else { return false };
         self.now_us = event.time_us;
         self.applied += 1;
@@ -53,7 +76,8 @@ impl Recorded {
     pub fn step_back(&mut self) -> bool {
         let Some(target) = self.applied.checked_sub(2) else { return false };
         self.rewind();
-        while self.applied <= target && self.step() {}
+        while self.applied <= target && self.apply_next() {}
+        self.update_highlights();
         true
     }
 

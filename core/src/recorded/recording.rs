@@ -2,7 +2,9 @@
 
 use super::change::{Changes, Snapshot};
 use crate::declare::Declaration;
-use crate::run::{Beat, Chronicle, FlagView, LineView, OperationView, Verdict, with_text};
+use crate::run::{
+    Beat, CaptionPoint, Chronicle, FlagView, LineView, OperationView, Verdict, with_text,
+};
 use crate::stamps::Stamps;
 use crate::world::{EventId, TraceEvent, TraceEventKind};
 use alloc::boxed::Box;
@@ -65,6 +67,8 @@ pub struct Recorded {
     pub(super) captions: Vec<Beat>,
     /// How many captions the scenario has, including those that were never shown.
     pub(super) captions_total: usize,
+    /// The parts that captions point at, in order of time.
+    pub(super) points: Vec<CaptionPoint>,
     pub(super) flags: Vec<FlagView>,
     pub(super) lines: Vec<LineView>,
     /// For each node, its number of cells and the log index of the first, after the last line read.
@@ -104,6 +108,7 @@ impl Recorded {
             verdicts: Vec::new(),
             captions: Vec::new(),
             captions_total: 0,
+            points: Vec::new(),
             flags: Vec::new(),
             lines: Vec::new(),
             log_extents: alloc::vec![(0, 1); names.len()],

@@ -188,7 +188,7 @@ impl Written {
 
     /// What has changed in the diagram since it was last written.
     fn diagram_change(&mut self, run: &Run) -> Option<Json> {
-        let before = core::mem::replace(&mut self.diagram, run.diagram());
+        let before = core::mem::replace(&mut self.diagram, run.diagram_without_highlights());
         (self.diagram != before).then(|| diff(&before, &self.diagram))
     }
 
@@ -379,6 +379,7 @@ fn end_line(run: &Run, until_us: u64, external: Option<ExternalViolation>) -> En
         verdicts: run.verdicts(),
         captions,
         captions_total,
+        points: run.caption_points(),
         flags: run.flags(),
         lines: run.lines(),
     }

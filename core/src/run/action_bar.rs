@@ -19,7 +19,7 @@ pub struct ActionView {
     /// The button's label.
     pub label: String,
     /// The action to pass to [`Run::act`]. One that begins with `!` is a command for the player
-    /// itself.
+    /// itself, such as `!edit 0`, which asks for [`Run::button_text`].
     pub action: String,
     /// The keyboard shortcut, or an empty string.
     pub key: String,
@@ -45,7 +45,8 @@ impl Run {
         self.world.kernel.links.has_cuts()
     }
 
-    /// Up to four actions to offer at the cursor, the most useful first.
+    /// The actions to offer at the cursor, the most useful first: the scenario's own buttons, or
+    /// else the fix for its bug, and then those that every protocol has.
     pub fn actions(&self) -> Vec<ActionView> {
         if let Some((violation, _)) = self.violation()
             && violation.time_us == self.now_us
@@ -59,7 +60,10 @@ impl Run {
         let paused = servers().find(|&id| kernel.node(id).status == Status::Paused);
         // The scenario's timing and failure models rule out some actions.
         let is_permitted = |action: Action| self.world.permitted(&action).is_ok();
-        let mut bar = Vec::new();
+        let mut bar = self.scenario_buttons();
+        if self.picture_notes().buttons.is_empty() {
+            bar.extend(self.fix_action());
+        }
         if self.is_cut() {
             bar.push(action("Heal the network", "heal", "H"));
         }
@@ -80,26 +84,29 @@ impl Run {
         });
         // A guest program understands only the requests of its workload.
         bar.extend(self.write_action().filter(|_| !self.declaration().has_guests()));
-        bar.truncate(4);
         bar
     }
 
     fn actions_at_violation(&self) -> Vec<ActionView> {
         let mut bar = alloc::vec![action("Why?", "!why", "Y")];
+        let own = self.scenario_buttons();
+        bar.extend(self.fix_action().filter(|_| own.is_empty()));
+        bar.extend(own);
         if self.violation().is_some_and(|(_, cause)| cause.time_us.is_some()) {
             bar.push(action("Go to the first cause", "!first-cause", "G"));
         }
-        let bug_named = |name: &str| self.declaration().bugs.iter().find(|bug| bug.name == name);
-        if let Some(bug) = self.scenario.bugs().first().and_then(|name| bug_named(name)) {
-            let repair = bug.repair;
-            let mut label = String::from("Fix it: ");
-            for (index, c) in repair.chars().enumerate() {
-                label.push(if index == 0 { c.to_ascii_lowercase() } else { c });
-            }
-            bar.push(action(label, format!("!repair {}", bug.name), ""));
-        }
         bar.push(action("Play on anyway", "!play-on", ""));
         bar
+    }
+
+    fn fix_action(&self) -> Option<ActionView> {
+        let name = self.scenario.bugs().first()?;
+        let bug = self.declaration().bugs.iter().find(|bug| bug.name == name)?;
+        let mut label = String::from("Fix it: ");
+        for (index, c) in bug.repair.chars().enumerate() {
+            label.push(if index == 0 { c.to_ascii_lowercase() } else { c });
+        }
+        Some(action(label, format!("!repair {name}"), ""))
     }
 
     fn crash_action(&self) -> Option<ActionView> {

@@ -38,10 +38,20 @@ struct Follower {
 impl Run {
     /// What the protocol shows at the cursor. Draw it with `picture::Stage`.
     pub fn diagram(&self) -> Diagram {
+        let mut diagram = self.diagram_without_highlights();
+        diagram.highlights = self.highlights();
+        diagram
+    }
+
+    /// The part of the diagram that changes only with events.
+    pub(crate) fn diagram_without_highlights(&self) -> Diagram {
+        let notes = self.picture_notes();
+        let figure = notes.figure.as_ref().map_or("", |(_, name)| name);
         let (world, trace) = (&self.world, self.events());
         let source = || self.history();
-        let past = Past::new(world.kernel.events, &source);
+        let past = Past::new(world.kernel.events, &source).with_figure(figure);
         let mut diagram = world.members.diagram(world, trace, self.now_us, &past);
+        diagram.names.clone_from(&notes.names);
         past.complete(&mut diagram, world, trace);
         (diagram.delay_us, diagram.end_us) = (self.median_flight_us(), self.end_us());
 

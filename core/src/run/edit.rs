@@ -130,6 +130,7 @@ impl Run {
             from_us => {
                 self.text = text.into();
                 self.scenario = scenario;
+                self.picture_notes.take();
                 self.forget_from(from_us, Rc::new(script));
             }
         }
@@ -146,13 +147,18 @@ impl Run {
             return self.text.clone();
         }
         let text = remove_bug(&self.text_with_run_notes(), &self.scenario, bug);
+        self.without_unmet_expectations(text, "only with the bug")
+    }
+
+    /// Plays a changed scenario, and comments out the expectations that fail, giving this reason.
+    pub(super) fn without_unmet_expectations(&self, text: String, why: &str) -> String {
         if self.judge.is_empty() {
             return text;
         }
         let verdicts =
             Run::among(&text, self.known).map(|mut run| run.finish()).unwrap_or_default();
         let unmet = verdicts.iter().filter(|verdict| verdict.fails && verdict.formal.is_empty());
-        unmet.fold(text, |text, verdict| comment_out(&text, verdict.line, "only with the bug"))
+        unmet.fold(text, |text, verdict| comment_out(&text, verdict.line, why))
     }
 
     /// Discards everything from `from_us` on, so that it can be played with the new script.

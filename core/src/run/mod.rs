@@ -64,6 +64,7 @@ mod act;
 mod action_bar;
 mod active_faults;
 mod build;
+mod buttons;
 mod caption_pins;
 mod captions;
 mod causality;
@@ -81,6 +82,7 @@ mod event_fields;
 mod explain_event;
 mod feasible;
 mod former_names;
+mod highlights;
 mod inspect;
 mod judge;
 mod line_effects;
@@ -92,6 +94,9 @@ mod outages;
 #[cfg(test)]
 mod paper_cost_tests;
 mod partition_report;
+mod picture_notes;
+#[cfg(test)]
+mod picture_tests;
 mod properties;
 mod replay;
 mod stage;
@@ -127,6 +132,7 @@ pub(crate) use describe::with_text;
 pub use describe::{seconds, words, words_of};
 pub use explain_event::{Account, Before, Fired, Handled};
 pub use former_names::former_check_name;
+pub use highlights::CaptionPoint;
 pub use judge::GoalView;
 pub use line_effects::{AppliedAction, FlagView, LineState, LineView};
 pub use measurements::Measurements;
@@ -151,7 +157,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 pub(crate) use build::{parameters_at, parameters_of, world_of};
 use checkpoints::Checkpoints;
-use core::cell::RefCell;
+use core::cell::{OnceCell, RefCell};
 pub(crate) use judge::Judge;
 use lost_entries::LostEntryCache;
 use trace_index::TraceIndex;
@@ -183,7 +189,7 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// | Rewind | [`seek`](Self::seek), [`step_back`](Self::step_back) |
 /// | Tell the time | [`time_us`](Self::time_us), [`head_us`](Self::head_us), [`end_us`](Self::end_us), [`limit`](Self::limit) |
 /// | Change the scenario | [`act`](Self::act), [`edit`](Self::edit) |
-/// | Prepare a change | [`preview`](Self::preview), [`retimed`](Self::retimed), [`switched`](Self::switched), [`without_bug`](Self::without_bug) |
+/// | Prepare a change | [`preview`](Self::preview), [`retimed`](Self::retimed), [`switched`](Self::switched), [`without_bug`](Self::without_bug), [`button_text`](Self::button_text) |
 /// | Judge | [`verdicts`](Self::verdicts), [`violation`](Self::violation), [`goals`](Self::goals), [`warnings`](Self::warnings) |
 /// | Look at nodes and clients | [`inspect`](Self::inspect), [`active_faults`](Self::active_faults), [`operations`](Self::operations), [`world`](Self::world) |
 /// | Read the trace | [`events`](Self::events), [`digest`](Self::digest), [`words_of`], [`compare`] |
@@ -295,6 +301,7 @@ pub struct Run {
     /// The logical timestamps of the trace's events, computed on demand.
     stamps: RefCell<Stamps>,
     diagram_cache: RefCell<diagram::DiagramCache>,
+    picture_notes: OnceCell<picture_notes::PictureNotes>,
     yielding: Yielding,
 }
 
@@ -337,6 +344,7 @@ impl Run {
             lost_entry_cache: LostEntryCache::default(),
             stamps: RefCell::default(),
             diagram_cache: RefCell::default(),
+            picture_notes: OnceCell::new(),
             yielding: Yielding::default(),
         };
         // The start needs no checkpoint, because it can be rebuilt from the scenario.

@@ -1,6 +1,6 @@
 //! Lines that are valid but do not do what they say: commands that a node ignores, parameters that
 //! the protocol overrules, load without a client, chaos that draws nothing or stops early,
-//! incomplete operations, and hidden captions.
+//! incomplete operations, hidden captions, and mistakes in comments about the picture.
 
 use super::Run;
 use crate::declare::Unit;
@@ -54,6 +54,7 @@ impl Run {
                 warnings.push((line, format!("“run:” is ignored here; it needs one of {words}")));
             }
         }
+        warnings.extend(self.picture_warnings());
         warnings.order_by_key(|(line, _)| *line);
         warnings
     }

@@ -97,7 +97,9 @@ function expand(
     if (basename(dirname(path)) === "scenarios") scenarios.push(basename(path, ".hb"));
     const content = readFileSync(path, "utf8").trimEnd().split(/\r?\n/);
     const start = content.findIndex((own) => !/^\s*(?:#|$)/.test(own));
-    lines.push(...content.slice(start).map((own) => ({ text: own, origin })));
+    // The file's header is dropped, except for comments about the picture.
+    const notes = content.slice(0, start).filter((own) => /^# (?:figure|name|button):/.test(own));
+    lines.push(...[...content.slice(start), ...notes].map((own) => ({ text: own, origin })));
   }
   return { lines, scenarios };
 }

@@ -32,6 +32,8 @@ export class Fork {
   readonly #deps: ForkDeps;
   #other: Other | undefined;
   #shown: SideBySide | undefined;
+  /** The side panel has made room for the second run, and comes back when that is closed. */
+  #hasClosedPanel = false;
 
   constructor(deps: ForkDeps) {
     this.#deps = deps;
@@ -60,11 +62,20 @@ export class Fork {
 
   beside(other: Other): void {
     this.#other = other;
-    this.#shown = new SideBySide(this.#deps, other, () => this.close());
-    this.#deps.panel.toggle(false);
+    this.#shown = new SideBySide(this.#deps, other, () => this.leave());
+    const { shell, panel } = this.#deps;
+    this.#hasClosedPanel ||= panel.isOpen && shell.hasRoomForPanel;
+    panel.toggle(false);
+  }
+
+  /** Closes the second run at the user's request. */
+  leave(): void {
+    if (this.#hasClosedPanel) this.#deps.panel.toggle(true);
+    this.close();
   }
 
   close(): void {
+    this.#hasClosedPanel = false;
     this.#other = undefined;
     this.#shown = undefined;
     this.#deps.shell.requestUpdate();

@@ -11,6 +11,7 @@ import { flatEntries, putBackEntry } from "./menu-entries.js";
 import { neighbourPace } from "../../shared/quantities.js";
 import { exportForms, saveExport } from "../export/save.js";
 import { requestEntries } from "../playground/operations.js";
+import { figureChoice } from "../stage/figures.js";
 import { otherView } from "../views.js";
 import type { Entry } from "./menus.js";
 import { checkClientHistory, checkHistoryFile } from "../history-check.js";
@@ -80,7 +81,7 @@ export function paletteEntries(deps: CommandDeps): Entry[] {
   entries.push(
     own(texts.newScenario, "", () => deps.dialogs.open("new"), texts.alsoNew(protocolNames)),
     own(texts.writeYourOwnNode, "", () => openStarter(deps), texts.ownNodeKeywords),
-    own(texts.settings, "S", () => deps.dialogs.open("settings"), texts.alsoSettings),
+    own(texts.settings, "S", () => deps.actions.perform("!settings"), texts.alsoSettings),
     own(clock?.playing ? texts.pause : texts.play, texts.spaceKey, () => deps.playback.toggle()),
     own(texts.stepForward, ".", () => deps.playback.step()),
     own(texts.stepBack, ",", () => deps.playback.stepBack()),
@@ -101,6 +102,12 @@ export function paletteEntries(deps: CommandDeps): Entry[] {
     own(texts.legend, "", () => deps.dialogs.open("signs")),
     own(texts.viewNamed(otherView(deps.views).name), "V", () =>
       deps.views.show(otherView(deps.views).mode),
+    ),
+    own(deps.preferences.showsLanes ? texts.hideFullTimeline : texts.showFullTimeline, "", () =>
+      deps.preferences.toggleLanes(),
+    ),
+    ...(figureChoice(deps)?.entries ?? []).map(({ label, note, run }) =>
+      own(texts.figureNamed(label), note, run),
     ),
     own(texts.projectorCommand, "P", () => deps.actions.perform("!talk")),
     ...(deps.shell.lab

@@ -14,12 +14,18 @@ export interface MenuTemplateDeps {
   readonly menus: Menus;
 }
 
+const CLASSES: Record<MenuState["kind"], string> = {
+  actions: "",
+  catalogue: "list",
+  more: "columns",
+};
+
 /** The menu, over a veil that closes it when pressed. */
 export function menuTemplate(deps: MenuTemplateDeps, menu: MenuState): TemplateResult {
   const hasDescriptions = menu.entries.some(({ about }) => about !== undefined && about !== "");
   return html`<div class="veil" @pointerdown=${() => deps.menus.close()}></div>
     <div
-      class="menu ${menu.kind === "catalogue" ? "list" : ""}"
+      class="menu ${CLASSES[menu.kind]}"
       role="menu"
       tabindex="-1"
       aria-label=${menu.title}
@@ -38,11 +44,19 @@ export function menuTemplate(deps: MenuTemplateDeps, menu: MenuState): TemplateR
 
 function entryTemplate(deps: MenuTemplateDeps, entry: Entry): TemplateResult {
   const about = entry.about ?? "";
-  return html`${
-      entry.heading === undefined
-        ? nothing
-        : html`<div class="menu-heading" role="presentation">${entry.heading}</div>`
-    }<button
+  const heading =
+    entry.heading === undefined
+      ? nothing
+      : html`<div class="menu-heading" role="presentation">${entry.heading}</div>`;
+  if (entry.href !== undefined)
+    return html`${heading}<a
+        role="menuitem"
+        tabindex="-1"
+        href=${entry.href}
+        @click=${() => choose(deps, entry)}
+        ><span class="label">${entry.label}</span></a
+      >`;
+  return html`${heading}<button
       role="menuitem"
       tabindex="-1"
       aria-haspopup=${entry.steps === undefined ? nothing : "menu"}
@@ -77,9 +91,9 @@ export function placeMenu(root: ShadowRoot, menu: MenuState, phone: boolean): vo
   if (element === null) return;
   if (!phone) {
     const { width, height } = element.getBoundingClientRect();
-    const x = Math.max(8, Math.min(menu.x, window.innerWidth - width - 8));
-    const below = menu.y + height + 8 <= window.innerHeight;
-    const y = below ? menu.y : Math.max(8, window.innerHeight - height - 8);
+    const [left, top] = menu.opensUpward ? [menu.x - width, menu.y - height] : [menu.x, menu.y];
+    const x = Math.max(8, Math.min(left, window.innerWidth - width - 8));
+    const y = Math.max(8, Math.min(top, window.innerHeight - height - 8));
     element.style.left = `${x}px`;
     element.style.top = `${y}px`;
   }

@@ -32,13 +32,17 @@ export interface Entry {
   readonly warns?: boolean;
   /** A submenu, which opens in place of calling `run`. */
   readonly steps?: readonly Entry[];
+  /** Makes the entry a link. */
+  readonly href?: string;
   readonly run: () => void;
 }
 
 export interface MenuState extends Place {
   readonly title: string;
   readonly entries: readonly Entry[];
-  readonly kind: "actions" | "catalogue";
+  readonly kind: "actions" | "catalogue" | "more";
+  /** The position is the menu's lower right corner instead of its upper left one. */
+  readonly opensUpward?: boolean;
   /** The parent of a submenu. */
   readonly back?: MenuState;
   /** The entry whose label begins with this gets the focus; by default the first entry does. */
@@ -86,6 +90,7 @@ export class Menus {
     this.open({
       ...this.#menu,
       title: `${this.#menu.title} · ${entry.label}`,
+      kind: "actions",
       entries: [goBack, ...entry.steps],
       back,
       focus: entry.steps[0]?.label ?? "",

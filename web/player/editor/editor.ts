@@ -10,6 +10,7 @@ import { EditorState } from "@codemirror/state";
 import type { Text } from "@codemirror/state";
 import { drawSelection, EditorView, keymap, lineNumbers } from "@codemirror/view";
 import type { Completions, Diagnostic } from "../../engine/interface.js";
+import { Fingerprints } from "../../shared/fingerprints.js";
 import { completionSource } from "./completion.js";
 import { keywords, movePlayhead, playhead } from "./marks.js";
 import { theme } from "./theme.js";
@@ -27,8 +28,11 @@ export interface EditorListener {
 export class Editor {
   readonly #view: EditorView;
 
-  /** Shows a text with the cursor at the end of a line, from 0. */
-  constructor(parent: HTMLElement, text: string, line: number, listener: EditorListener) {
+  /** Shows a scenario without its fingerprints, with the cursor at the end of a line (from 0). The
+   * listener is given the scenario with them. */
+  constructor(parent: HTMLElement, scenario: string, line: number, listener: EditorListener) {
+    const fingerprints = new Fingerprints(scenario);
+    const text = fingerprints.shown;
     const leave = (): boolean => {
       listener.leave();
       return true;
@@ -74,7 +78,7 @@ export class Editor {
           }),
           EditorView.domEventHandlers({ blur: (event) => listener.blurred(event.relatedTarget) }),
           EditorView.updateListener.of((update) => {
-            if (update.docChanged) listener.changed(update.state.sliceDoc());
+            if (update.docChanged) listener.changed(fingerprints.edit(update.state.sliceDoc()));
           }),
           theme,
         ],

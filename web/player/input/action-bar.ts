@@ -1,55 +1,42 @@
-// The action bar: the actions that apply at this instant, and a menu of the protocol's own
-// operations. Hovering over an action previews the line that it would write.
+// The action bar: buttons for the main actions at this instant, or the answers to an open question.
+// Hovering over an action previews the line that it would write.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { ActionView } from "../../engine/interface.js";
-import * as icons from "../../shared/icons.js";
-import { requestEntries, requestsLabel } from "../playground/operations.js";
 import type { CurrentRun } from "../current-run.js";
-import type { Dialogs } from "../dialogs/dialogs.js";
-import type { Menus } from "../dialogs/menus.js";
+import type { Opener } from "../opener.js";
+import { questionTemplate } from "../panels/question.js";
+import type { Playback } from "../playback.js";
 import type { Shell } from "../shell.js";
+import type { Views } from "../views.js";
 import type { Actions } from "./actions.js";
+import { asksWhy, fitting, isRewrite, ranked } from "./main-actions.js";
 import type { Preview } from "./preview.js";
 
 export interface ActionBarDeps {
   readonly shell: Shell;
   readonly run: CurrentRun;
   readonly preview: Preview;
-  readonly dialogs: Dialogs;
-  readonly menus: Menus;
+  readonly playback: Playback;
+  readonly opener: Opener;
+  readonly views: Views;
   readonly actions: Actions;
 }
 
-function asksWhy(actions: readonly ActionView[]): boolean {
-  return actions.some(({ action }) => action === "!why");
-}
-
-/** Opens the menu of the protocol's own operations and commands. */
-function requestsButton(deps: ActionBarDeps, label: string): TemplateResult {
-  const open = ({ currentTarget }: Event): void => {
-    if (!(currentTarget instanceof Element)) return;
-    const { x, y } = currentTarget.getBoundingClientRect();
-    deps.menus.open({ title: label, kind: "actions", entries: requestEntries(deps), x, y });
-  };
-  return html`<button class="button" aria-haspopup="menu" @click=${open}>
-    <span>${label}</span>${icons.chevron}
-  </button>`;
+function command(label: string, action: string): ActionView {
+  return { label, action, key: "", resolved: "" };
 }
 
 /** The actions that open the controls and the traces, if the run has them. */
 export function loadActions({ view }: CurrentRun): ActionView[] {
   const actions: ActionView[] = [];
   if (view?.description.has_live_parameters)
-    actions.push({ label: texts.changeParameters, action: "!controls", key: "", resolved: "" });
-  if (view?.hasTraces)
-    actions.push({ label: texts.traces, action: "!traces", key: "", resolved: "" });
+    actions.push(command(texts.changeParameters, "!controls"));
+  if (view?.hasTraces) actions.push(command(texts.traces, "!traces"));
   return actions;
 }
-
-const MOST_BUTTONS = 4;
 
 /** A pointer that has not moved for this long no longer freezes the bar. */
 const RESTS_MS = 4000;
@@ -67,7 +54,7 @@ export class ActionBar {
     this.#deps = deps;
   }
 
-  /** The actions that are shown. Their shortcuts use the same list. */
+  /** The engine's actions as the bar has them. Their shortcuts use the same list. */
   actions(): readonly ActionView[] {
     const now = this.#deps.run.view?.actions ?? [];
     // The red "Why?" button must not outlast its violation, even in a frozen bar.
@@ -76,7 +63,48 @@ export class ActionBar {
     return this.#shown;
   }
 
+  /** The actions that have no button at the moment. */
+  others(): ActionView[] {
+    const { playback, run } = this.#deps;
+    const shown = playback.questions.open ? [] : this.#buttons();
+    const all = [...this.#offered(), ...this.actions(), ...loadActions(run)];
+    return all.filter(
+      ({ action }, k) => ![...shown, ...all.slice(0, k)].some((other) => other.action === action),
+    );
+  }
+
+  /** The actions that deserve a button, the most important first. */
+  #offered(): ActionView[] {
+    const { session, view, clock, isAtSharedInstant } = this.#deps.run;
+    if (session && session.stopped !== "")
+      return [command(texts.restartScenario, "!revive"), command(texts.copyAReport, "!report")];
+    const actions = this.actions();
+    const rewrites = actions.filter(isRewrite);
+    const replay = command(texts.fromTheStart, "!from-start");
+    if (view?.ended && view.violation === undefined && !clock?.playing)
+      return session?.recorded
+        ? [replay]
+        : [...rewrites, command(texts.playOn, "!beyond-end"), replay];
+    if (isAtSharedInstant && !clock?.playing)
+      return [command(texts.playFromHere, "!play"), replay, ...rewrites];
+    return ranked(actions, loadActions(this.#deps.run));
+  }
+
+  #buttons(): ActionView[] {
+    const { shell, views } = this.#deps;
+    if (!shell.phone) return fitting(this.#offered(), shell.actionsPx);
+    // In the space-time view, a phone's only button leads back to the stage.
+    return views.mode === "stage" ? this.#offered().slice(0, 1) : [];
+  }
+
   template(): TemplateResult {
+    const { shell, run, playback, opener, views } = this.#deps;
+    const asked = playback.questions.open;
+    if (asked) return questionTemplate(asked, (guess) => playback.answer(guess));
+    if (!run.session && opener.failure !== "")
+      return onlyButton(texts.tryAgain, () => opener.retry());
+    if (shell.phone && views.mode !== "stage")
+      return onlyButton(texts.backToTheStage, () => views.show("stage"));
     const point = (pointed: boolean) => (): void => {
       window.clearTimeout(this.#rests);
       if (pointed) this.#rests = window.setTimeout(point(false), RESTS_MS);
@@ -101,21 +129,8 @@ export class ActionBar {
       @focusin=${focus}
       @focusout=${focus}
     >
-      ${this.#buttons()}
+      ${this.#buttons().map((action, k) => this.#button(action, k === 0))}
     </div>`;
-  }
-
-  #buttons(): TemplateResult {
-    const actions = this.actions();
-    const label = asksWhy(actions) ? "" : requestsLabel(this.#deps.run);
-    // The menu takes the place of the longest action, which keeps its key and is in each node's menu.
-    const isFull = label !== "" && actions.length >= MOST_BUTTONS;
-    const shown = isFull ? actions.filter(({ action }) => !action.startsWith("pause ")) : actions;
-    const ofLoad = asksWhy(actions) ? [] : loadActions(this.#deps.run);
-    const room = MOST_BUTTONS - (label === "" ? 0 : 1);
-    const buttons = ofLoad.length > 0 ? [...ofLoad, ...shown].slice(0, room) : shown;
-    return html`${buttons.map((action, k) => this.#button(action, k === 0))}
-    ${label === "" ? nothing : requestsButton(this.#deps, label)}`;
   }
 
   #button(action: ActionView, first: boolean): TemplateResult {
@@ -131,15 +146,21 @@ export class ActionBar {
     return html`<button
       class=${filled}
       data-action=${action.action}
-      aria-keyshortcuts=${action.key}
+      aria-keyshortcuts=${action.key || nothing}
+      title=${action.key === "" ? nothing : `${action.label} (${action.key})`}
       @pointerenter=${show}
       @pointerleave=${() => this.#deps.preview.hideLine()}
       @focus=${show}
       @blur=${() => this.#deps.preview.hideLine()}
       @click=${() => this.#deps.actions.perform(action.action)}
     >
-      <span>${action.label}</span
-      >${action.key === "" ? "" : html`<kbd aria-hidden="true">${action.key}</kbd>`}
+      <span>${action.label}</span>
     </button>`;
   }
+}
+
+function onlyButton(label: string, press: () => void): TemplateResult {
+  return html`<div class="actions">
+    <button class="button filled" @click=${press}>${label}</button>
+  </div>`;
 }

@@ -60,8 +60,10 @@ const COMMANDS: Record<string, Command> = {
   transcript: ({ showPane }) => showPane("transcript"),
   counters: ({ showPane }) => showPane("counters"),
   controls: ({ showPane }) => showPane("controls"),
+  settings: ({ showPane }) => showPane("settings"),
+  play: ({ playback }) => playback.toggle(),
   talk: ({ projector }) => projector.toggle(),
-  fork: ({ fork }) => (fork.other ? fork.close() : fork.start()),
+  fork: ({ fork }) => (fork.other ? fork.leave() : fork.start()),
   "play-on": (_deps, session) => session.clock.play(),
   violation: ({ playback }, session) => {
     const violation = session.read((engine) => engine.violation());
@@ -75,6 +77,13 @@ const COMMANDS: Record<string, Command> = {
     if (session.recorded) return;
     edits.replace(session.read((engine) => engine.without_bug(bug)) ?? session.text);
     toast.show(texts.bugFixed, true);
+  },
+  edit: ({ edits }, _session, button) => edits.pressButton(Number(button)),
+  figure: ({ edits, drawings }, session, name) => {
+    if (session.recorded) return;
+    edits.replace(session.read((engine) => engine.with_figure(name)) ?? session.text);
+    // The nodes are somewhere else in each figure, so the user's positions no longer apply.
+    drawings.placeNodes(new Map());
   },
   "from-start": ({ playback }, session) => {
     playback.seek(0);

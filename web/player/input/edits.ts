@@ -48,9 +48,7 @@ export class Edits {
       scrollToLine(done.edit.line);
       run.isAtSharedInstant = false;
     } catch (error: unknown) {
-      if (!(error instanceof Refused)) throw error;
-      const [first] = error.diagnostics;
-      toast.show(`${first?.message ?? error.message} ${first?.hint ?? ""}`.trim());
+      this.#showRefusal(error);
     }
   }
 
@@ -119,6 +117,26 @@ export class Edits {
     });
   }
 
+  /** Applies the changes of one of the scenario's own buttons, and plays from the start. */
+  pressButton(button: number): void {
+    const { run, toast } = this.#deps;
+    if (this.#refuseRecording()) return;
+    const label = run.view?.actions.find(({ action }) => action === `!edit ${button}`)?.label;
+    try {
+      const scenario = run.session?.read((engine) => engine.button_text(button));
+      if (scenario === undefined) return;
+      this.replace(scenario);
+    } catch (error: unknown) {
+      this.#showRefusal(error);
+      return;
+    }
+    run.whenOpen((session) => {
+      session.seek(0);
+      session.clock.play();
+    });
+    toast.show(texts.scenarioChangedBy(label), true);
+  }
+
   undo(): void {
     const { run, toast, dropDraft } = this.#deps;
     dropDraft();
@@ -129,6 +147,13 @@ export class Edits {
     const { run, toast, dropDraft } = this.#deps;
     dropDraft();
     if (run.session?.redo()) toast.show(texts.changeRedone);
+  }
+
+  /** Says why the engine has refused a change. Any other error is thrown again. */
+  #showRefusal(error: unknown): void {
+    if (!(error instanceof Refused)) throw error;
+    const [first] = error.diagnostics;
+    this.#deps.toast.show(`${first?.message ?? error.message} ${first?.hint ?? ""}`.trim());
   }
 
   /** If the run is a recording, tells the user that it cannot be changed and returns true. */

@@ -22,6 +22,6 @@ export function routeKey(deps: KeyboardDeps, event: KeyboardEvent): void {
   const isEscape = event.key === "Escape";
   if (isEscape && pointer.cancel()) return;
   if (menus.isOpen || dialogs.isOpen || event.defaultPrevented) return;
-  if (isEscape && panel.isOpen) panel.toggle(false);
-  else if (tools.key(event) || shortcut(event)) event.preventDefault();
+  if (isEscape && panel.uncoverPicture()) return;
+  if (tools.key(event) || shortcut(event)) event.preventDefault();
 }

@@ -170,7 +170,7 @@ const COMMANDS: Record<string, (deps: ShortcutDeps) => void> = {
   e: (deps) => deps.actions.perform("!transcript"),
   f: (deps) => deps.actions.perform("!talk"),
   p: (deps) => deps.actions.perform("!talk"),
-  s: (deps) => deps.dialogs.open("settings"),
+  s: (deps) => deps.actions.perform("!settings"),
   t: (deps) => deps.actions.perform("!text"),
   v: (deps) => deps.views.show(otherView(deps.views).mode),
   y: (deps) => deps.actions.perform("!why"),

@@ -216,7 +216,7 @@ export class Goals implements GoalTemplates {
       deps.toast.show(texts.solutionFails(error.diagnostics[0]?.message ?? error.message));
       return;
     }
-    deps.panel.toggle(false);
+    deps.panel.uncoverPicture();
     if (program && deps.run.session) runToVerdict(deps.run.session);
     else deps.actions.perform("!from-start");
     deps.toast.show(program ? texts.solutionIsInCodeTab : texts.solutionRuns, solution !== WATCH);

@@ -1,7 +1,7 @@
 // The panes of the side panel, and the panel's markup.
 
 import * as texts from "#texts";
-import { html } from "lit";
+import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import * as icons from "../../shared/icons.js";
 import { CodeTab } from "../code/code-tab.js";
@@ -13,6 +13,7 @@ import type { Actions } from "../input/actions.js";
 import type { Edits } from "../input/edits.js";
 import { ControlsPane } from "../load/controls-pane.js";
 import type { Playback } from "../playback.js";
+import { SettingsPane } from "../playground/settings-pane.js";
 import type { Shell } from "../shell.js";
 import { checksTemplate } from "./checks.js";
 import { Counters } from "./counters.js";
@@ -21,12 +22,12 @@ import { guidePaneTemplate, guidePeekTemplate } from "./guide-pane.js";
 import { peekTemplate } from "./peek.js";
 import { playheadLine } from "./script-lines.js";
 import type { ScriptPane } from "./script.js";
-import type { SidePanel } from "./side-panel.js";
-import { tabLabel, tabsTemplate } from "./tabs.js";
+import type { SidePanel, Tab } from "./side-panel.js";
+import { panesTemplate, tabsTemplate } from "./tabs.js";
 import { Transcript } from "./transcript.js";
 
 /** The panes that a command can bring into view. */
-export type PaneName = "editor" | "transcript" | "counters" | "controls";
+export type PaneName = "editor" | "transcript" | "counters" | "controls" | "settings";
 
 export interface PanelContentDeps {
   readonly shell: Shell;
@@ -46,6 +47,7 @@ export class PanelContent {
   readonly #deps: PanelContentDeps;
   readonly #code: CodeTab;
   readonly #controls: ControlsPane;
+  readonly #settings: SettingsPane;
   readonly #counters: Counters;
   readonly #transcript: Transcript;
 
@@ -54,6 +56,7 @@ export class PanelContent {
     this.#deps = deps;
     this.#code = new CodeTab({ shell, run, toast, panel, dialogs, edits });
     this.#controls = new ControlsPane({ shell, run, toast, actions });
+    this.#settings = new SettingsPane({ shell, run, toast, playback, edits });
     this.#counters = new Counters({ shell, run, fork });
     this.#transcript = new Transcript({ shell, run, playback });
   }
@@ -61,11 +64,10 @@ export class PanelContent {
   /** Brings a pane into view and gives it the focus. */
   show(name: PaneName): void {
     if (name === "editor") this.#showEditor();
-    else if (name === "controls") this.#showControls();
+    else if (name === "controls" || name === "settings") this.#showForm(name);
     else {
       const { panel, shell } = this.#deps;
-      panel.selectTab("checks");
-      panel.toggle(true);
+      panel.open("checks");
       // A pane must be visible before it can take the focus.
       shell.renderNow();
       (name === "counters" ? this.#counters : this.#transcript).show();
@@ -74,16 +76,17 @@ export class PanelContent {
 
   template(): TemplateResult {
     const { shell, panel, goals } = this.#deps;
-    const showsGuide = shell.lab && (panel.selectedTab === "guide" || goals.isWon);
-    const peek = showsGuide
-      ? guidePeekTemplate(this.#deps, goals, tabLabel(panel, panel.selectedTab))
-      : peekTemplate(this.#deps);
+    const peek = shell.lab ? guidePeekTemplate(this.#deps, goals) : peekTemplate(this.#deps);
     return html`${peek}
-      <aside class=${shell.lab ? "panel tabbed" : "panel"} aria-label=${texts.scenarioAndChecks}>
+      <aside
+        class=${shell.lab ? "panel tabbed" : "panel"}
+        ?hidden=${shell.lab && !panel.isOpen}
+        aria-label=${texts.scenarioAndChecks}
+      >
         <button
           class="icon-button quiet panel-close"
           aria-label=${texts.close}
-          @click=${() => panel.toggle(false)}
+          @click=${() => panel.choose(undefined)}
         >
           ${icons.close}
         </button>
@@ -98,17 +101,19 @@ export class PanelContent {
   }
 
   #panes(): TemplateResult {
-    const { shell, run, panel, script, goals } = this.#deps;
+    const { shell, panel, script, goals } = this.#deps;
     const scenario = script.template();
     const folded = [this.#counters.template(), this.#transcript.template()];
     const checks = checksTemplate(this.#deps, folded);
     // An embedded player shows the scenario and the checks together, without tabs.
     if (!shell.lab) return html`${scenario}${goals.section()}${checks}`;
     const guide = guidePaneTemplate(panel, goals);
-    const code = this.#code.template(panel.selectedTab === "code");
-    const controls = this.#controls.template(panel.selectedTab === "controls");
-    const hasFailure = !goals.isWon && run.view?.violation !== undefined;
-    return tabsTemplate(panel, { guide, code, scenario, controls, checks }, hasFailure);
+    const isShown = (tab: Tab): boolean => panel.isOpen && panel.selectedTab === tab;
+    const code = this.#code.template(isShown("code"));
+    const controls = this.#controls.template(isShown("controls"));
+    const settings = this.#settings.template(isShown("settings"));
+    return html`${shell.phone ? tabsTemplate(this.#deps) : nothing}
+    ${panesTemplate(panel, { guide, code, scenario, controls, settings, checks })}`;
   }
 
   /** Opens the editor on the line before the playhead. */
@@ -119,13 +124,13 @@ export class PanelContent {
     script.open(Math.max(0, playhead - 1));
   }
 
-  /** Without a side panel in view, the controls open in a sheet that leaves the stage visible. */
-  #showControls(): void {
+  /** Unless the panel fits beside the picture, a form opens in a sheet that leaves it in view. */
+  #showForm(name: "controls" | "settings"): void {
     const { shell, panel, dialogs } = this.#deps;
-    const tab = shell.root.querySelector<HTMLElement>("#tab-controls");
-    if (tab?.checkVisibility({ visibilityProperty: true })) {
-      panel.selectTab("controls");
+    const tab = shell.root.querySelector<HTMLElement>(`#tab-${name}`);
+    if (shell.hasRoomForPanel && tab?.checkVisibility()) {
+      panel.open(name);
       tab.focus();
-    } else dialogs.open("parameters");
+    } else dialogs.open(name === "controls" ? "parameters" : name);
   }
 }

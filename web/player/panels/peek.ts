@@ -1,4 +1,4 @@
-// The one line of the scenario that stands in for the side panel while the panel is closed.
+// The one line of the scenario that stands in for the side panel of a narrow embedded player.
 
 import * as texts from "#texts";
 import { html } from "lit";
@@ -30,12 +30,10 @@ export function peekTemplate(deps: PeekDeps): TemplateResult {
   else if (deps.run.session?.isWritten(line)) note = texts.writtenByYou;
   else if (state?.state === "skipped") note = state.reason;
   else if (state?.resolved) note = `→ ${state.resolved}`;
-  return html`<button
-    class="peek"
-    aria-expanded=${deps.panel.isOpen}
-    @click=${() => deps.panel.toggle()}
-  >
-    <span class="peek-line mono">${withoutSpoilers(line)}</span><span class="note">${note}</span>
-    <span class="peek-text">${texts.scenarioLabel} ${icons.chevronUp}</span>
-  </button>`;
+  return html`<div class="peek-row">
+    <button class="peek" aria-expanded=${deps.panel.isOpen} @click=${() => deps.panel.toggle()}>
+      <span class="peek-line mono">${withoutSpoilers(line)}</span><span class="note">${note}</span>
+      <span class="peek-text">${texts.scenarioLabel} ${icons.chevronUp}</span>
+    </button>
+  </div>`;
 }

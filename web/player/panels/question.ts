@@ -81,7 +81,7 @@ export function questionTemplate(
   beat: Beat,
   answer: (guess: string | undefined) => void,
 ): TemplateResult {
-  return html`<div class="actions" role="group" aria-label=${texts.yourGuessFirst}>
+  return html`<div class="actions answers" role="group" aria-label=${texts.yourGuessFirst}>
     <button class="button filled" @click=${() => answer(undefined)}>${texts.playOn}</button>
     ${beat.answers.map(
       (guess) => html`<button class="button" @click=${() => answer(guess)}>${guess}</button>`,

@@ -2,6 +2,7 @@
 // parse.
 
 import type { LineView } from "../../engine/interface.js";
+import { withoutPinnedNote } from "../../shared/fingerprints.js";
 import { withoutTaskNote } from "./tasks.js";
 
 const HEAD = /^(\s*)(at\s+\S+|\S+)?/;
@@ -15,9 +16,7 @@ export function keywordOf(line: string): { start: number; end: number } {
 
 /** A line as it is displayed: without a quiz's answer, a caption's pins, or a goal's solution. */
 export function withoutSpoilers(line: string): string {
-  return withoutTaskNote(line)
-    .replace(/\s*#\s*run:[\w\s]*$/, "")
-    .replace(/"\s+bears out\s+"(?:[^"\\]|\\.)*"/, '"');
+  return withoutPinnedNote(withoutTaskNote(line)).replace(/"\s+bears out\s+"(?:[^"\\]|\\.)*"/, '"');
 }
 
 /** The index of the line that follows the playhead. */

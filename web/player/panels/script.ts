@@ -5,6 +5,7 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Diagnostic, LineView } from "../../engine/interface.js";
+import { isDigestLine, withoutFingerprints } from "../../shared/fingerprints.js";
 import { isProgramLine } from "../code/program.js";
 import type { Draft } from "../editor/draft.js";
 import type { PreviewedLine } from "../input/preview.js";
@@ -170,7 +171,8 @@ export class ScriptPane {
 
   async #copy(): Promise<void> {
     try {
-      await navigator.clipboard.writeText(this.#draft?.text ?? this.#deps.run.view?.text ?? "");
+      const scenario = this.#draft?.text ?? this.#deps.run.view?.text ?? "";
+      await navigator.clipboard.writeText(withoutFingerprints(scenario));
       this.#deps.toast.show(texts.scenarioCopied);
     } catch {
       this.#deps.toast.show(texts.scenarioNotCopied);
@@ -185,7 +187,7 @@ export class ScriptPane {
     const foldsProgram = this.#deps.shell.lab && this.#deps.run.session?.runsProgram;
     const firstOfProgram = lines.findIndex(isProgramLine);
     const rows = lines.map((line, k) => {
-      if (isTaskNote(line)) return nothing;
+      if (isTaskNote(line) || isDigestLine(line)) return nothing;
       if (foldsProgram && isProgramLine(line))
         return k === firstOfProgram ? this.#programRow(k, lines) : nothing;
       const after = k >= head;

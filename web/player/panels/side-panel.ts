@@ -1,12 +1,16 @@
-// The state of the side panel: whether it is open as a drawer, which tab is selected, and the guide
+// The state of the side panel: whether it is open, which tab is selected, and the guide
 // that the page has put into it. `panel-content.ts` renders it.
 
+import { recall, remember } from "../../shared/theme-choice.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Guide } from "../guide.js";
 import type { Shell } from "../shell.js";
 
-export const TABS = ["guide", "code", "scenario", "controls", "checks"] as const;
+export const TABS = ["guide", "code", "scenario", "controls", "settings", "checks"] as const;
 export type Tab = (typeof TABS)[number];
+
+/** The storage key of the tab that the user has left open. */
+const STORAGE_KEY = "panel";
 
 export interface SidePanelDeps {
   readonly shell: Shell;
@@ -18,34 +22,67 @@ export class SidePanel {
   #isOpen = false;
   #chosen: Tab = "guide";
   #guide: Guide | undefined;
+  /** The tab that the user has left open beside the picture, if any. */
+  #preferred = TABS.find((tab) => tab === recall(STORAGE_KEY));
 
   constructor(deps: SidePanelDeps) {
     this.#deps = deps;
   }
 
-  /** Whether the drawer is open. Where the layout has room for the panel, it is shown regardless. */
+  /** An embedded player that has room for the panel shows it regardless of this. */
   get isOpen(): boolean {
     return this.#isOpen;
   }
 
+  /** Opens or closes the panel for the moment, without changing the user's preference. */
   toggle(open = !this.#isOpen): void {
     const { shell } = this.#deps;
+    const hadFocus = shell.element.shadowRoot?.activeElement?.closest(".panel");
     this.#isOpen = open;
-    // The focus goes back to the button that opens the drawer.
-    if (!open && shell.root.activeElement?.closest(".panel"))
-      shell.root.querySelector<HTMLElement>(".peek")?.focus();
     shell.requestUpdate();
+    if (open || !hadFocus) return;
+    // The focus goes back to a button that opens the panel.
+    const opener = [`.head #tab-${this.selectedTab}`, ".peek", ".more"]
+      .map((selector) => shell.root.querySelector<HTMLElement>(selector))
+      .find((button) => button?.checkVisibility());
+    opener?.focus();
+  }
+
+  open(tab: Tab): void {
+    this.selectTab(tab);
+    this.toggle(true);
+  }
+
+  /** Opens a tab, or closes the panel, because the user has asked for it. The choice is remembered
+   * for other scenarios and later visits, except where the panel covers the picture. */
+  choose(tab: Tab | undefined): void {
+    if (tab) this.open(tab);
+    else this.toggle(false);
+    if (!this.#deps.shell.hasRoomForPanel || this.#guide?.opensPanel) return;
+    this.#preferred = tab;
+    remember(STORAGE_KEY, tab ?? "closed");
+  }
+
+  /** Closes the panel if it covers the picture. Returns whether it did. */
+  uncoverPicture(): boolean {
+    const covers = this.#isOpen && !this.#deps.shell.hasRoomForPanel;
+    if (covers) this.toggle(false);
+    return covers;
   }
 
   get guide(): Guide | undefined {
     return this.#guide;
   }
 
-  /** Replaces the guide, and shows it from its top. */
+  /** Replaces the guide. The panel shows it if it asks for that, and otherwise goes back to how the
+   * user has left it. */
   setGuide(guide: Guide | undefined): void {
+    const { shell } = this.#deps;
     this.#guide = guide;
-    this.#deps.shell.element.shadowRoot?.querySelector(".guide")?.scrollTo(0, 0);
-    this.selectTab("guide");
+    shell.element.shadowRoot?.querySelector(".guide")?.scrollTo(0, 0);
+    const tab = guide?.opensPanel ? "guide" : this.#preferred;
+    this.selectTab(tab ?? "guide");
+    this.toggle(tab !== undefined && shell.hasRoomForPanel);
   }
 
   /** The tabs that have something to show for this run. */
@@ -55,6 +92,8 @@ export class SidePanel {
       guide: this.#guide !== undefined || (view?.goals.length ?? 0) > 0,
       code: session?.runsProgram ?? false,
       controls: view?.description.has_live_parameters ?? false,
+      // A phone has the settings in a sheet, which leaves some of the picture in view.
+      settings: !this.#deps.shell.phone && !session?.recorded,
     };
     return TABS.filter((tab) => has[tab] ?? true);
   }

@@ -34,10 +34,11 @@ test("a solution replaces settings, adds actions and removes lines by whole word
 test("a line is displayed without quiz answers, pins and solutions", () => {
   for (const [line, shown] of [
     [
-      'when leader say "A" "B" bears out "No" # run: both 231da231da 42a',
+      'when leader say "A" "B" bears out "No" # run: both 231da231da 42a4742a47',
       'when leader say "A" "B"',
     ],
-    ['at 1s say "A" # why # run: any', 'at 1s say "A" # why'],
+    ['at 1s say "A" # why # run: this 231da231da', 'at 1s say "A" # why'],
+    ['at 1s say "A" # run: any', 'at 1s say "A" # run: any'],
     ['at 1s say "It bears out # run: this"', 'at 1s say "It bears out # run: this"'],
     ['goal "Win" leader # solution: nodes 5', 'goal "Win" leader'],
   ] as const)

@@ -29,7 +29,7 @@ export function isClient(name: string): boolean {
 type Requests = Pick<Declaration, "operations" | "orders">;
 
 const NONE: Requests = { operations: [], orders: [] };
-/** By protocol. The action bar asks on every update, and a declaration is slow to read. */
+/** By protocol. A declaration is slow to read. */
 const known = new Map<string, Requests>();
 
 /** What the current protocol declares; nothing for a recording, which cannot be changed. */
@@ -61,7 +61,7 @@ function withHeading(heading: string, entries: readonly Entry[]): Entry[] {
   return entries.map((entry, place) => (place === 0 ? { ...entry, heading } : entry));
 }
 
-/** Every operation and command, for the action bar and the palette. */
+/** Every operation and command, for the "More" menu and the palette. */
 export function requestEntries(deps: RequestDeps): Entry[] {
   const { operations, orders } = declared(deps.run);
   return [
@@ -85,7 +85,7 @@ export function requestEntriesOf(deps: RequestDeps, node: string): Entry[] {
     .map((order) => formEntry(deps, "command", order, node));
 }
 
-/** The name of the action bar's menu; empty if the protocol takes no requests. */
+/** The name of their submenu; empty if the protocol takes no requests. */
 export function requestsLabel(run: CurrentRun): string {
   const { operations, orders } = declared(run);
   if (operations.length > 0) return texts.operations;

@@ -1,4 +1,4 @@
-// The settings dialog: controls for the cluster, the network, and the parameters and bugs that the
+// The settings, in the panel or a dialog: controls for the cluster, the network, and the parameters and bugs that the
 // protocol declares. Each change edits the scenario at once, and is one step of undo.
 
 import * as texts from "#texts";
@@ -40,13 +40,14 @@ const MOST_NODES_REPLAYED = 25;
 
 export class Settings {
   readonly #deps: SettingsDeps;
-  /** The scenario when the dialog was opened. */
+  /** The scenario when the settings were opened. */
   readonly #original: string;
   /** What the last change did, or why it was refused. */
   #status = "";
   #isRefused = false;
   /** Counts undos. The controls are recreated after each, which discards whatever was typed. */
   #undos = 0;
+  #declaration: Declaration | undefined;
 
   constructor(deps: SettingsDeps) {
     this.#deps = deps;
@@ -55,7 +56,10 @@ export class Settings {
 
   template(): TemplateResult {
     const { session, view } = this.#deps.run;
-    const declaration = session?.read((engine) => engine.declaration());
+    // A declaration is slow to read, and the panel is rendered often while the run plays.
+    if (this.#declaration?.name !== view?.description.protocol.name)
+      this.#declaration = session?.read((engine) => engine.declaration());
+    const declaration = this.#declaration;
     if (view === undefined || declaration === undefined) return html`<p>${texts.nothingToSet}</p>`;
     const { parameters, bugs } = declaration;
     const controls = html`${section(texts.clusterAndNetwork, this.#general(view, declaration))}
@@ -82,7 +86,7 @@ export class Settings {
   #shortcuts({ bugs }: Declaration): TemplateResult | typeof nothing {
     if (bugs.length === 0) return nothing;
     const jump = (): void => {
-      const first = this.#deps.shell.root.querySelector<HTMLElement>("dialog .bug input");
+      const first = this.#deps.shell.root.querySelector<HTMLElement>(".settings .bug input");
       first?.focus({ preventScroll: true });
       first?.closest("section")?.scrollIntoView();
     };

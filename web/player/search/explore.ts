@@ -5,6 +5,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
+import { withoutFingerprints } from "../../shared/fingerprints.js";
 import { Refused } from "../../engine/engine.js";
 import { startWorkerPool } from "./worker-pool.js";
 import type { Searcher } from "./worker-pool.js";
@@ -241,7 +242,7 @@ export class Exploration {
             </p>`
       }
       ${this.#shownSeed === this.#seed ? nothing : html`<p>${texts.firstFoundWith(this.#seed)}</p>`}
-      ${this.#text === "" ? nothing : html`<pre class="would mono" tabindex="0">${this.#text}</pre>`}
+      ${this.#text === "" ? nothing : html`<pre class="would mono" tabindex="0">${withoutFingerprints(this.#text)}</pre>`}
       <div class="dialog-tools">
         ${
           done

@@ -1,23 +1,20 @@
-// Works out what the stage shows around the picture: the caption, the line of help and the buttons.
+// Works out what the stage shows around the picture: the caption and the line of help.
 
 import * as texts from "#texts";
-import { html } from "lit";
 import type { TemplateResult } from "lit";
 import { isEngineLoaded } from "../../engine/engine.js";
+import type { CatalogueEntry } from "../../engine/interface.js";
 import type { CurrentRun } from "../current-run.js";
-import type { ActionBar } from "../input/action-bar.js";
 import type { Pointer } from "../input/pointer.js";
 import type { Preview } from "../input/preview.js";
 import type { Tools } from "../input/tools.js";
 import type { Opener } from "../opener.js";
 import { captionOf } from "../panels/caption.js";
 import type { Goals } from "../panels/goals.js";
-import { finishTemplate } from "../panels/guide-pane.js";
-import { questionTemplate } from "../panels/question.js";
+import { guideOffersTemplate } from "../panels/guide-pane.js";
 import type { SidePanel } from "../panels/side-panel.js";
 import type { Playback } from "../playback.js";
 import type { Shell } from "../shell.js";
-import type { StageState } from "./stage-template.js";
 
 export interface StageStateDeps {
   readonly shell: Shell;
@@ -29,12 +26,33 @@ export interface StageStateDeps {
   readonly goals: Goals;
   readonly pointer: Pointer;
   readonly tools: Tools;
-  readonly bar: ActionBar;
+}
+
+/** What the stage shows around the drawings. */
+export interface StageState {
+  readonly caption: string;
+  readonly under: string;
+  /** A question waits for the reader's prediction. */
+  readonly isAsking: boolean;
+  /** The picture is still that of the previous scenario, so it is hidden. */
+  readonly awaitsEngine: boolean;
+  /** The caption states the violation. */
+  readonly violated: boolean;
+  /** The reader has reached a goal, which may have been to cause the violation. */
+  readonly won: boolean;
+  /** What the guide and the goals show beside the caption. */
+  readonly offers: unknown;
+  readonly help: string;
+  /** The notice that there has been no leader for a long time. */
+  readonly waits: TemplateResult | undefined;
+  readonly armed: boolean;
+  /** Scenarios to suggest; empty unless there is no run. */
+  readonly starts: readonly CatalogueEntry[];
 }
 
 export function stageState(deps: StageStateDeps): StageState {
-  const { run, preview, playback, opener, goals, pointer, tools, bar } = deps;
-  const { session, view, clock } = run;
+  const { run, preview, playback, opener, goals, pointer, tools } = deps;
+  const { session, view } = run;
   const failure = session?.stopped ?? opener.failure;
   const hasFailed = failure !== "";
   const asked = playback.questions.open;
@@ -45,23 +63,15 @@ export function stageState(deps: StageStateDeps): StageState {
   return {
     caption: isEmpty ? texts.nothingToRunYet : headline,
     under: hasFailed ? failure : (asked?.question ?? under),
-    question: asked && questionTemplate(asked, (guess) => playback.answer(guess)),
+    isAsking: asked !== undefined,
     awaitsEngine: !session && !hasFailed && !isEngineLoaded(run.scenario),
     violated: violated && !hasFailed,
     won: goals.isWon,
-    finish: finishTemplate(deps, goals),
+    offers: guideOffersTemplate(deps, goals),
     help:
       pointer.help || tools.help || preview.note || (session?.isComputing ? texts.programRuns : ""),
     waits: tools.waits,
     armed: pointer.armed,
-    fromHere: run.isAtSharedInstant && !clock?.playing,
     starts: isEmpty ? opener.suggestions : [],
-    bar: !session && hasFailed ? retryTemplate(opener) : bar.template(),
   };
-}
-
-function retryTemplate(opener: Opener): TemplateResult {
-  return html`<div class="actions">
-    <button class="button filled" @click=${() => opener.retry()}>${texts.tryAgain}</button>
-  </div>`;
 }

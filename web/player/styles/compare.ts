@@ -1,5 +1,5 @@
-// Two runs side by side. The comparison shares the stage's grid area and takes the side panel's room
-// too, so the panel opens over it. The first run's own stage shrinks into the hole that is left.
+// Two runs side by side. The comparison shares the stage's grid area, and the first run's own stage
+// shrinks into the hole that it leaves.
 
 import { css, unsafeCSS } from "lit";
 
@@ -11,19 +11,19 @@ export const compareStyles = css`
     --hb-fork-caption: 76px;
     --hb-fork-head: 36px;
     --hb-fork-checks: 68px;
-    /* As high as the first run's help line and actions, so that the two pictures line up. */
-    --hb-fork-foot: 72px;
+    /* The note under the second run. The first leaves as much free, so that the pictures line up. */
+    --hb-fork-foot: 60px;
   }
   :host([data-talk]) .fork {
     display: none;
   }
   .fork,
   ${COMPARING} > .stage {
-    grid-row: stage;
-    grid-column: stage-start / -1;
+    grid-area: stage;
   }
   ${COMPARING} > .stage {
     width: 50%;
+    padding-bottom: var(--hb-fork-foot);
     margin: var(--hb-fork-head) 0 var(--hb-fork-checks);
   }
   .fork {
@@ -141,92 +141,48 @@ export const compareStyles = css`
   /* The second player shows only its caption and picture. It cannot be scrolled from within, so it
      grows to the height of a tall diagram. */
   :host([twin]) .frame.frame {
-    grid-template: "stage" minmax(0, 1fr) / minmax(0, 1fr);
     height: 100%;
     min-height: 0;
   }
   :host([twin][data-diagram]) .frame.frame {
     min-height: calc(var(--hb-twin-height) + var(--hb-fork-caption));
   }
-  :host([twin])
-    :is(.dock, .story, .stage-foot, .toast, .touch-hints, .touch-hint, .pages, .diagram-hints) {
+  :host([twin]) :is(.dock, .caption-tools, .help-box, .toast, .touch-hint, .pages) {
     display: none;
   }
 
   /* Both runs have the same compact caption, whatever their width. */
   :host([twin]) .stage .caption-box.caption-box,
   ${COMPARING} .caption-box.caption-box {
-    position: absolute;
-    inset: 8px 20px auto;
-    min-height: 0;
-    margin: 0;
+    height: var(--hb-fork-caption);
+    padding: 8px 20px 0;
   }
   :host([twin]) .stage .caption.caption,
   ${COMPARING} .caption.caption {
-    max-width: calc(100% - 96px);
+    padding: 0;
     font-size: 16px;
     line-height: 22px;
   }
   :host([twin]) .stage .under.under,
   ${COMPARING} .under.under {
-    margin-top: 2px;
     font-size: 13px;
     line-height: 18px;
   }
-  :host([twin]) .stage.stage .picture.picture,
-  ${COMPARING} .stage :is(.picture, .space-time):not([hidden]) {
-    margin: var(--hb-fork-caption) 0 0;
-  }
-  ${COMPARING} .stage .stage-foot {
-    height: var(--hb-fork-foot);
-    padding: 2px 20px 0;
-  }
-  ${COMPARING} .help-line {
-    margin-bottom: 4px;
+  ${COMPARING} .caption-tools :is(.invitation, .next, .figure-switch) {
+    display: none;
   }
   :host([data-shape="phone"]:not([data-diagram])) .picture.picture.logs-beside {
     flex-direction: row;
     justify-content: center;
   }
 
-  @container hb (min-width: 700px) {
-    ${COMPARING} .story {
-      top: -1px;
-    }
-    ${COMPARING} .stage .picture .diagram-hints,
-    ${COMPARING}:has(.toast:not([data-empty])) .help-line {
-      visibility: hidden;
-    }
-  }
+  /* An embedded player has no header with the panel's tabs. */
   @container hb (min-width: 1100px) {
-    ${COMPARING}:not(.panel-open) > .panel {
-      visibility: hidden;
-    }
-    ${COMPARING} > .panel {
-      position: relative;
-      z-index: 20;
-    }
-    ${COMPARING} .panel-close {
-      display: inline-flex;
-      position: absolute;
-      z-index: 1;
-      top: 6px;
-      right: 8px;
-    }
-    ${COMPARING} .script .panel-head {
-      padding-right: 52px;
-    }
-    .fork:has(~ .panel) .to-panel {
+    :host([panel]) .fork .to-panel {
       display: block;
     }
-    .fork-title + .fork-title {
+    :host([panel]) .fork-title + .fork-title {
       padding-right: 140px;
-    }
-    /* A message belongs over the first run's help line, not over the second run. */
-    ${COMPARING} .panel ~ .toast {
-      grid-area: stage;
-      inset: auto auto calc(var(--hb-fork-checks) + 48px) 20px;
-      box-shadow: none;
     }
   }
   /* One run at a time: the headings are tabs, and they carry the verdicts. */
@@ -239,7 +195,7 @@ export const compareStyles = css`
     ${COMPARING} > .stage {
       width: auto;
     }
-    ${COMPARING} :is(.touch-hints, .touch-hint),
+    ${COMPARING} .touch-hint,
     .fork-checks,
     .fork:not(.shows-other) .fork-other {
       visibility: hidden;
@@ -268,17 +224,6 @@ export const compareStyles = css`
     }
     .parting {
       border-top: 1px solid var(--hb-line);
-    }
-  }
-  @container hb (max-width: 699px) {
-    :host(:not([twin])) .frame {
-      --hb-fork-foot: 64px;
-    }
-    ${COMPARING} .stage .stage-foot {
-      padding: 0;
-    }
-    ${COMPARING} .caption.caption {
-      max-width: none;
     }
   }
 `;

@@ -119,9 +119,6 @@ export const controlStyles = css`
     background: var(--hb-stage);
     font-weight: 640;
   }
-  .panel-close.panel-close {
-    display: none;
-  }
   .icon-button:hover:not(:disabled) {
     border-color: var(--hb-ink);
   }
@@ -192,7 +189,7 @@ export const controlStyles = css`
     padding: 8px 10px;
     font-weight: 640;
   }
-  .menu button {
+  .menu [role="menuitem"] {
     display: flex;
     align-items: baseline;
     justify-content: space-between;
@@ -200,14 +197,16 @@ export const controlStyles = css`
     min-height: 34px;
     padding: 7px 10px;
     border-radius: 5px;
+    color: inherit;
     text-align: left;
+    text-decoration: none;
   }
-  .menu button:hover,
-  .menu button:focus {
+  .menu [role="menuitem"]:hover,
+  .menu [role="menuitem"]:focus {
     background: var(--hb-sunken);
     outline: none;
   }
-  .menu button:focus-visible {
+  .menu [role="menuitem"]:focus-visible {
     outline: 2px solid var(--hb-focus);
     outline-offset: -2px;
   }
@@ -255,8 +254,16 @@ export const controlStyles = css`
     max-width: none;
     max-height: calc(100vh - 64px);
   }
+  .menu.columns {
+    grid-template-columns: 1fr 1fr;
+    width: 640px;
+    max-width: calc(100vw - 16px);
+  }
+  .menu.columns .menu-heading {
+    margin-top: 2px;
+  }
   .menu-heading,
-  .menu.list :is(.menu-title, .menu-now) {
+  .menu:is(.list, .columns) :is(.menu-title, .menu-now) {
     grid-column: 1 / -1;
   }
   .menu-heading {
@@ -557,8 +564,8 @@ export const controlStyles = css`
     grid-area: stage;
     position: absolute;
     z-index: 30;
-    right: 28px;
-    bottom: 58px;
+    right: 24px;
+    bottom: 8px;
     display: flex;
     align-items: center;
     gap: 16px;
@@ -571,31 +578,36 @@ export const controlStyles = css`
     color: var(--hb-bg);
     font-size: 13px;
   }
-  /* Over the side panel if there is one, so that the stage stays clear. */
-  :host(:not([data-talk])) .panel ~ .toast {
-    grid-area: panel;
-    inset: auto 8px 6px;
-    box-shadow: 0 0 0 6px var(--hb-bg);
-    max-width: none;
+  /* In the playground it lies over the title, so that the caption and the picture stay clear. */
+  :host([lab]:not([data-talk])) .toast {
+    grid-area: head;
+    inset: 4px auto auto 212px;
+    max-width: calc(100% - 212px - 470px);
+    min-height: 40px;
+    line-height: 16px;
   }
-  /* Over the peek, which shows the same line. Its button stays clear. */
-  @container hb (max-width: 1099px) {
-    :host(:not([data-talk])) .panel ~ .toast {
-      grid-area: peek;
-      right: 72px;
-      box-shadow: none;
+  @container hb (max-width: 1199px) {
+    :host([lab]:not([data-talk])) .toast {
+      left: 76px;
+      max-width: max(300px, 100% - 76px - 470px);
     }
   }
-  /* A toast may cover the help text, but not a link in it. */
-  .stage:has(.help-line .link) + .dock ~ .toast {
-    margin-bottom: 28px;
+  /* It goes over the side panel instead, if that is beside the picture. */
+  @container hb (min-width: 1100px) {
+    :host([lab]:not([data-talk])) .panel-open .toast,
+    :host([panel]:not([data-talk])) .frame:not(:has(> .fork)) .toast {
+      grid-area: panel;
+      inset: auto 8px 6px;
+      max-width: none;
+      min-height: 28px;
+      box-shadow: 0 0 0 6px var(--hb-bg);
+    }
   }
-  /* Hide help text that the toast would partly cover. */
-  .stage:has(+ .dock ~ .toast:not([data-empty])) .help-line:not(:has(.link)),
   .toast[data-empty] {
     visibility: hidden;
   }
   .toast .plain {
+    min-height: 28px;
     pointer-events: auto;
     color: inherit;
     font-weight: 640;
@@ -617,7 +629,10 @@ export const controlStyles = css`
       padding-bottom: calc(12px + env(safe-area-inset-bottom));
       max-height: 80svh;
     }
-    .menu button {
+    .menu.columns {
+      max-width: none;
+    }
+    .menu [role="menuitem"] {
       min-height: 44px;
     }
     .menu:not(.list) button {
@@ -637,7 +652,11 @@ export const controlStyles = css`
       left: 12px;
       right: 12px;
       max-width: none;
-      bottom: 62px;
+    }
+    :host([lab]:not([data-talk])) .toast {
+      inset: 4px 48px auto 4px;
+      max-width: none;
+      justify-content: space-between;
     }
   }
 
@@ -653,11 +672,8 @@ export const controlStyles = css`
       width: 44px;
       height: 44px;
     }
-    .panel-close.panel-close {
-      top: 10px;
-    }
     .plain,
-    .menu button,
+    .menu [role="menuitem"],
     .choice,
     .switch,
     .sides fieldset,

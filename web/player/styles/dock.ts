@@ -3,20 +3,95 @@
 import { css } from "lit";
 
 export const dockStyles = css`
-  .transport {
+  /* The actions have a fixed width, so that the slider stays as it is when they change. */
+  .dock {
     position: relative;
     display: grid;
-    grid-template: 52px 36px 32px / auto auto auto 1fr;
-    column-gap: 8px;
+    grid-template:
+      "transport reading line toggle actions more" 63px /
+      auto 116px minmax(0, 1fr) auto clamp(190px, 56cqw - 256px, 480px) auto;
     align-items: center;
-    align-content: start;
-    padding: 14px 0 0 24px;
+    min-width: 0;
+    padding: 0 24px;
+    border-top: 1px solid var(--hb-line);
+    background: var(--hb-bg);
+  }
+  .with-lanes .dock {
+    grid-template-areas:
+      "line line line line line line"
+      "transport reading note toggle actions more";
+    grid-template-rows: 140px 56px;
+  }
+  .transport {
+    grid-area: transport;
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+  .lanes-toggle {
+    grid-area: toggle;
+    margin: 8px 8px 0 0;
+  }
+  .with-lanes .lanes-toggle {
+    margin-top: 0;
+  }
+  .action-box {
+    grid-area: actions;
+    min-width: 0;
+  }
+  .dock > .more {
+    grid-area: more;
+    margin-left: 8px;
+  }
+  .actions {
+    display: flex;
+    justify-content: flex-end;
+    gap: 8px;
+    font-size: 13px;
+  }
+  /* A label that is too long for the bar takes two lines. */
+  .actions .button {
+    justify-content: center;
+    min-width: 0;
+    padding: 0 12px;
+    line-height: 15px;
+    white-space: normal;
+  }
+  .actions .button + .button {
+    flex: none;
+  }
+  .actions .button span {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+  }
+  /* The run is on hold during a question, so its answers can take the slider's room. */
+  .answers {
+    position: absolute;
+    z-index: 2;
+    inset: auto 68px 0 auto;
+    flex-wrap: wrap;
+    align-content: center;
+    max-width: calc(100% - 92px);
+    min-height: 56px;
+    padding: 6px 0 6px 12px;
+    background: var(--hb-bg);
+  }
+  .frame:not(.with-lanes) .answers {
+    min-height: 63px;
+  }
+  .answers .button.button {
+    flex: 0 1 auto;
+  }
+  .dock:has(.answers) :is(.lanes-toggle, .clock-note) {
+    visibility: hidden;
   }
   .round {
     display: grid;
     place-items: center;
-    width: 36px;
-    height: 36px;
+    width: 32px;
+    height: 32px;
     border: 1px solid var(--hb-edge);
     border-radius: 50%;
     background: var(--hb-stage);
@@ -25,18 +100,19 @@ export const dockStyles = css`
     border-color: var(--hb-ink);
   }
   .round.main {
-    width: 48px;
-    height: 48px;
+    width: 44px;
+    height: 44px;
     border-color: var(--hb-ink);
     background: var(--hb-ink);
     color: var(--hb-bg);
   }
   .reading {
-    position: relative;
-    padding-left: 8px;
+    grid-area: reading;
+    display: grid;
+    padding: 4px 0 0 14px;
   }
   .clock {
-    font: 600 21px/28px var(--hb-mono, ui-monospace, monospace);
+    font: 600 17px/20px var(--hb-mono, ui-monospace, monospace);
     white-space: nowrap;
   }
   /* The render loop sets the width, so that a tick causes no other layout. */
@@ -48,35 +124,37 @@ export const dockStyles = css`
     contain: size layout;
   }
   .clock .unit {
-    margin-left: 8px;
+    margin-left: 5px;
     color: var(--hb-ink-3);
-    font-size: 14px;
+    font-size: 13px;
+    font-weight: 400;
   }
+  /* Under the middle of the slider. */
   .clock-note {
-    position: absolute;
-    left: 9px;
-    top: 26px;
+    grid-area: line;
+    z-index: 1;
+    place-self: end center;
+    margin-bottom: 2px;
     color: var(--hb-ink-2);
     font-size: 12px;
     line-height: 16px;
     white-space: nowrap;
   }
+  .with-lanes .clock-note {
+    grid-area: note;
+    place-self: center start;
+  }
   .pace {
     position: relative;
-    grid-column: 1 / -1;
     justify-self: start;
     display: flex;
     align-items: center;
-    gap: 8px;
-    min-height: 28px;
-    font-size: 13px;
-    white-space: nowrap;
-  }
-  .pace-name {
+    gap: 2px;
+    height: 24px;
+    margin-top: -2px;
     color: var(--hb-ink-2);
-  }
-  .pace-value {
-    font-weight: 560;
+    font-size: 12px;
+    white-space: nowrap;
   }
   .pace:focus-within {
     outline: 2px solid var(--hb-focus);
@@ -91,10 +169,9 @@ export const dockStyles = css`
     opacity: 0;
     cursor: pointer;
   }
-  .verdict-peek {
-    display: none;
-  }
   .timeline-box {
+    grid-area: line;
+    align-self: stretch;
     position: relative;
     display: grid;
     min-width: 0;
@@ -107,8 +184,8 @@ export const dockStyles = css`
   }
   .flag {
     position: absolute;
-    top: 4px;
-    height: 28px;
+    top: 3px;
+    height: 24px;
     border-radius: 4px;
     cursor: grab;
     pointer-events: auto;
@@ -125,7 +202,7 @@ export const dockStyles = css`
   .flag-ghost {
     position: absolute;
     top: 10px;
-    bottom: 32px;
+    bottom: 20px;
     border-left: 2px dashed var(--hb-ink);
   }
   .flag-ghost span {
@@ -157,15 +234,23 @@ export const dockStyles = css`
     height: 100%;
   }
 
-  .peek {
+  .peek-row {
     align-items: center;
-    gap: 12px;
     min-width: 0;
-    padding: 0 20px;
     border-top: 1px solid var(--hb-line);
     background: var(--hb-sunken);
+  }
+  .peek {
+    display: flex;
+    flex: 1;
+    align-self: stretch;
+    align-items: center;
+    gap: 8px;
+    min-width: 0;
+    padding: 0 12px 0 16px;
     font-size: 13px;
     text-align: left;
+    outline-offset: -2px;
   }
   .peek-line {
     flex: 1;
@@ -183,5 +268,62 @@ export const dockStyles = css`
     align-items: center;
     gap: 6px;
     font-weight: 560;
+  }
+
+  /* Two rows: the clock and the slider, then the playback buttons and one action. */
+  @container hb (max-width: 699px) {
+    .dock,
+    .with-lanes .dock {
+      grid-template:
+        "reading line line line" 48px
+        "transport transport actions more" 56px / 96px 56px minmax(0, 1fr) auto;
+      padding: 0 12px 2px;
+    }
+    .with-lanes .dock {
+      grid-template-rows: 100px 56px;
+    }
+    .transport {
+      gap: 4px;
+    }
+    .round {
+      width: 44px;
+      height: 44px;
+    }
+    .round.main {
+      width: 48px;
+      height: 48px;
+    }
+    .reading {
+      padding: 8px 0 0 4px;
+    }
+    .clock {
+      font-size: 15px;
+      line-height: 18px;
+    }
+    .pace {
+      margin-top: -4px;
+    }
+    .lanes-toggle,
+    .clock-note {
+      display: none;
+    }
+    .actions .button {
+      flex: 1;
+      height: 44px;
+      padding: 0 8px;
+    }
+    .frame .dock .answers {
+      inset: auto 0 0;
+      max-width: none;
+      min-height: 100%;
+      padding: 4px 12px;
+      gap: 6px;
+    }
+    .answers .button.button {
+      flex: 1 1 40%;
+    }
+    .dock:has(.answers) > :not(.action-box) {
+      visibility: hidden;
+    }
   }
 `;

@@ -14,9 +14,11 @@ export const guideStyles = css`
   .tabs {
     display: flex;
     flex: none;
-    gap: 24px;
+    gap: 16px;
     height: 44px;
-    padding: 0 20px;
+    padding: 0 48px 0 16px;
+    overflow: auto hidden;
+    scrollbar-width: none;
     border-bottom: 1px solid var(--hb-line);
   }
   .tabs button {
@@ -36,10 +38,23 @@ export const guideStyles = css`
   .tabs [aria-selected="true"] {
     border-bottom-color: var(--hb-ink);
   }
-  .tabbed .panel-close.panel-close {
-    top: 0;
-    height: 44px;
-    border-color: transparent;
+  .panel-close.panel-close {
+    position: absolute;
+    z-index: 2;
+    top: 4px;
+    right: 6px;
+    height: 36px;
+    background: var(--hb-bg);
+  }
+  /* The first row of each pane leaves room for that button. */
+  .frame.panel-open
+    .panel:not(:has(> .tabs))
+    :is(.script .panel-head, .pane .checks > .panel-head, .program-tools) {
+    padding-right: 52px;
+  }
+  .panel:not(:has(> .tabs))
+    :is(.guide > :first-child, .guide > .eyebrow + *, .controls > :first-child) {
+    padding-right: 28px;
   }
   .pane {
     display: grid;
@@ -53,9 +68,6 @@ export const guideStyles = css`
   .pane .checks.checks {
     max-height: none;
     border-top: 0;
-  }
-  .pane .script .panel-head {
-    padding-right: 20px;
   }
   .guide {
     position: relative;
@@ -81,6 +93,16 @@ export const guideStyles = css`
   .next span {
     overflow: hidden;
     text-overflow: ellipsis;
+  }
+  .next .short {
+    display: none;
+  }
+  /* Beside the caption it must not compete with the main action. */
+  .caption-tools .next.next {
+    max-width: 340px;
+    border-color: var(--hb-edge);
+    background: none;
+    color: inherit;
   }
   .guide-foot .next {
     flex: 1;
@@ -188,27 +210,13 @@ export const guideStyles = css`
   .frame.won :is(.stage, .talk-state) .violated-word {
     color: var(--hb-good);
   }
-  .stage.won .button.bad {
+  .frame.won .button.bad {
     border-color: var(--hb-edge);
     background: var(--hb-stage);
     color: inherit;
   }
-  .frame.won .verdict-peek :is(.icon, span) {
+  .frame.won .verdict-icon .icon {
     color: var(--hb-ink-2);
-  }
-  .finish {
-    position: relative;
-    z-index: 1;
-    float: right;
-    display: flex;
-    gap: 8px;
-    max-width: 70%;
-    margin: -7px 0 7px 12px;
-    font-size: 13px;
-  }
-  .finish .next.next {
-    height: 28px;
-    padding: 0 6px 0 10px;
   }
   .won-badge {
     display: flex;
@@ -222,9 +230,6 @@ export const guideStyles = css`
     color: var(--hb-bg);
     font-weight: 640;
   }
-  .finish ~ .actions {
-    clear: both;
-  }
   .peek-summary {
     display: -webkit-box;
     flex: 1;
@@ -233,25 +238,38 @@ export const guideStyles = css`
     -webkit-line-clamp: 2;
     line-height: 16px;
   }
-  .guide-peek.won {
-    gap: 8px;
+  .peek-row.won {
     background: var(--hb-good-tint);
     font-weight: 640;
   }
-  @container hb (max-width: 699px) {
-    /* The peek shows the win, and Next is the first of the actions. */
-    .finish {
-      flex: none;
-      margin: 0;
-      font-size: 14px;
-    }
-    .finish .next.next {
-      height: 44px;
-      margin-left: 4px;
-    }
-    .won-badge {
+  .peek-row .next.next {
+    flex: none;
+    height: 36px;
+    margin-right: 12px;
+    padding: 0 8px 0 12px;
+  }
+  .peek-row .next .long {
+    display: none;
+  }
+  .peek-row .next .short {
+    display: inline;
+  }
+  @container stage (max-width: 1099px) {
+    .caption-tools .next .long {
       display: none;
     }
+    .caption-tools .next .short {
+      display: inline;
+    }
+  }
+  /* The peek leads to the guide, and shows a win. */
+  @container hb (max-width: 1099px) {
+    .caption-tools .invitation,
+    :host([lab]) .won-badge {
+      display: none;
+    }
+  }
+  @container hb (max-width: 699px) {
     .panel.tabbed {
       top: 0;
       border-top: 0;

@@ -3,29 +3,6 @@
 import { css } from "lit";
 
 export const playgroundStyles = css`
-  .new-scenario .short {
-    display: none;
-  }
-  @container hb (max-width: 1099px) {
-    .new-scenario .long,
-    .new-scenario + .share span + span {
-      display: none;
-    }
-    .new-scenario .short {
-      display: inline;
-    }
-  }
-  .run-tools {
-    grid-column: 1 / -1;
-    display: flex;
-    gap: 8px;
-  }
-  .run-tools .button {
-    gap: 7px;
-    height: 32px;
-    padding: 0 10px;
-    font-size: 13px;
-  }
   .editing-hint {
     display: flex;
     align-items: center;
@@ -133,14 +110,22 @@ export const playgroundStyles = css`
   @media (min-width: 1100px) {
     dialog:is(.settings, .parameters, .why, .why-not, .inspect):modal {
       width: 396px;
-      max-height: calc(100vh - 56px);
-      margin: 56px 0 auto auto;
+      max-height: calc(100vh - var(--hb-head));
+      margin: var(--hb-head) 0 auto auto;
       border-width: 1px 0 1px 1px;
       border-radius: 0;
     }
     dialog.settings:modal {
       height: 100vh;
     }
+  }
+  .pane > .settings {
+    overflow: hidden auto;
+    scroll-padding: 56px 0 72px;
+    scrollbar-width: thin;
+  }
+  .pane > .settings .dialog-head {
+    min-height: 44px;
   }
   .settings .dialog-body {
     display: flex;
@@ -251,37 +236,6 @@ export const playgroundStyles = css`
   }
 
   @container hb (max-width: 699px) {
-    .run-tools {
-      grid-row: 2;
-    }
-    /* Beside the scenario's peek there is room for Settings. The "More" menu has Compare. */
-    .peek:has(+ .panel + .dock) {
-      margin-right: 104px;
-    }
-    .peek + .panel + .dock {
-      position: relative;
-    }
-    .peek + .panel + .dock .transport {
-      position: static;
-    }
-    .peek + .panel + .dock .run-tools {
-      position: absolute;
-      inset: auto 0 calc(100% + 1px) auto;
-      grid-area: auto;
-    }
-    .peek + .panel + .dock .run-tools .button {
-      justify-content: center;
-      width: 104px;
-      height: 44px;
-      border-color: var(--hb-line);
-      border-width: 1px 0 0 1px;
-      border-radius: 0;
-      background: var(--hb-sunken);
-      outline-offset: -2px;
-    }
-    .peek + .panel + .dock .run-tools .compare {
-      display: none;
-    }
     .reference-rows {
       grid-template-columns: minmax(0, 1fr);
     }

@@ -15,8 +15,8 @@ export const projectorStyles = css`
     min-height: 0;
     padding: 0;
   }
-  :host([data-talk]) .frame.frame :is(.head, .panel, .peek, .outline),
-  :host([data-talk]) :is(.stage-foot, .story, .touch-hints, .touch-hint) {
+  :host([data-talk]) .frame.frame :is(.head, .panel, .peek-row, .outline),
+  :host([data-talk]) :is(.caption-tools, .help-box, .action-box, .more, .touch-hint) {
     display: none;
   }
   :host([data-talk]) .stage {
@@ -24,23 +24,26 @@ export const projectorStyles = css`
     padding: 20px 28px 0;
   }
   :host([data-talk]) :is(.picture, .space-time) {
+    grid-area: 1 / 1;
     margin: 0 0 128px;
   }
   :host([data-talk]) .caption-box {
+    position: absolute;
     inset: auto 32px 16px;
-    display: grid;
-    align-content: center;
+    grid-template: none / minmax(0, 1fr);
+    place-content: center;
+    justify-items: center;
+    height: auto;
+    padding: 0;
     min-height: 104px;
     text-align: center;
   }
-  :host([data-talk]) .caption {
-    max-width: none;
+  :host([data-talk]) .caption.caption {
     font-size: clamp(24px, 2.8vw, 36px);
     line-height: 1.2;
   }
   :host([data-talk]) .under {
-    max-width: none;
-    margin-top: 4px;
+    margin-top: 2px;
     font-size: 22px;
     line-height: 28px;
     text-wrap: balance;
@@ -97,8 +100,8 @@ export const projectorStyles = css`
     z-index: 10;
     inset: auto 0 0;
     zoom: 1.4;
-    grid-template: 148px / 296px minmax(0, 1fr);
-    background: var(--hb-bg);
+    grid-area: auto;
+    grid-template-columns: auto 116px minmax(0, 1fr) auto 0 0;
     opacity: 0;
     pointer-events: none;
   }

@@ -1,117 +1,8 @@
-// The content of the header and the stage.
+// The content of the stage under its caption.
 
 import { css } from "lit";
 
 export const stageStyles = css`
-  .brand {
-    display: flex;
-    align-items: center;
-    gap: 10px;
-    min-height: 36px;
-    color: inherit;
-    text-decoration: none;
-    font-weight: 640;
-    font-size: 15px;
-  }
-  .naming {
-    min-width: 0;
-  }
-  .brand + .naming {
-    margin-left: 22px;
-  }
-  .protocol-name,
-  .head [hidden] {
-    display: none;
-  }
-  /* Under the site's header this row is a toolbar, and its buttons are lower. */
-  @media (pointer: fine) {
-    :host([site]) .head-tools :is(.button, .icon-button, .views button) {
-      height: 32px;
-      font-size: 13px;
-    }
-    :host([site]) .head-tools .icon-button {
-      width: 32px;
-    }
-  }
-  h1 {
-    font-size: 15px;
-    font-weight: 640;
-    min-width: 0;
-  }
-  .title {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    max-width: 100%;
-    min-height: 36px;
-    font-weight: 640;
-    line-height: 18px;
-    text-align: start;
-  }
-  .head span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  /* A long title wraps to two lines. */
-  .title.title span {
-    display: -webkit-box;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 2;
-    white-space: normal;
-  }
-  /* The subtitle takes the space that the title leaves. */
-  .made-of {
-    container: made-of / inline-size;
-    flex: 1 1 0;
-    color: var(--hb-ink-3);
-    font-size: 13px;
-  }
-  .made-of p {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    column-gap: 14px;
-    /* Clips the separator at the start of a line, but not the focus ring. */
-    overflow: hidden;
-    margin: -4px;
-    padding: 4px;
-  }
-  .seed.seed {
-    position: relative;
-    overflow: visible;
-    display: flex;
-    align-items: center;
-    gap: 2px;
-  }
-  .protocol + .seed::before {
-    content: "·";
-    position: absolute;
-    left: -9px;
-  }
-  @container made-of (max-width: 149px) {
-    .made-of p {
-      display: none;
-    }
-  }
-  .head-tools {
-    display: flex;
-    align-items: center;
-    gap: 12px;
-    margin-left: auto;
-    flex: none;
-  }
-  .head-tools .share {
-    gap: 0.3em;
-  }
-
-  .stage.violated::after {
-    content: "";
-    position: absolute;
-    inset: 0;
-    border: 3px solid var(--hb-bad);
-    pointer-events: none;
-  }
   .still-note {
     padding: 12px 28px;
     border-bottom: 1px solid var(--hb-line);
@@ -148,29 +39,6 @@ export const stageStyles = css`
       visibility: hidden;
     }
   }
-  .caption-box {
-    position: absolute;
-    z-index: 1;
-    inset: 18px 28px auto;
-    pointer-events: none;
-  }
-  .caption {
-    font-size: 26px;
-    line-height: 32px;
-    font-weight: 660;
-    letter-spacing: -0.018em;
-    text-wrap: balance;
-    /* Leave space on the right for the caption controls. */
-    max-width: min(27em, calc(100% - 112px));
-  }
-  .under {
-    margin-top: 6px;
-    font-size: 15px;
-    line-height: 22px;
-    color: var(--hb-ink-2);
-    max-width: 54em;
-    text-wrap: pretty;
-  }
   /* These fade in during playback, but not after a seek. They are transitions, because a suppressed
      animation would start as soon as it is allowed. */
   .caption,
@@ -204,75 +72,24 @@ export const stageStyles = css`
   :host([data-still]) :is(.caption, .under, .hb-cell, .hb-crown, .hb-accused) {
     transition: none;
   }
-  .story {
-    position: absolute;
-    top: 5px;
-    right: -6px;
-    display: flex;
-    align-items: center;
-    gap: 2px;
-    color: var(--hb-ink-3);
-    font-size: 13px;
-    pointer-events: auto;
-  }
-  .picture {
-    position: relative;
-    display: flex;
-    justify-content: center;
-    align-items: flex-end;
-    margin-top: 96px;
-    min-width: 0;
-    min-height: 0;
-  }
-  /* The clients' labels extend a little under the help line. */
-  :host([data-shape="wide"]) .picture {
-    margin: 108px 0 -12px;
-  }
   .picture,
   .space-time {
-    grid-area: 1 / 1;
-  }
-  .space-time {
+    grid-area: 2 / 1;
     position: relative;
-    margin-top: 96px;
     min-width: 0;
     min-height: 0;
+  }
+  .picture {
+    display: flex;
+    justify-content: center;
+    align-items: center;
+  }
+  .space-time {
     background: var(--hb-stage);
   }
   .space-time[hidden],
-  .help-line[hidden],
-  .pages[hidden],
-  .touch-hints[hidden] {
+  .pages[hidden] {
     display: none;
-  }
-  .views {
-    display: flex;
-  }
-  .views button {
-    height: 36px;
-    padding: 0 14px;
-    border: 1px solid var(--hb-edge);
-    background: var(--hb-stage);
-    color: var(--hb-ink-2);
-    font-weight: 560;
-    font-size: 13px;
-    white-space: nowrap;
-  }
-  .views button:first-child {
-    border-radius: 8px 0 0 8px;
-    border-right: 0;
-  }
-  .views button:last-child {
-    border-radius: 0 8px 8px 0;
-    border-left: 0;
-  }
-  .views button:hover {
-    color: var(--hb-ink);
-  }
-  .views button[aria-pressed="true"] {
-    background: var(--hb-ink);
-    border-color: var(--hb-ink);
-    color: var(--hb-bg);
   }
   .ring-box,
   .rack-box {
@@ -364,8 +181,7 @@ export const stageStyles = css`
   .grab-tool {
     pointer-events: none;
   }
-  /* A partition reaches into the corners. The buttons have a background and can stay. */
-  .stage:has(.grab-tool) .touch-hints,
+  /* A partition reaches into the corners. */
   .stage:has(.grab-tool, .hb-wall) .touch-hint {
     visibility: hidden;
   }
@@ -443,7 +259,7 @@ export const stageStyles = css`
   }
   .starts {
     position: absolute;
-    inset: 96px 28px auto;
+    inset: 80px 24px auto;
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(max(260px, 34%), 1fr));
     gap: 12px;
@@ -463,52 +279,5 @@ export const stageStyles = css`
   .starts span {
     color: var(--hb-ink-2);
     font-size: 13px;
-  }
-  .stage-foot {
-    padding: 0 28px 20px;
-    min-width: 0;
-  }
-  .help-line {
-    min-height: 20px;
-    margin-bottom: 8px;
-    color: var(--hb-ink-2);
-    font-size: 13px;
-    line-height: 20px;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  /* Keep the link above the drawing, which extends under it. */
-  .help-line .link {
-    position: relative;
-    z-index: 1;
-    min-height: 24px;
-    margin: -2px 0;
-  }
-  .actions {
-    display: flex;
-    gap: 8px;
-    min-height: 36px;
-    margin: -4px;
-    padding: 4px;
-    overflow: auto hidden;
-    scrollbar-width: none;
-  }
-  /* Four buttons must fit at 1280 px, so long labels are cut. */
-  .actions .button {
-    flex: none;
-    gap: 7px;
-    padding: 0 9px;
-  }
-  .actions .button span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .actions:has(> :nth-child(4)) .button span {
-    max-width: 24ch;
-  }
-  /* At a violation the other labels are short, so the fix can be longer. */
-  .actions:has(> :nth-child(4)) .bad ~ .button span {
-    max-width: 41ch;
   }
 `;

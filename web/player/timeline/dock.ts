@@ -1,30 +1,31 @@
-// The dock: the playback buttons, the clock, the speed and the timeline.
+// The dock: the playback buttons, the clock, the speed, the timeline and the main actions.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { clockText, PACES, spanText } from "../../shared/format.js";
-import { STATUS_ICONS, summaryOf } from "../panels/check-status.js";
 import { aboutAction } from "../panels/fault-notes.js";
-import { runTools } from "../playground/buttons.js";
 import * as icons from "../../shared/icons.js";
 import { paceName } from "../../shared/quantities.js";
 import type { CurrentRun } from "../current-run.js";
-import type { Dialogs } from "../dialogs/dialogs.js";
-import type { Actions } from "../input/actions.js";
 import type { Preview } from "../input/preview.js";
-import type { SidePanel } from "../panels/side-panel.js";
 import type { Playback } from "../playback.js";
+import type { Preferences } from "../preferences.js";
 import type { Drawings } from "../stage/drawings.js";
 
 export interface DockDeps {
   readonly run: CurrentRun;
-  readonly panel: SidePanel;
   readonly drawings: Drawings;
   readonly preview: Preview;
-  readonly dialogs: Dialogs;
+  readonly preferences: Preferences;
   readonly playback: Playback;
-  readonly actions: Actions;
+}
+
+/** What other parts render into the dock. */
+export interface DockContent {
+  readonly flags: unknown;
+  readonly actions: unknown;
+  readonly more: unknown;
 }
 
 /** The name under which scrubbing holds the clock. */
@@ -32,17 +33,15 @@ const SCRUB = "scrub";
 
 export function dockTemplate(
   deps: DockDeps,
-  flags: TemplateResult | typeof nothing,
+  { flags, actions, more }: DockContent,
 ): TemplateResult {
   const spanUs = deps.drawings.timeline?.spanUs ?? 0;
   const clock = deps.run.clock;
   const playing = clock?.playing ?? false;
   const now = clock?.now ?? 0;
   const paceUs = clock?.paceUs ?? 50_000;
-  const showChecks = (): void => {
-    deps.panel.selectTab("checks");
-    deps.panel.toggle(true);
-  };
+  const { showsLanes } = deps.preferences;
+  const lanesLabel = showsLanes ? texts.hideFullTimeline : texts.showFullTimeline;
   return html`<section class="dock" aria-label=${texts.timeControls}>
     <div class="transport">
       <button
@@ -69,18 +68,11 @@ export function dockTemplate(
       >
         ${icons.step}
       </button>
-      <div class="reading">
-        <span class="clock"><span class="clock-value"></span><span class="unit">s</span></span>
-        <span class="clock-note" title=${clock?.quiet ? texts.quietHelp : nothing}
-          >${clock?.held ? texts.clockHeld : clock?.quiet ? texts.quietStretch : ""}</span
-        >
-      </div>
-      <label class="pace">
-        <span class="pace-name">${paceName(paceUs)}</span>
-        <span class="pace-value" aria-hidden="true"
-          ><span class="wide-only">${texts.paceOf(spanText(paceUs))}</span
-          ><span class="phone-only">${texts.paceShort(spanText(paceUs))}</span></span
-        >
+    </div>
+    <div class="reading">
+      <span class="clock"><span class="clock-value"></span><span class="unit">s</span></span>
+      <label class="pace" title=${paceName(paceUs)}>
+        <span aria-hidden="true">${texts.paceShort(spanText(paceUs))}</span>
         <select
           aria-label=${texts.pace}
           @change=${(event: Event) => {
@@ -97,8 +89,6 @@ export function dockTemplate(
         </select>
         ${icons.chevron}
       </label>
-      ${runTools(deps)}
-      <button class="verdict-peek plain" @click=${showChecks}>${verdictPeek(deps.run)}</button>
     </div>
     <div class="timeline-box">
       <div
@@ -126,6 +116,19 @@ export function dockTemplate(
       </div>
       ${flags}
     </div>
+    <span class="clock-note" title=${clock?.quiet ? texts.quietHelp : nothing}
+      >${clock?.held ? texts.clockHeld : clock?.quiet ? texts.quietStretch : ""}</span
+    >
+    <button
+      class="icon-button tiny lanes-toggle"
+      aria-label=${lanesLabel}
+      title=${lanesLabel}
+      @click=${() => deps.preferences.toggleLanes()}
+    >
+      ${showsLanes ? icons.chevron : icons.chevronUp}
+    </button>
+    <div class="action-box">${actions}</div>
+    ${more}
   </section>`;
 }
 
@@ -146,13 +149,4 @@ function describeFlag(deps: DockDeps, event: PointerEvent): void {
 /** Whether the pointer was pressed on this element and is still down. */
 function isHeld({ currentTarget, pointerId }: PointerEvent): boolean {
   return currentTarget instanceof Element && currentTarget.hasPointerCapture(pointerId);
-}
-
-function verdictPeek(run: CurrentRun): TemplateResult | typeof nothing {
-  const checks = run.view?.checks;
-  if (checks === undefined) return nothing;
-  const { text, brief = text, status } = summaryOf(checks);
-  return html`${STATUS_ICONS[status]}<span class=${status === "violated" ? "violated-word" : ""}
-      >${brief}</span
-    >`;
 }

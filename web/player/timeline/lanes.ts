@@ -31,6 +31,13 @@ export function isLeading({ status, family }: LaneSpan): boolean {
   return status === UP && family === LEADS;
 }
 
+/** The periods up to `until` in which a node was down or paused. */
+export function outagesOf(spans: readonly LaneSpan[], until: number): [number, number][] {
+  return spans.flatMap(({ time, status }, k): [number, number][] =>
+    status === UP || time > until ? [] : [[time, Math.min(until, spans[k + 1]?.time ?? until)]],
+  );
+}
+
 /** A rectangle of the canvas. */
 export interface Area {
   readonly x: number;
@@ -204,7 +211,8 @@ export function drawFlag(
   cx.fillText(fitted(cx, label, room - x - 17), x + 17, top + 5.5);
 }
 
-function fitted(cx: CanvasRenderingContext2D, text: string, room: number): string {
+/** A text, shortened to a width in the current font. */
+export function fitted(cx: CanvasRenderingContext2D, text: string, room: number): string {
   if (cx.measureText(text).width <= room) return text;
   let kept = text;
   while (kept.length > 1 && cx.measureText(`${kept}…`).width > room) kept = kept.slice(0, -1);

@@ -1,16 +1,17 @@
 // The timeline: a small space-time diagram on one canvas, which shows the run so far, the playhead
-// and the faults ahead. It only reads the run.
+// and the faults ahead. On a low canvas it is a slider instead. It only reads the run.
 
 import * as texts from "#texts";
 import type { FlagView, Watching, Violation } from "../../engine/interface.js";
 import { tickStep, tickText } from "../../shared/ticks.js";
-import { hatch, drawFlag, drawLane, drawOperation } from "./lanes.js";
+import { hatch, drawFlag, drawLane, drawOperation, outagesOf } from "./lanes.js";
 import type { LaneSpan } from "./lanes.js";
 import type { Palette } from "../../shared/palette.js";
 import { isNamedService } from "../../shared/services.js";
 import { Throttle } from "../../shared/throttle.js";
 import { drawFaultSpan, readFaultSpans } from "./fault-spans.js";
 import type { FaultSpan } from "./fault-spans.js";
+import { paintSlider } from "./slider.js";
 
 // These strides are those of `Engine::lanes` and `Engine::operation_bars` in wasm/src.
 const LANE_STRIDE = 5;
@@ -63,6 +64,13 @@ const ROOMY = { flags: 10, knob: 28, roomy: true };
 /** The layout for a low canvas, as on a phone. */
 const TIGHT = { flags: 1, knob: 18, roomy: false };
 
+/** A lower canvas has no room for lanes. */
+const LANES_NEED_PX = 80;
+/** A lower slider has no labels under its track. */
+const SLIDER_AXIS_NEEDS_PX = 60;
+/** The room for the slider's knob at each end of the track. */
+const SLIDER_MARGIN_PX = 10;
+
 /** The canvas of the dock. */
 export class Timeline {
   readonly #canvas: HTMLCanvasElement;
@@ -77,6 +85,8 @@ export class Timeline {
   #operations: Operation[] = [];
   #flags: readonly FlagView[] = [];
   #troubles: readonly FaultSpan[] = [];
+  /** The engine reports captions only up to the cursor, so those after it are remembered here. */
+  readonly #captions = new Set<number>();
   #size = { width: 1, height: 1 };
   #spanUs = 2_000_000;
   /** Incremented whenever anything but the current instant changes the picture. */
@@ -126,6 +136,7 @@ export class Timeline {
     this.#records = 0;
     this.#operations = [];
     this.#troubles = [];
+    this.#captions.clear();
     this.#spanUs = 0;
     this.#version += 1;
   }
@@ -136,6 +147,13 @@ export class Timeline {
     this.#version += 1;
     this.#canvas.width = Math.round(width * dpr);
     this.#canvas.height = Math.round(height * dpr);
+    if (this.#isSlider) {
+      const track = Math.min(36, height - 12);
+      const [left, right] = [SLIDER_MARGIN_PX, width - SLIDER_MARGIN_PX];
+      const rows = { top: track, knob: track, flags: track - 26, axis: track + 17 };
+      this.#frame = { left, right, ...rows, pitch: 0, roomy: height >= SLIDER_AXIS_NEEDS_PX };
+      return;
+    }
     const room = height >= 120 ? ROOMY : TIGHT;
     const { roomy } = room;
     const top = room.knob + 12;
@@ -147,11 +165,16 @@ export class Timeline {
     this.#frame = { left, right: width - 20, top, pitch, axis, ...room };
   }
 
+  get #isSlider(): boolean {
+    return this.#size.height < LANES_NEED_PX;
+  }
+
   /** Reads the nodes' new state changes, or all of them after the scenario has been edited. */
   take(engine: Watching, revision: number): void {
     const length = engine.lanes_length();
     if (length < this.#records || revision !== this.#revision) {
       this.#revision = revision;
+      this.#captions.clear();
       this.#lanes = this.#names.map(() => []);
       this.#records = 0;
       this.#version += 1;
@@ -170,7 +193,7 @@ export class Timeline {
     }
   }
 
-  /** Reads all operations and flags again. There are few of them. */
+  /** Reads all operations, flags and captions again. There are few of them. */
   takeRest(engine: Watching): void {
     const bars = engine.operation_bars();
     this.#operations = [];
@@ -179,6 +202,8 @@ export class Timeline {
       this.#operations.push({ node, invoked, returned });
     }
     this.#flags = engine.flags();
+    // The notice that a run has been edited has no line, and is not a caption.
+    for (const { time, line } of engine.beats().spoken) if (line > 0) this.#captions.add(time);
     this.#version += 1;
   }
 
@@ -238,6 +263,37 @@ export class Timeline {
     cx.setTransform(unit, 0, 0, unit, 0, 0);
     cx.clearRect(0, 0, this.#size.width, this.#size.height);
     cx.lineCap = "butt";
+    if (this.#isSlider) this.#paintSlider(cx, palette, state);
+    else this.#paintLanes(cx, palette, state);
+  }
+
+  #paintSlider(cx: CanvasRenderingContext2D, palette: Palette, state: TimelineState): void {
+    const { now, head, violation, partingUs } = state;
+    const { top, flags, axis, roomy } = this.#frame;
+    const slider = {
+      now,
+      partingUs,
+      spanUs: this.#spanUs,
+      flags: this.#flags,
+      captions: this.#captions,
+      outages: [
+        ...this.partitions(head),
+        ...this.#lanes.flatMap((spans) => outagesOf(spans, head)),
+      ],
+      violation: violation && { time: violation.time, label: texts.violationFlag },
+    };
+    const x = (time: number): number => this.#x(time);
+    const { width } = this.#size;
+    paintSlider(cx, palette, slider, {
+      x,
+      width,
+      track: top,
+      flags,
+      axis: roomy ? axis : undefined,
+    });
+  }
+
+  #paintLanes(cx: CanvasRenderingContext2D, palette: Palette, state: TimelineState): void {
     this.#drawAxis(cx, palette);
     this.#drawNames(cx, palette);
     this.#drawAhead(cx, palette, state.head);

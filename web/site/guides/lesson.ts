@@ -24,9 +24,6 @@ import { outlineTemplate } from "./outline.js";
 import { predictionTemplate } from "./prediction.js";
 import { Prose } from "./prose.js";
 
-/** The width below which the player's panel is a drawer. */
-const DRAWER_BELOW_PX = 1100;
-
 /** A lesson opens paused, so that nothing is missed while its text is read. A step that the reader
  * goes to from there plays at once. */
 export async function lessonVisit(
@@ -45,11 +42,11 @@ export async function lessonVisit(
     lab.whenOpen(() => {
       document.title = siteTexts.pageTitle(lesson.title);
       // On a narrow screen the panel is a drawer, and a new step has to be read first.
-      if (lab.clientWidth < DRAWER_BELOW_PX) lab.togglePanel(true);
+      if (!lab.hasRoomForPanel) lab.togglePanel(true);
       if (isWithin || place > 0) void showStep(lab);
     });
   const guide = new LessonGuide(lab, course, lesson, step);
-  const playing = isWithin && lab.clientWidth >= DRAWER_BELOW_PX && !lab.hasAttribute(PROJECTOR);
+  const playing = isWithin && lab.hasRoomForPanel && !lab.hasAttribute(PROJECTOR);
   lab.addEventListener("update", saveEditedCode);
   return { guide, scenario: await withSavedCode(lesson, step), opening: { playing }, arrived };
 }
@@ -75,6 +72,7 @@ class LessonGuide implements Guide {
   readonly lesson: Lesson;
   readonly label: string;
   readonly summary: string;
+  readonly opensPanel = true;
   readonly place: string;
   readonly previous: Link;
   readonly next: Link;
@@ -200,13 +198,13 @@ class LessonGuide implements Guide {
 
   #play(): void {
     const lab = this.#lab;
-    lab.togglePanel(false);
+    lab.uncoverPicture();
     if (lab.ended) lab.seek(0);
     lab.play();
   }
 
   #startOver(): void {
-    this.#lab.togglePanel(false);
+    this.#lab.uncoverPicture();
     this.#lab.open(this.#step.text, { playing: true });
   }
 

@@ -29,6 +29,7 @@ export async function playlistVisit(
   const guide: Guide = {
     label: texts.playlistTab,
     summary: `${title} · ${position}`,
+    opensPanel: true,
     place: position,
     previous: links[place - 1],
     next: links[place + 1],

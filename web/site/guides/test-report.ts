@@ -58,6 +58,7 @@ export async function testVisit(lab: HappensBefore, name: string): Promise<Visit
   const guide: Guide = {
     label: texts.testTab,
     summary: texts.testVerdicts[test.status],
+    opensPanel: true,
     next: undefined,
     content: () =>
       html`<div class="test-report">
@@ -84,7 +85,7 @@ export async function testVisit(lab: HappensBefore, name: string): Promise<Visit
 function showFailure(lab: HappensBefore, timeUs: number): void {
   lab.pause();
   lab.seek(timeUs);
-  lab.togglePanel(false);
+  lab.uncoverPicture();
 }
 
 /** "broadcast, 2031-02-03 10:20:31 UTC" */

@@ -1,4 +1,4 @@
-// The panel of the first screen. The poster in index.html shows the same until the engine has loaded.
+// The panel of the first screen. The poster in index.html has the same for a browser without the engine.
 
 import { html } from "lit";
 import type { Guide } from "../../player/guide.js";
@@ -15,6 +15,7 @@ export const welcome: Guide = {
   get next() {
     return { title: texts.theCourse, href: "#course" };
   },
+  invitation: texts.welcomeInvitation,
   hasOwnNext: true,
   content: (goals) =>
     html`<h2 class="guide-title">${texts.welcomeHeading}</h2>

@@ -12,7 +12,7 @@ export const clockHeld = "on hold";
 export const quietStretch = "≫ idle";
 export const pace = "Playback speed";
 export const paceOf = (span: string) => `${span} per second`;
-export const paceShort = (span: string) => `${span}/s`;
+export const paceShort = (span: string) => `${span} per s`;
 export const goToThisMoment = "Go to this moment";
 export const flagMoves =
   "The left and right arrows move this action in time. Up and down go to another flag.";
@@ -24,3 +24,6 @@ export const moveItInTime = "Move in time";
 export const earlierBy = (span: string) => `${span} earlier`;
 export const laterBy = (span: string) => `${span} later`;
 export const removeAction = "Remove this action";
+export const violationFlag = "violation";
+export const showFullTimeline = "Show the full timeline";
+export const hideFullTimeline = "Hide the full timeline";

@@ -32,3 +32,5 @@ export const allGoalsReachedNote = "Well done. You can keep experimenting, or sh
 export const nextShort = "Next";
 export const nextNamed = (title: string) => `Next: ${title}`;
 export const previousShort = "Back";
+export const showTheGoals = (count: number) =>
+  count === 1 ? "Show the goal" : `Show the ${count} goals`;

@@ -2,7 +2,6 @@
 
 export const productName = "Happens-Before";
 export const newScenario = "New scenario";
-export const newScenarioShort = "New";
 export const settings = "Settings";
 export const clickToEdit = "Click any line to edit it";
 export const completionHint = "Ctrl + Space completes a word";
@@ -16,9 +15,6 @@ export const untitledRun = "Untitled scenario";
 export const shareThisRun = "Share this run";
 export const sendTheFile = "To share a recording, send its file.";
 export const share = "Share";
-export const shareWhat = "this run";
-export const themeButton = "Change the theme: light, dark or system";
-export const lightOrDark = "Change the theme";
 export const keysAndHelp = "Help and shortcuts";
 export const more = "More";
 export const networkMenu = "Network faults…";
@@ -28,7 +24,6 @@ export const openARecordingMenu = "Open a recording…";
 export const checkAHistoryMenu = "Check a history…";
 export const projectorMenu = "Projector mode";
 export const themeMenu = "Change the theme";
-export const compare = "Compare";
 export const themeOfTheSystem = "The theme now follows your system.";
 export const themeIs = (theme: string) => `The theme is now ${theme}.`;
 export const stage = "Stage";
@@ -36,3 +31,9 @@ export const spaceTime = "Space-time";
 export const spaceTimeNotFetched =
   "Could not load the space-time view. Check your connection and try again.";
 export const viewHeading = "View";
+export const siteHeading = "Site";
+export const toolsHeading = "Tools";
+export const checksVerdict = (verdict: string) => `Checks: ${verdict}`;
+export const figure = "Figure";
+export const figureNamed = (name: string) => `Figure: ${name}`;
+export const figureIsShown = "shown";

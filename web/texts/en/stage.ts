@@ -21,7 +21,9 @@ export const stoppedAtTheEvent =
 export const tapANode = "Tap a node";
 export const tapANodeWhy = "to act on it";
 export const sideOfAllNodes = (side: string) => `${side} of all nodes`;
-export const legendButton = "Legend";
+export const backToTheStage = "Back to the stage";
+export const scenarioChangedBy = (button: string | undefined) =>
+  `${button ? `“${button}”` : "The button"} has changed the scenario, which now plays from the start.`;
 export const pagesOfTheStage = "Pages of the stage";
 export const restartScenario = "Restart the scenario";
 export const copyAReport = "Copy a bug report";

@@ -18,6 +18,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 const KEYS: [&str; 5] = ["chapter", "position", "summary", "keywords", "digest"];
+/// Comments about the picture belong to the scenario. Any in the header move to its end.
+const PICTURE_NOTES: [&str; 3] = ["# figure:", "# name:", "# button:"];
 
 /// A scenario's file.
 pub struct Scenario {
@@ -72,7 +74,12 @@ fn read(folder: &Path, file: &Path) -> Result<Scenario, Box<dyn Error>> {
         .split_once("\n\n")
         .ok_or("expected a header, a blank line and then the scenario")?;
     let mut values = BTreeMap::new();
+    let mut text = text.to_string();
     for (number, line) in (1..).zip(header.lines()) {
+        if PICTURE_NOTES.iter().any(|start| line.starts_with(start)) {
+            text = format!("{}\n{line}\n", text.trim_end());
+            continue;
+        }
         let pair = line.strip_prefix('#').and_then(|rest| rest.split_once(':'));
         let (key, value) = pair.filter(|(key, _)| KEYS.contains(&key.trim())).ok_or_else(|| {
             format!("line {number}: expected `# KEY: value`, where KEY is one of {KEYS:?}")
@@ -95,6 +102,6 @@ fn read(folder: &Path, file: &Path) -> Result<Scenario, Box<dyn Error>> {
         summary: required("summary")?,
         keywords: required("keywords")?,
         digest: required("digest")?.split(' ').next().unwrap_or_default().to_string(),
-        text: text.to_string(),
+        text,
     })
 }

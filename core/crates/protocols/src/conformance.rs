@@ -1,18 +1,20 @@
 //! What every protocol in the registry must pass. Each function is a test for each protocol.
 
+mod pictures;
+
 use crate::test_seeds::test_seeds;
 use crate::testing::{play, violated};
 use happens_before::catalogue::{CATALOGUE, Entry, FILES, File};
 use happens_before::check::Judgement;
 use happens_before::declare::{CheckInfo, CheckKind, Declaration, Given, Unit};
-use happens_before::draw::{Purpose, between, draw};
+use happens_before::draw::Purpose;
 use happens_before::explore::{CrossChecks, System, Trial, judge_run, random_text_of};
 use happens_before::faults::FAULTS;
-use happens_before::picture::{Shape, Stage};
 use happens_before::protocols::{DECLARATIONS, FOLDERS, Folder, profile};
 use happens_before::rng::Rng;
 use happens_before::run::{PLAY_US, Run, why_unjudged};
 use happens_before::scenario::{parse, remove_bug};
+use pictures::{diagrams_depend_only_on_the_instant, figures_are_complete_at_every_caption};
 use std::path::{Path, PathBuf};
 use std::string::{String, ToString};
 use std::vec::Vec;
@@ -25,7 +27,7 @@ macro_rules! tests {
                 scenarios_pass_with_their_digests random_runs_hold every_bug_is_caught
                 every_check_is_violated_in_some_run every_check_says_what_it_examined
                 readme_says_when_checks_are_not_judged random_runs_fit_every_size no_subset_of_bugs_panics
-                diagrams_depend_only_on_the_instant);
+                diagrams_depend_only_on_the_instant figures_are_complete_at_every_caption);
         })*
     };
     ($folder:ident: $($test:ident)*) => {
@@ -314,34 +316,5 @@ fn no_subset_of_bugs_panics(folder: &Folder) {
             Trial { protocol, lines: &lines, bugs: &bugs, system, nodes }.text(seed)
         };
         assert!(!play(&text).events().is_empty(), "seed {seed}: nothing ran");
-    }
-}
-
-/// A diagram draws without a panic, and is the same after seeking back as when played straight.
-fn diagrams_depend_only_on_the_instant(folder: &Folder) {
-    for seed in test_seeds(27) {
-        println!("seed {seed}");
-        let mut rng = Rng::new(seed, Purpose::Generate, 302);
-        let all = folder.declaration.bugs.iter().map(|bug| bug.name.to_string());
-        let bugs: Vec<String> = all.filter(|_| rng.percent(30)).collect();
-        let text = random_text_of(folder.declaration.name, seed, &bugs);
-        let mut run = Run::new(&text).expect("a valid scenario");
-        let end_us = run.end_us().unwrap_or(PLAY_US);
-        let mut instants_us =
-            [0, 1, 2, 3].map(|key| between(draw(seed, Purpose::Generate, &[key]), 0, end_us));
-        instants_us.sort_unstable();
-        let straight = instants_us.map(|at_us| {
-            run.seek(at_us);
-            let (view, diagram) = (run.stage(), run.diagram());
-            for shape in [Shape::Wide, Shape::Phone] {
-                let poster = Stage::new(&view, run.declaration(), Some(&diagram), shape).poster();
-                assert!(!poster.contains("NaN"), "at {at_us} µs of\n{text}");
-            }
-            (at_us, diagram)
-        });
-        for (at_us, diagram) in straight.into_iter().rev() {
-            run.seek(at_us);
-            assert_eq!(run.diagram(), diagram, "at {at_us} µs of\n{text}");
-        }
     }
 }

@@ -23,24 +23,42 @@ pub fn frame(view: &StageView, shape: Shape) -> Vec<f64> {
 }
 
 impl crate::Stage<'_> {
-    /// Its messages and timers, packed as by [`frame`].
+    /// Its messages and timers, packed as by [`frame`]. A figure draws its messages itself, so each
+    /// has the sign 255, and a path that is only the point at which it can be clicked.
     pub fn frame(&self) -> Vec<f64> {
-        packed(self.view, &self.layout)
+        let Some(figure) = &self.figure else { return packed(self.view, &self.layout) };
+        let mut messages = figure.targets().map(|(message, at)| (message, NO_SIGN, [at; 3]));
+        pack(self.view, &self.layout, &mut messages, &self.timed_nodes())
+    }
+
+    /// The nodes whose timer has an arc.
+    pub(crate) fn timed_nodes(&self) -> Vec<usize> {
+        let Some(figure) = &self.figure else { return timers(self.view) };
+        let runs = |node: &usize| self.view.nodes[*node].timer.is_some();
+        figure.timed_nodes().into_iter().filter(runs).collect()
     }
 }
 
+const NO_SIGN: u8 = u8::MAX;
+
 fn packed(view: &StageView, layout: &Layout) -> Vec<f64> {
-    let timers = timers(view);
+    let exists = |m: &&MessageView| usize::from(m.from.max(m.to)) < layout.spots.len();
+    let messages = view.messages.iter().filter(|_| layout.shows_messages).filter(exists);
+    let mut messages = messages.map(|m| (m, m.sign as u8, route::flight(layout, m)));
+    pack(view, layout, &mut messages, &timers(view))
+}
+
+fn pack(
+    view: &StageView,
+    layout: &Layout,
+    flights: &mut dyn Iterator<Item = (&MessageView, u8, route::Curve)>,
+    timers: &[usize],
+) -> Vec<f64> {
     let length = view.messages.len() * MESSAGE_STRIDE + timers.len() * TIMER_STRIDE;
     let mut out = Vec::with_capacity(FRAME_HEADER + length);
     out.extend([0.0, timers.len() as f64]);
     let mut messages = 0.0;
-    for m in view.messages.iter().filter(|_| layout.shows_messages) {
-        let (from, to) = (usize::from(m.from), usize::from(m.to));
-        if from.max(to) >= layout.spots.len() {
-            continue;
-        }
-        let [(x0, y0), (cx, cy), (x1, y1)] = route::flight(layout, m);
+    for (m, sign, [(x0, y0), (cx, cy), (x1, y1)]) in flights {
         let flight = match m.flight {
             Flight::Arrives => 0.0,
             Flight::Lost => 1.0,
@@ -48,13 +66,13 @@ fn packed(view: &StageView, layout: &Layout) -> Vec<f64> {
             Flight::Waits => 3.0 + before(view, m) as f64,
         };
         let number = if layout.numbers_messages { m.number } else { 0 };
-        out.extend([f64::from(m.id), f64::from(m.sign as u8), m.epoch as f64, number as f64]);
+        out.extend([f64::from(m.id), f64::from(sign), m.epoch as f64, number as f64]);
         out.extend([x0, y0, cx, cy, x1, y1]);
         out.extend([m.sent_us as f64, m.planned_us as f64, m.until_us as f64, flight]);
         messages += 1.0;
     }
     out[0] = messages;
-    for i in timers {
+    for &i in timers {
         let (spot, timer) = (&layout.spots[i], view.nodes[i].timer);
         let (since, due) = timer.map_or((0, 0), |t| (t.since_us, t.due_us));
         out.extend([i as f64, spot.at.0, spot.at.1, spot.r + spot.gap, since as f64, due as f64]);

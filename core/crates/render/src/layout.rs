@@ -205,6 +205,30 @@ impl Layout {
         layout
     }
 
+    /// The places of the nodes of a figure, which has found them itself.
+    pub fn of_figure(shape: Shape, size: Size, spots: Vec<Spot>) -> Layout {
+        let servers = spots.iter().filter(|spot| spot.server).count();
+        Layout {
+            shape,
+            ring: size,
+            rack: Size { width: 0.0, height: 0.0 },
+            center: (size.width / 2.0, size.height / 2.0),
+            floor: size.height,
+            area: [0.0, 0.0, size.width, size.height],
+            spots,
+            servers,
+            voters: servers,
+            detail: Detail::Full,
+            grid: false,
+            numbers_messages: false,
+            shows_messages: false,
+            downstream: None,
+            corridor: None,
+            axis: None,
+            regions: Regions::default(),
+        }
+    }
+
     /// Adjusts the usual places to this instant.
     pub fn settle(&mut self, view: &StageView) {
         if !view.moved.is_empty() {

@@ -11,8 +11,8 @@ use crate::view::{Flight, MessageView, StageView};
 const TAIL: f64 = 44.0;
 
 /// Timer arcs: what is left, clockwise from twelve.
-pub(super) fn timers(pen: &mut Pen, view: &StageView, layout: &Layout) {
-    for i in frame::timers(view) {
+pub(super) fn timers(pen: &mut Pen, view: &StageView, layout: &Layout, nodes: &[usize]) {
+    for &i in nodes {
         let Some(timer) = view.nodes[i].timer else { continue };
         let left = timer.due_us.saturating_sub(view.time_us) as f64;
         let share = left / timer.due_us.saturating_sub(timer.since_us).max(1) as f64;
@@ -97,7 +97,7 @@ pub(super) fn position(view: &StageView, m: &MessageView, way: &route::Curve) ->
 
 /// How far along its way a message is. A held one waits half way, a lost one where it was
 /// when its fate fell.
-fn progress(m: &MessageView, time_us: u64) -> f64 {
+pub(super) fn progress(m: &MessageView, time_us: u64) -> f64 {
     let until = if m.flight == Flight::Lost { time_us.min(m.until_us) } else { time_us };
     let gone = until.saturating_sub(m.sent_us) as f64;
     let u = (gone / m.planned_us.saturating_sub(m.sent_us).max(1) as f64).min(1.0);

@@ -11,23 +11,33 @@ pub struct Places {
     drawings: [Size; 2],
     nodes: Vec<(Point, f64)>,
     area: Option<[f64; 4]>,
+    boxes: Vec<(usize, [f64; 4])>,
+    links: Vec<([usize; 2], [Point; 3])>,
 }
 
 impl crate::Stage<'_> {
     /// The geometry of its [`picture`](crate::Stage::picture), at much lower cost.
     pub fn places(&self) -> Places {
         let nodes = self.layout.spots.iter().map(|spot| (spot.at, spot.r)).collect();
-        Places { drawings: [self.layout.ring, self.layout.rack], nodes, area: self.nodes_area() }
+        let (drawings, area) = ([self.layout.ring, self.layout.rack], self.nodes_area());
+        let links = self.figure.iter().flat_map(|figure| figure.links()).collect();
+        Places { drawings, nodes, area, boxes: self.node_boxes(), links }
+    }
+
+    /// The nodes that a figure draws as boxes: each one's index in the view, and its left, top,
+    /// right and bottom.
+    pub fn node_boxes(&self) -> Vec<(usize, [f64; 4])> {
+        self.figure.as_ref().map(|figure| figure.boxes()).unwrap_or_default()
     }
 
     /// The part of a diagram's first drawing that belongs to the nodes and not to panels: left,
     /// top, right and bottom. The ring and log table has none.
     pub fn nodes_area(&self) -> Option<[f64; 4]> {
-        self.placed.as_ref().map(|_| self.layout.area)
+        self.is_diagram().then_some(self.layout.area)
     }
 
     /// Whether the nodes are at the starts of lanes, where they cannot be moved.
     pub fn is_space_time(&self) -> bool {
-        self.layout.axis.is_some()
+        self.layout.axis.is_some() || self.figure.as_ref().is_some_and(|it| it.is_only_lanes())
     }
 }

@@ -102,12 +102,21 @@ const CLASSES: &str = r#"
 .hb-edge{fill:none;stroke:var(--hb-l);stroke-width:1.4px}.hb-marked{stroke-width:2.4px}
 .hb-picture .hb-flow{stroke-linecap:butt}.hb-fine .hb-dashed{stroke-dasharray:2 1.6;stroke-width:1px}.hb-dotted{stroke-dasharray:1 4}.hb-under{fill:var(--hb-f);opacity:.16}
 .hb-shade{fill:var(--hb-line);opacity:.45}.hb-wrong{fill:var(--hb-bad-tint)}.hb-plate{fill:var(--hb-stage);opacity:.85}
+.hb-name,.hb-sub,.hb-role,.hb-title,.hb-note{font-variant-numeric:normal}.hb-firm{stroke-width:1.8px}
+.hb-eb{--hb-f:var(--hb-bad);--hb-o:var(--hb-on-bad);--hb-l:var(--hb-bad);--hb-t:var(--hb-bad-tint)}
+.hb-box{stroke:var(--hb-l);stroke-width:1.5px}.hb-box.hb-hair{stroke-width:1px}.hb-box.hb-bold{stroke-width:2.6px}
+.hb-paper{fill:var(--hb-bg)}.hb-region-tint{opacity:.6}
+.hb-wire{fill:none;stroke:var(--hb-l)}.hb-wire.hb-link{stroke:var(--hb-line)}.hb-trunk{stroke-width:4.5px}
+.hb-rail,.hb-lane,.hb-strike-out,.hb-glow{fill:none}.hb-rail{stroke:var(--hb-l);stroke-width:2px}
+.hb-lane{stroke:var(--hb-edge);stroke-width:1.25px}.hb-strike-out{stroke:var(--hb-ink);stroke-width:1.5px}
+.hb-glow{stroke:var(--hb-ink);stroke-width:6px;opacity:.24}
 "#;
 
 /// What only a picture that plays needs. Print must not catch a colour on its way; and Chromium prints
 /// what is cleared of a canvas as white, over the nodes, unless it is asked for pixels.
-const LIVE: &str = r#"@media screen and (prefers-reduced-motion:no-preference){.hb-node{transition:fill .16s cubic-bezier(.2,0,0,1),stroke .16s cubic-bezier(.2,0,0,1)}}
-[data-still] .hb-node,:host([data-still]) .hb-node{transition:none}
+const LIVE: &str = r#"@media screen and (prefers-reduced-motion:no-preference){.hb-node{transition:fill .16s cubic-bezier(.2,0,0,1),stroke .16s cubic-bezier(.2,0,0,1)}.hb-part{transition:transform .16s cubic-bezier(.2,0,0,1)}}
+[data-still] :is(.hb-node,.hb-part),:host([data-still]) :is(.hb-node,.hb-part){transition:none}
+[data-key^="part:"],[data-key=links],[data-key=arrows],[data-key=paths],[data-key=accused]{pointer-events:none}
 @media print{canvas{image-rendering:pixelated}}
 "#;
 

@@ -42,7 +42,7 @@ impl Stage<'_> {
             pen.attribute("height", size.height).raw(" role=\"img\" aria-label=\"");
             match drawing {
                 "ring" => pen.text(&words::stage(self.view)),
-                _ if self.placed.is_some() => pen.text(&self.describe().join(" ")),
+                _ if self.is_diagram() => pen.text(&self.describe().join(" ")),
                 _ => pen.text(&self.view.rack),
             };
             pen.raw("\">");
@@ -59,7 +59,7 @@ impl Stage<'_> {
         }
         if drawing == "ring" {
             pen.raw("<g data-key=\"timers\">");
-            moving::timers(pen, self.view, &self.layout);
+            moving::timers(pen, self.view, &self.layout, &self.timed_nodes());
             pen.raw("</g><g data-key=\"messages\">");
             moving::messages(pen, self.view, &self.layout);
             pen.raw("</g>");
@@ -69,12 +69,19 @@ impl Stage<'_> {
     /// A picture that stands alone: both drawings under some words.
     pub fn document(&self, words: &Words, theme: Theme) -> String {
         let (ring, rack, shape) = (self.layout.ring, self.layout.rack, self.layout.shape);
-        let has_rack = self.placed.is_some() || !self.view.rack.is_empty();
+        let has_rack = self.is_diagram() || !self.view.rack.is_empty();
         let below = ring.height + if has_rack { rack.height } else { 0.0 };
         // A narrow diagram has no legend of its own; the page has it in a dialog.
         let legend = (shape == Shape::Phone && self.placed.is_some()).then(|| self.legend());
         let (body, rack) = match shape {
-            Shape::Wide => (Size { width: 904.0, height: ring.height + BELOW }, (588.0, 0.0)),
+            Shape::Wide => {
+                let width = match self.figure {
+                    Some(_) => ring.width,
+                    None if self.is_diagram() => ring.width + 20.0,
+                    None => 904.0,
+                };
+                (Size { width, height: ring.height + BELOW }, (588.0, 0.0))
+            }
             Shape::Phone => {
                 let legend = legend.as_ref().map_or(0.0, |(_, size)| size.height + BELOW);
                 (Size { width: ring.width, height: below + legend + BELOW }, (0.0, ring.height))

@@ -19,8 +19,8 @@ const SLANT: f64 = 0.7;
 
 /// A straight wall through `at`, `normal` pointing to the group.
 pub(super) struct Wall {
-    at: Point,
-    normal: Point,
+    pub at: Point,
+    pub normal: Point,
     /// Half the distance between the two sides.
     pub margin: f64,
 }
@@ -280,14 +280,14 @@ fn thickness(layout: &Layout, wall: &Wall) -> f64 {
 }
 
 /// What a hand takes hold of at the ends of the only wall, each with a target for a finger.
-fn grips(pen: &mut Pen, from: Point, to: Point) {
+pub(super) fn grips(pen: &mut Pen, from: Point, to: Point) {
     for end in [from, to] {
         pen.circle("hb-reach", end, 22.0).circle("hb-grip", end, 7.0);
     }
 }
 
 /// A bar with hatching at 35 degrees to it.
-fn bar(pen: &mut Pen, from: Point, to: Point, half: f64) {
+pub(super) fn bar(pen: &mut Pen, from: Point, to: Point, half: f64) {
     let (d, length) = (direction(from, to), distance(from, to));
     let corner = |along: f64, across: f64| moved(moved(from, d, along), right_of(d), across);
     pen.raw("<path class=\"hb-wall\" d=\"M").point(corner(0.0, -half));

@@ -1,7 +1,7 @@
 //! The whole stage at one instant, laid out once for everything that is drawn from it.
 
 use crate::declare::Declaration;
-use crate::diagram::{self, Placed};
+use crate::diagram::{self, Placed, Scene};
 use crate::layout::{Layout, Shape, Size};
 use crate::view::StageView;
 use crate::{Group, LinkPlace, NodePlace, Picture, rack, route, stage};
@@ -15,9 +15,14 @@ pub struct Stage<'a> {
     declaration: &'a Declaration,
     diagram: Option<&'a Diagram>,
     pub(crate) layout: Layout,
-    /// None for the ring and log table.
+    /// A diagram without a figure. With neither, the picture is the ring and log table.
     pub(crate) placed: Option<Placed<'a>>,
+    pub(crate) figure: Option<Scene<'a>>,
 }
+
+/// The rooms that a figure has unless it is given one.
+const WIDE_FIGURE: Size = Size { width: 904.0, height: 520.0 };
+const PHONE_FIGURE: Size = Size { width: 390.0, height: 560.0 };
 
 /// Where a [`Stage`] has placed everything.
 pub struct StageLayout(Layout);
@@ -31,14 +36,54 @@ impl<'a> Stage<'a> {
         diagram: Option<&'a Diagram>,
         shape: Shape,
     ) -> Stage<'a> {
+        let size = match shape {
+            _ if diagram.is_none_or(|it| it.figure.is_empty()) => diagram::usual_size(shape),
+            Shape::Wide => WIDE_FIGURE,
+            Shape::Phone => PHONE_FIGURE,
+        };
+        Stage::laid_out(view, declaration, diagram, shape, size)
+    }
+
+    /// Like [`new`](Stage::new), for a room of this size in px.
+    ///
+    /// The drawing is as wide as the room, from 320 px up, and taller only if it cannot be made to
+    /// fit. In a large room it is smaller by some factor, so that scaling it to the room's width
+    /// enlarges its text. Below 700 px of width a figure is upright, and a diagram without one has
+    /// its nodes above its panels. A length that is not positive counts as unknown. The ring and
+    /// log table keep their sizes.
+    pub fn sized(
+        view: &'a StageView,
+        declaration: &'a Declaration,
+        diagram: Option<&'a Diagram>,
+        room: Size,
+    ) -> Stage<'a> {
+        let (shape, mut size) = diagram::fitted(room);
+        if diagram.is_some_and(|it| !it.figure.is_empty()) {
+            size = figure_size(room, shape);
+        }
+        Stage::laid_out(view, declaration, diagram, shape, size)
+    }
+
+    fn laid_out(
+        view: &'a StageView,
+        declaration: &'a Declaration,
+        diagram: Option<&'a Diagram>,
+        shape: Shape,
+        size: Size,
+    ) -> Stage<'a> {
+        if let Some(own) = diagram.filter(|it| !it.figure.is_empty()) {
+            let scene = Scene::new(view, own, size);
+            let layout = Layout::of_figure(shape, scene.size, scene.spots());
+            return Stage { view, declaration, diagram, layout, placed: None, figure: Some(scene) };
+        }
         let (placed, layout) = match diagram.filter(|it| it.arrangement != Arrangement::Logs) {
             Some(diagram) => {
-                let (placed, layout) = Placed::new(view, diagram, shape);
+                let (placed, layout) = Placed::new(view, diagram, shape, size);
                 (Some(placed), layout)
             }
             None => (None, Layout::new(view, shape)),
         };
-        Stage { view, declaration, diagram, layout, placed }
+        Stage { view, declaration, diagram, layout, placed, figure: None }
     }
 
     /// Its layout and all groups.
@@ -52,9 +97,13 @@ impl<'a> Stage<'a> {
             r: spot.r,
             server: spot.server,
         });
-        let pairs = self.placed.as_ref().map_or_else(|| stage::pairs(view, layout), Placed::links);
-        let links = pairs.into_iter().map(|(a, b)| {
-            let [(x0, y0), (cx, cy), (x1, y1)] = route::link(layout, a, b);
+        let curve = |(a, b)| ([a, b], route::link(layout, a, b));
+        let curves: Vec<_> = match (&self.figure, &self.placed) {
+            (Some(figure), _) => figure.links().collect(),
+            (_, Some(placed)) => placed.links().into_iter().map(curve).collect(),
+            _ => stage::pairs(view, layout).into_iter().map(curve).collect(),
+        };
+        let links = curves.into_iter().map(|([a, b], [(x0, y0), (cx, cy), (x1, y1)])| {
             let (a, b) = (view.nodes[a].name.clone(), view.nodes[b].name.clone());
             LinkPlace { a, b, x0, y0, cx, cy, x1, y1 }
         });
@@ -106,12 +155,18 @@ impl<'a> Stage<'a> {
     }
 
     fn groups_since(&self, before: Option<(&StageView, Option<&Diagram>)>) -> Vec<Group> {
+        if let Some(figure) = &self.figure {
+            return figure.groups(self.declaration);
+        }
         if let Some(placed) = &self.placed {
             let before = before.and_then(|(view, diagram)| Some((view, diagram?)));
             return placed.groups(self.declaration, &self.layout, before);
         }
         let before = before.map(|(view, _)| view);
         let mut groups = stage::groups(self.view, &self.layout, before);
+        if let Some(diagram) = self.diagram {
+            diagram::name_nodes(&mut groups, self.view, diagram);
+        }
         groups.extend(rack::groups(
             self.view,
             self.declaration,
@@ -129,14 +184,49 @@ impl<'a> Stage<'a> {
 
     /// The legend by itself, for a stage that has no room for it.
     pub fn legend(&self) -> (String, Size) {
-        match self.diagram.filter(|_| self.placed.is_some()) {
+        match self.diagram.filter(|_| self.is_diagram()) {
             Some(diagram) => diagram::legend(diagram, self.declaration),
             None => rack::legend_of(self.view, self.declaration, self.kinds()),
         }
     }
 
-    /// Each of its panels as text, and its flows if it has any.
+    /// Its figure and each of its panels as text, and its flows if it has any.
     pub fn describe(&self) -> Vec<String> {
-        self.diagram.map(|it| diagram::describe(self.view, it)).unwrap_or_default()
+        let panels = self.diagram.map(|it| diagram::describe(self.view, it)).unwrap_or_default();
+        self.figure.iter().map(Scene::describe).chain(panels).collect()
+    }
+
+    /// Whether it is anything but the ring and log table.
+    pub(crate) fn is_diagram(&self) -> bool {
+        self.placed.is_some() || self.figure.is_some()
+    }
+
+    /// Whether a part, arrow or node of this name is drawn, or a chip with this text in a panel of
+    /// the figure.
+    pub fn has_part(&self, name: &str) -> bool {
+        let node = self.view.nodes.iter().position(|node| node.name == name);
+        match &self.figure {
+            Some(figure) => figure.has_part(name),
+            None => node.is_some_and(|node| self.layout.spots[node].r > 0.0),
+        }
+    }
+
+    /// What the figure asks for but could not be drawn, such as a label without room or an arrow
+    /// to a part that does not exist. Each is one sentence.
+    pub fn problems(&self) -> &[String] {
+        self.figure.as_ref().map_or(&[], |figure| &figure.problems)
+    }
+}
+
+/// The size at which to lay out a figure that will be scaled to the width of a room.
+fn figure_size(room: Size, shape: Shape) -> Size {
+    const LARGE: Size = Size { width: 1_280.0, height: 620.0 };
+    let usual = if shape == Shape::Wide { WIDE_FIGURE } else { PHONE_FIGURE };
+    let known = |length: f64, usual: f64| if length > 0.0 { length.min(4_000.0) } else { usual };
+    let (width, height) = (known(room.width, usual.width), known(room.height, usual.height));
+    let zoom = (width / LARGE.width).min(height / LARGE.height).max(1.0);
+    Size {
+        width: libm::floor(width / zoom).max(280.0),
+        height: libm::floor(height / zoom).max(120.0),
     }
 }

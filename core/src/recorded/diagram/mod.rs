@@ -13,6 +13,9 @@ mod part;
 pub(super) use diff::{Json, diff};
 pub(super) use edit::DiagramEdit;
 
+use crate::diagram::figure::{
+    Bracket, Connector, Direction, Element, ElementKind, EndedMessage, Figure, Note, Scale, Side,
+};
 use crate::diagram::{
     Arrangement, Arrow, Bar, Bars, Chip, Diagram, Edge, Fill, Flow, Gauge, Graph, KeyRing, Lane,
     Lanes, Look, Panel, Plot, Point, Queue, Queues, RingArc, Row, Series, Span, Table, TraceSpan,
@@ -24,6 +27,10 @@ use part::{Part, Schema, Typed, keywords, structs, variants};
 keywords! {
     Arrangement: Logs Ring Tiers Pairs SpaceTime Columns KeyRing;
     Fill: Plain Pending Outlined Held Settled Faulty;
+    ElementKind: Group Frame Strip Tree Ring Sequence Cell Text Node Marker Switch Meter Panel;
+    Direction: Column Row Flow Across;
+    Scale: Small Normal Large;
+    Side: Below Above Right;
 }
 
 // Lanes without a lane are not drawn, so neither is a panel of an unknown kind.
@@ -34,7 +41,14 @@ variants! {
 
 structs! {
     Diagram: arrangement links columns flows hides_messages looks panels legend window messages
-        kinds delay_us end_us;
+        kinds delay_us end_us figure figures names highlights;
+    Figure: name parts arrows notes brackets hidden quiet linger ended;
+    Element: depth kind name chip title subtitle node direction scale side count spacing width
+        is_struck is_marked is_round is_optional grows is_flush keeps_order shows_timer;
+    Connector: name from to label weight is_line is_mutual is_straight carries kinds;
+    Note: at title text is_wrong;
+    Bracket: from to label;
+    EndedMessage: from to kind label time_us is_lost;
     Look: node value status note is_store is_aside is_hidden;
     Chip: text colour fill is_wrong;
     Table: title subtitle columns rows placeholder wide_rows;

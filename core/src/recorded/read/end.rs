@@ -7,7 +7,7 @@ use super::fields::{
 use super::{Read, Value};
 use crate::recorded::keywords::{LINE_STATES, OUTCOMES};
 use crate::recorded::{Recorded, Violated};
-use crate::run::{Beat, FlagView, LineView, Verdict};
+use crate::run::{Beat, CaptionPoint, FlagView, LineView, Verdict};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -29,16 +29,20 @@ pub fn read<V: Value>(recorded: &mut Recorded, line: &V) -> Read<()> {
             under: text_or_empty(&value, "under"),
             event: to_u32(number_or(&value, "event", 0)?, "event")?,
             question: text_or_empty(&value, "question"),
-            answers: {
-                let answers = items_or_empty(&value, "answers")?;
-                let answers =
-                    answers.iter().map(|it| it.text().ok_or_else(|| must_be("answers", "strings")));
-                answers.collect::<Read<Vec<String>>>()?
-            },
+            answers: strings(&value, "answers")?,
             bears_out: text_or_empty(&value, "bears_out"),
         });
     }
     recorded.captions_total = number_or(line, "captions_total", 0)? as usize;
+    for value in items_or_empty(line, "points")? {
+        recorded.points.push(CaptionPoint {
+            line: to_u32(number(&value, "line")?, "line")?,
+            time: number(&value, "time")?,
+            event: to_u32(number_or(&value, "event", 0)?, "event")?,
+            until: number(&value, "until")?,
+            names: strings(&value, "names")?,
+        });
+    }
     for value in items_or_empty(line, "flags")? {
         recorded.flags.push(FlagView {
             time: number(&value, "time")?,
@@ -51,6 +55,11 @@ pub fn read<V: Value>(recorded: &mut Recorded, line: &V) -> Read<()> {
         recorded.lines.push(line_view(&value)?);
     }
     Ok(())
+}
+
+fn strings<V: Value>(value: &V, name: &str) -> Read<Vec<String>> {
+    let items = items_or_empty(value, name)?;
+    items.iter().map(|it| it.text().ok_or_else(|| must_be(name, "strings"))).collect()
 }
 
 fn violated<V: Value>(recorded: &Recorded, value: &V) -> Read<Violated> {

@@ -284,6 +284,7 @@ pub use crate::world::{
     Cause, Explored, Kernel, Protocol, Question, Reason, Registered, Setup, TraceEvent,
     TraceEventKind, WhyNot, WorldView,
 };
+pub use happens_before_sim::diagram::figure;
 pub use happens_before_sim::diagram::{
     Arrangement, Bar, Bars, Chip, Diagram, Fill, Gauge, Graph, History, KeyRing, Lane, Lanes, Look,
     Past, Plot, Point, Queue, Queues, RequestTrace, Row, Span, Table, Waterfall, duration_text,

@@ -32,7 +32,7 @@ pub(super) struct Queue {
 #[derive(Clone, Copy)]
 pub(super) struct Lease {
     tag: u64,
-    consumer: NodeId,
+    pub consumer: NodeId,
     queue: u8,
     pub number: u32,
     pub deadline_us: u64,

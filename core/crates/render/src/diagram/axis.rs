@@ -2,16 +2,25 @@
 
 use super::ink::{Ink, around};
 use super::text::Style;
+use super::{lanes, load_plot, plot};
 use crate::pen::Anchor;
 use crate::place::Area;
 use alloc::format;
 use alloc::string::String;
-use happens_before_sim::diagram::{Arrangement, Diagram, Lanes, Panel};
+use happens_before_sim::diagram::{Arrangement, Diagram, Lanes, Panel, Plot};
 
 /// The height of the labels below an axis.
 pub(super) const HEIGHT: f64 = 20.0;
 /// The longest window, in typical message delays, unless the diagram sets one.
 const DELAYS: u64 = 200;
+
+/// The room before the axis of a space-time view, for its nodes.
+pub(super) const NODES_WIDTH: f64 = 54.0;
+
+/// Margins grow in steps, so that a changing number does not move the axis.
+pub(super) fn stepped(margin: f64) -> f64 {
+    libm::ceil(margin / 24.0) * 24.0
+}
 
 /// A stretch of virtual time between two horizontal positions.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -22,43 +31,89 @@ pub(crate) struct Axis {
     pub right: f64,
 }
 
-/// When the first thing in some lanes begins.
-fn first_us(lanes: &Lanes) -> Option<u64> {
+/// When the first thing in some lanes happens.
+fn first_us(lanes: &Lanes, delay_us: u64) -> Option<u64> {
     let spans = lanes.lanes.iter().flat_map(|lane| lane.spans.iter().chain(&lane.faults));
+    // Among messages, an interval from the very start is an initial state. Its end is enough.
+    let starts = spans.chain(&lanes.bands).map(|span| match lanes.arrows.first() {
+        Some(arrow) if span.from_us == 0 => {
+            span.to_us.unwrap_or(u64::MAX).min(arrow.from.1).saturating_sub(delay_us)
+        }
+        _ => span.from_us,
+    });
     let points = lanes.lanes.iter().flat_map(|lane| &lane.points).map(|point| point.time_us);
-    let arrows = lanes.arrows.iter().map(|arrow| arrow.from.1);
-    spans.chain(&lanes.bands).map(|span| span.from_us).chain(points).chain(arrows).min()
+    starts.chain(points).chain(lanes.arrows.iter().map(|arrow| arrow.from.1)).min()
+}
+
+/// When the first line of a plot leaves zero, or its first band begins.
+fn first_of_plot_us(plot: &Plot) -> Option<u64> {
+    let starts = plot.series.iter().filter_map(|series| {
+        let first = series.samples.iter().position(|(_, value)| *value != 0)?;
+        Some(series.samples[first.saturating_sub(1)].0)
+    });
+    starts.chain(plot.bands.iter().map(|band| band.from_us)).min()
 }
 
 impl Axis {
+    /// The axis of a panel between two edges. All of a diagram's panels have the same times and
+    /// margins, so that the present is in one place when they are stacked.
+    pub(super) fn shared(diagram: &Diagram, now_us: u64, left: f64, right: f64) -> Axis {
+        let width = right - left;
+        let is_space_time =
+            diagram.arrangement == Arrangement::SpaceTime && diagram.figure.is_empty();
+        let least = if is_space_time { NODES_WIDTH } else { 0.0 };
+        let margins = diagram.panels.iter().map(|panel| match panel {
+            Panel::Lanes(it) => lanes::margins(it, width),
+            Panel::Plot(it) if diagram.plots_load() => load_plot::margins(it, width),
+            Panel::Plot(it) => plot::margins(it, width),
+            _ => (0.0, 0.0),
+        });
+        let (before, after) = margins.fold((least, 10.0), |(a, b), it| (it.0.max(a), it.1.max(b)));
+        Axis::new(diagram, now_us, left + before.min(width * 0.3), right - after)
+    }
+
     pub(super) fn new(diagram: &Diagram, now_us: u64, left: f64, right: f64) -> Axis {
-        if diagram.window == Diagram::WHOLE_RUN {
-            let end_us = diagram.end_us.filter(|&end_us| end_us >= now_us.max(1));
-            let to_us = end_us.unwrap_or_else(|| super::scale::top(now_us.max(10_000_000)));
-            return Axis { from_us: 0, to_us, left, right };
-        }
         let delay_us = diagram.delay_us.max(1);
-        let delays = if diagram.window == 0 { DELAYS } else { diagram.window };
-        let longest_us = delay_us.saturating_mul(delays).max(4);
         let panels = diagram.panels.iter().filter_map(|panel| match panel {
             Panel::Lanes(lanes) => Some(lanes),
             _ => None,
         });
-        // A space-time view skips the idle start of a run, and leaves room for labels after now.
-        let (start_us, margin_us) = if diagram.arrangement == Arrangement::SpaceTime {
-            let first_us = panels.clone().filter_map(first_us).min().unwrap_or(0);
-            (first_us.min(now_us).min(longest_us / 2).saturating_sub(delay_us / 2), delay_us / 2)
+        let plots = diagram.panels.iter().filter_map(|panel| match panel {
+            Panel::Plot(plot) => first_of_plot_us(plot),
+            _ => None,
+        });
+        let has_figure = !diagram.figure.is_empty();
+        let first_us = panels.clone().filter_map(|it| first_us(it, delay_us)).min();
+        let first_us = first_us.or_else(|| plots.min()).unwrap_or(0).min(now_us);
+        if diagram.window == Diagram::WHOLE_RUN {
+            let end_us = diagram.end_us.filter(|&end_us| end_us >= now_us.max(1));
+            let to_us = end_us.unwrap_or_else(|| super::scale::top(now_us.max(10_000_000)));
+            let idle_us = if has_figure { first_us.min(to_us - 1) } else { 0 };
+            return Axis { from_us: idle_us - idle_us % (to_us / 20).max(1), to_us, left, right };
+        }
+        let delays = if diagram.window == 0 { DELAYS } else { diagram.window };
+        let longest_us = delay_us.saturating_mul(delays).max(4);
+        // Skip the idle start of a run.
+        let (start_us, margin_us) = if has_figure || !diagram.plots_load() {
+            // Late in a run the first thing changes whenever old ones are forgotten.
+            let step_us = if first_us > longest_us / 2 { (longest_us / 20).max(1) } else { 1 };
+            ((first_us - first_us % step_us).saturating_sub(delay_us / 2), delay_us / 2)
         } else {
             (0, 0)
         };
+        // A message in flight is shown to its end, unless it is very slow.
+        let ahead_us = delay_us.saturating_mul(3).max((now_us - start_us) / 2);
+        let flying = panels.clone().flat_map(|it| &it.arrows).filter(|it| it.lost_us.is_none());
+        let arrivals = flying.map(|arrow| arrow.to.1.min(now_us.saturating_add(ahead_us)));
         let lanes = panels.flat_map(|panel| &panel.lanes);
         // Intervals that reach into the future get room, unless that would push the present out.
         let ends = lanes.flat_map(|lane| &lane.spans).filter_map(|span| span.to_us);
-        let reach_us = ends.fold(now_us, u64::max).min(now_us.saturating_add(longest_us / 2));
+        let reach_us =
+            ends.chain(arrivals).fold(now_us, u64::max).min(now_us.saturating_add(longest_us / 2));
         let wanted_us = reach_us.saturating_add(margin_us);
         let mut to_us = start_us.saturating_add(delay_us.saturating_mul(4));
         while to_us < wanted_us {
-            to_us = to_us.saturating_add(((to_us - start_us) / 3).min(longest_us / 4).max(1));
+            to_us = to_us.saturating_add(((to_us - start_us) / 4).min(longest_us / 4).max(1));
             if to_us - start_us > longest_us && to_us < wanted_us {
                 to_us = wanted_us.div_ceil(longest_us / 4).saturating_mul(longest_us / 4);
             }
@@ -103,9 +158,10 @@ impl Axis {
 
     /// Draws ticks and their labels below a line.
     pub(super) fn draw_ticks(&self, ink: &mut Ink, y: f64) {
+        let apart = ((self.right - self.left) / 14.0).max(34.0);
         let (last_us, unit) =
-            (self.ticks(34.0).last(), if self.to_us < 100_000 { " ms" } else { " s" });
-        for time_us in self.ticks(34.0) {
+            (self.ticks(apart).last(), if self.to_us < 100_000 { " ms" } else { " s" });
+        for time_us in self.ticks(apart) {
             let number = if time_us == 0 { "0".into() } else { self.label(time_us, false) };
             let (x, text) =
                 (self.x(time_us), number + if Some(time_us) == last_us { unit } else { "" });
@@ -122,7 +178,7 @@ impl Axis {
         let flag = around((x.min(ink.bounds[2] - half), y), 2.0 * half, 17.0);
         ink.taken.push([flag[0] - 4.0, flag[1], flag[2] + 4.0, flag[3]]);
 
-        for time_us in self.ticks(70.0) {
+        for time_us in self.ticks(((self.right - self.left) / 10.0).max(60.0)) {
             let x = self.x(time_us);
             ink.line("hb-rule", (x, top), (x, bottom));
             ink.text(Style::TICK, (x, y), Anchor::Middle, &self.label(time_us, false));

@@ -19,9 +19,14 @@ pub(super) fn height(bars: &Bars) -> (f64, f64) {
 pub(super) fn draw(ink: &mut Ink, bars: &Bars, [left, top, right, bottom]: Area) {
     let rows = Rows::new(bars.bars.len(), [left, top, right, bottom - footer(bars)], 32.0);
     let (shown, most) = (&bars.bars[..rows.count], (right - left) * 0.38);
-    let start =
-        left + rows::column_width(Style::SMALL_BOLD, shown.iter().map(|it| &*it.label), most);
-    let end = right - rows::column_width(Style::MONO, shown.iter().map(|it| &*it.chip.text), most);
+    let start = left
+        + rows::column_width(
+            rows.style(Style::SMALL_BOLD),
+            shown.iter().map(|it| &*it.label),
+            most,
+        );
+    let end = right
+        - rows::column_width(rows.style(Style::MONO), shown.iter().map(|it| &*it.chip.text), most);
     let lengths = shown.iter().map(|bar| bar.value.max(bar.outline));
     let longest = lengths.chain(bars.rule.iter().map(|rule| rule.0)).fold(1, u64::max);
     let x = |value: u64| start + (end - 4.0 - start) * value as f64 / longest as f64;

@@ -9,10 +9,12 @@ use happens_before_sim::diagram::Gauge;
 /// The height of a gauge below its heading.
 pub(super) const HEIGHT: f64 = 46.0;
 
-pub(super) fn draw(ink: &mut Ink, gauge: &Gauge, [left, top, right, _]: Area) {
+pub(super) fn draw(ink: &mut Ink, gauge: &Gauge, [left, top, right, bottom]: Area) {
     let sum = gauge.parts.iter().fold(0, |sum: u64, (amount, ..)| sum.saturating_add(*amount));
     let scale = (right - left - 2.0) / sum.max(gauge.total).max(1) as f64;
-    let (top, bottom) = (top + 2.0, top + 26.0);
+    let height = (bottom - top - 22.0).clamp(24.0, 48.0);
+    let zoom = if height >= 36.0 { 14.0 / 12.0 } else { 1.0 };
+    let (top, bottom) = (top + 2.0, top + 2.0 + height);
     let whole = [left, top, left + gauge.total as f64 * scale, bottom];
     ink.pen.rect("hb-shade", centre(whole), (whole[2] - left, bottom - top), 4.0);
     let mut x = left;
@@ -20,8 +22,8 @@ pub(super) fn draw(ink: &mut Ink, gauge: &Gauge, [left, top, right, _]: Area) {
         let end = x + *amount as f64 * scale;
         let area = [x + 1.0, top, (end - 1.0).max(x + 2.0), bottom];
         ink.chip_box(chip, area);
-        if chip_width(chip) - 8.0 <= area[2] - area[0] {
-            ink.chip_text(chip, centre(area), &chip.text);
+        if (chip_width(chip) - 8.0) * zoom <= area[2] - area[0] {
+            ink.scaled_chip_text(chip, centre(area), &chip.text, zoom);
         }
         let at = (centre(area).0, bottom + 10.0);
         let _ = ink.text(Style::NOTE, at, Anchor::Middle, label)

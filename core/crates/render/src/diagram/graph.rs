@@ -15,10 +15,13 @@ const VERTEX: f64 = 26.0;
 
 pub(super) fn draw(ink: &mut Ink, graph: &Graph, area: Area) {
     let vertices = &graph.vertices[..graph.vertices.len().min(VERTICES_MAX)];
-    let widest = vertices.iter().map(chip_width).fold(VERTEX, f64::max) + 6.0;
+    let zoom = ((area[3] - area[1]) / 180.0).min((area[2] - area[0]) / 400.0).clamp(1.0, 4.0 / 3.0);
+    let height = VERTEX * zoom * zoom;
+    let width = |chip| (chip_width(chip).max(VERTEX) + 6.0) * zoom;
+    let widest = vertices.iter().map(width).fold(VERTEX, f64::max);
     let (x, y) = centre(area);
-    let radii =
-        (((area[2] - area[0] - widest) / 2.0).min(130.0), (area[3] - area[1] - VERTEX) / 2.0 - 2.0);
+    let upright = (area[3] - area[1] - height) / 2.0 - 2.0;
+    let radii = (((area[2] - area[0] - widest) / 2.0).min((upright * 1.6).max(130.0)), upright);
     let is_row = vertices.len() > 2 && 2.0 * radii.1 < VERTEX + 6.0;
     let place = |(number, chip)| {
         let (sin, cos) =
@@ -30,7 +33,7 @@ pub(super) fn draw(ink: &mut Ink, graph: &Graph, area: Area) {
             }
             _ => (x - radii.0 * cos, y - radii.1 * sin),
         };
-        ink.claim(&[at], chip_width(chip).max(VERTEX) + 6.0, VERTEX)
+        ink.claim(&[at], width(chip), height)
     };
     let boxes: Vec<Option<Area>> = vertices.iter().enumerate().map(place).collect();
     let mut labels = Vec::new();
@@ -41,19 +44,20 @@ pub(super) fn draw(ink: &mut Ink, graph: &Graph, area: Area) {
         let has_reverse = graph.edges.iter().any(|it| (it.from, it.to) == (edge.to, edge.from));
         let bow = match edge.from.abs_diff(edge.to) {
             2.. if is_row => 48.0,
-            _ if has_reverse || is_row => radii.1.clamp(36.0, 56.0),
+            _ if has_reverse || is_row => radii.1.clamp(36.0, 56.0 * zoom * zoom),
             _ => 0.0,
         };
         labels.push((&edge.label, self::edge(ink, edge, *from, *to, bow)));
     }
     for (chip, area) in vertices.iter().zip(boxes) {
-        area.into_iter().for_each(|area| ink.chip(chip, area));
+        area.into_iter().for_each(|area| ink.scaled_chip(chip, area, zoom));
     }
     for (label, curve) in labels.into_iter().filter(|(label, _)| !label.text.is_empty()) {
-        let style = if label.is_wrong { Style::BAD } else { Style::NOTE };
+        let style = if label.is_wrong { Style::BAD } else { Style::NOTE }.scaled(zoom);
         let centres = [0.5, 0.35, 0.65].map(|share| route::point_at(&curve, share));
-        if let Some(area) = ink.claim(&centres, style.width(&label.text) + 6.0, 15.0) {
-            ink.pen.rect("hb-fs", centre(area), (area[2] - area[0], 15.0), 3.0);
+        if let Some(area) = ink.claim(&centres, style.width(&label.text) + 6.0, 15.0 * zoom) {
+            ink.chips.push((label.clone(), area));
+            ink.pen.rect("hb-fs", centre(area), (area[2] - area[0], 15.0 * zoom), 3.0);
             ink.write(style, centre(area), Anchor::Middle, &label.text);
         }
     }
@@ -79,7 +83,8 @@ fn edge(ink: &mut Ink, edge: &Edge, from: Area, to: Area, bow: f64) -> route::Cu
     let mut data = Pen::default();
     data.raw("M").point(curve[0]).raw("Q").point(control).raw(" ").point(curve[2]);
     ink.pen.open("g", colour).raw(">").path(&[line, dashes].concat(), &data.out);
-    ink.arrow_head(head, curve[2], direction(control, curve[2]));
+    let (along, size) = (direction(control, curve[2]), ((to[3] - to[1]) / VERTEX).min(1.5));
+    ink.arrow_head(head, curve[2], (along.0 * size, along.1 * size));
     ink.pen.raw("</g>");
     curve
 }

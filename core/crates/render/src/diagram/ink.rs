@@ -21,6 +21,8 @@ pub(super) struct Ink {
     pub bounds: Area,
     /// What text must keep clear of.
     pub taken: Vec<Area>,
+    /// The chips that have been drawn, so that a figure's notes can point at them.
+    pub chips: Vec<(Chip, Area)>,
 }
 
 /// The area of this size around a centre.
@@ -32,7 +34,7 @@ pub(super) fn centre([left, top, right, bottom]: Area) -> Point {
     ((left + right) / 2.0, (top + bottom) / 2.0)
 }
 
-fn chip_style(chip: &Chip) -> Style {
+pub(super) fn chip_style(chip: &Chip) -> Style {
     match chip.fill {
         Fill::Plain if chip.is_wrong => Style::BAD,
         Fill::Plain => Style::NOTE,
@@ -56,7 +58,7 @@ pub(super) fn chips_width(chips: &[Chip]) -> f64 {
 
 impl Ink {
     pub fn new(bounds: Area) -> Ink {
-        Ink { pen: Pen::default(), bounds, taken: Vec::new() }
+        Ink { pen: Pen::default(), bounds, taken: Vec::new(), chips: Vec::new() }
     }
 
     pub fn is_free(&self, area: Area) -> bool {
@@ -109,6 +111,7 @@ impl Ink {
 
     /// The same with other corners, and outlined if the chip is plain.
     pub fn cell(&mut self, chip: &Chip, area: Area, radius: f64) {
+        self.chips.push((chip.clone(), area));
         let (at, size) = (centre(area), (area[2] - area[0], area[3] - area[1]));
         let class = match chip.fill {
             Fill::Pending => "hb-chip hb-fs hb-dashed",
@@ -128,11 +131,11 @@ impl Ink {
         }
     }
 
-    /// Writes a chip's text around a point.
-    pub fn chip_text(&mut self, chip: &Chip, at: Point, text: &str) {
-        let style = chip_style(chip);
+    /// The same, so many times as large.
+    pub fn scaled_chip_text(&mut self, chip: &Chip, at: Point, text: &str, zoom: f64) {
+        let style = chip_style(chip).scaled(zoom);
         if chip.fill == Fill::Faulty && !text.is_empty() {
-            self.pen.rect("hb-fs", at, (style.width(text) + 6.0, 14.0), 2.0);
+            self.pen.rect("hb-fs", at, (style.width(text) + 6.0, style.size + 2.0), 2.0);
         }
         self.pen.open("g", epoch_class(chip.colour)).raw(">");
         self.write(style, at, Anchor::Middle, text);
@@ -141,18 +144,31 @@ impl Ink {
 
     /// Draws a chip over an area, and shortens its text if it has to.
     pub fn chip(&mut self, chip: &Chip, area: Area) {
-        self.chip_box(chip, area);
-        let room = area[2] - area[0] - if chip.fill == Fill::Plain { 0.0 } else { 4.0 };
-        let text: String = shorten(chip_style(chip), &chip.text, room + 0.5);
-        self.chip_text(chip, centre(area), &text);
+        self.scaled_chip(chip, area, 1.0);
     }
 
-    /// Draws chips in a row from the left of an area.
-    pub fn chips(&mut self, chips: &[Chip], [mut left, top, right, bottom]: Area) {
+    /// The same, with text so many times as large.
+    pub fn scaled_chip(&mut self, chip: &Chip, area: Area, zoom: f64) {
+        if chip.fill == Fill::Plain {
+            self.chips.push((chip.clone(), area));
+        }
+        self.chip_box(chip, area);
+        let room = area[2] - area[0] - if chip.fill == Fill::Plain { 0.0 } else { 4.0 };
+        let text: String = shorten(chip_style(chip).scaled(zoom), &chip.text, room + 0.5);
+        self.scaled_chip_text(chip, centre(area), &text, zoom);
+    }
+
+    /// The same, so many times as wide.
+    pub fn scaled_chips(
+        &mut self,
+        chips: &[Chip],
+        [mut left, top, right, bottom]: Area,
+        zoom: f64,
+    ) {
         for chip in chips {
-            let end = (left + chip_width(chip)).min(right);
-            self.chip(chip, [left, top, end, bottom]);
-            left = end + GAP;
+            let end = (left + chip_width(chip) * zoom).min(right);
+            self.scaled_chip(chip, [left, top, end, bottom], zoom);
+            left = end + GAP * zoom;
         }
     }
 
@@ -174,7 +190,7 @@ impl Ink {
         self.pen.path(class, &data);
     }
 
-    /// Draws an arrow's head at `tip`, pointing along a unit vector.
+    /// Draws an arrow's head at `tip`, pointing along a vector whose length scales it.
     pub fn arrow_head(&mut self, class: &str, tip: Point, (dx, dy): Point) {
         let wing = |side: f64| (tip.0 - 8.0 * dx - side * dy, tip.1 - 8.0 * dy + side * dx);
         let mut data = Pen::default();

@@ -9,10 +9,11 @@ use crate::plane::{self, Point, direction, distance, middle, moved};
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::f64::consts::TAU;
+use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::{Chip, Fill, KeyRing, RingArc};
 
 const TURN: f64 = 65_536.0;
-/// Half the thickness of the ring.
+/// Half the thickness of a small ring.
 const HALF: f64 = 7.0;
 /// How far outside the ring a moving part is drawn.
 const LIFT: f64 = 27.0;
@@ -20,22 +21,25 @@ const FIGURE: Style = Style { size: 24.0, ..Style::MONO };
 /// More keys or hops than this are not drawn.
 const KEYS_MAX: usize = 24;
 const HOPS_MAX: usize = 200;
+const SPREAD_ROUNDS: usize = 400;
 
 #[derive(Clone, Copy)]
 struct Circle {
     centre: Point,
     radius: f64,
+    /// How much thicker than a small ring it is, and how much larger its tokens are.
+    zoom: f64,
 }
 
 impl Circle {
-    /// The point at a share of the turn, so far outside the ring.
+    /// The point at a share of the turn, so far outside a small ring.
     fn at(self, share: f64, out: f64) -> Point {
-        plane::around(self.centre, (self.radius + out).max(1.0), share)
+        plane::around(self.centre, (self.radius + out * self.zoom).max(1.0), share)
     }
 
     /// Adds an arc to path data, in two halves, so that it may be a whole turn.
     fn arc(self, data: &mut Pen, from: f64, to: f64, out: f64) {
-        let radius = (self.radius + out).max(1.0);
+        let radius = (self.radius + out * self.zoom).max(1.0);
         for share in [(from + to) / 2.0, to] {
             data.raw("A").point((radius, radius)).raw(if to > from {
                 " 0 0 1 "
@@ -53,8 +57,9 @@ fn share(position: u16) -> f64 {
 
 pub(super) fn draw(ink: &mut Ink, ring: &KeyRing, area: Area) {
     let side = (area[2] - area[0]).min(area[3] - area[1]);
-    let circle =
-        Circle { centre: centre(area), radius: (side / 2.0 - LIFT - HALF - 1.0).max(12.0) };
+    let zoom = (side / 400.0).clamp(1.0, 1.25);
+    let radius = (side / 2.0 - (LIFT + HALF + 3.0) * zoom).max(12.0);
+    let circle = Circle { centre: centre(area), radius, zoom };
     ink.pen.circle("hb-link", circle.centre, circle.radius);
     for arc in &ring.arcs {
         self::arc(ink, circle, arc);
@@ -70,8 +75,9 @@ pub(super) fn draw(ink: &mut Ink, ring: &KeyRing, area: Area) {
         [(FIGURE, figure)].into_iter().chain(lines.iter().map(|it| (Style::NOTE, it)))
     {
         if !text.is_empty() {
+            let style = style.scaled(zoom);
             plate(ink, &[(style, text)], &[(circle.centre.0, y)]);
-            y += style.size / 2.0 + 9.0;
+            y += style.size / 2.0 + 9.0 * zoom;
         }
     }
     for (position, name, note) in ring.keys.iter().take(KEYS_MAX) {
@@ -123,8 +129,8 @@ fn arc(ink: &mut Ink, circle: Circle, arc: &RingArc) {
         ink.arrow_head("hb-fi", circle.at(half_way, LIFT - HALF - 2.5), outwards);
     }
     let (at, width) = (circle.at(half_way, LIFT), Style::MONO.width(&owner.text));
-    if (1.0..=22.0).contains(&width) && pixels >= 10.0 {
-        token(ink, &[at], &Chip::outlined(&owner.text).colour(owner.colour));
+    if (1.0..=22.0).contains(&width) && pixels >= 10.0 && ink.is_free(around(at, 19.0, 19.0)) {
+        token(ink, at, &Chip::outlined(&owner.text).colour(owner.colour), circle.zoom);
     }
 }
 
@@ -132,39 +138,53 @@ fn token_radius(chip: &Chip) -> f64 {
     (Style::MONO.width(&chip.text) / 2.0 + 3.0).clamp(9.5, 14.0)
 }
 
-/// Draws a token at the first of some places that is free, if there is one.
-fn token(ink: &mut Ink, places: &[Point], chip: &Chip) -> Option<Point> {
-    let radius = token_radius(chip);
-    let at = centre(ink.claim(places, 2.0 * radius - 2.0, 2.0 * radius - 2.0)?);
+fn token(ink: &mut Ink, at: Point, chip: &Chip, zoom: f64) {
+    let radius = token_radius(chip) * zoom;
+    ink.taken.push(around(at, 2.0 * radius - 2.0, 2.0 * radius - 2.0));
     ink.cell(chip, around(at, 2.0 * radius, 2.0 * radius), radius);
     let mut shown = chip.clone();
     shown.fill = if chip.fill == Fill::Settled { chip.fill } else { Fill::Outlined };
-    ink.chip_text(&shown, at, &chip.text.chars().take(3).collect::<String>());
-    Some(at)
+    ink.scaled_chip_text(&shown, at, &chip.text.chars().take(3).collect::<String>(), zoom);
 }
 
-/// Every token has a tick at its exact position. If they are few, each also has its text, which
-/// steps aside from a close neighbour's.
+/// Moves shares of a turn, which are in order, until neighbours are at least `gap` apart.
+fn spread(shares: &mut [f64], gap: f64) {
+    for _ in 0..SPREAD_ROUNDS {
+        let mut is_settled = true;
+        for place in 0..shares.len() {
+            let next = (place + 1) % shares.len();
+            let lack = gap - (shares[next] + f64::from(u8::from(next == 0)) - shares[place]);
+            if lack > gap / 50.0 {
+                shares[place] -= lack / 2.0;
+                shares[next] += lack / 2.0;
+                is_settled = false;
+            }
+        }
+        if is_settled {
+            return;
+        }
+    }
+}
+
+/// Every token has a tick at its exact position. If they are few, each also has its text, and
+/// close neighbours move apart along the ring.
 fn tokens(ink: &mut Ink, circle: Circle, tokens: &[(u16, Chip)]) {
-    let needed: f64 = tokens.iter().map(|(_, chip)| 2.0 * token_radius(chip)).sum();
-    let are_few = needed <= TAU * circle.radius;
+    let mut named: Vec<_> = tokens.iter().filter(|(_, chip)| !chip.text.is_empty()).collect();
+    named.order_by_key(|(position, _)| *position);
+    let widest = named.iter().map(|(_, chip)| token_radius(chip)).fold(0.0, f64::max);
+    let gap = (2.0 * widest + 2.0) * circle.zoom / (TAU * circle.radius);
+    let are_few = gap * tokens.len() as f64 <= 1.0;
     for (position, chip) in tokens {
         let class = ["hb-edge hb-hair ", epoch_class(chip.colour)].concat();
         let at = |out: f64| circle.at(share(*position), out);
-        ink.line(&class, at(if are_few { -HALF } else { HALF }), at(HALF + 4.0));
+        ink.line(&class, at(if are_few { -HALF } else { HALF }), at(HALF + 6.0));
     }
-    let mut crowded = Vec::new();
-    for (position, chip) in tokens.iter().filter(|(_, chip)| are_few && !chip.text.is_empty()) {
-        if token(ink, &[circle.at(share(*position), 0.0)], chip).is_none() {
-            crowded.push((share(*position), chip));
+    if are_few {
+        let mut shares: Vec<f64> = named.iter().map(|(position, _)| share(*position)).collect();
+        spread(&mut shares, gap);
+        for (share, (_, chip)) in shares.into_iter().zip(named) {
+            token(ink, circle.at(share + 1.0, 0.0), chip, circle.zoom);
         }
-    }
-    for (share, chip) in crowded {
-        let step = 6.0 / (TAU * circle.radius);
-        let along = |out: f64| {
-            [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0].map(|it| circle.at(share + it * step, out))
-        };
-        token(ink, &[along(23.0), along(-23.0)].concat(), chip);
     }
 }
 
@@ -203,9 +223,10 @@ fn key(ink: &mut Ink, circle: Circle, share: f64, name: &Chip, note: &str) {
     ink.line("hb-mark", dot, circle.at(share, -HALF));
     ink.pen.circle(&[if name.is_wrong { "hb-fb " } else { "hb-ff " }, colour].concat(), dot, 4.0);
     ink.taken.push(around(dot, 10.0, 10.0));
+    ink.chips.push((name.clone(), around(dot, 10.0, 10.0)));
     let style = if name.is_wrong { Style::MONO.coloured("hb-fb") } else { Style::MONO };
     let inwards = direction(dot, circle.centre);
-    let lines = [(style, &*name.text), (Style::NOTE, note)];
+    let lines = [(style.scaled(circle.zoom), &*name.text), (Style::NOTE.scaled(circle.zoom), note)];
     for count in (1..=if note.is_empty() { 1 } else { 2 }).rev() {
         let half =
             lines[..count].iter().map(|(it, text)| it.width(text) / 2.0 + 2.0).fold(0.0, f64::max);

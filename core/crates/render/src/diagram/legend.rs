@@ -7,10 +7,13 @@ use crate::pen::Anchor;
 use crate::signs;
 use alloc::string::String;
 use alloc::vec::Vec;
-use happens_before_sim::diagram::{Chip, Diagram, Panel, Queue};
+use happens_before_sim::diagram::figure::{Element, ElementKind, Figure};
+use happens_before_sim::diagram::{Chip, Diagram, Fill, Panel, Queue};
 
 const LINE: f64 = 18.0;
 const SWATCH: f64 = 24.0;
+const GAP: f64 = 14.0;
+const LINES_MAX: f64 = 3.0;
 
 enum Sample {
     Swatch(Chip),
@@ -53,6 +56,28 @@ fn chips<'a>(panel: &'a Panel) -> Vec<&'a Chip> {
     }
 }
 
+/// The chips of a figure that an entry may explain. A frame without a colour is only a frame.
+fn figure_chips(figure: &Figure) -> impl Iterator<Item = &Chip> {
+    let has_meaning = |part: &&Element| {
+        part.chip.colour > 0 || part.chip.fill != Fill::Outlined || part.kind == ElementKind::Cell
+    };
+    let of_arrows = figure.arrows.iter().map(|arrow| &arrow.label).filter(|it| it.colour > 0);
+    figure.parts.iter().filter(has_meaning).map(|part| &part.chip).chain(of_arrows)
+}
+
+/// The height that a figure's legend needs if all its entries are shown, so that it never changes.
+pub(super) fn height(diagram: &Diagram, width: f64) -> f64 {
+    let (mut lines, mut x) = (0.0_f64, width);
+    for entry in &diagram.legend {
+        let own = SWATCH + Style::NOTE.width(&entry.text);
+        if x + own > width {
+            (lines, x) = (lines + 1.0, 0.0);
+        }
+        x += own + GAP;
+    }
+    if lines == 0.0 { 0.0 } else { lines.min(LINES_MAX) * LINE + 6.0 }
+}
+
 /// Each sign that has been sent, with the names of the kinds that have it.
 fn message_signs(declaration: &Declaration, kinds: &[u8]) -> Vec<(Symbol, String)> {
     let mut signs: Vec<(Symbol, Vec<&str>)> = Vec::new();
@@ -75,8 +100,8 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
     let (plots, others): (Vec<_>, Vec<_>) =
         diagram.panels.iter().partition(|panel| matches!(panel, Panel::Plot(_)));
     let of_plots = plots.into_iter().flat_map(chips);
-    let shown: Vec<&Chip> =
-        others.into_iter().flat_map(chips).chain(of_nodes).chain(of_plots).collect();
+    let of_panels = others.into_iter().flat_map(chips).chain(of_nodes).chain(of_plots);
+    let shown: Vec<&Chip> = figure_chips(&diagram.figure).chain(of_panels).collect();
     // A swatch has the colour of the first thing on the stage that it explains.
     let swatch = |entry: &Chip| {
         let is_like =
@@ -86,11 +111,16 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
     };
     let fault = Chip::faulty("fault");
     // A protocol that explains hatching itself needs no second entry for it.
-    let is_explained =
-        diagram.plots_load() && diagram.legend.iter().any(|it| it.fill == fault.fill);
+    let is_explained = !diagram.figure.is_empty()
+        || diagram.plots_load() && diagram.legend.iter().any(|it| it.fill == fault.fill);
     let swatches =
         diagram.legend.iter().chain((!is_explained).then_some(&fault)).filter_map(swatch);
-    let kinds = if diagram.shows_messages() { &diagram.kinds[..] } else { &[] };
+    // A figure labels its faults and messages where they are.
+    let kinds = if diagram.shows_messages() && diagram.figure.is_empty() {
+        &diagram.kinds[..]
+    } else {
+        &[]
+    };
     let messages = message_signs(declaration, kinds).into_iter();
     let [left, top, right, bottom] = ink.bounds;
     let (mut x, mut y) = (left, top + LINE / 2.0);
@@ -117,7 +147,7 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
             y += if number > 0 { LINE } else { 0.0 };
             ink.write(Style::NOTE, (x + SWATCH, y), Anchor::Start, line);
         }
-        x += width + 14.0;
+        x += width + GAP;
     }
     y + LINE / 2.0 - top
 }

@@ -2,8 +2,7 @@
 
 use super::columns::{self, COLUMN_MAX, PITCH};
 use super::plan::{
-    Form, GAP, LEGEND, PHONE_MARGIN, PHONE_WIDTH, Panels, Plan, WIDE, WIDE_MARGIN, stack,
-    stack_height,
+    Form, GAP, LEGEND, PHONE_MARGIN, Panels, Plan, WIDE_MARGIN, adapted, stack, stack_height,
 };
 use crate::layout::Size;
 use crate::place::Area;
@@ -13,10 +12,7 @@ use happens_before_sim::diagram::Panel;
 
 /// A crowded wide stage grows to this height, at which the page can still show all of it.
 const HEIGHT_MAX: f64 = 484.0;
-const FLOOR: f64 = WIDE.height - LEGEND - 4.0;
-const FLOOR_MAX: f64 = HEIGHT_MAX - LEGEND - 4.0;
 const LEFT: f64 = WIDE_MARGIN;
-const RIGHT: f64 = WIDE.width - WIDE_MARGIN;
 const SIDE_WIDTH: f64 = 336.0;
 const GUTTER: f64 = 22.0;
 /// With more columns than this, the nodes need the whole width.
@@ -26,6 +22,11 @@ const RING_RIGHT: f64 = 468.0;
 const PHONE_RING_HEIGHT: f64 = 320.0;
 /// The height of clients above servers, with flows between them.
 const TWO_ROWS_HEIGHT: f64 = 150.0;
+
+/// Where the panels end if they need so much height.
+fn floor(size: Size, needed: f64) -> f64 {
+    (needed + LEGEND + 4.0).min(HEIGHT_MAX).max(size.height) - LEGEND - 4.0
+}
 
 /// The height that panels should have: the least, and a third of their slack.
 fn fair_height(panels: &[(usize, &Panel)], width: f64) -> f64 {
@@ -44,48 +45,53 @@ struct Below<'a> {
     right: Panels<'a>,
     /// Where the left stack ends.
     split: f64,
+    /// Where the right stack ends.
+    end: f64,
 }
 
 impl<'a> Below<'a> {
-    fn new(mut panels: Panels<'a>) -> Below<'a> {
+    fn new(size: Size, mut panels: Panels<'a>) -> Below<'a> {
+        let end = size.width - WIDE_MARGIN;
         let is_plot = |(_, panel): &(usize, &Panel)| matches!(panel, Panel::Plot(_));
         panels.order_by_key(is_plot);
         let others = panels.partition_point(|panel| !is_plot(panel));
         let (count, split) = match panels.len() {
-            ..=1 => (1, RIGHT),
-            all if (1..all).contains(&others) => (others, LEFT + SIDE_WIDTH),
-            all => (all / 2, (LEFT + RIGHT - GUTTER) / 2.0),
+            ..=1 => (1, end),
+            all if (1..all).contains(&others) => (others, LEFT + adapted(SIDE_WIDTH, size)),
+            all => (all / 2, (LEFT + end - GUTTER) / 2.0),
         };
         let right = panels.split_off(count.min(panels.len()));
-        Below { left: panels, right, split }
+        Below { left: panels, right, split, end }
     }
 
     fn height(&self) -> f64 {
-        fair_height(&self.left, self.split - LEFT).max(fair_height(&self.right, RIGHT - self.split))
+        fair_height(&self.left, self.split - LEFT)
+            .max(fair_height(&self.right, self.end - self.split))
     }
 
     fn place(&self, top: f64, bottom: f64) -> Vec<(usize, Area)> {
         let mut placed = stack(&self.left, [LEFT, top, self.split, bottom]);
-        placed.extend(stack(&self.right, [self.split + GUTTER, top, RIGHT, bottom]));
+        placed.extend(stack(&self.right, [self.split + GUTTER, top, self.end, bottom]));
         placed
     }
 }
 
-fn wide(nodes: Area, floor: f64, placed: Vec<(usize, Area)>) -> Plan {
+fn wide(size: Size, nodes: Area, floor: f64, placed: Vec<(usize, Area)>) -> Plan {
     let height = floor + 4.0 + LEGEND;
     Plan {
-        ring: Size { width: WIDE.width, height },
+        ring: Size { width: size.width, height },
         rack: Size { width: 0.0, height: 0.0 },
         nodes,
         main: None,
         panels: placed.into_iter().map(|(position, area)| (position, "ring", area)).collect(),
-        legend: Some([LEFT, height - LEGEND, RIGHT, height]),
+        legend: Some([LEFT, height - LEGEND, size.width - WIDE_MARGIN, height]),
         nodes_form: Form::Usual,
     }
 }
 
 /// The nodes are at the top. If they leave room, the first panels that are not plots are beside them.
-pub(super) fn wide_columns(columns: &[Vec<usize>], mut panels: Panels) -> Plan {
+pub(super) fn wide_columns(size: Size, columns: &[Vec<usize>], mut panels: Panels) -> Plan {
+    let (end, side_width) = (size.width - WIDE_MARGIN, adapted(SIDE_WIDTH, size));
     let rows = columns.iter().map(Vec::len).max().unwrap_or(0).min(COLUMN_MAX) as f64;
     let of_nodes = (rows * PITCH).min(184.0).max(rows * 24.0).max(112.0) + 36.0;
     let mut side: Panels = Vec::new();
@@ -95,22 +101,22 @@ pub(super) fn wide_columns(columns: &[Vec<usize>], mut panels: Panels) -> Plan {
         side.extend(fits.then_some(entry));
         !fits
     });
-    let below = Below::new(panels);
-    let of_top = stepped(of_nodes.max(fair_height(&side, SIDE_WIDTH)));
+    let below = Below::new(size, panels);
+    let of_top = stepped(of_nodes.max(fair_height(&side, side_width)));
     let of_bottom = stepped(below.height());
-    let floor = (of_top + of_bottom).clamp(FLOOR, FLOOR_MAX);
+    let floor = floor(size, of_top + of_bottom);
     let split = match floor - of_top - of_bottom {
         _ if of_bottom == 0.0 => floor,
-        spare @ 0.0.. => of_top + (spare / 3.0).min(24.0),
+        spare @ 0.0.. => of_top + (spare / 3.0).min(24.0).max(spare / 2.0 - 40.0),
         _ => floor * of_top / (of_top + of_bottom),
     };
-    let mut placed = stack(&side, [RIGHT - SIDE_WIDTH, 0.0, RIGHT, split]);
+    let mut placed = stack(&side, [end - side_width, 0.0, end, split]);
     if let [(_, area)] = &mut placed[..] {
         area[3] = split;
     }
     placed.extend(below.place(split + GAP, floor));
-    let right = if side.is_empty() { RIGHT } else { RIGHT - SIDE_WIDTH - 12.0 };
-    wide([LEFT - 8.0, 0.0, right, split], floor, placed)
+    let right = if side.is_empty() { end } else { end - side_width - 12.0 };
+    wide(size, [LEFT - 8.0, 0.0, right, split], floor, placed)
 }
 
 fn height_beside_ring(has_rows: bool, nodes: usize, width: f64) -> f64 {
@@ -118,24 +124,38 @@ fn height_beside_ring(has_rows: bool, nodes: usize, width: f64) -> f64 {
 }
 
 /// The ring is at the left. The nodes are at the upper right, above the other panels.
-pub(super) fn wide_key_ring(ring: usize, panels: Panels, nodes: usize, has_rows: bool) -> Plan {
-    let left = RING_RIGHT + GUTTER;
-    let split = height_beside_ring(has_rows, nodes, RIGHT - left);
-    let floor = stepped(split + fair_height(&panels, RIGHT - left)).clamp(FLOOR, FLOOR_MAX);
-    let mut placed = alloc::vec![(ring, [LEFT, 0.0, RING_RIGHT, floor])];
-    placed.extend(stack(&panels, [left, split + GAP, RIGHT, floor]));
-    wide([left, 0.0, RIGHT, split], floor, placed)
+pub(super) fn wide_key_ring(
+    size: Size,
+    ring: usize,
+    panels: Panels,
+    nodes: usize,
+    has_rows: bool,
+) -> Plan {
+    let (end, ring_right) =
+        (size.width - WIDE_MARGIN, adapted(RING_RIGHT, size).min(size.width * 0.53));
+    let left = ring_right + GUTTER;
+    let split = height_beside_ring(has_rows, nodes, end - left);
+    let floor = floor(size, stepped(split + fair_height(&panels, end - left)));
+    let mut placed = alloc::vec![(ring, [LEFT, 0.0, ring_right, floor])];
+    placed.extend(stack(&panels, [left, split + GAP, end, floor]));
+    wide(size, [left, 0.0, end, split], floor, placed)
 }
 
-pub(super) fn phone_columns(columns: &[Vec<usize>], panels: Panels) -> Plan {
-    Plan::phone_with((columns.len() as f64 * 104.0 - 24.0).clamp(176.0, 440.0), &panels)
+pub(super) fn phone_columns(size: Size, columns: &[Vec<usize>], panels: Panels) -> Plan {
+    Plan::phone_with(size, (columns.len() as f64 * 104.0 - 24.0).clamp(176.0, 440.0), &panels)
 }
 
 /// The nodes are below the ring.
-pub(super) fn phone_key_ring(ring: usize, panels: Panels, nodes: usize, has_rows: bool) -> Plan {
-    let right = PHONE_WIDTH - PHONE_MARGIN;
+pub(super) fn phone_key_ring(
+    size: Size,
+    ring: usize,
+    panels: Panels,
+    nodes: usize,
+    has_rows: bool,
+) -> Plan {
+    let right = size.width - PHONE_MARGIN;
     let height = PHONE_RING_HEIGHT + height_beside_ring(has_rows, nodes, right - PHONE_MARGIN);
-    let mut plan = Plan::phone_with(height, &panels);
+    let mut plan = Plan::phone_with(size, height, &panels);
     plan.nodes = [PHONE_MARGIN, PHONE_RING_HEIGHT, right, height];
     plan.panels.insert(0, (ring, "ring", [PHONE_MARGIN, 0.0, right, PHONE_RING_HEIGHT]));
     plan

@@ -13,7 +13,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
-use happens_before_sim::diagram::{Chip, Diagram, Fill, Panel, Plot, Series, duration_text};
+use happens_before_sim::diagram::{Chip, Diagram, Fill, Plot, Series, duration_text};
 
 /// The room for the values at the left.
 const SCALE: f64 = 49.0;
@@ -24,6 +24,8 @@ const SAMPLE: f64 = 22.0;
 const STEPS: u64 = 240;
 /// A peak is cut off if it is so many times as high as nearly everything else.
 const OUTLIER: i64 = 4;
+/// A higher plot has a grid line at every quarter.
+const HIGH: f64 = 200.0;
 const RULE: &str = "hb-way hb-dotted";
 
 /// The parts of a line between its gaps.
@@ -79,18 +81,16 @@ fn stroke(label: &Chip) -> String {
     [weight, colour(label)].concat()
 }
 
+/// The room that a plot wants before its axis for values, and after it for names.
+pub(super) fn margins(plot: &Plot, width: f64) -> (f64, f64) {
+    let names = plot.series.iter().map(|it| &*it.label.text);
+    let names = names.chain(plot.rules.iter().map(|it| &*it.1));
+    (SCALE, rows::column_width(Style::SMALL_BOLD, names, width * 0.4).max(72.0) + SAMPLE)
+}
+
 pub(super) fn draw(ink: &mut Ink, plot: &Plot, diagram: &Diagram, now_us: u64, area: Area) {
     let [left, top, right, bottom] = area;
-    // All plots have the same margins, so that their time axes line up.
-    let plots = diagram
-        .panels
-        .iter()
-        .filter_map(|it| if let Panel::Plot(it) = it { Some(it) } else { None });
-    let names = plots.flat_map(|plot| {
-        plot.series.iter().map(|it| &*it.label.text).chain(plot.rules.iter().map(|it| &*it.1))
-    });
-    let names = rows::column_width(Style::SMALL_BOLD, names, (right - left) * 0.4).max(72.0);
-    let axis = Axis::new(diagram, now_us, left + SCALE, right - names - SAMPLE);
+    let axis = Axis::shared(diagram, now_us, left, right);
     let latest_us = plot.series.iter().filter_map(|it| it.samples.last()).map(|it| it.0).max();
     let step_us = ((axis.to_us - axis.from_us) / STEPS).max(1);
     let now_us = (now_us - now_us % step_us).max(latest_us.unwrap_or(0).min(now_us));
@@ -103,7 +103,9 @@ pub(super) fn draw(ink: &mut Ink, plot: &Plot, diagram: &Diagram, now_us: u64, a
         bottom - (value.min(high) as f64 - low as f64) / (high as f64 - low as f64) * (bottom - top)
     };
     let frame = [axis.left, top, axis.right, bottom];
-    for value in [0, high, high / 2, low] {
+    let quarters =
+        [high / 4, high / 4 * 3].into_iter().filter(|_| bottom - top > HIGH && high % 4 == 0);
+    for value in [0, high, high / 2, low].into_iter().chain(quarters) {
         ink.line("hb-rule", (axis.left, y(value)), (axis.right, y(value)));
         let text = if value == 0 { count(0) } else { value_text(plot, value) };
         ink.text(Style::TICK, (axis.left - 5.0, y(value)), Anchor::End, &text);
@@ -181,6 +183,7 @@ fn bands<'a>(
     for band in plot.bands.iter().filter(|band| band.to_us.unwrap_or(now_us) > axis.from_us) {
         let left = axis.clamped(band.from_us);
         let area = [left, top, axis.clamped(band.to_us.unwrap_or(now_us)).max(left + 1.0), bottom];
+        ink.chips.push((band.chip.clone(), area));
         if band.chip.fill == Fill::Faulty {
             ink.pen.raw("<g opacity=\"0.45\">");
             ink.hatch(area);

@@ -4,6 +4,7 @@ mod arrange;
 mod axis;
 mod bars;
 mod columns;
+mod figure;
 mod flows;
 mod gauge;
 mod graph;
@@ -21,12 +22,16 @@ mod plot;
 mod queues;
 mod rows;
 mod scale;
+#[cfg(test)]
+mod size_tests;
 mod speech;
 mod table;
 mod text;
 mod waterfall;
 
 pub(crate) use axis::Axis;
+pub(crate) use figure::Scene;
+pub(crate) use plan::{fitted, usual_size};
 
 use crate::declare::{Declaration, Family};
 use crate::layout::{Layout, Shape, Size};
@@ -62,6 +67,22 @@ fn looks<'a>(view: &StageView, diagram: &'a Diagram) -> Vec<Option<&'a Look>> {
     looks
 }
 
+/// The name that the scenario gives to a node, if any.
+fn display_name(diagram: &Diagram, node: usize) -> Option<&str> {
+    diagram.names.iter().find(|(it, _)| usize::from(*it) == node).map(|(_, name)| &**name)
+}
+
+/// Starts the accessible name of each node with the name that the scenario gives to it.
+pub(crate) fn name_nodes(groups: &mut [Group], view: &StageView, diagram: &Diagram) {
+    for (node, name) in &diagram.names {
+        let Some(node) = view.nodes.get(usize::from(*node)) else { continue };
+        let is_own = |group: &&mut Group| group.key.strip_prefix("node:") == Some(&node.name);
+        if let Some(group) = groups.iter_mut().find(is_own) {
+            group.label = [name, ", ", &group.label].concat();
+        }
+    }
+}
+
 /// Each panel as text.
 pub(crate) fn describe(view: &StageView, diagram: &Diagram) -> Vec<String> {
     let panels = diagram.panels.iter().map(|panel| speech::panel(panel, diagram.plots_load()));
@@ -90,9 +111,14 @@ pub(crate) fn legend(diagram: &Diagram, declaration: &Declaration) -> (String, S
 }
 
 impl<'a> Placed<'a> {
-    pub fn new(view: &'a StageView, diagram: &'a Diagram, shape: Shape) -> (Placed<'a>, Layout) {
+    pub fn new(
+        view: &'a StageView,
+        diagram: &'a Diagram,
+        shape: Shape,
+        size: Size,
+    ) -> (Placed<'a>, Layout) {
         let servers = view.nodes.iter().filter(|node| node.family != Family::Client).count();
-        let plan = Plan::new(diagram, shape, servers, view.nodes.len());
+        let plan = Plan::new(diagram, shape, size, servers, view.nodes.len());
         let main = match plan.main.map(|position| &diagram.panels[position]) {
             Some(Panel::Lanes(lanes)) => {
                 Some((lanes, Grid::new(lanes, diagram, view.time_us, plan.nodes, true)))
@@ -174,13 +200,14 @@ impl<'a> Placed<'a> {
 
         let mut label = String::new();
         if let (Some((lanes, grid)), Some(position)) = (&self.main, self.plan.main) {
+            nodes::names_below(&mut ink, self.diagram, layout, grid.axis.left);
             lanes::draw(&mut ink, lanes, grid, view.time_us, true);
             label = speech::panel(&self.diagram.panels[position], false);
         } else {
             flows::lane_labels(&mut ink, &bundles);
             let is_in_rows = layout.downstream.is_some() || layout.corridor.is_some();
             if !layout.grid || is_in_rows && layout.spots.len() <= 100 {
-                nodes::notes(&mut ink, view, &self.looks, layout, &barriers);
+                nodes::notes(&mut ink, view, self.diagram, &self.looks, layout, &barriers);
                 nodes::message_labels(&mut ink, view, self.diagram, layout);
             }
             flows::labels(&mut ink, &bundles);
@@ -212,11 +239,12 @@ impl<'a> Placed<'a> {
 
         for &(position, drawing, area) in &self.plan.panels {
             let panel = &self.diagram.panels[position];
-            let mut ink = self.panel(panel, area);
+            let mut ink = draw_panel(self.diagram, panel, area, view.time_us);
             let name = position.to_string();
             let label = speech::panel(panel, self.diagram.plots_load());
             groups.push(Group::of(drawing, "panel:", &name, &mut ink.pen, label));
         }
+        name_nodes(&mut groups, view, self.diagram);
         if let Some(area) = self.plan.legend {
             let mut ink = Ink::new(area);
             legend::draw(&mut ink, self.diagram, declaration);
@@ -224,38 +252,39 @@ impl<'a> Placed<'a> {
         }
         groups
     }
+}
 
-    fn panel(&self, panel: &Panel, area: Area) -> Ink {
-        let [left, top, right, bottom] = area;
-        let mut ink = Ink::new(area);
-        heading(&mut ink, panel);
-        let (body, now_us) = ([left, top + HEADING, right, bottom], self.view.time_us);
-        match panel {
-            Panel::Table(table) => table::draw(&mut ink, table, body),
-            Panel::Lanes(lanes) => {
-                let grid = Grid::new(lanes, self.diagram, now_us, body, false);
-                lanes::draw(&mut ink, lanes, &grid, now_us, false);
-            }
-            Panel::Graph(graph) => graph::draw(&mut ink, graph, body),
-            Panel::Gauge(gauge) => gauge::draw(&mut ink, gauge, body),
-            Panel::Queues(queues) => queues::draw(&mut ink, queues, body),
-            Panel::Bars(bars) => bars::draw(&mut ink, bars, body),
-            Panel::KeyRing(ring) => key_ring::draw(&mut ink, ring, body),
-            Panel::Waterfall(own) => {
-                let all = self.diagram.panels.iter().filter_map(|panel| match panel {
-                    Panel::Waterfall(waterfall) => Some(waterfall),
-                    _ => None,
-                });
-                waterfall::draw(&mut ink, own, &all.collect::<Vec<_>>(), body);
-            }
-            Panel::Plot(plot) if self.diagram.plots_load() => {
-                load_plot::draw(&mut ink, plot, self.diagram, now_us, body);
-            }
-            Panel::Plot(plot) => plot::draw(&mut ink, plot, self.diagram, now_us, body),
-            _ => {}
+/// Draws a panel with its heading.
+fn draw_panel(diagram: &Diagram, panel: &Panel, area: Area, now_us: u64) -> Ink {
+    let [left, top, right, bottom] = area;
+    let mut ink = Ink::new(area);
+    heading(&mut ink, panel);
+    let body = [left, top + HEADING, right, bottom];
+    match panel {
+        Panel::Table(table) => table::draw(&mut ink, table, body),
+        Panel::Lanes(lanes) => {
+            let grid = Grid::new(lanes, diagram, now_us, body, false);
+            lanes::draw(&mut ink, lanes, &grid, now_us, false);
         }
-        ink
+        Panel::Graph(graph) => graph::draw(&mut ink, graph, body),
+        Panel::Gauge(gauge) => gauge::draw(&mut ink, gauge, body),
+        Panel::Queues(queues) => queues::draw(&mut ink, queues, body),
+        Panel::Bars(bars) => bars::draw(&mut ink, bars, body),
+        Panel::KeyRing(ring) => key_ring::draw(&mut ink, ring, body),
+        Panel::Waterfall(own) => {
+            let all = diagram.panels.iter().filter_map(|panel| match panel {
+                Panel::Waterfall(waterfall) => Some(waterfall),
+                _ => None,
+            });
+            waterfall::draw(&mut ink, own, &all.collect::<Vec<_>>(), body);
+        }
+        Panel::Plot(plot) if diagram.plots_load() => {
+            load_plot::draw(&mut ink, plot, diagram, now_us, body);
+        }
+        Panel::Plot(plot) => plot::draw(&mut ink, plot, diagram, now_us, body),
+        _ => {}
     }
+    ink
 }
 
 /// Writes a panel's title and subtitle at the top of the ink's bounds.

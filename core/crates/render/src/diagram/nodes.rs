@@ -155,6 +155,7 @@ fn lines(
 pub(super) fn notes(
     ink: &mut Ink,
     view: &StageView,
+    diagram: &Diagram,
     looks: &[Option<&Look>],
     layout: &Layout,
     barriers: &[Barrier],
@@ -162,7 +163,11 @@ pub(super) fn notes(
     let least = if layout.downstream.is_some() { NAMED_RADIUS } else { LABELLED_RADIUS };
     let large = || layout.spots.iter().enumerate().filter(|(_, spot)| spot.r >= least);
     for (place, spot) in large() {
-        let all = lines(view, &view.nodes[place], looks[place], spot);
+        let name = super::display_name(diagram, place);
+        let mut all = lines(view, &view.nodes[place], looks[place], spot);
+        if let Some(name) = name {
+            all.insert(0, (Style::BOLD, name.to_string()));
+        }
         // Text that is centred over its node must leave room for the neighbour's.
         let in_row =
             layout.spots.iter().filter(|it| it.at != spot.at && (it.at.1 - spot.at.1).abs() < 8.0);
@@ -180,10 +185,22 @@ pub(super) fn notes(
                     .collect::<Vec<_>>()
             };
             let block: Vec<_> = all[..count].iter().flat_map(broken).collect();
-            if block.len() <= 3 && write_block(ink, layout, barriers, place, &block) {
+            if block.len() <= 3 + usize::from(name.is_some())
+                && write_block(ink, layout, barriers, place, &block)
+            {
                 break;
             }
         }
+    }
+}
+
+/// Writes the scenario's names below the nodes of a space-time view, whose lanes begin at `right`.
+pub(super) fn names_below(ink: &mut Ink, diagram: &Diagram, layout: &Layout, right: f64) {
+    for (place, spot) in layout.spots.iter().enumerate() {
+        let Some(name) = super::display_name(diagram, place) else { continue };
+        let name = shorten(Style::SMALL_BOLD, name, right - ink.bounds[0] + 24.0);
+        let x = (spot.at.0 - Style::SMALL_BOLD.width(&name) / 2.0).max(ink.bounds[0]);
+        ink.text(Style::SMALL_BOLD, (x, footprint(spot)[3] + 7.1), Anchor::Start, &name);
     }
 }
 

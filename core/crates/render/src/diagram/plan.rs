@@ -9,15 +9,45 @@ use happens_before_sim::diagram::{Arrangement, Diagram, Panel};
 /// The height of a panel's heading.
 pub(super) const HEADING: f64 = 22.0;
 pub(super) const GAP: f64 = 8.0;
-pub(super) const WIDE: Size = Size { width: 884.0, height: 412.0 };
+const WIDE: Size = Size { width: 884.0, height: 412.0 };
 pub(super) const WIDE_MARGIN: f64 = 28.0;
 const SIDE_WIDTH: f64 = 380.0;
 pub(super) const LEGEND: f64 = 36.0;
-pub(super) const PHONE_WIDTH: f64 = 390.0;
-const PHONE_HEIGHT: f64 = 454.0;
+const PHONE: Size = Size { width: 390.0, height: 454.0 };
+/// A narrower room has the shape of a phone.
+const WIDE_MIN: f64 = 700.0;
+/// The page enlarges a wide drawing by no more than this.
+const ZOOM_MAX: f64 = 1.3;
 pub(super) const PHONE_MARGIN: f64 = 14.0;
 /// More panels than this are not drawn.
 const PANELS_MAX: usize = 6;
+
+/// The size that a shape has when the room is not known.
+pub(crate) fn usual_size(shape: Shape) -> Size {
+    if shape == Shape::Wide { WIDE } else { PHONE }
+}
+
+/// The shape and size to lay out for, in a room of this size.
+pub(crate) fn fitted(room: Size) -> (Shape, Size) {
+    let or = |length: f64, usual: f64| if length > 0.0 { length } else { usual };
+    let (width, height) = (or(room.width, WIDE.width), or(room.height, WIDE.height));
+    let whole = |length: f64, least: f64, most: f64| libm::floor(length.clamp(least, most));
+    if width < WIDE_MIN {
+        let height = whole(height, PHONE.height, 640.0);
+        return (Shape::Phone, Size { width: whole(width, 320.0, WIDE_MIN), height });
+    }
+    let zoom = (width / WIDE.width).min(height / WIDE.height).clamp(1.0, ZOOM_MAX);
+    let (width, height) = (width / zoom + 1e-6, height / zoom + 1e-6);
+    (
+        Shape::Wide,
+        Size { width: whole(width, WIDE_MIN, 2_400.0), height: whole(height, 380.0, 900.0) },
+    )
+}
+
+/// A width that suits the usual wide stage, adapted to one of another size.
+pub(super) fn adapted(width: f64, size: Size) -> f64 {
+    width * (size.width / WIDE.width).clamp(0.85, 1.4)
+}
 
 /// Panels with their positions in the diagram.
 pub(super) type Panels<'a> = Vec<(usize, &'a Panel)>;
@@ -47,7 +77,7 @@ pub(super) enum Form {
 }
 
 /// A panel's least and comfortable height, with its heading.
-fn height(panel: &Panel, width: f64) -> (f64, f64) {
+pub(super) fn height(panel: &Panel, width: f64) -> (f64, f64) {
     let (least, wanted) = match panel {
         Panel::Table(table) => table::height(table, width),
         Panel::Lanes(lanes) => lanes::height(lanes),
@@ -91,7 +121,7 @@ pub(super) fn stack(
 }
 
 impl Plan {
-    pub fn new(diagram: &Diagram, shape: Shape, servers: usize, nodes: usize) -> Plan {
+    pub fn new(diagram: &Diagram, shape: Shape, size: Size, servers: usize, nodes: usize) -> Plan {
         // The main view needs a lane for every node.
         let is_main = |panel: &Panel| {
             matches!(panel, Panel::Lanes(it) if it.lanes.len() <= lanes::LANES_MAX
@@ -106,8 +136,8 @@ impl Plan {
         let columns = columns::of(diagram, servers, nodes);
         if diagram.arrangement == Arrangement::Columns {
             let plan = match shape {
-                Shape::Wide => load_plan::wide_columns(&columns, panels),
-                Shape::Phone => load_plan::phone_columns(&columns, panels),
+                Shape::Wide => load_plan::wide_columns(size, &columns, panels),
+                Shape::Phone => load_plan::phone_columns(size, &columns, panels),
             };
             let is_upright = shape == Shape::Phone;
             return Plan { nodes_form: Form::Columns { columns, is_upright }, ..plan };
@@ -120,26 +150,27 @@ impl Plan {
                 columns.len() == 2 && columns.iter().all(|it| it.len() <= columns::COLUMN_MAX);
             let has_rows = fits && !diagram.shows_messages();
             let plan = match shape {
-                Shape::Wide => load_plan::wide_key_ring(ring, panels, nodes, has_rows),
-                Shape::Phone => load_plan::phone_key_ring(ring, panels, nodes, has_rows),
+                Shape::Wide => load_plan::wide_key_ring(size, ring, panels, nodes, has_rows),
+                Shape::Phone => load_plan::phone_key_ring(size, ring, panels, nodes, has_rows),
             };
             let rows = Form::Columns { columns, is_upright: true };
             return Plan { nodes_form: if has_rows { rows } else { Form::Small }, ..plan };
         }
         match shape {
-            Shape::Wide => Plan::wide(panels, main, servers, nodes),
-            Shape::Phone => Plan::phone(diagram, panels, main, servers, nodes),
+            Shape::Wide => Plan::wide(size, panels, main, servers, nodes),
+            Shape::Phone => Plan::phone(size, diagram, panels, main, servers, nodes),
         }
     }
 
     fn wide(
+        size: Size,
         panels: Vec<(usize, &Panel)>,
         main: Option<usize>,
         servers: usize,
         nodes: usize,
     ) -> Plan {
-        let (left, right) = (WIDE_MARGIN, WIDE.width - WIDE_MARGIN);
-        let floor = WIDE.height - LEGEND - 4.0;
+        let (left, right) = (WIDE_MARGIN, size.width - WIDE_MARGIN);
+        let floor = size.height - LEGEND - 4.0;
         let is_beside = |(_, panel): &(usize, &Panel)| match panel {
             Panel::Table(table) => table.wide_rows == 0,
             Panel::Graph(_) | Panel::Queues(_) | Panel::Bars(_) | Panel::KeyRing(_) => true,
@@ -148,36 +179,45 @@ impl Plan {
         };
         let (side, below): (Vec<_>, Vec<_>) = panels.into_iter().partition(is_beside);
         let (least, wanted) = stack_height(&below, right - left);
-        let mut split = floor - wanted.min(least.max(184.0)).min(200.0);
-        let mut placed = stack(&below, [left, split + GAP, right, floor]);
+        // Half of any extra height goes to the panels.
+        let extra = (size.height - WIDE.height) / 2.0;
+        let mut split = floor - wanted.min(least.max(184.0 + extra)).min(200.0 + extra);
+        let mut placed = Vec::new();
         let mut nodes_right = right;
         // Client lanes need height, which leaves no room for a row of panels below them.
         let is_low = nodes <= 3 || (nodes <= 5 && nodes == servers);
         if main.is_some() && is_low && below.is_empty() && (1..=2).contains(&side.len()) {
             // Few lanes want the whole width, so the other panels go below them in a row.
-            split = floor - 144.0;
+            split = floor - 144.0 - extra.max(0.0) / 2.0;
             let width = (right - left + WIDE_MARGIN) / side.len() as f64;
             for (column, (position, _)) in side.iter().enumerate() {
                 let x = left + column as f64 * width;
                 placed.push((*position, [x, split + GAP, x + width - WIDE_MARGIN, floor]));
             }
         } else if !side.is_empty() {
-            let width = if main.is_some() { SIDE_WIDTH - 80.0 } else { SIDE_WIDTH };
-            placed.extend(stack(&side, [right - width, 2.0, right, split]));
+            let width = adapted(if main.is_some() { SIDE_WIDTH - 80.0 } else { SIDE_WIDTH }, size);
+            placed.extend(stack(
+                &side,
+                [right - width, 2.0, right, if main.is_some() { floor } else { split }],
+            ));
             nodes_right = right - width - 20.0;
         }
+        // Panels below the main view are as wide as it is, so that their time axes line up.
+        let below_right = if main.is_some() { nodes_right } else { right };
+        placed.splice(..0, stack(&below, [left, split + GAP, below_right, floor]));
         Plan {
-            ring: WIDE,
+            ring: size,
             rack: Size { width: 0.0, height: 0.0 },
-            nodes: [left - 8.0, 0.0, nodes_right, split],
+            nodes: [left - lanes::NODES_OUTDENT, 0.0, nodes_right, split],
             main,
             panels: placed.into_iter().map(|(position, area)| (position, "ring", area)).collect(),
-            legend: Some([left, WIDE.height - LEGEND, right, WIDE.height]),
+            legend: Some([left, size.height - LEGEND, right, size.height]),
             nodes_form: Form::Usual,
         }
     }
 
     fn phone(
+        size: Size,
         diagram: &Diagram,
         panels: Vec<(usize, &Panel)>,
         main: Option<usize>,
@@ -190,21 +230,28 @@ impl Plan {
             Arrangement::Tiers | Arrangement::Pairs => 196.0,
             _ => 216.0,
         };
-        Plan { main, ..Plan::phone_with(height, &panels) }
+        let height = libm::round(height * (size.width / PHONE.width).clamp(1.0, 1.25));
+        let mut plan = Plan { main, ..Plan::phone_with(size, height, &panels) };
+        if main.is_some() {
+            // The main view lines up with the panels below it.
+            plan.nodes[0] = PHONE_MARGIN - lanes::NODES_OUTDENT;
+            plan.nodes[2] = size.width - PHONE_MARGIN;
+        }
+        plan
     }
 
     /// A phone's stage whose nodes have this height.
-    pub fn phone_with(height: f64, panels: &[(usize, &Panel)]) -> Plan {
-        let (left, right) = (PHONE_MARGIN, PHONE_WIDTH - PHONE_MARGIN);
+    pub fn phone_with(size: Size, height: f64, panels: &[(usize, &Panel)]) -> Plan {
+        let (left, right) = (PHONE_MARGIN, size.width - PHONE_MARGIN);
         let (least, wanted) = stack_height(panels, right - left);
         // Taller than the screen, the panels scroll. Round up, so that the size rarely changes.
         let needed = libm::ceil((least + (wanted - least) / 2.0) / 40.0) * 40.0;
-        let rack = if least <= PHONE_HEIGHT - height { PHONE_HEIGHT - height } else { needed };
+        let rack = if least <= size.height - height { size.height - height } else { needed };
         let placed = stack(panels, [left, GAP, right, rack]);
         Plan {
-            ring: Size { width: PHONE_WIDTH, height },
-            rack: Size { width: PHONE_WIDTH, height: if panels.is_empty() { 0.0 } else { rack } },
-            nodes: [4.0, 0.0, PHONE_WIDTH - 4.0, height],
+            ring: Size { width: size.width, height },
+            rack: Size { width: size.width, height: if panels.is_empty() { 0.0 } else { rack } },
+            nodes: [4.0, 0.0, size.width - 4.0, height],
             main: None,
             panels: placed.into_iter().map(|(position, area)| (position, "rack", area)).collect(),
             legend: None,

@@ -7,14 +7,28 @@ use super::text::Style;
 use crate::epoch_class;
 use crate::pen::{Anchor, Pen};
 use crate::place::Area;
+use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use happens_before_sim::diagram::{Arrangement, Diagram, Fill, Plot, Series, offset_text};
+use happens_before_sim::diagram::{Diagram, Fill, Plot, Series, offset_text};
 
-/// The margin for the lines' names grows in steps, so that a changing number does not move the axis.
-const MARGIN_STEP: f64 = 24.0;
-/// Below a space-time view a plot is an overview, and looks so many times as far back.
-const OVERVIEW: u64 = 4;
+/// A higher plot has a grid line half-way to its extremes.
+const HIGH: f64 = 160.0;
+
+fn value_text(plot: &Plot, value: i64) -> String {
+    if plot.is_duration { offset_text(value) } else { value.to_string() }
+}
+
+/// The room that a plot wants before its axis for values, and after it for the lines' names.
+pub(super) fn margins(plot: &Plot, width: f64) -> (f64, f64) {
+    let samples = plot.series.iter().flat_map(|it| &it.samples).map(|(_, value)| *value);
+    let values = samples.chain(plot.rules.iter().map(|(value, _)| *value));
+    let (low, high) = values.fold((0, 0), |(low, high), value| (value.min(low), value.max(high)));
+    let of = |value: i64| Style::TICK.width(&value_text(plot, value));
+    let scale = of(low).max(of(high)).max(if plot.is_duration { 58.0 } else { 36.0 });
+    let names = plot.series.iter().map(|it| chip_width(&it.label)).fold(0.0, f64::max);
+    (scale + 8.0, axis::stepped(names).min(width * 0.4) + 10.0)
+}
 
 /// A line's corners from a time on, where it is cut off, until now.
 pub(super) fn corners(series: &Series, from_us: u64, now_us: u64) -> Vec<(u64, i64)> {
@@ -32,22 +46,17 @@ pub(super) fn corners(series: &Series, from_us: u64, now_us: u64) -> Vec<(u64, i
 }
 
 pub(super) fn draw(ink: &mut Ink, plot: &Plot, diagram: &Diagram, now_us: u64, area: Area) {
-    let mut axis = Axis::new(diagram, now_us, area[0], area[2]);
-    if diagram.arrangement == Arrangement::SpaceTime {
-        let length_us = (axis.to_us - axis.from_us).saturating_mul(OVERVIEW);
-        axis.from_us = axis.to_us.saturating_sub(length_us);
-    }
+    let axis = Axis::shared(diagram, now_us, area[0], area[2]);
     let lines: Vec<_> = plot.series.iter().map(|it| corners(it, axis.from_us, now_us)).collect();
     let samples = lines.iter().flatten();
     let values = samples.map(|(_, value)| *value).chain(plot.rules.iter().map(|(value, _)| *value));
     let (low, high) = values.fold((0, 0), |(low, high), value| (value.min(low), value.max(high)));
-    let text = |value: i64| -> String {
-        if plot.is_duration { offset_text(value) } else { value.to_string() }
+    // The scale has one unit.
+    let has_milliseconds = plot.is_duration && (high >= 1_000 || low <= -1_000);
+    let text = |value: i64| match value.unsigned_abs() {
+        1..1_000 if has_milliseconds => format!("{:+.2} ms", value as f64 / 1e3),
+        _ => value_text(plot, value),
     };
-    let scale = Style::TICK.width(&text(low)).max(Style::TICK.width(&text(high))).max(36.0) + 8.0;
-    let names = plot.series.iter().map(|it| chip_width(&it.label)).fold(0.0, f64::max);
-    let names = (libm::ceil(names / MARGIN_STEP) * MARGIN_STEP).min((area[2] - area[0]) * 0.4);
-    (axis.left, axis.right) = (area[0] + scale, area[2] - names - 10.0);
     let (top, bottom) = (area[1] + 9.0, area[3] - axis::HEIGHT - 7.0);
     let range = (high as f64 - low as f64).max(1.0);
     let y = |value: i64| bottom - (value as f64 - low as f64) / range * (bottom - top);
@@ -55,7 +64,8 @@ pub(super) fn draw(ink: &mut Ink, plot: &Plot, diagram: &Diagram, now_us: u64, a
     let frame = [axis.left, top - 2.0, axis.right, bottom + 7.0];
     let of_bands = lanes::bands(ink, &plot.bands, axis, frame, now_us);
     axis.draw(ink, frame, now_us);
-    for value in [0, high, low] {
+    let halves = [high / 2, low / 2].into_iter().filter(|_| bottom - top > HIGH);
+    for value in [0, high, low].into_iter().chain(halves) {
         ink.line("hb-rule", (axis.left, y(value)), (axis.right, y(value)));
         ink.text(Style::TICK, (axis.left - 6.0, y(value)), Anchor::End, &text(value));
     }

@@ -40,26 +40,32 @@ fn request(queue: &Queue, mut position: u64) -> Option<&Chip> {
 
 pub(super) fn draw(ink: &mut Ink, queues: &Queues, [left, top, right, bottom]: Area) {
     // Centred, the rows are level with a column of as many nodes beside them.
-    let top = top + ((bottom - FOOTER - top - queues.queues.len() as f64 * PITCH) / 2.0).max(0.0);
-    let rows = Rows::new(queues.queues.len(), [left, top, right, bottom - FOOTER], PITCH);
+    let over =
+        |top: f64| Rows::new(queues.queues.len(), [left, top, right, bottom - FOOTER], PITCH);
+    let rows = over(top + ((bottom - FOOTER - over(top).bottom()) / 2.0).max(0.0));
+    // Cells and workers grow with the rows.
+    let size = (rows.bar() / 19.0).max(1.0);
     let (shown, most) = (&queues.queues[..rows.count], (right - left) * 0.3);
-    let labels = rows::column_width(Style::SMALL_BOLD, shown.iter().map(|it| &*it.label), most);
-    let end = right - rows::column_width(Style::NOTE, shown.iter().map(|it| &*it.note), most);
+    let labels =
+        rows::column_width(rows.style(Style::SMALL_BOLD), shown.iter().map(|it| &*it.label), most);
+    let end =
+        right - rows::column_width(rows.style(Style::NOTE), shown.iter().map(|it| &*it.note), most);
     let workers = shown.iter().map(|queue| queue.workers.len()).max().unwrap_or(0);
     let unbounded = |queue: &Queue| super::scale::round_up(length(queue).max(10));
     let room =
         |queue: &Queue| queue.capacity.unwrap_or_else(|| unbounded(queue)).max(length(queue));
     let longest = shown.iter().map(room).max().unwrap_or(0);
-    let start =
-        left + labels + if longest > 0 { Style::MONO.width(&count(longest)) + 6.0 } else { 0.0 };
-    let widest = if longest > 0 { WORKERS_WIDTH_MAX } else { end - start - 6.0 };
-    let of_workers = (workers as f64 * 15.0).min(widest).max(0.0);
+    let start = left
+        + labels
+        + if longest > 0 { rows.style(Style::MONO).width(&count(longest)) + 6.0 } else { 0.0 };
+    let widest = if longest > 0 { WORKERS_WIDTH_MAX * size } else { end - start - 6.0 };
+    let of_workers = (workers as f64 * 15.0 * size).min(widest).max(0.0);
     let head = if longest > 0 { end - of_workers - 14.0 } else { start - 8.0 };
 
     let cells = ((head - start) / CELL_WIDTHS.0).max(1.0) as u64;
     let per_cell = super::scale::round_up(longest.div_ceil(cells).max(1));
-    let cell =
-        ((head - start) / longest.div_ceil(per_cell).max(1) as f64).clamp(1.0, CELL_WIDTHS.1);
+    let cell = ((head - start) / longest.div_ceil(per_cell).max(1) as f64)
+        .clamp(1.0, CELL_WIDTHS.1 * size);
     ink.pen.raw("<g class=\"hb-fine\">");
     for (row, queue) in shown.iter().enumerate() {
         let (y, half) = (rows.y(row), rows.bar() / 2.0);
@@ -129,7 +135,7 @@ fn workers(ink: &mut Ink, workers: &[Option<Chip>], area: Area) {
         return;
     }
     let per_line = workers.len().div_ceil(lines.max(1));
-    let pitch = ((right - left) / per_line as f64).min(15.0);
+    let pitch = ((right - left) / per_line as f64).min(((bottom - top) * 0.79).max(15.0));
     let size = (pitch - 3.0).min((bottom - top) / lines as f64 - 1.0).max(1.0);
     for (place, worker) in workers.iter().enumerate() {
         let lift = ((place / per_line) as f64 - (lines - 1) as f64 / 2.0) * (size + 3.0);

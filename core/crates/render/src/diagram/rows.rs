@@ -9,6 +9,8 @@ use crate::place::Area;
 pub(super) const ROWS_MAX: usize = 64;
 /// Rows that are closer than this are not all labelled.
 const LABELLED_PITCH: f64 = 15.0;
+/// In a panel of this width, rows and their text grow with its height.
+pub(super) const WIDE: f64 = 480.0;
 
 /// The least and the comfortable height of rows above a footer.
 pub(super) fn height(rows: usize, pitch: f64, footer: f64) -> (f64, f64) {
@@ -32,12 +34,22 @@ pub(super) struct Rows {
     top: f64,
     pub pitch: f64,
     pub count: usize,
+    /// How much larger than usual text is.
+    zoom: f64,
 }
 
 impl Rows {
-    pub fn new(count: usize, [_, top, _, bottom]: Area, widest_pitch: f64) -> Rows {
+    pub fn new(count: usize, [left, top, right, bottom]: Area, widest_pitch: f64) -> Rows {
         let count = count.min(ROWS_MAX);
-        Rows { top, pitch: ((bottom - top) / count.max(1) as f64).clamp(1.0, widest_pitch), count }
+        let is_wide = right - left >= WIDE;
+        let widest_pitch = if is_wide { widest_pitch * 1.7 } else { widest_pitch };
+        let pitch = ((bottom - top) / count.max(1) as f64).clamp(1.0, widest_pitch);
+        Rows { top, pitch, count, zoom: if is_wide && pitch >= 36.0 { 14.0 / 12.0 } else { 1.0 } }
+    }
+
+    /// A style at the size that suits the rows.
+    pub fn style(&self, style: Style) -> Style {
+        style.scaled(self.zoom)
     }
 
     pub fn y(&self, row: usize) -> f64 {
@@ -50,7 +62,7 @@ impl Rows {
 
     /// The height of a bar in a row.
     pub fn bar(&self) -> f64 {
-        (self.pitch * 0.72).min(19.0)
+        (self.pitch * 0.72).min(if self.zoom > 1.0 { 34.0 } else { 19.0 })
     }
 
     /// Writes a row's words, unless those of the row above are in the way.
@@ -62,6 +74,7 @@ impl Rows {
         (from, to): (f64, f64),
         text: &str,
     ) {
+        let style = self.style(style);
         let anchor = if from < to { Anchor::Start } else { Anchor::End };
         ink.text(style, (from, self.y(row)), anchor, &shorten(style, text, (to - from).abs()));
     }

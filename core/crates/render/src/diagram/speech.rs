@@ -15,12 +15,12 @@ use happens_before_sim::diagram::{
 const LATEST: usize = 4;
 const ROWS_MAX: usize = 24;
 
-fn joined(parts: impl IntoIterator<Item = String>, separator: &str) -> String {
+pub(super) fn joined(parts: impl IntoIterator<Item = String>, separator: &str) -> String {
     let parts: Vec<String> = parts.into_iter().filter(|part| !part.is_empty()).collect();
     parts.join(separator)
 }
 
-fn chip(chip: &Chip) -> String {
+pub(super) fn chip(chip: &Chip) -> String {
     match (chip.is_wrong, chip.fill) {
         (true, _) => format!("{} (violation)", chip.text),
         (_, Fill::Pending) if !chip.text.is_empty() => format!("{} (pending)", chip.text),

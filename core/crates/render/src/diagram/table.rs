@@ -20,6 +20,12 @@ const TIGHT_GAP: f64 = 5.0;
 const LINE: f64 = 15.0;
 /// More rows than this never fit.
 const ROWS_MAX: usize = 24;
+/// The labels take no more than this share of the width.
+const LABEL_SHARE: f64 = 0.45;
+/// With room to spare, text grows from 12 px to 15 px.
+const ZOOM_MAX: f64 = 1.25;
+/// Wide enough for any table that can be read.
+const UNLIMITED: f64 = 10_000.0;
 
 /// The table's horizontal layout.
 struct Columns {
@@ -27,13 +33,15 @@ struct Columns {
     cells: Vec<f64>,
     gap: f64,
     votes: f64,
+    /// How much larger than usual everything is.
+    zoom: f64,
 }
 
 impl Columns {
     fn new(table: &Table, width: f64) -> Columns {
         let rows = &table.rows[..table.rows.len().min(ROWS_MAX)];
         let widest = |of: &dyn Fn(&Row) -> f64| rows.iter().map(of).fold(0.0, f64::max);
-        let label = widest(&|row| Style::BOLD.width(&row.label)).min(width * 0.45);
+        let label = widest(&|row| Style::BOLD.width(&row.label)).min(width * LABEL_SHARE);
         let label = if label > 0.0 { label + 12.0 } else { 0.0 };
         let votes = widest(&|row| row.votes.map_or(0.0, |votes| labels::votes_width(votes) + 10.0));
         let count = rows.iter().map(|row| row.cells.len()).fold(table.columns.len(), usize::max);
@@ -64,7 +72,14 @@ impl Columns {
             limit -= 2.0;
         }
         cells.iter_mut().for_each(|cell| *cell = cell.min(limit));
-        Columns { label, cells, gap, votes }
+        Columns { label, cells, gap, votes, zoom: 1.0 }
+    }
+
+    /// The columns of a table that is drawn so many times as large.
+    fn scaled(table: &Table, width: f64, zoom: f64) -> Columns {
+        let Columns { label, cells, gap, votes, .. } = Columns::new(table, width / zoom);
+        let cells = cells.into_iter().map(|cell| cell * zoom).collect();
+        Columns { label: label * zoom, cells, gap: gap * zoom, votes: votes * zoom, zoom }
     }
 
     /// Where a column begins, from the table's left.
@@ -80,11 +95,12 @@ impl Columns {
             0.0
         };
         let start = self.start(row.cells.len()) + votes;
-        if note_style(row).width(&row.note) <= (width - start).max(0.0) {
+        let style = note_style(row).scaled(self.zoom);
+        if style.width(&row.note) <= (width - start).max(0.0) {
             return (start, Vec::new());
         }
         let indent = self.label.min(40.0);
-        (indent, wrap(note_style(row), &row.note, width - indent))
+        (indent, wrap(style, &row.note, width - indent))
     }
 }
 
@@ -112,6 +128,21 @@ fn extra_height(table: &Table, columns: &Columns, width: f64) -> f64 {
     lines as f64 * LINE + if table.columns.is_empty() { 0.0 } else { HEADINGS }
 }
 
+/// The width at which nothing is shortened, and every note is on the line of its row.
+pub(super) fn width(table: &Table) -> f64 {
+    let title = Style::TITLE.width(&table.title);
+    if table.rows.is_empty() {
+        return title.max(Style::FAINT.width(&table.placeholder));
+    }
+    let columns = Columns::new(table, UNLIMITED);
+    let noted = table.rows.iter().take(ROWS_MAX);
+    let ends = noted.map(|row| columns.note(row, UNLIMITED).0 + note_style(row).width(&row.note));
+    let cells = columns.start(columns.cells.len()) + columns.votes;
+    libm::ceil(
+        ends.fold(cells.max(title).max((columns.label - 12.0) / LABEL_SHARE), f64::max) + 1.0,
+    )
+}
+
 /// The least and the comfortable height below the heading.
 pub(super) fn height(table: &Table, width: f64) -> (f64, f64) {
     if table.wide_rows > 0 && width > 600.0 {
@@ -131,9 +162,15 @@ pub(super) fn draw(ink: &mut Ink, table: &Table, [left, mut top, right, bottom]:
         ink.text(Style::FAINT, (left, top + 11.0), Anchor::Start, &text);
         return;
     }
-    let columns = Columns::new(table, width);
+    let headings = if table.columns.is_empty() { 0.0 } else { HEADINGS };
+    let upright = (bottom - top - headings) / table.rows.len() as f64 / comfortable_pitch(table);
+    let zoom = upright.min(width / self::width(table)).clamp(1.0, ZOOM_MAX);
+    // Whole font sizes, so that a cell that grows rarely changes the size of the table.
+    let zoom = libm::floor(zoom * 12.0) / 12.0;
+    let columns = Columns::scaled(table, width, zoom);
     let room = bottom - top - extra_height(table, &columns, width);
-    let pitch = (room / table.rows.len() as f64).clamp(PITCH.0, comfortable_pitch(table));
+    let pitch =
+        (room / table.rows.len() as f64).clamp(PITCH.0, comfortable_pitch(table) * zoom * zoom);
     if !table.columns.is_empty() {
         for (place, heading) in table.columns.iter().enumerate() {
             let (start, room) = (left + columns.start(place), columns.cells[place]);
@@ -166,7 +203,7 @@ pub(super) fn draw(ink: &mut Ink, table: &Table, [left, mut top, right, bottom]:
         self::row(ink, row, &columns, [left, top, right, top + pitch]);
         let y = top + pitch / 2.0;
         if lines.is_empty() {
-            ink.text(note_style(row), (left + start, y), Anchor::Start, &row.note);
+            ink.text(note_style(row).scaled(zoom), (left + start, y), Anchor::Start, &row.note);
         }
         for (number, line) in lines.iter().enumerate() {
             let y = top + pitch + (number as f64 + 0.4) * LINE;
@@ -178,9 +215,10 @@ pub(super) fn draw(ink: &mut Ink, table: &Table, [left, mut top, right, bottom]:
 
 fn row(ink: &mut Ink, row: &Row, columns: &Columns, [left, top, _, bottom]: Area) {
     let y = (top + bottom) / 2.0;
-    let half = ((bottom - top - 6.0) / 2.0).clamp(8.0, 10.5);
-    let label = shorten(Style::BOLD, &row.label, columns.label - 11.0);
-    ink.text(Style::BOLD, (left, y), Anchor::Start, &label);
+    let (zoom, style) = (columns.zoom, Style::BOLD.scaled(columns.zoom));
+    let half = ((bottom - top - 6.0) / 2.0).clamp(8.0, 10.5 * zoom * zoom);
+    let label = shorten(style, &row.label, columns.label - 11.0);
+    ink.text(style, (left, y), Anchor::Start, &label);
     let members = || row.quorum.iter().map(|&column| usize::from(column));
     let is_member = |column: usize| members().any(|member| member == column);
     for first in members().filter(|&column| column == 0 || !is_member(column - 1)) {
@@ -196,11 +234,13 @@ fn row(ink: &mut Ink, row: &Row, columns: &Columns, [left, top, _, bottom]: Area
         let area = [start, y - half, start + room, y + half];
         // In a narrow column or a quorum, boxes of one width line up.
         let fills_cell = |chip: &Chip| {
-            room - chip_width(chip) < 16.0 || chip.text.is_empty() || is_member(place)
+            room / zoom - chip_width(chip) < 16.0 || chip.text.is_empty() || is_member(place)
         };
         match &chips[..] {
-            [chip] if chip.fill != Fill::Plain && fills_cell(chip) => ink.chip(chip, area),
-            _ => ink.chips(&last_that_fit(chips, room), area),
+            [chip] if chip.fill != Fill::Plain && fills_cell(chip) => {
+                ink.scaled_chip(chip, area, zoom)
+            }
+            _ => ink.scaled_chips(&last_that_fit(chips, room / zoom), area, zoom),
         }
     }
     if let Some(cells) = row.rule_after {

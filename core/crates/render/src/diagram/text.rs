@@ -6,12 +6,28 @@ use alloc::vec::Vec;
 /// Widths of Inter's characters from the space to the tilde at a bold weight, in hundredths of the
 /// font size.
 const WIDTHS: [u8; 95] = [
-    28, 33, 54, 65, 65, 101, 67, 33, 38, 38, 55, 68, 33, 65, 33, 38, 67, 67, 67, 67, 67, 67, 67,
+    28, 33, 54, 65, 65, 101, 67, 33, 38, 38, 55, 68, 33, 47, 33, 38, 67, 67, 67, 67, 67, 67, 67,
     67, 67, 67, 33, 34, 68, 68, 68, 55, 101, 74, 66, 74, 72, 61, 59, 75, 75, 28, 58, 71, 57, 93,
     76, 77, 65, 78, 65, 65, 66, 73, 74, 103, 73, 72, 66, 38, 38, 38, 48, 47, 36, 58, 63, 59, 63,
     59, 39, 63, 62, 27, 27, 58, 27, 91, 62, 61, 63, 63, 40, 56, 36, 62, 59, 85, 58, 60, 57, 46, 37,
     46, 68,
 ];
+
+/// The same for any character. An unknown one is taken to be wide.
+fn bold_width(letter: char) -> u8 {
+    match letter {
+        '·' | '‘' | '’' => 33,
+        '–' => 50,
+        '“' | '”' => 54,
+        'µ' | 'μ' => 63,
+        '×' | '≥' | '≤' | '≠' | '≈' | '−' | '±' => 68,
+        'φ' => 80,
+        '✓' | '✗' => 88,
+        '→' | '←' => 95,
+        '…' | '—' => 100,
+        _ => WIDTHS.get((letter as usize).wrapping_sub(32)).copied().unwrap_or(95),
+    }
+}
 
 /// A font, size and colour.
 #[derive(Clone, Copy)]
@@ -35,13 +51,15 @@ impl Style {
         Style { colour, ..self }
     }
 
+    /// So many times as large.
+    pub const fn scaled(self, zoom: f64) -> Style {
+        Style { size: self.size * zoom, ..self }
+    }
+
     pub fn width(self, text: &str) -> f64 {
         let of = |letter: char| match self.class {
             "hb-no" | "hb-run" => 60.0,
-            class => {
-                let bold = WIDTHS.get((letter as usize).wrapping_sub(32)).copied().unwrap_or(95);
-                f64::from(bold) * if class == "hb-note" { 0.98 } else { 1.02 }
-            }
+            class => f64::from(bold_width(letter)) * if class == "hb-note" { 0.98 } else { 1.02 },
         };
         text.chars().map(of).sum::<f64>() * self.size / 100.0
     }

@@ -40,8 +40,9 @@ pub(super) fn draw(ink: &mut Ink, waterfall: &Waterfall, scale: &[&Waterfall], a
     }
     let all = || scale.iter().flat_map(|it| &it.spans);
     let indent = |span: &TraceSpan| f64::from(span.depth.min(DEPTH_MAX)) * INDENT;
-    let labels =
-        all().map(|span| indent(span) + Style::NOTE.width(&span.label)).fold(0.0, f64::max);
+    let labels = all()
+        .map(|span| indent(span) + rows.style(Style::NOTE).width(&span.label))
+        .fold(0.0, f64::max);
     let (start, end) = (left + (labels + 12.0).min((right - left) * 0.48), right - 4.0);
     let times = all().flat_map(|span| [span.from_us, span.to_us]);
     let (first_us, last_us) = times.fold((0, 1), |(low, high), us| (us.min(low), us.max(high)));
@@ -72,13 +73,14 @@ pub(super) fn draw(ink: &mut Ink, waterfall: &Waterfall, scale: &[&Waterfall], a
         let to = x(span.from_us.max(span.to_us)).max(from + 2.0);
         ink.cell(&span.chip, [from, y - half, to, y + half], 2.0);
         let text = summary(span);
-        let width = Style::MONO.width(&text) + 8.0;
-        let style = Style::TICK.coloured(if span.chip.is_wrong { "hb-fb" } else { "hb-f2" });
+        let width = rows.style(Style::MONO).width(&text) + 8.0;
+        let style =
+            rows.style(Style::TICK).coloured(if span.chip.is_wrong { "hb-fb" } else { "hb-f2" });
         let is_written = ink.text(style, (to + 5.0, y), Anchor::Start, &text)
             || from - width > start && ink.text(style, (from - 5.0, y), Anchor::End, &text);
         let at = (((from + to) / 2.0).min(right - width / 2.0), y);
         if !is_written && ink.claim(&[at], width, 14.0).is_some() {
-            ink.pen.rect("hb-plate", at, (width, 13.0), 3.0);
+            ink.pen.rect("hb-plate", at, (width, style.size + 1.0), 3.0);
             ink.write(style.coloured("hb-fi"), at, Anchor::Middle, &text);
         }
     }

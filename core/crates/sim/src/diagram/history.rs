@@ -2,6 +2,7 @@
 //!
 //! Notes are kept in tracks. A track has a name, which the protocol chooses, and a node.
 
+use super::figure::{EndedMessage, Note};
 use super::{Arrow, Chip, Diagram, Lanes, Panel, Point, Span};
 use crate::process::NodeId;
 use crate::view::Status;
@@ -21,6 +22,10 @@ const SAMPLES_MAX: usize = 300;
 const EVENTS_SEARCHED_MAX: usize = 4_000;
 /// With more messages in flight than this, none gets a label.
 const LABELLED_FLIGHTS_MAX: usize = 64;
+
+/// A figure is given this many messages that have ended, from this many of the latest events.
+const ENDED_MAX: usize = 12;
+const ENDED_EVENTS_MAX: usize = 400;
 
 const FAULT: &str = "\0fault";
 const PARTITION: &str = "\0partition";
@@ -130,13 +135,25 @@ pub struct Past<'a> {
     source: &'a dyn Fn() -> Rc<History>,
     history: OnceCell<Rc<History>>,
     events: EventId,
+    figure: &'a str,
 }
 
 impl<'a> Past<'a> {
     /// The past up to the first `events` events of the trace. `source` is called when it is first
     /// needed.
     pub fn new(events: EventId, source: &'a dyn Fn() -> Rc<History>) -> Past<'a> {
-        Past { source, history: OnceCell::new(), events }
+        Past { source, history: OnceCell::new(), events, figure: "" }
+    }
+
+    /// Sets the figure that the scenario asks for.
+    pub fn with_figure(self, name: &'a str) -> Past<'a> {
+        Past { figure: name, ..self }
+    }
+
+    /// The figure to draw: the one that the scenario asks for if it is among `names`, or else
+    /// `usual`. Pass the same names to [`Diagram::figures`].
+    pub fn chosen_figure<'n>(&self, names: &[&'n str], usual: &'n str) -> &'n str {
+        names.iter().copied().find(|name| *name == self.figure).unwrap_or(usual)
     }
 
     fn history(&self) -> &History {
@@ -187,6 +204,17 @@ impl<'a> Past<'a> {
         if diagram.shows_messages() {
             diagram.messages = labels(world, 0);
         }
+        if !diagram.figure.is_empty() {
+            if diagram.shows_messages() {
+                diagram.figure.ended = self.ended_messages(trace);
+            }
+            let notes = &mut diagram.figure.notes;
+            if let Some(violation) = world.violations().first()
+                && !notes.iter().any(|note| note.is_wrong)
+            {
+                notes.insert(0, Note::of_violation(violation));
+            }
+        }
         let plots_load = diagram.plots_load();
         for panel in &mut diagram.panels {
             match panel {
@@ -206,6 +234,26 @@ impl<'a> Past<'a> {
                 _ => {}
             }
         }
+    }
+
+    /// The latest labelled message that has ended on each link, oldest first.
+    fn ended_messages(&self, trace: &[TraceEvent]) -> Vec<EndedMessage> {
+        let mut ended: Vec<EndedMessage> = Vec::new();
+        for event in trace.iter().rev().take(ENDED_EVENTS_MAX) {
+            let is_lost = event.what == TraceEventKind::Lost;
+            if (is_lost || event.what == TraceEventKind::Receive)
+                && ended.len() < ENDED_MAX
+                && let Some(sent) = trace.get(event.cause as usize)
+                && let (from, to) = (sent.node.0, sent.peer.0)
+                && !ended.iter().any(|it| (it.from, it.to) == (from, to))
+                && let Some(label) = self.history().labels.get(&event.cause).cloned()
+            {
+                let (kind, time_us) = (sent.sub, event.time_us);
+                ended.push(EndedMessage { from, to, kind, label, time_us, is_lost });
+            }
+        }
+        ended.reverse();
+        ended
     }
 
     /// The latest messages between the lanes, in the order in which they were sent.

@@ -1,11 +1,12 @@
 //! A protocol's picture as plain data. The protocol says what to show; the renderer decides where.
 //!
 //! [`Protocol::diagram`](crate::world::Protocol::diagram) returns a [`Diagram`] for one instant:
-//! how to arrange the nodes, what to write on them, and some panels. A panel that shows the past
+//! a [`figure`], or else an arrangement of the nodes with some panels. Whatever shows the past
 //! reads it from the [`History`] that [`Protocol::observe`](crate::world::Protocol::observe) fills.
 //! Neither is called unless somebody draws the run, and neither can change it.
 
 mod chip;
+pub mod figure;
 mod history;
 mod key_ring;
 mod lanes;
@@ -27,6 +28,7 @@ use crate::process::NodeId;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt::Display;
+use figure::Figure;
 
 /// How the nodes are placed. In a ring or in rows, more than 30 servers form a grid.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -155,6 +157,13 @@ panels_from!(Table, Lanes, Graph, Gauge, Plot, Queues, Bars, KeyRing, Waterfall)
 #[cfg_attr(feature = "serde", serde(default))]
 #[non_exhaustive]
 pub struct Diagram {
+    /// The lead figure. Unless it is empty, it places the nodes and panels, and the arrangement,
+    /// columns, flows and looks are not drawn.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Figure::is_empty"))]
+    pub figure: Figure,
+    /// The names of the figures that a scenario can choose from, if there are several.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub figures: Vec<String>,
     /// How the nodes are placed.
     pub arrangement: Arrangement,
     /// The pairs of nodes that talk to each other.
@@ -187,6 +196,12 @@ pub struct Diagram {
     pub delay_us: u64,
     /// When the scenario ends.
     pub end_us: Option<u64>,
+    /// The names that the scenario gives to nodes.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub names: Vec<(u16, String)>,
+    /// The parts that the current caption points at.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub highlights: Vec<String>,
 }
 
 #[cfg(feature = "serde")]
@@ -204,6 +219,18 @@ impl Diagram {
     /// A diagram without links, looks or panels.
     pub fn new(arrangement: Arrangement) -> Diagram {
         Diagram { arrangement, ..Diagram::default() }
+    }
+
+    /// A diagram that shows a figure.
+    pub fn of(mut figure: Figure) -> Diagram {
+        let panels = core::mem::take(&mut figure.panels);
+        Diagram { figure, panels, ..Diagram::new(Arrangement::Ring) }
+    }
+
+    /// Names all the figures that the protocol can draw for this scenario. See
+    /// [`Past::chosen_figure`].
+    pub fn figures(self, names: impl IntoIterator<Item: Display>) -> Diagram {
+        Diagram { figures: names.into_iter().map(|name| name.to_string()).collect(), ..self }
     }
 
     /// Links every node of one list to every node of the other.

@@ -182,7 +182,7 @@ pub fn freeze_chaos(text: &str, scenario: &Scenario, declaration: &Declaration) 
 }
 
 /// The byte range from the first to the last token of a line.
-fn statement_bytes(tokens: &[Token]) -> Option<(usize, usize)> {
+pub(super) fn statement_bytes(tokens: &[Token]) -> Option<(usize, usize)> {
     Some((tokens.first()?.start, tokens.last()?.end()))
 }
 
@@ -193,6 +193,13 @@ pub(super) fn splice(text: &str, line: u32, lines: &str) -> String {
         out.push_str(if number == line { lines } else { old });
     }
     out
+}
+
+/// Replaces a whole line, and keeps its line ending.
+pub(super) fn replace_line(text: &str, line: u32, content: &str) -> String {
+    let old = text.split_inclusive('\n').nth(line as usize - 1).unwrap_or_default();
+    let ending = &old[old.trim_end_matches(['\r', '\n']).len()..];
+    splice(text, line, &format!("{content}{ending}"))
 }
 
 /// Replaces part of one line. `select` picks the byte range from the line's tokens.

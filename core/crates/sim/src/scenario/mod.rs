@@ -45,6 +45,7 @@
 
 mod action;
 pub mod ast;
+mod button;
 mod chaos;
 mod comparison;
 mod complete;
@@ -60,6 +61,7 @@ mod live;
 mod model;
 mod network;
 mod parse;
+mod picture_note;
 mod print;
 mod program;
 mod property;
@@ -86,6 +88,8 @@ mod words;
 pub use crate::released::scenario::*;
 pub use ast::*;
 #[doc(hidden)]
+pub use button::{Button, ButtonEffect, ScenarioChange};
+#[doc(hidden)]
 pub use chaos::CHAOS_ACTIONS_MAX;
 pub use chaos::{NEVER_DRAWN, expand};
 #[doc(hidden)]
@@ -100,6 +104,8 @@ pub use edit::{
 };
 pub use lex::LINE_BYTES_MAX;
 pub use parse::{CAPTIONS_MAX, SCENARIO_LINES_MAX, TEXT_BYTES_MAX, parse};
+#[doc(hidden)]
+pub use picture_note::{LABEL_CHARS_MAX, PictureNote, set_figure};
 pub use print::{Shift, Span};
 pub use program::set_program;
 pub use protocol_names::{Mode, other_names, protocol_of_alias, suggest_protocol};

@@ -469,6 +469,29 @@ pub const PROPERTIES: &[Meaning] = &[
     ),
 ];
 
+/// The comments that describe a scenario's picture.
+pub const PICTURE_NOTES: &[Meaning] = &[
+    entry(
+        "figure",
+        &["# figure: merkle-tree"],
+        "Chooses the lead figure, if the protocol has several.",
+        "",
+    ),
+    entry("name", &["# name: n1 Orders database"], "Gives a node a name in the picture.", ""),
+    entry(
+        "button",
+        &["# button: \"Crash the leader\" crash leader"],
+        "Offers a main button that performs an action or changes the scenario.",
+        "",
+    ),
+    entry(
+        "point",
+        &["# point: n1 queue"],
+        "After a caption, highlights these parts while the caption is new.",
+        "",
+    ),
+];
+
 #[cfg(test)]
 mod tests {
     use super::super::action::DEFAULT_SLEW_PPM;

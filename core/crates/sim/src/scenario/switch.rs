@@ -10,6 +10,7 @@ use super::diagnose::{Diagnostic, Location};
 use super::edit::{freeze_chaos, insert_line};
 use super::lex::lex;
 use super::parse::{self, parse};
+use super::picture_note::PictureNote;
 use super::protocol_names::default_nodes;
 use super::validate::nodes_in_range;
 use crate::declare::Declaration;
@@ -132,6 +133,7 @@ fn switch_lines(
         let kind = parse::kind_of(&line.content);
         line.disabled = kind
             .and_then(|kind| protocol_specific_reason(&kind, bugs_removed || line.was_disabled()))
+            .or_else(|| picture_specific_reason(&line.content))
             .map(String::from);
     }
     loop {
@@ -193,6 +195,16 @@ fn protocol_specific_reason(kind: &Kind, bugs_removed: bool) -> Option<&'static 
         other => matches!(other, Property::Leader(Some(_)) | Property::Committed(_)),
     };
     is_specific.then_some("This line is about the state of the other protocol's servers.")
+}
+
+/// Why a comment about the picture must be disabled. Servers and clients keep their names.
+fn picture_specific_reason(source: &str) -> Option<&'static str> {
+    let lexed = lex(1, source).ok().filter(|lexed| lexed.tokens.is_empty())?;
+    let statement = Statement { kind: Kind::Blank, comment: lexed.comment.map(String::from) };
+    match PictureNote::of(&statement)?.ok()? {
+        PictureNote::Name(node, _) if matches!(node.prefix, 'n' | 'c') => None,
+        _ => Some("This line is about the other protocol's picture."),
+    }
 }
 
 /// Disables the lines that have errors under the new protocol. If any of them were disabled before

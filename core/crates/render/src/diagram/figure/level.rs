@@ -1,0 +1,123 @@
+//! The levels of size and detail at which a figure is tried, from the most generous one down.
+
+use crate::diagram::text::Style;
+use happens_before_sim::diagram::figure::Direction;
+
+/// How much of a figure is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd)]
+pub enum Detail {
+    /// Round nodes are small, and subtitles are left out.
+    Bare,
+    /// Optional parts are left out, and gaps are narrow.
+    Terse,
+    /// The whole lead.
+    Lead,
+    /// The lead and its supports.
+    Full,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Level {
+    pub zoom: f64,
+    pub detail: Detail,
+    /// Rows may wrap, and strips may count cells instead of drawing them.
+    pub squeezes: bool,
+    /// Flows run downwards.
+    pub is_upright: bool,
+}
+
+/// Below this width a figure is upright if it can be.
+pub const WIDE_MIN: f64 = 700.0;
+const TEXT_MIN: f64 = 12.0;
+
+/// The zoom, the detail, whether it squeezes, and whether it is turned the other way.
+type Step = (f64, Detail, bool, bool);
+
+const WIDE: [Step; 13] = [
+    (1.45, Detail::Full, false, false),
+    (1.3, Detail::Full, false, false),
+    (1.15, Detail::Full, false, false),
+    (1.0, Detail::Full, false, false),
+    (0.9, Detail::Full, false, false),
+    (1.0, Detail::Full, true, false),
+    (0.9, Detail::Full, true, false),
+    (1.0, Detail::Lead, false, false),
+    (0.9, Detail::Lead, true, false),
+    (0.85, Detail::Terse, true, false),
+    (0.85, Detail::Terse, true, true),
+    (0.8, Detail::Bare, true, false),
+    (0.8, Detail::Bare, true, true),
+];
+
+const NARROW: [Step; 10] = [
+    (1.0, Detail::Full, false, false),
+    (1.15, Detail::Lead, false, false),
+    (1.0, Detail::Lead, false, false),
+    (0.9, Detail::Lead, false, false),
+    (0.85, Detail::Terse, false, false),
+    (0.9, Detail::Lead, true, false),
+    (0.85, Detail::Terse, true, false),
+    (0.85, Detail::Terse, true, true),
+    (0.8, Detail::Bare, true, false),
+    (0.8, Detail::Bare, true, true),
+];
+
+impl Level {
+    /// The levels to try in a room of this width.
+    pub fn all(width: f64) -> impl Iterator<Item = Level> {
+        let is_narrow = width < WIDE_MIN;
+        let steps: &[Step] = if is_narrow { &NARROW } else { &WIDE };
+        steps.iter().map(move |&(zoom, detail, squeezes, is_turned)| Level {
+            zoom,
+            detail,
+            squeezes,
+            is_upright: is_narrow != is_turned,
+        })
+    }
+
+    pub fn px(self, length: f64) -> f64 {
+        libm::round(length * self.zoom)
+    }
+
+    /// A gap or a padding, which a terse figure narrows.
+    pub fn space(self, length: f64) -> f64 {
+        self.px(if self.detail <= Detail::Terse { length * 0.7 } else { length })
+    }
+
+    /// The axis along which a container places its children.
+    pub fn axis(self, direction: Direction) -> usize {
+        match direction {
+            Direction::Row => 0,
+            Direction::Flow => self.is_upright.into(),
+            Direction::Across => (!self.is_upright).into(),
+            _ => 1,
+        }
+    }
+
+    /// A style at this size, which is never too small to read.
+    pub fn font(self, style: Style, size: f64) -> Style {
+        Style { size: (libm::round(size * self.zoom * 2.0) / 2.0).max(TEXT_MIN), ..style }
+    }
+
+    pub fn title(self) -> Style {
+        self.font(Style::TITLE, 15.0)
+    }
+
+    /// Secondary text grows more slowly than the rest.
+    fn secondary(self, style: Style) -> Style {
+        Level { zoom: self.zoom.min((1.0 + self.zoom) / 2.0), ..self }.font(style, 13.0)
+    }
+
+    pub fn bold(self) -> Style {
+        self.secondary(Style::BOLD)
+    }
+
+    pub fn note(self) -> Style {
+        self.secondary(Style::NOTE)
+    }
+
+    /// The text of a message or an arrow.
+    pub fn label(self) -> Style {
+        self.secondary(Style::MONO)
+    }
+}

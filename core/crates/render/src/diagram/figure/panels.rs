@@ -1,0 +1,102 @@
+//! Draws the panels that are parts of a figure. A node that has no part of its own is drawn at the
+//! head of its lane.
+
+use super::geometry::extent;
+use super::scene::Scene;
+use super::tree::lane_heads;
+use crate::declare::Family;
+use crate::diagram::ink::{Ink, around};
+use crate::diagram::lanes::Grid;
+use crate::diagram::plan::HEADING;
+use crate::diagram::{Axis, display_name, draw_panel};
+use crate::place::Area;
+use alloc::string::ToString;
+use alloc::vec::Vec;
+use happens_before_sim::diagram::Panel;
+use happens_before_sim::diagram::figure::ElementKind;
+
+/// The width at the left of the lanes that belongs to the nodes.
+const HEADS: f64 = 46.0;
+const NARROW_HEADS: f64 = 34.0;
+
+/// A node at the head of its lane.
+pub struct Head {
+    pub node: usize,
+    /// The panel's part.
+    pub panel: usize,
+    pub core: Area,
+    pub is_round: bool,
+    pub axis: Axis,
+}
+
+pub struct DrawnPanel<'a> {
+    pub part: usize,
+    pub panel: &'a Panel,
+    pub ink: Ink,
+}
+
+impl<'a> Scene<'a> {
+    pub(super) fn draw_panels(&mut self) {
+        for part in 0..self.tree.items.len() {
+            let (item, place) = (&self.tree.items[part], self.arranged.places[part]);
+            let panel = self.diagram.panels.get(usize::from(item.element.count));
+            let Some(panel) =
+                panel.filter(|_| item.element.kind == ElementKind::Panel && place.is_shown)
+            else {
+                continue;
+            };
+            let mut heads: Vec<(usize, usize)> = Vec::new();
+            for (lane, node) in
+                lane_heads(Some(panel)).map(|(lane, node)| (lane, usize::from(node)))
+            {
+                let is_placed = self.heads.iter().any(|it| it.node == node)
+                    || heads.iter().any(|it| it.1 == node);
+                if self.tree.of_node.get(node) == Some(&None) && !is_placed && !item.is_support {
+                    heads.push((lane, node));
+                }
+            }
+            let ink = self.draw_one(part, panel, place.area, &heads);
+            for &area in ink.taken.iter().chain(ink.chips.iter().map(|(_, area)| area)) {
+                self.space.add_words(part, area);
+            }
+            self.panels.push(DrawnPanel { part, panel, ink });
+        }
+    }
+
+    fn draw_one(
+        &mut self,
+        part: usize,
+        panel: &Panel,
+        mut area: Area,
+        heads: &[(usize, usize)],
+    ) -> Ink {
+        let Panel::Lanes(lanes) = panel else {
+            return draw_panel(self.diagram, panel, area, self.view.time_us);
+        };
+        let mut lanes = lanes.clone();
+        for (position, node) in
+            lane_heads(Some(panel)).map(|(lane, node)| (lane, usize::from(node)))
+        {
+            let lane = &mut lanes.lanes[position];
+            // The node at the head has its own name on it.
+            let is_name = self.view.nodes.get(node).is_some_and(|own| own.name == lane.label);
+            if let Some(name) = display_name(self.diagram, node) {
+                lane.label = name.to_string();
+            } else if is_name && heads.contains(&(position, node)) {
+                lane.label = core::mem::take(&mut lane.note);
+            }
+        }
+        let (left, width) = (area[0], if extent(area)[0] < 500.0 { NARROW_HEADS } else { HEADS });
+        area[0] += if heads.is_empty() { 0.0 } else { width };
+        let body = [area[0], area[1] + HEADING, area[2], area[3]];
+        let grid = Grid::new(&lanes, self.diagram, self.view.time_us, body, false);
+        let side = (grid.pitch - 3.0).min(width - 6.0).max(12.0);
+        for &(lane, node) in heads {
+            let core = around((left + side / 2.0, grid.y(lane)), side, side);
+            let is_round = self.view.nodes[node].family != Family::Client;
+            self.space.add_words(part, core);
+            self.heads.push(Head { node, panel: part, core, is_round, axis: grid.axis });
+        }
+        draw_panel(self.diagram, &Panel::Lanes(lanes), area, self.view.time_us)
+    }
+}

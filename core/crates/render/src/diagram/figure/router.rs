@@ -1,0 +1,223 @@
+//! Finds the way of an arrow between two parts: straight if it can be, and otherwise the cheapest
+//! of the ways with one or two right angles.
+
+use super::geometry::{Extent, Path, contains, crossing, grown, mid, nearest_in, on_axis, union};
+use super::space::Space;
+use super::tree::Tree;
+use crate::diagram::ink::{around, centre};
+use crate::place::{Area, meet};
+use crate::plane::{Point, direction, distance, moved, right_of, within};
+use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
+
+/// Costs are in pixels of detour.
+const BEND: f64 = 55.0;
+const SLANT: f64 = 75.0;
+const NO_LABEL: f64 = 700.0;
+/// An arrow ends this far from its part, and keeps this far from the part's corners.
+const TIP_GAP: f64 = 2.0;
+const CORNER: f64 = 9.0;
+/// Only this many of the cheapest ways are tried with a label.
+const LABELLED_WAYS_MAX: usize = 8;
+
+/// One end of an arrow.
+#[derive(Clone, Copy)]
+pub struct Port {
+    pub part: usize,
+    /// The shape that arrows point at.
+    pub core: Area,
+    /// The shape with its words. Arrows from their side stop short of them.
+    pub area: Area,
+    pub is_round: bool,
+}
+
+/// What an arrow asks for.
+#[derive(Clone, Copy)]
+pub struct Request {
+    pub ports: [Port; 2],
+    /// The size of its label, or zero.
+    pub label: Extent,
+    /// How far it would like to be from the middle, if it runs horizontally or vertically, so that
+    /// parallel arrows keep apart.
+    pub offset: Extent,
+}
+
+pub struct Route {
+    pub path: Path,
+    pub label: Option<Area>,
+}
+
+impl Port {
+    /// The stretch of an axis over which arrows can meet it.
+    fn span(&self, axis: usize) -> [f64; 2] {
+        let margin = CORNER.min((self.core[axis + 2] - self.core[axis]) / 2.0);
+        [self.core[axis] + margin, self.core[axis + 2] - margin]
+    }
+
+    fn middle(&self, axis: usize, offset: f64) -> f64 {
+        let [low, high] = self.span(axis);
+        within(mid(self.core, axis) + offset, low, high)
+    }
+
+    /// Where a line along an axis, at `across`, meets the side that faces forwards or backwards.
+    fn side(&self, axis: usize, is_forwards: bool, across: f64) -> Point {
+        let (side, sign) = if is_forwards { (axis + 2, 1.0) } else { (axis, -1.0) };
+        let has_words = (self.area[side] - self.core[side]).abs() > 1.0
+            && (mid(self.area, 1 - axis) - mid(self.core, 1 - axis)).abs() < 1.5
+            && (mid(self.area, axis) - mid(self.core, axis)) * sign > 1.0;
+        let along = if has_words {
+            self.area[side]
+        } else if self.is_round {
+            let (radius, off) =
+                ((self.core[2] - self.core[0]) / 2.0, across - mid(self.core, 1 - axis));
+            mid(self.core, axis) + sign * libm::sqrt((radius * radius - off * off).max(0.0))
+        } else {
+            self.core[side]
+        };
+        on_axis(axis, along + sign * TIP_GAP, across)
+    }
+
+    /// Where a line from a point inside it towards another point leaves it.
+    fn exit(&self, from: Point, to: Point) -> Point {
+        let heading = direction(from, to);
+        if self.is_round {
+            let (at, radius) = (centre(self.core), (self.core[2] - self.core[0]) / 2.0 + TIP_GAP);
+            let before = (at.0 - from.0) * heading.0 + (at.1 - from.1) * heading.1;
+            let off = distance(moved(from, heading, before), at);
+            return moved(
+                from,
+                heading,
+                before + libm::sqrt((radius * radius - off * off).max(0.0)),
+            );
+        }
+        let leaves =
+            crossing(from, to, grown(self.core, TIP_GAP)).map_or(0.0, |(_, leaves)| leaves);
+        moved(from, heading, leaves * distance(from, to))
+    }
+}
+
+/// The straight way between two parts, `offset` to the right of the line between them.
+pub fn straight([a, b]: [Port; 2], offset: f64) -> Path {
+    // A large box is met where it is nearest, not on the way to its centre.
+    let inner = |own: &Port, other: &Port| {
+        let [[left, right], [top, bottom]] = [0, 1].map(|axis| {
+            let margin = ((own.core[axis + 2] - own.core[axis]) / 2.0).min(24.0);
+            [own.core[axis] + margin, own.core[axis + 2] - margin]
+        });
+        let at = nearest_in([left, top, right, bottom], centre(other.core));
+        if own.is_round { centre(own.core) } else { at }
+    };
+    let (from, to) = (inner(&a, &b), inner(&b, &a));
+    let across = right_of(direction(from, to));
+    let shift = |own: &Port, at: Point| {
+        let most = (own.core[2] - own.core[0]).min(own.core[3] - own.core[1]) * 0.35;
+        moved(at, across, within(offset, -most, most))
+    };
+    let (from, to) = (shift(&a, from), shift(&b, to));
+    Path(alloc::vec![a.exit(from, to), b.exit(to, from)])
+}
+
+/// The ways that run along one axis or begin along it, each with its own extra cost.
+fn ways_along(axis: usize, request: &Request, bounds: Area, ways: &mut Vec<(Path, f64)>) {
+    let (Request { ports: [a, b], label, .. }, other) = (request, 1 - axis);
+    let (offset, step) = (request.offset[axis], label[other].max(8.0) + 6.0);
+    let is_forwards = mid(b.core, axis) > mid(a.core, axis);
+    let (near, far) = if is_forwards { (a, b) } else { (b, a) };
+    let (from, to) = (near.area[axis + 2], far.area[axis]);
+    let ([a_low, a_high], [b_low, b_high]) = (a.span(other), b.span(other));
+    let (low, high) = (a_low.max(b_low), a_high.min(b_high));
+    if to - from > 8.0 && low <= high + 0.5 {
+        let smaller = if a_high - a_low < b_high - b_low { a } else { b };
+        let wanted = mid(smaller.core, other) + offset;
+        let wanted = if offset == 0.0 { wanted } else { (low + high) / 2.0 + offset };
+        for shift in [0.0, step, -step, 2.0 * step, -2.0 * step] {
+            let across = within(wanted + shift, low, high);
+            let points = [a.side(axis, is_forwards, across), b.side(axis, !is_forwards, across)];
+            if shift == 0.0 || (across - within(wanted, low, high)).abs() > 6.0 {
+                ways.push((Path(points.into()), (across - wanted).abs() * 0.6));
+            }
+        }
+    }
+    let (start, end) = (a.middle(other, offset), b.middle(other, offset));
+    if to - from > 30.0 && (start - end).abs() > 4.0 {
+        for share in [0.5, 0.2, 0.8] {
+            let turn = from + (to - from) * share;
+            let (first, last) = (a.side(axis, is_forwards, start), b.side(axis, !is_forwards, end));
+            let points = [first, on_axis(axis, turn, start), on_axis(axis, turn, end), last];
+            ways.push((Path(points.into()), if share == 0.5 { 0.0 } else { 15.0 }));
+        }
+    }
+    for shift in [0.0, 16.0, -16.0] {
+        let (start, turn) =
+            (a.middle(other, offset + shift), b.middle(axis, request.offset[other] + shift));
+        let corner = on_axis(axis, turn, start);
+        let is_outside = |port: &Port| !meet(&grown(port.area, 14.0), &around(corner, 1.0, 1.0));
+        if is_outside(a) && is_outside(b) {
+            let first = a.side(axis, turn > mid(a.core, axis), start);
+            let last = b.side(other, start > mid(b.core, other), turn);
+            ways.push((Path([first, corner, last].into()), f64::abs(shift)));
+        }
+    }
+    // Out of one side, past whatever is between, and into the same side.
+    let both = union(a.area, b.area);
+    for (is_forwards, edge, sign) in [(true, both[axis + 2], 1.0), (false, both[axis], -1.0)] {
+        let limit = bounds[if is_forwards { axis + 2 } else { axis }] - sign * 3.0;
+        for away in [22.0, 40.0, 64.0, 96.0, 140.0, 200.0, 280.0] {
+            let turn = edge + sign * f64::min(away, (limit - edge) * sign);
+            if (turn - edge) * sign < 10.0 || (start - end).abs() < 16.0 {
+                break;
+            }
+            let (first, last) = (a.side(axis, is_forwards, start), b.side(axis, is_forwards, end));
+            let points = [first, on_axis(axis, turn, start), on_axis(axis, turn, end), last];
+            ways.push((Path(points.into()), 10.0));
+            if (turn - limit).abs() < 0.5 {
+                break;
+            }
+        }
+    }
+}
+
+/// The cheapest way, and a place for the label if there is one.
+pub fn route(tree: &Tree, space: &Space, request: &Request) -> Route {
+    let Request { ports, label, offset } = *request;
+    // Between boxes a right angle looks tidier than a slant.
+    let slant = SLANT * ports.iter().filter(|port| !port.is_round).count() as f64;
+    let slant = if ports.iter().any(|port| port.is_round) { slant / 3.0 } else { slant };
+    let mut ways = Vec::new();
+    (0..2).for_each(|axis| ways_along(axis, request, space.bounds, &mut ways));
+    // The offset is towards greater coordinates, whichever way the arrow points.
+    let (dx, dy) = right_of(direction(centre(ports[0].core), centre(ports[1].core)));
+    let wanted =
+        if dy.abs() > dx.abs() { offset[0] * dy.signum() } else { offset[1] * dx.signum() };
+    for shift in [0.0, 14.0, -14.0] {
+        ways.push((straight(ports, within(wanted, -12.0, 12.0) + shift), slant + f64::abs(shift)));
+    }
+    for (path, cost) in &mut ways {
+        *cost += path.length() + BEND * (path.0.len() - 2) as f64;
+        if !path.0.iter().all(|&at| contains(space.bounds, around(at, 0.0, 0.0))) {
+            *cost += 2.0 * NO_LABEL;
+        }
+    }
+    ways.order_by(|a, b| a.1.total_cmp(&b.1));
+    let (mut best, mut tried): (Option<(Route, f64)>, usize) = (None, 0);
+    for (path, mut cost) in ways {
+        let least = best.as_ref().map_or(f64::MAX, |(_, least)| *least);
+        if cost >= least {
+            break;
+        }
+        for (from, to) in path.segments() {
+            cost += space.cost_of_line(tree, ports.map(|port| port.part), from, to, least - cost);
+            cost += space.cost_of_company(from, to);
+        }
+        let mut place = None;
+        if cost < least && label[0] > 0.0 {
+            tried += 1;
+            place = (tried <= LABELLED_WAYS_MAX).then(|| space.on_path(&path, label)).flatten();
+            cost += place.map_or(NO_LABEL, |(_, cost)| cost);
+        }
+        if cost < least {
+            best = Some((Route { path, label: place.map(|(area, _)| area) }, cost));
+        }
+    }
+    best.map_or_else(|| Route { path: straight(ports, 0.0), label: None }, |(route, _)| route)
+}

@@ -1,0 +1,310 @@
+//! Lays a figure out for a room, and finds its parts by name.
+//!
+//! The figure is measured at smaller and smaller levels until it fits. Its parts are then placed,
+//! and everything else finds room between them, the most lasting first: brackets, partitions,
+//! arrows, notes, links and messages.
+
+use super::arrange::Arranged;
+use super::arrows::{ARROWS_MAX, Arrow};
+use super::demands::{Demands, Joined, Reserve};
+use super::geometry::{Extent, extent, grown};
+use super::level::{Level, WIDE_MIN};
+use super::measure::{Measure, measure};
+use super::messages::Message;
+use super::network::Network;
+use super::notes::{BRACKETS_MAX, Misfit, PlacedBracket, PlacedNote};
+use super::panels::{DrawnPanel, Head};
+use super::router::Port;
+use super::space::Space;
+use super::tree::{LEAD, ROOT, Tree};
+use crate::diagram::ink::around;
+use crate::layout::Size;
+use crate::place::Area;
+use crate::view::StageView;
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::String;
+use alloc::vec::Vec;
+use happens_before_sim::diagram::Diagram;
+use happens_before_sim::diagram::figure::{ElementKind, PartName};
+
+/// Between a note and the part that it has its own room below.
+const NOTE_GAP: f64 = 26.0;
+
+/// A figure at one instant, with everything placed.
+pub(crate) struct Scene<'a> {
+    pub(super) view: &'a StageView,
+    pub(super) diagram: &'a Diagram,
+    /// The room, or more if the figure cannot be made to fit.
+    pub(crate) size: Size,
+    pub(super) legend: Area,
+    pub(super) tree: Rc<Tree>,
+    pub(super) arranged: Arranged,
+    pub(super) space: Space,
+    pub(super) panels: Vec<DrawnPanel<'a>>,
+    pub(super) heads: Vec<Head>,
+    pub(super) brackets: Vec<PlacedBracket<'a>>,
+    pub(super) arrows: Vec<Arrow<'a>>,
+    pub(super) notes: Vec<PlacedNote<'a>>,
+    pub(super) network: Network,
+    pub(super) messages: Vec<Message<'a>>,
+    /// What could not be drawn as the figure asks.
+    pub(crate) problems: Vec<String>,
+}
+
+/// The first level at which a figure fits, or else the one at which it overflows least.
+fn fit(
+    tree: &Tree,
+    diagram: &Diagram,
+    room: Extent,
+    reserves: &[Reserve],
+) -> (Level, Vec<Measure>) {
+    let figure = &diagram.figure;
+    let ends = |arrow| -> Option<Joined> {
+        Some((arrow, [tree.find(&arrow.from)?, tree.find(&arrow.to)?]))
+    };
+    let arrows: Vec<Joined> = figure
+        .arrows
+        .iter()
+        .take(ARROWS_MAX)
+        .filter(|it| !it.is_straight)
+        .filter_map(ends)
+        .collect();
+    let brackets = &figure.brackets[..figure.brackets.len().min(BRACKETS_MAX)];
+    let mut best: Option<(f64, Level, Vec<Measure>)> = None;
+    for level in Level::all(room[0]) {
+        let demands = Demands::new(tree, level, &arrows, brackets, reserves);
+        let measures = measure(tree, diagram, level, &demands, room);
+        let [wider, taller] =
+            [0, 1].map(|axis| (measures[ROOT].size[axis] - room[axis] - 0.5).max(0.0));
+        // A page scrolls downwards, but it has to shrink what is too wide.
+        let overflow = 8.0 * wider + taller;
+        if best.as_ref().is_none_or(|(least, ..)| overflow < *least) {
+            best = Some((overflow, level, measures));
+        }
+        if overflow == 0.0 {
+            break;
+        }
+    }
+    best.map(|(_, level, measures)| (level, measures)).expect("there is at least one level")
+}
+
+impl<'a> Scene<'a> {
+    pub(crate) fn new(view: &'a StageView, diagram: &'a Diagram, room: Size) -> Scene<'a> {
+        let tree = Rc::new(Tree::new(view, diagram));
+        let attempt = |reserves: &[Reserve]| {
+            let mut scene = Scene::arranged(view, diagram, tree.clone(), room, reserves);
+            scene.draw_panels();
+            scene.place_brackets();
+            scene.place_partition();
+            scene.route_arrows();
+            let misfits = scene.place_notes();
+            let overflow = scene.size.width + scene.size.height - room.width - room.height;
+            let cost = misfits.iter().map(|misfit| misfit.cost).sum::<f64>() + 40.0 * overflow;
+            (scene, misfits, cost)
+        };
+        let (mut scene, misfits, mut least) = attempt(&[]);
+        // A note without a good place gets room below its part, or else below the whole lead.
+        for is_local in [true, false].into_iter().filter(|_| !misfits.is_empty()) {
+            let reserve = |misfit: &Misfit| {
+                let part = if is_local { scene.above_gap(misfit.part) } else { LEAD };
+                (part, [misfit.size[0] + 10.0, misfit.size[1] + NOTE_GAP])
+            };
+            let (other, misfits, cost) = attempt(&misfits.iter().map(reserve).collect::<Vec<_>>());
+            if cost < least {
+                (scene, least) = (other, cost);
+                if misfits.is_empty() {
+                    break;
+                }
+            }
+        }
+        scene.place_links();
+        scene.route_messages();
+        scene
+    }
+
+    fn arranged(
+        view: &'a StageView,
+        diagram: &'a Diagram,
+        tree: Rc<Tree>,
+        room: Size,
+        reserves: &[Reserve],
+    ) -> Scene<'a> {
+        let is_wide = room.width >= WIDE_MIN;
+        let margin = if is_wide { [24.0, 8.0] } else { [10.0, 6.0] };
+        let legend = crate::diagram::legend::height(diagram, room.width - 2.0 * margin[0]);
+        let around = [2.0 * margin[0], 2.0 * margin[1] + legend];
+        let (level, measures) =
+            fit(&tree, diagram, [room.width - around[0], room.height - around[1]], reserves);
+        let needed = [0, 1].map(|axis| libm::floor(measures[ROOT].size[axis] + around[axis]));
+        let size = Size { width: room.width.max(needed[0]), height: room.height.max(needed[1]) };
+        let area = [margin[0], margin[1], size.width - margin[0], size.height - margin[1] - legend];
+        let mut arranged = Arranged::new(&tree, level, measures, area);
+        for moved in &view.moved {
+            if let Some(&Some(part)) = tree.of_node.get(usize::from(moved.node)) {
+                let to = (
+                    f64::from(moved.x) * size.width / 1_000.0,
+                    f64::from(moved.y) * size.height / 1_000.0,
+                );
+                arranged.move_to(&tree, part, to, area);
+            }
+        }
+        let space =
+            Space::new(&tree, &arranged, [2.0, 1.0, size.width - 2.0, area[3] + margin[1] - 2.0]);
+        let mut problems = Vec::new();
+        if size != room {
+            problems.push(format!("The figure needs {} × {} px.", size.width, size.height));
+        }
+        Scene {
+            view,
+            diagram,
+            size,
+            legend: [area[0], size.height - legend, area[2], size.height],
+            tree,
+            arranged,
+            space,
+            panels: Vec::new(),
+            heads: Vec::new(),
+            brackets: Vec::new(),
+            arrows: Vec::new(),
+            notes: Vec::new(),
+            network: Network::default(),
+            messages: Vec::new(),
+            problems,
+        }
+    }
+
+    /// The part itself or the nearest one around it that is in a column, so that room can be made
+    /// below it without pushing its neighbours out of line.
+    fn above_gap(&self, mut part: usize) -> usize {
+        loop {
+            let parent = self.tree.items[part].parent;
+            let (own, kind) =
+                (&self.arranged.measures[parent], self.tree.items[parent].element.kind);
+            let is_column = own.tracks.axis == 1 && own.tracks.is_one_line() && !own.is_ring;
+            if parent == ROOT
+                || is_column && matches!(kind, ElementKind::Group | ElementKind::Frame)
+            {
+                return part;
+            }
+            part = parent;
+        }
+    }
+
+    fn port(&self, part: usize) -> Option<Port> {
+        let (place, element) = (self.arranged.places[part], &self.tree.items[part].element);
+        let [width, height] = extent(place.core);
+        let is_round = element.is_round && (width - height).abs() < 1.5;
+        let (core, area) = match element.kind {
+            ElementKind::Strip if self.arranged.level.axis(element.direction) == 0 => {
+                (place.core, place.core)
+            }
+            ElementKind::Marker => (place.words, place.words),
+            // Arrows meet a switch in line with its hinge and its contact.
+            ElementKind::Switch => {
+                let is_level = self.arranged.level.axis(element.direction) == 0;
+                let centre = crate::diagram::ink::centre(place.core);
+                let line = if is_level {
+                    around(centre, width, 18.0)
+                } else {
+                    around(centre, 18.0, height)
+                };
+                (line, super::geometry::union(line, if is_level { place.area } else { line }))
+            }
+            _ => (place.core, place.area),
+        };
+        place.is_shown.then_some(Port { part, core, area, is_round })
+    }
+
+    /// Where a node is drawn.
+    pub(super) fn port_of(&self, node: usize) -> Option<Port> {
+        let head = || {
+            let head = self.heads.iter().find(|head| head.node == node)?;
+            Some(Port {
+                part: head.panel,
+                core: head.core,
+                area: head.core,
+                is_round: head.is_round,
+            })
+        };
+        self.tree.of_node.get(node)?.and_then(|part| self.port(part)).or_else(head)
+    }
+
+    fn arrow_port(&self, arrow: &Arrow) -> Port {
+        let path = &arrow.route.path;
+        let core =
+            arrow.route.label.unwrap_or_else(|| around(path.at(path.length() / 2.0).0, 2.0, 2.0));
+        let fork = self.tree.fork(arrow.ends[0], arrow.ends[1]);
+        Port {
+            part: fork.map_or(ROOT, |(container, _)| container),
+            core,
+            area: core,
+            is_round: false,
+        }
+    }
+
+    /// The latest chip in a panel that passes a test.
+    fn chip_port(
+        &self,
+        is_it: impl Fn(&happens_before_sim::diagram::Chip) -> bool,
+    ) -> Option<Port> {
+        self.panels.iter().find_map(|panel| {
+            let &(_, core) = panel.ink.chips.iter().rev().find(|(chip, _)| is_it(chip))?;
+            Some(Port { part: panel.part, core, area: grown(core, 1.0), is_round: false })
+        })
+    }
+
+    /// The first thing that is drawn in red.
+    pub(super) fn first_red(&self) -> Option<Port> {
+        let wrong =
+            (0..self.tree.items.len()).filter(|&part| self.tree.items[part].element.chip.is_wrong);
+        let arrow = || {
+            self.arrows.iter().find(|it| it.connector.label.is_wrong).map(|it| self.arrow_port(it))
+        };
+        let message = || {
+            let core = self.messages.iter().find_map(Message::red_label)?;
+            Some(Port { part: ROOT, core, area: core, is_round: false })
+        };
+        wrong
+            .filter_map(|part| self.port(part))
+            .next()
+            .or_else(arrow)
+            .or_else(|| self.chip_port(|it| it.is_wrong))
+            .or_else(message)
+    }
+
+    /// Where the part, node, arrow or chip of this name is drawn.
+    pub(super) fn port_named(&self, name: &str) -> Option<Port> {
+        if let Some(other) = name.strip_prefix(PartName::RED_OR) {
+            let other = other.trim_start_matches(PartName::RED_OR);
+            return self.first_red().or_else(|| self.port_named(other)).or_else(|| self.port(LEAD));
+        }
+        if name.is_empty() {
+            return None;
+        }
+        let arrow = || {
+            self.arrows.iter().find(|it| it.connector.name == name).map(|it| self.arrow_port(it))
+        };
+        match self.tree.find(name) {
+            Some(part) => self.port(part),
+            None => self.tree.node_named(name).and_then(|node| self.port_of(node)),
+        }
+        .or_else(arrow)
+        .or_else(|| self.chip_port(|chip| chip.text == name))
+    }
+
+    /// Whether something of this name is drawn.
+    pub(crate) fn has_part(&self, name: &str) -> bool {
+        self.port_named(name).is_some()
+    }
+
+    /// Reports a name that nothing has. A part that is only left out for lack of room is no mistake.
+    pub(super) fn check_name(&mut self, name: &str) {
+        let is_panel = |&part: &usize| self.tree.items[part].element.kind == ElementKind::Panel;
+        let lacks_a_panel = (0..self.tree.items.len()).filter(is_panel).count() > self.panels.len();
+        let is_arrow = self.diagram.figure.arrows.iter().any(|arrow| arrow.name == name);
+        if self.tree.find(name).is_none() && !self.has_part(name) && !lacks_a_panel && !is_arrow {
+            self.problems.push(format!("No part is named “{name}”."));
+        }
+    }
+}

@@ -1,0 +1,215 @@
+//! What is in the way of arrows and labels, and where there is still room.
+
+use super::arrange::Arranged;
+use super::geometry::{Extent, Path, contains, crossing, grown, kept_inside};
+use super::tree::Tree;
+use crate::diagram::ink::around;
+use crate::place::{Area, meet};
+use crate::plane::{Point, direction, distance, moved, right_of};
+use alloc::vec::Vec;
+use happens_before_sim::diagram::Fill;
+use happens_before_sim::diagram::figure::ElementKind;
+
+/// Costs are in pixels of detour that are worth taking instead.
+pub const THROUGH_TEXT: f64 = 600.0;
+const THROUGH_FRAME: f64 = 260.0;
+const THROUGH_AREA: f64 = 30.0;
+const ALONG_LINE: f64 = 240.0;
+const OVER_LINE: f64 = 90.0;
+const OVER_BORDER: f64 = 50.0;
+const BESIDE_LINE: f64 = 70.0;
+/// Lines that are closer than this look like one.
+const LINE_GAP: f64 = 7.0;
+/// A label keeps this far from the ends of its arrow.
+const ARROW_END: f64 = 11.0;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Obstacle {
+    /// A shape that nothing may cover.
+    Solid,
+    /// Words, which an arrow avoids even if it ends at their part.
+    Words,
+    /// A box that labels can be in.
+    Frame,
+    /// A shaded area, which an arrow may as well cross.
+    Area,
+    /// A panel, which only its own notes can be in.
+    Panel,
+}
+
+pub struct Space {
+    pub bounds: Area,
+    /// Each with the part that it belongs to.
+    obstacles: Vec<(Obstacle, usize, Area)>,
+    labels: Vec<Area>,
+    lines: Vec<(Point, Point)>,
+    /// The sides of frames and strips.
+    borders: Vec<(Point, Point)>,
+}
+
+impl Space {
+    pub fn new(tree: &Tree, arranged: &Arranged, bounds: Area) -> Space {
+        let mut obstacles = Vec::new();
+        for (part, place) in arranged.places.iter().enumerate().filter(|(_, it)| it.is_shown) {
+            let (element, own) = (&tree.items[part].element, &arranged.measures[part]);
+            let has_children = !own.shown.is_empty();
+            let shape = match element.kind {
+                ElementKind::Frame if has_children && element.chip.fill == Fill::Plain => {
+                    Some(Obstacle::Area)
+                }
+                ElementKind::Frame if has_children => Some(Obstacle::Frame),
+                ElementKind::Strip if has_children => Some(Obstacle::Frame),
+                ElementKind::Panel => Some(Obstacle::Panel),
+                ElementKind::Group | ElementKind::Tree | ElementKind::Ring => None,
+                ElementKind::Sequence | ElementKind::Text => None,
+                _ => Some(Obstacle::Solid),
+            };
+            obstacles.extend(shape.map(|shape| (shape, part, place.core)));
+            let is_inside = shape == Some(Obstacle::Solid) && contains(place.core, place.words);
+            if !own.words.is_empty() && !is_inside {
+                obstacles.push((Obstacle::Words, part, place.words));
+            }
+        }
+        let frames = obstacles.iter().filter(|(obstacle, ..)| *obstacle == Obstacle::Frame);
+        let sides = |&(_, _, [l, t, r, b]): &(_, _, Area)| {
+            [((l, t), (r, t)), ((r, t), (r, b)), ((r, b), (l, b)), ((l, b), (l, t))]
+        };
+        let borders = frames.flat_map(sides).collect();
+        Space { bounds, obstacles, labels: Vec::new(), lines: Vec::new(), borders }
+    }
+
+    pub fn add_label(&mut self, area: Area) {
+        self.labels.push(area);
+    }
+
+    pub fn add_words(&mut self, part: usize, area: Area) {
+        self.obstacles.push((Obstacle::Words, part, area));
+    }
+
+    pub fn add_path(&mut self, path: &Path) {
+        self.lines.extend(path.segments());
+    }
+
+    /// The cost of what a line between two parts runs through. It stops counting at `limit`.
+    pub fn cost_of_line(
+        &self,
+        tree: &Tree,
+        ends: [usize; 2],
+        from: Point,
+        to: Point,
+        limit: f64,
+    ) -> f64 {
+        let is_own = |part: usize| ends.iter().any(|&end| tree.is_within(end, part));
+        let mut cost = 0.0;
+        for &(obstacle, part, area) in &self.obstacles {
+            if crossing(from, to, grown(area, if obstacle == Obstacle::Words { 1.0 } else { 3.0 }))
+                .is_none()
+            {
+                continue;
+            }
+            cost += match obstacle {
+                Obstacle::Words
+                    if ends.contains(&part)
+                        && tree.items[part].element.kind == ElementKind::Panel =>
+                {
+                    0.0
+                }
+                Obstacle::Words => THROUGH_TEXT,
+                _ if is_own(part) => 0.0,
+                Obstacle::Solid | Obstacle::Panel => THROUGH_TEXT,
+                Obstacle::Frame => THROUGH_FRAME,
+                Obstacle::Area => THROUGH_AREA,
+            };
+            if cost > limit {
+                return cost;
+            }
+        }
+        let labels = self.labels.iter().filter(|&&label| crossing(from, to, label).is_some());
+        cost + labels.count() as f64 * THROUGH_FRAME
+    }
+
+    /// The cost of running along lines and borders that are there already.
+    pub fn cost_of_company(&self, from: Point, to: Point) -> f64 {
+        let (heading, length) = (direction(from, to), distance(from, to));
+        let across = right_of(heading);
+        let offset = |(x, y): Point, (dx, dy): Point| (x - from.0) * dx + (y - from.1) * dy;
+        let is_along = |&&(a, b): &&(Point, Point)| {
+            let (start, end) = (offset(a, heading), offset(b, heading));
+            offset(a, across).abs() < LINE_GAP
+                && offset(b, across).abs() < LINE_GAP
+                && start.max(end).min(length) - start.min(end).max(0.0) > 12.0
+        };
+        self.lines.iter().chain(&self.borders).filter(is_along).count() as f64 * ALONG_LINE
+    }
+
+    /// The cost of covering an area, or `None` if there is no room. It may be inside one panel.
+    pub fn cost_of_area(&self, area: Area, panel: Option<usize>) -> Option<f64> {
+        let padded = grown(area, 2.0);
+        if !contains(self.bounds, area) || self.labels.iter().any(|label| meet(label, &padded)) {
+            return None;
+        }
+        let mut cost = 0.0;
+        for (obstacle, part, own) in self.obstacles.iter().filter(|it| meet(&it.2, &padded)) {
+            cost += match obstacle {
+                Obstacle::Frame | Obstacle::Area if contains(*own, padded) => 0.0,
+                Obstacle::Frame | Obstacle::Area => OVER_BORDER,
+                Obstacle::Panel if panel == Some(*part) => 0.0,
+                _ => return None,
+            };
+        }
+        let lines = self.lines.iter().filter(|(from, to)| crossing(*from, *to, padded).is_some());
+        Some(cost + lines.count().min(4) as f64 * OVER_LINE)
+    }
+
+    /// The cheapest of some places for a label, and its cost.
+    pub fn best(
+        &self,
+        size: Extent,
+        centres: impl Iterator<Item = (Point, f64)>,
+    ) -> Option<(Area, f64)> {
+        let mut best: Option<(Area, f64)> = None;
+        for (at, own) in centres {
+            if best.is_some_and(|(_, least)| least <= own) {
+                continue;
+            }
+            let area = kept_inside(around(at, size[0], size[1]), self.bounds);
+            if let Some(cost) = self.cost_of_area(area, None)
+                && best.is_none_or(|(_, least)| own + cost < least)
+            {
+                best = Some((area, own + cost));
+            }
+        }
+        best
+    }
+
+    /// A place for a label on a path, or else beside it, that leaves both ends visible.
+    pub fn on_path(&self, path: &Path, size: Extent) -> Option<(Area, f64)> {
+        const STEPS: i32 = 8;
+        let length = path.length();
+        let steps =
+            (0..=2 * STEPS).map(|step| if step % 2 == 0 { -step / 2 } else { step / 2 + 1 });
+        let on = steps.map(|step| {
+            let (at, heading) = path.at(length * (0.5 + 0.45 * f64::from(step) / f64::from(STEPS)));
+            (at, right_of(heading), f64::from(step.abs()) * 3.0)
+        });
+        let shifts =
+            [(0.0, 0.0), (0.6, 25.0), (-0.6, 25.0), (1.15, BESIDE_LINE), (-1.15, BESIDE_LINE)];
+        let centres = shifts.into_iter().flat_map(|(shift, more)| {
+            on.clone().map(move |(at, across, cost)| {
+                let reach = (size[0] * across.0.abs() + size[1] * across.1.abs()) / 2.0;
+                let reach = if f64::abs(shift) > 1.0 {
+                    reach + 5.0 * shift.abs()
+                } else {
+                    reach * shift.abs()
+                };
+                (moved(at, across, reach * f64::signum(shift)), cost + more)
+            })
+        });
+        let ends =
+            [around(path.start(), 8.0, 8.0), around(path.at(length - 5.0).0, ARROW_END, ARROW_END)];
+        let is_clear = |(at, _): &(Point, f64)| {
+            !ends.iter().any(|end| meet(end, &around(*at, size[0], size[1])))
+        };
+        self.best(size, centres.filter(is_clear))
+    }
+}

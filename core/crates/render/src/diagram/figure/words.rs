@@ -1,0 +1,151 @@
+//! Blocks of text, and the labels of arrows.
+
+use super::geometry::{Extent, extent, mid};
+use super::level::Level;
+use crate::diagram::ink::{Ink, centre};
+use crate::diagram::text::{Style, shorten, wrap};
+use crate::epoch_class;
+use crate::pen::Anchor;
+use crate::place::Area;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use happens_before_sim::diagram::{Chip, Fill};
+
+/// A text is cut off after this many lines.
+const LINES_MAX: usize = 8;
+/// Between a title and the lighter words on the same line.
+const TAIL_GAP: f64 = 7.0;
+const LABEL_WIDTH_MAX: f64 = 280.0;
+
+#[derive(Clone)]
+struct Line {
+    style: Style,
+    text: String,
+    /// Lighter words that follow on the same line.
+    tail: Option<(Style, String)>,
+}
+
+/// Lines of text, and the room that they take.
+#[derive(Clone, Default)]
+pub struct Words {
+    lines: Vec<Line>,
+    pub size: Extent,
+}
+
+fn line_height(style: Style) -> f64 {
+    libm::round(style.size * 1.3)
+}
+
+impl Words {
+    /// Adds a text, wrapped to a width. A single word may be up to twice as wide.
+    pub fn with(mut self, style: Style, text: &str, width: f64) -> Words {
+        if style.width(text) <= width {
+            return self.with_tail(style, text, style, "");
+        }
+        let longest = text.split_whitespace().map(|word| style.width(word)).fold(0.0, f64::max);
+        let width = width.max(longest.min(2.0 * width.max(120.0)) + 0.1);
+        let mut lines = wrap(style, text, width);
+        if lines.len() > LINES_MAX {
+            let rest = lines.split_off(LINES_MAX - 1).join(" ");
+            lines.push(shorten(style, &rest, width));
+        }
+        for line in &lines {
+            self = self.with_tail(style, line, style, "");
+        }
+        self
+    }
+
+    /// Adds one line in two styles.
+    pub fn with_tail(mut self, style: Style, text: &str, light: Style, tail: &str) -> Words {
+        if text.is_empty() {
+            return if tail.is_empty() { self } else { self.with_tail(light, tail, light, "") };
+        }
+        let tail = (!tail.is_empty()).then(|| (light, tail.to_string()));
+        let more = tail.as_ref().map_or(0.0, |(style, tail)| TAIL_GAP + style.width(tail));
+        self.size = [self.size[0].max(style.width(text) + more), self.size[1] + line_height(style)];
+        self.lines.push(Line { style, text: text.to_string(), tail });
+        self
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.lines.is_empty()
+    }
+
+    /// The middle of the line in this font, or else of the first line, from the top.
+    pub fn middle_of(&self, class: &str) -> f64 {
+        let at = self.lines.iter().position(|line| line.style.class == class).unwrap_or(0);
+        let heights = self.lines.iter().map(|line| line_height(line.style));
+        heights.clone().take(at).sum::<f64>() + heights.skip(at).take(1).sum::<f64>() / 2.0
+    }
+
+    /// Writes the lines into an area. `colour` replaces that of each style.
+    pub fn draw(&self, ink: &mut Ink, area: Area, anchor: Anchor, colour: Option<&'static str>) {
+        let x = if anchor == Anchor::Middle { mid(area, 0) } else { area[0] };
+        let mut y = area[1];
+        let class = |style: Style| [style.class, " ", colour.unwrap_or(style.colour)].concat();
+        for Line { style, text, tail } in &self.lines {
+            let base = (x, y + line_height(*style) / 2.0 + style.size * 0.36);
+            ink.pen.open_label(&class(*style), base, style.size, anchor).text(text);
+            if let Some((style, tail)) = tail {
+                ink.pen.open("tspan", &class(*style)).attribute("dx", TAIL_GAP);
+                ink.pen.attribute("font-size", style.size).raw(">").text(tail).raw("</tspan>");
+            }
+            ink.pen.raw("</text>");
+            y += line_height(*style);
+        }
+    }
+}
+
+/// The class that gives a chip's colours. Without a colour it is ink.
+pub fn colour_class(chip: &Chip) -> &'static str {
+    match chip.colour {
+        _ if chip.is_wrong => "hb-eb",
+        0 => "hb-ei",
+        colour => epoch_class(colour),
+    }
+}
+
+/// The colour of bold words that stand by themselves.
+pub fn heading_colour(chip: &Chip) -> &'static str {
+    if chip.is_wrong || chip.colour > 0 { "hb-fl" } else { "hb-fi" }
+}
+
+fn label_style(level: Level, chip: &Chip) -> Style {
+    match chip.fill {
+        Fill::Plain => level.bold().coloured(heading_colour(chip)),
+        Fill::Faulty => level.bold(),
+        Fill::Settled => level.label().coloured("hb-fo"),
+        _ => level.label(),
+    }
+}
+
+/// The size of an arrow's label: a pill, or bare words if the chip is plain.
+pub fn label_size(level: Level, chip: &Chip) -> Extent {
+    let style = label_style(level, chip);
+    let width = style.width(&chip.text).min(LABEL_WIDTH_MAX);
+    match chip.fill {
+        _ if chip.text.is_empty() => [0.0; 2],
+        Fill::Plain => [width + 8.0, style.size + 6.0],
+        _ => [width + level.px(16.0), style.size + level.px(10.0)],
+    }
+}
+
+pub fn draw_label(ink: &mut Ink, level: Level, chip: &Chip, area: Area) {
+    let (style, at, [width, height]) = (label_style(level, chip), centre(area), extent(area));
+    let text = shorten(style, &chip.text, LABEL_WIDTH_MAX);
+    let class = match chip.fill {
+        Fill::Plain => "hb-fs",
+        Fill::Settled => "hb-box hb-ff",
+        Fill::Pending => "hb-box hb-fs hb-dashed",
+        _ if chip.is_wrong || chip.fill == Fill::Held => "hb-box hb-ft",
+        _ => "hb-box hb-fs",
+    };
+    let radius = if matches!(chip.fill, Fill::Plain | Fill::Faulty) { 4.0 } else { height / 2.0 };
+    ink.pen.open("g", colour_class(chip)).raw(">").rect(class, at, (width, height), radius);
+    if chip.fill == Fill::Faulty {
+        ink.hatch(area);
+        ink.pen.rect("hb-fs", at, (style.width(&text) + 4.0, style.size + 2.0), 2.0);
+    }
+    ink.write(style, at, Anchor::Middle, &text);
+    ink.pen.raw("</g>");
+}

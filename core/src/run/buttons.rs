@@ -1,0 +1,122 @@
+//! The buttons that a scenario offers with `# button:`: which of them apply at the cursor, and the
+//! scenario that results from pressing one.
+
+use super::{ActionView, Run};
+use crate::process::NodeId;
+use crate::scenario::ast::{Action, Kind, Scenario, Selector};
+use crate::scenario::{Button, ButtonEffect, Diagnostic, ScenarioChange, parse_action};
+use crate::view::Status;
+use crate::world::{LineClass, find};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+/// A button that is valid in its scenario.
+pub(super) struct ScenarioButton {
+    label: String,
+    press: Press,
+}
+
+enum Press {
+    Act(Action),
+    Edit(Vec<ScenarioChange>),
+    /// The scenario already is as the button would make it.
+    Nothing,
+}
+
+impl ScenarioButton {
+    /// The most buttons in one scenario. Checking each of them parses the whole scenario.
+    pub const COUNT_MAX: usize = 32;
+
+    /// Validates a button, or says what is wrong with it.
+    pub fn new(run: &Run, button: &Button) -> Result<ScenarioButton, String> {
+        let press = match &button.effect {
+            ButtonEffect::Act(action) => {
+                let parsed = parse_action(action, &run.scenario, run.declaration());
+                Press::Act(parsed.map_err(|errors| first_error(&errors))?)
+            }
+            ButtonEffect::Edit(changes) => {
+                let changed =
+                    run.parse_scenario(&applied(changes, &run.text)).map_err(|errors| {
+                        format!("it would make the scenario invalid: {}", first_error(&errors))
+                    })?;
+                let restates = |it: &ScenarioChange| it.restates(&run.scenario, run.declaration());
+                let is_same = |it: &ScenarioChange| it.applied_to(&run.text) == run.text;
+                let changes_nothing = statements(&changed).eq(statements(&run.scenario))
+                    || changes.iter().all(|change| restates(change) || is_same(change));
+                if changes_nothing { Press::Nothing } else { Press::Edit(changes.clone()) }
+            }
+        };
+        Ok(ScenarioButton { label: button.label.clone(), press })
+    }
+}
+
+fn first_error(errors: &[Diagnostic]) -> String {
+    let words = errors.first().map(|error| format!("{} {}", error.message, error.hint));
+    words.unwrap_or_default().trim_end().trim_end_matches('.').to_string()
+}
+
+fn statements(scenario: &Scenario) -> impl Iterator<Item = &Kind> {
+    scenario.lines().map(|(_, kind)| kind)
+}
+
+fn applied(changes: &[ScenarioChange], text: &str) -> String {
+    changes.iter().fold(text.to_string(), |text, change| change.applied_to(&text))
+}
+
+impl Run {
+    /// The scenario after the button whose action is `!edit N`, to pass to [`edit`](Run::edit).
+    /// Returns `None` if [`actions`](Run::actions) has no such button.
+    ///
+    /// Like [`without_bug`](Run::without_bug), it comments out the expectations that no longer
+    /// hold, and captions that were written for the old run are no longer shown.
+    pub fn button_text(&self, number: usize) -> Option<String> {
+        let Press::Edit(changes) = &self.picture_notes().buttons.get(number)?.press else {
+            return None;
+        };
+        let text = applied(changes, &self.text_with_run_notes());
+        Some(self.without_unmet_expectations(text, "only before the change"))
+    }
+
+    /// The scenario's buttons that would have an effect at the cursor.
+    pub(super) fn scenario_buttons(&self) -> Vec<ActionView> {
+        let offered = |(number, button): (usize, &ScenarioButton)| {
+            let action = match &button.press {
+                Press::Act(action) if self.applies(action) => action.to_string(),
+                Press::Edit(_) => format!("!edit {number}"),
+                _ => return None,
+            };
+            let (key, resolved) = (String::new(), String::new());
+            Some(ActionView { label: button.label.clone(), action, key, resolved })
+        };
+        self.picture_notes().buttons.iter().enumerate().filter_map(offered).collect()
+    }
+
+    /// Whether an action would do something now. This is asked for every frame, so it looks at the
+    /// world instead of trying the action on a copy.
+    fn applies(&self, action: &Action) -> bool {
+        let status = |id: NodeId| self.world.kernel.node(id).effective_status();
+        let any = |selector: &Selector, wanted: fn(Status) -> bool| {
+            self.world.select(selector, (LineClass::At, 0)).into_iter().map(status).any(wanted)
+        };
+        let is_up: fn(Status) -> bool = |status| status != Status::Down;
+        self.world.permitted(action).is_ok()
+            && match action {
+                Action::Restart(nodes) => any(nodes, |status| status == Status::Down),
+                Action::Resume(nodes) => any(nodes, |status| status == Status::Paused),
+                Action::Pause(nodes, _) | Action::Suspend(nodes, _) => {
+                    any(nodes, |status| !matches!(status, Status::Down | Status::Paused))
+                }
+                Action::Crash(nodes)
+                | Action::Kill(nodes)
+                | Action::Timeout(nodes)
+                | Action::Tell(nodes, _) => any(nodes, is_up),
+                Action::Request(client, _) => {
+                    find(self.world.names(), *client).map(status).is_some_and(is_up)
+                }
+                Action::Heal(_) => self.is_cut() || !self.world.kernel.links.clogs.is_empty(),
+                Action::Partition(_) => !self.is_cut(),
+                _ => true,
+            }
+    }
+}

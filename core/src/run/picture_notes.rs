@@ -1,0 +1,99 @@
+//! What a scenario's comments say about its picture: the figure, the nodes' names, the buttons and
+//! the parts that captions point at. They are read once, when they are first needed.
+
+use super::Run;
+use super::buttons::ScenarioButton;
+use crate::scenario::{PictureNote, set_figure, shorten};
+use crate::world::find;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// The valid notes of one scenario, and warnings about the others.
+#[derive(Default)]
+pub(super) struct PictureNotes {
+    /// The chosen figure, as (line, name).
+    pub figure: Option<(u32, String)>,
+    pub names: Vec<(u16, String)>,
+    pub buttons: Vec<ScenarioButton>,
+    /// The parts that each caption points at, as (line, names), in order of line.
+    pub points: Vec<(u32, Vec<String>)>,
+    /// The number of buttons, valid or not.
+    buttons_seen: usize,
+    warnings: Vec<(u32, String)>,
+}
+
+impl PictureNotes {
+    fn of(run: &Run) -> PictureNotes {
+        let mut notes = PictureNotes::default();
+        for (line, statement) in (1..).zip(&run.scenario.statements) {
+            let Some(note) = PictureNote::of(statement) else { continue };
+            let added =
+                note.and_then(|note| notes.add(run, line, &note).map_err(|why| note.ignored(&why)));
+            notes.warnings.extend(added.err().map(|warning| (line, warning)));
+        }
+        notes
+    }
+
+    fn add(&mut self, run: &Run, line: u32, note: &PictureNote) -> Result<(), String> {
+        match note {
+            PictureNote::Figure(name) => {
+                if let Some((first, _)) = self.figure {
+                    return Err(format!("line {first} already chooses the figure"));
+                }
+                self.figure = Some((line, name.clone()));
+            }
+            PictureNote::Name(node, name) => {
+                let id = find(run.world.names(), *node).ok_or(format!("there is no {node}"))?;
+                if self.names.iter().any(|(named, _)| *named == id.0) {
+                    return Err(format!("{node} already has a name"));
+                }
+                self.names.push((id.0, name.clone()));
+            }
+            PictureNote::Button(button) => {
+                self.buttons_seen += 1;
+                if self.buttons_seen > ScenarioButton::COUNT_MAX {
+                    return Err(format!("the limit is {} buttons", ScenarioButton::COUNT_MAX));
+                }
+                self.buttons.push(ScenarioButton::new(run, button)?);
+            }
+            PictureNote::Point(parts) => self.points.push((line, parts.clone())),
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+impl Run {
+    pub(super) fn picture_notes(&self) -> &PictureNotes {
+        self.picture_notes.get_or_init(|| PictureNotes::of(self))
+    }
+
+    /// The scenario with a `# figure:` line that chooses this figure, to pass to
+    /// [`edit`](Run::edit). The run stays the same.
+    pub fn text_with_figure(&self, name: &str) -> String {
+        set_figure(&self.text, &self.scenario, name)
+    }
+
+    /// The comments about the picture that are ignored, as (line, why).
+    pub(super) fn picture_warnings(&self) -> impl Iterator<Item = (u32, String)> {
+        self.picture_notes().warnings.iter().cloned().chain(self.unknown_figure())
+    }
+
+    fn unknown_figure(&self) -> Option<(u32, String)> {
+        let (line, name) = self.picture_notes().figure.as_ref()?;
+        let diagram = self.diagram();
+        let (mut offered, drawn) = (diagram.figures, diagram.figure.name);
+        if !drawn.is_empty() && !offered.contains(&drawn) {
+            offered.push(drawn);
+        }
+        if offered.contains(name) {
+            return None;
+        }
+        let mut why = format!("{} has no figure “{}”", self.declaration().name, shorten(name, 40));
+        if !offered.is_empty() {
+            why = format!("{why}, only {}", offered.join(", "));
+        }
+        Some((*line, PictureNote::Figure(name.clone()).ignored(&why)))
+    }
+}

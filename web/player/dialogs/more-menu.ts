@@ -1,0 +1,148 @@
+// The "More" menu, which has everything that the frame has no button for.
+
+import * as texts from "#texts";
+import { html } from "lit";
+import type { TemplateResult } from "lit";
+import * as icons from "../../shared/icons.js";
+import type { Fork } from "../compare/fork.js";
+import type { CurrentRun } from "../current-run.js";
+import { checkHistoryFile } from "../history-check.js";
+import type { ActionBar } from "../input/action-bar.js";
+import type { Actions } from "../input/actions.js";
+import type { Edits } from "../input/edits.js";
+import type { Opener } from "../opener.js";
+import type { SidePanel } from "../panels/side-panel.js";
+import { tabLabel } from "../panels/tabs.js";
+import { requestEntries, requestsLabel } from "../playground/operations.js";
+import type { Preferences } from "../preferences.js";
+import type { Shell } from "../shell.js";
+import type { Drawings } from "../stage/drawings.js";
+import { figureChoice } from "../stage/figures.js";
+import { otherView } from "../views.js";
+import type { Views } from "../views.js";
+import type { ContextMenus } from "./context-menus.js";
+import type { Dialogs } from "./dialogs.js";
+import type { Entry, Menus } from "./menus.js";
+
+export interface MoreDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly panel: SidePanel;
+  readonly drawings: Drawings;
+  readonly preferences: Preferences;
+  readonly dialogs: Dialogs;
+  readonly menus: Menus;
+  readonly contextMenus: ContextMenus;
+  readonly opener: Opener;
+  readonly edits: Edits;
+  readonly views: Views;
+  readonly fork: Fork;
+  readonly actions: Actions;
+  readonly bar: ActionBar;
+}
+
+/** The menu's button. It is in the dock, or in the header of a phone. */
+export function moreButton(deps: MoreDeps): TemplateResult {
+  const isInHeader = deps.shell.phone && deps.shell.lab;
+  const open = ({ currentTarget }: Event): void => {
+    if (!(currentTarget instanceof Element)) return;
+    const { right, top } = currentTarget.getBoundingClientRect();
+    const title = deps.run.view?.description.subtitle ?? texts.thisRunHeading;
+    deps.menus.open({
+      title,
+      kind: "more",
+      entries: entries(deps),
+      x: right,
+      y: top - 6,
+      opensUpward: true,
+    });
+  };
+  return html`<button
+    class=${isInHeader ? "icon-button quiet more" : "icon-button more"}
+    aria-label=${texts.more}
+    title=${texts.more}
+    aria-haspopup="menu"
+    @click=${open}
+  >
+    ${isInHeader ? icons.menu : icons.more}
+  </button>`;
+}
+
+function entry(label: string, run: () => void, key = ""): Entry {
+  return { label, note: key, ghost: "", run };
+}
+
+function submenu(label: string, steps: readonly Entry[]): Entry {
+  return { ...entry(label, () => undefined), steps };
+}
+
+/** The entries that apply, under a heading. */
+function section(heading: string, all: readonly (Entry | false | undefined)[]): Entry[] {
+  return all
+    .filter((one) => typeof one === "object")
+    .map((one, place) => (place === 0 ? { ...one, heading } : one));
+}
+
+function entries(deps: MoreDeps): Entry[] {
+  const { shell, run, dialogs, actions, preferences } = deps;
+  const { lab, phone } = shell;
+  // A keyboard is unlikely on a phone.
+  const keyed = (label: string, key: string, perform: () => void): Entry =>
+    entry(label, perform, phone ? "" : key);
+  const command = (label: string, key: string, action: string): Entry =>
+    keyed(label, key, () => actions.perform(action));
+  const isEditable = run.view !== undefined && !run.session?.recorded;
+  const requests = requestsLabel(run);
+  const other = otherView(deps.views);
+  const figures = figureChoice(deps);
+  const lanes = preferences.showsLanes ? texts.hideFullTimeline : texts.showFullTimeline;
+  return [
+    ...section(texts.actions, [
+      ...deps.bar.others().map(({ label, key, action }) => ({
+        ...command(label, key, action),
+        ghost: action.startsWith("!") ? "" : action,
+      })),
+      isEditable && keyed(texts.networkMenu, "N", () => deps.contextMenus.openNetwork()),
+      requests !== "" && submenu(requests, requestEntries(deps)),
+      keyed(texts.clientsMenu, "K", () => dialogs.open("clients")),
+    ]),
+    ...section(texts.scenarioTab, [
+      ...(lab && phone ? panelEntries(deps) : []),
+      isEditable && (phone || !lab) && command(texts.settings, "S", "!settings"),
+      isEditable && entry(texts.shareAndExportMenu, () => dialogs.open("share")),
+      isEditable && entry(texts.anotherSeed, () => deps.edits.anotherSeed()),
+      entry(texts.newScenario, () => dialogs.open("new")),
+      entry(texts.openARecordingMenu, () => deps.opener.pickFile()),
+    ]),
+    ...section(texts.viewHeading, [
+      keyed(texts.viewNamed(other.name), "V", () => deps.views.show(other.mode)),
+      figures && submenu(figures.label, figures.entries),
+      entry(lanes, () => preferences.toggleLanes()),
+      entry(texts.legend, () => dialogs.open("signs")),
+      command(texts.projectorMenu, "P", "!talk"),
+      lab && entry(texts.themeMenu, () => preferences.cycleTheme()),
+    ]),
+    ...section(texts.toolsHeading, [
+      isEditable &&
+        !run.session?.runsProgram &&
+        entry(texts.sameFaultsOtherProtocol, () => dialogs.open("protocols")),
+      isEditable && command(deps.fork.other ? texts.closeTheFork : texts.fork, "D", "!fork"),
+      lab && command(texts.eventLog, "E", "!transcript"),
+      lab && entry(texts.checkAHistoryMenu, () => checkHistoryFile(shell)),
+      entry(texts.allCommands, () => dialogs.open("palette")),
+      keyed(texts.keysAndHelp, "?", () => dialogs.open("help")),
+    ]),
+    ...section(
+      texts.siteHeading,
+      shell.element.siteLinks.map(({ title, href }) => ({
+        ...entry(title, () => undefined),
+        href,
+      })),
+    ),
+  ];
+}
+
+/** The panel's tabs, which a phone's header has no room for. */
+function panelEntries({ panel }: MoreDeps): Entry[] {
+  return panel.tabs.map((tab) => entry(tabLabel(panel, tab), () => panel.choose(tab)));
+}

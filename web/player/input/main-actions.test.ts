@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import type { ActionView } from "../../engine/interface.js";
+import { fitting, ranked } from "./main-actions.js";
+
+const view = (label: string, action: string, key = ""): ActionView => ({
+  label,
+  action,
+  key,
+  resolved: "",
+});
+const labels = (actions: readonly ActionView[]) => actions.map(({ label }) => label);
+
+const OWN = view("Run it as serializable", "!edit 0");
+const CRASH = view("Crash n1", "crash n1", "C");
+const PARTITION = view("Partition the network", "!partition", "X");
+const TRACES = view("Traces", "!traces");
+
+test("the scenario's own buttons come before those for load and the usual faults", () => {
+  expect(ranked([OWN, CRASH], [TRACES])).toEqual([OWN, TRACES, CRASH]);
+  expect(ranked([CRASH], [TRACES])).toEqual([TRACES, CRASH]);
+});
+
+test("at a violation, the fix comes right after the question", () => {
+  const actions = [
+    view("Why?", "!why", "Y"),
+    view("Go to the first cause", "!first-cause", "G"),
+    view("Fix it", "!repair bug"),
+  ];
+  expect(labels(ranked(actions, [TRACES]))).toEqual(["Why?", "Fix it", "Go to the first cause"]);
+});
+
+test("there are at most three buttons, only those that fit, and always the first", () => {
+  const actions = [OWN, PARTITION, CRASH, TRACES];
+  expect(fitting(actions, 2000)).toEqual([OWN, PARTITION, CRASH]);
+  expect(fitting(actions, 280)).toEqual([OWN, CRASH]);
+  expect(fitting(actions, 0)).toEqual([OWN]);
+});

@@ -1,0 +1,125 @@
+// The markup above the picture: the caption with its second line, the controls beside it, and one line
+// of help. Its height is fixed, so that no text can push the picture.
+
+import * as texts from "#texts";
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import { keyed } from "lit/directives/keyed.js";
+import * as icons from "../../shared/icons.js";
+import type { Menus } from "../dialogs/menus.js";
+import type { Playback } from "../playback.js";
+import type { Shell } from "../shell.js";
+import type { Views } from "../views.js";
+import { figureChoice } from "./figures.js";
+import type { FigureDeps } from "./figures.js";
+import type { StageState } from "./stage-state.js";
+
+export interface CaptionDeps extends FigureDeps {
+  readonly shell: Shell;
+  readonly menus: Menus;
+  readonly playback: Playback;
+  readonly views: Views;
+}
+
+/** A longer caption, such as the statement of a violation, is set in smaller type. */
+const LONG_CAPTION = 72;
+
+export function captionTemplate(deps: CaptionDeps, state: StageState): TemplateResult {
+  const { phone } = deps.shell;
+  const notice = noticeOf(deps, state);
+  const help = notice ?? tipOf(deps, state);
+  const isWaiting = help === state.waits;
+  // A tip is shown if it fits beside the second line. A notice is laid over the picture's corner.
+  const isNotice = notice !== undefined || (isWaiting && !phone);
+  const verdict = state.won ? texts.wonHeadline : texts.violatedWord;
+  const length = state.caption.length + (state.violated ? verdict.length : 0);
+  return html`<div class="caption-box">
+    ${keyed(
+      state.caption,
+      html`<p class=${length > LONG_CAPTION ? "caption long" : "caption"}>
+        ${state.violated ? html`<span class="violated-word">${verdict}</span> ` : nothing}${state.caption}
+      </p>`,
+    )}
+    <div class="caption-tools">
+      ${phone ? nothing : html`${state.offers}${viewTemplate(deps)}`}${storyTemplate(deps)}
+    </div>
+    <div class="second-line">
+      ${keyed(state.caption, html`<p class="under">${phone && isWaiting ? help : state.under}</p>`)}
+      <div class="help-box" ?hidden=${deps.views.mode !== "stage"}>
+        <p class=${isNotice ? "help-line notice" : "help-line"}>
+          ${phone && isWaiting ? "" : help}
+        </p>
+      </div>
+    </div>
+  </div>`;
+}
+
+/** The way back from the space-time view, or else the switch between figures. */
+function viewTemplate(deps: CaptionDeps): TemplateResult | typeof nothing {
+  if (deps.views.mode !== "stage")
+    return html`<button class="button" @click=${() => deps.views.show("stage")}>
+      ${texts.backToTheStage}
+    </button>`;
+  const choice = figureChoice(deps);
+  if (choice === undefined) return nothing;
+  const open = ({ currentTarget }: Event): void => {
+    if (!(currentTarget instanceof Element)) return;
+    const { left, bottom } = currentTarget.getBoundingClientRect();
+    const { entries } = choice;
+    deps.menus.open({ title: texts.figure, kind: "actions", entries, x: left, y: bottom + 4 });
+  };
+  return html`<button class="button figure-switch" aria-haspopup="menu" @click=${open}>
+    ${choice.label}${icons.chevron}
+  </button>`;
+}
+
+/** What the user must be able to read now, if anything. */
+function noticeOf(deps: CaptionDeps, state: StageState): string | undefined {
+  if (state.help !== "") return state.help;
+  const limit = deps.run.session?.limit;
+  return limit === undefined ? undefined : texts.runStoppedAt(limit);
+}
+
+function tipOf(deps: CaptionDeps, state: StageState): string | TemplateResult {
+  if (state.starts.length > 0) return "";
+  if (deps.run.view?.ended && !deps.run.clock?.playing)
+    return texts.runEndsAt(`${((deps.run.clock?.now ?? 0) / 1_000_000).toFixed(3)} s`);
+  if (state.isAsking) return texts.guessFirst;
+  if (deps.run.clock?.waiting) return texts.waitingForReader;
+  if (deps.run.session?.recorded && !state.violated)
+    return texts.recordingHelp(texts.recordingIsReadOnly);
+  if (deps.run.clock?.quiet && !state.waits) return texts.quietHelpStage;
+  const broke = deps.run.view?.violation?.time ?? NaN;
+  if (state.violated && Math.abs((deps.run.clock?.now ?? 0) - broke) < 1)
+    return texts.stoppedAtTheEvent;
+  const diagram = deps.drawings.stage?.picture?.diagram;
+  if (diagram?.is_space_time) return state.waits ?? texts.lanesHelp;
+  if (deps.run.view?.description.shows_flows) return state.waits ?? texts.flowsHelp;
+  return state.waits ?? (diagram ? texts.diagramHelp : texts.stageHelp);
+}
+
+function storyTemplate(deps: CaptionDeps): TemplateResult | typeof nothing {
+  const beats = deps.run.view?.beats;
+  if (beats === undefined || beats.total === 0) return nothing;
+  return html`<div class="story" role="group" aria-label=${texts.story}>
+    <button
+      class="icon-button tiny"
+      aria-label=${texts.previousCaption}
+      ?disabled=${beats.position < 1}
+      @click=${() => deps.playback.stepCaption(-1)}
+    >
+      ${icons.left}
+    </button>
+    <span
+      >${beats.position === 0 ? texts.beforeTheCaptions : texts.countOf(beats.position, beats.total)}</span
+    >
+    <button
+      class="icon-button tiny"
+      aria-label=${texts.nextCaption}
+      ?disabled=${beats.position >= beats.total && !deps.run.session?.narrator.hasQueue}
+      @click=${() => deps.playback.stepCaption(1)}
+    >
+      ${icons.right}
+    </button>
+  </div>`;
+}
