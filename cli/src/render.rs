@@ -5,8 +5,8 @@ use crate::input;
 use crate::output::{out, warn_ignored};
 use crate::play;
 use crate::status::Status;
-use happens_before::export::{self, Still, describe, key_instant, still};
-use happens_before::picture;
+use happens_before::export::{self, Still, describe, key_instant, still_in};
+use happens_before::picture::{self, Size};
 use happens_before::run::{Run, seconds};
 use happens_before::scenario::span_us;
 use std::borrow::Cow;
@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 /// What to draw.
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
 enum View {
-    /// The nodes, their logs and the messages in flight.
+    /// The protocol's picture, as in the playground.
     Stage,
     /// A space-time diagram: each node's events, and the messages between them.
     Spacetime,
@@ -54,9 +54,12 @@ pub struct Arguments {
     /// The colour theme [default: auto]
     #[arg(long, value_enum)]
     theme: Option<Theme>,
-    /// Lay the picture out for a narrow column, with the logs below the nodes.
+    /// Lay the picture out for a narrow column, as on a phone.
     #[arg(long)]
     narrow: bool,
+    /// The room to lay the picture out for, in px and without its caption, such as 1280x620.
+    #[arg(long, value_name = "WIDTHxHEIGHT", value_parser = size_of)]
+    size: Option<Size>,
     /// The file to write, or - for standard output. A folder gets one file per picture, and is
     /// created if necessary.
     #[arg(short, long, value_name = "PATH", default_value = "-")]
@@ -77,6 +80,16 @@ fn instant_of(word: &str) -> Result<Instant, String> {
 /// A time as scenarios write it.
 pub fn time_of(word: &str) -> Result<u64, String> {
     span_us(word).ok_or_else(|| "expected a time such as 1500ms or 2s".to_string())
+}
+
+fn size_of(word: &str) -> Result<Size, String> {
+    let length = |digits: &str, least: u16| {
+        digits.trim().parse().ok().filter(|px| (least..=4_000).contains(px)).map(f64::from)
+    };
+    let size = word.split_once(['x', 'X', '×']).and_then(|(width, height)| {
+        Some(Size { width: length(width, 320)?, height: length(height, 120)? })
+    });
+    size.ok_or_else(|| "expected a size from 320x120 to 4000x4000, such as 1280x620".to_string())
 }
 
 /// Plays texts and draws instants of them.
@@ -140,12 +153,17 @@ pub fn run(arguments: &Arguments) -> Status {
 }
 
 fn warn_of_ignored_flags(arguments: &Arguments) {
-    let Arguments { view, since, theme, narrow, .. } = arguments;
+    let Arguments { view, since, theme, narrow, size, .. } = arguments;
     if since.is_some() && !matches!(view, View::Spacetime) {
         warn_ignored("--since", "it applies only to --view spacetime");
     }
     if *narrow && !matches!(view, View::Stage) {
         warn_ignored("--narrow", "it applies only to --view stage");
+    } else if *narrow && size.is_some() {
+        warn_ignored("--narrow", "--size gives the width");
+    }
+    if size.is_some() && !matches!(view, View::Stage) {
+        warn_ignored("--size", "it applies only to --view stage");
     }
     if theme.is_some() && matches!(view, View::Words) {
         warn_ignored("--theme", "--view words has no colours");
@@ -189,7 +207,7 @@ fn drawn(run: &Run, arguments: &Arguments) -> String {
         let instant = seconds(run.time_us());
         warn_ignored("--since", &format!("it is not before the instant drawn, {instant}"));
     }
-    still(run, &Still { view, theme, narrow, since_us, ..Still::default() })
+    still_in(run, &Still { view, theme, narrow, since_us, ..Still::default() }, arguments.size)
 }
 
 fn write(path: &Path, text: &str) -> Status {

@@ -602,6 +602,18 @@ fn pictures_make_their_folder() {
 }
 
 #[test]
+fn a_picture_is_laid_out_for_its_size() {
+    let render = |size: &str| call(&["render", "-", "--size", size], "protocol queue\nend 1s\n");
+    assert!(render("1100x500").out.contains("viewBox=\"0 0 1100 "));
+    assert!(render("320x700").out.contains("viewBox=\"0 0 320 "));
+    for wrong in ["1100", "0x0", "100x500", "9000x500", "wide"] {
+        let said = render(wrong);
+        assert_eq!(said.code, UNREADABLE, "{wrong}");
+        assert!(said.err.contains("such as 1280x620"), "{}", said.err);
+    }
+}
+
+#[test]
 fn a_printed_command_can_be_pasted() {
     let folder = folder("spaces", &[("it's broken.hb", BROKEN)]);
     let file = folder.join("it's broken.hb").display().to_string();

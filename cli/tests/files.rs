@@ -205,6 +205,8 @@ fn a_flag_that_cannot_apply_gets_a_warning_and_changes_nothing() {
         ("render @a.hb --view spacetime --at 1s", "--since 1500ms", HOLDS),
         ("render @a.hb --view spacetime", "--since 9s", HOLDS),
         ("render @a.hb --view spacetime", "--narrow", HOLDS),
+        ("render @a.hb --view spacetime", "--size 800x400", HOLDS),
+        ("render @a.hb --size 800x400", "--narrow", HOLDS),
         ("render @a.hb --view words", "--theme dark", HOLDS),
         ("sweep --seeds 0..1 --print", "--json", HOLDS),
         ("sweep --seeds 0..1 --print", "--first", HOLDS),

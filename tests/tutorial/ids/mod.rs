@@ -1,6 +1,7 @@
 //! A server that hands out unique IDs. It reserves a batch of them on disk and serves the batch
 //! from memory, so that most requests need no write.
 
+use crate::kit::figure::{Figure, Part};
 use crate::kit::*;
 use alloc::collections::BTreeSet;
 use core::fmt;
@@ -249,19 +250,26 @@ impl Protocol for Ids {
     }
 
     fn diagram(view: &WorldView<Ids>, _: &Past) -> Diagram {
-        let row = |id| {
-            let row = Row::new(view.name(id));
-            match view.process(id) {
-                Some(Node::Server(server)) => {
-                    row.cell(Chip::outlined(server.next)).cell(Chip::held(server.reserved))
-                }
-                _ => row.note("down"),
-            }
+        let server = |id| {
+            let frame = Part::frame("Server").of(id);
+            let Some(Node::Server(server)) = view.process(id) else { return frame };
+            let next = Part::cell(Chip::outlined(server.next)).title("next");
+            let reserved = Part::cell(Chip::held(server.reserved)).title("reserved");
+            frame.with(Part::row().with(next).with(reserved))
         };
-        let numbers = Table::new("Numbers", "in memory").columns(["next", "reserved"]);
-        Diagram::new(Arrangement::Tiers)
-            .link(view.servers(), view.clients())
-            .panel(numbers.rows(view.servers().map(row)))
-            .panel(Lanes::history(view, |_| 1))
+        let client = |id| Part::frame("Client").of(id);
+        let lead = Part::flow()
+            .spaced_for("next ID?")
+            .with(Part::across().with_all(view.clients().map(client)))
+            .with(Part::across().with_all(view.servers().map(server)));
+        let figure = Figure::new("servers", lead).support(Lanes::history(view, |_| 1));
+        Diagram::of(figure).link(view.servers(), view.clients())
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        Some(match message {
+            Message::Request { .. } => Chip::outlined("next ID?"),
+            Message::Reply { id, .. } => Chip::held(format_args!("ID {id}")).colour(1),
+        })
     }
 }

@@ -73,6 +73,13 @@ impl Arranged {
                 };
                 core = aligned(area, own.core, of_core);
                 words = aligned(area, own.words.size, of_words);
+                if element.kind == ElementKind::Switch && own.side == Side::Right {
+                    // An upright switch is in line with its neighbours if its words leave room.
+                    let natural = extent(inset([0.0, 0.0, own.size[0], 0.0], own.margin))[0];
+                    let spare = (extent(area)[0] - natural).max(0.0);
+                    let by = spare.min((extent(area)[0] - own.core[0]) / 2.0);
+                    (core, words) = (shifted(core, (by, 0.0)), shifted(words, (by - spare, 0.0)));
+                }
                 if element.kind == ElementKind::Meter {
                     (core[0], core[2]) = (area[0], area[2]);
                     words = aligned(area, own.words.size, [0.0; 2]);
@@ -163,7 +170,12 @@ impl Arranged {
             } else if inside.kind == ElementKind::Node && element.kind == ElementKind::Sequence {
                 leads = node_leads(measure.side);
             }
-            self.place(tree, child, aligned(cell, size, leads), cell);
+            let mut room = cell;
+            if element.kind == ElementKind::Sequence && (1..tracks.per_line).contains(&place) {
+                // A heading stands for the whole phase, with the gap in which its arrows are.
+                room[main] = spans[main].0[place - 1][1];
+            }
+            self.place(tree, child, aligned(room, size, leads), cell);
         }
     }
 

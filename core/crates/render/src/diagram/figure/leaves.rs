@@ -68,7 +68,8 @@ pub fn measure(tree: &Tree, diagram: &Diagram, level: Level, part: usize, width:
             core[level.axis(element.direction)] = length;
             // The line runs through the middle, so the words keep to one side of it.
             let side = if level.axis(element.direction) == 0 { Side::Below } else { Side::Right };
-            beside(core, caption(title, 170.0), side, -length * 0.3)
+            let own = beside(core, caption(title, 170.0), side, -length * 0.3);
+            Measure { slack: [if side == Side::Right { own.size[0] - core[0] } else { 0.0 }, 0.0], ..own }
         }
         ElementKind::Meter => {
             let words = Words::default();
