@@ -7,7 +7,7 @@ use crate::protocols::{self, DECLARATIONS, KNOWN};
 use happens_before::export::{self, BlockError, Still, View};
 use happens_before::faults::{self, FAULTS, Fault};
 use happens_before::picture::spacetime::{self, Window};
-use happens_before::picture::{Shape, Stage, Theme};
+use happens_before::picture::{Shape, Size, Stage, Theme};
 use happens_before::recorded::record;
 use happens_before::run::{Edit, PLAY_US, Run, compare, words_of};
 use happens_before::scenario::ast::ChaosKind;
@@ -123,6 +123,18 @@ impl Engine {
                 ..Still::default()
             },
         )
+    }
+
+    /// Like `still` of the stage, laid out for a room of this size in px.
+    #[must_use]
+    pub fn still_for(&self, theme: &str, lines: u8, width: f64, height: f64) -> String {
+        let still = Still {
+            theme: Theme::named(theme).unwrap_or_default(),
+            lines: usize::from(lines),
+            moved: self.moved.clone(),
+            ..Still::default()
+        };
+        export::still_in(&self.run, &still, Some(Size { width, height }))
     }
 
     /// The space-time diagram with exactly this stretch of it: size in px, where it begins in

@@ -24,10 +24,11 @@ pub fn frame(view: &StageView, shape: Shape) -> Vec<f64> {
 
 impl crate::Stage<'_> {
     /// Its messages and timers, packed as by [`frame`]. A figure draws its messages itself, so each
-    /// has the sign 255, and a path that is only the point at which it can be clicked.
+    /// has the sign 255, and its three points say where it can be clicked: its dot, and the upper
+    /// left and lower right corner of its label. Without a label, all three are the dot.
     pub fn frame(&self) -> Vec<f64> {
         let Some(figure) = &self.figure else { return packed(self.view, &self.layout) };
-        let mut messages = figure.targets().map(|(message, at)| (message, NO_SIGN, [at; 3]));
+        let mut messages = figure.targets().map(|(message, at)| (message, NO_SIGN, at));
         pack(self.view, &self.layout, &mut messages, &self.timed_nodes())
     }
 

@@ -69,7 +69,10 @@ pub fn measure(tree: &Tree, diagram: &Diagram, level: Level, part: usize, width:
             // The line runs through the middle, so the words keep to one side of it.
             let side = if level.axis(element.direction) == 0 { Side::Below } else { Side::Right };
             let own = beside(core, caption(title, 170.0), side, -length * 0.3);
-            Measure { slack: [if side == Side::Right { own.size[0] - core[0] } else { 0.0 }, 0.0], ..own }
+            Measure {
+                slack: [if side == Side::Right { own.size[0] - core[0] } else { 0.0 }, 0.0],
+                ..own
+            }
         }
         ElementKind::Meter => {
             let words = Words::default();

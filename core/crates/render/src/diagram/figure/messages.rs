@@ -43,6 +43,8 @@ pub struct Message<'a> {
     pub label: Option<Chip>,
     path: Path,
     place: Option<Area>,
+    /// The label of the figure's arrow that it travels along.
+    carriers_label: Option<Area>,
     /// It has an arrow of its own.
     is_arrow: bool,
 }
@@ -53,9 +55,10 @@ impl Message<'_> {
         self.path.at(self.path.length() * share).0
     }
 
-    /// Where to click it.
-    pub fn target(&self) -> Point {
-        self.place.map_or_else(|| self.dot(), centre)
+    /// Where to click it: its dot, and two corners of its label.
+    pub fn target(&self) -> [Point; 3] {
+        let dot = self.dot();
+        self.place.or(self.carriers_label).map_or([dot; 3], |[l, t, r, b]| [dot, (l, t), (r, b)])
     }
 
     pub fn red_label(&self) -> Option<Area> {
@@ -187,7 +190,17 @@ impl<'a> Scene<'a> {
                 _ => {}
             }
             let label = pill.or(label.cloned());
-            self.messages.push(Message { flight, ends, stage, label, path, place, is_arrow });
+            let carriers_label = carrier.and_then(|it| it.route.label);
+            self.messages.push(Message {
+                flight,
+                ends,
+                stage,
+                label,
+                path,
+                place,
+                carriers_label,
+                is_arrow,
+            });
         }
     }
 
@@ -214,6 +227,7 @@ impl<'a> Scene<'a> {
                 label: None,
                 path,
                 place: None,
+                carriers_label: None,
                 is_arrow: false,
             }
         }))

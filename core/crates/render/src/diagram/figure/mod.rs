@@ -86,8 +86,8 @@ impl Scene<'_> {
         })
     }
 
-    /// The messages that can be clicked, each with its place.
-    pub(crate) fn targets(&self) -> impl Iterator<Item = (&MessageView, Point)> {
+    /// The messages that can be clicked, each with its dot and the corners of its label.
+    pub(crate) fn targets(&self) -> impl Iterator<Item = (&MessageView, [Point; 3])> {
         self.messages.iter().filter_map(|message| Some((message.flight?, message.target())))
     }
 

@@ -3,7 +3,7 @@
 
 use super::geometry::extent;
 use super::scene::Scene;
-use super::tree::lane_heads;
+use super::tree::{ROOT, lane_heads};
 use crate::declare::Family;
 use crate::diagram::ink::{Ink, around};
 use crate::diagram::lanes::Grid;
@@ -37,25 +37,32 @@ pub struct DrawnPanel<'a> {
 
 impl<'a> Scene<'a> {
     pub(super) fn draw_panels(&mut self) {
-        for part in 0..self.tree.items.len() {
-            let (item, place) = (&self.tree.items[part], self.arranged.places[part]);
+        let mut shown: Vec<(usize, &'a Panel, Vec<(usize, usize)>)> = Vec::new();
+        let mut is_placed: Vec<bool> = self.tree.of_node.iter().map(Option::is_some).collect();
+        for (part, item) in self.tree.items.iter().enumerate() {
+            let is_panel = item.element.kind == ElementKind::Panel;
             let panel = self.diagram.panels.get(usize::from(item.element.count));
-            let Some(panel) =
-                panel.filter(|_| item.element.kind == ElementKind::Panel && place.is_shown)
+            let Some(panel) = panel.filter(|_| is_panel && self.arranged.places[part].is_shown)
             else {
                 continue;
             };
-            let mut heads: Vec<(usize, usize)> = Vec::new();
-            for (lane, node) in
-                lane_heads(Some(panel)).map(|(lane, node)| (lane, usize::from(node)))
-            {
-                let is_placed = self.heads.iter().any(|it| it.node == node)
-                    || heads.iter().any(|it| it.1 == node);
-                if self.tree.of_node.get(node) == Some(&None) && !is_placed && !item.is_support {
-                    heads.push((lane, node));
-                }
-            }
-            let ink = self.draw_one(part, panel, place.area, &heads);
+            let heads = lane_heads(Some(panel)).map(|(lane, node)| (lane, usize::from(node)));
+            let heads = heads.filter(|&(_, node)| {
+                let is_new = |is_placed: &mut bool| !core::mem::replace(is_placed, true);
+                !item.is_support && is_placed.get_mut(node).is_some_and(is_new)
+            });
+            shown.push((part, panel, heads.collect()));
+        }
+        let edges = |part: usize| [0, 2].map(|side| self.arranged.places[part].area[side]);
+        let with_heads = shown.iter().filter(|(.., heads)| !heads.is_empty());
+        let indented: Vec<[f64; 2]> = with_heads.map(|(part, ..)| edges(*part)).collect();
+        for (part, panel, heads) in shown {
+            let mut area = self.arranged.places[part].area;
+            let width = if extent(area)[0] < 500.0 { NARROW_HEADS } else { HEADS };
+            // Panels above each other share their time axis, so all of them make room for the heads.
+            let has_axis = matches!(panel, Panel::Lanes(_) | Panel::Plot(_));
+            area[0] += if has_axis && indented.contains(&[area[0], area[2]]) { width } else { 0.0 };
+            let ink = self.draw_one(part, panel, area, &heads);
             for &area in ink.taken.iter().chain(ink.chips.iter().map(|(_, area)| area)) {
                 self.space.add_words(part, area);
             }
@@ -67,7 +74,7 @@ impl<'a> Scene<'a> {
         &mut self,
         part: usize,
         panel: &Panel,
-        mut area: Area,
+        area: Area,
         heads: &[(usize, usize)],
     ) -> Ink {
         let Panel::Lanes(lanes) = panel else {
@@ -86,15 +93,14 @@ impl<'a> Scene<'a> {
                 lane.label = core::mem::take(&mut lane.note);
             }
         }
-        let (left, width) = (area[0], if extent(area)[0] < 500.0 { NARROW_HEADS } else { HEADS });
-        area[0] += if heads.is_empty() { 0.0 } else { width };
+        let left = self.arranged.places[part].area[0];
         let body = [area[0], area[1] + HEADING, area[2], area[3]];
         let grid = Grid::new(&lanes, self.diagram, self.view.time_us, body, false);
-        let side = (grid.pitch - 3.0).min(width - 6.0).max(12.0);
+        let side = (grid.pitch - 3.0).min(area[0] - left - 6.0).max(12.0);
         for &(lane, node) in heads {
             let core = around((left + side / 2.0, grid.y(lane)), side, side);
             let is_round = self.view.nodes[node].family != Family::Client;
-            self.space.add_words(part, core);
+            self.space.add_words(ROOT, core);
             self.heads.push(Head { node, panel: part, core, is_round, axis: grid.axis });
         }
         draw_panel(self.diagram, &Panel::Lanes(lanes), area, self.view.time_us)

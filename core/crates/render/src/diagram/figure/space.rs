@@ -112,7 +112,7 @@ impl Space {
                     if ends.contains(&part)
                         && tree.items[part].element.kind == ElementKind::Panel =>
                 {
-                    0.0
+                    THROUGH_AREA
                 }
                 Obstacle::Words => THROUGH_TEXT,
                 _ if is_own(part) => 0.0,

@@ -178,7 +178,7 @@ fn a_message_is_a_labelled_arrow_that_can_be_clicked_at_its_label() {
     let mut messages = frame[crate::FRAME_HEADER..].chunks(crate::MESSAGE_STRIDE);
     let packed = messages.find(|it| it[0] == f64::from(sent.id)).expect("it is in the frame");
     let labels = stage.groups().into_iter().find(|group| group.key == "labels").expect("a layer");
-    let x = crate::pen::Pen::default().attribute("x", packed[4]).take();
+    let x = crate::pen::Pen::default().attribute("x", (packed[6] + packed[8]) / 2.0).take();
     assert!(labels.svg.contains(&x) && labels.svg.contains(">hello<"), "{}", labels.svg);
     assert!(stage.describe()[0].contains("hello from c1 to"));
 }

@@ -156,7 +156,7 @@ fn write_end_after(ink: &mut Ink, bar: &Bar) -> bool {
 }
 
 /// Labels a bar that is too short for its text: beside it where the lane is empty, else at the end
-/// of a leader line, else with as much of the text as fits.
+/// of a leader line, else, if it is the latest state, with as much of the text as fits.
 pub(super) fn label_outside(
     ink: &mut Ink,
     bar: &Bar,
@@ -199,7 +199,7 @@ pub(super) fn label_outside(
             return;
         }
         let start = shorten(chip_style(chip), &chip.text, bar.clear.1 - bar.clear.0 - 7.0);
-        if bar.is_box() && start.chars().count() > if bar.is_latest { 1 } else { 4 } {
+        if bar.is_box() && bar.is_latest && start.chars().count() > 1 {
             // Only the bar's own label may go on it.
             ink.taken.retain(|taken| *taken != area);
             write_inside(ink, bar, &start, 1.0, arrows);
