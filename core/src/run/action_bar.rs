@@ -84,7 +84,15 @@ impl Run {
         });
         // A guest program understands only the requests of its workload.
         bar.extend(self.write_action().filter(|_| !self.declaration().has_guests()));
-        bar
+        // A scenario's button replaces the usual one that does the same, and takes over its key.
+        let mut distinct: Vec<ActionView> = Vec::new();
+        for offered in bar {
+            match distinct.iter_mut().find(|it| it.action == offered.action) {
+                Some(first) => first.key = offered.key,
+                None => distinct.push(offered),
+            }
+        }
+        distinct
     }
 
     fn actions_at_violation(&self) -> Vec<ActionView> {

@@ -27,6 +27,14 @@ fn actions(run: &Run) -> Vec<String> {
     run.actions().into_iter().map(|it| it.action).collect()
 }
 
+#[test]
+fn a_button_replaces_the_usual_one_with_the_same_action() {
+    let run = raft("at 100ms partition n1 | n2 n3 c1\n# button: \"Repair the links\" heal");
+    let healing = run.actions().into_iter().filter(|it| it.action == "heal");
+    let healing: Vec<_> = healing.map(|it| (it.label, it.key)).collect();
+    assert_eq!(healing, [("Repair the links".to_string(), "H".to_string())]);
+}
+
 /// Echo with two figures.
 struct Drawn;
 

@@ -63,7 +63,7 @@ impl Axis {
             diagram.arrangement == Arrangement::SpaceTime && diagram.figure.is_empty();
         let least = if is_space_time { NODES_WIDTH } else { 0.0 };
         let margins = diagram.panels.iter().map(|panel| match panel {
-            Panel::Lanes(it) => lanes::margins(it, width),
+            Panel::Lanes(it) => lanes::margins(it, diagram, width),
             Panel::Plot(it) if diagram.plots_load() => load_plot::margins(it, width),
             Panel::Plot(it) => plot::margins(it, width),
             _ => (0.0, 0.0),

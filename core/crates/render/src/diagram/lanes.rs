@@ -26,6 +26,8 @@ pub(super) const NODES_OUTDENT: f64 = 8.0;
 const NARROW: f64 = 480.0;
 /// Text grows from 12 px to 14 px.
 const ZOOM_MAX: f64 = 14.0 / 12.0;
+/// The length of a name such as `n12`.
+const NODE_NAME_MAX: usize = 3;
 /// A label would rather move down its list of places by so many than cover an arrow.
 const CROSSING_COST: usize = 12;
 
@@ -38,12 +40,24 @@ fn has_arrows(lanes: &Lanes) -> bool {
 
 /// The room that lanes want before their axis for their names, and after it for the labels of the
 /// present.
-pub(super) fn margins(lanes: &Lanes, width: f64) -> (f64, f64) {
+pub(super) fn margins(lanes: &Lanes, diagram: &Diagram, width: f64) -> (f64, f64) {
     let zoom = if width < NARROW { 1.0 } else { ZOOM_MAX };
     let shown = || lanes.lanes.iter().take(LANES_MAX);
     let name = |lane: &Lane| {
         let note = if width < NARROW { 0.0 } else { Style::FAINT.width(&lane.note) };
-        (Style::BOLD.width(&lane.label) * zoom).max(note)
+        // In a figure, a node's lane may be labelled with its display name or its note instead.
+        let other = match lane.nodes[..] {
+            [node] if !diagram.figure.is_empty() => {
+                let is_short = lane.label.len() <= NODE_NAME_MAX;
+                super::display_name(diagram, node.into()).unwrap_or(if is_short {
+                    &lane.note
+                } else {
+                    ""
+                })
+            }
+            _ => "",
+        };
+        (Style::BOLD.width(&lane.label).max(Style::BOLD.width(other)) * zoom).max(note)
     };
     let spans = shown().flat_map(|lane| &lane.spans).map(|span| chip_width(&span.chip));
     let points = shown().flat_map(|lane| &lane.points).map(|it| chips_width(&it.labels) / 2.0);

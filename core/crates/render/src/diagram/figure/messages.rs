@@ -18,6 +18,9 @@ use happens_before_sim::diagram::{Chip, Fill};
 
 /// With more labelled messages than this, a label that several of them have is written once.
 const REPEATS_MAX: usize = 5;
+/// On an arrow of the figure, a label of no more letters than this travels with its message, so that
+/// the order of the messages can be seen.
+const RIDING_LABEL_MAX: usize = 4;
 /// Beyond this many arrows, messages are dots, and beyond this many dots they fly straight.
 const ARROWS_MAX: usize = 28;
 const ROUTED_DOTS_MAX: usize = 12;
@@ -138,13 +141,15 @@ impl<'a> Scene<'a> {
                 continue;
             }
             let label = label.filter(|_| labelled <= ARROWS_MAX);
-            let is_new = |label: &&Chip| {
-                labelled <= REPEATS_MAX || label.is_wrong || !written.contains(label)
-            };
             let carrier = self.arrows.iter().find(|arrow| {
                 let (carries, kinds) = (&arrow.connector.carries, &arrow.connector.kinds);
                 carries.contains(&ends.into()) && (kinds.is_empty() || kinds.contains(&kind))
             });
+            let rides = carrier.is_some()
+                && label.is_some_and(|label| label.text.chars().count() <= RIDING_LABEL_MAX);
+            let is_new = |label: &&Chip| {
+                labelled <= REPEATS_MAX || rides || label.is_wrong || !written.contains(label)
+            };
             let is_named = carrier
                 .is_some_and(|it| !it.connector.label.text.is_empty() || it.connector.is_straight);
             let pill = label.filter(is_new).filter(|_| !is_named).map(|label| {
@@ -159,7 +164,13 @@ impl<'a> Scene<'a> {
             let is_arrow = shared.is_none() && label.is_some();
             let Route { path, label: place } = match shared {
                 Some(path) => {
-                    let place = pill.as_ref().and_then(|_| self.space.on_path(path, size));
+                    let place = pill.as_ref().and_then(|_| {
+                        let riding = match stage {
+                            Stage::Flying(share) if rides => self.space.riding(path, size, share),
+                            _ => None,
+                        };
+                        riding.or_else(|| self.space.on_path(path, size))
+                    });
                     Route { path: path.clone(), label: place.map(|(area, _)| area) }
                 }
                 None if label.is_none() && wanted.len() > ROUTED_DOTS_MAX => {

@@ -167,6 +167,8 @@ impl Painter<'_> {
         if chip.fill == Fill::Plain {
             let class =
                 if chip.colour > 0 || chip.is_wrong { "hb-ft hb-region-tint" } else { "hb-shade" };
+            // The shade is translucent, and the hatching of a node that is down must not show.
+            rect(ink, "hb-fs", area, radius);
             rect(ink, class, area, radius);
         } else if own.shown.is_empty() {
             shape(

@@ -182,6 +182,17 @@ impl Space {
         best
     }
 
+    /// The free place on a path that is nearest to this share of its length.
+    pub fn riding(&self, path: &Path, size: Extent, share: f64) -> Option<(Area, f64)> {
+        let (length, half) = (path.length(), size[0] / 2.0 + 5.0);
+        let free = (length - 2.0 * half - ARROW_END).max(0.0);
+        (0..24).find_map(|step| {
+            let shift = f64::from((step + 1) / 2) * if step % 2 == 0 { 8.0 } else { -8.0 };
+            let along = half + (free * share + shift).clamp(0.0, free);
+            self.best(size, core::iter::once((path.at(along).0, 0.0)))
+        })
+    }
+
     /// A place for a label on a path, or else beside it, that leaves both ends visible.
     pub fn on_path(&self, path: &Path, size: Extent) -> Option<(Area, f64)> {
         const STEPS: i32 = 8;
