@@ -3,6 +3,7 @@
 use crate::declare::Declaration;
 use crate::diagram::{self, Placed, Scene};
 use crate::layout::{Layout, Shape, Size};
+use crate::pen::Pen;
 use crate::view::StageView;
 use crate::{Group, LinkPlace, NodePlace, Picture, rack, route, stage};
 use alloc::string::String;
@@ -158,6 +159,25 @@ impl<'a> Stage<'a> {
         if let Some(figure) = &self.figure {
             return figure.groups(self.declaration);
         }
+        let mut groups = self.arranged_groups(before);
+        if let Some(marks) = groups.iter_mut().find(|group| group.key == "accused") {
+            marks.svg += &self.highlights();
+        }
+        groups
+    }
+
+    /// Rings around the nodes that the caption points at, in a picture without a figure.
+    fn highlights(&self) -> String {
+        let (mut pen, names) = (Pen::default(), self.diagram.map_or(&[][..], |it| &it.highlights));
+        for (node, spot) in self.view.nodes.iter().zip(&self.layout.spots) {
+            if spot.r > 0.0 && names.contains(&node.name) {
+                pen.circle("hb-glow", spot.at, spot.outer() + 5.0);
+            }
+        }
+        pen.take()
+    }
+
+    fn arranged_groups(&self, before: Option<(&StageView, Option<&Diagram>)>) -> Vec<Group> {
         if let Some(placed) = &self.placed {
             let before = before.and_then(|(view, diagram)| Some((view, diagram?)));
             return placed.groups(self.declaration, &self.layout, before);

@@ -107,7 +107,8 @@ impl Axis {
         let arrivals = flying.map(|arrow| arrow.to.1.min(now_us.saturating_add(ahead_us)));
         let lanes = panels.flat_map(|panel| &panel.lanes);
         // Intervals that reach into the future get room, unless that would push the present out.
-        let ends = lanes.flat_map(|lane| &lane.spans).filter_map(|span| span.to_us);
+        let points = lanes.clone().flat_map(|lane| &lane.points).map(|point| point.time_us);
+        let ends = lanes.flat_map(|lane| &lane.spans).filter_map(|span| span.to_us).chain(points);
         let reach_us =
             ends.chain(arrivals).fold(now_us, u64::max).min(now_us.saturating_add(longest_us / 2));
         let wanted_us = reach_us.saturating_add(margin_us);

@@ -104,6 +104,21 @@ impl Path {
         (self.start(), (1.0, 0.0))
     }
 
+    /// The distance from the start at which it first crosses a segment, if it does.
+    pub fn meets(&self, start: Point, end: Point) -> Option<f64> {
+        let side =
+            |a: Point, b: Point, (x, y): Point| (b.0 - a.0) * (y - a.1) - (b.1 - a.1) * (x - a.0);
+        let mut along = 0.0;
+        for (from, to) in self.segments() {
+            let (before, after) = (side(start, end, from), side(start, end, to));
+            if before * after < 0.0 && side(from, to, start) * side(from, to, end) <= 0.0 {
+                return Some(along + distance(from, to) * before / (before - after));
+            }
+            along += distance(from, to);
+        }
+        None
+    }
+
     /// The piece between two distances from the start.
     pub fn piece(&self, from: f64, to: f64) -> Path {
         let (mut points, mut along) = (alloc::vec![self.at(from).0], 0.0);

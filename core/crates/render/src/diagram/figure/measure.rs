@@ -381,7 +381,9 @@ impl Measurer<'_> {
             let gap = if level.squeezes { gap[axis] * 0.4 } else { gap[axis] };
             core[axis] + (high - low) * ((core[axis] + gap) / closest).max(clear)
         });
-        let fits = !level.squeezes || count <= 4 || size[0] <= room[0] && size[1] <= room[1];
+        // It becomes a grid only when its nodes cannot get any smaller.
+        let may_fold = level.squeezes && count > 4 && (level.detail == Detail::Bare || count > 12);
+        let fits = !may_fold || size[0] <= room[0] && size[1] <= room[1];
         if fits {
             let slack = [
                 level.px(260.0),

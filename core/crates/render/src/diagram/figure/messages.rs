@@ -106,7 +106,8 @@ impl<'a> Scene<'a> {
             let labelled = || wanted.iter().filter(|it| it.label.is_some());
             let ends = [ended.from, ended.to];
             if labelled().count() < LINGERING_MAX
-                && labelled().all(|it| it.ends != ends || ended.is_lost)
+                && labelled()
+                    .all(|it| it.ends != ends || ended.is_lost && it.label != Some(&ended.label))
             {
                 let stage = if ended.is_lost { Stage::Lost } else { Stage::Arrived };
                 wanted.push(Wanted {
@@ -148,7 +149,10 @@ impl<'a> Scene<'a> {
             let rides = carrier.is_some()
                 && label.is_some_and(|label| label.text.chars().count() <= RIDING_LABEL_MAX);
             let is_new = |label: &&Chip| {
-                labelled <= REPEATS_MAX || rides || label.is_wrong || !written.contains(label)
+                labelled <= REPEATS_MAX && stage != Stage::Lost
+                    || rides
+                    || label.is_wrong
+                    || !written.contains(label)
             };
             let is_named = carrier
                 .is_some_and(|it| !it.connector.label.text.is_empty() || it.connector.is_straight);
@@ -186,6 +190,14 @@ impl<'a> Scene<'a> {
                         &Request { ports: [from, to], label: size, offset },
                     )
                 }
+            };
+            let is_lost = flight.map_or(stage == Stage::Lost, |it| it.flight == Flight::Lost);
+            let (path, place) = match self.before_wall(ends, &path).filter(|_| is_lost) {
+                Some(cut) => {
+                    let before = pill.as_ref().and_then(|_| self.space.on_path(&cut, size));
+                    (cut, before.map(|(area, _)| area).or(place))
+                }
+                None => (path, place),
             };
             if is_arrow {
                 self.space.add_path(&path);
@@ -277,7 +289,9 @@ impl<'a> Scene<'a> {
             }
             if message.stage == Stage::Lost {
                 let at = message.path.at(message.path.length() - 9.0).0;
+                ink.pen.open("g", "hb-ei").raw(">");
                 signs::write(&mut ink.pen, signs::LOST, at, 1.0, 0);
+                ink.pen.raw("</g>");
             }
         }
     }

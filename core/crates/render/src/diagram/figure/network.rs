@@ -65,7 +65,9 @@ impl Scene<'_> {
             return;
         }
         if let [first, second] = &sides[..]
-            && let Some((from, to)) = self.wall_between(first, second)
+            && let Some((from, to)) = [22.0, 4.0]
+                .into_iter()
+                .find_map(|overhang| self.wall_between(first, second, overhang))
         {
             (self.network.walls, self.network.is_one_wall) = (alloc::vec![(from, to)], true);
             self.space.add_path(&Path(alloc::vec![from, to]));
@@ -88,10 +90,16 @@ impl Scene<'_> {
         }
     }
 
-    /// A straight wall between two sets of areas that runs through no text.
-    fn wall_between(&self, first: &[Area], second: &[Area]) -> Option<(Point, Point)> {
+    /// A straight wall between two sets of areas that runs through no text, and reaches so far
+    /// beyond them.
+    fn wall_between(
+        &self,
+        first: &[Area],
+        second: &[Area],
+        overhang: f64,
+    ) -> Option<(Point, Point)> {
         let [a, b] = [first, second].map(|areas| areas.iter().copied().fold(areas[0], union));
-        let all = grown(union(a, b), 22.0);
+        let all = grown(union(a, b), overhang);
         let bounds = grown(self.space.bounds, -9.0);
         let all = [
             all[0].max(bounds[0]),
@@ -117,6 +125,14 @@ impl Scene<'_> {
             self.space.cost_of_line(&self.tree, [ROOT; 2], from, to, THROUGH_TEXT)
         };
         walls.into_iter().find(|wall| cost(wall) < THROUGH_TEXT)
+    }
+
+    /// The part of a message's path before the wall that stops it, if one does.
+    pub(super) fn before_wall(&self, [from, to]: [u16; 2], path: &Path) -> Option<Path> {
+        self.side_of(from.into()).zip(self.side_of(to.into())).filter(|(a, b)| a != b)?;
+        let mut walls = self.network.walls.iter();
+        let along = walls.find_map(|&(start, end)| path.meets(start, end))?;
+        Some(path.piece(0.0, (along - WALL_HALF).max(1.0)))
     }
 
     /// Writes how many servers are on one side, beside an end of the wall.
