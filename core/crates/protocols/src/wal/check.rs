@@ -8,6 +8,7 @@ use super::{Message, Node};
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use alloc::format;
+use core::ops::Range;
 
 /// What a correct store holds after some writes.
 #[derive(Clone, Debug, Default)]
@@ -37,7 +38,7 @@ pub(super) struct Observed {
     writes: Chunked<(RequestId, Command)>,
     model: Model,
     /// The highest log sequence number that a client has been told about.
-    acknowledged: u64,
+    pub acknowledged: u64,
     /// How many writes the last recovery found, until the server accepts another.
     last_found: Option<u64>,
     /// The highest acknowledged write that a recovery has had to find.
@@ -47,6 +48,12 @@ pub(super) struct Observed {
     is_recovery_unchecked: bool,
     /// The records on the disk with their positions, for the picture.
     pub disk: Vec<(u64, Record)>,
+    /// The records that have been deleted, and those that a crash has cut off, since the last log
+    /// record was written. The picture strikes them through.
+    pub deleted: Vec<Record>,
+    pub discarded: Vec<Record>,
+    /// The log sequence numbers that the latest sync has covered, for the picture.
+    pub latest_sync: Range<u64>,
     /// The acknowledged writes that the last recovery did not find, for the picture.
     pub lost: Vec<Command>,
 }
@@ -188,6 +195,9 @@ impl Checker<Node> for Invariants {
         let request = |id: RequestId| self.requests.iter().rfind(|(it, _)| *it == id);
         for effect in fresh {
             match effect {
+                Effect::Mark(mark) if mark.event == Event::Sync.index() => {
+                    observed.latest_sync = mark.index + 1 - mark.epoch..mark.index + 1;
+                }
                 Effect::Mark(mark) => {
                     let id = mark.peer.map(|client| RequestId { client, number: mark.epoch });
                     let Some(request) = id.and_then(request) else { continue };
@@ -222,10 +232,18 @@ impl Checker<Node> for Invariants {
         kernel: &Kernel,
         _: &mut Vec<Violation>,
     ) {
-        let Some(Observed { disk, .. }) = self.servers.get_mut(node.index()) else { return };
+        let Some(observed) = self.servers.get_mut(node.index()) else { return };
+        let Observed { disk, deleted, discarded, .. } = observed;
         let compacted = kernel.node(node).disk.compacted;
-        disk.retain(|(position, _)| *position > compacted && *position <= records.len() as u64);
+        deleted.extend(disk.extract_if(.., |it| it.0 <= compacted).map(|it| it.1));
+        discarded.extend(disk.extract_if(.., |it| it.0 > records.len() as u64).map(|it| it.1));
         let known = disk.last().map_or(compacted, |(position, _)| *position);
+        for record in records.iter_from(known as usize) {
+            // A new log record replaces all that was removed, and a new table only the tables.
+            for removed in [&mut *deleted, &mut *discarded] {
+                removed.retain(|it| record.is_table() && !it.is_table());
+            }
+        }
         disk.extend((known + 1..).zip(records.iter_from(known as usize).cloned()));
     }
 

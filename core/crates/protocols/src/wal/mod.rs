@@ -160,7 +160,11 @@ impl Protocol for WriteAheadLog {
         picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<Self>, id: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, history);
+    fn observe(view: &WorldView<Self>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        Some(picture::label(message))
     }
 }

@@ -68,6 +68,10 @@ impl Record {
         self.0.split_at_checked(HEADER_BYTES).is_some_and(|(stored, rest)| stored == header(rest))
     }
 
+    pub(super) fn is_table(&self) -> bool {
+        self.0.get(HEADER_BYTES) == Some(&TABLE)
+    }
+
     /// Decodes the record without verifying its checksum.
     pub(super) fn content(&self) -> Option<Content> {
         let mut data = Reader(self.0.get(HEADER_BYTES..)?);

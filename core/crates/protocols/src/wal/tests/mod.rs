@@ -4,7 +4,7 @@ use super::record::{Content, Record, crc32c};
 use super::store::{Entry, Store};
 use crate::kit::*;
 use crate::machine::Command;
-use crate::testing::{diagram_after, field, play, random_runs_find, table_text, violated};
+use crate::testing::{diagram_after, field, play, random_runs_find, violated};
 use crate::world::jobs::Checks;
 use alloc::format;
 
@@ -105,8 +105,24 @@ fn servers_are_independent_stores() {
 
 #[test]
 fn the_picture_shows_memory_log_and_table() {
-    let rows = table_text(&diagram_after("write-ahead-log", "recover").panels[0]);
-    assert_eq!(rows, ["memory x = 1 y = 2", "log 3: x = 3", "table x = 1 y = 2 up to record 2"]);
+    let figure = diagram_after("write-ahead-log", "recover").figure;
+    let values = |name| -> Vec<&str> {
+        let cells = figure.inside(name).iter().filter(|it| it.chip.fill != Fill::Pending);
+        cells.map(|it| &*it.chip.text).filter(|text| !text.is_empty()).collect()
+    };
+    assert_eq!(values("memory"), ["x = 1", "y = 2"]);
+    assert_eq!(values("log"), ["x = 3"]);
+    assert_eq!(values("table"), ["x = 1", "y = 2"]);
+    assert!(figure.inside("table").iter().any(|it| it.subtitle == "up to record 2"));
+    assert_eq!((&*figure.arrows[0].from, &*figure.arrows[0].label.text), ("record-3", "replay"));
+}
+
+#[test]
+fn the_picture_strikes_a_torn_record_through_beyond_the_sync_mark() {
+    let figure = diagram_after("torn-write", "torn").figure;
+    let log: Vec<_> = figure.inside("log").iter().map(|it| (&*it.name, it.is_struck)).collect();
+    assert_eq!(log, [("record-1", false), ("synced", false), ("record-2", true)]);
+    assert_eq!((&*figure.notes[0].at, figure.notes[0].is_wrong), ("record-2", false));
 }
 
 #[test]

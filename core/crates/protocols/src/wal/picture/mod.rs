@@ -1,0 +1,105 @@
+//! The picture: a server with its memory above its disk, its clients, and its syncs over time.
+//! Colour tells the keys apart.
+
+mod clients;
+mod disk;
+mod history;
+mod memory;
+
+pub(super) use history::observe;
+
+use super::server::Server;
+use super::{Message, Node, WriteAheadLog};
+use crate::kit::figure::{Figure, Part};
+use crate::kit::*;
+use crate::machine::KeyValue;
+use alloc::format;
+
+type View<'a> = WorldView<'a, WriteAheadLog>;
+
+const SERVERS_MAX: usize = 3;
+const KEYS_MAX: usize = 10;
+const CHARACTERS_MAX: usize = 14;
+
+fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
+    match view.process(id)? {
+        Node::Server(server) => Some(server),
+        Node::Client(_) => None,
+    }
+}
+
+fn colour(key: &str) -> u64 {
+    key.bytes().map(u64::from).sum::<u64>() % 5 + 1
+}
+
+fn request_colour(request: &str) -> u64 {
+    request.split(' ').nth(1).map_or(0, colour)
+}
+
+fn brief(text: String) -> String {
+    match text.chars().count() {
+        ..=CHARACTERS_MAX => text,
+        _ => text.chars().take(CHARACTERS_MAX - 1).chain(['…']).collect(),
+    }
+}
+
+/// The first few keys with their values, and how many more there are.
+fn pairs(values: &KeyValue, fill: Fill) -> Vec<Chip> {
+    let chip = |(key, value): (&Text, &Text)| {
+        Chip::new(fill, brief(format!("{key} = {value}"))).colour(colour(key))
+    };
+    let more = values.pairs().count().saturating_sub(KEYS_MAX);
+    let more = (more > 0).then(|| Chip::plain(format!("+{more}")));
+    values.pairs().take(KEYS_MAX).map(chip).chain(more).collect()
+}
+
+/// The name of one of a server's parts. Those of n1 have no suffix.
+fn part_name(id: NodeId, name: impl core::fmt::Display) -> String {
+    if id.0 == 0 { name.to_string() } else { format!("{name}-{}", server_name(id)) }
+}
+
+pub(super) fn label(message: &Message) -> Chip {
+    match message {
+        Message::Request(_, command) => {
+            Chip::outlined(brief(command.to_string())).colour(colour(command.key()))
+        }
+        Message::Reply(_, answer) => Chip::outlined(brief(answer.to_string())),
+    }
+}
+
+pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
+    let server_of = |place| view.config().server_of(place);
+    let clients = view.clients().count();
+    let is_used = |id: &NodeId| (0..clients.max(1) as u16).any(|place| server_of(place) == *id);
+    let shown: Vec<NodeId> = view.servers().filter(is_used).take(SERVERS_MAX).collect();
+    let disks: Vec<disk::Contents> = shown.iter().map(|&id| disk::Contents::of(view, id)).collect();
+    let frame = |(&id, disk): (&NodeId, &disk::Contents)| {
+        let state = match server(view, id) {
+            Some(server) if server.is_recovering() => "recovering".into(),
+            Some(server) if !server.waiting.is_empty() => {
+                format!("{} waiting", server.waiting.len())
+            }
+            _ => String::new(),
+        };
+        let frame = Part::frame("Server").of(id).subtitle(state).spaced_for("replay").grow();
+        frame.with(memory::part(view, past, id)).with(disk.part())
+    };
+    let lead = Part::flow()
+        .spaced_for("put x 1")
+        .with(clients::part(view))
+        .with(Part::column().grow().with_all(shown.iter().zip(&disks).map(frame)));
+    let mut figure = Figure::new("memory-and-disk", lead)
+        .linger(if clients > clients::FRAMES_MAX { 0 } else { 2 })
+        .hide(view.servers().filter(|id| !is_used(id)))
+        .support(history::syncs(view, past, &shown));
+    for (&id, disk) in shown.iter().zip(&disks) {
+        figure = disk.annotate(memory::annotate(figure, view, id, disk), view);
+    }
+    let link = |diagram: Diagram, (place, client)| diagram.link([server_of(place)], [client]);
+    (0..).zip(view.clients()).fold(Diagram::of(figure), link).legend([
+        Chip::settled("safe on disk"),
+        Chip::held("in memory"),
+        Chip::pending("not finished"),
+        Chip::faulty("damaged or lost"),
+    ])
+}
