@@ -1,138 +1,269 @@
-//! The picture of anti-entropy: two replicas' Merkle trees along the path of the descent, and the
-//! bytes that the round has cost.
+//! The figure of anti-entropy: two replicas' Merkle trees with the path of the descent marked, the
+//! keys of the leaf at its end, and the bytes that the round has cost.
 
-use super::super::check::comparisons::{Comparison, Level};
-use super::super::{Dynamo, wire};
+use super::super::check::comparisons::Comparison;
+use super::super::merkle::Place;
+use super::super::wire::{Hashes, Kind};
+use super::keys::{DIFFERS, Keys};
+use super::{ANTI_ENTROPY, View, client, count};
+use crate::kit::figure::{
+    Connector, Direction, Element, ElementKind, Figure, Note, Part, PartName,
+};
 use crate::kit::*;
 use alloc::format;
-use happens_before_primitives::merkle::Digest;
 
-/// Hashes that differ, and the keys below them, have this colour.
-const DIFFERS: u64 = 2;
+/// A tree of at most this depth is drawn in full.
+const FULL_DEPTH_MAX: u8 = 3;
+/// Of a deeper tree, so many levels below the root are drawn, and then the end of the descent.
+const TOP_DEPTH: u8 = 2;
+/// So many of a round's latest messages with hashes are drawn between the trees.
+const EXCHANGES_MAX: usize = 4;
 
-type View<'a> = WorldView<'a, Dynamo>;
-
-/// Whether the run is about anti-entropy rather than about quorums.
-pub fn is_shown(view: &View) -> bool {
-    view.config().uses_trees || view.checker().comparisons.has_loaded_keys
-}
-
-/// "1 key", "2 keys" or "2 hashes".
-pub fn count(count: usize, noun: &str) -> String {
-    let plural = if noun.ends_with('h') { "es" } else { "s" };
-    format!("{count} {noun}{}", if count == 1 { "" } else { plural })
-}
-
-pub fn label(message: &wire::Message) -> Option<Chip> {
-    match message {
-        wire::Message::Hashes(it) if it.level == 0 => Some(Chip::outlined("root")),
-        wire::Message::Hashes(it) => Some(Chip::outlined(count(it.nodes.len(), "hash"))),
-        wire::Message::Leaves(it) => Some(Chip::outlined(count(it.objects.len(), "key"))),
-        wire::Message::Register(_) => None,
+pub(super) fn hashes_text(hashes: &Hashes) -> String {
+    match (hashes.level, hashes.nodes.len()) {
+        (0, 1) => "root hash".into(),
+        (_, nodes) => count(nodes, "hash"),
     }
 }
 
-/// Both servers' hashes of the first node that differs and of its sibling, sender first.
-fn hashes(level: &Level) -> ([Vec<Chip>; 2], String) {
-    let chip = |fill, hash: &Digest| Chip::new(fill, format!("{:02x}{:02x}", hash[0], hash[1]));
-    let nodes = &level.sent.nodes;
-    let Some(compared) = &level.compared else {
-        let sent = nodes.iter().take(2).map(|(_, hash)| chip(Fill::Pending, hash));
-        return ([sent.collect(), Vec::new()], String::new());
-    };
-    let differs = |position: &usize| nodes[*position].1 != compared[*position];
-    let first = (0..nodes.len()).find(differs).unwrap_or(0) / 2 * 2;
-    let mut cells = [Vec::new(), Vec::new()];
-    for position in (first..nodes.len()).take(2) {
-        let (fill, colour) =
-            if differs(&position) { (Fill::Settled, DIFFERS) } else { (Fill::Outlined, 0) };
-        cells[0].push(chip(fill, &nodes[position].1).colour(colour));
-        cells[1].push(chip(fill, &compared[position]).colour(colour));
-    }
-    let note = match ((0..nodes.len()).filter(differs).count(), nodes.len()) {
-        (0, _) => "equal".to_string(),
-        (1, 1) => "differs".to_string(),
-        (1, all) => format!("1 of {all} differs"),
-        (differing, all) => format!("{differing} of {all} differ"),
-    };
-    (cells, note)
+/// A blank at a replica's inner edge, where an arrow of the round starts or ends. A phone has no
+/// room for these, and shows only the latest message.
+fn port_name(side: usize, at: usize) -> String {
+    format!("port-{side}-{at}")
 }
 
-fn descent(view: &View, comparison: Option<&Comparison>) -> Table {
-    let depth = usize::from(view.config().tree_depth);
-    let Some(comparison) = comparison else {
-        return Table::new("Merkle trees", "").placeholder("No replicas have compared them yet.");
-    };
-    let row = |number: usize| {
-        let row = Row::new(match number {
-            0 => "root".to_string(),
-            _ if number == depth => "leaves".to_string(),
-            _ => format!("level {number}"),
+struct Round<'a> {
+    view: &'a View<'a>,
+    comparison: Option<&'a Comparison>,
+    keys: Keys<'a>,
+    depth: u8,
+    /// The leaf whose keys are listed.
+    leaf: Place,
+}
+
+/// What a round has shown about one node of the trees.
+struct Finding {
+    /// The first digits of each replica's hash, as far as they have been sent or compared.
+    digits: [Option<String>; 2],
+    differs: Option<bool>,
+    is_wrong: bool,
+}
+
+impl Round<'_> {
+    fn finding(&self, level: u8, index: u16) -> Option<Finding> {
+        let comparison = self.comparison?;
+        let known = comparison.levels.get(usize::from(level))?;
+        let place = Place { index, ..self.leaf };
+        let position = known.sent.nodes.binary_search_by_key(&place, |it| it.0).ok()?;
+        let (sent, own) =
+            (known.sent.nodes[position].1, known.compared.as_ref().map(|it| it[position]));
+        let mut digits =
+            [Some(sent), own].map(|it| it.map(|it| format!("{:02x}{:02x}", it[0], it[1])));
+        if comparison.servers[usize::from(level % 2)] != self.keys.servers[0] {
+            digits.reverse();
+        }
+        Some(Finding { digits, differs: own.map(|own| own != sent), is_wrong: known.is_wrong })
+    }
+
+    /// The node on a level that is above the listed leaf.
+    fn above_leaf(&self, level: u8) -> u16 {
+        self.leaf.index >> (self.depth - level)
+    }
+
+    fn is_below(&self, level: u8, index: u16) -> impl Fn(Place) -> bool {
+        move |it| it.range == self.leaf.range && it.index >> (self.depth - level) == index
+    }
+
+    /// Such as "n1-root", or "n1-2-3" for the fourth node on level 2.
+    fn name(&self, side: usize, level: u8, index: u16) -> String {
+        let server = self.view.name(self.keys.servers[side]);
+        if level == 0 { format!("{server}-root") } else { format!("{server}-{level}-{index}") }
+    }
+
+    fn hash(&self, side: usize, level: u8, index: u16) -> Part {
+        let finding = self.finding(level, index);
+        let chip = match &finding {
+            Some(Finding { digits, differs, is_wrong }) if digits[side].is_some() => {
+                let (fill, colour) = match differs {
+                    Some(true) => (Fill::Settled, DIFFERS),
+                    Some(false) => (Fill::Outlined, 0),
+                    None => (Fill::Pending, 0),
+                };
+                let digits = digits[side].as_deref().unwrap_or_default();
+                Chip::new(fill, digits).colour(colour).wrong_if(*is_wrong)
+            }
+            _ => Chip::outlined(if level == 0 { "root" } else { " " }),
+        };
+        let cell = Part::cell(chip).small().named(self.name(side, level, index));
+        cell.marked_if(finding.is_some_and(|it| it.differs == Some(true)))
+    }
+
+    /// The deepest level that has been sent on the way to the listed leaf.
+    fn deepest(&self) -> u8 {
+        (0..=self.depth).rfind(|&it| self.finding(it, self.above_leaf(it)).is_some()).unwrap_or(0)
+    }
+
+    fn subtree(&self, side: usize, level: u8, index: u16) -> Part {
+        let top = if self.depth <= FULL_DEPTH_MAX { self.depth } else { TOP_DEPTH };
+        let (root, deepest) = (self.hash(side, level, index), self.deepest());
+        let pair =
+            |level: u8, parent: u16| [0, 1].map(|it| self.subtree(side, level, 2 * parent + it));
+        let tree = if level < top {
+            Part::tree(Direction::Column, root, pair(level + 1, index))
+        } else if level == top && deepest > top && index == self.above_leaf(top) {
+            let end = pair(deepest, self.above_leaf(deepest - 1));
+            match usize::from(deepest - top - 1) {
+                0 => Part::tree(Direction::Column, root, end),
+                left_out => {
+                    let chip = Chip::outlined(count(left_out, "level")).colour(DIFFERS);
+                    let between = Part::cell(chip).small().marked_if(true);
+                    Part::tree(
+                        Direction::Column,
+                        root,
+                        [Part::tree(Direction::Column, between, end)],
+                    )
+                }
+            }
+        } else {
+            let keys = match self.depth <= FULL_DEPTH_MAX {
+                true => self.keys.squares(side, self.is_below(level, index)),
+                false => {
+                    Part::text(count(self.keys.count_at(side, self.is_below(level, index)), "key"))
+                }
+            };
+            Part::tree(Direction::Column, root, [keys.optional()])
+        };
+        let is_equal = self.finding(level, index).is_some_and(|it| it.differs == Some(false));
+        if is_equal { tree.chip(Chip::held("")) } else { tree }
+    }
+
+    fn box_name(&self, side: usize) -> String {
+        format!("{}-leaf", self.view.name(self.keys.servers[side]))
+    }
+
+    fn replica(&self, side: usize) -> Part {
+        let (id, keys) = (self.keys.servers[side], &self.keys);
+        let frame =
+            Part::frame("Replica").of(id).subtitle(count(keys.count_at(side, |_| true), "key"));
+        if !self.view.config().uses_trees {
+            let list = keys.list(self.view, side, |_| true).named(self.box_name(side));
+            return frame.with(keys.block(side)).with(list);
+        }
+        let is_inside = |it| it == self.leaf;
+        let title = format!("Leaf {} of {}", self.leaf.index + 1, 1 << self.depth);
+        let title = Part::heading(title).subtitle(count(keys.count_at(side, is_inside), "key"));
+        let leaf = Part::frame("").small().named(self.box_name(side)).direction(Direction::Row);
+        let leaf = leaf.with(title).with(keys.list(self.view, side, is_inside));
+        let port = |at| Part::cell(Chip::plain("")).small().named(port_name(side, at)).optional();
+        let ports = Part::column().optional().spaced_for("root hash");
+        let line = |mut parts: [Part; 2]| {
+            parts.rotate_left(side);
+            Part::flow().with_all(parts)
+        };
+        let tree = line([self.subtree(side, 0, 0), ports.with_all((0..EXCHANGES_MAX).map(port))]);
+        frame.with(tree.flush()).with(line([leaf, port(EXCHANGES_MAX)]))
+    }
+
+    fn arrows(&self) -> Vec<Connector> {
+        let Some(comparison) = self.comparison else { return Vec::new() };
+        let (servers, mut arrows) = (self.keys.servers, Vec::new());
+        let side_of = |turn: usize| usize::from(comparison.servers[turn % 2] != servers[0]);
+        let sent = |turn: usize| {
+            Some((turn, comparison.keys[turn]?))
+                .filter(|it| it.1 > 0 || comparison.keys[1 - turn].is_none())
+        };
+        for (turn, keys) in [0, 1].into_iter().filter_map(sent) {
+            let (from, label) = (side_of(turn), Chip::settled(count(keys, "key")).colour(DIFFERS));
+            let [start, end] = [from, 1 - from].map(|side| match self.view.config().uses_trees {
+                true => PartName::from(port_name(side, EXCHANGES_MAX)),
+                false => PartName::from(servers[side]),
+            });
+            let arrow = Connector::new(start, end, label).named("keys").rate(keys as u64, 2_000);
+            let kinds = [Kind::Leaves, Kind::Compare, Kind::Differ].map(Kind::index);
+            arrows.push(arrow.carries(servers[from], servers[1 - from]).only(kinds));
+        }
+        let first = comparison.levels.len().saturating_sub(EXCHANGES_MAX);
+        for (at, (turn, level)) in comparison.levels.iter().enumerate().skip(first).enumerate() {
+            let (from, label) = (side_of(turn), Chip::outlined(hashes_text(&level.sent)));
+            let [start, end] = [from, 1 - from].map(|side| port_name(side, at));
+            let arrow = Connector::new(start, end, label);
+            arrows.push(match level.compared {
+                None => {
+                    arrow.carries(servers[from], servers[1 - from]).only([Kind::Hashes.index()])
+                }
+                Some(_) => arrow,
+            });
+        }
+        arrows
+    }
+
+    fn note(&self) -> Option<Note> {
+        let differing = self.keys.all.iter().filter(|it| it.differs).count();
+        let key = format!("{}-key", self.view.name(self.keys.servers[1]));
+        let is_equal = |it: &Finding| it.differs == Some(false);
+        let mut levels = (0..=self.depth).filter_map(|level| {
+            let nodes = [self.above_leaf(level), self.above_leaf(level) ^ 1].into_iter();
+            let found = nodes.filter_map(|it| Some((level, it, self.finding(level, it)?)));
+            found.into_iter().find(|it| is_equal(&it.2))
         });
-        let Some(level) = comparison.levels.get(number) else { return row };
-        let (mut cells, note) = hashes(level);
-        cells.rotate_left(number % 2);
-        let cells = cells.map(|chips| chips.into_iter().map(|chip| chip.wrong_if(level.is_wrong)));
-        cells.into_iter().fold(row, Row::list).note(note)
-    };
-    let keys = comparison.keys.map(|keys| keys.map(|keys| Chip::plain(count(keys, "key"))));
-    Table::new(
-        "Merkle trees",
-        if depth == 0 { "1 leaf".into() } else { format!("{} leaves", 1 << depth) },
-    )
-    .columns(comparison.servers.map(|id| view.name(id)))
-    .rows((0..=depth).map(row))
-    .rows([keys.into_iter().fold(Row::new("sent"), Row::list)])
-}
-
-fn bytes_text(bytes: u64) -> String {
-    if bytes < 1_000 {
-        format!("{bytes} B")
-    } else {
-        format!("{}.{} kB", bytes / 1_000, bytes / 100 % 10)
+        let equal = levels.next().map(|(level, index, finding)| {
+            let at = self.name(1, level, index);
+            let keys = count(self.keys.count_at(1, self.is_below(level, index)), "key");
+            match finding.is_wrong && differing > 0 {
+                true => Note::new(at, "Equal hashes, but the data differs", "").wrong_if(true),
+                false => {
+                    Note::new(at, "Equal: never opened", format!("One hash rules out {keys}."))
+                }
+            }
+        });
+        let is_early = self.comparison.is_none() && self.view.config().uses_trees;
+        let only =
+            (differing == 1 && !is_early).then(|| Note::new(key, "The one key that differs", ""));
+        equal.or(only)
     }
 }
 
-/// The bytes of all keys that two servers share, at whichever of them has more.
-fn shared_bytes(view: &View, servers: [NodeId; 2]) -> u64 {
-    let at = |id| {
-        let Some(server) = super::server(view, id) else { return 0 };
-        let roots = server.trees.shared_roots(servers);
-        let shared =
-            server.store.iter().filter(|it| roots.contains(&server.trees.place_of(it.0, 0)));
-        shared.map(|(key, kept)| (key.len() + kept.object.bytes()) as u64).sum()
-    };
-    at(servers[0]).max(at(servers[1]))
+/// The first leaf below the first node that differs on the deepest level where any does, unless
+/// the key that the figure is about is below that node too.
+fn followed_leaf(comparison: Option<&Comparison>, keys: &Keys, depth: u8) -> Place {
+    let subject = keys.subject().map(|it| it.place);
+    let levels = comparison.into_iter().flat_map(|it| it.levels.iter().rev());
+    let mut ends = levels.filter(|it| it.sent.depth == depth).filter_map(|level| {
+        let shift = depth - level.sent.level;
+        let nodes = level.sent.nodes.iter().zip(level.compared.as_ref()?);
+        let differing = nodes.filter(|(sent, own)| sent.1 != **own).map(|(sent, _)| sent.0);
+        let above = subject.map(|it| Place { index: it.index >> shift, ..it });
+        match differing.clone().any(|it| Some(it) == above) {
+            true => subject,
+            false => differing.map(|it| Place { index: it.index << shift, ..it }).next(),
+        }
+    });
+    ends.next().or(subject).unwrap_or(Place { range: 0, index: 0 })
 }
 
-fn traffic(view: &View, comparison: Option<&Comparison>) -> Gauge {
-    const TITLE: &str = "Traffic";
-    let Some(comparison) = comparison else { return Gauge::new(TITLE, "no round has begun yet") };
-    let [for_hashes, for_keys] = comparison.bytes;
-    let hashes = comparison.levels.iter().map(|level| level.sent.nodes.len()).sum();
-    let keys = comparison.keys.iter().flatten().sum();
-    let total = shared_bytes(view, comparison.servers);
-    let summary =
-        format!("{} sent, {} stored", bytes_text(for_hashes + for_keys), bytes_text(total));
-    let label = match hashes {
-        0 => count(keys, "key"),
-        _ => format!("{}, {}", count(hashes, "hash"), count(keys, "key")),
-    };
-    Gauge::new(TITLE, label)
-        .part(for_hashes, Chip::held("hashes"), "")
-        .part(for_keys, Chip::held("keys").colour(DIFFERS), "")
-        .total(total, Chip::plain(summary))
-}
-
-/// Without trees, the table of replicas takes their place.
-pub fn add_panels(view: &View, diagram: Diagram, replicas: impl FnOnce() -> Table) -> Diagram {
-    let comparison = view.checker().comparisons.shown();
-    let gauge = traffic(view, comparison);
-    if !view.config().uses_trees {
-        return diagram.panel(replicas()).panel(gauge);
-    }
-    diagram
-        .panel(descent(view, comparison))
-        .panel(gauge)
-        .legend([Chip::settled("hashes differ").colour(DIFFERS), Chip::pending("not compared yet")])
+pub(super) fn diagram(view: &View) -> Diagram {
+    let (comparison, depth) = (view.checker().comparisons.shown(), view.config().tree_depth);
+    let [a, b] = comparison.map_or([0, 1 % view.kernel().servers].map(NodeId), |it| it.servers);
+    let keys = Keys::of(view, [a.min(b), a.max(b)]);
+    let round =
+        Round { view, comparison, leaf: followed_leaf(comparison, &keys, depth), keys, depth };
+    let replicas = (0..if a == b { 1 } else { 2 }).map(|side| round.replica(side));
+    // Once the replicas compare their data, a client that waits for nothing only takes room.
+    let is_idle =
+        |id: &NodeId| comparison.is_some() && client(view, *id).is_some_and(|it| it.open.is_none());
+    let clients = view.clients().filter(|id| !is_idle(id));
+    let clients: Vec<Part> = clients.map(|id| Part::node(id, Chip::outlined("")).small()).collect();
+    let lead = Part::flow()
+        .with_all((!clients.is_empty()).then(|| Part::across().with_all(clients)))
+        .with(Part::flow().spaced_for("root hash").with_all(replicas));
+    let is_skipped = |it: &Element| it.kind == ElementKind::Tree && it.chip.fill == Fill::Held;
+    let figure = Figure::new(ANTI_ENTROPY, lead)
+        .hide(view.clients().filter(is_idle))
+        .arrows(round.arrows())
+        .notes(round.note())
+        .quiet([Kind::Put, Kind::Written, Kind::Taken].map(Kind::index))
+        .linger(if comparison.is_some() { 0 } else { 2 })
+        .support(round.keys.traffic(comparison));
+    let skipped = figure.parts.iter().any(is_skipped).then(|| Chip::held("skipped"));
+    Diagram::of(figure).legend([Chip::settled("differs").colour(DIFFERS)]).legend(skipped)
 }

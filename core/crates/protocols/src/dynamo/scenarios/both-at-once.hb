@@ -2,6 +2,8 @@
 # position: 1470
 # summary: A write may replace only the versions that its client has seen, or an acknowledged write is lost.
 # keywords: concurrent writes, lost update, siblings, version vector, conflict resolution, shopping cart, Dynamo
+# figure: ring
+# button: "Keep siblings" fix
 # digest: ddecf5383f3c5b60 (world 3, dynamo 2)
 
 scenario "Dynamo: overwriting a concurrent write"
@@ -19,10 +21,10 @@ at 300ms c2 put cart eggs
 at 600ms c3 get cart
 end 900ms
 
-when written of n1 say "c1 puts milk in the cart, and the write succeeds." "A write quorum has stored it, so c1 expects the milk to stay there." # run: both 6c9c993713 4fece8b9d4
-when put of n2 say "c2 puts eggs in the cart without reading it first." "c2 has not seen the milk, so the two writes count as concurrent." # run: both 6c9c918e04 4fece9fc4e
-when answer of c3 say "c3 reads the cart and finds only eggs." "c2's write replaced a version that c2 had never seen. The two should have been kept side by side, as siblings." # run: buggy 6c9c96c9c9
-when answer of c3 say "c3 reads both eggs and milk, which were kept as siblings." "Nothing is lost. Returning two values is not linearizable, but Dynamo does not promise that." # run: fixed 4fece4fece
+when written of n1 say "c1 puts milk in the cart, and the write succeeds." "A write quorum has stored it, so c1 expects the milk to stay there." # point: n1 # run: both 6c9c993713 4fece8b9d4
+when put of n2 say "c2 puts eggs in the cart without reading it first." "c2 has not seen the milk, so the two writes count as concurrent." # point: n2 # run: both 6c9c918e04 4fece9fc4e
+when answer of c3 say "c3 reads the cart and finds only eggs." "c2's write replaced a version that c2 had never seen. The two should have been kept side by side, as siblings." # point: c3-result # run: buggy 6c9c96c9c9
+when answer of c3 say "c3 reads both eggs and milk, which were kept as siblings." "Nothing is lost. Returning two values is not linearizable, but Dynamo does not promise that." # point: c3-result # run: fixed 4fece4fece
 
 expect n3 cart eggs
 expect violated acknowledged writes are not lost

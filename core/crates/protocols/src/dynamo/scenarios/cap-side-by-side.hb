@@ -2,6 +2,9 @@
 # position: 1497
 # summary: Compare plays this one partition under Raft, ABD, Dynamo and a CRDT, and shows what each of them gives up.
 # keywords: CAP theorem, PACELC, network partition, availability, stale read, lost write, convergence, latency, harvest and yield
+# figure: ring
+# button: "Require majorities" set r 3; set w 3
+# button: "Heal the partition" heal
 # digest: 02feaac0695912fe (world 3, dynamo 2)
 
 scenario "CAP side by side"
@@ -22,7 +25,7 @@ at 3s heal
 end 4400ms
 
 at 100ms say "Two clients read and write the same key." "Here each request waits for two of five replicas. The same clients and faults can run under any key-value protocol." # run: this 71e28b7ef9
-when partition say "A partition puts one client on each side." "The side with n4 and n5 has no majority. A protocol must either leave c2 waiting or answer with data that may be stale." # run: this 71e2808cea
+when partition say "A partition puts one client on each side." "The side with n4 and n5 has no majority. A protocol must either leave c2 waiting or answer with data that may be stale." # point: c1 c2 # run: this 71e2808cea
 when heal say "The partition heals, and the replicas catch up." "Press Compare to see what Raft, ABD and a CRDT would have answered on each side, and what each of them costs." # run: this 71e2871e28
 
 expect violated reads see acknowledged writes

@@ -2,6 +2,7 @@
 # position: 2911
 # summary: A Merkle tree that covers only the names of keys cannot see that a value is stale.
 # keywords: Merkle tree, anti-entropy, stale replica, silent divergence, versions
+# button: "Hash the versions too" fix
 # digest: 5e75be2e49b1bf71 (world 3, dynamo 2)
 
 scenario "A hash that misses the versions"
@@ -24,10 +25,10 @@ at 20ms c1 put x 1
 at 200ms c1 put x 2
 end 650ms
 
-at 280ms say "n1 has x = 2, but n2 missed that write and still has x = 1." "Anti-entropy should notice this and repair it." # run: both 6980169801 0f6d00f6d0
-when hashes-match say "The roots are equal, so nothing is repaired." "The trees cover only the names of the keys, and both replicas have a key called x. n2 stays stale." # run: buggy 6980169801
-when descend of n2 say "The roots differ, because they cover the versions too." "The replicas descend to the leaf that holds x." # run: fixed 0f6d00f6d0
-at 600ms say "n2 now has x = 2." "A hash must cover everything that replicas are meant to agree on." # run: fixed 0f6d00f6d0
+at 280ms say "n1 has x = 2, but n2 missed that write and still has x = 1." "Anti-entropy should notice this and repair it." # point: n1-key n2-key # run: both 6980169801 0f6d00f6d0
+when hashes-match say "The roots are equal, so nothing is repaired." "The trees cover only the names of the keys, and both replicas have a key called x. n2 stays stale." # point: n1-root n2-root # run: buggy 6980169801
+when descend of n2 say "The roots differ, because they cover the versions too." "The replicas descend to the leaf that holds x." # point: n1-root n2-root # run: fixed 0f6d00f6d0
+at 600ms say "n2 now has x = 2." "A hash must cover everything that replicas are meant to agree on." # point: n2-key # run: fixed 0f6d00f6d0
 
 expect n2 x 1
 expect violated equal hashes mean equal data

@@ -2,6 +2,7 @@
 # position: 1538
 # summary: Without a Merkle tree, a replica sends a thousand keys to repair one.
 # keywords: anti-entropy, full synchronization, bandwidth, Merkle tree, replica synchronization
+# button: "Use a Merkle tree" set anti-entropy merkle; set tree-depth 10; end 1100ms
 # digest: c8bf18fd866b945a (world 3, dynamo 2)
 
 scenario "Anti-entropy without a tree"
@@ -22,9 +23,9 @@ at 0s tell all load 1000
 at 100ms c1 put x 1
 end 800ms
 
-when written say "The replicas share 1,000 keys, and n2 misses a write to x." "Neither knows in which key they differ." # run: this 2163921639
-when compare say "n1 starts anti-entropy by sending all 1,001 keys." "It would have to send just as much if the replicas were equal." # run: this 2163921639
-when compared say "n2 has x = 1, at a cost of 56 kB." "It took only one round trip, but a Merkle tree finds the same key with 1.7 kB." # run: this 2163921639
+when written say "The replicas share 1,000 keys, and n2 misses a write to x." "Neither knows in which key they differ." # point: n1-key n2-key # run: this 2163921639
+when compare say "n1 starts anti-entropy by sending all 1,001 keys." "It would have to send just as much if the replicas were equal." # point: keys # run: this 2163921639
+when compared say "n2 has x = 1, at a cost of 56 kB." "It took only one round trip, but a Merkle tree finds the same key with 1.7 kB." # point: n2-key # run: this 2163921639
 
 expect n2 x 1
 expect n1 bytes-sent > 56000

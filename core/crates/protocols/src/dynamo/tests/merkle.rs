@@ -1,7 +1,8 @@
 //! Anti-entropy by Merkle trees.
 
 use super::{play, violated};
-use crate::common::testing::pictures::rows;
+use crate::common::testing::pictures::diagram_at;
+use crate::kit::*;
 use crate::testing::field;
 use alloc::format;
 use happens_before::run::Run;
@@ -31,14 +32,28 @@ fn bytes_sent(run: &Run) -> u64 {
 fn one_leaf_of_1024_is_found_with_21_hashes() {
     let run = play(include_str!("../scenarios/merkle-thousand-keys.hb"));
     let diagram = run.diagram();
-    let Panel::Gauge(gauge) = &diagram.panels[1] else { panic!("{diagram:?}") };
+    let Panel::Gauge(gauge) = &diagram.panels[0] else { panic!("{diagram:?}") };
     assert!(gauge.subtitle.starts_with("21 hashes"), "{gauge:?}");
     // Eleven messages with 74 bytes of header, and 36 bytes for each hash and its place.
     assert_eq!(gauge.parts[0].0, 11 * 74 + 21 * 36);
     assert_eq!(gauge.parts[0].0 + gauge.parts[1].0, bytes_sent(&run));
     assert!(25 * bytes_sent(&run) < gauge.total);
-    let levels = rows(&diagram, "Merkle trees");
-    assert!(levels[1..=10].iter().all(|row| row.ends_with("1 of 2 differs")), "{levels:?}");
+    let figure = &diagram.figure;
+    let path = figure.parts.iter().filter(|it| it.is_marked && it.name.starts_with("n1-"));
+    let path: Vec<&str> = path.map(|it| &*it.name).collect();
+    assert_eq!(path, ["n1-root", "n1-1-0", "n1-2-1", "n1-10-284"]);
+    assert_eq!(figure.part("n1-10-285").map(|it| it.chip.fill), Some(Fill::Outlined));
+    assert!(figure.parts.iter().any(|it| it.chip.text == "7 levels"));
+}
+
+#[test]
+fn the_picture_marks_the_path_to_the_key_that_differs() {
+    let figure = diagram_at(include_str!("../scenarios/merkle-tree.hb"), 521).figure;
+    let text = |name| &*figure.part(name).expect(name).chip.text;
+    assert_ne!(text("n1-3-2"), text("n2-3-2"));
+    assert_eq!(text("n1-1-1"), text("n2-1-1"));
+    assert_eq!([text("n1-key"), text("n2-key")], ["x = 1", "no x"]);
+    assert_eq!(figure.notes[0].text, "One hash rules out 32 keys.");
 }
 
 #[test]

@@ -29,7 +29,7 @@ fn work(view: &View, id: NodeId) -> Option<Chip> {
     }
     view.kernel().node(id).disk.syncing?;
     Some(Chip::outlined(match syncing_lsns(view, id)[..] {
-        [] => "sync table".to_string(),
+        [] => "table".to_string(),
         [only] => format!("sync {only}"),
         [first, .., last] => format!("sync {first}–{last}"),
     }))

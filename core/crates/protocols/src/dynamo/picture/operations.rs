@@ -1,0 +1,99 @@
+//! The clients' operations in the pictures: their results, their history, and why one is wrong.
+
+use super::{View, brief, colour_of, sizes};
+use crate::kit::figure::{Note, PartName};
+use crate::kit::*;
+use crate::world::Operation;
+use alloc::format;
+
+/// Operations are looked for among so many of the latest.
+const SEARCHED_MAX: usize = 100;
+
+/// The latest operations, newest first.
+pub(super) fn latest<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Operation> {
+    view.operations().iter().rev().take(SEARCHED_MAX)
+}
+
+fn key(operation: &Operation) -> Option<&str> {
+    operation.request.split(' ').nth(1)
+}
+
+/// The key of the latest operation, which is the one that the servers show.
+pub(super) fn latest_key(view: &View) -> Option<Text> {
+    key(view.operations().last()?).map(Text::from)
+}
+
+pub(super) fn is_read(operation: &Operation) -> bool {
+    operation.request.starts_with("get ")
+}
+
+/// The value that an operation wrote or read.
+fn value(operation: &Operation) -> &str {
+    operation.request.splitn(3, ' ').nth(2).unwrap_or(&operation.answer)
+}
+
+pub(super) fn colour(operation: &Operation) -> u64 {
+    match value(operation) {
+        "" | "nothing" => 0,
+        value => colour_of(value),
+    }
+}
+
+/// Whether its reply violated a check.
+pub(super) fn is_wrong(view: &View, operation: &Operation) -> bool {
+    let is_its = |it: &Violation| {
+        Some(it.time_us) == operation.returned_us && it.nodes.contains(&operation.id.client)
+    };
+    is_read(operation) && view.violations().iter().any(is_its)
+}
+
+/// The answer, or that there is none.
+pub(super) fn result(view: &View, operation: &Operation) -> Chip {
+    match operation.returned_us {
+        Some(_) => Chip::settled(brief(&operation.answer))
+            .colour(colour(operation))
+            .wrong_if(is_wrong(view, operation)),
+        None if operation.given_up => Chip::faulty("timed out"),
+        None => Chip::pending("waiting"),
+    }
+}
+
+/// The last operation on the same key that had finished with another value when this one began.
+fn contradicted<'a>(view: &View<'a>, read: &Operation) -> Option<&'a Operation> {
+    let earlier = latest(view).filter(|it| {
+        it.returned_us.is_some_and(|us| us <= read.invoked_us)
+            && key(it) == key(read)
+            && value(it) != value(read)
+    });
+    earlier.max_by_key(|it| it.returned_us)
+}
+
+/// Says what is wrong with a read.
+pub(super) fn note(view: &View, read: &Operation, at: impl Into<PartName>) -> Note {
+    let (title, text) = match contradicted(view, read) {
+        _ if read.answer.contains(" | ") => ("Two values", "A single copy has only one.".into()),
+        Some(earlier) => {
+            let verb = if is_read(earlier) { "read" } else { "written" };
+            let (name, value) = (view.name(earlier.id.client), brief(value(earlier)));
+            ("Stale read", format!("{name} had already {verb} {value}."))
+        }
+        None => ("Not linearizable", "A single copy could not return this.".into()),
+    };
+    Note::new(at, title, text).wrong_if(true)
+}
+
+/// The clients' history, with a red arrow to a wrong read from the operation that it contradicts.
+pub(super) fn history(view: &View) -> Lanes {
+    let mut lanes = Lanes::history(view, colour);
+    lanes.subtitle = sizes(view);
+    let arrow =
+        latest(view).find(|it| is_wrong(view, it) && !it.answer.contains(" | ")).and_then(|read| {
+            let earlier = contradicted(view, read).filter(|it| it.id.client != read.id.client)?;
+            let from = (lanes.lane_of(earlier.id.client)?, earlier.returned_us?);
+            Some((from, (lanes.lane_of(read.id.client)?, read.invoked_us)))
+        });
+    match arrow {
+        Some((from, to)) => lanes.arrow(from, to, Chip::plain("").wrong_if(true)),
+        None => lanes,
+    }
+}
