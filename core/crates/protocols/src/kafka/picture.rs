@@ -1,19 +1,25 @@
-//! The picture: each broker's records and high-water mark, the controller's leader and in-sync
-//! replicas, and the clients' history. Colour is the leader epoch.
+//! The picture of one replicated log: each broker's records with its own high-water mark, between
+//! the clients and the controller. Colour is the leader epoch.
 
 use super::cluster::{LogId, Stamp, picture::numbered};
+use super::declare::Invariant;
+use super::message::Kind;
 use super::{Broker, CONTROLLER, Kafka, Message, Node, Role};
 use crate::common::parts::epoch_log::Entry;
-use crate::common::pictures::log_table::{self, EpochLog, LogRow, LogTable};
+use crate::common::pictures::log_tapes::{self, ShownLog, Tape};
+use crate::common::pictures::operations;
+use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
 use crate::machine::Command;
 use alloc::format;
+
+type View<'a> = WorldView<'a, Kafka>;
 
 /// The controller's latest decisions. They are noted because they outlast its crash.
 const LEADER: &str = "leader";
 const IN_SYNC: &str = "in sync";
 
-fn broker<'a>(view: &'a WorldView<Kafka>, id: NodeId) -> Option<&'a Broker> {
+fn broker<'a>(view: &'a View, id: NodeId) -> Option<&'a Broker> {
     view.process(id)?.broker(LogId::FIRST)
 }
 
@@ -26,103 +32,186 @@ fn record(entry: &Entry) -> String {
     }
 }
 
-fn log(broker: &Broker) -> EpochLog<'_> {
-    EpochLog { log: &broker.log, commit: broker.mark, durable: broker.durable, text: record }
+impl ShownLog for Broker {
+    fn end(&self) -> u64 {
+        self.log.last_index()
+    }
+
+    fn commit(&self) -> u64 {
+        self.mark
+    }
+
+    fn chip(&self, index: u64) -> Option<Chip> {
+        let entry = self.log.get(index)?;
+        let fill = match index <= self.mark {
+            _ if self.log.write_of(index) > self.durable => Fill::Pending,
+            true => Fill::Settled,
+            false => Fill::Held,
+        };
+        Some(Chip::new(fill, record(entry)).colour(entry.epoch))
+    }
 }
 
 pub(super) fn label(message: &Message) -> Option<Chip> {
     let text = match message {
-        Message::AlterIsr(wanted) => format!("AlterIsr({})", wanted.isr_names()),
-        Message::EpochRequest(request) => format!("End of epoch {}?", request.asked),
-        Message::EpochEnd(end) => format!("Epoch {} ends at {}", end.found, end.end),
+        Message::AlterIsr(wanted) => format!("ISR {}", wanted.isr_names()),
+        Message::EpochRequest(request) => format!("end of epoch {}?", request.asked),
+        Message::EpochEnd(end) => format!("epoch {} ends at {}", end.found, end.end),
         Message::Fetched(fetched) => match &*fetched.entries {
             [] => return None,
             [entry] => format!("{}, mark {}", record(entry), fetched.mark),
             entries => format!("{} records, mark {}", entries.len(), fetched.mark),
         },
-        _ => return None,
+        Message::Request(_, Command::Append(_, value)) => format!("append {value}"),
+        Message::Request(_, command) => command.to_string(),
+        Message::Reply(_, reply) => return Some(operations::reply_label(reply)),
+        Message::Alive(_) | Message::Metadata(..) | Message::Fetch(_) => return None,
     };
     Some(Chip::outlined(text).colour(message.epoch()))
 }
 
-pub(super) fn observe(
-    view: &WorldView<Kafka>,
-    id: NodeId,
-    events: &[TraceEvent],
-    history: &mut History,
-) {
+pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &mut History) {
     if let Some(Node::Controller(controller)) = view.process(id).and_then(|node| node.replica(0)) {
         let partition = &controller.partition;
         let leader = partition.leader.map(|leader| {
-            let text = format!("{} in epoch {}", server_name(leader), partition.epoch);
+            let text = format!("{}, epoch {}", server_name(leader), partition.epoch);
             Chip::outlined(text).colour(partition.epoch)
         });
         history.state(LEADER, id, leader);
-        history.state(IN_SYNC, id, Some(Chip::plain(partition.isr_names())));
+        history.state(IN_SYNC, id, Some(Chip::outlined(partition.isr_names())));
     }
-    log_table::observe(history, id, events, broker(view, id).map(log).as_ref());
+    log_tapes::observe(history, id, events, broker(view, id));
 }
 
-fn look(view: &WorldView<Kafka>, id: NodeId) -> Look {
-    let (fill, epoch, status) = match view.process(id).and_then(|node| node.replica(0)) {
-        Some(Node::Controller(it)) => (Fill::Outlined, it.partition.epoch, "controller"),
-        Some(Node::Broker(it)) => match it.role {
-            Role::Leader(_) => (Fill::Settled, it.partition.epoch, "leader"),
-            Role::Following => (Fill::Held, it.partition.epoch, "follower"),
-            Role::Truncating(_) => (Fill::Pending, it.partition.epoch, "asks where to truncate"),
-            Role::Waiting => (Fill::Outlined, it.partition.epoch, "knows no leader"),
-        },
-        _ => (Fill::Outlined, 0, ""),
+fn controller(past: &Past) -> Part {
+    let cell = |title, track, name| {
+        let chip = past.state(track, CONTROLLER).unwrap_or(Chip::outlined("none"));
+        Part::cell(chip).small().title(title).named(name)
     };
-    let text = if epoch == 0 { String::new() } else { format!("epoch {epoch}") };
-    let look = Look::new(id, Chip::new(fill, text).colour(epoch)).status(status);
-    if id == CONTROLLER { look.store() } else { look }
+    let decisions =
+        Part::across().with(cell("Leader", LEADER, "leader")).with(cell("In sync", IN_SYNC, "isr"));
+    Part::frame("Controller").of(CONTROLLER).small().with(decisions)
 }
 
-pub(super) fn diagram(view: &WorldView<Kafka>, past: &Past) -> Diagram {
-    let brokers = || view.servers().filter(|id| *id != CONTROLLER);
-    let in_sync = past.state(IN_SYNC, CONTROLLER).unwrap_or_default().text;
-    let row = |id| LogRow::new(past, id, broker(view, id).map(log).as_ref());
-    let logs: Vec<LogRow> = brokers().map(row).collect();
-    let finish =
-        |log: &LogRow, row: Row| row.cell(Chip::plain(format!("high-water mark {}", log.commit)));
-    let table = Table::new("Records", "the bar is each broker's high-water mark");
-    let records = LogTable { table, characters: 22, has_rule: true }.of(view, &logs, finish);
-    let decisions = Table::new("Controller", "colour is the leader epoch").rows([
-        Row::new("Leader").cell(past.state(LEADER, CONTROLLER).unwrap_or(Chip::plain("none"))),
-        Row::new("In-sync replicas").list(in_sync.split_whitespace().map(Chip::outlined)),
-    ]);
+fn replica(view: &View, tape: &Tape, is_large: bool) -> Part {
+    let (role, state) = match broker(view, tape.id).map(|it| (&it.role, it.partition.epoch)) {
+        Some((Role::Leader(_), epoch)) => ("Leader", format!("epoch {epoch}")),
+        Some((Role::Following, epoch)) => ("Follower", format!("epoch {epoch}")),
+        Some((Role::Truncating(_), _)) => ("Follower", "asks where to truncate".into()),
+        Some((Role::Waiting, _)) => ("Broker", "knows no leader".into()),
+        None => ("Broker", String::new()),
+    };
+    let cell = |chip: Chip| match is_large {
+        true => Part::cell(chip.clone()).large().subtitle(format!("epoch {}", chip.colour)),
+        false => Part::cell(chip),
+    };
+    let log = tape.part(view.violations(), "high-water mark", cell).grow();
+    let log = if is_large { log.large().slots(3) } else { log.slots(6) };
+    let frame = Part::frame(role)
+        .of(tape.id)
+        .subtitle(state)
+        .small()
+        .as_wide_as("Follower n2 asks where to truncate");
+    frame.marked_if(role == "Leader").with(log)
+}
 
-    let mut diagram = Diagram::new(Arrangement::Ring).link([CONTROLLER], brokers());
+fn violation(view: &View, tapes: &[Tape]) -> Option<Note> {
+    view.violations().iter().find_map(|violation| {
+        let tape = tapes.iter().find(|it| violation.nodes.first() == Some(&it.id))?;
+        let index = violation.index;
+        let (title, text) = match Invariant::at(violation.check)? {
+            Invariant::Survives => (format!("Record {index} is lost"), "It had been acknowledged."),
+            Invariant::Consistency => {
+                (format!("Record {index} differs"), "Both versions count as committed.")
+            }
+            Invariant::Durability if index > 0 => {
+                (format!("Record {index} is gone"), "It is committed, and this replica is in sync.")
+            }
+            _ => return None,
+        };
+        Some(Note::new(tape.name(index), title, text).wrong_if(true))
+    })
+}
+
+fn remark(view: &View, tapes: &[Tape]) -> Option<Note> {
+    let running = || tapes.iter().filter(|it| broker(view, it.id).is_some());
+    let truncated = running().find_map(|tape| {
+        let (index, record) = tape.discarded.first()?;
+        let has_it = |it: &&Tape| {
+            it.commit >= *index && it.entry(*index).is_some_and(|it| it.colour == record.colour)
+        };
+        let text = tapes
+            .iter()
+            .find(has_it)
+            .map(|it| format!("But {} has committed it.", view.name(it.id)));
+        Some(Note::new(tape.discarded_name(*index), "Discarded", text.unwrap_or_default()))
+    });
+    let diverged = || {
+        let (a, b) = (tapes.first()?, tapes.last()?);
+        let differs = |&index: &u64| {
+            a.entry(index).zip(b.entry(index)).is_some_and(|(a, b)| a.colour != b.colour)
+        };
+        let index = (a.end.saturating_sub(6)..=a.end).find(differs)?;
+        Some(Note::new(b.name(index), format!("The logs diverge at record {index}"), ""))
+    };
+    diverged().or(truncated)
+}
+
+pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
+    let brokers = || view.servers().filter(|id| *id != CONTROLLER);
+    let tapes: Vec<Tape> = brokers().map(|id| Tape::new(past, id, broker(view, id))).collect();
+    let is_large = tapes.len() <= 2 && tapes.iter().all(|it| it.end <= 4);
+    let replicas = tapes.iter().map(|tape| replica(view, tape, is_large));
+    let clients =
+        view.clients().map(|id| operations::client(view, id).small().words(figure::Side::Right));
+    let lead = Part::flow().spaced_for("append a").with(Part::across().with_all(clients)).with(
+        Part::flow()
+            .with(Part::column().spaced_for("a, mark 1").with_all(replicas))
+            .with(controller(past)),
+    );
+    let figure = Figure::new("replicas", lead)
+        .notes(violation(view, &tapes).or_else(|| remark(view, &tapes)))
+        .quiet([Kind::Alive, Kind::Nothing].map(Kind::index))
+        .linger(1)
+        .support(Lanes::history(view, |_| 0));
+    let mut diagram = Diagram::of(figure).link([CONTROLLER], brokers());
     for id in brokers() {
         let Some(broker) = broker(view, id) else { continue };
         diagram = diagram.link([id], broker.partition.leader);
     }
-    diagram
-        .looks(view.servers().map(|id| look(view, id)))
-        .panel(records)
-        .panel(decisions)
-        .panel(Lanes::history(view, |_| 0))
-        .legend([Chip::settled("committed"), Chip::held("on disk"), Chip::pending("not yet safe")])
+    diagram.legend([
+        Chip::settled("committed"),
+        Chip::held("on disk"),
+        Chip::pending("not yet safe"),
+    ])
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::common::testing::pictures::{diagram_at, rows, table};
+    use crate::common::testing::pictures::diagram_at;
+    use crate::kit::*;
 
-    #[test]
-    fn a_followers_high_water_mark_lags_behind_its_records() {
-        let diagram = diagram_at(include_str!("scenarios/kip-101-loss.hb"), 726);
-        let expected = ["n2 | a | b | high-water mark 2", "n3 | a | b | high-water mark 1 | down"];
-        assert_eq!(rows(&diagram, "Records"), expected);
-        assert_eq!(table(&diagram, "Records").rows[1].rule_after, Some(1));
-        assert_eq!(rows(&diagram, "Controller")[1], "In-sync replicas | n2, n3");
+    const LOSS: &str = include_str!("scenarios/kip-101-loss.hb");
+
+    fn tape<'a>(diagram: &'a Diagram, name: &str) -> Vec<&'a str> {
+        diagram.figure.inside(name).iter().map(|it| &*it.name).collect()
     }
 
     #[test]
-    fn a_broker_keeps_its_shape_while_it_is_down() {
-        let diagram = diagram_at(include_str!("scenarios/kip-101-loss.hb"), 1_400);
-        assert!(diagram.looks.iter().map(|look| look.is_store).eq([true, false, false]));
-        assert!(rows(&diagram, "Records")[1].starts_with("n3 | a | missing"));
+    fn a_followers_high_water_mark_lags_behind_its_records() {
+        let diagram = diagram_at(LOSS, 726);
+        assert_eq!(tape(&diagram, "n2-log"), ["n2-1", "n2-2", "n2-mark"]);
+        assert_eq!(tape(&diagram, "n3-log"), ["n3-1", "n3-mark", "n3-2"]);
+        assert_eq!(diagram.figure.part("isr").map(|it| &*it.chip.text), Some("n2 n3"));
+    }
+
+    #[test]
+    fn a_truncated_record_is_struck_through_and_turns_red_when_it_is_lost() {
+        let diagram = diagram_at(LOSS, 1_400);
+        assert_eq!(tape(&diagram, "n3-log"), ["n3-1", "n3-mark", "n3-discarded-2"]);
+        let lost = diagram.figure.part("n3-discarded-2").expect("it is drawn");
+        assert_eq!((&*lost.chip.text, lost.is_struck, lost.chip.is_wrong), ("b", true, true));
+        // n2 is down, and its disk has the only copy.
+        assert_eq!(tape(&diagram, "n2-log"), ["n2-1", "n2-2", "n2-mark"]);
     }
 }

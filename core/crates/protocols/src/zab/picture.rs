@@ -1,16 +1,24 @@
-//! The picture: each server's log, its epochs and phase, and the clients' history. Colour is the
-//! epoch.
+//! The picture: each server's log of transactions under its role, phase and epoch, and the clients.
+//! Colour is the epoch.
 
+use super::declare::Invariant;
 use super::log::Transfer;
+use super::message::Kind;
 use super::{Message, Node, Packet, Server, Zab};
-use crate::common::pictures::log_table::{self, LogRow, LogTable, ShownLog};
+use crate::common::pictures::log_tapes::{self, ShownLog, Tape};
+use crate::common::pictures::operations;
+use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
+type View<'a> = WorldView<'a, Zab>;
+
 /// The tracks that keep a server's two epochs visible while it is down.
 const EPOCHS: [&str; 2] = ["accepted", "current"];
+/// The history of more clients than this would crowd out the logs.
+const LANES_MAX: usize = 2;
 
-fn server<'a>(view: &'a WorldView<Zab>, id: NodeId) -> Option<&'a Server> {
+fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
     match view.process(id)? {
         Node::Server(server) => Some(server),
         Node::Client(_) => None,
@@ -26,10 +34,15 @@ impl ShownLog for Server {
         self.database.index
     }
 
+    fn compacted(&self) -> u64 {
+        self.log.snapshot.index
+    }
+
     fn chip(&self, index: u64) -> Option<Chip> {
         let snapshot = &self.log.snapshot;
         if index == snapshot.index {
-            return Some(Chip::settled("snapshot").colour(snapshot.zxid.epoch));
+            let text = format!("{} snapshot", snapshot.zxid);
+            return Some(Chip::settled(text).colour(snapshot.zxid.epoch));
         }
         let txn = self.log.get(index)?;
         let fill = match self.is_on_disk(index) {
@@ -46,32 +59,29 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
         Message::Vote(it) => format!("vote {}", server_name(it.vote.leader)),
         Message::Quorum(header, packet) => match packet {
             Packet::FollowerInfo(_) => "FOLLOWERINFO".to_string(),
-            Packet::LeaderInfo => format!("LEADERINFO({})", header.epoch),
+            Packet::LeaderInfo => format!("LEADERINFO {}", header.epoch),
             Packet::AckEpoch { .. } => "ACKEPOCH".to_string(),
             Packet::Transfer(Transfer::Diff(_)) => "DIFF".to_string(),
-            Packet::Transfer(Transfer::Trunc(zxid, _)) => format!("TRUNC({zxid})"),
-            Packet::Transfer(Transfer::Snap(snapshot, _)) => format!("SNAP({})", snapshot.zxid),
+            Packet::Transfer(Transfer::Trunc(zxid, _)) => format!("TRUNC {zxid}"),
+            Packet::Transfer(Transfer::Snap(snapshot, _)) => format!("SNAP {}", snapshot.zxid),
             Packet::NewLeader => "NEWLEADER".to_string(),
             Packet::AckLeader => "ACK".to_string(),
             Packet::UpToDate(_) => "UPTODATE".to_string(),
-            Packet::Proposal(txn) => format!("PROPOSAL({})", txn.zxid),
-            Packet::Ack(zxid) => format!("ACK({zxid})"),
-            Packet::Commit(zxid) => format!("COMMIT({zxid})"),
-            Packet::Forward(_) | Packet::Ping => return None,
+            Packet::Proposal(txn) => format!("PROPOSAL {}", txn.zxid),
+            Packet::Ack(zxid) => format!("ACK {zxid}"),
+            Packet::Commit(zxid) => format!("COMMIT {zxid}"),
+            Packet::Forward(_) => "forward".to_string(),
+            Packet::Ping => return None,
         },
-        Message::Request(..) | Message::Reply(..) => return None,
+        Message::Request(_, command) => command.to_string(),
+        Message::Reply(_, reply) => return Some(operations::reply_label(reply)),
     };
     Some(Chip::outlined(text).colour(message.epoch()))
 }
 
-pub(super) fn observe(
-    view: &WorldView<Zab>,
-    id: NodeId,
-    events: &[TraceEvent],
-    history: &mut History,
-) {
+pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &mut History) {
     let server = server(view, id);
-    log_table::observe(history, id, events, server);
+    log_tapes::observe(history, id, events, server);
     let epochs = match server {
         Some(server) if view.durable(id).0 == view.kernel().node(id).disk.written => {
             [server.log.accepted_epoch, server.log.current_epoch]
@@ -80,52 +90,135 @@ pub(super) fn observe(
         _ => return,
     };
     for (track, epoch) in EPOCHS.into_iter().zip(epochs) {
-        history.state(track, id, Some(epoch_chip(epoch)));
+        history.state(track, id, Some(Chip::plain("").colour(epoch)));
     }
 }
 
-fn epoch_chip(epoch: u64) -> Chip {
-    Chip::outlined(epoch).colour(epoch)
-}
-
-fn look(view: &WorldView<Zab>, id: NodeId) -> Option<Look> {
-    let server = server(view, id)?;
-    let (fill, status) = match server.phase() {
-        None => (Fill::Pending, format!("votes {}", view.name(server.vote.leader))),
-        _ if server.is_leader() => (Fill::Settled, "leader".to_string()),
-        _ if server.is_elected() => (Fill::Pending, "elected".to_string()),
-        _ if server.is_serving() => (Fill::Held, String::new()),
-        _ => (Fill::Pending, format!("joins {}", view.name(server.vote.leader))),
+/// The current epoch, and the accepted one if that is higher.
+fn epochs(view: &View, past: &Past, id: NodeId) -> Part {
+    let [accepted, current] = match server(view, id) {
+        Some(server) => [server.log.accepted_epoch, server.log.current_epoch],
+        None => EPOCHS.map(|track| past.state(track, id).map_or(0, |it| it.colour)),
     };
-    let epoch = server.log.current_epoch;
-    let text = if epoch == 0 { String::new() } else { epoch.to_string() };
-    Some(Look::new(id, Chip::new(fill, text).colour(epoch)).status(status))
+    let text =
+        if accepted > current { format!("{current} → {accepted}") } else { current.to_string() };
+    let cell = Part::cell(Chip::outlined(text).colour(current)).small().title("epoch");
+    cell.named(format!("{}-epoch", view.name(id))).as_wide_as("1 → 2")
 }
 
-fn epochs(view: &WorldView<Zab>, past: &Past) -> Table {
-    let row = |id| {
-        let row = Row::new(view.name(id));
-        match server(view, id) {
-            Some(server) => row
-                .cells([server.log.accepted_epoch, server.log.current_epoch].map(epoch_chip))
-                .note(server.phase_name())
-                .highlight_if(server.is_elected()),
-            None => row.cells(EPOCHS.iter().filter_map(|it| past.state(it, id))).note("down"),
+fn frame(view: &View, past: &Past, tape: &Tape) -> Part {
+    let (role, state) = match server(view, tape.id) {
+        None => ("Server", String::new()),
+        Some(it) if it.phase_name() == "election" => {
+            ("Looking", format!("votes for {}", view.name(it.vote.leader)))
+        }
+        Some(it) if it.is_leader() => ("Leader", it.phase_name().into()),
+        Some(it) if it.is_elected() => ("Elected", it.phase_name().into()),
+        Some(it) => {
+            (if it.phase().is_some() { "Follower" } else { "Server" }, it.phase_name().into())
         }
     };
-    Table::new("Epochs and phases", "").columns(EPOCHS).rows(view.servers().map(row))
+    // An entry's text is its zxid and then its change.
+    let cell = |mut chip: Chip| {
+        let text = core::mem::take(&mut chip.text);
+        let (zxid, change) = text.split_once(' ').unwrap_or(("", &text));
+        chip.text = change.into();
+        Part::cell(chip).title(zxid).as_wide_as("x = 1")
+    };
+    let log = tape.part(view.violations(), "", cell).chip(Chip::plain("empty log")).slots(5);
+    let frame = Part::frame(role).of(tape.id).small().subtitle(state).marked_if(role == "Leader");
+    frame.direction(figure::Direction::Row).with(epochs(view, past, tape.id)).with(log)
 }
 
-pub(super) fn diagram(view: &WorldView<Zab>, past: &Past) -> Diagram {
-    let logs: Vec<LogRow> =
-        view.servers().map(|id| LogRow::new(past, id, server(view, id))).collect();
-    let table = Table::new("Logs", "a zxid is epoch:counter");
-    Diagram::new(Arrangement::Ring)
+/// The entries of a follower that a TRUNC on its way will remove.
+fn doomed(view: &View, tapes: &[Tape]) -> Option<(String, String)> {
+    view.flights().find_map(|(flight, message)| {
+        let Message::Quorum(_, Packet::Transfer(Transfer::Trunc(zxid, _))) = message else {
+            return None;
+        };
+        let tape = tapes.get(flight.to.index())?;
+        let log = &server(view, tape.id)?.log;
+        let is_after = |index: &u64| log.get(*index).is_some_and(|txn| txn.zxid > *zxid);
+        let first = (1..=tape.end)
+            .rev()
+            .take_while(|it| tape.entry(*it).is_some())
+            .take_while(is_after)
+            .last()?;
+        Some((tape.name(first), tape.name(tape.end)))
+    })
+}
+
+fn violation(view: &View, tapes: &[Tape]) -> Option<Note> {
+    view.violations().iter().find_map(|violation| {
+        let (title, text) = match Invariant::at(violation.check)? {
+            Invariant::Integrity | Invariant::GlobalOrder => {
+                ("Delivered too late", "A later epoch had gone on without it.")
+            }
+            Invariant::Linearizable => {
+                let client =
+                    violation.nodes.iter().find(|it| view.clients().any(|id| id == **it))?;
+                return Some(Note::new(*client, "Stale read", "").wrong_if(true));
+            }
+            _ => return None,
+        };
+        let &(id, index) = violation.cells.first()?;
+        Some(Note::new(tapes.get(id.index())?.name(index), title, text).wrong_if(true))
+    })
+}
+
+pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
+    let tapes: Vec<Tape> = view.servers().map(|id| Tape::new(past, id, server(view, id))).collect();
+    let servers =
+        Part::column().spaced_for("ACK").with_all(tapes.iter().map(|it| frame(view, past, it)));
+    let clients =
+        Part::across().with_all(view.clients().map(|id| operations::client(view, id).small()));
+    let is_decided = view.servers().filter_map(|id| server(view, id)).any(Server::is_elected);
+    let mut figure =
+        Figure::new("logs", Part::flow().spaced_for("put x 1").with(clients).with(servers))
+            .notes(violation(view, &tapes))
+            .quiet([Kind::Ping, Kind::NewLeader].map(Kind::index))
+            .quiet(is_decided.then_some(Kind::Vote.index()))
+            .linger(0);
+    if view.clients().count() <= LANES_MAX {
+        figure = figure.support(Lanes::history(view, |_| 0));
+    }
+    if let Some((first, last)) = doomed(view, &tapes) {
+        figure = figure.bracket(first, last, Chip::plain("not in the leader's history"));
+    }
+    for tape in tapes.iter().filter(|it| server(view, it.id).is_some()) {
+        if let Some((first, last)) = tape.discarded.first().zip(tape.discarded.last()) {
+            let [first, last] = [first.0, last.0].map(|index| tape.discarded_name(index));
+            figure = figure.bracket(first, last, Chip::plain("discarded"));
+        }
+    }
+    Diagram::of(figure)
         .link(view.servers(), view.servers())
-        .looks(view.servers().filter_map(|id| look(view, id)))
-        .panel(LogTable { table, characters: 40, has_rule: false }.of(view, &logs, |_, row| row))
-        .panel(epochs(view, past))
-        .panel(Lanes::history(view, |_| 0))
         .legend([Chip::settled("delivered"), Chip::held("on disk"), Chip::pending("not yet safe")])
         .window(70)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::common::testing::pictures::diagram_at;
+    use crate::kit::*;
+
+    const PRIMARY_ORDER: &str = include_str!("scenarios/zab-primary-order.hb");
+
+    fn log(diagram: &Diagram) -> Vec<(&str, bool)> {
+        diagram.figure.inside("n3-log").iter().map(|it| (&*it.title, it.is_struck)).collect()
+    }
+
+    #[test]
+    fn a_trunc_on_its_way_brackets_what_it_will_remove() {
+        let diagram = diagram_at(PRIMARY_ORDER, 1_405);
+        assert_eq!(log(&diagram), [("1:1", false), ("1:2", false)]);
+        let bracket = &diagram.figure.brackets[0];
+        assert_eq!((&*bracket.from, &*bracket.to), ("n3-1", "n3-2"));
+    }
+
+    #[test]
+    fn the_old_leaders_proposals_are_struck_through_together() {
+        let diagram = diagram_at(PRIMARY_ORDER, 1_500);
+        assert_eq!(log(&diagram), [("2:1", false), ("1:1", true), ("1:2", true)]);
+    }
 }

@@ -109,8 +109,13 @@ impl Protocol for Registry {
         picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<Registry>, id: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, history);
+    fn observe(
+        view: &WorldView<Registry>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
     }
 
     fn label(message: &Message) -> Option<Chip> {

@@ -2,6 +2,7 @@
 # position: 1400
 # summary: Before KIP-101, two replicas could hold different records at the same offset and never notice.
 # keywords: Kafka, KIP-101, log divergence, high-water mark, leader epoch, offset, page cache, power failure
+# button: "Truncate by leader epoch" fix
 # digest: e32e9f069250b5b3 (world 3, kafka 3)
 
 scenario "Kafka: logs diverge without leader epochs"
@@ -29,9 +30,9 @@ when leader of n2 say "n2 is the leader, and n3 fetches its records." "As in rea
 when disk of n3 say "n3's disk becomes slow." "n3 will still confirm the next record, b, at once, but b will stay in its memory for a long time." # run: both a4aa027f22 49ea343705
 when crash say "Both brokers lose power." "n2 has records a and b on its disk. n3 has only a, because it had not yet flushed b." # run: both a4aa0c5d61 49ea306c0d
 when leader of n3 say "n3 restarts first and becomes the leader without b." "Kafka accepts this loss when all replicas lose power at once. The replicas should at least agree afterwards." # run: buggy a4aa094e26
-when append of n3 say "n3 appends c as record 2." "On n2's disk, record 2 is still b." # run: buggy a4aa0fc038
-when restart of n2 say "n2 restarts and keeps b, which its high-water mark covers." "Without leader epochs, n2 cannot tell that its record 2 differs from the leader's. It fetches from record 3 onwards." # run: buggy a4aa097853
-at 2550ms say "n2 now holds a, b, d, while n3 holds a, c, d." "Both count as in sync, so after the next failover clients would read a different log. Leader epochs detect this." # run: buggy a4aa0a4aa0
+when append of n3 say "n3 appends c as record 2." "On n2's disk, record 2 is still b." # point: n3-2 # run: buggy a4aa0fc038
+when restart of n2 say "n2 restarts and keeps b, which its high-water mark covers." "Without leader epochs, n2 cannot tell that its record 2 differs from the leader's. It fetches from record 3 onwards." # point: n2-2 # run: buggy a4aa097853
+at 2550ms say "n2 now holds a, b, d, while n3 holds a, c, d." "Both count as in sync, so after the next failover clients would read a different log. Leader epochs detect this." # point: n2-2 n3-2 # run: buggy a4aa0a4aa0
 at 1270ms say "n3 restarts without b and asks n2 where epoch 1 ends." "n2 is down, so n3 gets no answer and accepts no writes." # run: fixed 49ea356c02
 when restart of n2 say "n2 restarts with both a and b on its disk." "n3 has left the in-sync replicas because it restarted, so only n2 can become the leader." # run: fixed 49ea3eabbc
 at 1970ms say "n2 becomes the leader for epoch 4." "n3 will ask it where epoch 1 ends, and then fetch the record that it lost." # run: fixed 49ea3eabbc

@@ -2,6 +2,8 @@
 # position: 1325
 # summary: Three servers elect a leader, agree on a new epoch and its history, and then broadcast writes in order.
 # keywords: Zab, ZooKeeper, atomic broadcast, fast leader election, epoch, zxid, discovery, synchronisation, primary-backup
+# button: "Crash the leader" crash leader
+# button: "Write through n1" c2 put z 3
 # digest: beafa9876f3cf576 (world 3, zab 2)
 
 scenario "Zab: from election to broadcast"
@@ -17,11 +19,11 @@ at 800ms c2 put y 2
 end 1800ms
 
 when vote say "{node} changes its vote to {to}." "Each server first votes for itself, then for the highest epoch, zxid and server number that it hears of." # run: this af70c31fc6
-when new-epoch say "Discovery: {node} wins the election and proposes epoch {term}." "It cannot broadcast yet. Followers first promise to ignore earlier epochs, and report how far their logs go." # run: this af70c31fc6
+when new-epoch say "Discovery: {node} wins the election and proposes epoch {term}." "It cannot broadcast yet. Followers first promise to ignore earlier epochs, and report how far their logs go." # point: {node}-epoch # run: this af70c31fc6
 when synced say "Synchronisation: {node} stores the leader's history." "It writes the history and its new current epoch as one record. This time, the history is empty." # run: this af70c31fc6
 when leader say "A majority is synchronised, so {node} leads epoch {term}." "Now the broadcast phase begins, and the servers start to accept requests." # run: this af70c31fc6
-when propose say "{node} proposes c1's write as zxid {term}:{index}." "A zxid is the leader's epoch and a counter. Followers log proposals in that order and acknowledge them." # run: this af70c36bde
-when commit say "A majority has logged {term}:{index}, so {node} commits it." "Each server delivers the write to its own copy of the data when the COMMIT arrives." # run: this af70c36bde
+when propose say "{node} proposes c1's write as zxid {term}:{index}." "A zxid is the leader's epoch and a counter. Followers log proposals in that order and acknowledge them." # point: {node}-1 # run: this af70c36bde
+when commit say "A majority has logged {term}:{index}, so {node} commits it." "Each server delivers the write to its own copy of the data when the COMMIT arrives." # point: {node}-1 # run: this af70c36bde
 when answer of c2 say "c2's write went through the follower n1." "A follower forwards a write to the leader, and replies once it has delivered that write itself." # run: this af70caf70c
 
 expect leader n3 at 500ms

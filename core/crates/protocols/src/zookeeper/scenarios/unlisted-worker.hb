@@ -2,6 +2,7 @@
 # position: 3320
 # summary: A paused worker loses its registration without knowing it, and serves a call when it resumes.
 # keywords: service discovery, ZooKeeper, session expiry, process pause, zombie, false positive, ephemeral node
+# button: "Run without the pause" remove at 1200ms pause
 # digest: 58c4dd1d158ac73e (world 3, registry 2)
 
 scenario "A worker that does not know it is unlisted"
@@ -18,9 +19,9 @@ at 1200ms pause w1 for 1400ms
 at 1400ms c1 call
 end 3100ms
 
-when pause say "w1 pauses, and stops sending pings." "c1's next call will wait in w1's queue until c1 times out and tries w2." # run: this bd72cfecce
-when expire say "The leader expires w1's session and removes its znode." "To everyone else, w1 is now dead. But it is only slow." # run: this bd72cbd72c
-when expired say "w1 resumes and serves the call before it learns of the expiry." "Removing a node from a registry does not stop it. w2 served that call too, so calls should be idempotent." # run: this bd72cbd72c
+when pause say "w1 pauses, and stops sending pings." "c1's next call will wait in w1's queue until c1 times out and tries w2." # point: w1 # run: this bd72cfecce
+when expire say "The leader expires w1's session and removes its znode." "To everyone else, w1 is now dead. But it is only slow." # point: w1 # run: this bd72cbd72c
+when expired say "w1 resumes and serves the call before it learns of the expiry." "Removing a node from a registry does not stop it. w2 served that call too, so calls should be idempotent." # point: w1 # run: this bd72cbd72c
 
 expect n3 znodes 1 at 2590ms
 expect w1 registered yes at 2590ms

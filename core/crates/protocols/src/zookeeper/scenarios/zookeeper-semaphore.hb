@@ -2,6 +2,7 @@
 # position: 3340
 # summary: The first two znodes in a queue hold the two permits, and a dead holder returns its permit when its session expires.
 # keywords: ZooKeeper, distributed semaphore, permit, lease, ephemeral node, sequential node, concurrency limit
+# button: "Allow three holders" set permits 3
 # digest: a7da36efecdcd005 (world 3, registry 2)
 
 scenario "A semaphore with two permits"
@@ -23,9 +24,9 @@ at 750ms c3 acquire x
 at 1s crash c1
 end 2900ms
 
-when acquire of c2 say "c1 and c2 both hold a permit." "With two permits, a client may go ahead if fewer than two znodes are in front of its own." # run: this 138bf5f048
-when wait of c3 say "c3 is third, so it watches the two znodes ahead." "Either holder may be the first to leave." # run: this 138bf5f048
-when crash say "c1 crashes without releasing its permit." "Its znode is ephemeral, so the permit is lost only until the session expires." # run: this 138bf138bf
+when acquire of c2 say "c1 and c2 both hold a permit." "With two permits, a client may go ahead if fewer than two znodes are in front of its own." # point: c1 c2 # run: this 138bf5f048
+when wait of c3 say "c3 is third, so it watches the two znodes ahead." "Either holder may be the first to leave." # point: c3 # run: this 138bf5f048
+when crash say "c1 crashes without releasing its permit." "Its znode is ephemeral, so the permit is lost only until the session expires." # point: /lock-x/1 # run: this 138bf138bf
 when acquire of c3 say "c1's znode is gone, and c3 takes the permit." "There are never more than two holders with open sessions." # run: this 138bf138bf
 
 expect c3 holds no at 1500ms

@@ -4,7 +4,7 @@ mod groups;
 mod producers;
 mod random;
 
-use crate::common::testing::pictures::{diagram_at, rows, table};
+use crate::common::testing::pictures::diagram_at;
 use crate::kafka::tests::holds;
 use crate::testing::play;
 use alloc::format;
@@ -85,7 +85,8 @@ fn nodes_that_disagree_about_the_topics_do_not_panic() {
                 "protocol kafka\nlatency 20ms\nset consumers 1\nset {node} {setting}\n\
                  client c1 every 100ms send u or put v or send-to t1 x\nend 700ms"
             );
-            assert_eq!(table(&diagram_at(&text, 700), "Consumer group").rows.len(), 1);
+            let parts = diagram_at(&text, 700).figure.parts;
+            assert_eq!(parts.iter().filter(|it| it.title == "Consumer").count(), 1);
         }
     }
 }
@@ -93,10 +94,10 @@ fn nodes_that_disagree_about_the_topics_do_not_panic() {
 #[test]
 fn the_picture_shows_a_zombie_beside_the_new_owner() {
     let diagram = diagram_at(include_str!("../../scenarios/zombie-consumer.hb"), 1_900);
-    assert_eq!(rows(&diagram, "Partitions"), ["p0 | n2 | x:a | x:b | x:c"]);
-    assert_eq!(table(&diagram, "Partitions").rows[0].rule_after, Some(4));
-    assert_eq!(
-        rows(&diagram, "Consumer group"),
-        ["k1 | p0, gen 1 | ", "k2 | p0, gen 2 | x:a, x:b, x:c"]
-    );
+    let figure = &diagram.figure;
+    let partition: Vec<&str> = figure.inside("p0").iter().map(|it| &*it.name).collect();
+    assert_eq!(partition, ["p0-0", "p0-1", "p0-2", "p0-offset"]);
+    let owners: Vec<_> = figure.arrows.iter().map(|it| (&*it.from, &*it.label.text)).collect();
+    assert_eq!(owners, [("p0", "gen 1"), ("p0", "gen 2")]);
+    assert_eq!((&*figure.notes[0].title, &figure.notes[0].at), ("Zombie", &figure.arrows[0].to));
 }
