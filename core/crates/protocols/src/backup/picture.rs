@@ -1,149 +1,221 @@
-//! The picture: each server's log, who acts as the primary, and the clients' history. Colour is
-//! the epoch.
+//! The picture: each server's role and log, and the copies that were lost on the way to a backup.
+//! Colour is the epoch.
 
 use super::declare::Invariant;
+use super::message::Kind;
 use super::{Config, Message, Mode, Node, Outcome, PrimaryBackup, Role, Server};
 use crate::common::parts::epoch_log::Entry;
-use crate::common::pictures::log_table::{self, EpochLog, LogRow, LogTable};
+use crate::common::pictures::log_strips::{self, Logs, Tail};
+use crate::common::pictures::operations;
+use crate::common::pictures::sides::{Side, sides};
+use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
+use crate::machine::Command;
 use alloc::format;
 
 /// When a server acted as the primary.
 const PRIMARY: &str = "primary";
+/// The entries that were lost on the way to a server. A label has the index as its colour.
+const LOST: &str = "lost";
+/// With more servers than this, their lanes would crowd out the clients'.
+const SERVER_LANES_MAX: u16 = 3;
 
-fn server<'a>(view: &'a WorldView<PrimaryBackup>, id: NodeId) -> Option<&'a Server> {
+type View<'a> = WorldView<'a, PrimaryBackup>;
+
+fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
     match view.process(id)? {
         Node::Server(server) => Some(server),
         Node::Client(_) => None,
     }
 }
 
-fn command(entry: &Entry) -> String {
-    entry.command.as_ref().map_or(String::new(), |(_, command)| command.short())
+fn entry_chip(entry: &Entry) -> Chip {
+    let text = match &entry.command {
+        Some((_, read @ Command::Get(_))) => read.to_string(),
+        Some((_, command)) => command.short(),
+        None => "no-op".to_string(),
+    };
+    Chip::outlined(text).colour(entry.epoch)
 }
 
-fn log(server: &Server) -> EpochLog<'_> {
-    EpochLog { log: &server.log, commit: server.commit, durable: server.durable, text: command }
+fn tail(view: &View, id: NodeId) -> Option<Tail> {
+    let server = server(view, id)?;
+    Some(Tail::of_entries(&server.log, server.commit, server.durable, |_, it| entry_chip(it)))
 }
 
 pub(super) fn label(message: &Message) -> Option<Chip> {
     let text = match message {
         Message::Append(append) => match &*append.entries {
             [] => return None,
-            [entry] => format!("Append({})", command(entry)),
-            entries => format!("Append({} entries)", entries.len()),
+            [entry] => format!("copy {}", entry_chip(entry).text),
+            entries => format!("copy {} entries", entries.len()),
         },
-        Message::Appended(reply) if reply.outcome == Outcome::Fenced => "Fenced".to_string(),
-        Message::Poll(_) => "Poll".to_string(),
-        Message::Status(status) => format!("Log ends at {}", status.last_index),
-        Message::Appoint(_) => "Take over".to_string(),
-        _ => return None,
+        Message::Appended(reply) => match reply.outcome {
+            Outcome::Fenced => "fenced".to_string(),
+            Outcome::Stored(_) if !reply.heartbeat => "stored".to_string(),
+            _ => return None,
+        },
+        Message::Poll(_) => return None,
+        Message::Status(status) => format!("log ends at {}", status.last_index),
+        Message::Appoint(_) => "take over".to_string(),
+        Message::Request(_, command) => command.to_string(),
+        Message::Reply(_, reply) => return Some(operations::reply_label(reply)),
     };
     Some(Chip::outlined(text).colour(message.epoch()))
 }
 
-pub(super) fn observe(
-    view: &WorldView<PrimaryBackup>,
-    id: NodeId,
-    events: &[TraceEvent],
-    history: &mut History,
-) {
+pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &mut History) {
+    if view.kernel().is_client(id) {
+        return;
+    }
     let server = server(view, id);
     let primary = server.filter(|server| server.leads()).map(|server| match server.epoch {
         0 => Chip::outlined("primary"),
-        epoch => Chip::outlined(format!("primary, epoch {epoch}")).colour(epoch),
+        epoch => Chip::outlined(format!("epoch {epoch}")).colour(epoch),
     });
     history.state(PRIMARY, id, primary);
-    log_table::observe(history, id, events, server.map(log).as_ref());
-}
-
-fn look(view: &WorldView<PrimaryBackup>, id: NodeId) -> Option<Look> {
-    let server = server(view, id)?;
-    let (fill, status) = match server.role {
-        Role::Primary(_) => (Fill::Settled, "primary"),
-        Role::Asking(_) => (Fill::Pending, "polling"),
-        Role::Backup if server.in_sync => (Fill::Held, "backup"),
-        Role::Backup => (Fill::Outlined, "not in sync"),
-    };
-    let text = if server.epoch == 0 { String::new() } else { format!("epoch {}", server.epoch) };
-    let is_accused =
-        |it: &Violation| it.check == Invariant::OnePrimary.index() && it.nodes.contains(&id);
-    let has_rival =
-        || view.servers().any(|it| it != id && self::server(view, it).is_some_and(Server::leads));
-    let is_wrong = server.leads() && view.violations().iter().any(is_accused) && has_rival();
-    Some(
-        Look::new(id, Chip::new(fill, text).colour(server.epoch).wrong_if(is_wrong)).status(status),
-    )
-}
-
-fn mode(config: &Config) -> String {
-    match (config.mode, config.acks) {
-        (Mode::Async, _) => "async: a write waits for no backup".to_string(),
-        (Mode::SemiSync, 1) => "semi-sync: a write waits for 1 backup".to_string(),
-        (Mode::SemiSync, acks) => format!("semi-sync: a write waits for {acks} backups"),
-        (Mode::Sync, _) if config.exclude => {
-            "sync: a write waits for every live backup".to_string()
+    log_strips::observe(history, id, events, tail(view, id));
+    for lost in events.iter().filter(|event| event.what == TraceEventKind::Lost) {
+        if let Some(sent) = view.events().get(lost.cause as usize)
+            && sent.sub == Kind::Append.index()
+            && let Some(entry) = server.and_then(|server| server.log.get(sent.b.into()))
+        {
+            let index = Chip::default().colour(sent.b.into());
+            history.point(LOST, sent.peer, entry_chip(entry), [index]);
         }
-        (Mode::Sync, _) => "sync: a write waits for every backup".to_string(),
     }
 }
 
-fn logs(view: &WorldView<PrimaryBackup>, past: &Past) -> Table {
-    let row = |id| LogRow::new(past, id, server(view, id).map(log).as_ref());
-    let logs: Vec<LogRow> = view.servers().map(row).collect();
-    let finish = |log: &LogRow, row: Row| {
-        let Some(primary) = server(view, log.id).filter(|it| it.leads()) else { return row };
-        let is_excluded = |id: &NodeId| *id != log.id && !primary.demands(id.index());
-        let excluded: Vec<NodeId> = view.servers().filter(is_excluded).collect();
-        row.highlight_if(true).note(match excluded.len() {
-            0 => "primary".to_string(),
-            1 | 2 => format!("primary; excludes {}", view.list(excluded)),
-            count => format!("primary; excludes {count} backups"),
-        })
-    };
-    let table = Table::new("Logs", mode(view.config()));
-    LogTable { table, characters: 38, has_rule: false }.of(view, &logs, finish)
+fn violation<'a>(view: &View<'a>, check: Invariant) -> Option<&'a Violation> {
+    view.violations().iter().find(|it| it.check == check.index())
 }
 
-pub(super) fn diagram(view: &WorldView<PrimaryBackup>, past: &Past) -> Diagram {
-    /// With more servers than this, their lanes would crowd out the clients'.
-    const SERVER_LANES_MAX: u16 = 3;
+/// The servers that act as the primary, if there are several and that has violated a check.
+fn rivals(view: &View) -> Vec<NodeId> {
+    let leads = |id: &NodeId| server(view, *id).is_some_and(Server::leads);
+    let primaries: Vec<NodeId> = view.servers().filter(leads).collect();
+    let is_split = primaries.len() > 1 && violation(view, Invariant::OnePrimary).is_some();
+    if is_split { primaries } else { Vec::new() }
+}
+
+/// Which backups a primary waits for before it acknowledges a write.
+fn mode(config: &Config) -> String {
+    match config.mode {
+        Mode::Async => "waits for no backup".to_string(),
+        Mode::SemiSync if config.acks == 1 => "waits for 1 backup".to_string(),
+        Mode::SemiSync => format!("waits for {} backups", config.acks),
+        Mode::Sync if config.exclude => "waits for live backups".to_string(),
+        Mode::Sync => "waits for all backups".to_string(),
+    }
+}
+
+fn log(view: &View, past: &Past, logs: &Logs, id: NodeId) -> Part {
+    let lost = past.points(LOST, id);
+    logs.strip(id, |index| {
+        let is_wrong = view.violations().iter().any(|it| it.cells.contains(&(id, index)));
+        let cell = |chip: Chip| logs.cell(id, index, Some(chip.wrong_if(is_wrong)));
+        match (logs.entry(id, index), lost.iter().rfind(|it| it.labels[0].colour == index)) {
+            (Some(entry), _) => cell(entry.clone()),
+            (None, Some(copy)) => cell(copy.dot.clone()).struck_if(true).subtitle("copy lost"),
+            (None, None) if is_wrong => cell(Chip::outlined("missing")),
+            (None, None) => logs.cell(id, index, None),
+        }
+        .large()
+    })
+}
+
+fn server_part(view: &View, past: &Past, logs: &Logs, id: NodeId) -> Part {
+    let frame = |title| {
+        Part::frame(title)
+            .of(id)
+            .as_wide_as("waits for all backups")
+            .flush()
+            .with(log(view, past, logs, id))
+    };
+    let Some(own) = server(view, id) else { return frame("Server") };
+    let excludes = |primary: &Server| primary.leads() && !primary.demands(id.index());
+    let is_excluded = || own.primary.and_then(|id| server(view, id)).is_some_and(excludes);
+    let (title, state) = match own.role {
+        Role::Primary(_) => ("Primary", mode(view.config())),
+        Role::Asking(_) => ("Backup", "hears no primary".to_string()),
+        Role::Backup if is_excluded() => ("Backup", "excluded".to_string()),
+        Role::Backup if !own.in_sync => ("Backup", "not in sync".to_string()),
+        Role::Backup => ("Backup", String::new()),
+    };
+    let subtitle = match own.epoch {
+        0 => state,
+        epoch if state.is_empty() => format!("epoch {epoch}"),
+        epoch => format!("epoch {epoch}, {state}"),
+    };
+    let chip = Chip::outlined("").wrong_if(rivals(view).contains(&id));
+    frame(title).chip(chip).subtitle(subtitle).marked_if(own.leads())
+}
+
+fn notes(view: &View, logs: &Logs) -> impl Iterator<Item = Note> {
+    let rivals = rivals(view);
+    let split = rivals.last().map(|&id| {
+        let text = format!("{} act as the primary.", view.list(rivals.iter().copied()));
+        Note::new(id, "Split brain", text)
+    });
+    let loss = violation(view, Invariant::Survives).and_then(|it| it.cells.first());
+    let loss = loss.filter(|_| split.is_none()).map(|&(id, index)| {
+        let text = format!("It was acknowledged, but {} lacks it.", view.name(id));
+        Note::new(logs.name(id, index), "Lost write", text)
+    });
+    split.into_iter().chain(loss).map(|note| note.wrong_if(true))
+}
+
+fn history(view: &View, past: &Past) -> Lanes {
     let mut history = Lanes::history(view, |_| 0);
     if view.kernel().servers <= SERVER_LANES_MAX {
         let lane = |id| Lane::of(view, id).spans(past.spans(PRIMARY, id));
         history.lanes.splice(0..0, view.servers().map(lane));
         history.subtitle = "who was the primary, and the clients' operations".to_string();
     }
-    Diagram::new(Arrangement::Ring)
-        .link(view.servers(), view.servers())
-        .looks(view.servers().filter_map(|id| look(view, id)))
-        .panel(logs(view, past))
-        .panel(history)
-        .legend([
-            Chip::settled("acknowledged"),
-            Chip::held("on disk"),
-            Chip::pending("not yet safe"),
-        ])
+    history
+}
+
+pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
+    let logs = Logs::new(view, past, (2, "index"), |id| tail(view, id));
+    let side = |side: Side| {
+        let clients = side.clients.iter().map(|&id| operations::client(view, id));
+        let servers = side.servers.iter().map(|&id| server_part(view, past, &logs, id));
+        Part::across()
+            .spaced_for("put x 1")
+            .with(Part::flow().with_all(clients))
+            .with(Part::flow().spaced_for("copy x = 1").with_all(servers))
+    };
+    let lead = Part::flow().with_all(sides(view).into_iter().map(side));
+    let figure =
+        Figure::new("logs", lead).notes(notes(view, &logs)).support(history(view, past)).linger(1);
+    Diagram::of(figure).link(view.servers(), view.servers()).legend([
+        Chip::settled("acknowledged"),
+        Chip::held("on disk"),
+        Chip::pending("not on disk"),
+    ])
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::common::testing::pictures::{diagram_at, rows, table};
+    use crate::common::testing::pictures::diagram_at;
 
     #[test]
     fn two_primaries_have_different_first_entries() {
-        let diagram = diagram_at(include_str!("scenarios/split-brain.hb"), 1_400);
-        let rows = rows(&diagram, "Logs");
-        assert!(rows[0].starts_with("n1 | x = 1 | primary"), "{rows:?}");
-        assert!(rows[1].starts_with("n2 | y = 2 | primary"), "{rows:?}");
-        assert!(table(&diagram, "Logs").rows[1].cells[0][0].is_wrong);
+        let figure = diagram_at(include_str!("scenarios/split-brain.hb"), 1_400).figure;
+        let titles = figure.parts.iter().filter(|part| part.title == "Primary");
+        assert!(titles.map(|part| part.node).eq([Some(0), Some(1)]));
+        let [first, second] = ["n1-1", "n2-1"].map(|name| &figure.part(name).unwrap().chip);
+        assert_eq!((&*first.text, &*second.text), ("x = 1", "y = 2"));
+        assert!(second.is_wrong);
+        assert_eq!(figure.notes[0].title, "Split brain");
     }
 
     #[test]
     fn a_lost_write_is_still_on_the_old_primarys_disk() {
-        let diagram = diagram_at(include_str!("scenarios/failover-loses.hb"), 1_300);
-        let rows = rows(&diagram, "Logs");
-        assert_eq!(rows[0], "n1 | x = 1 | down");
-        assert!(rows[1].starts_with("n2 | missing"), "{rows:?}");
+        let figure = diagram_at(include_str!("scenarios/failover-loses.hb"), 1_300).figure;
+        let [kept, lost] = ["n1-1", "n2-1"].map(|name| figure.part(name).unwrap());
+        assert_eq!((&*kept.chip.text, kept.is_struck), ("x = 1", false));
+        assert_eq!((&*lost.chip.text, lost.is_struck, lost.chip.is_wrong), ("x = 1", true, true));
+        assert_eq!(figure.notes[0].at, "n2-1");
     }
 }

@@ -1,7 +1,7 @@
 //! MongoDB's table of read and write concerns, and the ladder of consistency models.
 
 use super::declare::Rule;
-use crate::common::testing::pictures::{diagram_at, rows};
+use crate::common::testing::pictures::diagram_at;
 use crate::testing::{play, random_runs_find, violated};
 use crate::world::jobs::Operations;
 use alloc::format;
@@ -144,8 +144,27 @@ fn busy_clients_leave_no_verdict_unknown() {
 }
 
 #[test]
-fn the_table_shows_the_lag_and_the_token() {
-    let diagram = diagram_at(include_str!("scenarios/replication-lag.hb"), 500);
-    let expected = ["n1 | comment = hi", "n2 | comment = hi", "n3 |  | 1 behind", "c1 | token"];
-    assert_eq!(rows(&diagram, "Logs"), expected);
+fn the_figure_shows_the_lag_and_the_token() {
+    let figure = diagram_at(include_str!("scenarios/replication-lag.hb"), 500).figure;
+    let entries = ["n1-1", "n2-1", "n3-1"].map(|name| &*figure.part(name).unwrap().chip.text);
+    assert_eq!(entries, ["comment = hi", "comment = hi", "not yet"]);
+    let subtitle = |node| &*figure.parts.iter().find(|it| it.node == Some(node)).unwrap().subtitle;
+    assert_eq!([2, 3].map(subtitle), ["lags by 1", "token: index 1"]);
+    assert_eq!(figure.notes[0].title, "c1's read waits");
+}
+
+#[test]
+fn the_figure_shows_a_stale_answer_after_the_newer_one() {
+    let figure = diagram_at(include_str!("scenarios/time-runs-backwards.hb"), 761).figure;
+    let answer = |name| figure.part(name).map(|it| (&*it.chip.text, it.chip.is_wrong)).unwrap();
+    let answers = ["c2-answer-1", "c2-answer-2"].map(answer);
+    assert_eq!(answers, [("score = 2", false), ("score = 1", true)]);
+    assert_eq!((&*figure.arrows[0].from, &*figure.arrows[0].to), ("@2", "c2-answer-2"));
+}
+
+#[test]
+fn the_figure_strikes_out_a_write_that_is_rolled_back() {
+    let figure = diagram_at(include_str!("scenarios/write-rolled-back.hb"), 920).figure;
+    let discarded = figure.part("n1-discarded").unwrap();
+    assert_eq!((&*discarded.chip.text, discarded.is_struck), ("comment = hi", true));
 }

@@ -3,6 +3,8 @@
 # summary: Make two servers act as the primary at once, and lose an acknowledged write.
 # keywords: split brain, failure detector, timeout, failover, primary-backup, network partition, lost write
 # digest: 2d10b111ebbf8e8a (world 3, primary-backup 1)
+# button: "Cut n1 off" partition n1 c1 | n2 n3 c2
+# button: "Heal the network" heal
 
 scenario "Challenge: cause a split brain"
 protocol primary-backup

@@ -3,6 +3,8 @@
 # summary: Epoch numbers make the old primary step down after a partition, but the write that it acknowledged is lost.
 # keywords: split brain, fencing, epoch, generation number, network partition, lost write, log truncation, primary-backup
 # digest: 081c1f1d8a019869 (world 3, primary-backup 1)
+# button: "Turn epochs off" set epochs off
+# button: "Heal the network" heal
 
 scenario "Ending split brain with epochs"
 protocol primary-backup
@@ -28,7 +30,7 @@ when partition say "A partition separates n1 and c1 from the others." "n1 keeps 
 when answer of c1 say "n1 acknowledges c1's write, x = 1." "Replication is asynchronous, so n1 does not wait for the backups that it cannot reach." # run: this 92c8c095bf
 when leader of n2 say "n2 times out and becomes the primary of epoch {term}." "n1 still acts as the primary of epoch 1, so this is split brain." # run: this 92c8c095bf
 when answer of c2 say "n2 acknowledges c2's write, y = 2." "The logs have diverged: entry 1 is x = 1 on n1, but y = 2 on n2." # run: this 92c8ca35a1
-when truncate of n1 say "The partition heals. n1 steps down and discards x = 1." "The higher epoch wins, so n1 becomes a backup and makes its log match n2's." # run: this 92c8cd844c
+when truncate of n1 say "The partition heals. n1 steps down and discards x = 1." "The higher epoch wins, so n1 becomes a backup and makes its log match n2's." # point: n1-discarded # run: this 92c8cd844c
 at 2350ms say "c1 reads y = 2, but c2 finds no value for x." "Epochs end a split brain, but do not prevent it. To keep every acknowledged write, a primary must wait for a quorum." # run: this 92c8c92c8c
 
 expect leader n1 at 400ms

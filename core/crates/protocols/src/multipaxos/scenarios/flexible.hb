@@ -3,6 +3,9 @@
 # summary: Smaller quorums for commands are safe if the quorums for electing a leader are larger.
 # keywords: Flexible Paxos, FPaxos, quorum intersection, Multi-Paxos, availability, leader election
 # digest: 74b3faa6e1743870 (world 3, multipaxos 1)
+# figure: quorums
+# button: "Use majorities" set phase-1-quorum 3; set phase-2-quorum 3
+# button: "Crash the leader" crash leader
 
 scenario "Flexible Paxos"
 protocol multipaxos
@@ -22,9 +25,9 @@ end 3500ms
 
 when leader again say "{node} leads ballot {term}, and writes resume." "Small phase-2 quorums make commands cheaper, but the large phase-1 quorum makes a leader harder to replace." # run: this 99d0238a2e
 when leader of n1 say "{node} leads ballot {term} with promises from four of five." "A command then needs only two acceptors. That is safe, because any four servers include one of any two." # run: this 99d0238a2e
-when crash of n3 say "Three of the five servers crash, but writes continue." "n1 and n2 are a phase-2 quorum. With majority quorums, the cluster would have stopped." # run: this 99d02cc70d
-when crash of n1 say "The leader crashes too, and n2 cannot replace it." "A new leader needs four promises, to be sure of hearing about every command that two servers accepted." # run: this 99d026ac0b
-when restart of n4 say "n3 and n4 restart, but three promises are not enough." "A majority is running, and yet the cluster has no leader. This is the cost of the small phase-2 quorum." # run: this 99d02dc9ef
+when crash of n3 say "Three of the five servers crash, but writes continue." "n1 and n2 are a phase-2 quorum. With majority quorums, the cluster would have stopped." # point: phase-2 # run: this 99d02cc70d
+when crash of n1 say "The leader crashes too, and n2 cannot replace it." "A new leader needs four promises, to be sure of hearing about every command that two servers accepted." # point: phase-1 # run: this 99d026ac0b
+when restart of n4 say "n3 and n4 restart, but three promises are not enough." "A majority is running, and yet the cluster has no leader. This is the cost of the small phase-2 quorum." # point: phase-1 # run: this 99d02dc9ef
 when restart of n5 say "n5 restarts, so four servers can promise again." "They include n2, which has accepted every chosen command." # run: this 99d0299d02
 
 expect committed 3 at 1290ms

@@ -3,6 +3,7 @@
 # summary: Without a session token, a client can read from a replica that does not have its write yet.
 # keywords: read your writes, read-after-write, replication lag, stale read, session token, read replica, Grapevine
 # digest: 4f1a35bff7949f19 (world 3, replicas 1)
+# button: "Send the session token" fix
 
 scenario "Read your writes: the missing comment"
 protocol replicas with bug no-token
@@ -18,8 +19,8 @@ at 400ms c1 get comment
 end 1100ms
 
 when answer say "c1 posts a comment, and the primary acknowledges it." "n1 and n2 have the write, which makes a majority. n3 lags behind because its link is slow." # run: both efab86556f f621efec95
-when read say "c1 reloads the page, and n3 finds no comment." "The request has no session token, so n3 cannot know that it is missing a write that c1 has made." # run: buggy efab8efab8
-when copy of n3 say "The comment reaches n3 too late." "It was never lost, but to c1 it looked that way. Read your writes forbids this anomaly." # run: buggy efab8efab8
+at 461ms say "c1 reloads the page, and n3 finds no comment." "The request has no session token, so n3 cannot know that it is missing a write that c1 has made." # point: c1-answer-2 # run: buggy efab8efab8
+when copy of n3 say "The comment reaches n3 too late." "It was never lost, but to c1 it looked that way. Read your writes forbids this anomaly." # point: n3-1 # run: buggy efab8efab8
 when wait say "c1 reloads the page, and sends token 1 with its read." "The token is the log index of c1's write. n3 has not reached it, so the read waits." # run: fixed f621ef621e
 when read say "n3 catches up and returns the comment." "With the token, c1 reads its own write at any replica." # run: fixed f621ef621e
 

@@ -3,6 +3,8 @@
 # summary: A client that can reach only a lagging replica gets no answer, because any answer would miss its own write.
 # keywords: read your writes, availability, sticky availability, network partition, session guarantees, replication lag
 # digest: 3fcb049e09339efa (world 3, replicas 1)
+# button: "Heal the network" heal
+# button: "Ask for no guarantees" set guarantees none
 
 scenario "Session guarantees cost availability"
 protocol replicas
@@ -22,7 +24,7 @@ at 450ms c1 get comment
 end 1500ms
 
 when answer say "c1 posts a comment while n3 is cut off." "n1 and n2 are a majority, so the write is acknowledged. c1's session token is 1." # run: this 569e7b987c
-when wait say "c1 has moved to n3's side, and asks n3 for the comment." "n3 is working and could answer at once, but it is behind the token and cannot catch up." # run: this 569e7569e7
+when wait say "c1 has moved to n3's side, and asks n3 for the comment." "n3 is working and could answer at once, but it is behind the token and cannot catch up." # point: n3-1 # run: this 569e7569e7
 when retry say "c1 times out and tries the other replicas." "They have the comment, but they are on the other side of the partition." # run: this 569e7569e7
 when give-up say "c1 gives up without an answer." "A client that changes sides in a partition cannot have both read your writes and availability." # run: this 569e7569e7
 

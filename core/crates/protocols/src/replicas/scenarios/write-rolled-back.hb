@@ -3,6 +3,8 @@
 # summary: A failover discards a write that only the old primary had, and the session token does not notice.
 # keywords: rollback, write concern, read concern, failover, w:1, lost write, read your writes, MongoDB, Jepsen, causal session
 # digest: 68d1dd8b3026bb85 (world 3, replicas 1)
+# button: "Write to a majority" set write-concern majority
+# button: "Put terms in the token" set token term-and-index
 
 scenario "Write concern: a failover rolls back"
 protocol replicas
@@ -23,8 +25,8 @@ end 1400ms
 
 when answer say "n1 is cut off, but acknowledges c1's write by itself." "With write concern w: 1, the primary waits for no other replica. c1's session token is 1." # run: this 3b78eb51a8
 when elected of n2 say "n2 is elected primary, without c1's write." "Its log is empty, so its first entry, a no-op, also gets index 1." # run: this 3b78e9653e
-when rollback say "n1 hears from the new primary, and rolls the write back." "A replica must discard any entries that the primary does not have." # run: this 3b78ef8e60
-when read say "n3 has reached index 1, so it answers: no comment." "The token is satisfied by a different entry. Read your writes needs majority writes as well as majority reads." # run: this 3b78e3b78e
+when rollback say "n1 hears from the new primary, and rolls the write back." "A replica must discard any entries that the primary does not have." # point: n1-discarded # run: this 3b78ef8e60
+at 1161ms say "n3 has reached index 1, so it answers: no comment." "The token is satisfied by a different entry. Read your writes needs majority writes as well as majority reads." # point: c1-answer-2 # run: this 3b78e3b78e
 
 expect answered 2
 expect n1 log 2

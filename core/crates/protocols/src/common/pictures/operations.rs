@@ -1,0 +1,54 @@
+//! The clients' operations in a figure.
+
+use crate::kit::figure::Part;
+use crate::kit::*;
+use crate::world::Operation;
+use alloc::format;
+
+/// Operations are looked for among this many of the latest.
+const SEARCHED_MAX: usize = 200;
+
+/// A client's latest operations, the newest first.
+pub(crate) fn latest<'a, P: Protocol>(
+    view: &WorldView<'a, P>,
+    client: NodeId,
+) -> impl Iterator<Item = &'a Operation> + use<'a, P> {
+    view.operations().iter().rev().take(SEARCHED_MAX).filter(move |it| it.id.client == client)
+}
+
+/// The violation that a client's answer at this time caused.
+pub(crate) fn violation_at<'a, P: Protocol>(
+    view: &WorldView<'a, P>,
+    client: NodeId,
+    time_us: u64,
+) -> Option<&'a Violation> {
+    view.violations().iter().find(|it| it.time_us == time_us && it.nodes.contains(&client))
+}
+
+/// A client as a small square, with its latest operation and what came of it.
+pub(crate) fn client<P: Protocol>(view: &WorldView<P>, id: NodeId) -> Part {
+    let Some(operation) = latest(view, id).next() else {
+        return Part::node(id, Chip::outlined("")).title("Client").subtitle("idle");
+    };
+    let outcome = match operation.returned_us {
+        Some(_) => format!("→ {}", operation.answer),
+        None if operation.given_up => "gave up".to_string(),
+        None => "waiting".to_string(),
+    };
+    let is_wrong = operation.returned_us.is_some_and(|it| violation_at(view, id, it).is_some());
+    let chip = Chip::outlined("").wrong_if(is_wrong);
+    Part::node(id, chip).title(&operation.request).subtitle(outcome)
+}
+
+/// The label of a server's reply to a client.
+pub(crate) fn reply_label(reply: &ClientReply<impl core::fmt::Display>) -> Chip {
+    match reply {
+        ClientReply::Result(answer) => Chip::outlined(answer),
+        ClientReply::Elsewhere(_) => Chip::outlined("redirect"),
+    }
+}
+
+/// The key of the latest operation, which is the one that the replicas show.
+pub(crate) fn latest_key<P: Protocol>(view: &WorldView<P>) -> Option<Text> {
+    view.operations().last()?.request.split(' ').nth(1).map(Text::from)
+}
