@@ -3,8 +3,10 @@
 
 use super::declare::{Event, Invariant, Kind};
 use super::{Client, Instance, Message, Node, Phase, Redlock};
-use crate::common::files::picture::{self as files, BELIEF, Checks, Decision, Store, Subjects};
-use crate::fencing::Token;
+use crate::common::files::picture::{self as files, BELIEF, Subjects};
+use crate::common::files::store_picture::{Checks, Decision, Store};
+use crate::common::pictures::operations::latest_key;
+use crate::kit::figure::{Connector, Direction, Figure, Note, Part, Side};
 use crate::kit::*;
 use alloc::format;
 use happens_before_primitives::order::CompactSort;
@@ -67,8 +69,10 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
     match message {
         Message::ToStore(ask) => files::request_label(ask),
         Message::Stored(told) => files::reply_label(told),
-        // These come in bunches, and their signs say enough.
-        Message::Set(..) | Message::Yes(_) | Message::No(_) | Message::Delete(..) => None,
+        Message::Set(..) => Some(Chip::outlined("SET")),
+        Message::Yes(_) => Some(Chip::outlined("OK")),
+        Message::No(_) => Some(Chip::outlined("no")),
+        Message::Delete(..) => None,
     }
 }
 
@@ -82,8 +86,8 @@ pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &
         }
     } else if id == store.id {
         let decision = |event: &TraceEvent| match Event::of(event)? {
-            Event::Write => Some((view.name(event.peer), Decision::Accepted(Token::NONE))),
-            Event::Conflict => Some((view.name(event.peer), Decision::Conflict)),
+            Event::Write => Some(Decision::Accepted),
+            Event::Conflict => Some(Decision::Conflict),
             _ => None,
         };
         store.observe(events.iter().rev().find_map(decision), history);
@@ -98,63 +102,98 @@ pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &
     }
 }
 
-fn instance_look(view: &View, id: NodeId, locks: &[&str]) -> Look {
-    let look = Look::new(id, Chip::outlined(""));
-    let keys: Vec<_> = locks.iter().filter_map(|lock| Some((lock, key(view, id, lock)?))).collect();
-    match keys[..] {
-        [] if locks.len() <= 1 => look.status("free"),
-        [(_, (holder, left_us))] if locks.len() == 1 => {
+/// An instance, with its key for the lock that is shown.
+fn instance_part(view: &View, id: NodeId, lock: &str) -> Part {
+    let (chip, subtitle) = match key(view, id, lock) {
+        _ if view.process(id).is_none() => (Chip::outlined(""), String::new()),
+        None => (Chip::outlined("free"), "no key".to_string()),
+        Some((holder, left_us)) => {
             let fill = if left_us > 0 { Fill::Settled } else { Fill::Outlined };
-            Look::new(id, Chip::new(fill, "").colour(colour(view, holder))).status(format!(
-                "{}, {}",
-                view.name(holder),
-                files::countdown(left_us)
-            ))
+            let chip = Chip::new(fill, view.name(holder)).colour(colour(view, holder));
+            (chip, files::countdown(left_us))
         }
-        _ => {
-            let valid = keys.iter().filter(|(_, (_, left_us))| *left_us > 0);
-            let owners = valid.map(|(lock, (holder, _))| format!("{lock}: {}", view.name(*holder)));
-            look.status(owners.collect::<Vec<_>>().join(", "))
-        }
-    }
+    };
+    Part::node(id, chip).subtitle(subtitle).words(Side::Above)
 }
 
-fn client_look(view: &View, id: NodeId) -> Look {
+fn holds(view: &View, id: NodeId) -> bool {
+    client(view, id).is_some_and(|client| client.relies_on().is_some())
+}
+
+/// The instances whose OK a client counts, while it asks for the lock or relies on it.
+fn granted(view: &View, id: NodeId) -> Option<(Vec<NodeId>, usize)> {
+    let client =
+        client(view, id).filter(|it| it.relies_on().is_some() || it.asks_for().is_some())?;
+    let (replies, needed) = client.replies()?;
+    let granted = view.servers().zip(replies).filter(|(_, reply)| **reply == Some(true));
+    Some((granted.map(|(instance, _)| instance).collect(), needed))
+}
+
+fn client_part(view: &View, id: NodeId, is_rival: bool) -> Part {
+    let frame = Part::frame("Client").of(id).as_wide_as("holds the lock");
     let Some((client, phase)) = client(view, id).and_then(|it| Some((it, it.phase()?))) else {
-        return files::idle(view, id);
+        return frame.subtitle(files::outcome(view, id));
     };
-    let look = |fill| Look::new(id, Chip::new(fill, "").colour(colour(view, id)));
-    match (client.relies_on(), phase) {
-        (Some((_, lease)), _) => look(Fill::Held)
-            .status("thinks it holds the lock")
-            .note(files::countdown(files::left_us(view, id, lease.end_us(), true))),
-        (None, Phase::Locking) => look(Fill::Pending).status("asks for the lock"),
-        (None, Phase::Reading) => look(Fill::Outlined).status("reads"),
-        (None, _) => look(Fill::Outlined).status("starts over"),
-    }
+    let (status, lease) = match (client.relies_on(), phase) {
+        (Some((_, lease)), _) => ("thinks it holds the lock", Some(lease)),
+        (None, Phase::Locking) => ("asks for the lock", None),
+        (None, Phase::Writing) => ("sends its write", None),
+        (None, Phase::Reading) => ("reads", None),
+        (None, _) => ("starts over", None),
+    };
+    let count = granted(view, id).map(|(granted, needed)| {
+        let (fill, words) = match lease {
+            Some(it) => (Fill::Held, files::countdown(files::left_us(view, id, it.end_us(), true))),
+            None => (Fill::Pending, format!("needs {needed}")),
+        };
+        let chip = Chip::new(fill, format!("{} of {} OK", granted.len(), view.kernel().servers));
+        Part::cell(chip.colour(colour(view, id)).wrong_if(is_rival)).subtitle(words)
+    });
+    frame.subtitle(status).with_all(count)
 }
 
-fn replies(view: &View) -> Table {
-    let row = |id| {
-        let row = Row::new(view.name(id));
-        let Some((replies, needed)) = client(view, id).and_then(Client::replies) else {
-            return row;
-        };
-        let chip = |reply: &Option<bool>| match reply {
-            Some(true) => Chip::held("OK").colour(colour(view, id)),
-            Some(false) => Chip::outlined("no"),
-            None => Chip::pending(""),
-        };
-        let granted = (0..).zip(replies).filter(|(_, reply)| **reply == Some(true));
-        let granted: Vec<u16> = granted.map(|(column, _)| column).collect();
-        let count = granted.len();
-        row.cells(replies.iter().map(chip))
-            .quorum(granted, count >= needed)
-            .note(format!("{count} of the {needed} needed"))
+/// A line from each client to the instances that it counts or waits for, dashed where it has no
+/// valid key.
+fn counted(view: &View, lock: &str) -> Vec<Connector> {
+    let mut lines = Vec::new();
+    for id in view.clients().take(files::CLIENT_LANES_MAX) {
+        let granted = granted(view, id).map(|(granted, _)| granted).unwrap_or_default();
+        let replies = client(view, id).and_then(Client::asks_for).map_or(&[][..], |asked| asked.2);
+        let awaited = view.servers().zip(replies).filter(|(_, reply)| reply.is_none());
+        for instance in granted.iter().copied().chain(awaited.map(|(instance, _)| instance)) {
+            let is_valid = granted.contains(&instance) && has_key(view, instance, id, lock);
+            let chip = if is_valid { Chip::outlined("") } else { Chip::pending("") };
+            let line = Connector::new(id, instance, chip.colour(colour(view, id))).line();
+            lines.push(line.straight().bold_if(is_valid).carries(id, instance));
+        }
+    }
+    lines
+}
+
+fn has_key(view: &View, instance: NodeId, client: NodeId, lock: &str) -> bool {
+    key(view, instance, lock).is_some_and(|(holder, left_us)| holder == client && left_us > 0)
+}
+
+/// Explains two holders at the instance that both count, if there is one.
+fn rivals_note(view: &View, rivals: &[NodeId]) -> Option<Note> {
+    let counts = |instance: &NodeId| {
+        rivals.iter().all(|&id| granted(view, id).is_some_and(|(it, _)| it.contains(instance)))
     };
-    Table::new("Replies to SET", "as each client counts them")
-        .columns(view.servers().map(|id| view.name(id)))
-        .rows(view.clients().map(row))
+    let note = files::rivals_note(view, rivals)?;
+    let Some(shared) = view.servers().find(counts) else { return Some(note) };
+    let text = format!("Both majorities count {}.", view.name(shared));
+    Some(Note::new(*rivals.last()?, note.title, text).wrong_if(true))
+}
+
+/// Points at a client that relies on more keys than it still has.
+fn stale_note(view: &View, lock: &str) -> Option<Note> {
+    view.clients().find_map(|id| {
+        client(view, id)?.relies_on().filter(|(own, _)| **own == *lock)?;
+        let left = view.servers().filter(|&instance| has_key(view, instance, id, lock)).count();
+        let text = format!("Its key is on {left} of {} instances.", view.kernel().servers);
+        let note = Note::new(id, format!("{} has lost its majority", view.name(id)), text);
+        (left < granted(view, id)?.1).then_some(note)
+    })
 }
 
 /// The times at which a client really had a majority.
@@ -194,44 +233,62 @@ fn timeline(view: &View, past: &Past, locks: &[&str]) -> Lanes {
 
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let (locks, store) = (Subjects::of(view).files, store(view));
-    let has_lost_update =
-        view.violations().iter().any(|it| it.check == Invariant::NoLostUpdate.index());
-    Diagram::new(Arrangement::Tiers)
+    let latest = latest_key(view);
+    let lock = latest.as_deref().unwrap_or_default();
+    let lost_us = files::violated_us(view, Invariant::NoLostUpdate.index());
+    let rivals = files::rivals(view, Invariant::OneHolder.index(), |id| holds(view, id));
+    let instances = Part::area("Redis instances").named("instances").direction(Direction::Row);
+    let instances = match locks.len() {
+        0 | 1 => instances,
+        _ => instances.subtitle(format!("the lock on {lock}")),
+    };
+    let clients = view.clients().map(|id| client_part(view, id, rivals.contains(&id)));
+    let locking = Part::column()
+        .spaced_for("SET")
+        .with(instances.with_all(view.servers().map(|id| instance_part(view, id, lock))))
+        .with(Part::row().with_all(clients));
+    let lead =
+        Part::flow().spaced_for("write").with(locking).with(store.part(past, &locks, lost_us));
+    let note = lost_us.map(|_| store.lost_update()).or_else(|| rivals_note(view, rivals));
+    let figure = Figure::new("majorities", lead)
+        .arrows(counted(view, lock))
+        .notes(note.or_else(|| store.rejection(view, past)).or_else(|| stale_note(view, lock)))
+        .support(timeline(view, past, &locks))
+        .quiet([Kind::Fetch.index()])
+        .linger(0);
+    Diagram::of(figure)
         .link(view.clients(), view.servers().chain([store.id]))
-        .looks(view.servers().map(|id| instance_look(view, id, &locks)))
-        .looks(view.clients().map(|id| client_look(view, id)))
-        .looks([store.look()])
-        .panel(replies(view))
-        .panel(store.table(past, &locks, has_lost_update))
-        .panel(timeline(view, past, &locks))
         .legend([
             Chip::settled("stored"),
             Chip::held("what a client believes"),
-            Chip::pending("no reply yet"),
+            Chip::pending("no majority yet"),
         ])
         .window(64)
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::testing::{diagram_after, table_text};
+    use crate::testing::diagram_after;
+    use alloc::vec::Vec;
     use happens_before_sim::diagram::Panel;
 
     #[test]
     fn after_a_clock_jump_two_clients_count_the_same_instance() {
         let diagram = diagram_after("redlock-clock", "write");
-        assert_eq!(
-            table_text(&diagram.panels[0]),
-            ["c1 OK OK OK 3 of the 3 needed", "c2 OK OK OK 3 of the 3 needed"]
-        );
-        let owners = diagram.looks[..5].iter().map(|look| look.value.colour);
-        assert!(owners.eq([1, 1, 2, 2, 2]));
+        let figure = &diagram.figure;
+        let counted = |client: &str| -> Vec<&str> {
+            figure.arrows.iter().filter(|it| it.from == client).map(|it| &*it.to).collect()
+        };
+        assert_eq!([counted("@6"), counted("@7")], [["@0", "@1", "@2"], ["@2", "@3", "@4"]]);
+        let owners = figure.inside("instances").iter().map(|instance| &*instance.chip.text);
+        assert!(owners.eq(["c1", "c1", "c2", "c2", "c2"]));
+        assert_eq!(figure.notes[0].text, "Both majorities count n3.");
     }
 
     #[test]
     fn a_majority_ends_with_its_keys_while_the_paused_client_still_believes() {
         let diagram = diagram_after("redlock-pause", "write");
-        let Panel::Lanes(lanes) = &diagram.panels[2] else { panic!("no lanes") };
+        let Panel::Lanes(lanes) = &diagram.panels[0] else { panic!("no lanes") };
         let majority = &lanes.lanes[0].spans[0];
         assert!(majority.to_us.is_some_and(|to_us| to_us < 600_000), "{majority:?}");
         assert_eq!(lanes.lanes[1].spans.last().map(|belief| belief.to_us), Some(None));

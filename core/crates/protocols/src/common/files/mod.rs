@@ -8,6 +8,7 @@ mod machine;
 mod node;
 pub(crate) mod picture;
 mod store;
+pub(crate) mod store_picture;
 mod watch;
 
 pub(crate) use machine::Op;

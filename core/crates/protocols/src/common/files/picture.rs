@@ -1,7 +1,9 @@
-//! What the pictures of the lock protocols share: the storage, and the clients' beliefs over time.
+//! What the pictures of the lock protocols share: labels, and the clients' beliefs over time.
 
-use super::{Ask, Storage, Told};
+use super::{Ask, Told};
+use crate::common::pictures::operations;
 use crate::fencing::Token;
+use crate::kit::figure::Note;
 use crate::kit::*;
 use alloc::format;
 use happens_before_primitives::order::CompactSort;
@@ -10,10 +12,6 @@ use happens_before_primitives::order::CompactSort;
 pub(crate) const BELIEF: &str = "belief";
 /// Whether two clients think that they hold the same lock, noted under the first server.
 const OVERLAP: (&str, NodeId) = ("overlap", NodeId(0));
-/// A file's contents or highest token, and the requests that the storage rejected.
-const FILE: &str = "file";
-/// The storage's latest decision.
-const DECISION: &str = "decision";
 /// The picture is about so many of the latest operations.
 const OPERATIONS_MAX: usize = 100;
 /// So many locks and so many clients get a lane.
@@ -73,17 +71,21 @@ pub(crate) fn left_us<P: Protocol>(
     until_us.saturating_sub(if is_monotonic { monotonic_us } else { wall_us })
 }
 
-/// "245 ms left", or "expired".
+/// "250 ms left", or "expired". It counts in coarse steps, because recordings store each change.
 pub(crate) fn countdown(left_us: u64) -> String {
-    match left_us {
+    let step_us = if left_us > secs(1) { ms(100) } else { ms(25) };
+    match left_us.div_ceil(step_us).saturating_mul(step_us) {
         0 => "expired".to_string(),
-        _ => format!("{} left", duration_text(left_us.div_ceil(1_000).saturating_mul(1_000))),
+        left_us => format!("{} left", duration_text(left_us)),
     }
 }
 
-/// A message's label in the colour of the token that it carries.
+/// A message's label, with the token that it carries and in that token's colour.
 pub(crate) fn with_token(text: &str, token: Token) -> Chip {
-    Chip::outlined(text).colour(token.0)
+    match token {
+        Token::NONE => Chip::outlined(text),
+        _ => Chip::outlined(format!("{text} {token}")).colour(token.0),
+    }
 }
 
 pub(crate) fn request_label(ask: &Ask) -> Option<Chip> {
@@ -98,22 +100,40 @@ pub(crate) fn reply_label(told: &Told) -> Option<Chip> {
     match told {
         Told::Refused { token, .. } => Some(with_token("rejected", *token)),
         Told::Conflict { .. } => Some(Chip::outlined("conflict")),
+        Told::Written { .. } => Some(Chip::outlined("ok")),
         _ => None,
     }
 }
 
-/// A client between operations, with the outcome of its latest one.
-pub(crate) fn idle<P: Protocol>(view: &WorldView<P>, id: NodeId) -> Look {
-    let look = Look::new(id, Chip::outlined(""));
-    let mut latest = view.operations().iter().rev().take(OPERATIONS_MAX);
-    match latest.find(|operation| operation.id.client == id) {
-        _ if view.process(id).is_none() => look.note("down"),
-        Some(operation) if operation.given_up => look.status("gave up"),
-        Some(operation) if operation.returned_us.is_some() => {
-            look.status("finished").note(format!("reply: {}", operation.answer))
-        }
-        _ => look.status("idle"),
+/// What a client says between operations: the outcome of its latest one.
+pub(crate) fn outcome<P: Protocol>(view: &WorldView<P>, id: NodeId) -> String {
+    match operations::latest(view, id).next() {
+        _ if view.process(id).is_none() => String::new(),
+        Some(operation) if operation.given_up => "gave up".to_string(),
+        Some(operation) if operation.returned_us.is_some() => "finished".to_string(),
+        _ => "idle".to_string(),
     }
+}
+
+/// When a check was first violated.
+pub(crate) fn violated_us<P: Protocol>(view: &WorldView<P>, check: u8) -> Option<u64> {
+    view.violations().iter().find(|it| it.check == check).map(|it| it.time_us)
+}
+
+/// The clients that have violated mutual exclusion, for as long as `holds` is true of them all.
+pub(crate) fn rivals<'a, P: Protocol>(
+    view: &WorldView<'a, P>,
+    one_holder: u8,
+    holds: impl Fn(NodeId) -> bool,
+) -> &'a [NodeId] {
+    let violation = view.violations().iter().find(|it| it.check == one_holder);
+    violation.map(|it| &it.nodes[..]).filter(|it| it.iter().all(|&id| holds(id))).unwrap_or(&[])
+}
+
+/// The red note for these [`rivals`], if there are any.
+pub(crate) fn rivals_note<P: Protocol>(view: &WorldView<P>, rivals: &[NodeId]) -> Option<Note> {
+    let text = format!("{} both hold the lock.", view.list(rivals.iter().copied()));
+    Some(Note::new(*rivals.last()?, "Two holders", text).wrong_if(true))
 }
 
 /// Notes whether two clients think that they hold the same lock, given every client's locks.
@@ -159,115 +179,4 @@ pub(crate) fn with_clients<P: Protocol>(
         past.spans(OVERLAP.0, OVERLAP.1),
         |it| it.check == one_holder,
     ))
-}
-
-/// What the storage checks before it writes.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Checks {
-    Nothing,
-    Tokens,
-    Versions,
-}
-
-/// What the storage did with a client's request.
-pub(crate) enum Decision {
-    Accepted(Token),
-    Rejected(Token),
-    Conflict,
-}
-
-/// The storage node in a picture.
-pub(crate) struct Store<'a> {
-    pub id: NodeId,
-    /// Its state, unless it is down.
-    pub storage: Option<&'a Storage>,
-    pub checks: Checks,
-}
-
-impl Store<'_> {
-    pub fn observe(&self, decision: Option<(String, Decision)>, history: &mut History) {
-        let Some(storage) = self.storage else { return history.state(DECISION, self.id, None) };
-        let writer = storage.shown().1.last().map_or(0, |(token, _)| token.0);
-        for (name, file) in storage.files() {
-            let (token, contents) = (file.highest(), file.peek());
-            let chip = match self.checks {
-                Checks::Tokens if token == Token::NONE => None,
-                Checks::Tokens => Some(Chip::settled(format!("token {token}")).colour(token.0)),
-                _ => Some(Chip::settled(format!("\"{contents}\"")).colour(writer)),
-            };
-            history.state(FILE, track_of(name), chip);
-        }
-        let Some((client, decision)) = decision else { return };
-        let (sentence, rejection) = match decision {
-            Decision::Accepted(Token::NONE) => (format!("accepted {client}'s write"), None),
-            Decision::Accepted(token) => {
-                (format!("accepted {client}'s write with token {token}"), None)
-            }
-            Decision::Rejected(token) => (
-                format!("rejected {client}'s request with token {token}"),
-                Some(with_token("rejected", token)),
-            ),
-            Decision::Conflict => (
-                format!("rejected {client}'s write: the file has changed"),
-                Some(Chip::outlined("conflict")),
-            ),
-        };
-        let fill = if rejection.is_some() { Fill::Outlined } else { Fill::Plain };
-        history.state(DECISION, self.id, Some(Chip::new(fill, sentence)));
-        if let Some(label) = rejection {
-            history.point(FILE, self.id, Chip::outlined("×").colour(label.colour), [label]);
-        }
-    }
-
-    pub fn look(&self) -> Look {
-        Look::new(self.id, Chip::outlined("")).status("storage").store()
-    }
-
-    /// `has_lost_update` says that the check against lost updates has failed.
-    pub fn table(&self, past: &Past, files: &[&str], has_lost_update: bool) -> Table {
-        let (subtitle, column) = match self.checks {
-            Checks::Nothing => ("accepts every write", None),
-            Checks::Tokens => ("checks fencing tokens", Some("highest token")),
-            Checks::Versions => ("writes by compare-and-set", Some("version")),
-        };
-        let table = Table::new("Storage", subtitle).columns(["contents"].into_iter().chain(column));
-        let Some(storage) = self.storage else { return table.placeholder("The storage is down.") };
-        let row = |name: &&str| {
-            let (file, token) = (storage.file(name), storage.highest(name));
-            let contents = match file.edits {
-                0 => Chip::plain("empty"),
-                _ => Chip::outlined(format!("\"{file}\"")),
-            };
-            // The check does not say which file has lost an update.
-            let contents = contents.wrong_if(has_lost_update && files.len() == 1);
-            Row::new(name).cell(contents).cells(match self.checks {
-                Checks::Nothing => None,
-                Checks::Tokens if token == Token::NONE => Some(Chip::plain("none")),
-                Checks::Tokens => Some(Chip::settled(token).colour(token.0)),
-                Checks::Versions => Some(Chip::outlined(file.edits)),
-            })
-        };
-        let decision = past
-            .state(DECISION, self.id)
-            .map(|it| Row::new("").highlight_if(it.fill == Fill::Outlined).note(it.text));
-        table.rows(files.iter().map(row)).rows(decision).placeholder("No file has been used yet.")
-    }
-
-    /// The lane of the only file. With several files there is no room for it.
-    pub fn lane<P: Protocol>(
-        &self,
-        view: &WorldView<P>,
-        past: &Past,
-        files: &[&str],
-    ) -> Option<Lane> {
-        let note = if self.checks == Checks::Tokens { "highest token" } else { "contents" };
-        let spans = match files {
-            [] => Vec::new(),
-            [file] => past.spans(FILE, track_of(file)),
-            _ => return None,
-        };
-        let lane = Lane::new("Storage").for_nodes([self.id]).note(note);
-        let spans = accuse(view, spans, |violation| violation.nodes == [self.id]);
-        Some(lane.spans(spans).points(past.points(FILE, self.id)))
-    }
 }

@@ -3,6 +3,7 @@
 # summary: A new leader must wait out every existing lease, because only the old leader knew when each one ends.
 # keywords: lease, failover, leader election, mutual exclusion, etcd
 # digest: 96e72f82021f4c08 (world 3, lock 3)
+# button: "Restart leases on failover" fix
 
 scenario "Leases across a failover"
 protocol lock with bug expire-at-failover
@@ -28,7 +29,7 @@ when crash of n1 say "n1 crashes, and the lease's countdown is lost with it." "n
 when expire say "n2 becomes leader and treats c1's lease as expired." "By c1's clock, the lease still has more than a second to run." # run: buggy 005cc364fb
 when leader of n2 say "n2 becomes leader and restarts the 2-second countdown." "n2 cannot know how much of the lease is left, so it assumes that all of it is." # run: fixed 4a5ea7402e
 when answer of c1 say "c1 finishes its edit and releases the lock." "The failover did not interrupt its work." # run: fixed 4a5ea4a5ea
-when hold of c2 say "c2 gets the lock while c1 still trusts its own lease." "A new leader must let every lease run for its full length again." # run: buggy 005cc005cc
+when hold of c2 say "c2 gets the lock while c1 still trusts its own lease." "A new leader must let every lease run for its full length again." # point: c1-file c2-file # run: buggy 005cc005cc
 when hold of c2 say "Only now does c2 get the lock." "A failover can make a lease last longer, but it must never cut one short." # run: fixed 4a5ea4a5ea
 
 expect violated one holder at a time

@@ -3,6 +3,8 @@
 # summary: Find the faults that give two clients a valid lease at once, and that make storage lose an update.
 # keywords: challenge, distributed lock, lease, process pause, virtual machine suspension, mutual exclusion, lost update
 # digest: 577d893da4c931b5 (world 3, lock 3)
+# button: "Pause c1 for 900 ms" pause c1 for 900ms
+# button: "Check fencing tokens" fix
 
 scenario "Make two clients hold the lock"
 protocol lock with bug ignore-tokens

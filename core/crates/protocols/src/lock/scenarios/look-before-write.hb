@@ -3,6 +3,7 @@
 # summary: Checking the lease just before a write does not help, because the client can pause between the check and the write.
 # keywords: time-of-check to time-of-use, TOCTOU, race condition, lease, process pause, GC pause, lost update
 # digest: abeaef433dfa8bd9 (world 3, lock 3)
+# button: "Check fencing tokens" fix
 
 scenario "Checking a lease before writing"
 protocol lock with bug ignore-tokens
@@ -26,7 +27,7 @@ when pause of c1 say "c1 finds its lease valid, then pauses before it writes." "
 when hold of c2 say "c1's lease has expired, and c2 gets the lock." "c1's check was correct when it was made, but it is now out of date." # run: both 6104061040 8f1ee8f1ee
 when answer of c2 say "c2 finishes, and the file contains “{value}”." "c1 is still paused, with its write ready to send." # run: both 6104061040 8f1ee8f1ee
 when resume of c1 say "c1 wakes up after its check and sends the write." "Another check would not help, because the pause could come after that one too." # run: buggy 6104061040
-when answer of c1 say "Storage accepts c1's write, and c2's edit is lost." "No check in the client can close this gap. Storage itself has to reject the stale write." # run: buggy 6104061040
+when answer of c1 say "Storage accepts c1's write, and c2's edit is lost." "No check in the client can close this gap. Storage itself has to reject the stale write." # point: contents # run: buggy 6104061040
 when resume of c1 say "c1 wakes up and sends its write with the old token, 33." "The client behaves exactly as before. Only storage has changed." # run: fixed 8f1ee8f1ee
 when fence say "Storage has seen token 34, so it rejects the write." "Storage checks the fencing token and writes in one step, so no pause can come between the two." # run: fixed 8f1ee8f1ee
 when answer of c1 say "c1 takes the lock again and redoes its edit." "The file contains “{value}”, so both edits survive." # run: fixed 8f1ee8f1ee

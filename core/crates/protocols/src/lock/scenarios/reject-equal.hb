@@ -3,6 +3,7 @@
 # summary: If storage demands a higher fencing token with every request, it locks out the current holder.
 # keywords: fencing token, distributed lock, off-by-one error
 # digest: 36dbd498ba109ae4 (world 3, lock 3)
+# button: "Accept an equal token" fix
 
 scenario "Storage rejects an equal token"
 protocol lock with bug reject-equal
@@ -20,7 +21,7 @@ end 2s
 
 when hold of c1 say "c1 gets the lock with fencing token {index}." "It uses this token for every request until it releases the lock." # run: both 42ab342ab3 6b8526b852
 when work of c1 say "c1 reads the file, and storage records token {index}." "c1's write will carry the same token." # run: both 42ab342ab3 6b8526b852
-when fence say "Storage rejects c1's write, because {index} is not above {index}." "c1 is the rightful holder, but this storage rejects equal tokens as well as lower ones." # run: buggy 42ab342ab3
+when fence say "Storage rejects c1's write, because {index} is not above {index}." "c1 is the rightful holder, but this storage rejects equal tokens as well as lower ones." # point: highest-token # run: buggy 42ab342ab3
 when give-up of c1 say "c1 fails again with a new token, and gives up." "No client can ever complete an edit. Storage should reject only tokens that are lower than the highest." # run: buggy 42ab342ab3
 when answer of c1 say "Storage accepts the write with token 33." "An equal token comes from the same holder, so storage rejects only lower ones." # run: fixed 6b8526b852
 

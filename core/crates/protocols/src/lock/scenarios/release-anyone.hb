@@ -3,6 +3,7 @@
 # summary: A late release frees the next holder's lock, unless the service checks which grant it refers to.
 # keywords: lock ownership, unlock, lease, process pause, mutual exclusion
 # digest: 8bb9fbc3abbb6c71 (world 3, lock 3)
+# button: "Check who releases" fix
 
 scenario "Releasing another client's lock"
 protocol lock with bug release-anyone
@@ -28,7 +29,7 @@ when hold of c1 say "c1 gets the lock as a lease of 600 ms." "It will read the f
 when hold of c2 say "c1's lease has expired, and c2 gets the lock." "c3 is waiting for the same lock." # run: both c3bfbc3bfb ad94ead94e
 when resume of c1 say "c1 wakes up, finds its lease expired and sends a release." "c1 is only cleaning up, but the lock now belongs to c2." # run: both c3bfbc3bfb ad94ead94e
 when release say "n1 frees the lock without checking who holds it." "c2 is not told, and carries on with its edit." # run: buggy c3bfbc3bfb
-when hold of c3 say "c3 gets the lock while c2's lease is still valid." "A release must name the grant that it ends, so that the service can ignore a late one." # run: buggy c3bfbc3bfb
+when hold of c3 say "c3 gets the lock while c2's lease is still valid." "A release must name the grant that it ends, so that the service can ignore a late one." # point: c2-file c3-file # run: buggy c3bfbc3bfb
 at 1250ms say "n1 has ignored the release, which names an earlier grant." "c2 keeps the lock, and c3 keeps waiting." # run: fixed ad94ead94e
 when hold of c3 say "c3 gets the lock after c2 has finished." "Only the current holder was able to release the lock." # run: fixed ad94ead94e
 

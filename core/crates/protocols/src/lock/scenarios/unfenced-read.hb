@@ -3,6 +3,7 @@
 # summary: If storage sees tokens only on writes, an old holder can write between the new holder's read and its write.
 # keywords: fencing token, read-modify-write, lost update, process pause
 # digest: 8fd5c39be5c546b6 (world 3, lock 3)
+# button: "Fence reads too" fix
 
 scenario "Fencing writes but not reads"
 protocol lock with bug unfenced-read
@@ -27,8 +28,8 @@ when hold of c1 say "c1 gets the lock with fencing token 33." "It will read the 
 when work of c2 say "c2 now has the lock with token 34, and has read the file." "Storage ignores tokens on reads, so it does not know that there is a new holder." # run: buggy 74edb74edb
 when work of c2 say "c2 reads the file with token 34, which storage records." "From this moment on, storage rejects every earlier holder." # run: fixed 71a4171a41
 when resume of c1 say "c1 wakes up and sends its write with token 33." "c2 has read the file but has not written it yet." # run: both 74edb74edb 71a4171a41
-when answer of c1 say "Storage has seen no higher token, so it accepts c1's write." "c2 is still working on the copy that it read before this write." # run: buggy 74edb74edb
-when answer of c2 say "c2 writes with token 34, and c1's edit is lost." "The writes arrived in token order, but that is not enough. A read-modify-write must be fenced from its read onwards." # run: buggy 74edb74edb
+when answer of c1 say "Storage has seen no higher token, so it accepts c1's write." "c2 is still working on the copy that it read before this write." # point: contents # run: buggy 74edb74edb
+when answer of c2 say "c2 writes with token 34, and c1's edit is lost." "The writes arrived in token order, but that is not enough. A read-modify-write must be fenced from its read onwards." # point: contents # run: buggy 74edb74edb
 when fence say "Storage rejects c1's write, because it has seen token 34." "The file cannot change between c2's read and c2's write." # run: fixed 71a4171a41
 when answer of c2 say "c2's write succeeds, and no acknowledged edit is lost." "c1 knows that its write failed, so it can try again with a new token." # run: fixed 71a4171a41
 

@@ -3,6 +3,7 @@
 # summary: Storage can reject a stale write without fencing tokens, by checking that the file has not changed since it was read.
 # keywords: Redlock, compare-and-set, CAS, conditional write, optimistic concurrency control, process pause, lost update
 # digest: 069389ff551ce0e4 (world 3, redlock 3)
+# button: "Leave out the pause" remove when check
 
 scenario "Redlock with compare-and-set"
 protocol redlock
@@ -24,7 +25,7 @@ when hold of c1 say "c1 gets a majority, with keys that live for 500 ms." "Stora
 when pause of c1 say "c1 finds its lock valid, then pauses before it writes." "It has read version 0 of the file, and its write will say so." # run: this 0ded29226c
 when answer of c2 say "c1's keys expired, so c2 has locked and edited the file." "The file now contains “{value}” and is at version 1." # run: this 0ded20ded2
 when resume of c1 say "c1 wakes up and sends its write, based on version 0." "Redlock's random values have no order, so they cannot tell storage which holder is newer." # run: this 0ded20ded2
-when conflict of s1 say "Storage rejects the write, because the file has changed." "Comparing versions needs no token, and no help from the lock." # run: this 0ded20ded2
+when conflict of s1 say "Storage rejects the write, because the file has changed." "Comparing versions needs no token, and no help from the lock." # point: version # run: this 0ded20ded2
 when answer of c1 say "c1 starts over, and the file ends up as “{value}”." "Compare-and-set kept the data safe. The lock only makes conflicts and wasted work less likely." # run: this 0ded20ded2
 
 expect answered 2

@@ -3,6 +3,7 @@
 # summary: A slow client deletes the next holder's keys, unless each instance checks whose value the key holds.
 # keywords: Redlock, Redis, lock ownership, unlock, time to live, TTL, mutual exclusion
 # digest: a209b6c983c49e65 (world 3, redlock 3)
+# button: "Delete only its own key" fix
 
 scenario "Redlock and deleting another client's key"
 protocol redlock with bug delete-anyone
@@ -26,7 +27,7 @@ when hold of c1 say "c1 gets a majority, with keys that live for 500 ms." "It wi
 when hold of c2 say "c1's keys have expired, and c2 gets the lock." "The key has the same name as before, but it now holds c2's value." # run: both ed41b0accb 7a3ee3c530
 when resume of c1 say "c1 wakes up, finds its lock expired and deletes the key." "The instances do not check whose key it is, so they delete c2's." # run: buggy ed41b0accb
 when resume of c1 say "c1 wakes up, finds its lock expired and sends a delete." "An instance deletes the key only if it holds c1's value, so c2 keeps its lock." # run: fixed 7a3ee3c530
-when hold of c3 say "c3 finds the lock free while c2 is still using it." "This is why each client stores a unique value, and deletes the key only if that value is still there." # run: buggy ed41bed41b
+when hold of c3 say "c3 finds the lock free while c2 is still using it." "This is why each client stores a unique value, and deletes the key only if that value is still there." # point: c2 c3 # run: buggy ed41bed41b
 when answer of c3 say "c3 overwrites the file, and c2's edit is lost." "c2 and c3 both did everything right. c1's late delete let them overlap." # run: buggy ed41bed41b
 when hold of c3 say "c3 gets the lock after c2 has finished." "Only the current holder was able to delete its keys." # run: fixed 7a3ee7a3ee
 

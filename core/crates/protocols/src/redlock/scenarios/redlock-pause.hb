@@ -3,6 +3,8 @@
 # summary: Even with perfect clocks, a client that pauses just before its write can overwrite the next holder's edit.
 # keywords: Redlock, Redis, process pause, GC pause, garbage collection, fencing token, lost update
 # digest: 05100599d96e4ced (world 3, redlock 3)
+# button: "Check versions in storage" set store versions
+# button: "Leave out the pause" remove when check
 
 scenario "Redlock and a process pause"
 protocol redlock
@@ -24,7 +26,7 @@ when pause of c1 say "c1 finds its lock valid, then pauses before it writes." "A
 when hold of c2 say "c1's keys have expired, and c2 gets the lock." "Every clock is correct, and every instance has done what it should." # run: this 620fd620fd
 when answer of c2 say "c2 finishes, and the file contains “{value}”." "c1 is still paused, with its write ready to send." # run: this 620fd620fd
 when resume of c1 say "c1 wakes up after its check and sends the write." "Redlock gives it no fencing token, so storage cannot tell that the write is stale." # run: this 620fd620fd
-when answer of c1 say "Storage accepts c1's write, and c2's edit is lost." "Any lock that expires has this problem. Only a check in storage can stop a late write." # run: this 620fd620fd
+when answer of c1 say "Storage accepts c1's write, and c2's edit is lost." "Any lock that expires has this problem. Only a check in storage can stop a late write." # point: contents # run: this 620fd620fd
 
 expect answered 2
 expect one holder at a time
