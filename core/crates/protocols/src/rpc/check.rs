@@ -100,6 +100,11 @@ impl Invariants {
         self.servers.get(server.index()).is_some_and(|log| log.repeats.contains(&total.0))
     }
 
+    /// Whether any effect on this server repeated an earlier one.
+    pub(super) fn has_repeats(&self, server: NodeId) -> bool {
+        self.servers.get(server.index()).is_some_and(|log| !log.repeats.is_empty())
+    }
+
     fn executed(&mut self, server: NodeId, id: RequestId, total: Total) -> Option<Violation> {
         self.examined.note(Invariant::AtMostOnce.index());
         let often = match self.servers[server.index()].add_effect(id, total) {

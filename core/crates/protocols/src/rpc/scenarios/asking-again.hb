@@ -2,6 +2,8 @@
 # position: 70
 # summary: Clients that retry until they get a reply can make an operation take effect twice.
 # keywords: retry, at-least-once, duplicate request, idempotence, idempotent, timeout, RPC
+# button: "Use idempotency keys" set keys on
+# button: "Never retry" set retry never
 # digest: a77d766b8e98c9f6 (world 3, rpc 1)
 
 scenario "Retries: at-least-once execution"
@@ -35,11 +37,11 @@ at 600ms restart n3
 end 1200ms
 
 when request of c1 say "Six clients each ask their own server to add 1." "Each call runs into a different failure. A client that has no reply after 300 ms will retry." # run: this e35c23dab0
-when execute of n5 say "n5 adds 1, but its reply to c5 will be lost." "The operation has taken effect, and c5 has no way to know it." # run: this e35c23dab0
+when execute of n5 say "n5 adds 1, but its reply to c5 will be lost." "The operation has taken effect, and c5 has no way to know it." # point: counter-n5 # run: this e35c23dab0
 when retry of c1 say "All six clients time out and send the request again." "A retry looks exactly like a new request to add 1, so a server cannot tell the two apart." # run: this e35c23dab0
-when answer of c5 say "c5 asked to add 1 once, but the counter is now 2." "n5 executed both the original request and the retry. Adding is not idempotent, so the duplicate changes the result." # run: this e35c23dab0
-when execute of n4 say "n4 resumes and executes both of c4's requests." "n2 does the same when its two queued requests arrive. A retry can cause a duplicate even if nothing was lost." # run: this e35c2e35c2
-at 1100ms say "Every client has a reply, but four counters say 2." "Retrying gives at-least-once semantics: no operation is missed, but some take effect more than once." # run: this e35c2e35c2
+when answer of c5 say "c5 asked to add 1 once, but the counter is now 2." "n5 executed both the original request and the retry. Adding is not idempotent, so the duplicate changes the result." # point: counter-n5 # run: this e35c23dab0
+when execute of n4 say "n4 resumes and executes both of c4's requests." "n2 does the same when its two queued requests arrive. A retry can cause a duplicate even if nothing was lost." # point: counter-n4 # run: this e35c2e35c2
+at 1100ms say "Every client has a reply, but four counters say 2." "Retrying gives at-least-once semantics: no operation is missed, but some take effect more than once." # point: counter-n2 counter-n4 counter-n5 counter-n6 # run: this e35c2e35c2
 
 expect answered 6
 expect n1 counter 1

@@ -2,6 +2,8 @@
 # position: 80
 # summary: Idempotency keys let a server spot a retry and apply the operation only once.
 # keywords: idempotency key, idempotence, idempotent, exactly-once, effectively-once, deduplication, request ID, retry, RPC
+# button: "Run it without keys" set keys off
+# button: "Use a new key for each try" bug key-per-try
 # digest: 010c7c6678d35eea (world 3, rpc 1)
 
 scenario "Idempotency keys"
@@ -36,10 +38,10 @@ at 600ms restart n3
 end 1200ms
 
 when request of c1 say "Six clients each send “add 1” with an idempotency key." "The key identifies the operation. Each call runs into a different failure, so every client will have to retry." # run: this 849a0e16c6
-when execute of n5 say "n5 adds 1 and records the key together with its reply." "This idempotency table is on disk with the counter. The reply to c5 is about to be lost." # run: this 849a0e16c6
+when execute of n5 say "n5 adds 1 and records the key together with its reply." "This idempotency table is on disk with the counter. The reply to c5 is about to be lost." # point: key-c5 # run: this 849a0e16c6
 when retry of c1 say "All six clients time out and retry with the same key." "A client still cannot tell whether its first try took effect, but it no longer needs to know." # run: this 849a0e16c6
-when repeat of n5 say "n5 recognises the key and repeats its first reply." "It does not add 1 again. This is called deduplication." # run: this 849a0e16c6
-when execute of n3 say "n3 has restarted and does not know the key, so it adds 1." "The earlier tries arrived while n3 was down. The same rule is right whether or not they took effect." # run: this 849a0849a0
+when repeat of n5 say "n5 recognises the key and repeats its first reply." "It does not add 1 again. This is called deduplication." # point: key-c5 # run: this 849a0e16c6
+when execute of n3 say "n3 has restarted and does not know the key, so it adds 1." "The earlier tries arrived while n3 was down. The same rule is right whether or not they took effect." # point: counter-n3 # run: this 849a0849a0
 at 1100ms say "Every counter says 1, and every client has its reply." "This is exactly-once semantics. Messages are still lost and repeated, but each operation takes effect once." # run: this 849a0849a0
 
 expect answered 6

@@ -1,0 +1,101 @@
+//! What the picture remembers: failures, and what a server has stored or lost.
+
+use super::super::Timer;
+use super::super::declare::Event;
+use super::{Rule, View, client, clients_of, colour, server, server_of, storage};
+use crate::kit::*;
+use crate::world::Loss;
+use alloc::format;
+
+/// The latest failure that a client's operation has met. The client itself cannot see it.
+pub(super) const FAILURE: &str = "failure";
+/// A server's counter and its latest effect, which stay in the notes while it is down.
+pub(super) const COUNTER: &str = "counter";
+pub(super) const EFFECT: &str = "effect";
+/// A client's entry in its server's idempotency table.
+pub(super) const KEY: &str = "key";
+/// The effects that a server has lost, and the keys of a client that it has lost, with the reason.
+pub(super) const LOST_EFFECT: &str = "lost effect";
+pub(super) const LOST_KEY: &str = "lost key";
+/// When a server took a client's request for a retry.
+pub(super) const REPEAT: &str = "repeat";
+
+/// What is keeping the reply from a client now. `events` are its own or its server's.
+fn failure(view: &View, id: NodeId, events: &[TraceEvent]) -> Option<String> {
+    let (request, ..) = client(view, id)?.open?;
+    let server = server_of(view, id);
+    if view.process(server).is_none() {
+        return Some("server crashed".to_string());
+    }
+    if view.kernel().node(server).effective_status() == crate::view::Status::Paused {
+        return Some("server paused".to_string());
+    }
+    let noun = |sender: NodeId| if sender == id { "request" } else { "reply" };
+    let is_lost = |event: &&TraceEvent| {
+        event.what == TraceEventKind::Lost
+            && event.sub != Loss::Down as u8
+            && (event.node == id || event.peer == id)
+    };
+    if let Some(event) = events.iter().find(is_lost) {
+        return Some(format!("{} lost", noun(event.node)));
+    }
+    let timeout_us = view.due_us(id, Timer::Patience).unwrap_or(u64::MAX);
+    let mut own = view.kernel().flights().filter(|flight| {
+        (flight.from == id || flight.to == id) && flight.face.number == request.number
+    });
+    own.find_map(|flight| match flight.held {
+        Some(_) => Some(format!("{} queued", noun(flight.from))),
+        None if flight.lost.is_none() && flight.until_us > timeout_us => {
+            Some(format!("{} delayed", noun(flight.from)))
+        }
+        None => None,
+    })
+}
+
+fn observe_key(view: &View, id: NodeId, owner: NodeId, history: &mut History) {
+    let now = match server(view, id) {
+        Some(server) => storage::entry_of(view, server, owner),
+        // What has reached the disk is known only at the restart.
+        None if view.config().rules.is_on(Rule::TableOnDisk) => return,
+        None => None,
+    };
+    if let (Some(before), None) = (history.last_state(KEY, owner).cloned(), &now) {
+        let is_evicted = server(view, id).is_some_and(|it| !it.table.is_empty())
+            && !view.config().rules.is_on(Rule::KeepUntilNext);
+        let reason = if is_evicted { "evicted" } else { "lost in the crash" };
+        history.point(LOST_KEY, owner, before, [Chip::plain(reason)]);
+    }
+    history.state(KEY, owner, now);
+}
+
+pub(in super::super) fn observe(
+    view: &View,
+    id: NodeId,
+    events: &[TraceEvent],
+    history: &mut History,
+) {
+    if let Some(server) = server(view, id) {
+        let (before, count) = (history.last_sample(EFFECT, id), server.effects.len() as i64);
+        if let Some(lost) = history.last_state(EFFECT, id).filter(|_| before > Some(count)) {
+            history.point(LOST_EFFECT, id, lost.clone(), []);
+        }
+        if before != Some(count) {
+            history.sample(EFFECT, id, count);
+        }
+        history.state(EFFECT, id, storage::effects(view, id, server).pop());
+        history.state(COUNTER, id, Some(storage::counter(server)));
+        for event in events.iter().filter(|event| Event::of(event) == Some(Event::Repeat)) {
+            history.point(REPEAT, id, Chip::outlined("").colour(colour(view, event.peer)), []);
+        }
+    }
+    clients_of(view, id).for_each(|owner| observe_key(view, id, owner, history));
+    let is_first_try = client(view, id).and_then(|it| it.open).is_some_and(|open| open.2 == 1);
+    if is_first_try && events.iter().any(|event| event.what == TraceEventKind::Send) {
+        history.state(FAILURE, id, None);
+    }
+    for client in clients_of(view, id).chain([id]) {
+        if let Some(failure) = failure(view, client, events) {
+            history.state(FAILURE, client, Some(Chip::faulty(failure)));
+        }
+    }
+}

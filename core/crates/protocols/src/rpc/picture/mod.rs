@@ -1,0 +1,218 @@
+//! The picture: the inside of a server beside its clients, or many calls side by side, each with
+//! the failure that it has met. Colour is the client.
+
+mod history;
+mod storage;
+
+pub(super) use history::observe;
+
+use super::client::{Client, TRIES_MAX};
+use super::declare::Invariant;
+use super::message::Kind;
+use super::server::Server;
+use super::{Key, Message, Node, Rpc, Rule};
+use crate::kit::figure::{Connector, Figure, Note, Part};
+use crate::kit::*;
+use alloc::format;
+use history::{COUNTER, FAILURE};
+
+const FIGURES: [&str; 2] = ["server", "calls"];
+/// With more nodes than this there is no room for lanes.
+const LANES_MAX: usize = 4;
+/// A client's latest operation is looked for among so many.
+const OPERATIONS_MAX: usize = 100;
+
+type View<'a> = WorldView<'a, Rpc>;
+
+fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
+    match view.process(id)? {
+        Node::Server(server) => Some(server),
+        Node::Client(_) => None,
+    }
+}
+
+fn client<'a>(view: &'a View, id: NodeId) -> Option<&'a Client> {
+    match view.process(id)? {
+        Node::Client(client) => Some(client),
+        Node::Server(_) => None,
+    }
+}
+
+/// A client's position among the clients.
+fn place(view: &View, client: NodeId) -> u16 {
+    client.0.saturating_sub(view.kernel().servers)
+}
+
+fn colour(view: &View, client: NodeId) -> u64 {
+    u64::from(place(view, client)) + 1
+}
+
+/// A client's server, also while the client is down.
+fn server_of(view: &View, client: NodeId) -> NodeId {
+    let place = place(view, client);
+    let named = view.config().first_servers.get(usize::from(place)).copied().flatten();
+    named.unwrap_or(NodeId(place % view.kernel().servers.max(1)))
+}
+
+fn clients_of<'a>(view: &'a View, server: NodeId) -> impl Iterator<Item = NodeId> + 'a {
+    view.clients().filter(move |&id| server_of(view, id) == server)
+}
+
+/// "key 1", or "key 1.2" for the second attempt if each attempt has its own key.
+fn key_text(key: Key) -> String {
+    match key.number / TRIES_MAX {
+        0 => format!("key {}", key.number),
+        operation => format!("key {operation}.{}", key.number % TRIES_MAX),
+    }
+}
+
+fn violation<'a>(view: &'a View, check: Invariant) -> Option<&'a Violation> {
+    view.violations().iter().find(|it| it.check == check.index())
+}
+
+pub(super) fn label(message: &Message) -> Chip {
+    Chip::outlined(match message {
+        Message::Request { call, key: Some(key), .. } => format!("{call}, {}", key_text(*key)),
+        Message::Request { call, .. } => call.to_string(),
+        Message::Reply { total, .. } => format!("reply {total}"),
+    })
+}
+
+/// A client's latest call, and how it is going.
+fn call(view: &View, id: NodeId) -> Part {
+    let mut latest = view.operations().iter().rev().take(OPERATIONS_MAX);
+    let open = client(view, id).and_then(|it| it.open);
+    let (call, state) = match (open, latest.find(|it| it.id.client == id)) {
+        (Some((_, call, attempt)), _) => (Chip::pending(call), format!("try {attempt}")),
+        (_, Some(it)) if it.given_up => (Chip::outlined(&it.request), "gave up".into()),
+        (_, Some(it)) if it.returned_us.is_some() => {
+            (Chip::outlined(&it.request), format!("got {}", it.answer))
+        }
+        _ => (Chip::outlined("idle"), String::new()),
+    };
+    let is_wrong = violation(view, Invariant::OwnAnswer).is_some_and(|it| it.nodes.contains(&id));
+    Part::cell(call.colour(colour(view, id)).wrong_if(is_wrong))
+        .subtitle(state)
+        .as_wide_as("add 10")
+}
+
+/// The failure that a client's call has met, on the way where it happened.
+fn failure_arrow(view: &View, past: &Past, id: NodeId) -> Connector {
+    let (failure, server) = (past.state(FAILURE, id), server_of(view, id));
+    let label = failure.unwrap_or(Chip::outlined(""));
+    let (from, to) = if label.text.starts_with("reply") { (server, id) } else { (id, server) };
+    let arrow = Connector::new(from, to, label).named(format!("call-{}", view.name(id)));
+    arrow.carries(id, server).carries(server, id)
+}
+
+fn timeline(view: &View, past: &Past) -> Lanes {
+    let lane = |id| {
+        let mut spans = past.spans(COUNTER, id);
+        spans
+            .iter_mut()
+            .for_each(|it| it.chip = Chip::outlined(format!("counter {}", it.chip.text)));
+        // A sync changes the counter's fill, but not its value.
+        spans.dedup_by(|next, kept| {
+            let is_same = next.chip == kept.chip;
+            kept.to_us = if is_same { next.to_us } else { kept.to_us };
+            is_same
+        });
+        Lane::of(view, id).spans(spans)
+    };
+    let mut lanes = Lanes::history(view, |operation| colour(view, operation.id.client));
+    // Solid means "on disk" here, so a finished call is only outlined.
+    let calls = lanes.lanes.iter_mut().flat_map(|lane| &mut lane.spans);
+    calls.filter(|it| it.chip.fill == Fill::Settled).for_each(|it| it.chip.fill = Fill::Outlined);
+    // The servers go after the first client, so that with two clients no arrow crosses a lane.
+    let after_first = lanes.lanes.len().min(1);
+    lanes.lanes.splice(after_first..after_first, view.servers().map(lane));
+    lanes.messages([Kind::Request, Kind::Reply].map(Kind::index))
+}
+
+fn server_figure(view: &View, past: &Past) -> Figure {
+    let clients = view.clients().map(|id| Part::frame("Client").of(id).with(call(view, id)));
+    let servers = view.servers().map(|id| storage::in_full(view, past, id));
+    let lead = Part::flow()
+        .spaced_for("add 10, key 1.2")
+        .with(Part::across().with_all(clients))
+        .with(Part::column().with_all(servers));
+    let figure = Figure::new("server", lead).linger(4);
+    if view.kernel().nodes.len() > LANES_MAX {
+        return figure;
+    }
+    figure.support(timeline(view, past))
+}
+
+fn calls_figure(view: &View, past: &Past) -> Figure {
+    let pair = |id| {
+        let clients = clients_of(view, id).map(|id| call(view, id).of(id));
+        Part::across()
+            .spaced_for("reply delayed")
+            .with(Part::flow().with_all(clients))
+            .with(storage::in_brief(view, past, id))
+    };
+    Figure::new("calls", Part::flow().with_all(view.servers().map(pair)))
+        .arrows(view.clients().map(|id| failure_arrow(view, past, id)))
+}
+
+pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
+    let usual = FIGURES[usize::from(view.kernel().servers > 2)];
+    let is_brief = past.chosen_figure(&FIGURES, usual) == "calls";
+    let figure = if is_brief { calls_figure(view, past) } else { server_figure(view, past) };
+    let wrong_reply = violation(view, Invariant::OwnAnswer).and_then(|it| it.nodes.first());
+    let figure = figure
+        .notes(wrong_reply.map(|&id| {
+            Note::new(id, "Wrong reply", "No effect of this call matches it.").wrong_if(true)
+        }))
+        .notes(view.servers().filter_map(|id| storage::note(view, past, id, is_brief)));
+    let diagram = Diagram::of(figure).figures(FIGURES).window(40).legend([
+        Chip::settled("on disk"),
+        Chip::held("only in memory"),
+        Chip::pending("waiting for a reply"),
+    ]);
+    view.clients().fold(diagram, |it, id| it.link([id], [server_of(view, id)]))
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::common::testing::pictures::diagram_at;
+    use crate::testing::diagram_after;
+    use alloc::vec::Vec;
+    use happens_before::catalogue::find;
+
+    #[test]
+    fn each_pair_is_labelled_with_its_own_failure() {
+        let arrows = diagram_after("six-silences", "timeout").figure.arrows;
+        let failures: Vec<_> = arrows.iter().map(|arrow| &arrow.label.text).collect();
+        let expected = [
+            "request lost",
+            "request queued",
+            "server crashed",
+            "server paused",
+            "reply lost",
+            "reply delayed",
+        ];
+        assert_eq!(failures, expected);
+    }
+
+    #[test]
+    fn a_known_key_has_one_effect() {
+        let figure = diagram_after("with-a-key", "repeat").figure;
+        let text = |name| &figure.part(name).expect("it is drawn").chip.text;
+        assert_eq!([text("counter-n5"), text("key-c5")], ["1", "key 1"]);
+    }
+
+    #[test]
+    fn a_lost_key_stays_in_the_table_beside_the_effect_that_it_let_through() {
+        for (scenario, reason) in
+            [("table-in-memory", "lost in the crash"), ("evict-early", "evicted")]
+        {
+            let figure = diagram_at(find(scenario).expect("in the catalogue").text, 362).figure;
+            let lost = &figure.inside("table")[0];
+            assert_eq!((&*lost.chip.text, &*lost.subtitle), ("key 1 → 1", reason));
+            assert!(lost.is_struck);
+            assert!(figure.inside("effects").last().is_some_and(|it| it.chip.is_wrong));
+            assert_eq!(figure.notes[0].title, "One call, added twice");
+        }
+    }
+}
