@@ -147,8 +147,8 @@ impl Protocol for Outbox {
         picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<Self>, id: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, history);
+    fn observe(view: &WorldView<Self>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
     }
 
     fn label(message: &Message) -> Option<Chip> {

@@ -2,6 +2,8 @@
 # position: 2548
 # summary: Swapping the two lines does not help, because a crash then announces a change that never happened.
 # keywords: dual write, dual-write problem, phantom event, atomicity
+# button: "Use an outbox" set publish outbox
+# button: "Save first" set publish after-commit
 # digest: 7cfbb2914d7f9a23 (world 3, outbox 1)
 
 scenario "Dual write: a phantom event"
@@ -20,9 +22,9 @@ at 700ms restart n1
 end 1200ms
 
 when published say "This service publishes first, and saves afterwards." "Now no committed change can be without its event." # run: this 11671901fa
-at 260ms say "k1 already believes that the order is paid." "It may ship the goods or send a receipt, although the database has no such row yet." # run: this 11671901fa
-when crash say "n1 crashes before it saves the order." "A published event cannot be taken back." # run: this 11671aef3b
-at 950ms say "k1 has acted on a change that never happened." "Neither order of the two lines is safe, because a crash can always come between them." # run: this 1167111671
+at 260ms say "k1 already believes that the order is paid." "It may ship the goods or send a receipt, although the database has no such row yet." # point: copy # run: this 11671901fa
+when crash say "n1 crashes before it saves the order." "A published event cannot be taken back." # point: n1-2 # run: this 11671aef3b
+at 950ms say "k1 has acted on a change that never happened." "Neither order of the two lines is safe, because a crash can always come between them." # point: copy rows # run: this 1167111671
 
 expect d1 rows empty
 expect k1 rows order paid

@@ -2,6 +2,8 @@
 # position: 2545
 # summary: The service crashes between saving and publishing, so the consumer never hears of the change.
 # keywords: dual write, dual-write problem, lost event, atomicity, idempotent consumer
+# button: "Use an outbox" set publish outbox
+# button: "Publish first" set publish before-commit
 # digest: d6e57500c7595ee0 (world 3, outbox 1)
 
 scenario "Dual write: a lost event"
@@ -20,9 +22,9 @@ at 450ms crash n1
 at 700ms restart n1
 end 1200ms
 
-when saved say "Line 1 has committed the order." "The event has not been published yet." # run: this 5a6f057eb2
-when crash say "n1 crashes between the two lines." "The database keeps the row, but the intention to publish was only in memory." # run: this 5a6f013c24
-at 950ms say "n1 is back, and knows nothing about the missing event." "k1 is an idempotent consumer, but that only removes duplicates. It cannot bring back an event that was never sent." # run: this 5a6f05a6f0
+when saved say "Line 1 has committed the order." "The event has not been published yet." # point: rows # run: this 5a6f057eb2
+when crash say "n1 crashes between the two lines." "The database keeps the row, but the intention to publish was only in memory." # point: n1-2 # run: this 5a6f013c24
+at 950ms say "n1 is back, and knows nothing about the missing event." "k1 is an idempotent consumer, but that only removes duplicates. It cannot bring back an event that was never sent." # point: rows copy # run: this 5a6f05a6f0
 
 expect d1 rows order paid
 expect k1 rows empty

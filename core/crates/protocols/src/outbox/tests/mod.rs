@@ -1,7 +1,7 @@
 //! What a crash at every point can do in each design, and what a replay must reproduce.
 
 use super::declare::{Event, Rule};
-use crate::common::testing::pictures::{diagram_at, rows, table};
+use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;
@@ -114,16 +114,24 @@ fn wiping_the_broker_loses_the_events_in_its_queue() {
 }
 
 #[test]
-fn the_picture_highlights_the_line_that_never_ran() {
+fn the_picture_marks_the_line_that_never_ran() {
     let text = find("saved-but-not-published").expect("in the catalogue").text;
-    let in_gap = diagram_at(text, 300);
-    assert_eq!(
-        rows(&in_gap, "Service"),
-        ["1 | db.save(row) | done", "2 | broker.publish(event) | up next"]
-    );
-    assert!(table(&in_gap, "Service").rows[1].is_highlighted);
-    assert_eq!(
-        rows(&diagram_at(text, 1_000), "Service")[1],
-        "2 | broker.publish(event) | never ran"
-    );
+    let lines = |time_ms| {
+        let figure = diagram_at(text, time_ms).figure;
+        let line = |name| figure.part(name).map(|it| format!("{}: {}", it.chip.text, it.subtitle));
+        ["n1-1", "n1-2"].map(|name| line(name).expect("it is drawn"))
+    };
+    assert_eq!(lines(300), ["1 save row: done", "2 publish: up next"]);
+    assert_eq!(lines(1_000)[1], "2 publish: never ran");
+}
+
+#[test]
+fn the_picture_shows_an_event_that_is_unsent_but_applied_twice() {
+    let text = find("relay-publishes-twice").expect("in the catalogue").text;
+    let figure = diagram_at(text, 1_500).figure;
+    let applied = figure.inside("applied").iter().map(|it| (&*it.chip.text, it.chip.is_wrong));
+    assert!(applied.eq([("e1", false), ("e1", true)]));
+    assert_eq!(figure.inside("outbox")[0].subtitle, "unsent");
+    assert_eq!(figure.inside("copy")[0].chip.text, "balance=100");
+    assert_eq!(figure.notes[0].title, "e1 is applied twice");
 }
