@@ -27,7 +27,7 @@ pub fn graph(view: &View) -> Graph {
 }
 
 /// Each client's latest transaction, in the order of the clients.
-fn latest<'a>(view: &View<'a>) -> Vec<&'a Entry> {
+pub fn latest<'a>(view: &View<'a>) -> Vec<&'a Entry> {
     let entries = &view.checker().ledger.entries;
     let of = |client| entries.iter().rev().take(RECENT_MAX).find(|it| it.client == client);
     view.clients().take(VERTICES_MAX).filter_map(of).collect()

@@ -12,6 +12,8 @@ use alloc::format;
 const ROWS_MAX: usize = 12;
 /// Nor do more versions of one row.
 const VERSIONS_MAX: usize = 64;
+/// Rows that take more characters than this are only counted.
+const TEXT_MAX: usize = 20;
 
 fn version(fill: Fill, version: &Version) -> Chip {
     let (value, writer) = (version.shown(), version.writer);
@@ -70,7 +72,7 @@ fn snapshots(view: &View, shard: &Shard, key: &Text) -> Vec<Chip> {
 }
 
 /// The committed rows, and those that transactions are about to insert.
-fn keys(view: &View) -> Vec<Text> {
+pub fn keys(view: &View) -> Vec<Text> {
     let mut rows: Vec<Version> = view.checker().rows.iter().take(ROWS_MAX).cloned().collect();
     let shards = view.servers().filter_map(|id| server(view, id));
     for participant in shards.flat_map(|it| &it.shard.participants) {
@@ -81,6 +83,21 @@ fn keys(view: &View) -> Vec<Text> {
         }
     }
     rows.into_iter().map(|row| row.key).collect()
+}
+
+/// Some rows in a few words: "2 on call" for doctors, and otherwise "x=70 y=130".
+pub fn committed(view: &View, rows: &[Version]) -> String {
+    if view.config().doctors > 0 {
+        return format!("{} on call", rows.iter().filter(|row| &*row.value == "on").count());
+    }
+    let existing = || rows.iter().filter(|row| row.exists());
+    let shown = existing().take(ROWS_MAX).map(|row| format!("{}={}", row.key, row.value));
+    let text = shown.collect::<Vec<_>>().join(" ");
+    match existing().count() {
+        0 => "no rows".to_string(),
+        count if count > 1 && text.len() > TEXT_MAX => format!("{count} rows"),
+        _ => text,
+    }
 }
 
 /// The sum of the accounts or the number of doctors on call, where a scenario is about that.

@@ -2,6 +2,8 @@
 # position: 2210
 # summary: Shards that look only at their own locks never find a cycle that spans several of them.
 # keywords: distributed deadlock, local wait-for graph, undetected deadlock, deadlock detection
+# button: "Combine the graphs" fix
+# button: "Use wound-wait" set deadlock wound-wait
 # digest: 6563e8f31a2d91cc (world 3, transactions 1)
 
 scenario "A deadlock that no shard can see"
@@ -32,8 +34,8 @@ end 760ms
 
 at 125ms say "Three transactions each lock a row on a different shard." "Each will keep its exclusive lock until it ends." # run: both 47aff8f1e2 109090923d
 at 280ms say "Each now waits for the next one's row." "The three waits form a cycle, but each of them is on a different shard." # run: both 47affaa068 1090962e8d
-at 400ms say "Each shard has searched its own graph and found no cycle." "To each of them it looks as if a transaction is waiting for a slow one." # run: buggy 47affaa068
-at 720ms say "Nothing moves, although every server is healthy." "The rows stay locked until a time limit runs out. Detection has to look across shards." # run: buggy 47aff47aff
+at 400ms say "Each shard has searched its own graph and found no cycle." "To each of them it looks as if a transaction is waiting for a slow one." # point: n1 n2 n3 # run: buggy 47affaa068
+at 720ms say "Nothing moves, although every server is healthy." "The rows stay locked until a time limit runs out. Detection has to look across shards." # point: c1 c2 c3 # run: buggy 47aff47aff
 when victim say "The shards pool their graphs, and T3 is aborted." "The cycle is plain to see in the combined graph." # run: fixed 1090962e8d
 
 expect violated no deadlock lasts

@@ -2,6 +2,8 @@
 # position: 2150
 # summary: Serializable snapshot isolation fails if it overlooks conflicts with rows that did not exist yet.
 # keywords: serializable snapshot isolation, SSI, phantom, predicate read, G2, insert, Jepsen, PostgreSQL, double booking
+# button: "Count inserts as conflicts" fix
+# button: "Use two-phase locking" set control locking
 # digest: 0fed86ae5f89264f (world 3, transactions 1)
 
 scenario "A double booking slips past SSI"
@@ -25,8 +27,8 @@ at 490ms c2 commit
 end 620ms
 
 at 155ms say "Ann (T1) and Ben (T2) each find no booking for the room." "Each has scanned all keys that start with “room”. Finding nothing is a read too." # run: both 31facfd6d6 1f2f7d2216
-at 325ms say "Each of them inserts a booking." "Each new row falls into the range that the other has scanned, so there are two read-write conflicts." # run: both 31facb5521 1f2f7433a8
-at 520ms say "Both commit, and the room is booked twice." "The database counted only conflicts on existing rows. Jepsen found write skew around inserts in PostgreSQL 12.3." # run: buggy 31fac31fac
+at 325ms say "Each of them inserts a booking." "Each new row falls into the range that the other has scanned, so there are two read-write conflicts." # point: T1-3 T2-3 # run: both 31facb5521 1f2f7433a8
+at 520ms say "Both commit, and the room is booked twice." "The database counted only conflicts on existing rows. Jepsen found write skew around inserts in PostgreSQL 12.3." # point: committed # run: buggy 31fac31fac
 at 570ms say "T1 commits, and T2 is aborted." "An insert conflicts with every concurrent scan that would have returned the new row." # run: fixed 1f2f71f2f7
 
 expect violated no write skew

@@ -2,6 +2,8 @@
 # position: 2162
 # summary: A reader that releases each lock right after its read sees half of a transfer.
 # keywords: two-phase locking, 2PL, growing phase, shrinking phase, short read lock, read skew, read committed
+# figure: schedule
+# button: "Keep locks until the end" fix
 # digest: a72b774a3dd390fc (world 3, transactions 1)
 
 scenario "Releasing a lock too early"
@@ -20,9 +22,9 @@ at 360ms c1 read y
 at 480ms c1 commit
 end 680ms
 
-at 125ms say "T1 reads 100 from x and releases its lock at once." "It will take another lock later, which breaks the rule of two phases: first acquire, then release." # run: buggy 2c417ad1ec
-at 290ms say "T2 moves 30 from x to y and commits." "No lock was left to stop it." # run: buggy 2c417c677a
-at 510ms say "T1 has read 130 from y, and commits with a total of 230." "Every access had a lock, yet the result is not serializable. Short read locks give only read committed." # run: buggy 2c4172c417
+at 125ms say "T1 reads 100 from x and releases its lock at once." "It will take another lock later, which breaks the rule of two phases: first acquire, then release." # point: T1-1 # run: buggy 2c417ad1ec
+at 290ms say "T2 moves 30 from x to y and commits." "No lock was left to stop it." # point: committed # run: buggy 2c417c677a
+at 510ms say "T1 has read 130 from y, and commits with a total of 230." "Every access had a lock, yet the result is not serializable. Short read locks give only read committed." # point: T1-2 # run: buggy 2c4172c417
 at 215ms say "T1 keeps its shared lock on x, so the transfer waits." "What T1 has read cannot change until it ends." # run: fixed a8d546ac23
 at 510ms say "T1 has read 100 from y, and commits with a total of 200." "Only now can T2 get its exclusive lock." # run: fixed a8d54a8d54
 

@@ -27,14 +27,29 @@ fn an_anomaly_is_named_and_drawn_as_its_cycle() {
 }
 
 #[test]
-fn a_deadlock_shows_in_the_locks_and_in_the_graph() {
-    let diagram = at("distributed-deadlock", 350);
-    let edges = [
-        "Wait-for graph",
-        "T3: x on n1  T1: y on n2!",
-        "T1: y on n2  T2: z on n3!",
-        "T2: z on n3  T3: x on n1!",
-    ];
-    assert_eq!(graph(&diagram), edges);
-    assert_eq!(rows(&diagram, "Rows")[0], "x | 100, 1 T1 | X T1, X T3");
+fn write_skew_crosses_reads_with_writes_and_leaves_nobody_on_call() {
+    let figure = at("write-skew", 510).figure;
+    let chip = |name: &str| &figure.part(name).expect("it is drawn").chip;
+    let arrows = figure.arrows.iter().map(|it| (&*it.from, &*chip(&it.to).text, it.label.is_wrong));
+    assert!(arrows.eq([("T1-2", "bob = off", true), ("T2-2", "alice = off", true)]));
+    assert_eq!([&chip("start").text, &chip("committed").text], ["2 on call", "0 on call"]);
+    assert!(chip("committed").is_wrong);
+    assert_eq!((&*figure.notes[0].at, &*figure.notes[0].title), ("committed", "Write skew"));
+}
+
+#[test]
+fn the_table_shows_who_holds_a_lock_and_who_waits_for_it() {
+    assert_eq!(rows(&at("two-phase-locking", 215), "Rows")[0], "x | 100 | S T1, X T2");
+}
+
+#[test]
+fn a_deadlock_is_a_cycle_of_locks_and_waits() {
+    let figure = at("distributed-deadlock", 350).figure;
+    let expected =
+        ["T1-holds-x", "T3-wants-x", "T2-holds-y", "T1-wants-y", "T3-holds-z", "T2-wants-z"];
+    assert!(figure.arrows.iter().map(|it| &it.name).eq(expected));
+    assert!(figure.arrows.iter().all(|it| it.weight == 1));
+    assert_eq!(figure.notes[0].title, "Deadlock");
+    let row = figure.part("row-x").expect("it is drawn");
+    assert_eq!([&row.chip.text, &row.subtitle], ["x = 1", "was 100"]);
 }
