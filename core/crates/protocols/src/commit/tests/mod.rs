@@ -5,7 +5,7 @@ mod specification;
 
 use super::ledger::{Entry, Ledger, Phase, Transaction};
 use super::message::Group;
-use crate::common::testing::pictures::{diagram_at, rows};
+use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
 use crate::testing::{field, play, violated};
 use crate::world::jobs::Operations;
@@ -135,11 +135,11 @@ fn the_ledger_keeps_unfinished_commits_and_survives_encoding() {
 
 #[test]
 fn the_picture_shows_that_only_the_crashed_coordinator_knows() {
-    let diagram = diagram_at(include_str!("../scenarios/coordinator-crash.hb"), 900);
-    let expected = [
-        "n1 | commit | commit",
-        "n2 | prepared, commit | prepared, ?",
-        "n3 | prepared, commit | prepared, ?",
-    ];
-    assert_eq!(rows(&diagram, "Logs"), expected);
+    let figure = diagram_at(include_str!("../scenarios/coordinator-crash.hb"), 900).figure;
+    let texts = |name| figure.inside(name).iter().map(|it| &*it.chip.text).collect::<Vec<_>>();
+    assert_eq!(texts("log-n1"), ["commit"]);
+    assert_eq!([texts("log-n2"), texts("log-n3")], [["prepared", "?"]; 2]);
+    assert_eq!(figure.part("lock-alice").expect("it is drawn").title, "Locked by T2");
+    assert_eq!(texts("lock-alice"), ["900 → 600", "c2 waits"]);
+    assert_eq!(figure.brackets[0].label.text, "blocked: only the coordinator knows");
 }
