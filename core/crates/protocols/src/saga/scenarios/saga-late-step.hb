@@ -2,6 +2,8 @@
 # position: 2365
 # summary: A refund overtakes the charge that it should undo, so the service must refuse the charge when it arrives.
 # keywords: saga, empty compensation, timeout, message reordering, compensating transaction, tombstone, Seata
+# button: "Let the late step run" bug step-after-compensation
+# button: "Deliver the charge on time" remove delay
 # digest: 104607d61176d0d4 (world 3, saga 1)
 
 scenario "A compensation that arrives first"
@@ -18,9 +20,9 @@ at 50ms c1 order 30
 end 800ms
 
 when timeout say "The charge is delayed, and the orchestrator times out." "It cannot tell whether the card was charged, so it has to request a refund." # run: this e4376e4376
-when empty-compensation say "The refund arrives first, and there is nothing to undo." "Payments reports success, and records that this order must never be charged." # run: this e4376e4376
-when cancel say "The item is released, and the order is cancelled." "The request to charge the card is still in the network." # run: this e4376e4376
-when late-step say "The charge finally arrives, and payments refuses it." "Without its record of the refund, it would take the money for a cancelled order." # run: this e4376e4376
+when empty-compensation say "The refund arrives first, and there is nothing to undo." "Payments reports success, and records that this order must never be charged." # point: refund # run: this e4376e4376
+when cancel say "The item is released, and the order is cancelled." "The request to charge the card is still in the network." # point: release # run: this e4376e4376
+when late-step say "The charge finally arrives, and payments refuses it." "Without its record of the refund, it would take the money for a cancelled order." # point: charge # run: this e4376e4376
 
 expect refused = 1
 expect n2 stock 5

@@ -5,7 +5,7 @@ use super::message::Phase;
 use super::steps::Status;
 use super::{Node, Record, Saga};
 use crate::common::testing::explore::{bounds, explore, with_split_syncs};
-use crate::common::testing::pictures::{diagram_at, rows};
+use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
 use crate::testing::{field, play, violated};
 use alloc::collections::BTreeSet;
@@ -112,7 +112,13 @@ fn an_order_completes_once_whenever_all_servers_crash() {
 
 #[test]
 fn the_picture_shows_what_each_service_did_for_each_order() {
-    let diagram = diagram_at(include_str!("../scenarios/saga-isolation.hb"), 900);
-    let expected = ["#1 | cancelled | released | declined | ", "#2 | cancelled | rejected |  | "];
-    assert_eq!(rows(&diagram, "Orders"), expected);
+    let figure = diagram_at(include_str!("../scenarios/saga-isolation.hb"), 900).figure;
+    let texts = |name| figure.inside(name).iter().map(|it| &*it.chip.text).collect::<Vec<_>>();
+    assert_eq!(texts("reserve"), ["#1 reserved", "#2 rejected"]);
+    assert!(figure.inside("reserve")[0].is_struck);
+    assert_eq!([texts("charge"), texts("release")], [["#1 declined"], ["#1 released"]]);
+    assert!(figure.arrows.iter().any(|it| it.from == "charge" && it.to == "release"));
+    for order in ["order-1", "order-2"] {
+        assert_eq!(figure.part(order).expect("it is drawn").chip.text, "cancelled");
+    }
 }
