@@ -118,8 +118,8 @@ impl Protocol for CausalStore {
         explain::explain(violation, trace, names)
     }
 
-    fn diagram(view: &WorldView<CausalStore>, _: &Past) -> Diagram {
-        picture::diagram(view)
+    fn diagram(view: &WorldView<CausalStore>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
     }
 
     fn label(message: &Message) -> Option<Chip> {

@@ -1,5 +1,5 @@
-//! The picture: what each shard shows and hides, the dependencies among the latest writes, and the
-//! clients' history. Colour is the site, and for a write the site that it came from.
+//! The picture: each site with its clients and shards, and what each shard shows and hides; or the
+//! clients' history. Colour is the site that a write came from.
 
 use super::client::list;
 use super::declare::Invariant;
@@ -7,11 +7,15 @@ use super::message::{Message, Write};
 use super::shard::Shard;
 use super::topology::site_name;
 use super::{CausalStore, Node};
+use crate::kit::figure::{Connector, Direction, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
-/// So many of a shard's hidden writes, and of its keys, get a chip.
-const CHIPS_MAX: usize = 8;
+const FIGURES: [&str; 2] = ["sites", "history"];
+/// So many of a shard's hidden writes, and of its keys, get a cell.
+const CELLS_MAX: usize = 2;
+/// A client's latest operations are looked for among so many.
+const OPERATIONS_MAX: usize = 100;
 
 type View<'a> = WorldView<'a, CausalStore>;
 
@@ -34,41 +38,46 @@ fn colour(site: u16) -> u64 {
     u64::from(site) + 1
 }
 
-fn chip(fill: Fill, write: &Write) -> Chip {
-    Chip::new(fill, format!("{} = {}", write.name(), write.put.value))
-        .colour(colour(write.version.site))
-}
-
 pub(super) fn label(message: &Message) -> Option<Chip> {
     Some(match message {
         Message::Replicate(write) => {
             Chip::outlined(write.name()).colour(colour(write.version.site))
         }
+        Message::Put(put) => Chip::outlined(format!("put {}", put.key)),
         Message::DepCheck(dependency) => Chip::outlined(format!("{dependency}?")),
         Message::Get { key, version: None, .. } => Chip::outlined(format!("get {key}")),
         Message::Get { key, version: Some(version), .. } => {
             Chip::outlined(format!("get {key}@{}{}", version.time, site_name(version.site)))
         }
         Message::Value { write: Some(write), .. } => Chip::outlined(&write.put.value),
+        Message::Value { write: None, .. } => Chip::outlined("nothing"),
         _ => return None,
     })
 }
 
-fn look(view: &View, id: NodeId) -> Look {
-    let site = site_of(view, id);
-    let look = |fill| Look::new(id, Chip::new(fill, "").colour(colour(site)));
-    if !view.kernel().is_client(id) {
-        return look(Fill::Held).status(format!("site {}", site_name(site)));
-    }
+fn violation<'a>(view: &'a View, check: Invariant) -> Option<&'a Violation> {
+    view.violations().iter().find(|it| it.check == check.index())
+}
+
+/// A client with its latest operations, and the nearest dependencies in its context.
+fn client(view: &View, id: NodeId) -> Part {
     let nearest = match view.process(id) {
         Some(Node::Client(client)) => client.nearest(),
         _ => Vec::new(),
     };
-    look(Fill::Outlined).status(format!("site {}", site_name(site))).note(match nearest.len() {
-        0 => String::new(),
-        1 | 2 => format!("context {}", list(&nearest)),
-        count => format!("context of {count} writes"),
-    })
+    let context = match nearest.len() {
+        0 => None,
+        1 => Some(format!("context: {}", list(&nearest))),
+        count => Some(format!("context: {count} writes")),
+    };
+    let mut latest = view.operations().iter().rev().take(OPERATIONS_MAX);
+    let operation = latest.find(|it| it.id.client == id).map(|it| match it.returned_us {
+        Some(_) if it.answer == "ok" => Part::cell(Chip::outlined(&it.request)),
+        Some(_) => Part::cell(Chip::outlined(&it.request)).subtitle(format!("got {}", it.answer)),
+        None => Part::cell(Chip::pending(&it.request)),
+    });
+    let frame = Part::frame("Client").of(id).small().with_all(operation.map(Part::small));
+    frame.with_all(context.map(|text| Part::text(text).optional()))
 }
 
 /// Solid once every site has it.
@@ -78,57 +87,97 @@ fn fill(view: &View, write: &Write) -> Fill {
     if (0..topology.sites).all(has_it) { Fill::Settled } else { Fill::Held }
 }
 
-fn shards(view: &View) -> Table {
-    let row = |id| {
-        let row = Row::new(format!("{} {}", site_name(site_of(view, id)), view.name(id)));
-        let Some(shard) = shard(view, id) else { return row.note("down") };
-        let visible = shard.latest.iter().take(CHIPS_MAX).map(|(_, write)| {
-            let is_wrong = view.violations().iter().any(|it| {
-                it.check == Invariant::Visibility.index()
-                    && it.nodes.contains(&id)
-                    && it.index == write.version.time
-            });
-            chip(fill(view, write), write).wrong_if(is_wrong)
-        });
-        let hidden = shard.hidden.iter().take(CHIPS_MAX).map(|it| chip(Fill::Pending, &it.write));
-        let row = row.list(visible.chain(hidden));
-        match shard.hidden.first().and_then(|hidden| hidden.missing.first()) {
-            Some(dependency) => row.note(format!("waits for {dependency}")).highlight_if(true),
-            None => row,
-        }
-    };
-    Table::new("Shards", "key@version = value").rows(view.servers().map(row))
+/// The name of a key's cell in a shard, such as `n4-album`.
+fn cell_name(view: &View, id: NodeId, write: &Write) -> String {
+    format!("{}-{}", view.name(id), write.put.key)
 }
 
-fn dependencies(view: &View) -> Graph {
-    let writes = &view.checker().recent;
-    let vertex = |write: &Rc<Write>| {
-        Chip::new(fill(view, write), write.name()).colour(colour(write.version.site))
-    };
-    let mut graph = Graph::new("Dependencies", "from cause to effect, for the latest writes")
-        .vertices(writes.iter().map(vertex));
-    for (to, write) in writes.iter().enumerate() {
-        for dependency in &write.put.nearest {
-            if let Some(from) = writes.iter().position(|it| it.version == dependency.version) {
-                graph = graph.edge(from, to, Chip::default(), false);
-            }
-        }
-    }
-    graph
+fn is_too_early(view: &View, id: NodeId, write: &Write) -> bool {
+    violation(view, Invariant::Visibility)
+        .is_some_and(|it| it.nodes.contains(&id) && it.index == write.version.time)
 }
 
-pub(super) fn diagram(view: &View) -> Diagram {
+fn shard_part(view: &View, id: NodeId) -> Part {
+    let frame = Part::frame("Shard").of(id).direction(Direction::Flow);
+    let Some(shard) = shard(view, id) else { return frame.with(Chip::plain("on disk")) };
+    let cell = |fill, write: &Write| {
+        let chip = Chip::new(fill, &write.put.value).colour(colour(write.version.site));
+        Part::cell(chip.wrong_if(is_too_early(view, id, write))).title(write.name())
+    };
+    let visible = shard.latest.iter().take(CELLS_MAX).map(|(_, write)| {
+        let cause = write.put.nearest.first().map(|it| format!("after {it}"));
+        let cell = cell(fill(view, write), write).named(cell_name(view, id, write));
+        cell.subtitle(cause.unwrap_or_default())
+    });
+    let hidden = shard.hidden.iter().take(CELLS_MAX).enumerate().map(|(place, it)| {
+        let name = format!("{}-hidden-{}", view.name(id), place + 1);
+        cell(Fill::Pending, &it.write).named(name).subtitle("hidden")
+    });
+    let counts = [shard.latest.len(), shard.hidden.len()];
+    let more: usize = counts.iter().map(|count| count.saturating_sub(CELLS_MAX)).sum();
+    frame
+        .with_all(visible.chain(hidden))
+        .with_all((more > 0).then(|| Part::text(format!("+{more}"))))
+        .with_all((counts == [0, 0]).then(|| Chip::plain("empty")))
+}
+
+/// The clients are on the outside, so that the shards of two sites face each other.
+fn site(view: &View, site: u16) -> Part {
+    let own = view.clients().filter(|id| site_of(view, *id) == site);
+    let clients = Part::across().with_all(own.map(|id| client(view, id)));
+    let shards = view.config().topology.shards(site).map(|id| shard_part(view, id));
+    let shards = Part::across().with_all(shards);
+    let halves = if site == 0 { [clients, shards] } else { [shards, clients] };
+    let area = Part::area(format!("Site {}", site_name(site)));
+    area.named(format!("site-{}", site_name(site)))
+        .with(Part::flow().spaced_for("get x").with_all(halves))
+}
+
+/// From a shard's oldest hidden write to the shard that must have its cause first.
+fn dependency_check(view: &View, id: NodeId) -> Option<Connector> {
+    let missing = shard(view, id)?.hidden.first()?.missing.first()?;
+    let holder = view.config().topology.shard_for(site_of(view, id), &missing.key);
+    let label =
+        Chip::pending(format!("needs {}", missing.key)).colour(colour(missing.version.site));
+    let arrow = Connector::new(format!("{}-hidden-1", view.name(id)), holder, label);
+    (holder != id).then(|| arrow.carries(id, holder))
+}
+
+fn note(view: &View) -> Option<Note> {
+    let at = |check| violation(view, check)?.nodes.first().copied();
+    let note = match (at(Invariant::Visibility), at(Invariant::Convergence)) {
+        (Some(id), _) => Note::new(id, "Visible before its cause", ""),
+        (_, Some(id)) => Note::new(id, "The sites disagree for good", ""),
+        _ => Note::new(at(Invariant::Snapshot)?, "These values never coexisted", ""),
+    };
+    Some(note.wrong_if(true))
+}
+
+pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let topology = view.config().topology;
-    let mut diagram = Diagram::new(Arrangement::Tiers)
-        .looks(view.servers().chain(view.clients()).map(|id| look(view, id)))
-        .panel(shards(view))
-        .panel(dependencies(view))
-        .panel(Lanes::history(view, |operation| colour(site_of(view, operation.id.client))))
-        .legend([
-            Chip::settled("at every site"),
-            Chip::held("not yet at every site"),
-            Chip::pending("hidden, or in progress"),
-        ]);
+    let figure = if past.chosen_figure(&FIGURES, "sites") == "sites" {
+        let sites = (0..topology.sites).map(|it| site(view, it));
+        Figure::new("sites", Part::flow().spaced_for("photo@1A").with_all(sites))
+            .arrows(view.servers().filter_map(|id| dependency_check(view, id)))
+            .notes(note(view))
+            .linger(1)
+    } else {
+        let mut lanes = Lanes::history(view, |it| colour(site_of(view, it.id.client)));
+        for (lane, id) in lanes.lanes.iter_mut().zip(view.clients()) {
+            lane.label = format!("Site {}", site_name(site_of(view, id)));
+        }
+        // Solid means "at every site" here, so a finished operation is only outlined.
+        let calls = lanes.lanes.iter_mut().flat_map(|lane| &mut lane.spans);
+        calls
+            .filter(|it| it.chip.fill == Fill::Settled)
+            .for_each(|it| it.chip.fill = Fill::Outlined);
+        Figure::new("history", lanes).hide(view.servers())
+    };
+    let mut diagram = Diagram::of(figure).figures(FIGURES).legend([
+        Chip::settled("at every site"),
+        Chip::held("not yet at every site"),
+        Chip::pending("hidden, or in progress"),
+    ]);
     for id in view.servers().chain(view.clients()) {
         diagram = diagram.link([id], topology.shards(site_of(view, id)));
     }

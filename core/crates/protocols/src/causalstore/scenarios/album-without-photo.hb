@@ -2,6 +2,8 @@
 # position: 3110
 # summary: Shards that replicate independently can show a reference before the thing that it refers to.
 # keywords: causal consistency, eventual consistency, dangling reference, referential integrity, dependency, COPS, geo-replication, consistent prefix
+# button: "Send dependencies" fix
+# button: "Deliver the photo on time" remove delay
 # digest: 375fc26fe8cde1e1 (world 3, causal-store 1)
 
 scenario "An album without its photo"
@@ -22,9 +24,9 @@ at 700ms c2 get photo
 end 1100ms
 
 when write of n2 say "c1 uploads a photo, and then adds it to its album." "The two keys are on different shards, so the writes travel to site B separately. The photo is delayed." # run: both b576b2dc7b f9caf892f9
-when show of n4 say "The album reaches site B first, and n4 shows it at once." "The write carries no dependencies, so n4 does not know that it should wait." # run: buggy b576b2dc7b
-when read of n3 say "c2 follows the album's link, and finds no photo." "c2 has seen an effect without its cause. Eventual consistency allows that, but causal consistency does not." # run: buggy b576bb576b
-when hide say "The album reaches site B first, and n4 keeps it hidden." "The write depends on photo@1A, which site B does not have yet." # run: fixed f9caf892f9
+when show of n4 say "The album reaches site B first, and n4 shows it at once." "The write carries no dependencies, so n4 does not know that it should wait." # point: n4-album # run: buggy b576b2dc7b
+when read of n3 say "c2 follows the album's link, and finds no photo." "c2 has seen an effect without its cause. Eventual consistency allows that, but causal consistency does not." # point: n3 # run: buggy b576bb576b
+when hide say "The album reaches site B first, and n4 keeps it hidden." "The write depends on photo@1A, which site B does not have yet." # point: n4-hidden-1 # run: fixed f9caf892f9
 when read of n3 say "c2 sees neither the album nor the photo." "Its view is stale, so it is not linearizable. But it is causally consistent." # run: fixed f9caff9caf
 when show of n4 say "The photo has arrived, so n4 shows the album." "Anyone who sees the album can now see the photo too." # run: fixed f9caff9caf
 

@@ -2,6 +2,8 @@
 # position: 3140
 # summary: One stalled shard delays the writes that depend on its keys, even on healthy shards.
 # keywords: slowdown cascade, visibility latency, dependency check, causal consistency, straggler, concurrent writes, COPS
+# button: "Resume n3" resume n3
+# button: "Send no dependencies" bug no-dependencies
 # digest: 03d31e6471412910 (world 3, causal-store 1)
 
 scenario "A slow shard holds back its site"
@@ -22,8 +24,8 @@ at 500ms c2 put news rain
 end 1500ms
 
 when write of n2 say "c1 writes a photo and then an album, while n3 is paused." "Site A is not affected. But n3 holds the photos of site B, and cannot take this one." # run: this 80dbd4f746
-when hide say "n4 is healthy, but has to keep the album hidden." "Its dependency check waits for n3. Any later write by c1, or by a client who read the album, would wait too." # run: this 80dbd4f746
-when show of n4 say "c2's news overtakes the album, and is visible at once." "c2 never saw c1's writes, so the news is concurrent with them. Causal consistency does not order concurrent writes." # run: this 80dbd80dbd
+when hide say "n4 is healthy, but has to keep the album hidden." "Its dependency check waits for n3. Any later write by c1, or by a client who read the album, would wait too." # point: n4-hidden-1 # run: this 80dbd4f746
+when show of n4 say "c2's news overtakes the album, and is visible at once." "c2 never saw c1's writes, so the news is concurrent with them. Causal consistency does not order concurrent writes." # point: n4-news # run: this 80dbd80dbd
 when resume say "n3 resumes, stores the photo and answers the check." "n4 can now show the album. Causal consistency keeps requests fast, but one slow shard can make other shards stale." # run: this 80dbd80dbd
 
 expect n4 hidden 1 at 1s

@@ -1,7 +1,7 @@
 //! The paper's examples, the classic histories, and convergence after faults.
 
 use super::declare::Rule;
-use crate::common::testing::pictures::{diagram_at, rows};
+use crate::common::testing::pictures::diagram_at;
 use crate::test_seeds::test_seeds;
 use crate::testing::{field, play, random_runs_find, violated};
 use crate::world::jobs::Operations;
@@ -108,7 +108,11 @@ fn random_runs_find_every_bug() {
 }
 
 #[test]
-fn the_table_shows_what_a_hidden_write_waits_for() {
-    let diagram = diagram_at(include_str!("../scenarios/photo-and-album.hb"), 600);
-    assert_eq!(rows(&diagram, "Shards")[3], "B n4 | album@2A = photo | waits for photo@1A");
+fn the_picture_shows_what_a_hidden_write_waits_for() {
+    let figure = diagram_at(include_str!("../scenarios/photo-and-album.hb"), 600).figure;
+    let hidden = figure.inside("site-B").iter().find(|it| it.subtitle == "hidden").expect("drawn");
+    assert_eq!([&hidden.title, &hidden.chip.text], ["album@2A", "photo"]);
+    let arrow = &figure.arrows[0];
+    assert_eq!([&arrow.from, &arrow.to, &arrow.label.text], [&hidden.name, "@2", "needs photo"]);
+    assert!(figure.part("n1-photo").is_some() && figure.part("n3-photo").is_none());
 }
