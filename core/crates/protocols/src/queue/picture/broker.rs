@@ -88,7 +88,7 @@ fn has_dead_letters(broker: &Broker) -> bool {
 
 fn dead_letters(broker: &Broker) -> Part {
     let numbers = broker.queues.iter().flat_map(|queue| queue.dead_letters.iter().rev().take(4));
-    let strip = Part::strip().named("dead-letters").title("Dead-letter queue").slots(2);
+    let strip = Part::strip().named("dead-letters").title("Dead-letter queue").slots(1);
     strip.chip(Chip::plain("empty")).with_all(numbers.map(|&number| chip(Fill::Held, number)))
 }
 

@@ -2,6 +2,7 @@
 # position: 2518
 # summary: A broker that confirms a message before it is on disk loses the message in a power cut.
 # keywords: publisher confirm, durability, fsync, persistent message, message loss
+# button: "Confirm after the sync" fix
 # digest: 984559a3f809ff57 (world 3, queue 1)
 
 scenario "Confirming too early"
@@ -20,10 +21,10 @@ at 300ms crash b1
 at 450ms restart b1
 end 1300ms
 
-when enqueue say "The broker starts writing m1 to a slow disk." "Until the write is synced, the message exists only in memory." # run: both e826a4526b 80bfe2dab3
-when confirm say "c1 gets its confirm before the write is synced." "The producer now believes that m1 is safe, so it will never send it again." # run: buggy e826a4526b
+when enqueue say "The broker starts writing m1 to a slow disk." "Until the write is synced, the message exists only in memory." # point: m1 # run: both e826a4526b 80bfe2dab3
+when confirm say "c1 gets its confirm before the write is synced." "The producer now believes that m1 is safe, so it will never send it again." # point: c1 # run: buggy e826a4526b
 when crash say "The broker loses power, and the write is lost." "Only the producer's retry can bring m1 back." # run: both e826a10010 80bfec6b09
-at 700ms say "The broker is back, but its queue is empty." "A publisher confirm must wait until the message is on disk." # run: buggy e826ae826a
+at 700ms say "The broker is back, but its queue is empty." "A publisher confirm must wait until the message is on disk." # point: q1 # run: buggy e826ae826a
 when retry say "c1 has had no confirm, so it publishes m1 again." "A producer is responsible for a message until the broker confirms it." # run: fixed 80bfe80bfe
 when ack say "m1 has been processed, despite the power cut." "Confirms protect a message on its way into the broker, as acknowledgements do on its way out." # run: fixed 80bfe80bfe
 

@@ -2,6 +2,7 @@
 # position: 2512
 # summary: Later messages overtake one whose consumer has crashed, so a FIFO queue does not mean in-order processing.
 # keywords: message ordering, redelivery, FIFO queue, competing consumers, out of order
+# button: "Run it without the crash" remove at 300ms crash
 # digest: bb23115735b34bce (world 3, queue 1)
 
 scenario "Redelivery changes the order"
@@ -19,9 +20,9 @@ at 300ms crash n1
 end 1400ms
 
 when work say "n1 starts on m1, which says that an order was created." "The queue hands out messages in the order in which they were published." # run: this ae9b16731c
-when crash say "n1 crashes, and m1 stays unacknowledged." "The broker keeps m1 hidden until its visibility timeout expires. Later messages do not wait for it." # run: this ae9b1ae9b1
-at 720ms say "n2 has processed “paid” and “shipped”." "Both have overtaken the message that creates the order." # run: this ae9b1ae9b1
-at 1150ms say "m1 was published first, but is processed last." "To keep related messages in order, allow only one of them to be unacknowledged at a time." # run: this ae9b1ae9b1
+when crash say "n1 crashes, and m1 stays unacknowledged." "The broker keeps m1 hidden until its visibility timeout expires. Later messages do not wait for it." # point: m1 # run: this ae9b1ae9b1
+at 720ms say "n2 has processed “paid” and “shipped”." "Both have overtaken the message that creates the order." # point: n2 # run: this ae9b1ae9b1
+at 1150ms say "m1 was published first, but is processed last." "To keep related messages in order, allow only one of them to be unacknowledged at a time." # point: n2 # run: this ae9b1ae9b1
 
 expect n2 processed 3
 expect no confirmed message is lost

@@ -5,6 +5,7 @@ use super::message::{Envelope, Record};
 use super::routing::{matches, normalised};
 use super::{MessageQueue, Node, check::Invariants};
 use crate::check::tallies::{Add, Outcome, total_queue};
+use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
 use crate::process::Mark;
 use crate::testing::{Witness, field, play, process, random_runs_find, violated, world};
@@ -196,4 +197,14 @@ fn a_deleted_message_is_in_doubt_until_it_is_processed() {
     let text = "protocol queue\nset guarantee at-most-once\nset work 1s..1s\nclient c1\nat 100ms c1 publish a\nend 500ms\n";
     let verdict = crate::testing::verdict_on("At least once", text);
     assert_eq!(verdict, "unknown: too early to tell: m1 is deleted, but not yet processed");
+}
+
+#[test]
+fn the_picture_shows_a_poison_message_holding_up_its_queue() {
+    let figure = diagram_at(include_str!("../scenarios/poison-message.hb"), 1_200).figure;
+    let queue = figure.inside("q1").iter().map(|it| (&*it.chip.text, it.chip.is_wrong));
+    assert!(queue.eq([("m3", false), ("m2", false), ("m1", true)]));
+    assert!(figure.inside("dead-letters").is_empty());
+    assert_eq!(figure.brackets[0].label.text, "stuck behind m1");
+    assert_eq!(figure.notes[0].title, "Delivery 6, but the limit is 3");
 }
