@@ -8,6 +8,9 @@ use super::{Config, Kind, Timer, Verdict};
 use crate::detect::{PhiAccrual, Timeout};
 use crate::kit::*;
 
+/// The phi detector needs this many heartbeat intervals.
+const PHI_SAMPLES_MIN: u32 = 3;
+
 /// What a member holds of another.
 #[derive(Clone, Debug, Hash)]
 pub struct Other {
@@ -89,6 +92,13 @@ impl Member {
     /// For how long it has waited for another's answer, µs; none while it has asked nothing.
     pub(super) fn awaits_us(&self, other: NodeId, now_us: u64) -> Option<u64> {
         Some(now_us.saturating_sub(self.others.get(other.index())?.asked_us?))
+    }
+
+    /// The suspicion level φ of another member at this time of the local clock, in thousandths.
+    /// There is none while the fixed timeout still decides.
+    pub(super) fn milli_phi(&self, other: NodeId, now_us: u64) -> Option<u32> {
+        let phi = &self.others.get(other.index())?.phi;
+        (phi.samples() >= PHI_SAMPLES_MIN).then(|| phi.milli_phi(now_us))
     }
 
     /// A higher incarnation: kept, so that the next life's is higher still.
@@ -179,7 +189,7 @@ impl Member {
                 .asked_us
                 .is_some_and(|asked| now_us.saturating_sub(asked) > self.config.timeout_us),
             // Before there are intervals to compare with, a fixed timeout has to do.
-            Kind::Phi if other.phi.samples() < 3 => other.timeout.suspects(now_us),
+            Kind::Phi if other.phi.samples() < PHI_SAMPLES_MIN => other.timeout.suspects(now_us),
             Kind::Phi => other.phi.suspects(now_us, self.config.threshold_tenths * 100),
         }
     }

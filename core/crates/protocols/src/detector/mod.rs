@@ -143,8 +143,8 @@ impl Protocol for Detector {
         picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<Detector>, _: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, history);
+    fn observe(view: &WorldView<Detector>, node: NodeId, _: &[TraceEvent], history: &mut History) {
+        picture::observe(view, node, history);
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
