@@ -4,16 +4,13 @@
 mod check;
 mod declare;
 mod member;
+mod picture;
 #[cfg(test)]
 mod tests;
 
-use crate::common::election::picture::{look, role, with_counts};
 use crate::common::explain::evidence::{Evidence, cause};
 use crate::kit::*;
-use declare::{Config, Event, Invariant, Kind, Message, Timer};
-
-/// The track that holds each node's role.
-const ROLE: &str = "role";
+use declare::{Config, Event, Invariant, Message, Timer};
 
 /// The protocol.
 pub struct Bully;
@@ -32,11 +29,6 @@ nodes! {
         type Timer = Timer;
         type Config = Config;
     }
-}
-
-fn role_of(view: &WorldView<Bully>, node: NodeId) -> Option<Chip> {
-    let Node::Member(member) = view.process(node)?;
-    Some(role(node, member.leader, member.state.row().name))
 }
 
 impl Protocol for Bully {
@@ -93,17 +85,19 @@ impl Protocol for Bully {
     }
 
     fn diagram(view: &WorldView<Bully>, past: &Past) -> Diagram {
-        let look_of = |node| Some(look(node, role_of(view, node)?, u64::from(node.0) + 1));
-        let lane = |node| Lane::of(view, node).spans(past.spans(ROLE, node));
-        let diagram = Diagram::new(Arrangement::Ring)
-            .link(view.servers(), view.servers())
-            .looks(view.servers().filter_map(look_of))
-            .panel(Lanes::new("Who leads", "as each node sees it").lanes(view.servers().map(lane)));
-        let kinds = &Kind::TABLE[..Kind::Heartbeat.index().into()];
-        with_counts(diagram, &view.checker().referee, kinds)
+        picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<Bully>, node: NodeId, _: &[TraceEvent], history: &mut History) {
-        history.state(ROLE, node, role_of(view, node));
+    fn observe(
+        view: &WorldView<Bully>,
+        node: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, node, events, history);
+    }
+
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
     }
 }

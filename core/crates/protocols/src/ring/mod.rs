@@ -4,14 +4,14 @@
 mod check;
 mod declare;
 mod member;
+mod picture;
 #[cfg(test)]
 mod tests;
 
-use crate::common::election::picture::{look, role, with_counts};
 use crate::common::explain::evidence::{Evidence, cause};
 use crate::kit::*;
 use alloc::format;
-use declare::{Config, Event, Invariant, Kind, Message, Timer};
+use declare::{Config, Event, Invariant, Message, Timer};
 
 /// The protocol.
 pub struct RingElection;
@@ -30,23 +30,6 @@ nodes! {
         type Timer = Timer;
         type Config = Config;
     }
-}
-
-/// A node's role and ID, unless it is down.
-fn role_of(view: &WorldView<RingElection>, node: NodeId) -> Option<(Chip, u64)> {
-    let Node::Member(member) = view.process(node)?;
-    let words =
-        if member.state == declare::State::Follower { "idle" } else { member.state.row().name };
-    Some((role(node, member.leader, words), member.id))
-}
-
-/// The IDs that are travelling now.
-fn in_flight(view: &WorldView<RingElection>) -> Table {
-    let rows = view.flights().filter_map(|(flight, message)| {
-        let hop = format!("{} → {}", view.name(flight.from), view.name(flight.to));
-        Some(Row::new(hop).cell(RingElection::label(message)?).note(Kind::of(message).row().label))
-    });
-    Table::new("IDs in flight", "").rows(rows).placeholder("No ID is travelling.")
 }
 
 impl Protocol for RingElection {
@@ -108,24 +91,15 @@ impl Protocol for RingElection {
         view.checker().judgement(check, view.kernel())
     }
 
-    fn diagram(view: &WorldView<RingElection>, _: &Past) -> Diagram {
-        let servers = view.kernel().servers;
-        let look_of = |node| role_of(view, node).map(|(role, id)| look(node, role, id));
-        let mut diagram = Diagram::new(Arrangement::Ring).looks(view.servers().filter_map(look_of));
-        for node in view.servers() {
-            diagram = diagram.link([node], [NodeId((node.0 + 1) % servers)]);
-        }
-        let kinds = &Kind::TABLE[..Kind::Ack.index().into()];
-        with_counts(diagram.panel(in_flight(view)), &view.checker().referee, kinds)
+    fn diagram(view: &WorldView<RingElection>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(view: &WorldView<RingElection>, node: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, node, events, history);
     }
 
     fn label(message: &Message) -> Option<Chip> {
-        match message {
-            Message::Election(token) => Some(Chip::outlined(token.id)),
-            Message::Elected(token) => {
-                Some(Chip::held(token.id).colour(u64::from(token.origin.0) + 1))
-            }
-            Message::Ack(_) => None,
-        }
+        picture::label(message)
     }
 }
