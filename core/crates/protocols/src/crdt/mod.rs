@@ -102,8 +102,8 @@ impl Protocol for Crdt {
         picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<Crdt>, _: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, history);
+    fn observe(view: &WorldView<Crdt>, node: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, node, events, history);
     }
 
     fn label(message: &Message) -> Option<Chip> {

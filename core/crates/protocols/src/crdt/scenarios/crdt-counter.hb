@@ -2,6 +2,8 @@
 # position: 1531
 # summary: Both sides of a partition count likes, and no like is lost when their counters are merged.
 # keywords: CRDT, conflict-free replicated data type, G-counter, grow-only counter, state-based CRDT, CvRDT, merge, strong eventual consistency, network partition, anti-entropy
+# button: "Add a like at n1" c1 increment likes
+# button: "Add a like at n3" c2 increment likes
 # digest: 843ee3c41b8873e3 (world 3, crdt 1)
 
 scenario "CRDT counter"
@@ -21,10 +23,10 @@ at 420ms c2 increment likes
 at 800ms heal
 end 1500ms
 
-when update of n1 say "n1 counts a like in its own entry of the counter." "A G-counter has one entry for each replica. A replica increments only its own, and the value is the sum." # run: this 6dca72dc19
+when update of n1 say "n1 counts a like in its own entry of the counter." "A G-counter has one entry for each replica. A replica increments only its own, and the value is the sum." # point: n1-now # run: this 6dca72dc19
 when merge of n3 say "n2 and n3 receive n1's state and merge it." "A merge takes the maximum of each entry. c1 has its reply already, because n1 did not wait for the others." # run: this 6dca72dc19
 when partition say "A partition cuts n3 and c2 off from the others." "Both sides will keep accepting likes." # run: this 6dca70b9b1
-when update of n3 say "Each side has counted one more like, and shows 2." "The totals are equal, but the entries show that these are different likes." # run: this 6dca7f11e4
+when update of n3 say "Each side has counted one more like, and shows 2." "The totals are equal, but the entries show that these are different likes." # point: n1-now n3-now # run: this 6dca7f11e4
 when heal say "The partition heals." "In the next rounds of anti-entropy, the replicas will compare version vectors and fetch what they have missed." # run: this 6dca76dca7
 at 1300ms say "All replicas have merged the entries, and show 3." "No like was lost or counted twice. Replicas with the same updates have the same value: this is strong eventual consistency." # run: this 6dca76dca7
 

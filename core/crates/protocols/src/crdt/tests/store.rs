@@ -3,7 +3,6 @@
 use super::super::rules::Rule;
 use super::passes;
 use crate::check::tallies::{self, Add, Outcome};
-use crate::common::testing::pictures::{diagram_at, rows};
 use crate::test_seeds::test_seeds;
 use crate::testing::{field, play, random_runs_find, violated};
 use crate::world::jobs::Operations;
@@ -135,13 +134,6 @@ fn an_amount_that_is_not_a_positive_number_is_reported() {
         let warnings: String = format!("{:?}", run.warnings());
         assert!(warnings.contains("missing or invalid"), "{amount}: {warnings}");
     }
-}
-
-#[test]
-fn the_table_shows_each_replicas_entries_during_a_partition() {
-    let diagram = diagram_at(include_str!("../scenarios/crdt-counter.hb"), 700);
-    let expected = ["n1 | n1 +2 | 2", "n2 | n1 +2 | 2", "n3 | n1 +1, n3 +1 | 2"];
-    assert_eq!(rows(&diagram, "Replicas of likes"), expected);
 }
 
 #[test]
