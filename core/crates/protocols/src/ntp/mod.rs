@@ -153,6 +153,10 @@ impl Protocol for NetworkTime {
         picture::observe(view, id, events, history);
     }
 
+    fn label(message: &Message) -> Option<Chip> {
+        picture::label(message)
+    }
+
     fn waits(view: &WorldView<NetworkTime>) -> Vec<WhyNot> {
         why_not::waits(view)
     }

@@ -2,6 +2,8 @@
 # position: 310
 # summary: Slewing corrects a clock gradually, so that it never goes backwards.
 # keywords: NTP, slew, clock slewing, clock discipline, adjtime, monotonic time
+# button: "Step the clock instead" set correction step
+# button: "Ask n2 for the time" c1 time
 # digest: 97e0695045ae21bd (world 3, ntp 2)
 
 scenario "Slewing a clock"
@@ -21,9 +23,9 @@ at 820ms c1 time
 end 900ms
 
 when step of n2 say "n2's clock is 300 ms fast." "A client will ask n2 for the time while NTP corrects it." # run: this b2b8159279
-when slew of n2 say "n2 slews its clock: it runs at half speed for 600 ms." "This rate is exaggerated. Kernels slew at up to 500 parts per million, which would take ten minutes." # run: this b2b810b4a0
-when answer of c1 again say "n2 tells c1 that the time is {value}." "Compare each reading with the one before it in c1's lane." # run: this b2b810b4a0
-at 225ms say "c1's second reading is later than its first." "The clock has advanced by only 40 ms in 70 ms, but it has not gone backwards." # run: this b2b8115de0
+when slew of n2 say "n2 slews its clock: it runs at half speed for 600 ms." "This rate is exaggerated. Kernels slew at up to 500 parts per million, which would take ten minutes." # point: correction # run: this b2b810b4a0
+when answer of c1 again say "n2 tells c1 that the time is {value}." "Compare each reading with the one before it." # run: this b2b810b4a0
+at 225ms say "c1's second reading is later than its first." "The clock has advanced by only 40 ms in 70 ms, but it has not gone backwards." # point: previous latest # run: this b2b8115de0
 at 870ms say "n2's clock is now right." "Slewing keeps timestamps in order. The price is that the clock stays wrong for longer." # run: this b2b81b2b81
 
 expect n2 offset -300ms at 150ms
