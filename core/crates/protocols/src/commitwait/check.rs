@@ -2,7 +2,7 @@
 //! was written. Looked at after every handler, for what it may have changed.
 
 use super::declare::Invariant;
-use super::message::{Answer, Found, Message, Record, micros_text};
+use super::message::{Answer, Found, Message, Record, stamp_text};
 use super::{CommitWait, Config, Node, owner};
 use crate::common::checks::deferred::{Deferred, ensure_none};
 use crate::kit::*;
@@ -141,7 +141,7 @@ impl Invariants {
         self.examined.add(Invariant::RealTime.index(), asked.floor.is_some().into());
         if let Some((floor, by)) = asked.floor.filter(|(floor, _)| *floor >= stamp) {
             let (own, by) = (self.name(request), self.name(by));
-            let (stamp, floor) = (micros_text(stamp), micros_text(floor));
+            let (stamp, floor) = (stamp_text(stamp), stamp_text(floor));
             let statement = format!(
                 "{own} gets timestamp {stamp}, although {by} already finished with {floor}."
             );
@@ -156,7 +156,7 @@ impl Invariants {
         let highest = core::mem::replace(&mut self.highest[at.index()], stamp);
         self.examined.add(Invariant::Monotonic.index(), (highest > 0).into());
         if stamp <= highest {
-            let (now, before) = (micros_text(stamp), micros_text(highest));
+            let (now, before) = (stamp_text(stamp), stamp_text(highest));
             let statement =
                 format!("n{} issues timestamp {now} after it has issued {before}.", at.0 + 1);
             wrong.push((Invariant::Monotonic, statement));
@@ -164,14 +164,14 @@ impl Invariants {
         self.highest[at.index()] = highest.max(stamp);
         self.examined.note(Invariant::Once.index());
         if self.count_versions(request, 1) > 1 {
-            let (own, stamp) = (self.name(request), micros_text(stamp));
+            let (own, stamp) = (self.name(request), stamp_text(stamp));
             let statement = format!("{own}'s write is applied a second time, at {stamp}.");
             wrong.push((Invariant::Once, statement));
         }
         let read = self.truth(&record.key).read;
         if let Some((at, by)) = read.filter(|(at, _)| *at >= stamp) {
             let (own, by) = (self.name(request), self.name(by));
-            let (key, stamp, at) = (&record.key, micros_text(stamp), micros_text(at));
+            let (key, stamp, at) = (&record.key, stamp_text(stamp), stamp_text(at));
             let statement =
                 format!("{own} writes {key} at {stamp}, but {by} has already read {key} at {at}.");
             wrong.push((Invariant::Snapshot, statement));
@@ -253,7 +253,7 @@ impl Invariants {
             kernel.node(version.at).disk.holds(version.place)
         });
         if !holds {
-            let (own, stamp) = (self.name(request), micros_text(stamp));
+            let (own, stamp) = (self.name(request), stamp_text(stamp));
             let at = owner(key, self.servers as u16).0 + 1;
             let statement =
                 format!("{own} gets a reply for {key} at {stamp}, which is not on n{at}'s disk.");
@@ -279,14 +279,14 @@ impl Invariants {
             if *version != expected {
                 let said = |version: &Option<(u64, Text)>| {
                     let of = |(stamp, value): &(u64, Text)| {
-                        format!("{value} (from {})", micros_text(*stamp))
+                        format!("{value} (from {})", stamp_text(*stamp))
                     };
                     version.as_ref().map_or("nothing".into(), of)
                 };
                 let statement = format!(
                     "{} reads {key} at {} and gets {} instead of {}.",
                     self.name(request),
-                    micros_text(at),
+                    stamp_text(at),
                     said(version),
                     said(&expected),
                 );
@@ -364,7 +364,7 @@ impl Checker<Node> for Invariants {
             let request = version.request;
             self.count_versions(request, -1);
             if version.answered {
-                let (own, stamp) = (self.name(request), micros_text(version.stamp));
+                let (own, stamp) = (self.name(request), stamp_text(version.stamp));
                 let statement = format!("{own}'s acknowledged write to {key} at {stamp} is lost.");
                 self.lost.push(Invariant::Durability.violated_at(node, statement));
             }

@@ -10,7 +10,7 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
     let run = Evidence::new(violation, trace, names);
     let earlier = |mark, did: &str| {
         let event = run.last(|it| Event::of(it) == Some(mark) && it.time_us < violation.time_us)?;
-        Some(run.fact(event, &format!("{did} timestamp {} µs", event.b)))
+        Some(run.fact(event, &format!("{did} timestamp {} ms", f64::from(event.b) / 1_000.0)))
     };
     let read = || earlier(Event::Serve, "answered a read at");
     let commit = || earlier(Event::Commit, "committed");
@@ -49,7 +49,7 @@ mod tests {
         let run = crate::testing::play(include_str!("scenarios/no-commit-wait.hb"));
         let (_, cause) = run.violation().expect("a violation");
         assert!(
-            cause.sentence.starts_with("At 0.0015 s, n1 committed timestamp 8500 µs."),
+            cause.sentence.starts_with("At 0.0015 s, n1 committed timestamp 8.5 ms."),
             "{cause:?}"
         );
     }

@@ -188,9 +188,9 @@ pub fn shown(stamp: u64) -> String {
     minus.to_string() + &span(stamp.abs_diff(WALL_START_US))
 }
 
-/// A timestamp in the unit that the picture uses: "12200 µs".
-pub(super) fn micros_text(stamp: u64) -> String {
-    alloc::format!("{} µs", stamp as i64 - WALL_START_US as i64)
+/// A timestamp on the scale of the true time. It is exact, because two can be 1 µs apart.
+pub(super) fn stamp_text(stamp: u64) -> String {
+    alloc::format!("{} ms", (stamp as i64 - WALL_START_US as i64) as f64 / 1_000.0)
 }
 
 /// What a node knows of the time: `TT.now()` (Corbett et al. 2012, table 1).
