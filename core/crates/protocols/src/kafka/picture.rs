@@ -120,6 +120,9 @@ fn violation(view: &View, tapes: &[Tape]) -> Option<Note> {
         let tape = tapes.iter().find(|it| violation.nodes.first() == Some(&it.id))?;
         let index = violation.index;
         let (title, text) = match Invariant::at(violation.check)? {
+            Invariant::Survives if tape.entry(index).is_some() => {
+                (format!("Record {index} is overwritten"), "The old one had been acknowledged.")
+            }
             Invariant::Survives => (format!("Record {index} is lost"), "It had been acknowledged."),
             Invariant::Consistency => {
                 (format!("Record {index} differs"), "Both versions count as committed.")
@@ -166,7 +169,11 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
         view.clients().map(|id| operations::client(view, id).small().words(figure::Side::Right));
     let lead = Part::flow().spaced_for("append a").with(Part::across().with_all(clients)).with(
         Part::flow()
-            .with(Part::column().spaced_for("a, mark 1").with_all(replicas))
+            .with(
+                Part::column()
+                    .spaced_for(if tapes.len() <= 3 { "a, mark 1" } else { "" })
+                    .with_all(replicas),
+            )
             .with(controller(past)),
     );
     let figure = Figure::new("replicas", lead)

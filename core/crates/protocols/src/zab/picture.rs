@@ -168,8 +168,9 @@ fn violation(view: &View, tapes: &[Tape]) -> Option<Note> {
 
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let tapes: Vec<Tape> = view.servers().map(|id| Tape::new(past, id, server(view, id))).collect();
-    let servers =
-        Part::column().spaced_for("ACK").with_all(tapes.iter().map(|it| frame(view, past, it)));
+    let servers = Part::column()
+        .spaced_for(if tapes.len() <= 3 { "ACK" } else { "" })
+        .with_all(tapes.iter().map(|it| frame(view, past, it)));
     let clients =
         Part::across().with_all(view.clients().map(|id| operations::client(view, id).small()));
     let is_decided = view.servers().filter_map(|id| server(view, id)).any(Server::is_elected);

@@ -154,7 +154,7 @@ impl Tape {
             (!marker.is_empty()).then(|| Part::marker(marker).named(format!("{server}-mark")));
         Part::strip()
             .named(format!("{server}-log"))
-            .with_all((earlier > 0).then(|| Part::text("…")))
+            .with_all((earlier > 0).then(|| Part::text(format!("+{earlier}"))))
             .with_all(self.entries[..committed].iter().map(entry))
             .with_all(marker)
             .with_all(self.entries[committed..].iter().map(entry))

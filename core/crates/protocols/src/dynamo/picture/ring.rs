@@ -177,7 +177,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let key = operations::latest_key(view).unwrap_or_else(|| "".into());
     let holders: Vec<Holder> = view.servers().map(|id| Holder::of(view, past, id, &key)).collect();
     let groups = &view.kernel().links.groups;
-    let is_split = groups.iter().any(|&group| group > 1) && holders.len() <= BOXES_MAX;
+    let is_split = groups.iter().any(|&group| group > 1);
     let lead = if is_split { sides(view, &holders, &key) } else { ring(view, &holders, &key) };
     let handoffs = holders.iter().flat_map(|holder| {
         let arrow = |&home: &NodeId| {

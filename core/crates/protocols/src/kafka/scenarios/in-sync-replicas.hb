@@ -3,7 +3,7 @@
 # summary: Followers fetch each record from the leader, which commits it once all in-sync replicas have it.
 # keywords: Kafka, in-sync replicas, ISR, high-water mark, high watermark, broker, controller, replicated log, leader epoch, acks, commit
 # button: "Crash a follower" crash n4
-# button: "Crash the leader" crash n2
+# button: "Crash the leader" crash leader
 # digest: 1ba9f5c349b972e5 (world 3, kafka 3)
 
 scenario "Kafka: in-sync replicas and the high-water mark"

@@ -19,7 +19,9 @@ pub(in super::super) fn observe(
     events: &[TraceEvent],
     history: &mut History,
 ) {
-    history.state(BELIEF, id, sessions::belief(view, id));
+    // A node that is down believes nothing, and that is its lane's latest state.
+    let nothing = view.process(id).is_none().then(|| Chip::plain(""));
+    history.state(BELIEF, id, sessions::belief(view, id).or(nothing));
     for event in events {
         match Event::of(event) {
             Some(Event::Wake) => {

@@ -73,8 +73,7 @@ fn is_superseded(view: &View, id: NodeId, log: LogId) -> bool {
 /// Points out a zombie, or a record that has just been processed again.
 pub(super) fn remark(view: &View) -> Option<Note> {
     let zombie = view.services().find_map(|id| {
-        let log = owned(view, id).find(|&log| is_superseded(view, id, log))?;
-        Some(Note::new(id, "Zombie", format!("{log} has moved on.")))
+        owned(view, id).any(|log| is_superseded(view, id, log)).then(|| Note::new(id, "Zombie", ""))
     });
     zombie.or_else(|| {
         let &(_, log, offset) = deliveries(view).next()?;
