@@ -192,8 +192,8 @@ impl Protocol for CircuitBreaker {
         picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<Self>, id: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, history);
+    fn observe(view: &WorldView<Self>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
     }
 
     fn label(rpc: &Rpc) -> Option<Chip> {

@@ -13,7 +13,6 @@ mod random;
 mod server;
 #[cfg(test)]
 mod tests;
-mod timeline;
 mod write_buffer;
 
 use crate::kit::*;
@@ -110,16 +109,19 @@ impl Protocol for Caching {
     }
 
     fn diagram(view: &WorldView<Caching>, past: &Past) -> Diagram {
-        if view.checker().has_load { picture::diagram(view) } else { timeline::diagram(view, past) }
+        picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<Caching>, _: NodeId, _: &[TraceEvent], history: &mut History) {
-        if !view.checker().has_load {
-            timeline::observe(view, history);
-        }
+    fn observe(
+        view: &WorldView<Caching>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
     }
 
     fn label(message: &Message) -> Option<Chip> {
-        Some(timeline::label(message))
+        Some(picture::label(message))
     }
 }

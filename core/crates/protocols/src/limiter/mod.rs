@@ -119,8 +119,13 @@ impl Protocol for Limiter {
         picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<Limiter>, _: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, history);
+    fn observe(
+        view: &WorldView<Limiter>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
     }
 
     fn label(message: &Message) -> Option<Chip> {

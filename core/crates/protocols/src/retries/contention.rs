@@ -48,7 +48,16 @@ struct Writer {
     /// The request that it waits for: its ID, its route and its timeout.
     awaited: Option<(u64, u8, AlarmId)>,
     failures: u32,
+    is_done: bool,
     pause_us: u64,
+}
+
+/// What a writer is doing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stage {
+    Competing,
+    BackingOff,
+    Done,
 }
 
 /// A client with many independent writers.
@@ -74,6 +83,15 @@ impl Writers {
         self.writers.iter().filter(|writer| writer.awaited.is_some()).count()
     }
 
+    /// Each writer's stage, and how often it has failed.
+    pub fn stages(&self) -> impl Iterator<Item = (Stage, u32)> {
+        self.writers.iter().map(|writer| match writer.awaited {
+            Some(_) => (Stage::Competing, writer.failures),
+            None if writer.is_done => (Stage::Done, writer.failures),
+            None => (Stage::BackingOff, writer.failures),
+        })
+    }
+
     fn send(&mut self, place: usize, route: u8, key: u64, cx: &mut Context<Node>) {
         self.sent += 1;
         self.writes += u64::from(route == WRITE);
@@ -90,7 +108,7 @@ impl Writers {
         let writer = &mut self.writers[place];
         let failures = writer.failures + 1;
         let pause_us = self.config.backoff_in_use().pause_us(failures, writer.pause_us, cx);
-        *writer = Writer { awaited: None, failures, pause_us };
+        *writer = Writer { awaited: None, failures, pause_us, ..*writer };
         self.alarms.set(pause_us, place, cx);
         self.log.push(Step::BackedOff { failures, pause_us });
     }
@@ -132,6 +150,7 @@ impl Actor<Node> for Writers {
         } else {
             cx.measure(Observation::Success);
             cx.measure(Observation::Latency(cx.now_us() - self.started_us));
+            self.writers[place].is_done = true;
             self.done += 1;
             if self.done == self.writers.len() {
                 self.took_us = Some(cx.now_us() - self.started_us);

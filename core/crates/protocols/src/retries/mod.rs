@@ -179,8 +179,13 @@ impl Protocol for Retries {
         picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<Retries>, id: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, history);
+    fn observe(
+        view: &WorldView<Retries>,
+        id: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
+        picture::observe(view, id, events, history);
     }
 
     fn label(rpc: &Rpc) -> Option<Chip> {

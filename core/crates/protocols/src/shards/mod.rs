@@ -17,9 +17,7 @@ mod map;
 mod message;
 mod migration;
 mod picture;
-mod replica_picture;
 mod replication;
-mod ring_picture;
 mod server;
 #[cfg(test)]
 mod tests;
@@ -157,8 +155,8 @@ impl Protocol for Shards {
         explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
     }
 
-    fn diagram(view: &WorldView<Shards>, _: &Past) -> Diagram {
-        picture::diagram(view)
+    fn diagram(view: &WorldView<Shards>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
     }
 
     fn label(message: &Message) -> Option<Chip> {

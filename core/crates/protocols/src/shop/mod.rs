@@ -143,8 +143,8 @@ impl Protocol for Shop {
         check::final_judgement(view, check)
     }
 
-    fn diagram(view: &WorldView<Shop>, _: &Past) -> Diagram {
-        picture::diagram(view)
+    fn diagram(view: &WorldView<Shop>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
     }
 
     fn traces(view: &WorldView<Shop>) -> Vec<RequestTrace> {

@@ -2,10 +2,13 @@
 
 use super::Backend;
 use super::check::Recorded;
+use super::declare::Invariant;
 use super::picture::{View, collector, colour};
 use super::plan::CHECKOUT;
 use super::spans::{Span, arrange};
+use crate::common::traffic::picture::{rounded, violation};
 use crate::common::traffic::service::Outcome;
+use crate::kit::figure::Note;
 use crate::kit::*;
 use alloc::format;
 
@@ -16,16 +19,45 @@ pub fn latest(view: &View) -> Vec<RequestTrace> {
 
 /// The newest request whose spans have had time to reach the collector, or else the oldest,
 /// which may still be in progress.
-pub fn shown(view: &View) -> RequestTrace {
+pub fn shown(view: &View) -> (RequestTrace, Option<Note>) {
     let sent_by_us = view.now_us().saturating_sub(view.config().export_us * 5 / 4) as i64;
     let request = ended(view).find(|it| it.spans[0].end_us() <= sent_by_us);
-    match request.or_else(|| view.checker().recorded.front()) {
-        Some(request) => trace(view, request),
-        None => RequestTrace::default().waterfalls(
-            Waterfall::new(COLLECTED, "no trace yet"),
-            Waterfall::new(ACTUAL, "no trace yet"),
-        ),
+    let Some(request) = request.or_else(|| view.checker().recorded.front()) else {
+        let empty = |title| Waterfall::new(title, "no trace yet");
+        return (RequestTrace::default().waterfalls(empty(COLLECTED), empty(ACTUAL)), None);
+    };
+    let mut trace = trace(view, request);
+    let note = annotate(view, &mut trace);
+    (trace, note)
+}
+
+/// Labels the span that is the point of a collected trace, and returns a note on it.
+fn annotate(view: &View, trace: &mut RequestTrace) -> Option<Note> {
+    let (spans, all) = (&mut trace.collected.spans, trace.actual.spans.len());
+    let is_violated = |check: Invariant| violation(view, check.index()).is_some();
+    if let Some(early) = spans.iter_mut().find(|span| span.chip.is_wrong) {
+        early.chip.text = "too early".into();
+        let note = Note::new("too early", "It starts before its parent", "");
+        return Some(note.wrong_if(is_violated(Invariant::Nesting)));
     }
+    if (1..all).contains(&spans.len()) && is_violated(Invariant::Sampling) {
+        let title = format!("Only {} of {all} spans", spans.len());
+        return Some(
+            Note::new(Backend::Collector.node(view.kernel().servers), title, "").wrong_if(true),
+        );
+    }
+    // Only a span without children has spent all of its time itself.
+    let is_leaf =
+        |place: &usize| spans.get(place + 1).is_none_or(|next| next.depth <= spans[*place].depth);
+    let length_us = |place: usize| (spans[place].to_us - spans[place].from_us) as u64;
+    let longest = (0..spans.len()).filter(is_leaf).max_by_key(|&place| length_us(place))?;
+    let (own_us, total_us) = (length_us(longest), length_us(0));
+    (spans.len() == all && 2 * own_us > total_us && spans[longest].chip.text.is_empty()).then(
+        || {
+            spans[longest].chip.text = "slowest".into();
+            Note::new("slowest", format!("{} of the {}", rounded(own_us), rounded(total_us)), "")
+        },
+    )
 }
 
 const COLLECTED: &str = "What the collector shows";

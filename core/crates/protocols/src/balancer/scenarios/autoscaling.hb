@@ -25,10 +25,13 @@ at 2s set rate 70
 at 12s set rate 24
 end 18s
 
+# button: "Start servers in 200 ms" set start-up 200ms
+# button: "Aim at 30% utilisation" set target-utilisation 30
+
 at 1s say "Two servers are near the autoscaler's target of 60%." "Once a second it computes how many servers would bring the utilisation to that target." # run: this 846e63a84d
 at 2s say "The load almost triples, to 70 requests per second." "The two servers can finish 40, so their queues fill up." # run: this 846e6c000a
-when scale-out say "The autoscaler asks for a third server, although six are needed." "Utilisation cannot exceed 100%, so it does not show how large the overload is." # run: this 846e6c000a
-at 4500ms say "Requests are being refused while the new servers start up." "Each needs 2 s. Until then, only spare capacity that is already running could help." # run: this 846e6c000a
+when scale-out say "The autoscaler asks for a third server, although six are needed." "Utilisation cannot exceed 100%, so it does not show how large the overload is." # point: k1 # run: this 846e6c000a
+at 4500ms say "Requests are being refused while the new servers start up." "Each needs 2 s. Until then, only spare capacity that is already running could help." # point: servers # run: this 846e6c000a
 at 10s say "After four steps, six servers are ready and the queues are empty." "It took 7 s, and 65 requests were refused on the way." # run: this 846e6c000a
 at 12s say "The spike is over, but all six servers stay for now." "It scales in only when the load has been low for a whole stabilisation window." # run: this 846e6846e6
 when scale-in say "The window has passed, and the controller drains the extra servers." # run: this 846e6846e6

@@ -19,8 +19,11 @@ at 1s set version 2
 at 5s set version 1
 end 7s
 
-when start say "n5 starts version 2, which will never become ready." "This deployment may have no unavailable server, so all four old ones stay in service." # run: this 97c1a3e66a
-at 4s say "The deployment is stuck at its first server, and no user has noticed." "The controller removes an old server only when a new one is ready to replace it." # run: this 97c1a3e66a
+# button: "Repair version 2" set defect none
+# button: "Allow 50% unavailable" set max-unavailable 50
+
+when start say "n5 starts version 2, which will never become ready." "This deployment may have no unavailable server, so all four old ones stay in service." # point: n5 # run: this 97c1a3e66a
+at 4s say "The deployment is stuck at its first server, and no user has noticed." "The controller removes an old server only when a new one is ready to replace it." # point: n5 # run: this 97c1a3e66a
 at 5s say "The operator rolls back by asking for version 1 again." "Only n5 has to be stopped." # run: this 97c1a97c1a
 
 always k1 in-service 4

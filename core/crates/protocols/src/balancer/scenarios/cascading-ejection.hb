@@ -18,9 +18,12 @@ client c1
 at 2100ms kill n4
 end 11s
 
+# button: "Add a panic mode" fix
+# button: "Answer probes at once" set probes direct
+
 at 1s say "Four servers can finish 100 requests per second, and get 88." "Their health checks wait in the same queue as the requests." # run: both 3d7cf03a1c 3ef354ccc9
-when kill say "n4 dies, which leaves a capacity of 75." "Once n4 is ejected, the other three get more than they can finish." # run: both 3d7cf3d7cf 3ef353ef35
-at 6s say "The queues are now so long that the probes time out." "The servers work as fast as ever, but to the balancer they look dead." # run: both 3d7cf3d7cf 3ef353ef35
+when kill say "n4 dies, which leaves a capacity of 75." "Once n4 is ejected, the other three get more than they can finish." # point: n4 # run: both 3d7cf3d7cf 3ef353ef35
+at 6s say "The queues are now so long that the probes time out." "The servers work as fast as ever, but to the balancer they look dead." # point: servers # run: both 3d7cf3d7cf 3ef353ef35
 at 7900ms say "The balancer has ejected every server, and refuses all requests." "The servers will drain, pass their probes, fill up and be ejected again." # run: buggy 3d7cf3d7cf
 when panic say "Most probes fail, so the balancer stops believing them." "In panic mode it uses all servers, even n4, and the goodput stays at 75." # run: fixed 3ef353ef35
 

@@ -17,11 +17,14 @@ at 4600ms restart n2
 at 8100ms crash n3
 end 12s
 
+# button: "Probe every 100 ms" set health-interval 100ms
+# button: "Kill n1" kill n1
+
 at 500ms say "The balancer probes every server twice a second." "Two failed probes in a row eject a server, and two passed probes bring it back." # run: this 2bbebe59b7
-when kill say "n2's process dies, and its machine refuses every connection at once." "A quarter of the requests fail until the balancer notices." # run: this 2bbebe87b1
-when eject say "The balancer ejects n2 after 0.9 s, and the errors stop." "The other three servers take over its share." # run: this 2bbebe87b1
+when kill say "n2's process dies, and its machine refuses every connection at once." "A quarter of the requests fail until the balancer notices." # point: n2 # run: this 2bbebe87b1
+when eject say "The balancer ejects n2 after 0.9 s, and the errors stop." "The other three servers take over its share." # point: n2 # run: this 2bbebe87b1
 when readmit say "n2 has restarted and passed two probes, so it gets requests again." # run: this 2bbeb64675
-when crash say "n3 loses power, so it does not even refuse connections." "Its requests fail only when they time out, and so do its probes." # run: this 2bbeb2bbeb
+when crash say "n3 loses power, so it does not even refuse connections." "Its requests fail only when they time out, and so do its probes." # point: n3 # run: this 2bbeb2bbeb
 at 9600ms say "The balancer needs 1.4 s to eject n3." "Silence takes longer to detect than a refusal, and every client that was sent there waits a full second." # run: this 2bbeb2bbeb
 
 expect b1 healthy 4 at 2900ms

@@ -13,10 +13,14 @@ set rate 50
 client c1
 end 12s
 
-at 1s say "The balancer sends each request to the next server in turn." "This policy is called round robin. Each server works on one request at a time, for 40 ms on average." # run: this 3fba83fba8
+# button: "Pick the least outstanding" set policy least-outstanding
+# button: "Pick at random" set policy random
+# button: "Kill n2" kill n2
+
+at 1s say "The balancer sends each request to the next server in turn." "This policy is called round robin. Each server works on one request at a time, for 40 ms on average." # point: b1 # run: this 3fba83fba8
 at 4s say "The servers are busy two thirds of the time, and yet requests queue." "Requests arrive at random and differ in size, so they sometimes come faster than a server finishes them." # run: this 3fba83fba8
 at 8s say "The slowest requests take far longer than the mean." "The dashed line is the 99th percentile, or p99: only one request in a hundred is slower." # run: this 3fba83fba8
-at 11900ms say "On average, 3.8 requests were open at a time." "That is Little's law: 51 requests per second times a mean latency of 74 ms." # run: this 3fba83fba8
+at 11900ms say "On average, 3.8 requests were open at a time." "That is Little's law: 51 requests per second times a mean latency of 74 ms." # point: c1 # run: this 3fba83fba8
 
 expect overall-errors = 0
 expect n1 mean-utilisation > 60

@@ -20,7 +20,9 @@ client c1
 at 1s set version 2
 end 8s
 
-when stop say "n1 is stopped at once, while it still works on a request." "The client will get no reply, and has to wait for its timeout." # run: buggy 5303253032
+# button: "Drain before stopping" fix
+
+when stop say "n1 is stopped at once, while it still works on a request." "The client will get no reply, and has to wait for its timeout." # point: n1 # run: buggy 5303253032
 when drain say "The controller takes n1 out of service, but leaves it running." "n1 gets no new requests, and finishes those that it has." # run: fixed a3382a3382
 at 6500ms say "The deployment is complete, and has cost six requests." "No machine failed. Without draining, every deployment causes errors." # run: buggy 5303253032
 when deployed say "The deployment is complete, and no request has failed." # run: fixed a3382a3382

@@ -16,9 +16,12 @@ client c1
 at 1s set version 2
 end 8s
 
-when drain say "The controller starts version 2 on the spare server, and drains n1." "The limits allow one extra server and one unavailable server." # run: this eb979eb979
+# button: "Stop without draining" bug no-drain
+# button: "Make version 2 fail" set defect errors
+
+when drain say "The controller starts version 2 on the spare server, and drains n1." "The limits allow one extra server and one unavailable server." # point: n1 n5 # run: this eb979eb979
 when stop say "n1 stops only after the balancer has received all of its replies." "This is called draining. The machine can now start version 2." # run: this eb979eb979
-at 2600ms say "n5 has reported that it is ready, so it replaces the next old server." "Both versions now serve requests side by side, so they must be compatible." # run: this eb979eb979
+at 2600ms say "n5 has reported that it is ready, so it replaces the next old server." "Both versions now serve requests side by side, so they must be compatible." # point: n5 # run: this eb979eb979
 when deployed say "Four servers run version 2, and no request has failed." "There were never fewer than three in service, and never more than five running." # run: this eb979eb979
 
 always k1 in-service >= 3

@@ -19,8 +19,10 @@ at 600ms kill n4
 at 2100ms restart n4
 end 12s
 
-when ready say "n4 has restarted, but its caches are cold." "It is five times slower at first, and needs 4 s to reach full speed." # run: this beaf3beaf3
-when readmit say "The balancer readmits n4 with only a tenth of its normal share." "With slow start, the share grows steadily over 6 s." # run: this beaf3beaf3
+# button: "Give n4 its share at once" set slow-start 0s
+
+when ready say "n4 has restarted, but its caches are cold." "It is five times slower at first, and needs 4 s to reach full speed." # point: n4 # run: this beaf3beaf3
+when readmit say "The balancer readmits n4 with only a tenth of its normal share." "With slow start, the share grows steadily over 6 s." # point: n4 # run: this beaf3beaf3
 at 10500ms say "n4 is warm and has its full share." "It never held more than three requests, and the p99 latency stayed below 300 ms." # run: this beaf3beaf3
 
 always p99 < 300ms

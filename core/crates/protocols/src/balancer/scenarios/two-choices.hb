@@ -18,8 +18,11 @@ client c1
 at 10s set policy two-choices
 end 16s
 
+# button: "Stay with random picks" remove at 10s set policy
+# button: "Pick the least outstanding" set policy least-outstanding
+
 at 1s say "Eight servers are 90% busy, and each request goes to a random one." "Every server is then an M/M/1 queue, for which theory predicts a mean latency of 200 ms." # run: this 4e0c827160
-at 7s say "Some queues are much longer than others." "A random pick is fair in the long run, but it keeps adding to queues that are already long." # run: this 4e0c827160
+at 7s say "Some queues are much longer than others." "A random pick is fair in the long run, but it keeps adding to queues that are already long." # point: servers # run: this 4e0c827160
 at 10s say "Now the balancer picks the less loaded of two random servers." ask "By how much will the mean latency fall?" "By about a third" "To about a quarter" # run: this 4e0c84e0c8
 at 15s say "The queues are even, and latency is about a quarter." "Theory predicts 52 ms for a large pool. A third choice would gain much less than the second did." bears out "To about a quarter" # run: this 4e0c84e0c8
 

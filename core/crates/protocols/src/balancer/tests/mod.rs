@@ -1,6 +1,7 @@
 //! The balancers' behaviour, and the simulator's features for systems under load.
 
 mod deployment;
+mod picture;
 mod queueing;
 mod simulator;
 
@@ -85,7 +86,7 @@ fn the_plot_of_queue_depth_ends_at_the_measured_depth() {
     let run =
         play("protocol balancer\nset rate 200\nclient c1\nat 1s set plot queue-depth\nend 2s");
     let diagram = run.diagram();
-    let happens_before::diagram::Panel::Plot(plot) = &diagram.panels[1] else { panic!("no plot") };
+    let happens_before::diagram::Panel::Plot(plot) = &diagram.panels[0] else { panic!("no plot") };
     let depth = measured(&run, Measure::QueueDepth) as i64;
     assert!(depth > 50, "{depth}");
     assert_eq!(plot.series[0].samples.last(), Some(&(secs(2), depth)));

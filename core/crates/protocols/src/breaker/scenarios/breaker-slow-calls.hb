@@ -21,9 +21,13 @@ at 2s set recommendation-time 400ms
 at 5s set slow-call 200ms
 end 9s
 
-at 2s say "Recommendations take 400 ms, within the 1 s timeout." "No call fails, so the breaker stays closed." # run: this 5b28091ee9
-at 4500ms say "Every page now takes over 400 ms, and holds a worker for all that time." "A breaker that counts only errors does not notice." # run: this 5b28091ee9
-when open say "Calls over 200 ms now count as failures, so the breaker opens." "Pages are served without recommendations, and are fast again." # run: this 5b2805b280
+# figure: recommendations-breaker
+# button: "Count only errors" remove at 5s set slow-call
+# button: "Turn the fallback off" set fallback off
+
+at 2s say "Recommendations take 400 ms, within the 1 s timeout." "No call fails, so the breaker stays closed." # point: r1 # run: this 5b28091ee9
+at 4500ms say "Every page now takes over 400 ms, and holds a worker for all that time." "A breaker that counts only errors does not notice." # point: window # run: this 5b28091ee9
+when open say "Calls over 200 ms now count as failures, so the breaker opens." "Pages are served without recommendations, and are fast again." # point: breaker-r1 window # run: this 5b2805b280
 
 expect p50 > 400ms at 4500ms
 expect p99 < 100ms at 8s

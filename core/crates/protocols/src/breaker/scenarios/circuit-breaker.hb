@@ -23,12 +23,16 @@ at 2s crash p1
 at 6500ms restart p1
 end 10s
 
-at 1s say "n1 calls each of its dependencies through a circuit breaker." "A closed breaker lets calls through, and counts how many of the last 10 have failed." # run: this 600653e08c
-when crash say "The payment service goes silent." "Each checkout now holds one of n1's workers until its 300 ms timeout." # run: this 60065a844f
-when open say "Half of the last 10 calls have failed, so the breaker opens." "Checkouts now fail at once. They hold no workers, and send nothing to p1." # run: this 60065a844f
-when half-open say "After 2 s the breaker is half-open, and lets three probes through." "They will time out, so it will open again." # run: this 60065a844f
-when restart say "The payment service is back." "n1 will find out with its next probes." # run: this 6006560065
-when close say "The probes have succeeded, so the breaker closes." "Checkouts work again, and nobody had to intervene." # run: this 6006560065
+# button: "Turn the breaker off" set breaker off
+# button: "Restart p1 now" restart p1
+# button: "Crash the database" crash d1
+
+at 1s say "n1 calls each of its dependencies through a circuit breaker." "A closed breaker lets calls through, and counts how many of the last 10 have failed." # point: window # run: this 600653e08c
+when crash say "The payment service goes silent." "Each checkout now holds one of n1's workers until its 300 ms timeout." # point: p1 # run: this 60065a844f
+when open say "Half of the last 10 calls have failed, so the breaker opens." "Checkouts now fail at once. They hold no workers, and send nothing to p1." # point: breaker-p1 window # run: this 60065a844f
+when half-open say "After 2 s the breaker is half-open, and lets three probes through." "They will time out, so it will open again." # point: breaker-p1 window # run: this 60065a844f
+when restart say "The payment service is back." "n1 will find out with its next probes." # point: p1 # run: this 6006560065
+when close say "The probes have succeeded, so the breaker closes." "Checkouts work again, and nobody had to intervene." # point: breaker-p1 # run: this 6006560065
 
 expect n1 payments-breaker open at 4s
 expect n1 payments-breaker closed

@@ -21,10 +21,14 @@ at 2s kill r1
 at 5s set fallback on
 end 9s
 
-when kill say "The recommendation service dies, and its machine refuses every call." "n1 treats recommendations as a vital part of a page." # run: this a3057ab04a
-at 4s say "Every page fails, and only checkouts succeed." "The breaker makes pages fail quickly, but it cannot make them succeed." # run: this a3057ab04a
+# figure: recommendations-breaker
+# button: "Fall back from the start" set fallback on
+# button: "Restart r1 now" restart r1
+
+when kill say "The recommendation service dies, and its machine refuses every call." "n1 treats recommendations as a vital part of a page." # point: r1 # run: this a3057ab04a
+at 4s say "Every page fails, and only checkouts succeed." "The breaker makes pages fail quickly, but it cannot make them succeed." # point: failures # run: this a3057ab04a
 at 5s say "n1 can now serve a page without recommendations." "This fallback marks the reply as degraded, so that monitoring can still see the problem." # run: this a3057a3057
-at 8s say "No request fails any more." "Users get a slightly worse page instead of an error. This is graceful degradation." # run: this a3057a3057
+at 8s say "No request fails any more." "Users get a slightly worse page instead of an error. This is graceful degradation." # point: degraded # run: this a3057a3057
 
 expect errors > 20 at 4s
 expect errors = 0 at 8s

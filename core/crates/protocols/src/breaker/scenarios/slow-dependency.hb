@@ -19,10 +19,13 @@ client c1
 at 2s set payment-time 8s
 end 10s
 
+# button: "Add a bulkhead of 5" set bulkhead 5
+# button: "Time out after 300 ms" set timeout 300ms
+
 at 1s say "One request in four is a checkout, which calls the payment service." "The others are pages. n1's 10 workers are mostly idle." # run: this 45f1c34a6e
-at 2s say "The payment service slows down to 8 s a call." "A worker that waits for it can do nothing else." # run: this 45f1c45f1c
-at 5s say "All 10 workers are waiting for the payment service." "Pages queue behind the checkouts, or are refused." # run: this 45f1c45f1c
-at 9s say "Every page fails, although pages never call the payment service." "This is a cascading failure. A slow dependency does more harm than a dead one." # run: this 45f1c45f1c
+at 2s say "The payment service slows down to 8 s a call." "A worker that waits for it can do nothing else." # point: p1 # run: this 45f1c45f1c
+at 5s say "All 10 workers are waiting for the payment service." "Pages queue behind the checkouts, or are refused." # point: workers # run: this 45f1c45f1c
+at 9s say "Every page fails, although pages never call the payment service." "This is a cascading failure. A slow dependency does more harm than a dead one." # point: queue # run: this 45f1c45f1c
 
 expect n1 payments-calls 10 at 5s
 expect goodput = 0 at 9s

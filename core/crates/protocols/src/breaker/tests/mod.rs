@@ -1,5 +1,7 @@
 //! The outside values that the protocol reproduces.
 
+mod picture;
+
 use super::declare::{Invariant, Rule};
 use super::{CircuitBreaker, Node};
 use crate::common::traffic::service::testing::run_until;

@@ -42,9 +42,11 @@ at 2250ms c1 get e
 at 2250ms c2 get e
 end 2500ms
 
+# button: "Evict by LRU" set eviction lru
+
 at 0s say "Two clients read the same twelve keys, each through its own cache." "n1 has three places and n2 has four. Both evict the oldest entry first (FIFO)." # run: this bdd8d17be8
-at 1200ms say "So far the larger cache is ahead, with 4 misses against 6." "But a hit does not move a key back in the line, so a and b are the next to go." # run: this bdd8d0306c
-at 2420ms say "The larger cache ends with 10 misses, and the smaller with 9." "This cannot happen with LRU, where a larger cache holds all that a smaller one does." # run: this bdd8dbdd8d
+at 1200ms say "So far the larger cache is ahead, with 4 misses against 6." "But a hit does not move a key back in the line, so a and b are the next to go." # point: entries-n2 # run: this bdd8d0306c
+at 2420ms say "The larger cache ends with 10 misses, and the smaller with 9." "This cannot happen with LRU, where a larger cache holds all that a smaller one does." # point: n2 # run: this bdd8dbdd8d
 
 expect n1 misses 6 at 1200ms
 expect n2 misses 4 at 1200ms

@@ -25,10 +25,13 @@ at 3s kill n1 n2 n3
 at 5s restart n1 n2 n3
 end 11s
 
+# button: "Use a queue of 10" set queue 10
+# button: "Add database workers" set workers 10
+
 at 2500ms say "Three caches answer 90% of 200 requests per second." "The database gets the other 20, and could take 50." # run: this 8c8417b55c
 at 3s say "A faulty rollout stops all three caches." "Every request now goes to the database." # run: this 8c841c97fb
-at 4750ms say "The database gets ten times its usual load." "Its queue holds 2 seconds of work, but clients wait only half a second." # run: this 8c841c97fb
-at 5s say "The caches are back, but they are empty." "They fill only when a client gets a row from the database in time." # run: this 8c8418c841
+at 4750ms say "The database gets ten times its usual load." "Its queue holds 2 seconds of work, but clients wait only half a second." # point: reads queue # run: this 8c841c97fb
+at 5s say "The caches are back, but they are empty." "They fill only when a client gets a row from the database in time." # point: caches # run: this 8c8418c841
 at 10500ms say "No answer comes in time, so the caches stay empty." "The outage sustains itself until the load is throttled or the queue is shortened." # run: this 8c8418c841
 
 expect d1 requests-per-second <= 28 at 2500ms

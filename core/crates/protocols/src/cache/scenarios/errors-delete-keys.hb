@@ -20,9 +20,12 @@ client c1
 
 end 6s
 
-at 2s say "A popular key expires, and a stampede begins." "The database can take only three of the queries." # run: buggy 6a3a66a3a6
+# button: "Fix both bugs" fix
+# button: "Use a queue of 100" set queue 100
+
+at 2s say "A popular key expires, and a stampede begins." "The database can take only three of the queries." # point: entry # run: buggy 6a3a66a3a6
 when invalidate say "A client gets an error, and deletes the key." "It takes the error to mean that the cached value is bad." # run: buggy 6a3a66a3a6
-at 5500ms say "Every fill is deleted at once, so the stampede never ends." "Errors cause misses, and misses cause errors. Facebook had such a loop in 2010." # run: buggy 6a3a66a3a6
+at 5500ms say "Every fill is deleted at once, so the stampede never ends." "Errors cause misses, and misses cause errors. Facebook had such a loop in 2010." # point: entry # run: buggy 6a3a66a3a6
 at 3s say "The key expired, and one client with a lease has filled it again." "The others waited, so the database saw no stampede." # run: fixed 8c4988c498
 
 expect errors > 100

@@ -19,11 +19,13 @@ at 180ms c2 put x 1
 at 480ms c2 get x
 end 720ms
 
+# button: "Use leases" fix
+
 at 165ms say "c1 misses, and reads x = 0 from the database, d1." "It sends that value to the cache, n1, but the message is slow." # run: both 54e6a936fc 3bf04e853f
-when invalidate say "Meanwhile c2 writes x = 1, and deletes x from the cache." "There is no value to delete yet." # run: both 54e6ae033f 3bf043d3ad
-when fill say "c1's old value arrives, and the cache stores it." "The delete has come and gone, so only expiry will remove this value." # run: buggy 54e6ae033f
+when invalidate say "Meanwhile c2 writes x = 1, and deletes x from the cache." "There is no value to delete yet." # point: d1-x # run: both 54e6ae033f 3bf043d3ad
+when fill say "c1's old value arrives, and the cache stores it." "The delete has come and gone, so only expiry will remove this value." # point: n1-x # run: buggy 54e6ae033f
 when reject-fill say "c1's old value arrives, and the cache rejects it." "The delete cancelled the lease that c1 got with its miss." # run: fixed 3bf043d3ad
-at 545ms say "c2 reads x = 0, although it has just written 1." "This race is called a stale set. Leases prevent it." # run: buggy 54e6a54e6a
+at 545ms say "c2 reads x = 0, although it has just written 1." "This race is called a stale set. Leases prevent it." # point: c2 # run: buggy 54e6a54e6a
 at 660ms say "c2 misses, and fills the cache with x = 1." "A value enters the cache only if nothing was deleted since its miss." # run: fixed 3bf043bf04
 
 expect n1 x 0

@@ -20,8 +20,11 @@ at 380ms restart n1
 at 520ms c1 get x
 end 760ms
 
-at 200ms say "n1 acknowledges two writes that the database lacks." "It plans to send only the latest value, after half a second." # run: both 8ea26cd786 afb220b002
-when crash say "The cache loses power." "x = 2 was only in its memory." # run: buggy 8ea26c750b
+# button: "Log writes first" fix
+# button: "Write through the cache" set writes write-through
+
+at 200ms say "n1 acknowledges two writes that the database lacks." "It plans to send only the latest value, after half a second." # point: n1-x d1-x # run: both 8ea26cd786 afb220b002
+when crash say "The cache loses power." "x = 2 was only in its memory." # point: n1-x # run: buggy 8ea26c750b
 when recover say "The cache restarts, and finds x = 2 in its log." "It acknowledged each write only once that was on its own disk." # run: fixed afb22ce25e
 at 680ms say "c1 reads x = 0. Both acknowledged writes are gone." "A write-behind cache holds the only copy, so it must be as durable as a database." # run: buggy 8ea268ea26
 at 680ms say "c1 reads x = 2, and the database has it too." "The two writes cost the database only one." # run: fixed afb22afb22

@@ -1,11 +1,13 @@
 use super::declare::Rule;
-use super::picture::predicted_hit_percent;
+use super::picture::load::predicted_hit_percent;
 use super::server::Server;
 use super::{Caching, Node};
 use crate::kit::*;
 use crate::testing::{field, play, process, random_runs_find, violated, world};
 use alloc::format;
 use happens_before::run::Run;
+
+mod picture;
 
 fn number(run: &Run, node: &str, name: &str) -> u64 {
     field(run, node, name).parse().expect("a number")

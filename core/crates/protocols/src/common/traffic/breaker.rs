@@ -91,6 +91,21 @@ impl Breaker {
         self.phase
     }
 
+    /// When it entered its phase.
+    pub fn since_us(&self) -> u64 {
+        self.since_us
+    }
+
+    /// How many calls it has let through in this phase.
+    pub fn permitted(&self) -> usize {
+        self.permitted
+    }
+
+    /// Whether each call in the window failed, the oldest first.
+    pub fn results(&self) -> impl Iterator<Item = bool> {
+        self.window.iter().copied()
+    }
+
     /// How many calls in the window failed, and how many there are.
     pub fn failures_of_calls(&self) -> (usize, usize) {
         (self.window.iter().filter(|failed| **failed).count(), self.window.len())

@@ -1,11 +1,18 @@
-//! Plots and flows that all systems under load share.
+//! Plots, streams of messages and queues, which all systems under load share.
 
+use crate::kit::figure::{Connector, Direction, Part, PartName};
 use crate::kit::*;
+use alloc::collections::BTreeMap;
+use alloc::format;
+use happens_before_sim::measure::SAMPLE_US;
 
 /// The colour of new requests.
 pub const NEW: u64 = 1;
 /// The colour of retries.
 pub const RETRY: u64 = 2;
+
+/// The cells in the queue of a [`station`].
+pub const STATION_SLOTS: usize = 10;
 
 /// A series is thinned to about so many samples.
 const SAMPLES_MAX: usize = 300;
@@ -75,17 +82,130 @@ pub fn queue_plot(meter: &Meter, now_us: u64) -> Plot {
     with_lines(Plot::new("Queue depth", "in all queues"), meter, now_us, &lines)
 }
 
-/// Adds a flow for each link and each kind of message to which `chip` gives a word and a colour.
-pub fn with_flows<P: Protocol>(
-    diagram: Diagram,
-    view: &WorldView<P>,
-    chip: impl Fn(u8) -> Option<Chip>,
-) -> Diagram {
-    let diagram = diagram.without_messages();
-    view.message_rates().into_iter().fold(diagram, |diagram, ((from, to, kind), rate)| {
-        match chip(kind) {
-            Some(chip) => diagram.flow(from, to, rate, chip),
-            None => diagram,
+/// How many messages were sent in the last second, by sender, receiver and kind.
+pub struct Rates(BTreeMap<(NodeId, NodeId, u8), u64>);
+
+impl Rates {
+    pub fn of<P: Protocol>(view: &WorldView<P>) -> Rates {
+        Rates(view.message_rates())
+    }
+
+    /// The messages of these kinds from any of the senders to any of the receivers.
+    pub fn between(&self, from: &[NodeId], to: &[NodeId], kinds: &[u8]) -> u64 {
+        let counts = |(sender, receiver, kind): &(NodeId, NodeId, u8)| {
+            from.contains(sender) && to.contains(receiver) && kinds.contains(kind)
+        };
+        self.0.iter().filter(|(key, _)| counts(key)).map(|(_, rate)| rate).sum()
+    }
+}
+
+/// How many events of a track happened in the last second. A track yields only its latest events,
+/// so a higher rate is estimated from those.
+pub fn per_second(points: &[Point], now_us: u64) -> u64 {
+    const ENOUGH: usize = 50;
+    match points.first() {
+        Some(first) if points.len() >= ENOUGH && now_us < first.time_us + secs(1) => {
+            (points.len() as u64 - 1) * secs(1) / (now_us - first.time_us).max(1)
         }
-    })
+        _ => {
+            // The second moves in steps, so that the number stays still long enough to be read.
+            let until_us = now_us - now_us % SAMPLE_US;
+            let second = until_us.saturating_sub(secs(1))..until_us;
+            let count = points.iter().filter(|it| second.contains(&it.time_us)).count() as u64;
+            count * secs(1) / (second.end - second.start).max(1)
+        }
+    }
+}
+
+/// An arrow for a stream of messages, labelled like "retries 280/s" after the chip's text. It is
+/// widest at four times the `usual` rate, and dashed while nothing flows.
+pub fn stream(
+    from: impl Into<PartName>,
+    to: impl Into<PartName>,
+    chip: Chip,
+    rate: u64,
+    usual: u64,
+) -> Connector {
+    let text: String = format!("{} {rate}/s", chip.text).trim_start().into();
+    let label = if rate == 0 {
+        Chip::pending(text)
+    } else {
+        Chip::new(chip.fill, text).colour(chip.colour).wrong_if(chip.is_wrong)
+    };
+    Connector::new(from, to, label).rate(rate, 4 * usual)
+}
+
+/// A small cell without a value, which is larger than a square for counting.
+pub fn token(mut chip: Chip) -> Part {
+    chip.text = "\u{a0}".into();
+    Part::cell(chip).small()
+}
+
+/// The chips of a queue's cells, the next to be served first. If it has room for more than `slots`
+/// requests, each cell stands for several.
+pub fn queue_cells(queue: &Queue, slots: usize) -> Vec<Chip> {
+    let length = queue_length(queue);
+    let step = queue.capacity.unwrap_or(0).max(length).max(slots as u64);
+    let chip_at = |mut place: u64| {
+        let holds = |(count, _): &&(u64, Chip)| {
+            let is_inside = place < *count;
+            place = place.saturating_sub(*count);
+            is_inside
+        };
+        queue.waiting.iter().find(holds).map(|(_, chip)| chip.clone())
+    };
+    (0..slots as u64).map_while(|slot| chip_at(slot * step / slots as u64)).collect()
+}
+
+pub fn queue_length(queue: &Queue) -> u64 {
+    queue.waiting.iter().map(|(count, _)| count).sum()
+}
+
+/// A queue of constant size whose head is at its end. Its cells are named `NAME-0` and so on, from
+/// the head, and every second one gives way on a phone.
+pub fn queue_strip(name: &str, cells: impl IntoIterator<Item = Part>, slots: usize) -> Part {
+    let blanks = core::iter::repeat_with(|| token(Chip::plain("")));
+    let cell = |(slot, cell): (usize, Part)| {
+        let cell = cell.named(format_args!("{name}-{slot}"));
+        if slot % 2 == 1 { cell.optional() } else { cell }
+    };
+    let cells: Vec<Part> =
+        cells.into_iter().chain(blanks).take(slots).enumerate().map(cell).collect();
+    Part::strip().named(name).small().with_all(cells.into_iter().rev())
+}
+
+/// The workers as round cells, or as one bar if there are too many to draw.
+pub fn worker_row(queue: &Queue, cell: impl Fn(Chip) -> Part) -> Part {
+    const WORKERS_MAX: usize = 8;
+    let (busy, all) = (queue.workers.iter().flatten().count(), queue.workers.len());
+    if all > WORKERS_MAX {
+        let chip = Chip::settled(format!("{busy} of {all} busy")).colour(NEW);
+        return Part::meter(chip, busy as u64, all as u64);
+    }
+    let worker = |job: &Option<Chip>| job.clone().map_or(token(Chip::outlined("")), &cell).round();
+    Part::row().with_all(queue.workers.iter().map(worker))
+}
+
+/// The first violation of a check, if there is one.
+pub fn violation<'a, P: Protocol>(view: &'a WorldView<P>, check: u8) -> Option<&'a Violation> {
+    view.violations().iter().find(|it| it.check == check)
+}
+
+/// A queue that leads to its server, in one shaded lane. Every second cell gives way on a phone.
+/// `cell` draws a request, or the blank that keeps its place.
+pub fn station(name: &str, queue: &Queue, cell: fn(Chip) -> Part, server: Part) -> Part {
+    let mut chips = queue_cells(queue, STATION_SLOTS);
+    chips.resize(STATION_SLOTS, Chip::plain(""));
+    let slot = |(slot, chip)| if slot % 2 == 1 { cell(chip).optional() } else { cell(chip) };
+    let cells = Part::flow().with_all(chips.into_iter().enumerate().map(slot).rev());
+    Part::area("").small().direction(Direction::Flow).named(name).with(cells).with(server)
+}
+
+/// A server's queue above its workers, for the inside of its frame.
+pub fn queue_and_workers(queue: &Queue, slots: usize) -> [Part; 2] {
+    let capacity = queue.capacity.unwrap_or(0);
+    let slots = slots.min(capacity.max(1) as usize);
+    let strip = queue_strip("queue", queue_cells(queue, slots).into_iter().map(token), slots);
+    let strip = strip.title("Queue").subtitle(format!("{} of {capacity}", queue_length(queue)));
+    [strip, Part::row().with(Part::text("Workers")).with(worker_row(queue, token))]
 }

@@ -26,9 +26,12 @@ at 1150ms c1 call
 at 1200ms c1 call
 end 1800ms
 
-at 0s say "The gateway allows c1 five requests per second." "It counts them in fixed windows, and the count starts again at each full second." # run: buggy f2f9bcb435
-at 970ms say "c1 sends five requests just before the second ends." "That uses up its allowance." # run: both f2f9b7132d d1506ec8da
-at 1005ms say "A new window begins, and the count is forgotten." "c1 may send five more requests at once." # run: buggy f2f9bf8023
+# button: "Use a sliding window" fix
+# button: "Send a request now" c1 call
+
+at 0s say "The gateway allows c1 five requests per second." "It counts them in fixed windows, and the count starts again at each full second." # point: bucket-n1-c1 # run: buggy f2f9bcb435
+at 970ms say "c1 sends five requests just before the second ends." "That uses up its allowance." # point: requests-c1 # run: both f2f9b7132d d1506ec8da
+at 1005ms say "A new window begins, and the count is forgotten." "c1 may send five more requests at once." # point: bucket-n1-c1 # run: buggy f2f9bf8023
 at 1300ms say "Ten requests have passed in 450 ms." "Each window is within the limit, but the backend has received twice as much." # run: buggy f2f9bf2f9b
 at 1300ms say "The next five requests are refused." "A sliding window always looks back one full second, so it has no edge." # run: fixed d1506d1506
 

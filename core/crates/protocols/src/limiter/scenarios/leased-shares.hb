@@ -20,10 +20,13 @@ at 4s cut n1--r1
 at 8s heal
 end 12s
 
+# button: "Use fixed equal shares" set sharing split
+# button: "Use leases of 5 s" set lease 5s
+
 at 200ms say "Each gateway leases a third of c1's 30 requests per second." "But c1 sends all of its 25 to n1." # run: this f1b37c2dd0
-at 3500ms say "The counter has moved almost the whole rate to n1." "Gateways report their demand when they renew, and decide about each request by themselves." # run: this f1b37c2dd0
+at 3500ms say "The counter has moved almost the whole rate to n1." "Gateways report their demand when they renew, and decide about each request by themselves." # point: n1 # run: this f1b37c2dd0
 at 5s say "n1 is cut off from the counter, but c1 notices nothing." "A lease is valid for 2 seconds, and a short outage does not matter." # run: this f1b37cd377
-when counter-lost say "n1's lease has expired, so it refuses c1's requests." "The counter may now give that share to the other gateways." # run: this f1b37cd377
+when counter-lost say "n1's lease has expired, so it refuses c1's requests." "The counter may now give that share to the other gateways." # point: n1 # run: this f1b37cd377
 at 11500ms say "n1 has its share back." "It had to wait until the other gateways had given it up." # run: this f1b37f1b37
 
 expect n1 share-of-c1 10 at 200ms

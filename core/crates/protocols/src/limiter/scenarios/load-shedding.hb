@@ -17,8 +17,11 @@ client c1
 
 end 20s
 
+# button: "Use a queue of 100" set queue 100
+# button: "Add a second worker" set workers 2
+
 at 0s say "60 requests per second arrive at a backend that can serve 50." "It holds 10 requests at most: one in service, and 9 in its queue." # run: this d96c2d96c2
-when shed say "The queue is full, so the backend sheds a request." "The client hears at once, and the backend spends no work on it." # run: this d96c2d96c2
+when shed say "The queue is full, so the backend sheds a request." "The client hears at once, and the backend spends no work on it." # point: queue # run: this d96c2d96c2
 at 19500ms say "About a fifth of the requests are shed, and the rest are fast." "Queueing theory predicts 19%. A long queue would delay every request past its timeout." # run: this d96c2d96c2
 
 expect success-rate >= 78

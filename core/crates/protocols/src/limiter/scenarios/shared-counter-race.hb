@@ -18,8 +18,10 @@ at 50ms c1 call
 at 70ms c1 call
 end 600ms
 
-at 0s say "The gateways keep c1's bucket at a shared counter, r1." "The bucket holds one token." # run: both b12803556b 5d7680ca29
-at 155ms say "Both gateways have read the bucket, and both see the token." "Neither has written the new count back yet." # run: buggy b1280b1280
+# button: "Check and take in one step" fix
+
+at 0s say "The gateways keep c1's bucket at a shared counter, r1." "The bucket holds one token." # point: bucket-r1-c1 # run: both b12803556b 5d7680ca29
+at 155ms say "Both gateways have read the bucket, and both see the token." "Neither has written the new count back yet." # point: n1 n2 # run: buggy b1280b1280
 at 400ms say "Both requests have passed on one token." "Checking and taking a token must be one atomic step at the counter." # run: buggy b1280b1280
 at 400ms say "The counter gave the token to n1, and refused n2." "It checks and takes in one step, so nothing can come in between." # run: fixed 5d7685d768
 

@@ -23,9 +23,12 @@ at 1s pause all for 3s
 at 8s set retry-budget on
 end 16s
 
+# button: "Take the budget away" remove at 8s set retry-budget
+# button: "Drop expired requests" set deadlines on
+
 at 7s say "A 3 s outage has left the servers in a retry storm." "They can handle 50 requests a second. Users send about 35, and retries double that." # run: this 00062f962f
-when throttle say "c1 now has a retry budget, and it is already spent." "Each failure takes one of 10 tokens, and c1 retries only while it has more than 5." # run: this 0006200062
-at 10s say "Without retries, the load is below capacity and the queues shrink." "Goodput stays at zero until the wait is shorter than the timeout." # run: this 0006200062
+when throttle say "c1 now has a retry budget, and it is already spent." "Each failure takes one of 10 tokens, and c1 retries only while it has more than 5." # point: budget # run: this 0006200062
+at 10s say "Without retries, the load is below capacity and the queues shrink." "Goodput stays at zero until the wait is shorter than the timeout." # point: queue-n1 # run: this 0006200062
 at 15s say "The service has recovered." "Each success returns a tenth of a token, so c1 can soon afford retries again." # run: this 0006200062
 
 expect goodput = 0 at 7s

@@ -1,5 +1,7 @@
 //! The outside values that the protocol reproduces, and what its defences achieve.
 
+mod picture;
+
 use super::declare::{Invariant, Rule};
 use super::{Node, Retries};
 use crate::common::traffic::service::testing::run_until;

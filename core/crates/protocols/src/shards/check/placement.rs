@@ -13,6 +13,8 @@ use alloc::{format, vec};
 pub struct Census {
     /// How many each server had before.
     pub before: Vec<u64>,
+    /// How many each will have afterwards.
+    pub after: Vec<u64>,
     pub moved: u64,
     /// How many would move under hash modulo N.
     pub moved_by_modulo: u64,
@@ -26,12 +28,14 @@ impl Invariants {
             |old, new| old != new && to.members.contains(&old) && from.members.contains(&new);
         let mut needless = None;
         self.examined.note(Invariant::Monotone.index());
-        self.census = Census { before: vec![0; self.stored.len()], ..Census::default() };
+        let none = vec![0; self.stored.len()];
+        self.census = Census { before: none.clone(), after: none, ..Census::default() };
         for key in &self.space.as_ref()?.initial {
             let (old, new) = (from.owner(key.point), to.owner(key.point));
             let hash = placement::hash(&key.name);
             let [a, b] = [from, to].map(|it| it.members[placement::modulo(hash, it.members.len())]);
             self.census.before[old.index()] += 1;
+            self.census.after[new.index()] += 1;
             self.census.moved += u64::from(old != new);
             self.census.moved_by_modulo += u64::from(a != b);
             if is_needless(old, new) {

@@ -21,9 +21,12 @@ at 2s set popularity hot-key
 at 4500ms tell n5 join
 end 7500ms
 
+# button: "Keep the reads even" remove at 2s set popularity
+# button: "Give each shard 2 workers" set workers 2
+
 at 1s say "Four shards share 200 reads a second." "Each can serve 100 a second, so there is plenty of room." # run: this e6a1949452
-at 3500ms say "Now half of all reads ask for user0, and its shard overflows." "The total load has not changed, and the other shards have less to do than before." # run: this e6a1979aa0
-at 7400ms say "A fifth shard does not help." "A hash spreads different keys. All requests for one key still go to one node." # run: this e6a19e6a19
+at 3500ms say "Now half of all reads ask for user0, and its shard overflows." "The total load has not changed, and the other shards have less to do than before." # point: queue-n1 # run: this e6a1979aa0
+at 7400ms say "A fifth shard does not help." "A hash spreads different keys. All requests for one key still go to one node." # point: queue-n5 # run: this e6a19e6a19
 
 expect overall-errors = 0 at 2s
 expect errors > 0 at 3500ms

@@ -19,8 +19,10 @@ client c1
 at 2s set reads newest-keys
 end 5s
 
+# button: "Hash the keys" set placement slots
+
 at 1s say "Each shard has a range of keys, numbered from oldest to newest." "While the reads cover all keys, each shard gets about 50 a second." # run: this a5317ed269
-at 4s say "Now everybody reads the newest keys, which are all on n4." "n4 refuses about half of the requests while three shards are idle. Hashing the keys would spread them." # run: this a5317a5317
+at 4s say "Now everybody reads the newest keys, which are all on n4." "n4 refuses about half of the requests while three shards are idle. Hashing the keys would spread them." # point: queue-n4 # run: this a5317a5317
 
 expect overall-errors = 0 at 2s
 expect goodput <= 101

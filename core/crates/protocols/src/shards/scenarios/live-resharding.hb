@@ -22,12 +22,15 @@ at 500ms c1 put user5 B
 at 1100ms c1 get user5
 end 1400ms
 
-when importing say "n3 joins, and is told to import user4 and user5 from n2." "The target gets ready first, because the source is about to send clients there." # run: this 8cc384614b
-when delete say "n3 has stored user4, so n2 deletes it." "Until all keys have moved, n2 is still the owner of both." # run: this 8cc384614b
-when ask say "n2 no longer has user4, and answers ASK n3." "The client sends this one request to n3, and does not change its map." # run: this 8cc384a52f
-at 540ms say "user5 is still on n2, so n2 takes that write itself." "The new value will move along with the key." # run: this 8cc38a90cf
+# button: "Crash the source, n2" crash n2
+# button: "Read user4 now" c1 get user4
+
+when importing say "n3 joins, and is told to import user4 and user5 from n2." "The target gets ready first, because the source is about to send clients there." # point: n3 # run: this 8cc384614b
+when delete say "n3 has stored user4, so n2 deletes it." "Until all keys have moved, n2 is still the owner of both." # point: n3-user4 # run: this 8cc384614b
+when ask say "n2 no longer has user4, and answers ASK n3." "The client sends this one request to n3, and does not change its map." # point: n2-user4 # run: this 8cc384a52f
+at 540ms say "user5 is still on n2, so n2 takes that write itself." "The new value will move along with the key." # point: n2-user5 # run: this 8cc38a90cf
 when new-map of n3 say "All keys have moved, and n3 becomes their owner." "The target gets the new map first, and then the source." # run: this 8cc38a90cf
-when moved say "c1 still has the old map, so n2 answers MOVED n3." "This time the client updates its map. It reads B from n3." # run: this 8cc388cc38
+when moved say "c1 still has the old map, so n2 answers MOVED n3." "This time the client updates its map. It reads B from n3." # point: c1 # run: this 8cc388cc38
 
 expect answered 3
 expect n3 keys 2

@@ -24,9 +24,11 @@ at 500ms restart n2
 at 550ms c1 get user4
 end 1200ms
 
-when delete say "user4 has moved to n3, and user5 is still on n2." "Only n2's migrating state leads clients to the key that has moved." # run: both 4a6bd6b067 c97848d680
+# button: "Keep the state on disk" fix
+
+when delete say "user4 has moved to n3, and user5 is still on n2." "Only n2's migrating state leads clients to the key that has moved." # point: n3-user4 # run: both 4a6bd6b067 c97848d680
 when crash say "n2 crashes halfway through the migration." # run: both 4a6bd3cc0d c9784b7054
-at 620ms say "n2 has forgotten the migration, and says that user4 does not exist." "The value is safe on n3, but no client can find it." # run: buggy 4a6bd4a6bd
+at 620ms say "n2 has forgotten the migration, and says that user4 does not exist." "The value is safe on n3, but no client can find it." # point: n2 # run: buggy 4a6bd4a6bd
 when ask say "n2 has read its migrating state from disk, and answers ASK." "The client finds its value on n3, and the migration carries on." # run: fixed c9784c9784
 
 expect violated no key goes missing

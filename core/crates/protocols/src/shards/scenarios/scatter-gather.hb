@@ -19,8 +19,10 @@ client c1
 at 2s set scatter-percent 50
 end 5s
 
+# button: "Use eight shards" nodes 8
+
 at 1s say "A read that names its key goes to one shard." "With 200 reads a second, each of the four shards is about half busy." # run: this a0aadd15f5
-at 4500ms say "Half of the requests now ask every shard, and all four overflow." "Each shard gets all 100 queries a second and its share of the reads. More shards would not reduce the queries." # run: this a0aada0aad
+at 4500ms say "Half of the requests now ask every shard, and all four overflow." "Each shard gets all 100 queries a second and its share of the reads. More shards would not reduce the queries." # point: clients # run: this a0aada0aad
 
 expect overall-errors = 0 at 2s
 expect n1 refused > 0

@@ -18,8 +18,10 @@ at 0s tell n3 join
 at 500ms c1 put user4 A
 end 800ms
 
-when balanced say "user4 has moved from n2 to n3." "Nobody tells the clients. c1 still has the map of epoch 1." # run: both 55db60a173 630af907d8
-at 600ms say "n2 has accepted the write, so user4 now exists twice." "Clients with the new map read from n3, and will never see this value." # run: buggy 55db655db6
+# button: "Redirect old clients" fix
+
+when balanced say "user4 has moved from n2 to n3." "Nobody tells the clients. c1 still has the map of epoch 1." # point: c1 n3-user4 # run: both 55db60a173 630af907d8
+at 600ms say "n2 has accepted the write, so user4 now exists twice." "Clients with the new map read from n3, and will never see this value." # point: n2-user4 n3-user4 # run: buggy 55db655db6
 when moved say "n2 checks its own map, and answers MOVED n3." "An old map costs the client one more round trip, and nothing else." # run: fixed 630af630af
 
 expect violated only the owner serves a key

@@ -16,9 +16,12 @@ set batch 400
 at 300ms tell n5 join
 end 2500ms
 
-at 0s say "With one position each, n4 has 4,376 keys and n1 has 580." "Hashing puts the nodes at random positions, so the arcs between them differ widely." # run: this 266ae1a9be
-when rebalance say "n5 lands in n2's arc, and takes keys from n2 alone." "The busiest node, n4, gets no relief." # run: this 266ae266ae
-when balanced say "n4 still has more than twice its share." "Many virtual nodes for each node average out the luck. Try set virtual-nodes 100." # run: this 266ae266ae
+# button: "Use 100 virtual nodes each" set virtual-nodes 100
+# button: "Use 6 virtual nodes each" set virtual-nodes 6
+
+at 0s say "With one position each, n4 has 4,376 keys and n1 has 580." "Hashing puts the nodes at random positions, so the arcs between them differ widely." # point: n4 n1 # run: this 266ae1a9be
+when rebalance say "n5 lands in n2's arc, and takes keys from n2 alone." "The busiest node, n4, gets no relief." # point: n5 n2 # run: this 266ae266ae
+when balanced say "n4 still has more than twice its share." "Many virtual nodes for each node average out the luck. Try set virtual-nodes 100." # point: n4 # run: this 266ae266ae
 
 expect n1 keys 580
 expect n4 keys 4376

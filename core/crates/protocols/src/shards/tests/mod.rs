@@ -4,7 +4,7 @@ mod replicas;
 
 use super::declare::{Event, Rule};
 use super::layout::Placement;
-use crate::common::testing::pictures::{diagram_at, rows};
+use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;
@@ -132,8 +132,17 @@ fn random_runs_find_every_bug() {
 #[test]
 fn the_pictures_show_which_keys_move() {
     let diagram = diagram_at(include_str!("../scenarios/live-resharding.hb"), 600);
-    let expected = ["n2 | 2 | user5 = B, user6, user7", "n3 | 2 | user4 = A"];
-    assert_eq!(rows(&diagram, "Keys")[1..], expected);
+    let keys = |shard: &str| {
+        let cells =
+            diagram.figure.parts.iter().filter(|it| it.name.starts_with(shard) && !it.is_struck);
+        cells.map(|it| &*it.chip.text).collect::<Vec<_>>().join(", ")
+    };
+    assert_eq!(["n2-", "n3-"].map(keys), ["user5 = B, user6, user7", "user4 = A"]);
+    assert!(diagram.figure.part("n2-user4").unwrap().is_struck);
+
+    let diagram = diagram_at(include_str!("../scenarios/consistent-hashing.hb"), 340);
+    let Panel::Bars(bars) = &diagram.panels[1] else { panic!("{diagram:?}") };
+    assert_eq!(bars.bars[4].chip.text, "0 → 2,062");
 
     let diagram = diagram_at(include_str!("../scenarios/consistent-hashing.hb"), 2_400);
     let Panel::KeyRing(ring) = &diagram.panels[0] else { panic!("{diagram:?}") };

@@ -1,7 +1,7 @@
 //! Replication, failover and catching up. n1 is the primary of user3.
 
 use super::{keys, number};
-use crate::common::testing::pictures::{diagram_at, rows};
+use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
 use crate::test_seeds::test_seeds;
 use crate::testing::{field, play, violated};
@@ -121,23 +121,14 @@ fn the_cluster_converges_after_random_faults() {
 fn the_picture_shows_who_is_primary() {
     let fills = |at_ms| {
         let diagram = diagram_at(include_str!("../scenarios/replica-failover.hb"), at_ms);
-        let happens_before_sim::diagram::Panel::Table(table) = &diagram.panels[0] else {
-            panic!("{diagram:?}")
-        };
-        let chips = table.rows.iter().flat_map(|row| row.cells.iter().flatten());
-        let copies = chips.filter(|chip| chip.text.starts_with("user3"));
-        (
-            copies.map(|chip| (chip.text.clone(), chip.fill)).collect::<Vec<_>>(),
-            rows(&diagram, "Keys").remove(0),
-        )
+        let chips =
+            diagram.figure.parts.iter().filter(|it| it.name.ends_with("-user3")).map(|it| &it.chip);
+        let copies: Vec<_> = chips.map(|chip| (chip.text.clone(), chip.fill)).collect();
+        (copies, diagram.figure.parts.iter().any(|it| it.name.starts_with("n1-")))
     };
     let copy = |value: &str, fill| (format!("user3 = {value}"), fill);
     assert_eq!(fills(200).0, [copy("A", Fill::Settled), copy("A", Fill::Held)]);
-    let (copies, first_row) = fills(1_250);
-    assert!(
-        copies == [copy("B", Fill::Settled)] && first_row.contains("down"),
-        "{copies:?} {first_row}"
-    );
+    assert_eq!(fills(1_250), (alloc::vec![copy("B", Fill::Settled)], false));
     assert_eq!(fills(1_320).0, [copy("A", Fill::Faulty), copy("B", Fill::Settled)]);
     assert_eq!(fills(2_200).0, [copy("B", Fill::Settled), copy("B", Fill::Held)]);
 }

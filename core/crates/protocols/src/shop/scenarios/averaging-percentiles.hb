@@ -18,7 +18,9 @@ set n3 web-time 400ms
 client c1
 end 3s
 
-at 1s say "n3 takes over 400 ms, and the others under 50 ms." "Each server counts its latencies in buckets, and will report them to the collector." # run: both 7cec57cec5 5e4945e494
+# button: "Add up the buckets" fix
+
+at 1s say "n3 takes over 400 ms, and the others under 50 ms." "Each server counts its latencies in buckets, and will report them to the collector." # point: n3 # run: both 7cec57cec5 5e4945e494
 at 2600ms say "The average of the three percentiles is under 200 ms." "Yet about a third of all requests took over 300 ms. Add up the buckets first, and then find the percentile." # run: buggy 7cec57cec5
 at 2600ms say "The collector adds up the buckets, and reports about 430 ms." "The mean is only about 150 ms, and hides the slow third." # run: fixed 5e4945e494
 

@@ -20,11 +20,14 @@ at 11s set rate 110
 at 14s set cache-size 50
 end 17s
 
-at 3500ms say "Slow recommendations hold every worker, and the shop is down." "The web servers have no defences yet." # run: this 224e23c69b
+# button: "Leave out the breaker" remove at 7s set breaker
+# button: "Leave out the cache" remove at 14s set cache-size
+
+at 3500ms say "Slow recommendations hold every worker, and the shop is down." "The web servers have no defences yet." # point: web # run: this 224e23c69b
 at 4s say "The web servers get a 600 ms timeout and a fallback." "A page whose recommendations time out is served without them." # run: this 224e288b2b
 at 6900ms say "Some requests succeed again, but many still fail." "Each page holds a worker for 600 ms, so 16 workers are not enough." # run: this 224e288b2b
-when open say "A circuit breaker opens, and stops the calls for recommendations." "Pages no longer wait for them." # run: this 224e242610
-at 11s say "A sale begins, and the load rises to 110 requests a second." "The database can answer only 66 queries a second." # run: this 224e20e2ac
+when open say "A circuit breaker opens, and stops the calls for recommendations." "Pages no longer wait for them." # point: breaker # run: this 224e242610
+at 11s say "A sale begins, and the load rises to 110 requests a second." "The database can answer only 66 queries a second." # point: d1 # run: this 224e20e2ac
 at 14s say "Each web server gets a cache." "Most pages no longer need the database." # run: this 224e2224e2
 at 16900ms say "The shop survives both the slow service and the sale." "Each defence removed one bottleneck, and none would have been enough alone." # run: this 224e2224e2
 

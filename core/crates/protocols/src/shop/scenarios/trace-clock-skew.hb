@@ -19,7 +19,9 @@ client c1
 at 100ms step d1 by -80ms
 end 1900ms
 
-when step say "The database's wall clock is 80 ms behind." "Each node stamps its spans with its own clock." # run: both cda00cda00 519ed519ed
+# button: "Correct for clock skew" fix
+
+when step say "The database's wall clock is 80 ms behind." "Each node stamps its spans with its own clock." # point: d1 # run: both cda00cda00 519ed519ed
 at 1200ms say "The request is done, and its spans will soon reach the collector." "The simulator already knows the true order of events." # run: both cda00cda00 519ed519ed
 at 1500ms say "The collector shows the query starting before n1 has sent it." "A child cannot start before its parent, so the collector should have moved it." # run: buggy cda00cda00
 at 1500ms say "The collector has moved the query to the middle of n1's call." "That is a guess: it assumes that the request and the reply took equally long." # run: fixed 519ed519ed

@@ -18,7 +18,10 @@ set picture traces
 client c1
 end 1900ms
 
-at 1001ms say "c1 decides to record this request, as it does for half of them." "The decision travels in the request's trace context." # run: both 7248f7248f ab0f4ab0f4
+# button: "Let only the root decide" fix
+# button: "Record every request" set sample-percent 100
+
+at 1001ms say "c1 decides to record this request, as it does for half of them." "The decision travels in the request's trace context." # point: c1 # run: both 7248f7248f ab0f4ab0f4
 at 1500ms say "The collector has only part of the trace." "Each service has tossed its own coin. Only the root should decide, so that a trace is whole or absent." # run: buggy 7248f7248f
 at 1500ms say "The collector has the whole trace." "Every service has followed the decision in the trace context." # run: fixed ab0f4ab0f4
 

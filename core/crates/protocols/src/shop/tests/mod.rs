@@ -1,5 +1,7 @@
 //! The outside values of tracing and metrics, and what the page is given to draw.
 
+mod picture;
+
 use super::declare::Rule;
 use super::traceparent::TraceContext;
 use crate::kit::*;

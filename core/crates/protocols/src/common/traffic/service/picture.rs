@@ -1,6 +1,6 @@
 //! What the pictures of services have in common.
 
-use super::{Kind, Outcome, Request, Rpc, Service, Target};
+use super::{Outcome, Request, Rpc, Service, Step, Target};
 use crate::common::traffic::breaker::Breaker;
 use crate::common::traffic::picture::{NEW, RETRY, with_lines};
 use crate::kit::*;
@@ -21,6 +21,14 @@ impl Service {
             chip(Held { caller: job.caller, request: job.request, calling: job.calling })
         };
         Some(self.pool.row(label, self.plan.work.as_ref()?, chip))
+    }
+
+    /// What its handler did, if these events of its node come from one. After any other event the
+    /// log is that of an earlier step.
+    pub fn steps(&self, events: &[TraceEvent]) -> &[Step] {
+        let is_handler =
+            |it: &TraceEvent| matches!(it.what, TraceEventKind::Receive | TraceEventKind::Timer);
+        if events.iter().any(is_handler) { &self.log } else { &[] }
     }
 
     /// The breaker in front of a target, if there is one.
@@ -50,16 +58,6 @@ impl Service {
     }
 }
 
-/// The chip for a flow of this kind of message.
-pub fn flow(kind: u8) -> Option<Chip> {
-    Some(match Kind::at(kind)? {
-        Kind::Request => Chip::settled("new").colour(NEW),
-        Kind::Retry => Chip::settled("retries").colour(RETRY),
-        Kind::Reply => Chip::outlined("replies"),
-        Kind::Error => Chip::pending("errors"),
-    })
-}
-
 /// The label of a single message.
 pub fn label(rpc: &Rpc) -> Chip {
     match rpc {
@@ -68,31 +66,6 @@ pub fn label(rpc: &Rpc) -> Chip {
         Rpc::Reply { outcome: Outcome::Ok, .. } => Chip::outlined("ok"),
         Rpc::Reply { outcome, .. } => Chip::pending(outcome.word()),
     }
-}
-
-/// The colour of a web server's dependency: the database, payments or recommendations.
-pub fn dependency_colour(dependency: usize) -> u64 {
-    3 + dependency as u64
-}
-
-/// A web server's workers, each in the colour of the dependency that it waits for.
-pub fn workers(name: String, server: Option<&Service>) -> Queue {
-    let chip = |held: Held| match held.calling {
-        Some(dependency) => Chip::settled("").colour(dependency_colour(dependency)),
-        None => Chip::settled("").colour(if held.request.is_retry() { RETRY } else { NEW }),
-    };
-    let queue = server.and_then(|server| server.queue(name.clone(), &chip));
-    queue.unwrap_or_else(|| Queue::new(name, Some(0)).note("down"))
-}
-
-/// Explains the colours of [`workers`].
-pub fn workers_legend() -> impl Iterator<Item = Chip> {
-    let waits = ["waits for the database", "waits for payments", "waits for recommendations"];
-    let waits =
-        (0..).zip(waits).map(|(it, text)| Chip::settled(text).colour(dependency_colour(it)));
-    [Chip::settled("new request").colour(NEW), Chip::settled("retry").colour(RETRY)]
-        .into_iter()
-        .chain(waits)
 }
 
 /// New requests, goodput and errors per second.

@@ -1,25 +1,44 @@
 //! The key space as a ring, with the parts that the latest rebalance moves, and the keys per node.
 
-use super::layout::{Key, Placement, Shape};
-use super::map::Map;
-use super::picture::{View, colour, thousands};
-use super::replica_picture::{keys_by_running_replicas, replicas_by_arc};
+use super::replicas::{keys_by_running_replicas, replicas_by_arc};
+use super::*;
 use crate::common::parts::placement::SLOTS;
-use crate::kit::*;
-use alloc::format;
-use happens_before_primitives::order::CompactSort;
+use crate::shards::declare::Invariant;
+use crate::shards::layout::Shape;
 
 /// Modulo and jump hash scatter neighbouring hashes, so the ring shows only the first few.
 const SAMPLED_HASHES: u32 = 40;
 
 pub(super) fn diagram(view: &View, map: &Map) -> Diagram {
-    let diagram = Diagram::new(Arrangement::KeyRing).panel(ring(view, map));
-    let diagram = if view.config().replicas() > 1 {
-        diagram.panel(replicas_by_arc(view, map)).panel(keys_by_running_replicas(view))
-    } else {
-        diagram.panel(keys_per_node(view, map)).panel(share_that_moves(view))
+    let (first, second): (Part, Part) = match view.config().replicas() {
+        1 => (keys_per_node(view, map).into(), share_that_moves(view).into()),
+        _ => (replicas_by_arc(view, map).into(), keys_by_running_replicas(view).into()),
     };
-    diagram.legend([
+    let node = |id: NodeId| {
+        let fill = if map.includes(id) { Fill::Held } else { Fill::Pending };
+        let keys = server(view, id).map(|it| thousands(it.store.len() as u64));
+        Part::node(id, Chip::new(fill, "").colour(colour(id)))
+            .small()
+            .subtitle(keys.unwrap_or_default())
+    };
+    let other =
+        |id| {
+            Part::node(id, Chip::outlined(""))
+                .small()
+                .subtitle(if view.services().any(|it| it == id) { "manager" } else { "client" })
+        };
+    let nodes = Part::row()
+        .with_all(view.servers().map(node))
+        .with_all(view.services().chain(view.clients()).map(other));
+    let beside = Part::column().with(first.named("shares")).with(second.optional()).with(nodes);
+    let lead = Part::flow().with(Part::from(ring(view, map)).named("ring").grow()).with(beside);
+    let twice = view.violations().iter().find(|it| it.check == Invariant::ReplicasApart.index());
+    let note = twice.and_then(|it| it.nodes.first()).map(|&id| {
+        Note::new(id, format!("Two replicas are on {}", view.name(id)), "").wrong_if(true)
+    });
+    let figure =
+        Figure::new("ring", lead).notes(note).quiet(Kind::ALL.iter().map(|kind| kind.index()));
+    Diagram::of(figure).legend([
         Chip::settled("keys that a node owns"),
         Chip::pending("keys that it hands over"),
         Chip::faulty("down"),
@@ -104,7 +123,9 @@ fn examples<'a>(view: &View<'a>, map: &Map) -> Vec<&'a Key> {
 fn keys_per_node(view: &View, map: &Map) -> Bars {
     let audit = view.checker();
     let bar = |id: NodeId| {
-        let (now, before) = (audit.stored[id.index()], audit.census.before.get(id.index()));
+        // A rebalance shows its result from its start. The nodes show how far it has come.
+        let now = *audit.census.after.get(id.index()).unwrap_or(&audit.stored[id.index()]);
+        let before = audit.census.before.get(id.index());
         let text = match before {
             Some(&before) => format!("{} → {}", thousands(before), thousands(now)),
             None => thousands(now),
@@ -113,7 +134,7 @@ fn keys_per_node(view: &View, map: &Map) -> Bars {
             .outline(before.copied().unwrap_or(0))
     };
     let even = view.config().keys.count / map.plan.to.members.len() as u64;
-    Bars::new("Keys per node", if audit.census.before.is_empty() { "" } else { "before → now" })
+    Bars::new("Keys per node", if audit.census.before.is_empty() { "" } else { "before → after" })
         .bars(view.servers().map(bar))
         .rule(even, format!("even share: {}", thousands(even)))
 }

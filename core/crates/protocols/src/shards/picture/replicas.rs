@@ -1,15 +1,10 @@
 //! The panels that show each key's replicas, their roles, and how many of them are running.
 
-use super::groups::{Group, Servers};
-use super::layout::Key;
-use super::map::Map;
-use super::message::Entry;
-use super::picture::{LISTED_KEYS_MAX, View, colour, entry_text, server, thousands};
-use crate::kit::*;
-use alloc::format;
+use super::*;
+use crate::shards::groups::{Group, Servers};
 
 /// The table has room for this many arcs.
-const ARCS_MAX: usize = 6;
+const ARCS_MAX: usize = 4;
 
 pub(super) fn legend() -> Vec<Chip> {
     alloc::vec![
@@ -20,39 +15,13 @@ pub(super) fn legend() -> Vec<Chip> {
     ]
 }
 
-fn role(group: &Group, node: NodeId) -> Fill {
+pub(super) fn role(group: &Group, node: NodeId) -> Fill {
     match (group.in_sync.contains(node), group.catching_up.contains(node)) {
         (true, _) if group.primary == node => Fill::Settled,
         (true, _) => Fill::Held,
         (_, true) => Fill::Pending,
         _ => Fill::Faulty,
     }
-}
-
-/// Every server's keys, with its role for each by the manager's map.
-pub(super) fn keys_on_replicas(view: &View, map: &Map) -> Table {
-    let row = |id| {
-        let row = Row::new(view.name(id));
-        let Some(server) = server(view, id) else { return row.note("down") };
-        let chip = |(key, entry): (&Key, &Entry)| {
-            let group = map.group(key.point)?;
-            let fill = match role(group, id) {
-                Fill::Settled if server.primary.is_replicating(key) => Fill::Pending,
-                fill => fill,
-            };
-            let is_stale = group.in_sync.contains(id) && entry.version < view.checker().seen(key);
-            Some(
-                Chip::new(fill, entry_text(key, entry))
-                    .colour(colour(group.primary))
-                    .wrong_if(is_stale),
-            )
-        };
-        let chips = server.store.iter().take(4 * LISTED_KEYS_MAX).filter_map(chip);
-        row.cell(Chip::plain(server.routing.map.epoch)).list(chips)
-    };
-    Table::new("Keys on each replica", "the colour is the key's primary")
-        .columns(["epoch", "keys"])
-        .rows(view.servers().map(row))
 }
 
 /// A few arcs in clockwise order. It prefers those that have two replicas on one machine.

@@ -1,0 +1,20 @@
+//! What the figures show at their key moments.
+
+use crate::common::testing::pictures::diagram_at;
+use crate::kit::*;
+
+#[test]
+fn the_picture_shows_a_queue_only_at_the_slow_server() {
+    let figure = diagram_at(include_str!("../scenarios/slow-server.hb"), 7_000).figure;
+    let waiting =
+        |lane| figure.inside(lane).iter().filter(|it| it.chip.fill == Fill::Settled).count();
+    assert_eq!(["queue-n1", "queue-n2", "queue-n3", "queue-n4"].map(waiting), [0, 10, 0, 0]);
+    assert_eq!(figure.notes[0].title, "4 times slower");
+}
+
+#[test]
+fn the_picture_of_a_deployment_shows_each_version() {
+    let figure = diagram_at(include_str!("../scenarios/rolling-deployment.hb"), 2_600).figure;
+    let version = |node| &*figure.part_of(NodeId(node)).unwrap().chip.text;
+    assert_eq!([0, 1, 2, 3, 4].map(version), ["v2", "v1", "v1", "v1", "v2"]);
+}
