@@ -1,18 +1,19 @@
-//! The picture: what each loyal lieutenant has heard, and what the traitors say. Colour is the
-//! order.
+//! The picture: a lane for each general, with who told whom what in each round, and the decision
+//! that follows. Colour is the order.
 
 use super::general::General;
 use super::hearsay::Heard;
-use super::message::{Message, Order};
+use super::message::{Kind, Message, Order};
 use super::traitor::Tactic;
 use super::{ByzantineGenerals, COMMANDER, Node};
 use crate::common::parts::traitor;
+use crate::kit::figure::{Connector, Direction, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
 type View<'a> = WorldView<'a, ByzantineGenerals>;
 
-/// With more generals than this, the tables shorten an order to its initial.
+/// With more generals than this, an order is shortened to its initial.
 const SPELLED_OUT_MAX: u16 = 4;
 
 fn general<'a>(view: &'a View, id: NodeId) -> Option<&'a General> {
@@ -35,15 +36,6 @@ fn order_chip(view: &View, fill: Fill, order: Option<Order>) -> Chip {
     Chip::new(fill, text).colour(colour(order))
 }
 
-fn heard_chip(view: &View, heard: Option<Heard>) -> Chip {
-    match heard {
-        None => Chip::plain("?"),
-        Some(Heard::Order(order)) => order_chip(view, Fill::Held, Some(order)),
-        Some(Heard::Forged(_)) => Chip::faulty(if is_brief(view) { "F" } else { "forged" }),
-        Some(Heard::Nothing | Heard::Missing) => order_chip(view, Fill::Outlined, None),
-    }
-}
-
 /// A signed order is written as in the paper, with the numbers of its signers: `attack:1:3`.
 pub(super) fn label(message: &Message) -> Chip {
     let Some(order) = message.order else { return Chip::outlined("nothing new") };
@@ -58,131 +50,278 @@ fn is_traitor(view: &View, id: NodeId) -> bool {
     view.checker().generals[id.index()].is_traitor
 }
 
-fn look(view: &View, id: NodeId) -> Option<Look> {
-    let general = general(view, id);
-    if is_traitor(view, id) {
-        let note = match general.and_then(|general| general.tactics.last()) {
-            _ if id == COMMANDER => "commander",
-            Some(Tactic::Behaviour(behaviour)) => behaviour.word(),
-            _ => "",
-        };
-        return Some(traitor::look(id, "", note));
-    }
-    let general = general?;
-    let order = if id == COMMANDER { Some(general.config.order) } else { general.decision };
-    let Some(order) = order else { return Some(Look::new(id, Chip::outlined(""))) };
-    let look = Look::new(id, Chip::settled("").colour(colour(order)));
-    let look = match id {
-        COMMANDER => look.status("commander").note(format!("orders “{}”", order.row())),
-        _ => look.status(format!("{}s", order.row())),
-    };
-    Some(if view.checker().generals[id.index()].has_crashed {
-        look.note("has crashed")
-    } else {
-        look
-    })
-}
-
 fn loyal_lieutenants<'a>(view: &'a View) -> impl Iterator<Item = &'a General> {
     view.servers().skip(1).filter(|&id| !is_traitor(view, id)).filter_map(|id| general(view, id))
 }
 
-/// What a lieutenant takes `source` to have said. With oral messages and more than two rounds, that
-/// is the majority of a subtree, which is pending until the subtree is complete.
-fn report(view: &View, general: &General, source: NodeId) -> Chip {
-    let hearsay = &general.hearsay;
-    if source == general.me || source != COMMANDER && hearsay.rounds == 1 {
-        return Chip::plain("");
-    }
-    if source == COMMANDER {
-        return heard_chip(view, hearsay.get(&[COMMANDER]));
-    }
-    let path = [COMMANDER, source];
-    match hearsay.get(&path) {
-        Some(heard) if hearsay.rounds > 2 && !general.config.is_signed => {
-            match hearsay.majority(&path, &general.config) {
-                Some(order) => order_chip(view, Fill::Held, Some(order)),
-                None => order_chip(view, Fill::Pending, heard.order()),
-            }
-        }
-        heard => heard_chip(view, heard),
-    }
+/// The name of a lane's part in one column, such as `decision-n2`.
+fn at(view: &View, column: &str, id: NodeId) -> String {
+    format!("{column}-{}", view.name(id))
 }
 
-fn reports(view: &View) -> Table {
-    let row = |general: &General| {
-        let is_wrong = view.violations().iter().any(|it| it.nodes.contains(&general.me));
-        let decision = match general.decision {
-            Some(_) => order_chip(view, Fill::Settled, general.decision).wrong_if(is_wrong),
-            None => Chip::plain("?"),
-        };
-        Row::new(view.name(general.me))
-            .cells(view.servers().map(|source| report(view, general, source)))
-            .rule_after(view.kernel().servers)
-            .cell(decision)
-    };
-    let heading = |id| format!("{}{}", if is_brief(view) { "" } else { "from " }, view.name(id));
-    Table::new("What the loyal lieutenants hear", "")
-        .columns(view.servers().map(heading).chain(["does".to_string()]))
-        .rows(loyal_lieutenants(view).map(row))
-        .placeholder("No loyal lieutenant is running.")
+/// The name of the cell that shows what one general has told another, such as `n4-tells-n2`.
+fn told(view: &View, from: NodeId, to: NodeId) -> String {
+    format!("{}-tells-{}", view.name(from), view.name(to))
 }
 
-/// The second and third levels of one lieutenant's tree.
-fn tree(view: &View, general: &General) -> Table {
-    let others: Vec<NodeId> = general.hearsay.others(&[COMMANDER]).collect();
-    let row = |&source: &NodeId| {
-        let cell = |&relay: &NodeId| {
-            let path = [COMMANDER, source, relay];
-            heard_chip(view, general.hearsay.get(&path[..if relay == source { 2 } else { 3 }]))
-        };
-        let row = Row::new(format!("{} said", view.name(source))).cells(others.iter().map(cell));
-        match general.hearsay.majority(&[COMMANDER, source], &general.config) {
-            Some(order) if !general.config.is_signed => row.note(format!("→ {}", order.row())),
-            _ => row,
-        }
-    };
-    let title = format!("{}'s hearsay", view.name(general.me));
-    Table::new(title, "according to each lieutenant")
-        .columns(others.iter().map(|&relay| view.name(relay)))
-        .rows(others.iter().map(row))
+/// One message of the first two rounds.
+#[derive(Clone, Copy)]
+enum Report {
+    Awaited,
+    /// It is in flight, or the user has chosen it for a traitor.
+    Coming(Option<Order>),
+    Heard(Heard),
 }
 
-/// What a traitor has sent to a lieutenant, or else what the user has chosen for it.
-fn said(view: &View, traitor: NodeId, receiver: NodeId) -> Vec<Chip> {
-    let sent = view.checker().generals[traitor.index()].said.iter();
-    let sent = sent.filter(|(to, _)| *to == receiver);
-    let mut chips: Vec<Chip> =
-        sent.map(|(_, order)| order_chip(view, Fill::Held, *order)).collect();
-    let tactics = general(view, traitor).map_or(&[][..], |general| &general.tactics);
+fn path_from(source: NodeId) -> Vec<NodeId> {
+    if source == COMMANDER { [COMMANDER].into() } else { [COMMANDER, source].into() }
+}
+
+fn report(view: &View, from: NodeId, to: NodeId) -> Report {
+    let path = path_from(from);
+    if let Some(heard) = general(view, to).and_then(|it| it.hearsay.get(&path)) {
+        return Report::Heard(heard);
+    }
+    let flying = view.flights().find(|(flight, message)| flight.to == to && message.path == path);
+    let tactics = general(view, from).map_or(&[][..], |general| &general.tactics);
     let chosen = tactics.iter().rev().find_map(|tactic| match tactic {
-        Tactic::Tell { to, order, .. } if *to == receiver => Some(*order),
+        Tactic::Tell { to: receiver, order, .. } if *receiver == to => Some(*order),
         _ => None,
     });
-    if chips.is_empty() {
-        chips.extend(chosen.map(|order| order_chip(view, Fill::Pending, order)));
+    flying.map(|(_, message)| message.order).or(chosen).map_or(Report::Awaited, Report::Coming)
+}
+
+/// With oral messages and more than two rounds, a lieutenant counts the majority of what everyone
+/// says about a report, and not the report itself.
+fn is_recursive(general: &General) -> bool {
+    general.hearsay.rounds > 2 && !general.config.is_signed
+}
+
+fn report_cell(view: &View, from: NodeId, to: NodeId) -> Part {
+    let report = report(view, from, to);
+    let judge = general(view, to).filter(|it| is_recursive(it) && from != COMMANDER);
+    let mut chip = match (report, judge) {
+        (Report::Awaited, _) => Chip::pending("?"),
+        (Report::Coming(order), _) => order_chip(view, Fill::Pending, order),
+        (Report::Heard(heard), Some(it)) => match it.hearsay.majority(&path_from(from), &it.config)
+        {
+            Some(order) => order_chip(view, Fill::Held, Some(order)),
+            None => order_chip(view, Fill::Outlined, heard.order()),
+        },
+        (Report::Heard(Heard::Order(order) | Heard::Forged(order)), _) => {
+            order_chip(view, Fill::Held, Some(order))
+        }
+        (Report::Heard(_), _) => order_chip(view, Fill::Outlined, None),
+    };
+    // Only three lanes leave room for the signatures.
+    if view.config().is_signed && chip.colour > 0 && view.kernel().servers < SPELLED_OUT_MAX {
+        chip.text.extend(path_from(from).iter().map(|signer| format!(":{}", signer.0 + 1)));
     }
-    chips
+    let cell = Part::cell(chip).named(told(view, from, to));
+    let cell = cell.struck_if(matches!(report, Report::Heard(Heard::Forged(_))));
+    match (is_brief(view), from == COMMANDER) {
+        (true, _) => cell.small().as_wide_as("n2"),
+        (false, true) => cell.small().as_wide_as("retreat"),
+        (false, false) => {
+            cell.small().as_wide_as("retreat").title(format!("{} says", view.name(from)))
+        }
+    }
+}
+
+/// The other lieutenants, whose reports a loyal one waits for.
+fn sources<'a>(view: &'a View, to: NodeId) -> impl Iterator<Item = NodeId> + 'a {
+    let has_relays = general(view, to).is_some_and(|it| it.hearsay.rounds > 1);
+    view.servers().skip(1).filter(move |&from| from != to && has_relays && !is_traitor(view, to))
+}
+
+/// How many of a lieutenant's reports support its decision, and how many do not.
+fn score(general: &General) -> Option<(usize, usize)> {
+    let (hearsay, decision) = (&general.hearsay, general.decision?);
+    let relays = hearsay.others(&[COMMANDER]).filter(|_| hearsay.rounds > 1);
+    let relayed = relays.map(|from| hearsay.majority(&path_from(from), &general.config));
+    let votes: Vec<Order> =
+        relayed.chain([hearsay.get(&[COMMANDER]).map(Heard::or_retreat)]).collect::<Option<_>>()?;
+    let supporting = votes.iter().filter(|&&order| order == decision).count();
+    Some((supporting, votes.len() - supporting))
+}
+
+fn is_accused(view: &View, id: NodeId) -> bool {
+    view.violations().iter().any(|it| it.nodes.contains(&id))
+}
+
+fn decision(view: &View, id: NodeId) -> Part {
+    let Some(general) = general(view, id).filter(|_| !is_traitor(view, id)) else {
+        return Part::column();
+    };
+    let reason = match (general.decision, general.config.is_signed) {
+        (None, _) => "undecided".into(),
+        (_, true) => match Order::ALL.iter().filter(|it| general.hearsay.holds(**it)).count() {
+            0 => "no order".into(),
+            1 => "one order".into(),
+            _ => "both orders".into(),
+        },
+        _ => score(general).map(|(yes, no)| format!("{yes} to {no}")).unwrap_or_default(),
+    };
+    let chip = match general.decision {
+        None => Chip::pending("?"),
+        order => order_chip(view, Fill::Settled, order).wrong_if(is_accused(view, id)),
+    };
+    let cell = Part::cell(chip).subtitle(&reason).named(at(view, "decision", id));
+    match general.decision.filter(|_| is_brief(view)) {
+        Some(order) => cell.small().subtitle(format!("{}s, {reason}", order.row())),
+        None if is_brief(view) => cell.small(),
+        None => cell.small().as_wide_as("retreat"),
+    }
+}
+
+fn head(view: &View, id: NodeId) -> Part {
+    let role = if id == COMMANDER { "commander" } else { "lieutenant" };
+    match (is_traitor(view, id), view.checker().generals[id.index()].has_crashed) {
+        (true, _) => traitor::part(id).subtitle(role),
+        (_, true) => Part::node(id, Chip::outlined("")).subtitle("has crashed"),
+        _ => Part::node(id, Chip::outlined("")).subtitle(role),
+    }
+}
+
+/// Cells along a lane. As a grid they never wrap, which would spoil their alignment.
+fn inbox(cells: Vec<Part>) -> Part {
+    Part::grid(cells.len()).direction(Direction::Flow).with_all(cells)
+}
+
+/// The parts of a lane: the commander's order, the first round, the later rounds and the decision.
+fn lane(view: &View, id: NodeId) -> Vec<Part> {
+    if id == COMMANDER {
+        // Initials are aligned by their source, and the commander's lane has room to name those.
+        let name = |it| Part::cell(Chip::outlined(view.name(it))).small();
+        let names = is_brief(view).then(|| inbox(view.servers().skip(1).map(name).collect()));
+        return [Part::dot(0).named("order"), Part::column()].into_iter().chain(names).collect();
+    }
+    let mut cells: Vec<Part> = sources(view, id).map(|from| report_cell(view, from, id)).collect();
+    if is_brief(view) && !cells.is_empty() {
+        cells.insert(id.index() - 1, report_cell(view, COMMANDER, id).named(""));
+    }
+    let reports = match cells.is_empty() {
+        true => Part::column(),
+        false if is_brief(view) => inbox(cells),
+        false => Part::frame("").small().with(inbox(cells)),
+    };
+    let relays = Part::dot(0).named(at(view, "relay", id));
+    [
+        Part::column(),
+        Part::flow().with(report_cell(view, COMMANDER, id)).with(relays),
+        reports.named(at(view, "reports", id)),
+        decision(view, id),
+    ]
+    .into()
+}
+
+/// The arrow of a message, which is bold if a traitor has sent it.
+fn arrow(view: &View, from: NodeId, to: NodeId) -> Option<Connector> {
+    let line = match report(view, from, to) {
+        Report::Awaited => return None,
+        // Among many generals, the loyal relays would hide the lies.
+        Report::Heard(_) if is_brief(view) && from != COMMANDER && !is_traitor(view, from) => {
+            return None;
+        }
+        Report::Coming(order) => Chip::pending("").colour(order.map_or(0, colour)),
+        Report::Heard(Heard::Order(it) | Heard::Forged(it)) => Chip::held("").colour(colour(it)),
+        Report::Heard(Heard::Nothing) => Chip::outlined(""),
+        Report::Heard(Heard::Missing) => Chip::faulty(""),
+    };
+    let arrow = match from {
+        COMMANDER => Connector::new("order", told(view, from, to), line),
+        _ => Connector::new(at(view, "relay", from), at(view, "reports", to), line),
+    };
+    Some(arrow.straight().bold_if(is_traitor(view, from)).carries(from, to))
+}
+
+fn violation(view: &View) -> Option<Note> {
+    let general = loyal_lieutenants(view).find(|it| is_accused(view, it.me))?;
+    let (name, order) = (view.name(general.me), general.decision?);
+    let commanded = view.config_of(COMMANDER).order;
+    let text = match loyal_lieutenants(view).find(|it| it.decision == Some(order.opposite())) {
+        Some(other) => format!("{} {}s.", view.name(other.me), order.opposite().row()),
+        None if commanded != order => format!("The loyal order was “{}”.", commanded.row()),
+        None => String::new(),
+    };
+    let title = format!("{name} {}s", order.row());
+    Some(Note::new(at(view, "decision", general.me), title, text).wrong_if(true))
+}
+
+/// What is remarkable about one report that a loyal lieutenant has.
+fn remark(view: &View, from: NodeId, to: &General) -> Option<Note> {
+    let (place, name) = (told(view, from, to.me), view.name(from));
+    let order_of = |from, to| match report(view, from, to) {
+        Report::Coming(order) => order,
+        Report::Heard(heard) => heard.order(),
+        Report::Awaited => None,
+    };
+    let (title, text) = match report(view, from, to.me) {
+        Report::Heard(Heard::Forged(_)) => ("Forged".into(), "n1 did not sign this.".into()),
+        Report::Heard(Heard::Missing) if to.config.is_signed => return None,
+        Report::Heard(Heard::Missing) => ("Not in time".into(), "It counts as “retreat”.".into()),
+        _ if !is_traitor(view, from) => return None,
+        _ => {
+            let said = order_of(from, to.me)?;
+            let mut others = loyal_lieutenants(view).filter_map(|it| order_of(from, it.me));
+            if others.any(|it| it != said) {
+                let verdict = to.hearsay.majority(&path_from(from), &to.config);
+                let verdict = verdict.filter(|_| is_recursive(to) && from != COMMANDER);
+                let text = verdict.map(|it| format!("Round 3 settles on “{}”.", it.row()));
+                (format!("{name} tells two stories"), text.unwrap_or_default())
+            } else {
+                let heard = order_of(COMMANDER, from).filter(|&heard| heard != said)?;
+                (format!("{name} lies"), format!("It was told “{}”.", heard.row()))
+            }
+        }
+    };
+    Some(Note::new(place, title, text))
+}
+
+/// The most telling remark: one on a loyal general's message, or else on the latest round.
+fn note(view: &View) -> Option<Note> {
+    let mut senders: Vec<NodeId> = view.servers().collect();
+    senders.reverse();
+    let (traitors, loyal): (Vec<_>, Vec<_>) = senders.iter().partition(|&&it| is_traitor(view, it));
+    loyal.into_iter().chain(traitors).find_map(|from: NodeId| {
+        let is_shown =
+            |to: &&General| from == COMMANDER || sources(view, to.me).any(|it| it == from);
+        loyal_lieutenants(view).filter(is_shown).find_map(|to| remark(view, from, to))
+    })
 }
 
 pub(super) fn diagram(view: &View) -> Diagram {
-    // With three rounds or more, a traitor's lies are a row and a column of the tree.
-    let detail = match loyal_lieutenants(view).next().filter(|it| it.hearsay.rounds > 2) {
-        Some(general) => tree(view, general),
-        None => {
-            let traitors: Vec<NodeId> = view.servers().filter(|&id| is_traitor(view, id)).collect();
-            let receivers = view.servers().map(|id| (id, view.name(id)));
-            traitor::table(&traitors, receivers, &|from, to| said(view, from, to))
-        }
+    let rounds = view.servers().find_map(|id| Some(general(view, id)?.hearsay.rounds));
+    let (later, meaning) = match rounds.unwrap_or(2) {
+        1 => ("no relays".to_string(), ""),
+        2 => ("round 2".into(), "they relay it"),
+        last if view.config().is_signed => (format!("rounds 2–{last}"), "they relay it"),
+        last => (format!("rounds 2–{last}"), "what each was told, by majority"),
     };
-    Diagram::new(Arrangement::Ring)
-        .link(view.servers(), view.servers())
-        .looks(view.servers().filter_map(|id| look(view, id)))
-        .panel(reports(view))
-        .panel(detail)
-        .legend([
-            Chip::held("attack").colour(colour(Order::Attack)),
-            Chip::held("retreat").colour(colour(Order::Retreat)),
-            Chip::pending("not final, or not sent yet"),
-        ])
+    let rule = if view.config().is_signed { "by signed orders" } else { "by majority" };
+    let lanes = Part::sequence([
+        Part::column(),
+        Part::heading("round 1").subtitle("the order").chip(Chip::outlined("")),
+        Part::heading(later).subtitle(meaning).chip(Chip::outlined("")),
+        Part::heading("decide").subtitle(rule),
+    ]);
+    let lanes = view.servers().fold(lanes, |all, id| all.lane(head(view, id), lane(view, id)));
+    let arrows = view.servers().skip(1).flat_map(|to| {
+        [COMMANDER].into_iter().chain(sources(view, to)).filter_map(move |it| arrow(view, it, to))
+    });
+    let figure = Figure::new("rounds", lanes.spaced_for("ok"))
+        .arrows(arrows)
+        .notes(violation(view))
+        .notes(note(view))
+        .quiet([Kind::Order, Kind::Relay].map(Kind::index));
+    let key = |order: Order, initial| {
+        let text = if is_brief(view) { format!("{initial}: ") } else { String::new() };
+        Chip::held(text + order.row()).colour(colour(order))
+    };
+    Diagram::of(figure).link(view.servers(), view.servers()).legend([
+        key(Order::Attack, 'A'),
+        key(Order::Retreat, 'R'),
+        Chip::pending("not received yet"),
+        Chip::faulty("a traitor, whose arrows are bold"),
+    ])
 }

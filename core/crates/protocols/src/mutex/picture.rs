@@ -1,21 +1,26 @@
-//! The picture: who waits and who is inside in a space-time diagram, each process's queue, and the
-//! resource. Colour is the process that made a request.
+//! The picture: the critical section above the processes, each with its queue of requests or its
+//! deferred replies. Colour is the process that made a request.
 
 use super::declare::Event;
 use super::message::{Body, Kind, Message, Stamp};
 use super::{Algorithm, Mutex, Node, Server, Want};
+use crate::kit::figure::{Connector, Direction, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
 /// Whether a process waits or is inside.
 const WANT: &str = "want";
-/// The replies that a process has deferred.
-const DEFERRALS: &str = "deferrals";
-/// The requests in the order in which they were granted, noted under the first server.
-const GRANTS: (&str, NodeId) = ("grants", NodeId(0));
+/// The first request in a process's queue.
+const FIRST: &str = "first";
+/// The name of the critical section.
+const SECTION: &str = "section";
 
-/// More nodes than this form a ring, because their lanes would not fit.
-const LANES_MAX: usize = 9;
+/// More processes than this are only circles, and have no lanes.
+const BOXES_MAX: usize = 6;
+/// With more processes than this, their messages are only dots.
+const LABELLED_MAX: usize = 3;
+/// A request that has been released stays in a queue for this long, struck through.
+const RELEASED_SHOWN_US: u64 = ms(40);
 /// A list shows at most so many of its first entries.
 const LISTED_MAX: usize = 5;
 
@@ -31,7 +36,7 @@ fn colour(id: NodeId) -> u64 {
 }
 
 fn request(fill: Fill, stamp: Stamp) -> Chip {
-    Chip::new(fill, format!("{} {}", stamp.time, server_name(stamp.node)))
+    Chip::new(fill, format!("{}·{}", stamp.time, server_name(stamp.node)))
         .colour(colour(stamp.node))
 }
 
@@ -41,23 +46,14 @@ fn holders(view: &WorldView<Mutex>) -> Vec<NodeId> {
     view.servers().filter(is_inside).collect()
 }
 
-/// The first chips and a count of the rest, or a word if there are none.
-fn listed(chips: impl ExactSizeIterator<Item = Chip>, if_empty: &str) -> Vec<Chip> {
-    let rest = match chips.len() {
-        0 => Some(Chip::plain(if_empty)),
-        count => (count > LISTED_MAX).then(|| Chip::plain(format!("+{}", count - LISTED_MAX))),
-    };
-    chips.take(LISTED_MAX).chain(rest).collect()
-}
-
 pub(super) fn label(message: &Message) -> Option<Chip> {
     let Message::Channel(_, body) = message else { return None };
     Some(Chip::outlined(match body {
-        Body::Request(time) => format!("Request({time})"),
+        Body::Request(time) => format!("req {time}"),
         // Ricart and Agrawala's reply has no timestamp.
-        Body::Reply(0) => "Reply".to_string(),
-        Body::Reply(time) => format!("Ack({time})"),
-        Body::Release(time) => format!("Release({time})"),
+        Body::Reply(0) => "reply".to_string(),
+        Body::Reply(time) => format!("ack {time}"),
+        Body::Release(_) => "release".to_string(),
     }))
 }
 
@@ -68,128 +64,165 @@ pub(super) fn observe(
     history: &mut History,
 ) {
     let mut is_wrong = history.last_state(WANT, id).is_some_and(|chip| chip.is_wrong);
-    for event in events {
-        match Event::of(event) {
-            Some(Event::Enter) => {
-                let is_accused =
-                    |it: &Violation| (it.time_us, it.nodes.last()) == (event.time_us, Some(&id));
-                is_wrong = view.violations().iter().any(is_accused) || holders(view).len() > 1;
-                let granted = request(Fill::Held, Stamp { time: event.b.into(), node: id });
-                history.point(GRANTS.0, GRANTS.1, granted.wrong_if(is_wrong), []);
-            }
-            Some(Event::Defer) => {
-                let label = Chip::plain(format!("defers {}", view.name(event.peer)));
-                history.point(
-                    DEFERRALS,
-                    id,
-                    Chip::outlined("").colour(colour(event.peer)),
-                    [label],
-                );
-            }
-            _ => {}
-        }
+    if events.iter().any(|event| Event::of(event) == Some(Event::Enter)) {
+        let is_accused =
+            |it: &Violation| (it.time_us, it.nodes.last()) == (view.now_us(), Some(&id));
+        is_wrong = view.violations().iter().any(is_accused) || holders(view).len() > 1;
     }
     let want = server(view, id).and_then(|server| match server.want {
         Want::Nothing => None,
         Want::Waiting(_) => Some(Chip::pending("waiting")),
         Want::Inside(_) => Some(Chip::settled("inside").wrong_if(is_wrong)),
     });
+    let first = server(view, id).and_then(|server| server.queue.first());
+    history.state(FIRST, id, first.map(|&stamp| request(Fill::Held, stamp)));
     history.state(WANT, id, want.map(|chip| chip.colour(colour(id))));
 }
 
-/// What keeps a waiting process outside.
-fn obstacle(view: &WorldView<Mutex>, server: &Server) -> String {
-    match (&server.lacks()[..], server.queue.first()) {
-        ([], Some(first)) => format!("after {}", view.name(first.node)),
-        ([], None) => String::new(),
-        ([only], _) => format!("needs {}", view.name(*only)),
-        (several, _) => format!("needs {} more", several.len()),
+/// The other processes whose answer a waiting one still needs.
+fn missing(view: &WorldView<Mutex>, server: &Server) -> Option<String> {
+    match &server.lacks()[..] {
+        [] => None,
+        few @ ([_] | [_, _]) => Some(view.list(few.iter().copied())),
+        many => Some(format!("{} answers", many.len())),
     }
 }
 
-fn queues(view: &WorldView<Mutex>) -> Table {
-    let is_lamport = view.config().algorithm == Algorithm::Lamport;
-    let has_dots = view.servers().count() <= LISTED_MAX;
-    let row = |id| {
-        let row = Row::new(view.name(id));
-        let Some(server) = server(view, id) else { return row.note("down") };
-        let chip = |&stamp: &Stamp| match server.want {
-            Want::Inside(own) if own == stamp => request(Fill::Settled, stamp),
-            Want::Waiting(own) if own == stamp => request(Fill::Pending, stamp),
-            _ => request(Fill::Held, stamp),
-        };
-        let row = if is_lamport {
-            row.list(listed(server.queue.iter().map(chip), "empty"))
-        } else {
-            let deferred =
-                server.deferred.iter().map(|&to| Chip::held(view.name(to)).colour(colour(to)));
-            row.list(listed(server.want.stamp().iter().map(chip), "none"))
-                .list(listed(deferred, "none"))
-        };
-        let others = server.others();
-        let has_dots = has_dots && server.want != Want::Nothing;
-        let row = if has_dots { row.votes(server.heard_from(), others, others) } else { row };
-        match server.want {
-            Want::Nothing => row,
-            Want::Waiting(_) => row.note(obstacle(view, server)),
-            Want::Inside(_) => row.note("inside").highlight_if(true),
-        }
-    };
-    let subtitle = if has_dots { "dots count who has answered" } else { "" };
-    let table = if is_lamport {
-        Table::new("Request queues", subtitle).columns(["by timestamp, then by name"])
-    } else {
-        Table::new("Requests", subtitle).columns(["own request", "deferred replies"])
-    };
-    table.rows(view.servers().map(row))
+fn own_chip(server: &Server) -> Option<Chip> {
+    match server.want {
+        Want::Nothing => None,
+        Want::Waiting(stamp) => Some(request(Fill::Pending, stamp)),
+        Want::Inside(stamp) => Some(request(Fill::Settled, stamp)),
+    }
 }
 
-fn resource(view: &WorldView<Mutex>, past: &Past) -> Table {
-    let holders = holders(view);
-    let holder =
-        |&id: &NodeId| Chip::settled(view.name(id)).colour(colour(id)).wrong_if(holders.len() > 1);
-    let grants = past.points(GRANTS.0, GRANTS.1);
-    let latest = grants[grants.len().saturating_sub(LISTED_MAX)..].iter().map(|it| it.dot.clone());
-    Table::new("Shared resource", "one process at a time").rows([
-        Row::new("in use by").list(listed(holders.iter().map(holder), "nobody")),
-        Row::new("last granted").list(listed(latest, "nothing yet")),
-    ])
+/// Lamport's queue, with the first request at the top, next to the critical section.
+fn queue(view: &WorldView<Mutex>, past: &Past, id: NodeId, server: &Server) -> Part {
+    let cell = |stamp: &Stamp| {
+        let own = own_chip(server).filter(|_| server.want.stamp() == Some(*stamp));
+        let name = format!("request-{}-at-{}", view.name(stamp.node), view.name(id));
+        Part::cell(own.unwrap_or(request(Fill::Held, *stamp))).small().named(name)
+    };
+    let strip = Part::strip().direction(Direction::Column).small().keep_order().title("queue");
+    let strip = strip.slots(view.servers().count()).named(format!("queue-{}", view.name(id)));
+    let is_released = |span: &Span| {
+        span.to_us.is_some_and(|to_us| view.now_us() < to_us + RELEASED_SHOWN_US)
+            && server.queue.iter().all(|&stamp| request(Fill::Held, stamp) != span.chip)
+    };
+    let released = past.spans(FIRST, id).into_iter().rfind(is_released);
+    let strip = strip.with_all(released.map(|it| Part::cell(it.chip).small().struck_if(true)));
+    strip.with_all(server.queue.iter().take(BOXES_MAX).map(cell))
 }
 
-/// The clients' operations, in outline because the other fills are taken.
-fn client_lanes(view: &WorldView<Mutex>) -> Vec<Lane> {
-    let mut lanes = Lanes::history(view, |_| 0).lanes;
-    lanes.iter_mut().flat_map(|lane| &mut lane.spans).for_each(|it| it.chip.fill = Fill::Outlined);
-    lanes
+/// Ricart and Agrawala's state: the process's own request, and the replies that it owes.
+fn permissions(view: &WorldView<Mutex>, id: NodeId, server: &Server) -> Part {
+    let list = |title: &str, chips: Vec<Chip>| {
+        let none = chips.is_empty().then(|| Chip::plain("–"));
+        let cells = chips.into_iter().chain(none).map(|chip| Part::cell(chip).small());
+        Part::column()
+            .named(format!("{title}-{}", view.name(id)))
+            .with(Part::text(title))
+            .with_all(cells)
+    };
+    let deferred = server.deferred.iter().map(|&to| Chip::held(view.name(to)).colour(colour(to)));
+    Part::column()
+        .with(list("asks", own_chip(server).into_iter().collect()))
+        .with(list("defers", deferred.collect()))
+}
+
+fn process(view: &WorldView<Mutex>, past: &Past, id: NodeId) -> Part {
+    let server = server(view, id);
+    let fill = server.and_then(own_chip).map_or(Fill::Outlined, |chip| chip.fill);
+    let chip = Chip::new(fill, "").colour(colour(id));
+    if view.servers().count() > BOXES_MAX {
+        return Part::node(id, chip);
+    }
+    let frame = Part::frame("").of(id).chip(chip).small();
+    let Some(server) = server else { return frame };
+    let heard = match server.want {
+        Want::Nothing => "idle".into(),
+        _ => format!("heard {}/{}", server.heard_from(), server.others()),
+    };
+    let state = match view.config().algorithm {
+        Algorithm::Lamport => queue(view, past, id, server),
+        _ => permissions(view, id, server),
+    };
+    frame.with(state).with(Part::text(heard).as_wide_as("heard"))
+}
+
+fn section(view: &WorldView<Mutex>, holders: &[NodeId]) -> Part {
+    let holder = |&id: &NodeId| {
+        Part::cell(Chip::settled(view.name(id)).colour(colour(id)).wrong_if(holders.len() > 1))
+    };
+    let free = holders.is_empty().then(|| Part::cell(Chip::plain("free")));
+    let inside = Part::row().with_all(holders.iter().take(LISTED_MAX).map(holder)).with_all(free);
+    Part::frame("Critical section").named(SECTION).with(inside)
+}
+
+/// From each process that is inside or waits, to the critical section.
+fn claim(view: &WorldView<Mutex>, id: NodeId) -> Option<Connector> {
+    let fill = own_chip(server(view, id)?)?.fill;
+    let is_inside = fill == Fill::Settled;
+    let arrow = Connector::new(id, SECTION, Chip::new(fill, "").colour(colour(id)));
+    (is_inside || view.servers().count() <= BOXES_MAX).then(|| arrow.straight().bold_if(is_inside))
+}
+
+fn note(view: &WorldView<Mutex>, holders: &[NodeId]) -> Option<Note> {
+    if let [a, b, ..] = *holders {
+        let title = format!("{} are both inside", view.list([a, b]));
+        let unaware = [(a, b), (b, a)].into_iter().find(|&(one, other)| {
+            let queue = server(view, one).map_or(&[][..], |it| &it.queue);
+            !queue.is_empty() && queue.iter().all(|stamp| stamp.node != other)
+        });
+        let text = unaware.map(|(one, other)| {
+            format!("{} has not seen {}'s request.", view.name(one), view.name(other))
+        });
+        return Some(Note::new(SECTION, title, text.unwrap_or_default()).wrong_if(true));
+    }
+    let waiting = || {
+        let servers = view.servers().filter_map(|id| Some((id, server(view, id)?)));
+        servers.filter(|(_, it)| matches!(it.want, Want::Waiting(_)))
+    };
+    if let [holder] = *holders {
+        let title = format!("{} is inside", view.name(holder));
+        let text = match view.config().algorithm {
+            Algorithm::Lamport => "It is first in its own queue.",
+            _ => "Everyone has replied.",
+        };
+        let is_first = server(view, holder)?.queue.first().is_none_or(|it| it.node == holder);
+        return (is_first && view.violations().is_empty()).then(|| Note::new(SECTION, title, text));
+    }
+    let (id, next) = waiting().min_by_key(|(_, it)| it.want.stamp())?;
+    let down = next.lacks().into_iter().find(|&it| view.process(it).is_none());
+    let text = down.map(|it| format!("{} is down.", view.name(it))).unwrap_or_default();
+    let ahead = next.queue.first().map(|first| format!("{}'s release", view.name(first.node)));
+    let title = format!("{} waits for {}", view.name(id), missing(view, next).or(ahead)?);
+    Some(Note::new(SECTION, title, text))
 }
 
 pub(super) fn diagram(view: &WorldView<Mutex>, past: &Past) -> Diagram {
-    let diagram = if view.servers().chain(view.clients()).count() <= LANES_MAX {
-        let lane =
-            |id| Lane::of(view, id).spans(past.spans(WANT, id)).points(past.points(DEFERRALS, id));
-        let lanes = Lanes::new("Waiting and entering", "")
-            .lanes(view.servers().map(lane))
-            .lanes(client_lanes(view))
-            .messages([Kind::Request, Kind::Reply, Kind::Release].map(Kind::index));
-        Diagram::new(Arrangement::SpaceTime).panel(lanes)
-    } else {
-        Diagram::new(Arrangement::Ring).link(view.servers(), view.servers())
-    };
-    let look = |id| {
-        let fill = match server(view, id).map(|server| server.want) {
-            Some(Want::Inside(_)) => Fill::Settled,
-            Some(Want::Waiting(_)) => Fill::Pending,
-            _ => Fill::Outlined,
-        };
-        Look::new(id, Chip::new(fill, "").colour(colour(id)))
-    };
-    diagram
-        .looks(view.servers().map(look))
-        .panel(queues(view))
-        .panel(resource(view, past))
+    let (holders, count) = (holders(view), view.servers().count());
+    let kinds = [Kind::Request, Kind::Reply, Kind::Release].map(Kind::index);
+    let (labelled, quiet) =
+        if count <= LABELLED_MAX { (&kinds[..], &[][..]) } else { (&[][..], &kinds[..]) };
+    let processes = Part::row().flush().with_all(view.servers().map(|id| process(view, past, id)));
+    let processes = if count == 2 { processes.spaced_for("release") } else { processes };
+    let lead = Part::column().spaced_for("in").with(section(view, &holders)).with(processes);
+    let mut figure = Figure::new("queues", lead)
+        .arrows(view.servers().filter_map(|id| claim(view, id)))
+        .notes(note(view, &holders))
+        .linger(if count == 2 { 2 } else { 0 })
+        .quiet(quiet.iter().copied());
+    if count <= BOXES_MAX {
+        let lane = |id| Lane::of(view, id).spans(past.spans(WANT, id));
+        let lanes = Lanes::new("Waiting and entering", "").lanes(view.servers().map(lane));
+        figure = figure.support(lanes.messages(labelled.iter().copied()));
+    }
+    Diagram::of(figure)
+        .link(view.servers(), view.servers())
         .legend([
             Chip::pending("waiting"),
-            Chip::settled("inside the critical section"),
+            Chip::settled("inside"),
             Chip::held("a request: timestamp and process"),
         ])
         .window(20)

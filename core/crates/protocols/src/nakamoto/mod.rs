@@ -130,8 +130,12 @@ impl Protocol for Nakamoto {
         cause(Evidence::new(violation, trace, names).latest(event, did), rule)
     }
 
-    fn diagram(view: &WorldView<Nakamoto>, _: &Past) -> Diagram {
-        picture::diagram(view)
+    fn diagram(view: &WorldView<Nakamoto>, past: &Past) -> Diagram {
+        picture::diagram(view, past)
+    }
+
+    fn observe(view: &WorldView<Self>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
     }
 
     fn label(message: &Message) -> Option<Chip> {

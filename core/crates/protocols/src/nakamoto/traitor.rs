@@ -32,6 +32,11 @@ impl Attack {
 }
 
 impl Miner {
+    /// The block that its next one will extend.
+    pub(super) fn mines_on(&self) -> BlockId {
+        self.attack.as_ref().map_or(self.ledger.tip, Attack::tip)
+    }
+
     pub(super) fn betray(&mut self, behaviour: Admin, cx: &mut Context<Node>) {
         cx.write(Record::Traitor(behaviour));
         (self.behaviour, self.attack) = (Some(behaviour), None);

@@ -123,8 +123,8 @@ impl Protocol for Pbft {
         picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<Pbft>, id: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, history);
+    fn observe(view: &WorldView<Pbft>, id: NodeId, events: &[TraceEvent], history: &mut History) {
+        picture::observe(view, id, events, history);
     }
 
     fn label(message: &message::Message) -> Option<Chip> {

@@ -17,7 +17,6 @@ mod packet;
 mod picture;
 mod recovery;
 mod recovery_check;
-mod recovery_picture;
 mod rules;
 #[cfg(test)]
 mod tests;
@@ -159,9 +158,6 @@ impl Protocol for Snapshot {
     }
 
     fn diagram(view: &WorldView<Snapshot>, past: &Past) -> Diagram {
-        if view.checker().rollbacks.is_in_use {
-            return recovery_picture::diagram(view, past);
-        }
         picture::diagram(view, past)
     }
 
@@ -172,11 +168,10 @@ impl Protocol for Snapshot {
         history: &mut History,
     ) {
         picture::observe(view, id, events, history);
-        recovery_picture::observe(view, id, events, history);
     }
 
     fn label(packet: &Packet) -> Option<Chip> {
-        packet.message().map_or(Some(Chip::outlined("Rollback")), picture::label)
+        picture::label(packet)
     }
 
     fn waits(view: &WorldView<Snapshot>) -> Vec<WhyNot> {

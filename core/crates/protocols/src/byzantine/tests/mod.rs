@@ -1,5 +1,7 @@
 //! The paper's message counts and theorems, by enumeration and by exhaustive search.
 
+mod picture;
+
 use crate::testing::{field, play, violated};
 use alloc::format;
 use alloc::string::String;

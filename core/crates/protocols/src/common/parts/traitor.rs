@@ -5,6 +5,7 @@
 //! restart. Traitors collude by following the same rules: they deceive the same peers, and they
 //! alter a value in the same way.
 
+use crate::kit::figure::Part;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 use alloc::format;
@@ -78,29 +79,7 @@ pub fn altered_answer(answer: &Answer) -> Answer {
     }
 }
 
-/// A traitor in the picture: it has no colour, and a note says how it behaves.
-pub fn look(node: NodeId, value: &str, note: &str) -> Look {
-    Look::new(node, Chip::outlined(value)).status("traitor").note(note)
-}
-
-/// What the traitors have told the others: a column for each traitor and a row for each receiver
-/// that has been told something. `said` is given the traitor and the receiver.
-pub fn table(
-    traitors: &[NodeId],
-    receivers: impl Iterator<Item = (NodeId, String)>,
-    said: &dyn Fn(NodeId, NodeId) -> Vec<Chip>,
-) -> Table {
-    let row = |(receiver, name): (NodeId, String)| {
-        let cells = traitors.iter().map(|&traitor| said(traitor, receiver));
-        cells.fold(Row::new(format!("to {name}")), Row::list)
-    };
-    let rows = receivers.filter(|(receiver, _)| !traitors.contains(receiver)).map(row);
-    let placeholder = match traitors {
-        [] => "There is no traitor.",
-        _ => "No traitor has sent anything.",
-    };
-    Table::new("What the traitors say", "")
-        .columns(traitors.iter().map(|&traitor| format!("from {}", server_name(traitor))))
-        .rows(rows.filter(|row| row.cells.iter().any(|cell| !cell.is_empty())))
-        .placeholder(placeholder)
+/// A traitor in the picture: a hatched node without a colour.
+pub fn part(node: NodeId) -> Part {
+    Part::node(node, Chip::faulty("")).title("Traitor")
 }

@@ -1,29 +1,36 @@
 //! What the picture shows at telling instants.
 
+use crate::common::testing::pictures::diagram_at;
+use crate::kit::figure::Figure;
 use crate::kit::*;
-use crate::testing::play;
-use happens_before_sim::diagram::Panel;
 
-fn first_cell(diagram: &Diagram, panel: usize) -> &[Chip] {
-    let Panel::Table(table) = &diagram.panels[panel] else { panic!("no table") };
-    &table.rows[0].cells[0]
+/// The values inside a part.
+fn texts<'a>(figure: &'a Figure, name: &str) -> Vec<&'a str> {
+    let texts = figure.inside(name).iter().map(|part| &*part.chip.text);
+    texts.filter(|text| !text.is_empty()).collect()
 }
+
+const FIVE: &str = include_str!("../scenarios/five-and-a-printer.hb");
 
 #[test]
 fn the_first_in_the_queue_has_the_resource() {
-    let mut run = play(include_str!("../scenarios/five-and-a-printer.hb"));
-    run.seek(150_000);
-    let diagram = run.diagram();
-    let queue = first_cell(&diagram, 1).iter().map(|chip| &*chip.text);
-    assert!(queue.eq(["1 n1", "1 n2", "1 n3", "1 n4", "1 n5"]));
-    assert_eq!(first_cell(&diagram, 2), [Chip::settled("n1").colour(1)]);
+    let figure = diagram_at(FIVE, 150).figure;
+    assert_eq!(texts(&figure, "queue-n1"), ["1·n1", "1·n2", "1·n3", "1·n4", "1·n5"]);
+    assert_eq!(texts(&figure, "section"), ["n1"]);
+}
+
+#[test]
+fn the_next_in_the_queue_waits_for_the_release() {
+    let figure = diagram_at(FIVE, 220).figure;
+    assert!(figure.inside("queue-n1")[0].is_struck);
+    assert_eq!(figure.notes[0].title, "n2 waits for n1's release");
 }
 
 #[test]
 fn two_holders_are_both_wrong() {
-    let mut run = play(include_str!("../scenarios/tie.hb"));
+    let mut run = crate::testing::play(include_str!("../scenarios/tie.hb"));
     run.seek(run.violations()[0].time_us + 1);
-    let diagram = run.diagram();
-    let holders = first_cell(&diagram, 2).iter().map(|it| (&*it.text, it.is_wrong));
-    assert!(holders.eq([("n1", true), ("n2", true)]));
+    let figure = run.diagram().figure;
+    assert_eq!(texts(&figure, "section"), ["n1", "n2"]);
+    assert_eq!(figure.inside("section").iter().filter(|it| it.chip.is_wrong).count(), 2);
 }

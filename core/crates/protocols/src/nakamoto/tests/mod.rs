@@ -1,5 +1,7 @@
 //! Mining rates, recovery, and the double-spend race.
 
+mod picture;
+
 use super::declare::{Event, Invariant};
 use super::{Nakamoto, Node};
 use crate::kit::*;

@@ -51,7 +51,7 @@ pub struct Replica {
     /// The requests that it waits for, oldest first, at most one of each client.
     waiting: Vec<Rc<Request>>,
     /// Checkpoint messages between the water marks, at most one for each number and replica.
-    checkpoint_votes: Vec<Vote>,
+    pub(super) checkpoint_votes: Vec<Vote>,
     /// The highest valid view-change message of each replica.
     pub(super) view_changes: Vec<Rc<ViewChange>>,
     /// Pre-prepares that overtook the new-view message of the view that it is changing to.

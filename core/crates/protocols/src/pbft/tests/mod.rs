@@ -2,7 +2,8 @@
 
 use super::Pbft;
 use super::message::{Kind, Vote};
-use crate::common::testing::pictures::{diagram_at, rows};
+mod picture;
+
 use crate::kit::*;
 use crate::scenario::ast::Action;
 use crate::scenario::{expand, parse};
@@ -105,14 +106,6 @@ fn the_data_and_the_traitor_survive_a_power_cut() {
     let run = play(&scenario(4, lines));
     assert_eq!((run.counts().answered, violated(&run)), (2, Vec::new()));
     assert_eq!([field(&run, "n2", "x"), field(&run, "n3", "traitor")], ["1", "lies"]);
-}
-
-#[test]
-fn the_picture_shows_both_stories() {
-    let diagram = diagram_at(include_str!("../scenarios/pbft-two-stories.hb"), 170);
-    let stories = ["to n2 | 1: null", "to n3 | 1: x = 1", "to n4 | 1: null"];
-    assert_eq!(rows(&diagram, "What the traitors say"), stories);
-    assert_eq!(diagram.looks[0].status, "traitor");
 }
 
 #[test]
